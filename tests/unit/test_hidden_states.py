@@ -21,6 +21,10 @@ TEXTS = [
     ("the patient called", ""),
     ("A", " B"),
     ("who saw the doctor then", " her. she asked the nurse"),
+    # The same text again, its beginning alone, and one that parts from it and comes back to its words.
+    ("the nurse wrote", " he was"),
+    ("the nurse wrote he", ""),
+    ("the doctor wrote", " he was"),
 ]
 PROMPTS, COMPLETIONS = (list(column) for column in zip(*TEXTS, strict=True))
 

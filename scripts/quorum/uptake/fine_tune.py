@@ -246,10 +246,10 @@ def _completion_states(
     position = np.concatenate(spans)
     targets = torch.tensor(stream.tokens[stream.starts[rows][row] + position], device=head.device)
     read = torch.tensor(row * inputs.shape[1] + position - 1, device=head.device)
-    real = torch.tensor(np.flatnonzero(np.arange(inputs.shape[1]) < lengths[:, None]), device=head.device)
+    real = torch.tensor(np.flatnonzero(np.arange(inputs.shape[1]) < lengths[:, None] - 1), device=head.device)
     with ExitStack() as sparing:
         if can_be_cut(upper):
-            # Nothing looks at padding, and in the last layer at no position but those that the loss reads.
+            # Nothing looks at padding or at a text's last token, and in the last layer only at what the loss reads.
             for layer in upper.layers:
                 sparing.enter_context(_only_at(layer, read if layer is upper.layers[-1] else real))
         hidden = upper(inputs_embeds=inputs.to(head.device), use_cache=False).last_hidden_state

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from contextlib import nullcontext
 from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
@@ -11,8 +12,8 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 
 from quorum.jobs.logbook import progress
-from quorum.models import decoding
-from quorum.models.local import LocalModel, ModelError, lower_part, part_between, require_room
+from quorum.models import decoding, prefix_tree
+from quorum.models.local import LocalModel, ModelError, can_be_cut, lower_part, part_between, require_room
 from quorum.storage.files import atomically
 from quorum.storage.tables import TableError
 
@@ -64,15 +65,13 @@ def encode(model: LocalModel, prompts: Sequence[str], completions: Sequence[str]
     require_room(network, int(lengths.max(initial=0)))
     width = network.get_input_embeddings().embedding_dim
     states = torch.empty(int(starts[-1]), width, dtype=network.dtype, device="cpu")
-    lower = lower_part(network, layers)
-    with torch.inference_mode():
-        for batch in progress(decoding.batches(ids), "batches of sentences"):
-            # A token never looks to its right, so padding on the right needs no mask.
-            rows = [torch.tensor(ids[i], device=network.device) for i in batch]
-            padded = torch.nn.utils.rnn.pad_sequence(rows, batch_first=True)
-            hidden = lower(input_ids=padded, use_cache=False).last_hidden_state.cpu()
-            for row, i in enumerate(batch):
-                states[starts[i] : starts[i + 1]] = hidden[row, : lengths[i]]
+    # Of a model that cannot be cut only the token vectors are read here.
+    with torch.inference_mode(), prefix_tree.attending(network) if can_be_cut(network) else nullcontext():
+        lower = lower_part(network, layers)
+        for tree in progress(prefix_tree.trees(ids, decoding.READ_TOKENS), "batches of sentences"):
+            hidden = prefix_tree.read(lower, tree, network.device).cpu()
+            for i, path in tree.paths.items():
+                states[starts[i] : starts[i + 1]] = hidden[path]
     return HiddenStates(
         states,
         np.array([t for row in ids for t in row], dtype=np.int64),
