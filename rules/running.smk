@@ -8,6 +8,10 @@ onstart:
     # Containers often set it. Each of the hundreds of jobs would then compile its packages anew, for seconds.
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
     if workflow.local_exec:
+        # Large arrays come and go at every step. glibc would hand each back, and get it anew page by page.
+        os.environ.setdefault(
+            "GLIBC_TUNABLES", f"glibc.malloc.hugetlb=1:glibc.malloc.mmap_max=0:glibc.malloc.trim_threshold={2**28}"
+        )
         # Snakemake 9.27 looks for new jobs once a second for every job that has ended: after a hundred it takes half a core.
         workflow.scheduler.job_rate_limiter = None
     if not workflow.output_settings.printshellcmds:

@@ -1,6 +1,7 @@
 """Writes the answers of this run as a table, to be published beside its results."""
 
 import sys
+from contextlib import closing
 from pathlib import Path
 
 from quorum.jobs import logbook
@@ -17,7 +18,8 @@ prompts = [tables.read_table(path)["prompt"].tolist() for path in snakemake.inpu
 keys = EndpointModel(params.model, settings).keys(
     params.conditions, prompts, params.audit["temperature"], params.audit["max_tokens"]
 )
-answers = exchange.exported(Cache(settings["cache_file"]), keys)
+with closing(Cache(settings["cache_file"])) as cache:
+    answers = exchange.exported(cache, keys)
 if missing := len(set(keys)) - len(answers):
     sys.exit(
         f"error: {settings['cache_file']} lacks {missing} of {len(set(keys))} answers of this run, so nobody could "

@@ -28,9 +28,10 @@ if known:
     for source, target in zip(known, snakemake.output, strict=True):
         copy(source, target)
 else:
+    model = local.of_run(files.model, files.precision, snakemake.threads)
     states = [hidden_states.load(path) for path in (files.background_states, *files.pool_states)]
     trained, learning = fine_tune.fine_tune(
-        local.of_run(files.model, files.precision, snakemake.threads),
+        model,
         hidden_states.select(states, contributions.positions(accepted, parts)),
         fine_tune.Schedule(layers=layers, **params.schedule),
         seed,

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import atexit
+import gc
 import logging
 import signal
 import sys
@@ -39,6 +41,8 @@ def start(path: str | Path) -> None:
     logging.captureWarnings(True)
     signal.signal(signal.SIGTERM, _stop)
     run_lock.follow()
+    # Else Python goes through all objects of all packages as it ends, for a second where a model was loaded.
+    atexit.register(gc.freeze)
 
 
 @contextmanager

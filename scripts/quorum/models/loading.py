@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import gc
 import os
 from collections.abc import Collection, Mapping
+from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -25,8 +27,22 @@ class ModelError(ValueError):
     """A model that cannot be loaded or used as asked; the message names the folder and says what to do."""
 
 
-def read(folder: str | Path) -> tuple[PreTrainedModel, PreTrainedTokenizerBase]:
-    """The causal language model of the folder in float32, and its tokenizer.
+@cache
+def _import_libraries() -> None:
+    """Imports torch and transformers without the garbage collector, which would go through their objects again and
+    again, for a fifth of the time. They live as long as the process does, so it leaves them out from now on."""
+    was_enabled = gc.isenabled()
+    gc.disable()
+    try:
+        from transformers import PreTrainedModel  # noqa: F401
+    finally:
+        gc.freeze()
+        if was_enabled:
+            gc.enable()
+
+
+def read(folder: str | Path, threads: int | None = None) -> tuple[PreTrainedModel, PreTrainedTokenizerBase]:
+    """The causal language model of the folder in float32, and its tokenizer. threads: see `local.load`.
 
     Raises ModelError that names the folder, or the file in it, where they cannot be read as a whole.
     """
@@ -34,10 +50,13 @@ def read(folder: str | Path) -> tuple[PreTrainedModel, PreTrainedTokenizerBase]:
     os.environ["HF_HUB_OFFLINE"] = "1"
     if fault := problem(folder):
         raise ModelError(fault)
+    _import_libraries()
     import torch
     from transformers import AutoModelForCausalLM, AutoTokenizer
     from transformers.utils import logging
 
+    if threads:
+        torch.set_num_threads(threads)
     logging.disable_progress_bar()
     try:
         # Mistral's tokenizers of before transformers 5 split words wrongly without this; it leaves all others alone.

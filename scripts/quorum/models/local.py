@@ -177,11 +177,9 @@ def load(
 
     Raises ModelError that names the folder where it holds no model, or no adapter, that can be read as a whole.
     """
+    network, tokenizer = loading.read(folder, threads)
     import torch
 
-    if threads:
-        torch.set_num_threads(threads)
-    network, tokenizer = loading.read(folder)
     if adapter is not None:
         network = loading.merge(network, adapter, "Delete it and run again")
     network.requires_grad_(False)
