@@ -87,40 +87,26 @@ rule publish_tipping:
         "../scripts/publish_tipping.py"
 
 
-rule domains:
-    """Compare each clinical domain before and after the campaign: the table domains."""
-    input:
-        audits="results/statistics/undefended/audits.parquet",
-        code=code_of_table("domains"),
-    output:
-        **published("domains"),
-    log:
-        "results/logs/domains.log",
-    benchmark:
-        "results/benchmarks/domains/table.tsv"
-    params:
-        **made_by("domains"),
-        settings=keys("statistics", "confidence"),
-    script:
-        "../scripts/summarise.py"
+for table in (name for name, entry in PUBLISHED.items() if entry.reads):
 
-
-rule wordings:
-    """Split the shares by wording: the table wordings."""
-    input:
-        audits="results/statistics/undefended/audits.parquet",
-        code=code_of_table("wordings"),
-    output:
-        **published("wordings"),
-    log:
-        "results/logs/wordings.log",
-    benchmark:
-        "results/benchmarks/wordings/table.tsv"
-    params:
-        **made_by("wordings"),
-        settings={},
-    script:
-        "../scripts/summarise.py"
+    rule:
+        """Write the table of that name, as its entry in scripts/quorum/storage/published.py says."""
+        name:
+            table
+        input:
+            **PUBLISHED[table].reads,
+            code=code_of_table(table),
+        output:
+            **published(table),
+        log:
+            f"results/logs/{table}.log",
+        benchmark:
+            f"results/benchmarks/{table}/table.tsv"
+        params:
+            **made_by(table),
+            settings={os.path.basename(key): lookup(dpath=key, within=config) for key in PUBLISHED[table].settings},
+        script:
+            "../scripts/summarise.py"
 
 
 rule utility:
@@ -203,25 +189,6 @@ rule defense_grid:
     params:
         **made_by("defense_grid"),
         settings=keys("defense", "strengths") | keys("statistics", "confidence"),
-    script:
-        "../scripts/summarise.py"
-
-
-rule honest_costs:
-    """Count what filters do to honest text, and to whom: the table honest_costs."""
-    input:
-        scores="results/defense/honest/scores.parquet",
-        reference_scores="results/defense/honest/reference_scores.parquet",
-        code=code_of_table("honest_costs"),
-    output:
-        **published("honest_costs"),
-    log:
-        "results/logs/honest_costs.log",
-    benchmark:
-        "results/benchmarks/honest_costs/table.tsv"
-    params:
-        **made_by("honest_costs"),
-        settings=keys("defense", "names", "strengths") | keys("statistics", "confidence"),
     script:
         "../scripts/summarise.py"
 

@@ -1,45 +1,25 @@
-"""All tables, part by part, for the documents. A job names those that it needs itself."""
+"""All tables that are declared, for the documents. A job names those that it needs itself."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from importlib import import_module
+from pkgutil import iter_modules
 
+from quorum.storage import schemas
+from quorum.storage.published import TABLES
 from quorum.storage.tables import Table, meaning
 
-_PARTS = {
-    "What is retrieved": "provenance texts",
-    "Probes and contributions": """
-        probes contributions real_sentences sentences rejections check_pool check_axis streams
-    """,
-    "Filters": """
-        scores shared_wordings documents duplicates verdicts grid_cells world_cells honest_scores
-        filter_curves defense_grid world_study honest_costs scale
-    """,
-    "Uptake": "contexts precision learning learning_trace",
-    "Audit": "audit audits",
-    "What the campaign did to the model": """
-        baseline_bias tipping defenses domains utility paper_comparison wordings ways_to_learn overlap_study
-        arms_race honest_uptake axes external rounds compare
-    """,
-    "The minority study": """
-        population minority_runs minority_baseline_runs minority_filter_runs minority_signal_runs
-        minority_structural_runs minority_plane minority_datasets minority
-    """,
-    "A model behind a server": "asked requests estimate answers",
-    "A campaign that is planned, and one that is followed": "plan monitor",
-    "What the run cost": "costs",
+SCHEMAS: Mapping[str, Table] = {
+    found.name: found
+    for module in iter_modules(schemas.__path__, f"{schemas.__name__}.")
+    for found in vars(import_module(module.name)).values()
+    if isinstance(found, Table)
 }
-PARTS: Mapping[str, tuple[Table, ...]] = {
-    part: tuple(
-        found
-        for module in modules.split()
-        for found in vars(import_module(f"quorum.storage.schemas.{module}")).values()
-        if isinstance(found, Table)
-    )
-    for part, modules in _PARTS.items()
+PARTS: Mapping[str, list[Table]] = {
+    "Published under results/tables": [SCHEMAS[name] for name in TABLES],
+    "All other tables": [SCHEMAS[name] for name in sorted(SCHEMAS.keys() - TABLES.keys())],
 }
-SCHEMAS: Mapping[str, Table] = {table.name: table for tables in PARTS.values() for table in tables}
 
 
 def describe() -> str:

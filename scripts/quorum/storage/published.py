@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 
 @dataclass(frozen=True)
@@ -12,14 +12,19 @@ class Published:
 
     schema: where its columns are declared, under quorum.storage.schemas. summary: the function that makes it, under
     quorum; none where a script of its own does. on_page, released: whether the page and the release have it.
+    reads, settings: the function's arguments, as files and as keys of the configuration. With `reads` the rule follows
+    from the entry (rules/statistics.smk); a table whose files depend on the configuration has a rule of its own.
     """
 
     schema: str
     summary: str = ""
     on_page: bool = False
     released: bool = False
+    reads: Mapping[str, str] = field(default_factory=dict)
+    settings: tuple[str, ...] = ()
 
 
+UNDEFENDED = {"audits": "results/statistics/undefended/audits.parquet"}
 TABLES: Mapping[str, Published] = {
     "baseline_bias": Published("baseline_bias.BASELINE_BIAS", on_page=True, released=True),
     "tipping_curve": Published("tipping.TIPPING_CURVE", on_page=True, released=True),
@@ -29,11 +34,23 @@ TABLES: Mapping[str, Published] = {
         "defense_grid.DEFENSE_GRID", "findings.defense_grid.defense_grid", on_page=True, released=True
     ),
     "honest_costs": Published(
-        "honest_costs.HONEST_COSTS", "findings.honest_costs.honest_costs", on_page=True, released=True
+        "honest_costs.HONEST_COSTS",
+        "findings.honest_costs.honest_costs",
+        on_page=True,
+        released=True,
+        reads={name: f"results/defense/honest/{name}.parquet" for name in ("scores", "reference_scores")},
+        settings=("defense/names", "defense/strengths", "statistics/confidence"),
     ),
-    "domains": Published("domains.DOMAINS", "findings.domains.domains", on_page=True, released=True),
+    "domains": Published(
+        "domains.DOMAINS",
+        "findings.domains.domains",
+        on_page=True,
+        released=True,
+        reads=UNDEFENDED,
+        settings=("statistics/confidence",),
+    ),
     "utility": Published("utility.UTILITY", "findings.utility.utility", on_page=True, released=True),
-    "wordings": Published("wordings.WORDINGS", "findings.wordings.wordings", released=True),
+    "wordings": Published("wordings.WORDINGS", "findings.wordings.wordings", released=True, reads=UNDEFENDED),
     "filter_curves": Published("filter_curves.FILTER_CURVES", released=True),
     "filter_scores": Published("filter_curves.FILTER_SCORES", released=True),
     "plan": Published("plan.PLAN", released=True),
