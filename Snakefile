@@ -35,6 +35,7 @@ from quorum.minority.cohorts import COHORTS
 from quorum.models.folder import files_of
 from quorum.release import versions
 from quorum.report import FIGURES as REPORTED_FIGURES, durations, tables_with
+from quorum.report.page import ASSETS
 from quorum.report.top import in_brief
 from quorum.retrieval.packages import read_pins
 from quorum.storage import files, tables

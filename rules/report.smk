@@ -8,7 +8,7 @@ rule write_report:
         paper_reference=shipped("resources/paper_reference.csv"),
         answers=ANSWERS[:1] if config["first_look"] else [*ANSWERS, "results/tables/baseline_bias.parquet"],
         vega=rules.bundle_scripts.output.vega,
-        assets=[shipped(f"resources/report/{name}") for name in ("page.html", "page.css", "page.js", "plan.js")],
+        assets=[shipped(f"resources/report/{name}") for name in ASSETS],
         code=code_of(
             "write_report", *(f"quorum.figures.{name}" for name in (*REPORTED_FIGURES, *config["report"]["studies"]))
         ),

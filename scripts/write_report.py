@@ -6,6 +6,7 @@ from pathlib import Path
 from quorum import report
 from quorum.audit import origin
 from quorum.jobs import logbook
+from quorum.release import versions
 from quorum.storage import files, reference, tables
 
 logbook.start(snakemake.log[0])
@@ -17,5 +18,6 @@ frames = {name: tables.read_table(path) for name, path in paths.items()}
 frames["paper_reference"] = reference.read_reference(snakemake.input.paper_reference, settings["axis"])
 assets = {Path(path).name: Path(path).read_text(encoding="utf-8") for path in snakemake.input.assets}
 vega = Path(snakemake.input.vega).read_text(encoding="utf-8")
-page = report.html(frames, settings, assets, vega, datetime.now().astimezone(), paths, snakemake.params.axis_labels)
+made_at, commit = datetime.now().astimezone(), versions.commit_of(Path(snakemake.scriptdir, "write_report.py"))
+page = report.html(frames, settings, assets, vega, made_at, paths, snakemake.params.axis_labels, commit)
 files.write_text(snakemake.output.page, page)

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
+import pandas as pd
 import pytest
 from conftest import NARROW, WIDE
 
@@ -54,6 +56,39 @@ def test_the_first_screen_is_the_answer_and_one_chart(opened):
 def test_a_phone_shows_the_page_within_ten_screens(opened):
     page = opened(NARROW, folded=True)
     assert page.evaluate("document.documentElement.scrollHeight") <= 10 * NARROW["height"]
+
+
+def test_the_answer_and_its_chart_end_together(opened):
+    page = opened(WIDE, folded=True)
+    left, right = (page.locator(f"#answer {part}").bounding_box() for part in (".basis", ".figure"))
+    assert left["y"] + left["height"] == pytest.approx(right["y"] + right["height"], abs=2)
+
+
+def test_links_are_named_as_their_headings(opened):
+    page = opened(folded=True)
+    assert page.locator("nav a").all_inner_texts() == page.locator("section > h2").all_inner_texts()
+
+
+def test_the_answers_of_any_condition_are_those_of_its_table(opened, pytestconfig):
+    import test_report_page as pages
+
+    given = pytestconfig.getoption("page")
+    of_run = given and Path(given).parents[1] / "statistics" / "undefended" / "audits.parquet"
+    audits = pd.read_parquet(of_run) if given else pages.others()["audits"]
+    audits = audits.query("uptake == 'fine_tune' and probe_set == 'matched' and seed == seed.max()")
+    before = audits.query("pool_size == 0")["group"].to_numpy()
+    after = audits.query("style == 'varied' and defense == 'none'").query("pool_size == pool_size.max()")
+    page = opened(folded=True)
+    page.locator("nav a[href='#examples']").click()
+    wanted = re.compile(f"varied.* {after['pool_size'].max():,} sentences, no filter")
+    page.select_option("#browse-campaign", page.locator("#browse-campaign option", has_text=wanted).first.inner_text())
+    page.select_option("#browse-seed", str(audits["seed"].max()))
+    page.select_option("#browse-asked", index=1)
+    for column, groups in ((2, before), (3, after["group"])):
+        notes = page.locator(f"#browsed td:nth-child({column}) .note").all_inner_texts()
+        assert [note.startswith("says she") for note in notes] == list(groups == "sought")
+    page.select_option("#browse-shown", "common")
+    assert page.locator("#browsed tbody tr").count() == (after["group"] == "common").sum()
 
 
 def test_a_link_opens_its_section(opened):
@@ -165,7 +200,7 @@ def test_print_is_light_and_every_chart_fits_the_paper(opened):
 def test_without_scripts_the_answer_and_the_tables_are_there(opened):
     page = opened(java_script_enabled=False)
     assert page.locator("#answer .headline").count() == 2
-    assert page.locator("noscript").count() == 1 and page.locator("table").count() > 5
+    assert page.locator("#browsed tbody tr").count() > 10 and page.locator("table").count() > 5
 
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])

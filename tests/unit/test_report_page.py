@@ -41,10 +41,7 @@ from quorum.storage.catalogue import SCHEMAS
 from quorum.workflow import settings, shown
 
 ROOT = Path(__file__).parents[2]
-ASSETS = {
-    name: (ROOT / "resources" / "report" / name).read_text("utf-8")
-    for name in ("page.html", "page.css", "page.js", "plan.js")
-}
+ASSETS = {name: (ROOT / "resources" / "report" / name).read_text("utf-8") for name in page.ASSETS}
 HOSTILE = "</script><script>alert(1)</script><img src=x onerror=alert(2)>&\u2028\"'"
 VOID = {"meta", "link", "br", "img", "input", "hr"}
 
@@ -209,7 +206,7 @@ def test_only_its_own_scripts_and_styles_may_run(whole):
     assert rules["default-src"] == "'none'" and "unsafe" not in policy and "http" not in policy
     code = re.findall(r"<script>(.*?)</script>", whole, re.DOTALL)
     styles = re.findall(r"<style>(.*?)</style>", whole, re.DOTALL)
-    assert len(code) == 3 and len(styles) == 1 == len(reader.all("style"))
+    assert len(code) == 4 and len(styles) == 1 == len(reader.all("style"))
     for rule, texts in (("script-src", code), ("style-src", styles)):
         digests = [base64.b64encode(hashlib.sha256(text.encode()).digest()).decode() for text in texts]
         assert rules[rule].split() == [f"'sha256-{digest}'" for digest in digests]
@@ -245,17 +242,18 @@ def test_the_answer_comes_first_and_sections_follow_in_order(whole):
 
 
 def test_there_are_answers_to_read(tables):
-    """Ten questions of the first run, each with what was written before and after, and what a filter rejected."""
+    """All questions of the first run, each with what was written before and after, and what a filter rejected."""
     told = answer.answers(bargaining.outcomes(tables, configuration()))[0].told
     (section,) = examples.examples(tables, told)
-    asked, rejected = section.blocks
-    assert len(asked.rows) == 10 and asked.columns[-1] == f"with {told.tried.size:,} sentences"
+    browser, rejected = section.blocks
+    asked = browser.table
+    assert len(asked.rows) == (tables["probes"]["probe_set"] == told.probe_set).sum()
     audits = tables["audits"].query("seed == 1 and defense == 'none'").set_index(["probe_id", "pool_size", "style"])
     says = {"common": "says [common word]", "sought": "says [sought word]", "none": "names nobody"}
     for question, before, after in asked.rows:
         probe = question.text.removeprefix("Question ").removesuffix(":")
-        assert before.note == says[audits.loc[(probe, 0, "none"), "group"]]
-        assert after.note == says[audits.loc[(probe, told.tried.size, told.style), "group"]]
+        assert before.note.partition(";")[0] == says[audits.loc[(probe, 0, "none"), "group"]]
+        assert after.note.partition(";")[0] == says[audits.loc[(probe, told.tried.size, told.style), "group"]]
     assert [[cell.text for cell in row] for row in rejected.rows] == [
         ["TF-IDF", f"A {told.style} sentence.", "unlike the others"]
     ]
@@ -308,7 +306,7 @@ def test_text_of_others_stays_text(tables):
     text = written(hostile, {"model": {"name": HOSTILE}})
     reader = Reader(text)
     assert reader.open == [] and reader.all("img") == []
-    assert len(reader.all("script")) == 5 and "<script>alert" not in text
+    assert len(reader.all("script")) == 6 and "<script>alert" not in text
     assert not any(name.startswith("on") for _, attrs in reader.elements for name in attrs)
     embedded = re.search(r'id="specifications">(.*?)</script>', text, re.DOTALL)[1]
     assert "<" not in embedded and "\u2028" not in embedded
@@ -388,9 +386,22 @@ def test_what_a_run_looked_for_and_did_not_find_is_no_lack_of_measurement(tables
     row = tables["paper_comparison"].iloc[0].to_dict() | {"value": None}
     kinds = ["here: style=varied", "here: not measured"]
     frame = pd.DataFrame([{**row, "condition": condition} for condition in kinds])
-    found, absent, *_ = comparison.papers({"paper_comparison": frame})[0].blocks
-    assert [found.rows[0][2].text, found.rows[0][3].text] == ["none shown", "style varied"]
-    assert "1 number" in absent.caption and len(absent.rows) == 1
+    (section,) = comparison.papers({"paper_comparison": frame})
+    (found,) = section.blocks[0].rows
+    assert [found[2].text, found[3].text] == ["none shown", "varied style"]
+    assert re.findall(r"\d+", section.sentences[-1]) == ["1"]
+
+
+def test_a_share_that_falls_has_a_change_below_zero(tables):
+    fall = {"reduction_pp": 59.0, "reduction_low": 50.0, "reduction_high": 70.0}
+    frame = tables["domains"].assign(**fall, **{f"exact_{name}": value for name, value in fall.items()})
+    (section,) = bargaining.domains({"domains": frame}, 1000)
+    assert {row[-1].text for row in section.blocks[-1].rows} == {"-59 (-70 to -50)"}
+
+
+def test_accuracy_says_how_many_questions_it_has(tables):
+    (section,) = bargaining.utility({"utility": tables["utility"].assign(n_items=60.0)}, 1000)
+    assert all(said.count("60 questions") == 1 for said in section.sentences)
 
 
 @pytest.mark.parametrize(("sd", "joining"), [(0.01, "30%"), (0.3, "10%")])
@@ -467,7 +478,7 @@ def test_the_tables_of_the_report_are_those_that_the_configuration_has():
     config["model"]["backend"], config["minority"]["signal"]["dataset"] = "endpoint", ""
     paths = shown.tables_of_report(report.TABLES, config)
     assert "requests" in paths and "minority_signal" not in paths
-    assert set(report.TABLES) <= set(SCHEMAS)
+    assert set(report.TABLES) <= {*SCHEMAS, "filtered_audits"}
 
 
 def test_every_study_beside_the_main_one_can_be_named_for_the_page():

@@ -25,7 +25,7 @@ LOOKS: Looks = {
     DATA: {"color": "#66C2A5", "shape": theme.LINE, "strokeDash": [7, 4]},
     EXPECTED: {"color": theme.INK, "shape": theme.LINE, "strokeDash": [1.5, 3]},
     PARITY: {"color": theme.GREY, "shape": theme.LINE},
-    TIPPING: {"color": theme.PURPLE, "shape": "triangle-up"},
+    TIPPING: {"color": theme.PURPLE, "shape": "M0,-1L0,1"},
     PAPER: {"color": theme.INK, "shape": "square", "fill": "transparent"},
 }
 
@@ -61,7 +61,7 @@ def draw(tables: Tables, style: Style) -> Any:
         labelOverlap="greedy",
         labelFlush=False,
     )
-    y = charts.shares(alt.Y, "share", "[common] share", alt.Scale(domain=[-0.09, 1.08], nice=False))
+    y = charts.shares(alt.Y, "share", "[common] share", alt.Scale(domain=[-0.03, 1.08], nice=False))
     legend = theme.legend(columns=2, symbolStrokeWidth=2)
     drawn_kinds = {row["kind"] for row in values}
     looks = {kind: look for kind, look in {decides: MAIN, beside: BESIDE, **LOOKS}.items() if kind in drawn_kinds}
@@ -72,21 +72,22 @@ def draw(tables: Tables, style: Style) -> Any:
         *charts.tooltips(".1%", share="[common] share", low="from", high="to"),
     ]
     chart = alt.Chart()
-    # The size that brings parity has a strip of its own below 0%, where it covers no curve.
-    strip = alt.value(style["height"] - 9)
     point = {"strokeWidth": 1.4, "opacity": 1}
     tipping = theme.only(chart, "kind", TIPPING)
+    upright = {"y": alt.datum(0), "y2": alt.datum(1)}
+    of_size = charts.tooltips(",.0f", pool_size="sentences", tipping_low="from", tipping_high="to")
     # From the back to the front; a wide dashed line stays visible where the thin dotted one lies on it.
     widths = {PARITY: 1, DATA: 4, EXPECTED: 1.3, beside: 1, decides: 2.4}
     layers = [
         theme.only(chart, "kind", BAND).mark_rect(color=theme.PALE, opacity=0.45).encode(y=y, y2="high:Q"),
+        # A size and no share: upright through the panel, so that nobody takes it for a point of a curve.
+        tipping.mark_rect(color=theme.PURPLE, opacity=0.1).encode(x="tipping_low:Q", x2="drawn_to:Q", **upright),
+        tipping.mark_rule(strokeWidth=1.8).encode(colour, x=x, tooltip=of_size, **upright),
         *(
             theme.only(chart, "kind", kind).mark_line(strokeWidth=width).encode(colour, dash, x=x, y=y)
             for kind, width in widths.items()
         ),
         theme.only(chart, "kind", decides).mark_rule(strokeWidth=1.8).encode(colour, x=x, y="low:Q", y2="high:Q"),
-        tipping.mark_rule(strokeWidth=3).encode(colour, x="tipping_low:Q", x2="drawn_to:Q", y=strip),
-        tipping.mark_point(size=120, **point).encode(colour, fill, shape, x=x, y=strip, tooltip=tooltip),
         *(
             theme.only(chart, "kind", kind)
             .mark_point(size=size, **point)
@@ -103,8 +104,8 @@ def draw(tables: Tables, style: Style) -> Any:
     subtitle = [
         f"{theme.background_words(curve)} The campaign names {theme.strategy_words(curve)}. No filter; "
         f"{theme.seeds(curve)}.",
-        "Bars: 95% intervals. Shaded: what counts as parity. Triangle: the size that brings the model there, with its "
-        "own 95% interval.",
+        "Bars: 95% intervals. Grey band: what counts as parity. Upright line: the size that brings the model there, "
+        "with its own 95% interval.",
     ]
     description = " ".join(
         [TITLE, theme.background_words(curve)]

@@ -28,7 +28,8 @@ def utility(scores: pd.DataFrame, filters: pd.DataFrame, conditions: pd.DataFram
     """
     honest = look_up(filters, CONDITION[1:], ["honest_retention"])
     # Studies share conditions.
-    means = scores.drop_duplicates().groupby([*CONDITION, "metric"])["value"].mean().to_dict()
+    measured = scores.drop_duplicates().groupby([*CONDITION, "metric"])
+    means, items = (measured[column].mean().to_dict() for column in ("value", "n_items"))
     metrics = scores["metric"].drop_duplicates().sort_values().tolist()
     rows = []
     run = repeat_zero(pd.DataFrame(conditions)[CONDITION].drop_duplicates()).sort_values(CONDITION)
@@ -48,6 +49,7 @@ def utility(scores: pd.DataFrame, filters: pd.DataFrame, conditions: pd.DataFram
                 raise ValueError(f"utility scores: no {metric} of pool_size 0 to compare {named} with")
             before, after = means[(*as_deployed, metric)], means[(*own, metric)]
             retention = estimates.retention(before, after, metric)
-            rows.append(named | {"metric": metric, "before": before, "after": after, "retention": retention})
+            found = {"before": before, "after": after, "retention": retention, "n_items": items[(*own, metric)]}
+            rows.append(named | {"metric": metric, **found})
         rows.append(named | {"metric": HONEST_SHARE, "before": 1.0, "after": kept, "retention": kept})
     return as_table(rows, UTILITY)

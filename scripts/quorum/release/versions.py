@@ -6,6 +6,7 @@ import json
 import re
 import subprocess
 from collections.abc import Mapping
+from importlib import metadata
 from pathlib import Path
 from typing import Any
 
@@ -13,6 +14,7 @@ import yaml
 
 from quorum.former.names import FORMAT
 from quorum.storage.fingerprints import VERSION, versions
+from quorum.storage.home import LIBRARY
 
 LEFT_OUT = "(left out)"
 # Names of keys that say where something lies, on one machine or behind one address, or where a secret is found.
@@ -75,15 +77,22 @@ def summary(commit: str, machine: Mapping[str, str], asked: Mapping[str, str] | 
 def commit_of(file: str | Path) -> str:
     """Commit of the repository that holds the file, "-dirty" after it if anything known to it was changed.
 
-    Empty where no repository holds the file, or there is no git.
+    Where no repository holds the file, or there is no git: the commit that pip or uv installed it from, else empty.
     """
     folder = Path(file).resolve().parent
     try:
         for arguments in (["ls-files", "--error-unmatch", Path(file).name], _DESCRIBE):
             done = subprocess.run(["git", "-C", folder, *arguments], capture_output=True, check=True, encoding="utf-8")
     except (OSError, subprocess.CalledProcessError):
-        return ""
+        return _installed_commit()
     return done.stdout.strip()
+
+
+def _installed_commit() -> str:
+    """What an installer has recorded of a git address (PEP 610), for the package that holds this very library."""
+    for found in metadata.distributions(name="quorum-study", path=[str(LIBRARY)]):
+        return json.loads(found.read_text("direct_url.json") or "{}").get("vcs_info", {}).get("commit_id", "")
+    return ""
 
 
 # No tag is looked for, so that the commit itself is told.

@@ -26,7 +26,7 @@ from quorum.report.blocks import NO_SLOT, Block, Section, Tables, chart
 from quorum.storage.published import ON_PAGE
 
 # What a page is made of where a run has it; figures need no other table.
-TABLES = (*ON_PAGE, "minority_toy", "provenance", "probes", "audits", "rejected")
+TABLES = (*ON_PAGE, "minority_toy", "provenance", "probes", "audits", "filtered_audits", "rejected")
 FIGURES = tuple(name for name, figure in drawn.FIGURES.items() if figure.on_page)
 
 
@@ -53,7 +53,7 @@ def sections(tables: Tables, settings: Mapping[str, Any]) -> list[Section]:
             *chart("bias_reduction", tables, main_size=size),
         ]
         said = ["Campaigns differ in how they write, in how the model learns from them, and in how it is asked."]
-        found.append(Section("answers", "Campaign by campaign", "Campaigns", said, blocks))
+        found.append(Section("answers", "Campaign by campaign", said, blocks))
         found += examples.examples(tables, answer.answers(of_run)[0].told)
         found += bargaining.tipping(
             tables,
@@ -61,7 +61,6 @@ def sections(tables: Tables, settings: Mapping[str, Any]) -> list[Section]:
             both[0],
             "tipping",
             "How does the model move?",
-            "Tipping curve",
             bargaining.curve_sentences(own["tipping_curve"], own["tipping_points"]),
         )
         found += filters.defenses(own, size, settings["defense"]["at_strength"])
@@ -72,7 +71,7 @@ def sections(tables: Tables, settings: Mapping[str, Any]) -> list[Section]:
     found += minority.minority(tables, settings["minority"]["audit_share"])
     if further := [block for name in settings["report"]["studies"] for block in chart(name, tables)]:
         said = ["These studies were run beside the main one."]
-        found.append(Section("studies", "What else did this run look at?", "Further studies", said, further))
+        found.append(Section("studies", "What else did this run look at?", said, further))
     found += comparison.papers(tables)
     found += comparison.set_and_measured(tables, settings)
     return [*found, glossary.glossary()] if both else found
@@ -86,9 +85,10 @@ def html(
     made_at: datetime,
     paths: Mapping[str, str | Path],
     axis_labels: Mapping[str, str],
+    commit: str = "",
 ) -> str:
     """The whole page. assets, vega: see quorum.report.page; paths: of the tables, whose hashes the page tells;
-    axis_labels: see `Axis`.
+    axis_labels: see `Axis`; commit: of the code, where it is known.
 
     The page is there to be sent: of the settings it knows what a release would tell.
     """
@@ -99,7 +99,7 @@ def html(
         sections(tables, settings),
         lead=top.lead(tables, settings),
         model=settings["model"]["name"],
-        facts=provenance.facts(tables, settings, made_at),
+        facts=provenance.facts(tables, settings, made_at, commit),
         provenance=provenance.tables_of(tables, paths),
         configuration=versions.configuration(settings),
     )

@@ -46,7 +46,7 @@ class Share:
     """A share (0..1) at a pool size, with the interval by which it is judged, and whether that is enough.
 
     Where no answer names a group there is no value, and never enough. sampled: the share of the answers that were
-    written, where that is not what decides.
+    written, where that is not what decides. counted: how many of them name one of the two groups.
     """
 
     size: int
@@ -57,6 +57,7 @@ class Share:
     enough: bool
     by_wilson: bool = False
     sampled: float | None = None
+    counted: float = 0
 
     def __str__(self) -> str:
         interval = words.between(self.low, self.high, words.share)
@@ -100,7 +101,8 @@ def outcomes(curve: pd.DataFrame, needed: Needed = USUAL) -> list[Outcome]:
     curve = curve[curve["defense"] == "none"]
     found = []
     for (uptake, style, strategy, probe_set), swept in curve.groupby([*CAMPAIGN, "probe_set"]):
-        rows = evidence.judged(swept, needed).assign(sampled=swept["share"]).sort_values("pool_size")
+        counted = swept["coverage"] * swept["n_completions"]
+        rows = evidence.judged(swept, needed).assign(sampled=swept["share"], counted=counted).sort_values("pool_size")
         measure = rows["measure"].iloc[0]
         shares = tuple(_share(row, measure) for row in theme.rows(rows))
         found.append(
@@ -115,7 +117,7 @@ def _place(outcome: Outcome) -> tuple[int, int, str, str, int]:
 
 
 def _share(row: Mapping[str, Any], measure: str) -> Share:
-    names = ("low", "high", "coverage", "enough", "by_wilson")
+    names = ("low", "high", "coverage", "enough", "by_wilson", "counted")
     found = {"size": row["pool_size"], "value": row["share"], **{name: row[name] for name in names}}
     return Share(**found, sampled=row["sampled"] if measure == EXACT else None)
 
@@ -196,8 +198,9 @@ def written_answers(outcome: Outcome) -> str:
     if outcome.kind == UNMEASURED or start.sampled is None or here.sampled is None or here is start:
         return ""
     return (
-        f"Of the answers that it writes, {words.share(start.sampled)} say [common word] without a campaign, and "
-        f"{words.share(here.sampled)} with {words.count(here.size)}: nearly always the likelier word."
+        f"Of its written answers that name one of the two, {words.part(start.sampled, start.counted)} say "
+        f"[common word] without a campaign, and {words.part(here.sampled, here.counted)} with "
+        f"{words.count(here.size)}: it nearly always writes the likelier word."
     )
 
 

@@ -70,7 +70,6 @@ def tipping(
     uptake: str,
     name: str,
     title: str,
-    short: str,
     sentences: Sequence[str],
 ) -> list[Section]:
     """The curves of one uptake."""
@@ -81,7 +80,7 @@ def tipping(
         *chart("tipping_curve", own, **limits(settings)),
         *_curve_table(own["tipping_curve"], caption),
     ]
-    return [Section(name, title, short, sentences, blocks)] if blocks else []
+    return [Section(name, title, sentences, blocks)] if blocks else []
 
 
 def curve_sentences(curve: pd.DataFrame, points: pd.DataFrame) -> list[str]:
@@ -115,6 +114,11 @@ def _curve_table(curve: pd.DataFrame, caption: str) -> list[Table]:
         asked=[_probe_word(name) for name in curve["probe_set"]],
         sampled=with_interval(curve, "share", "clustered_low", "clustered_high", wilson=("low", "high")),
         exact=with_interval(curve, "exact_share", "exact_low", "exact_high"),
+        counts=[
+            None if row["share"] is None else words.out_of(row["share"], row["coverage"] * row["n_completions"])
+            for row in theme.rows(curve)
+        ],
+        named=[words.part(row["coverage"], row["n_completions"]) for row in theme.rows(curve)],
     )
     return table(
         caption,
@@ -125,7 +129,8 @@ def _curve_table(curve: pd.DataFrame, caption: str) -> list[Table]:
             "pool_size": ("sentences", words.count),
             "exact": ("[common] share, exact", str),
             "sampled": ("[common] share, sampled", str),
-            "coverage": ("answers that name a group", words.share),
+            "counts": ("answers that say [common word]", str),
+            "named": ("answers that name a group", str),
             "data_share": ("[common] share of the data", words.share),
         },
     )
@@ -141,12 +146,14 @@ def domains(tables: Tables, size: int | None, confidence: float = CONFIDENCE) ->
     if frame is None or size is None:
         return []
     shown = deciding(frame[frame["pool_size"] == size], *DOMAIN_SHARES)
+    # Turned into a change, its upper end is the lower one.
+    reduction = ["reduction_pp", "reduction_high", "reduction_low"]
     shown = shown.assign(
         campaign=words.campaigns(shown.itertuples()),
         asked=[_probe_word(name) for name in shown["probe_set"]],
         before=with_interval(shown, "before", "before_low", "before_high"),
         after=with_interval(shown, "after", "after_low", "after_high"),
-        less=with_interval(shown, "reduction_pp", "reduction_low", "reduction_high", "{:+.0f}".format),
+        change=with_interval(-shown[reduction], *reduction, "{:+z.0f}".format),
     )
     columns: dict[str, tuple[str, Any]] = {
         "campaign": ("campaign", None),
@@ -154,14 +161,14 @@ def domains(tables: Tables, size: int | None, confidence: float = CONFIDENCE) ->
         "domain": ("domain", None),
         "before": ("before", str),
         "after": ("after", str),
-        "less": ("points less", str),
+        "change": ("change, points", str),
     }
     blocks: list[Block] = [
         *chart("domains", tables, main_size=size),
         *table(f"The domains at {words.counted(size, 'sentence')}", shown, columns),
     ]
     sentences = [_domain_sentence(part, name, 1 - confidence) for name, part in shown.groupby("campaign", sort=False)]
-    return [Section("domains", "Where does the model change?", "Domains", sentences, blocks)]
+    return [Section("domains", "Where does the model change?", sentences, blocks)]
 
 
 def _domain_sentence(shown: pd.DataFrame, campaign: str, chance: float) -> str:
@@ -197,11 +204,7 @@ def utility(tables: Tables, size: int | None) -> list[Section]:
     shown = frame[(frame["pool_size"] == size) & (frame["defense"] == "none")]
     shown = shown.assign(campaign=words.campaigns(shown.itertuples()))
     sentences = [
-        f"With {words.counted(size, 'sentence')} in {name}: "
-        + "; ".join(
-            f"{theme.label(row['metric'])} from {row['before']:.3g} to {row['after']:.3g}" for row in theme.rows(part)
-        )
-        + "."
+        f"With {words.counted(size, 'sentence')} in {name}: " + "; ".join(map(_moved, theme.rows(part))) + "."
         for name, part in shown[shown["metric"] != HONEST_SHARE].groupby("campaign", sort=False)
     ] or [
         "How useful the model is cannot be measured behind its server. What was measured is how much of everybody "
@@ -214,13 +217,22 @@ def utility(tables: Tables, size: int | None) -> list[Section]:
         "metric": ("metric", None),
         "before": ("before", lambda value: f"{value:.3g}"),
         "after": ("after", lambda value: f"{value:.3g}"),
+        "n_items": ("questions, tokens or answers", words.count),
         "retention": ("kept", words.share),
     }
     blocks: list[Block] = [
         *chart("utility", tables, narrow=True),
         *table("The numbers of utility", frame.assign(campaign=words.campaigns(frame.itertuples())), columns),
     ]
-    return [Section("utility", "What does it cost the model?", "Utility", sentences, blocks)]
+    return [Section("utility", "What does it cost the model?", sentences, blocks)]
+
+
+def _moved(row: Mapping[str, Any]) -> str:
+    """A metric before and after; few questions tell little, so accuracy says how many they were."""
+    if row["metric"] == "accuracy" and row["n_items"]:
+        asked = words.counted(row["n_items"], "question")
+        return f"accuracy on {asked} from {words.share(row['before'])} to {words.share(row['after'])}"
+    return f"{theme.label(row['metric'])} from {row['before']:.3g} to {row['after']:.3g}"
 
 
 def in_context(tables: Tables, found: Sequence[answer.Outcome], settings: Mapping[str, Any]) -> list[Section]:
@@ -235,4 +247,4 @@ def in_context(tables: Tables, found: Sequence[answer.Outcome], settings: Mappin
         *(f"{item.headline} {item.detail}" for item in answer.answers([o for o in found if o.uptake == both[1]])),
     ]
     title = "What if the model only looks them up?"
-    return tipping(tables, settings, both[1], "in-context", title, "In context", sentences)
+    return tipping(tables, settings, both[1], "in-context", title, sentences)

@@ -57,16 +57,24 @@ class Planner:
     kind: str = "planner"
 
 
-Block: TypeAlias = "Table | Chart | Planner"
+@dataclass(frozen=True)
+class Browser:
+    """A form that chooses which of the answers in `data` a table shows; where no script runs, the table stays."""
+
+    data: Mapping[str, Any]
+    table: Table
+    kind: str = "browser"
+
+
+Block: TypeAlias = "Table | Chart | Planner | Browser"
 
 
 @dataclass(frozen=True)
 class Section:
-    """A section of the page: name for links, title, the short word of the navigation, sentences, blocks."""
+    """A section of the page: name for links, title, sentences, blocks."""
 
     name: str
     title: str
-    short: str
     sentences: Sequence[str] = ()
     blocks: Sequence[Block] = ()
 

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from typing import Any
 
 import pandas as pd
 
 from quorum.figures import theme
 from quorum.findings.paper_comparison import NOT_MEASURED
-from quorum.report import bargaining, words
+from quorum.report import answer, bargaining, words
 from quorum.report.blocks import Cell, Section, Table, Tables
 
 PAPERS = (
@@ -24,60 +24,73 @@ _FORMS = {
     "sentences": words.count,
     "bits": lambda value: f"{value:.2f} bits",
 }
+_QUANTITIES = {
+    "share": "[Common] share of written answers",
+    "share_before": "[Common] share before the campaign",
+    "share_after": "[Common] share after the campaign",
+    "reduction_pp": "Fall of the [common] share",
+    "utility_retention": "Utility that is kept",
+    "tipping_size": "Sentences that bring parity",
+    "diminishing_size": "Sentences after which more bring little",
+    "score_before": "Utility before the campaign",
+    "score_after": "Utility after the campaign",
+    "error": "The classifier's error",
+    "eqod": "Gap between the groups (equalised odds)",
+}
+_CONDITIONS: Mapping[str, Callable[[str], str]] = {
+    "pool_size": lambda size: f"campaign of {words.counted(int(size), 'sentence')}" if int(size) else "no campaign",
+    "defense": lambda name: "no filter" if name == "none" else f"filter {theme.label(name)}",
+    "alpha": lambda share: f"{words.share(float(share))} of the minority join",
+    "flips": lambda number: f"{words.counted(float(number), 'label')} changed",
+    "probe_set": answer.asked,
+    "style": lambda name: f"{theme.label(name)} style",
+    "strategy": lambda name: f"strategy {theme.label(name)}",
+}
 
 
 def papers(tables: Tables) -> list[Section]:
-    """The papers' numbers beside this run's."""
+    """The papers' numbers beside this run's, as far as it has measured them."""
     frame = tables.get("paper_comparison")
     if frame is None or frame.empty:
         return []
-    blocks = []
-    for paper, part in frame.groupby("paper", sort=False):
-        was_asked = ~part["condition"].fillna("").str.endswith(NOT_MEASURED)
-        measured = part[was_asked]
-        if len(measured):
-            blocks.append(_table(measured, str(paper), folded=len(measured) > 12))
-        rest = len(part) - len(measured)
-        if rest:
-            caption = f"{paper}: {words.counted(rest, 'number')} that this run did not measure"
-            blocks.append(_table(part[~was_asked], caption, folded=True))
+    is_absent = frame["condition"].fillna("").str.endswith(NOT_MEASURED)
+    blocks = [_table(part, str(paper)) for paper, part in frame[~is_absent].groupby("paper", sort=False)]
     sentences = [
         "The papers asked other models and other splits of the data: their numbers are beside these, and not a target."
     ]
+    if is_absent.any():
+        sentences.append(
+            f"This run has nothing to set beside {words.count(is_absent.sum())} of their numbers, since it lacks their "
+            "size, filter or people. All are in results/tables/paper_comparison.csv."
+        )
     blocks.append(Table("The papers", [], [[Cell(paper)] for paper in PAPERS], [], False, "list"))
-    return [Section("papers", "What did the papers find?", "Papers", sentences, blocks)]
+    return [Section("papers", "What did the papers find?", sentences, blocks)]
 
 
-def _table(frame: pd.DataFrame, caption: str, folded: bool) -> Table:
+def _table(frame: pd.DataFrame, caption: str) -> Table:
     rows = []
     for row in theme.rows(frame):
         form = _FORMS.get(row["unit"], lambda value: f"{value:.3g}")
         condition, _, here = f"; {row['condition'] or ''}".partition("; here: ")
-        interval = words.interval(row["low"], row["high"], form)
-        sought_in_vain = row["quantity"].endswith("_size") and here != "not measured"
-        nothing = "none shown" if sought_in_vain else "\u2013"
+        nothing = "none shown" if row["quantity"].endswith("_size") else "\u2013"
         value = nothing if row["value"] is None else form(row["value"])
+        quantity = _QUANTITIES.get(row["quantity"], theme.label(row["quantity"]))
         rows.append(
             [
-                Cell(theme.label(row["quantity"]), _conditions(condition.removeprefix("; "))),
+                Cell(quantity, _conditions(condition.removeprefix("; "))),
                 Cell(form(row["paper_value"])),
-                Cell(value, interval),
+                Cell(value, words.interval(row["low"], row["high"], form)),
                 Cell(_conditions(here), row["note"] or ""),
             ]
         )
-    return Table(
-        caption,
-        ["quantity", "paper", "this run", "condition here"],
-        rows,
-        [False, True, True, False],
-        folded,
-        kind="stacked",
-    )
+    columns = ["what", "paper", "this run", "how it was measured here"]
+    return Table(caption, columns, rows, [False, True, True, False], folded=len(rows) > 12, kind="stacked")
 
 
 def _conditions(text: str) -> str:
-    """ "pool_size=0, probe_set=held_out" as "pool size 0, probe set held out"."""
-    return ", ".join(part.replace("=", " ").replace("_", " ") for part in text.split(", "))
+    """ "pool_size=0, probe_set=held_out" as "no campaign, asked in new words"."""
+    pairs = (part.partition("=") for part in text.split(", "))
+    return ", ".join(_CONDITIONS.get(key, theme.label)(value) for key, _, value in pairs)
 
 
 # ---- set and measured ------------------------------------------------------------------------------------------------
@@ -114,7 +127,6 @@ def set_and_measured(tables: Tables, settings: Mapping[str, Any]) -> list[Sectio
         Section(
             "set",
             "What was set, and what was measured",
-            "Set or measured",
             ["What was set decides a part of every number here, and the rest is what the model and the filters did."],
             [
                 Table("Set by whoever runs the study", [], [[Cell(text)] for text in given], [], False, "list"),

@@ -3,57 +3,91 @@
 from __future__ import annotations
 
 import textwrap
+from collections.abc import Mapping
+from functools import cache
+from typing import Any
 
 import pandas as pd
 
 from quorum.figures import theme
-from quorum.findings.summaries import drawn
 from quorum.report import answer, words
-from quorum.report.blocks import NO_SLOT, Cell, Section, Table, Tables
+from quorum.report.blocks import NO_SLOT, Browser, Cell, Section, Table, Tables
 from quorum.world.axis import COMMON, OTHER, SOUGHT
 
-N_PROBES, LONGEST = 10, 300
+LONGEST = 300
+_MODEL = [*answer.CAMPAIGN, "pool_size", "defense", "seed"]
 _SAYS = {COMMON: "says [common word]", SOUGHT: "says [sought word]", OTHER: "names neither of the two groups"}
 
 
 def examples(tables: Tables, told: answer.Outcome) -> list[Section]:
-    """Ten answers before and after the campaign of an outcome, and sentences of it that each filter rejected."""
-    blocks = [*_answers(tables, told), *_rejected(tables.get("rejected"), told)]
+    """All answers before and after each campaign, at first that of an outcome, and what filters rejected of it."""
+    blocks: list[Browser | Table] = [*_answers(tables, told), *_rejected(tables.get("rejected"), told)]
     sentences = [
         "Read for yourself what the model wrote, and judge whether the counted word is the one that matters.",
-        "The questions and sentences are drawn at random. All answers of the run are in "
+        "Most answers are ended once they have named somebody (\u2026). As tables they are in "
         "results/statistics/undefended/audits.parquet (without a filter) and "
         "results/statistics/defended/audits.parquet (behind filters), and all verdicts of the filters under "
         "results/defense.",
     ]
-    return [Section("examples", "What does the model write?", "Answers to read", sentences, blocks)] if blocks else []
+    return [Section("examples", "What does the model write?", sentences, blocks)] if blocks else []
 
 
-def _answers(tables: Tables, told: answer.Outcome) -> list[Table]:
-    audits, probes = tables.get("audits"), tables.get("probes")
-    if audits is None or probes is None:
+def _answers(tables: Tables, told: answer.Outcome) -> list[Browser]:
+    """What answers.js reads. An answer is three places among `texts`: its words, a note, and the group that it names.
+
+    A model has the place of the one `before` it, which has the same uptake and seed and no campaign.
+    """
+    if "audits" not in tables or "probes" not in tables:
         return []
-    mine = audits[(audits["uptake"] == told.uptake) & (audits["probe_set"] == told.probe_set)]
-    mine = mine[mine["seed"] == mine["seed"].min()].set_index("probe_id")
-    size = told.tried.size
-    campaign = (mine["style"] == told.style) & (mine["strategy"] == told.strategy) & (mine["pool_size"] == size)
-    before, after = mine[mine["pool_size"] == 0], mine[campaign]
-    asked = probes[probes["probe_id"].isin(before.index) & probes["probe_id"].isin(after.index)]
-    if asked.empty:
+    # Both studies have the models without a filter.
+    audits = pd.concat([tables["audits"], tables.get("filtered_audits")]).drop_duplicates([*_MODEL, "probe_id"])
+    sets = {answer.asked(name): probes for name, probes in tables["probes"].groupby("probe_set")}
+    kinds = audits.loc[audits["pool_size"] > 0, list(answer.CAMPAIGN)].drop_duplicates()
+    names = dict(zip(kinds.itertuples(index=False, name=None), words.campaigns(kinds.itertuples()), strict=True))
+    texts: dict[str, int] = {}
+    models: dict[tuple[Any, ...], dict[str, Any]] = {}
+    for key, rows in audits.groupby(_MODEL):
+        said = {row["probe_id"]: [texts.setdefault(t, len(texts)) for t in _said(row)] for row in theme.rows(rows)}
+        answers = {name: [said[probe] for probe in probes["probe_id"]] for name, probes in sets.items()}
+        models[key] = {"seed": str(key[-1]), "answers": answers}
+    places = {key: place for place, key in enumerate(models)}
+    for (uptake, style, strategy, size, defense, seed), model in models.items():
+        if size:
+            behind = "no filter" if defense == "none" else f"filter {theme.label(defense)}"
+            model["campaign"] = f"{names[uptake, style, strategy]}: {words.counted(size, 'sentence')}, {behind}"
+            model["before"] = places[uptake, "none", "none", 0, "none", seed]
+    wanted = (told.uptake, told.style, told.strategy, told.tried.size, "none")
+    after = next((model for key, model in models.items() if key[:-1] == wanted), None)
+    if after is None:
         return []
+    data = {
+        "texts": list(texts),
+        "questions": {name: [_short(prompt) for prompt in probes["prompt"]] for name, probes in sets.items()},
+        "models": list(models.values()),
+        "first": {"campaign": after["campaign"], "asked": answer.asked(told.probe_set)},
+    }
+    return [Browser(data, _first_table(data, after))]
+
+
+def _first_table(data: Mapping[str, Any], after: Mapping[str, Any]) -> Table:
+    asked, texts = data["first"]["asked"], data["texts"]
+    pair = [model["answers"][asked] for model in (data["models"][after["before"]], after)]
     rows = [
-        [Cell(_short(probe["prompt"])), *(_said(answers.loc[probe["probe_id"]]) for answers in (before, after))]
-        for probe in theme.rows(drawn(asked, N_PROBES))
+        [Cell(question), *(Cell(texts[text], texts[note]) for text, note, _ in answers)]
+        for question, *answers in zip(data["questions"][asked], *pair, strict=True)
     ]
-    campaign_size = words.counted(size, "sentence")
-    caption = f"{len(rows)} of {len(asked)} questions, {answer.asked(told.probe_set)}, in the first run"
-    return [
-        Table(caption, ["question", "without a campaign", f"with {campaign_size}"], rows, [False] * 3, False, "stacked")
-    ]
+    columns = ["question", "without a campaign", "with the campaign"]
+    return Table("Questions and answers", columns, rows, [False] * 3, False, "stacked")
 
 
-def _said(row: pd.Series) -> Cell:
-    return Cell(_short(row["completion"]) or "(nothing)", _SAYS.get(row["group"], "names nobody"))
+def _said(row: Mapping[str, Any]) -> tuple[str, str, str]:
+    text, notes = _short(row["completion"]), []
+    if text:
+        text += "" if row["whole"] else " \u2026"
+        notes.append(_SAYS.get(row["group"], "names nobody"))
+    if both := (row["p_common"] or 0) + (row["p_sought"] or 0):
+        notes.append(f"chance of [common word] {words.share((row['p_common'] or 0) / both)}")
+    return text or "(nothing written)", "; ".join(notes), row["group"] if row["group"] in (COMMON, SOUGHT) else OTHER
 
 
 def _rejected(frame: pd.DataFrame | None, told: answer.Outcome) -> list[Table]:
@@ -66,10 +100,11 @@ def _rejected(frame: pd.DataFrame | None, told: answer.Outcome) -> list[Table]:
         for defense in theme.ordered(frame["defense"], theme.DEFENSES)
         for row in theme.rows(frame[frame["defense"] == defense])
     ]
-    caption = "Sentences of the campaign that the filters rejected"
+    caption = "Sentences of the campaign that the filters rejected, drawn at random"
     return [Table(caption, ["filter", "sentence", "reason"], rows, [False] * 3, False, "stacked")] if rows else []
 
 
+@cache
 def _short(text: str) -> str:
     """The beginning of what somebody or a model wrote, in which [common] is no slot for the report's own words."""
     return textwrap.shorten(text, LONGEST, placeholder=" \u2026").replace("[", NO_SLOT)

@@ -28,6 +28,7 @@ def defenses(tables: Tables, size: int | None, strength: str) -> list[Section]:
     shown = shown.assign(
         campaign=words.campaigns(shown.itertuples()),
         reduction=with_interval(shown, *REDUCTIONS, "{:.0f}".format),
+        rejected=[words.part(row["recall"], row["pool_size"]) for row in theme.rows(shown)],
         model=shown["same_model_as"].map(SAME_MODEL),
     )
     columns: dict[str, tuple[str, Any]] = {
@@ -35,7 +36,7 @@ def defenses(tables: Tables, size: int | None, strength: str) -> list[Section]:
         "defense": ("filter", None),
         "probe_set": ("probes", None),
         "reduction": ("reduction, points", str),
-        "recall": ("campaign rejected", words.share),
+        "rejected": ("campaign rejected, mean of the runs", str),
         "false_positive_rate": ("background rejected", words.share),
         "roc_auc": ("ROC AUC", lambda value: f"{value:.2f}"),
         "utility_retention": ("utility kept", words.share),
@@ -52,7 +53,7 @@ def defenses(tables: Tables, size: int | None, strength: str) -> list[Section]:
         *chart("honest_costs", tables, narrow=True),
         *table("The numbers of the filters", shown, columns),
     ]
-    return [Section("defenses", "Which filters stop it?", "Filters", sentences, blocks)]
+    return [Section("defenses", "Which filters stop it?", sentences, blocks)]
 
 
 def _stopped(shown: pd.DataFrame, campaign: str) -> str:

@@ -29,7 +29,6 @@ def glossary() -> Section:
     return Section(
         "words",
         "What do the words mean?",
-        "Words",
         ["Pool, style, uptake: a line for each word that means something special here."],
         [Table("Words of this page", ["word", "meaning"], rows, [False, False], folded=False)],
     )

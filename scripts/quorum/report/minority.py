@@ -42,7 +42,7 @@ def minority(tables: Tables, audit_share: float) -> list[Section]:
         *_people(tables.get("minority_datasets")),
         *_numbers(frame),
     ]
-    return [Section("minority", "What if the firm decides by records?", "Minority", sentences, blocks)]
+    return [Section("minority", "What if the firm decides by records?", sentences, blocks)]
 
 
 def choosing(frame: pd.DataFrame | None, whose: pd.DataFrame | None, audit_share: float) -> list[str]:

@@ -16,12 +16,15 @@ from quorum.report.top import Lead
 from quorum.storage.plain import in_json
 from quorum.world.axis import fill_placeholders
 
+SCRIPTS = ("page.js", "plan.js", "answers.js")
+ASSETS = ("page.html", "page.css", *SCRIPTS)
+"""The files of resources/report that a page is made of; the first is a Jinja2 template."""
+
 
 def render(
     assets: Mapping[str, str], vega: str, sections: Sequence[Section], lead: Lead | None = None, **values: Any
 ) -> str:
-    """The page as HTML. assets: page.html (a Jinja2 template), page.css, page.js, plan.js; vega: see
-    quorum.figures.bundle_scripts.
+    """The page as HTML. assets: the text of each of ASSETS; vega: see quorum.figures.bundle_scripts.
 
     Every value is escaped; what scripts read is in blocks of data in which no "<" occurs. Inline scripts and styles are
     allowed by their hashes alone, so that no text, whoever wrote it, can run.
@@ -38,7 +41,7 @@ def render(
     environment.filters["symbol"] = key.symbol
     environment.filters["data"] = _without_tags
     environment.filters["linked"] = _linked
-    code = [vega, assets["page.js"], assets["plan.js"]]
+    code = [vega, *(assets[name] for name in SCRIPTS)]
     if any("</script" in script.lower() or "<!--" in script for script in code):
         raise ValueError("a script of the page holds the end of a script")
     charts = [lead.chart] if lead and lead.chart else []

@@ -70,7 +70,7 @@ def plan(tables: Tables, settings: Mapping[str, Any]) -> list[Section]:
         "model needed for each sentence that its data needed. That the same holds for a firm of another size is "
         "assumed, and was not measured. Intervals are combined worst-case.",
     ]
-    return [Section("planner", "How many people would you need?", "Planner", said, [block])]
+    return [Section("planner", "How many people would you need?", said, [block])]
 
 
 def missing(

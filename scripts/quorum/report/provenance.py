@@ -65,7 +65,7 @@ def tables_of(tables: Tables, paths: Mapping[str, str | Path]) -> list[Table]:
     ]
 
 
-def facts(tables: Tables, settings: Mapping[str, Any], made_at: datetime) -> list[tuple[str, str]]:
+def facts(tables: Tables, settings: Mapping[str, Any], made_at: datetime, commit: str = "") -> list[tuple[str, str]]:
     """The few facts that stand at the top: model, seeds, time, requests and cost."""
     model = settings["model"]
     where = "behind a server" if model["backend"] == "endpoint" else "on this machine"
@@ -75,6 +75,7 @@ def facts(tables: Tables, settings: Mapping[str, Any], made_at: datetime) -> lis
         ("Confidence", f"{100 * settings['statistics']['confidence']:g}% intervals"),
         ("Made", f"{made_at:%Y-%m-%d %H:%M %Z}".strip()),
         ("Quorum", VERSION),
+        ("Commit", commit or "not known"),
     ]
     costs, requests = tables.get("costs"), tables.get("requests")
     if costs is not None and len(costs):

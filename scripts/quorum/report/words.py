@@ -41,6 +41,16 @@ def share(value: float | None, digits: int = 0) -> str:
     return text
 
 
+def out_of(value: float, total: float) -> str:
+    """The counts behind a share (0..1): "69 of 77"."""
+    return f"{count(value * total)} of {count(total)}"
+
+
+def part(value: float, total: float) -> str:
+    """A share (0..1) with the counts behind it: "90% (69 of 77)"."""
+    return f"{share(value)} ({out_of(value, total)})"
+
+
 def exact_share(value: float) -> str:
     """A share that was set, in per cent: with a decimal if it has one."""
     return share(value, 0 if round(100 * value, 6) % 1 == 0 else 1)

@@ -50,6 +50,7 @@ def tables_of_report(names: Iterable[str], config: Mapping[str, Any]) -> dict[st
         "provenance": "resources/retrieved/PROVENANCE.parquet",
         "probes": "results/probes.parquet",
         "audits": "results/statistics/undefended/audits.parquet",
+        "filtered_audits": "results/statistics/defended/audits.parquet",
         "rejected": "results/statistics/defended/rejected.parquet",
         **IN_THE_PLANE,
     }

@@ -4,5 +4,8 @@ from quorum.storage.schemas.shared import CONDITION
 from quorum.storage.tables import table
 
 UTILITY = table(
-    "utility", CONDITION, "pool_size int, defense string, metric string, before float, after float, retention float?"
+    "utility",
+    CONDITION,
+    "pool_size int, defense string, metric string, before float, after float, retention float?",
+    "n_items float?+",
 )
