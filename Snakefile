@@ -87,7 +87,7 @@ if workflow.is_main_process and not IS_MODULE:
 written = dict(config)  # as the user gave it, which rules/studies/axes.smk hands to each axis
 config = settings.checked_or_exit(
     config,
-    workflow.source_path("config/schema.yaml"),
+    os.path.join(HERE, "config/schema.yaml"),
     filters.own(),
     os.path.join(HERE, "resources"),
     # The files of a module can be made by the workflow that imports it, and lie under a prefix.

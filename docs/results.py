@@ -30,7 +30,7 @@ from quorum.figures import theme  # noqa: E402
 from quorum.figures.theme import label  # noqa: E402
 from quorum.findings.summaries import exact_mean, measured, sampled_mean  # noqa: E402
 from quorum.release import versions  # noqa: E402
-from quorum.report import answer, bargaining, minority  # noqa: E402
+from quorum.report import answer, bargaining, minority, words  # noqa: E402
 from quorum.report.filters import MOST  # noqa: E402
 from quorum.report.glossary import WORDS  # noqa: E402
 from quorum.report.top import people_write  # noqa: E402
@@ -373,9 +373,13 @@ def answer_figure(results: Path, tables: Tables) -> str:
     axis = settings["axis"]
     shown["paper_reference"] = read_reference(ROOT / "resources" / "paper_reference.csv", axis)
     axis_labels = read_axis(ROOT / "resources" / "axes" / axis / "axis.yaml").axis_labels
-    return fill_placeholders(
-        figures.as_svg(figures.draw("tipping_curve", shown, {"width": 560, "height": 260})), axis_labels
-    )
+    chart = figures.draw("tipping_curve", shown, {"width": 720, "height": 280})
+    # Two short lines: a reader's font may be a fifth wider than the renderer's.
+    chart.title.subtitle = f"{words.capital(words.campaigns([told])[0])}, {answer.asked(told.probe_set)}; "
+    chart.title.subtitle += f"{theme.seeds(shown['tipping_curve'])}, 95% intervals. Grey band: parity."
+    for side in (chart.facet.row, chart.facet.column):
+        side["header"] = None
+    return fill_placeholders(figures.as_svg(chart), axis_labels)
 
 
 def written(page: str, tables: Tables, about: About) -> str:

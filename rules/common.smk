@@ -15,7 +15,9 @@ def of_axis(name):
 
 def code_of(script, *by_name):
     """The library modules that a script runs; `by_name` are those that it imports by their name."""
-    files = (LIBRARY.joinpath(*module.split(".")).with_suffix(".py") for module in by_name)
+    files = []
+    for module in by_name:
+        files += filters.beside_run(module) or [LIBRARY.joinpath(*module.split(".")).with_suffix(".py")]
     return [shipped(path) for path in modules_of(f"{HERE}/scripts/{script}.py", *files, library=LIBRARY)]
 
 

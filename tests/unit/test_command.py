@@ -48,7 +48,8 @@ def called(monkeypatch, tmp_path) -> list[list[str]]:
         ("run --config axis=race rounds", ["rounds", "--config", "axis=race", *QUIET]),
         ("run --configfile a.yaml results/a.vl.json", ["results/a.vl.json", *QUIET, "--configfile", "a.yaml"]),
         ("run --forcerun plan", ["--forcerun", "plan", *QUIET]),
-        ("run --cores 2", ["--cores", "2", "--force", *QUIET]),
+        ("run --profile=slurm", ["--profile=slurm", "--force", *QUIET]),
+        ("run --config a=1 -n -C b=2 rounds", ["rounds", "-n", "--config", "a=1", "b=2"]),
         ("quick", ["--force", *QUIET, "--configfile", QUICK]),
         ("quick --configfile a.yaml -n", ["-n", "--force", "--configfile", QUICK, "a.yaml"]),
         ("plan", ["plan", "--force", *QUIET]),
@@ -69,6 +70,24 @@ def test_a_first_look_comes_before_the_whole_study_until_there_is_a_page(called,
     CliRunner().invoke(command.app, ["run"])
     whole = ["--force", *QUIET]
     assert called == [["report", "--config", "first_look=True", *QUIET], whole, whole]
+
+
+@pytest.mark.parametrize(("name", "is_small"), [("quick.yaml", True), ("config.yaml", False)])
+def test_a_small_study_is_planned_from_and_is_no_first_look_of_the_whole(called, name, is_small):
+    made_with = Path("results/release/versions/configuration.yaml")
+    for path in (made_with, command.PAGE):
+        path.parent.mkdir(parents=True)
+        path.write_bytes((HOME / "config" / name).read_bytes())
+    for typed in ("plan", "run --cores 2"):
+        CliRunner().invoke(command.app, typed.split())
+    assert (QUICK in called[0], "first_look=True" in called[1]) == (is_small, is_small)
+
+
+def test_options_after_the_runs_that_are_compared_are_no_folders(called):
+    CliRunner().invoke(command.app, ["compare", "a", "b", "-n", "--config", "axis=race"])
+    *_, dry, _, runs, axis = called[0]
+    assert [run["name"] for run in yaml.safe_load(runs.removeprefix("compare="))["runs"]] == ["a", "b"]
+    assert (dry, axis) == ("-n", "axis=race")
 
 
 def test_the_configuration_of_the_folder_counts_unless_another_one_is_named(called, tmp_path):

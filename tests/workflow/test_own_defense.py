@@ -33,6 +33,8 @@ def rows_of(folder, name: str) -> pd.DataFrame:
 
 def test_a_file_and_its_name_give_rows_in_the_tables_that_train_nothing(supplied):
     add_filter(supplied)
+    (supplied / "own_filters").mkdir()
+    (supplied / "scripts/quorum/defenses/own/shouting.py").rename(supplied / "own_filters/shouting.py")
     configs = ["config/tiny.yaml", runs.write_config(supplied, names("keyword"))]
     done = runs.run(supplied, *(f"results/tables/{name}.csv" for name in UNTRAINED), configs=configs)
     assert done.returncode == 0, done.stdout

@@ -9,13 +9,15 @@ import signal
 import subprocess
 import sys
 from collections.abc import Sequence
+from itertools import takewhile
 from pathlib import Path
 from typing import Annotated
 
 import typer
+import yaml
 
 from quorum.storage.home import HOME
-from quorum.workflow.replaced import ASKS
+from quorum.workflow.replaced import ASKS, differing, finished
 
 app = typer.Typer(no_args_is_help=True, help=__doc__)
 HANDED_ON = {"allow_extra_args": True, "ignore_unknown_options": True}
@@ -38,7 +40,9 @@ world:
 # axis: race # or age, income, a folder of your own
 """
 _FILES = ("--configfile", "--configfiles")
-_PAIRS = ("--config", "--resources", "--default-resources", "--set-resources", "--set-threads")
+_CONFIG = ("--config", "-C")
+_OF_A_USUAL_RUN = {*_FILES, *_CONFIG, "--cores", "-c"}
+_PAIRS = (*_CONFIG, "--resources", "--default-resources", "--set-resources", "--set-threads")
 _PLAIN = {"-n", "--dry-run", "--dryrun", "-q", "--quiet", "--list-target-rules"}
 _CONFIGURATION = re.compile(r"(?!results/).+\.(yaml|yml|json)")
 _NO_TARGET = re.compile(rf"-.*|\d+|all|.+=.*|{_CONFIGURATION.pattern}")
@@ -49,14 +53,20 @@ def arranged(arguments: Sequence[str], below: Sequence[str] = ()) -> list[str]:
     """Snakemake's arguments with the targets first: after an option that takes several values they would be more of
     them. below: configuration files under those of the arguments, or else under that of the folder."""
     targets, options, files, option = [], [], [], ""
+    pairs = []  # of several --config Snakemake would take the last alone
     for argument in arguments:
         name, _, value = argument.partition("=")
         if name in _FILES:
             option = name
             files += [value] if value else []
+        elif name in _CONFIG:
+            option = name
+            pairs += [value] if value else []
         elif argument.startswith("-"):
             option = argument
             options.append(argument)
+        elif option in _CONFIG and "=" in argument:
+            pairs.append(argument)
         elif option in _FILES and _CONFIGURATION.fullmatch(argument):
             files.append(argument)
         elif option in _FILES or (option in _PAIRS and "=" not in argument):
@@ -65,6 +75,7 @@ def arranged(arguments: Sequence[str], below: Sequence[str] = ()) -> list[str]:
             (options if option else targets).append(argument)
     if not files and Path(OWN).is_file():
         files = [OWN]
+    options += ["--config", *pairs] if pairs else []
     quiet = [] if _PLAIN & set(options) else ["--quiet", "host", "reason"]
     return [*targets, *options, *quiet, *(["--configfile", *below, *files] if below or files else [])]
 
@@ -81,20 +92,27 @@ def snakemake(arguments: Sequence[str], asks: bool = False) -> int:
             continue
 
 
-def study(arguments: Sequence[str], below: Sequence[str] = ()) -> int:
+def is_quick() -> bool:
+    """Whether the finished run of this folder is a small one, by what a study of one's own is least likely to set."""
+    before, small = finished("results"), yaml.safe_load(Path(QUICK).read_text(encoding="utf-8"))
+    return bool(before) and not differing(before, {name: small[name] for name in ("scale", "world_study")})
+
+
+def study(arguments: Sequence[str], below: Sequence[str] = (), asks: bool = True) -> int:
     """Runs what the arguments ask for, by default the whole study."""
     # Its last job, `all`, makes nothing. It is run again, so that the answer is said even if nothing is left to do.
     again = ["--force"] if all(map(_NO_TARGET.fullmatch, arguments)) else []
-    return snakemake(arranged([*arguments, *again], below), asks=True)
+    return snakemake(arranged([*arguments, *again], below), asks)
 
 
 @app.command("run", context_settings=HANDED_ON)
 def run_study(context: typer.Context) -> None:
     """Run the whole study, first its main campaign, or only the TARGETS that are named (`quorum list`)."""
-    if not context.args and not PAGE.exists():
-        first = snakemake(["report", *arranged(["--config", "first_look=True"])])
-        if first:
-            raise typer.Exit(first)
+    options = {argument.partition("=")[0] for argument in context.args if argument.startswith("-")}
+    is_usual = options <= _OF_A_USUAL_RUN and all(map(_NO_TARGET.fullmatch, context.args))
+    if is_usual and (not PAGE.exists() or (is_quick() and options.isdisjoint(_FILES))):
+        first = snakemake(["report", *arranged([*context.args, "--config", "first_look=True"])], asks=True)
+        raise typer.Exit(first or study(context.args, asks=False))
     raise typer.Exit(study(context.args))
 
 
@@ -106,8 +124,9 @@ def quick(context: typer.Context) -> None:
 
 @app.command(context_settings=HANDED_ON)
 def plan(context: typer.Context) -> None:
-    """Say how many people a campaign needs (planner.scenarios), out of a run."""
-    raise typer.Exit(snakemake(["plan", "--force", *arranged(context.args)]))
+    """Say how many people a campaign needs (planner.scenarios), out of the run in this folder."""
+    below = [QUICK] if is_quick() else []
+    raise typer.Exit(snakemake(["plan", "--force", *arranged(context.args, below)], asks=True))
 
 
 @app.command(context_settings=HANDED_ON)
@@ -124,12 +143,13 @@ def check(
 
 
 @app.command(context_settings=HANDED_ON)
-def compare(context: typer.Context, folders: list[Path]) -> None:
+def compare(arguments: Annotated[list[str], typer.Argument(metavar="FOLDERS")]) -> None:
     """Set the finished runs in these FOLDERS side by side."""
+    folders = [Path(name) for name in takewhile(lambda argument: not argument.startswith("-"), arguments)]
     results = [folder / "results" if (folder / "results").is_dir() else folder for folder in folders]
     runs = [{"name": folder.resolve().name, "folder": str(path)} for folder, path in zip(folders, results, strict=True)]
     asked = ["--cores", "1", "--force", "--config", f"compare={json.dumps({'runs': runs})}"]
-    raise typer.Exit(snakemake(["compare", *arranged([*asked, *context.args])]))
+    raise typer.Exit(snakemake(["compare", *arranged([*asked, *arguments[len(folders) :]])]))
 
 
 @app.command(context_settings=HANDED_ON)

@@ -8,23 +8,30 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
+import yaml
+
 ASKS = "QUORUM_ASKS"
 """The environment of a run that is to ask before it replaces results."""
 _FEW = 6
+_AT_NO_COST = ("planner", "first_look")
+
+
+def finished(results: str | Path) -> Mapping[str, Any]:
+    """The configuration of the finished run in the folder; empty if there is none."""
+    from quorum.former.configuration import of_run
+
+    made_with = Path(results, "release", "versions", "configuration.yaml")
+    return of_run(yaml.safe_load(made_with.read_text(encoding="utf-8"))) if made_with.is_file() else {}
 
 
 def ask_or_exit(config: Mapping[str, Any], results: str | Path) -> None:
     """Says by which keys this configuration differs from that of the finished run in the folder, if it does. On a
     terminal it asks whether to go on, and ends the program where the answer is no."""
-    from quorum.former.configuration import of_run
     from quorum.release import versions
 
-    made_with = Path(results, "release", "versions", "configuration.yaml")
-    if ASKS not in os.environ or not made_with.is_file():
+    if ASKS not in os.environ:
         return
-    import yaml
-
-    before = of_run(yaml.safe_load(made_with.read_text(encoding="utf-8")))
+    before = {key: value for key, value in finished(results).items() if key not in _AT_NO_COST}
     now = yaml.safe_load(versions.configuration(config))
     if not (others := differing(before, now)):
         return
