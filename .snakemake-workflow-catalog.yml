@@ -1,7 +1,7 @@
 # What the catalog of Snakemake workflows shows (https://snakemake.github.io/snakemake-workflow-catalog).
 usage:
   mandatory-flags:
-    desc: none; install the packages of requirements.txt first, since the study runs in one environment
+    desc: none; first pip install git+ADDRESS of this repository, into the environment of Snakemake
     flags: ""
   software-stack-deployment:
     conda: false

@@ -1,6 +1,18 @@
 # What every run does unless the command line says otherwise. Snakemake finds this file by itself, since it lies in
 # profiles/default beside the Snakefile. Nothing in it changes a result.
 
+# Snakemake reads configuration files before the Snakefile. What is wrong with them is said here, in words.
+__use_yte__: true
+
+# Run by Snakemake as it reads this file.
+__definitions__:
+  - |
+    import contextlib, os, sys
+    sys.path.append("scripts")
+    with contextlib.suppress(ImportError):  # of a run in another folder
+        from quorum.workflow.config_files import check_command_or_exit
+        check_command_or_exit(sys.argv[1:])
+
 # As many jobs at a time as the machine has cores. --cores 2 on the command line leaves the others to somebody else.
 cores: all
 
@@ -8,7 +20,8 @@ cores: all
 rerun-incomplete: true
 
 # A run holds a lock of its own (onstart in rules/running.smk), which ends with it. Snakemake's stays after a kill -9.
-nolock: true
+# Of a module Snakemake runs no onstart: where snakedeploy has copied this file, its own lock has to stay.
+nolock: ?not os.path.exists("workflow/Snakefile")
 
 # One failed job does not stop the others that do not need it: a night's run ends with all that could be computed, and
 # still with an error.
@@ -39,15 +52,3 @@ default-resources:
   mem_mb: 2000
   runtime: 60
   disk_mb: 1000
-
-# Snakemake reads configuration files before the Snakefile. What is wrong with them is said here, in words.
-__use_yte__: true
-
-# Run by Snakemake as it reads this file.
-__definitions__:
-  - |
-    import contextlib, sys
-    sys.path.append("scripts")
-    with contextlib.suppress(ImportError):  # of a run in another folder
-        from quorum.workflow.config_files import check_command_or_exit
-        check_command_or_exit(sys.argv[1:])
