@@ -944,7 +944,7 @@ properties:
         default: 0.5
       successor_folder:
         description: >-
-          Folder of a newer base model, which takes the first one's place in some round (docs/rounds.md). Empty: none
+          Folder of a newer base model, which takes the first one's place in some round (docs/studies.md). Empty: none
           does.
         type: string
         default: ""

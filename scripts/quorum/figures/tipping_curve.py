@@ -62,7 +62,7 @@ def draw(tables: Tables, style: Style) -> Any:
         labelFlush=False,
     )
     y = charts.shares(alt.Y, "share", "[common] share", alt.Scale(domain=[-0.03, 1.08], nice=False))
-    legend = theme.legend(columns=2, symbolStrokeWidth=2)
+    legend = theme.legend(columns=2, symbolStrokeWidth=2, columnPadding=48)
     drawn_kinds = {row["kind"] for row in values}
     looks = {kind: look for kind, look in {decides: MAIN, beside: BESIDE, **LOOKS}.items() if kind in drawn_kinds}
     colour, fill, shape, dash = charts.mark_styles("kind", looks, legend, "color", "fill", "shape", "strokeDash")
