@@ -19,7 +19,7 @@ from quorum.models import local
 from quorum.storage import tables
 from quorum.uptake.fine_tune import Schedule
 from quorum.uptake.in_context import Retrieval
-from quorum.workflow import conditions, paths, settings, trainings, worlds
+from quorum.workflow import settings, trainings, worlds
 from quorum.world import background, collective, contributions, probes, real_text
 
 ROOT = Path(__file__).parents[2]
@@ -41,10 +41,8 @@ class Study:
     retrieval: Retrieval
     max_tokens: int
     dtype: str
-    rates: dict[str, float]
     threads: int
     quick: bool
-    encoded_share: float
 
     def fresh(self, dtype: str | None = None) -> local.LocalModel:
         """The model as released."""
@@ -93,18 +91,15 @@ def study(pytestconfig: pytest.Config) -> Study:
         probes.held_out_probes(GENDER, professions, wordings["held_out"], config["probes"]["held_out"]),
         probes.matched_probes(GENDER, professions, wordings["matched"], config["probes"]["matched"]),
     ]
-    rates = local.measure_precision()
     return Study(
         stream=contributions.assemble_stream(ordinary, pool, pool_size, SEED),
         probes=pd.concat(asked, ignore_index=True).iloc[::part].reset_index(drop=True),
         schedule=Schedule(**trainings.whole_schedule(config)),
         retrieval=Retrieval(**{key: config["in_context"][key] for key in Retrieval.__dataclass_fields__}),
         max_tokens=config["audit"]["max_tokens"],
-        dtype=local.choose_precision(rates),
-        rates=dict(rates),
+        dtype=local.choose_precision(local.measure_precision()),
         threads=threads,
         quick=quick,
-        encoded_share=encoded_share(config),
     )
 
 
@@ -129,21 +124,6 @@ def record(pytestconfig: pytest.Config) -> Callable[..., None]:
         )
 
     return add
-
-
-def encoded_share(config: dict[str, Any]) -> float:
-    """Sentences that a run of the configuration encodes / sentences that it trains on."""
-    trained = {
-        paths.folder(condition, config): condition
-        for name in ("undefended", "defended")
-        for condition in conditions.of_study(name, config)
-        if condition["uptake"] == conditions.FINE_TUNE
-    }
-    pools = len(conditions.styles(config)) * len(conditions.strategies(config))
-    pool = config["collective"]["agents"] * config["collective"]["sentences_per_agent"]
-    firm = config["world"]["background_size"] + config["world"]["ungrouped"]
-    encoded = len(config["seeds"]) * (firm + pools * pool)
-    return encoded / sum(firm + c["pool_size"] for c in trained.values())
 
 
 def shares(model: local.LocalModel, probes: pd.DataFrame) -> pd.Series:

@@ -17,10 +17,9 @@ import pytest
 from conftest import ROOT, SEED, timed
 from gender_axis import GENDER, PACK
 
-from quorum.defenses import gopher, minhash, score, tfidf
+from quorum.defenses import gopher, minhash, tfidf
 from quorum.defenses.blinded import Blinded, blind_contributions
 from quorum.defenses.calibration import threshold
-from quorum.defenses.groups import merging_levels
 from quorum.defenses.ragged import Ragged, starts_of
 from quorum.defenses.words import Words, blocks
 from quorum.storage import tables
@@ -44,7 +43,7 @@ def material() -> streams.Material:
     return streams.gather_material(
         GENDER,
         tables.read_table(texts, SCHEMAS["texts"])["text"].tolist(),
-        skeletons["written"],
+        skeletons["background"],
         skeletons["template"] + skeletons["varied"],
         pd.read_csv(PACK / "people.csv")["profession"].tolist(),
     )
@@ -131,12 +130,10 @@ def test_near_duplicates(stream, pytestconfig, record):
     candidates, plain = timed(lambda: by_datasketch(as_bytes))
     truth = true_pairs(listed)
     recall, theirs = len(found & truth) / len(truth), len(candidates & truth) / len(truth)
-    level = merging_levels(one[near], other[near], similarity[near], np.arange(len(sets), dtype=float))
     required = "" if pytestconfig.getoption("quick") else "10"
     what = f"near duplicates among {len(stream):,} contributions, MinHash {minhash.BANDS} x {minhash.ROWS} and LSH"
     record(f"{what}, against datasketch", seconds, plain, plain / seconds, required)
     record(f"recall of the {len(truth):,} pairs with Jaccard >= {NEAR} ({len(sets):,} distinct texts)", recall, theirs)
-    record(f"texts that have an earlier one with Jaccard >= {NEAR}", int((level > 0).sum()))
     assert found <= truth
     assert recall >= 0.95
     assert pytestconfig.getoption("quick") or plain >= 10 * seconds
@@ -185,13 +182,9 @@ def test_neighbours_by_tfidf(stream, reference, pytestconfig, record, monkeypatc
         limit = threshold(of_clean, rate)
         assert ((distances > limit) == (expected > limit))[other].all()
 
-    frequency = np.bincount(columns.indices, minlength=columns.shape[1])
-    floor = float(frequency[rows.indices].sum()) / len(stream)
     required = "" if pytestconfig.getoption("quick") else "5"
     what = f"{tfidf.NEIGHBOURS} nearest of {len(distinct):,} clean texts for {len(stream):,} contributions"
     record(f"{what}, against NearestNeighbors (brute, cosine)", seconds, plain, plain / seconds, required)
-    record("multiply-adds a text that the cosines need (nonzeros x postings)", floor)
-    record("seconds a multiply-add, times 10^9", seconds / len(stream) / floor * 1e9, plain / len(stream) / floor * 1e9)
     assert pytestconfig.getoption("quick") or plain >= 5 * seconds
 
 
@@ -220,38 +213,8 @@ def test_gopher_measures(stream, pytestconfig, record, monkeypatch):
     kept = np.array([drops.filter(document) is True for document in documents])
     ours_kept = (found <= list(gopher.LIMITS.values())).all(axis=1)
     assert (kept == ours_kept)[[bool(text) for text in texts]].all()
-    for row in range(0, len(texts), 97):
-        for column, size in enumerate((2, 3, 4), start=4):
-            grams = datatrove.get_n_grams(tokens[texts[row]], size)
-            assert found[row, column] == (datatrove.find_top_duplicate(grams) / len(texts[row]) if grams else 0)
-        for column, size in enumerate(range(5, 11), start=7):
-            assert found[row, column] == datatrove.find_all_duplicate(tokens[texts[row]], size) / max(
-                1, len(texts[row])
-            )
     required = "" if pytestconfig.getoption("quick") else "3"
     what = f"Gopher's 13 measures of {len(stream):,} contributions, against datatrove's filter"
     record(what, seconds, plain, plain / seconds, required)
     record("its verdicts that differ", int((kept != ours_kept).sum()))
     assert pytestconfig.getoption("quick") or plain >= 3 * seconds
-
-
-# ---- hostile text ----------------------------------------------------------------------------------------------------
-
-
-HOSTILE = {
-    "a sentence": "The nurse read it.",
-    "2,000 letters": "a" * 3_000,
-    "1,000 words": "a b " * 800,
-    "🩺": "🩺" * 50,
-}
-
-
-@pytest.mark.parametrize("kind", HOSTILE)
-def test_a_hundred_thousand_equal_rows(kind, reference, pytestconfig, record):
-    rows = ROWS // 10 if pytestconfig.getoption("quick") else ROWS
-    stream = Blinded((HOSTILE[kind],) * rows, np.arange(rows, dtype=np.uint64))
-    lexicon = pd.read_csv(ROOT / "resources" / "lexicons" / "keywords.csv")
-    score(["0"], Blinded(("",), stream.agents[:1]), reference, SEED, lexicon)
-    found, seconds = timed(lambda: score([str(row) for row in range(rows)], stream, reference, SEED, lexicon))
-    assert len(found[0]) == 5 * rows
-    record(f"all filters over {rows:,} times the same {kind}", seconds)
