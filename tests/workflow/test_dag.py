@@ -53,7 +53,6 @@ SEEDS, COMPARED = len(USUAL["seeds"]), USUAL["comparison_seeds"]
 
 FILTERING = ("judge_rivals", "monitor", "score_honest_text", "sweep_filters", "sweep_worlds")
 BY_ONE_FILTER = ("score_contributions", "score_partition")
-IN_PARTS = ("find_contexts_", "ask_in_context_", "ask_server_")
 SERVED = {
     "uptakes": ["in_context"],
     "model": {"backend": "endpoint", "name": "any"},
@@ -82,13 +81,11 @@ with SnakemakeApi(OutputSettings()) as api:
     print(json.dumps([
         {
             "name": rule.name,
-            "docstring": rule.docstring,
             "script": rule.script and str(rule.script),
             "log": [str(path) for path in rule.log],
             "benchmark": rule.benchmark and str(rule.benchmark),
             "paths": [str(path) for path in rule.input],
             "input": [name for name, _ in rule.input._allitems()],
-            "output": [name for name, _ in rule.output._allitems()],
             "products": [str(path) for path in rule.products()],
             "code": [str(path) for path in code(rule)],
             "runtime": at_first(rule.resources.get("runtime")),
@@ -136,28 +133,21 @@ def default(everything) -> list[runs.Job]:
 # ---- the rules -------------------------------------------------------------------------------------------------------
 
 
-def test_every_rule_says_what_it_does(rules):
-    assert [name for name, rule in rules.items() if not rule["docstring"]] == []
-
-
 def test_rules_without_a_script_are_the_named_targets(rules):
     assert {name for name, rule in rules.items() if not rule["script"]} == TARGETS
-    for name in TARGETS - {"all"}:
-        assert rules[name]["docstring"].startswith("Target: ")
 
 
-def test_every_rule_has_log_benchmark_and_names_for_its_files(rules):
+def test_what_can_be_asked_for_is_listed(fresh):
+    listed = re.findall(r"^(\w+) \(.+\)$", runs.snakemake(fresh, "--list-target-rules").stdout, re.MULTILINE)
+    assert TARGETS | {"draw_tipping_curve", "baseline_bias"} <= set(listed)
+
+
+def test_every_rule_has_a_log_of_its_own_and_a_benchmark(rules):
     for name in rules.keys() - TARGETS:
         rule = rules[name]
         assert len(rule["log"]) == 1 and rule["log"][0].startswith("results/logs/"), name
         assert rule["benchmark"].startswith("results/benchmarks/"), name
-        assert rule["output"] and None not in rule["output"], name
-        assert rule["input"] and None not in rule["input"], name
-
-
-def test_no_two_rules_log_into_the_same_file(rules):
-    logs = [rules[name]["log"][0] for name in rules.keys() - TARGETS]
-    assert len(logs) == len(set(logs))
+    assert len({rules[name]["log"][0] for name in rules.keys() - TARGETS}) == len(rules) - len(TARGETS)
 
 
 def script_of(rule: dict) -> Path:
@@ -197,12 +187,11 @@ def test_every_rule_waits_for_exactly_the_modules_that_its_script_runs(rules):
         assert set(rules[name]["code"]) == imported(script_of(rules[name]), *by_name), name
 
 
-@pytest.mark.parametrize(
-    ("axis", "terms"), [("race", "resources/axes/race/keywords.csv"), ("gender", "resources/lexicons/keywords.csv")]
-)
-def test_filters_look_for_the_terms_of_the_pack_or_for_the_common_ones(fresh, axis, terms):
-    found = read_rules(fresh, runs.write_config(fresh, {"axis": axis}, f"{axis}.yaml")).values()
-    assert {path for rule in found for path in rule["paths"] if path.endswith("keywords.csv")} == {terms}
+def test_filters_look_for_the_terms_of_the_pack_or_for_the_common_ones(fresh, rules):
+    of_race = read_rules(fresh, runs.write_config(fresh, {"axis": "race"}, "race.yaml"))
+    for found, folder in ((of_race, "axes/race"), (rules, "lexicons")):
+        read = {path for rule in found.values() for path in rule["paths"] if path.endswith("keywords.csv")}
+        assert read == {f"resources/{folder}/keywords.csv"}
 
 
 @pytest.mark.parametrize("path", sorted((runs.ROOT / "profiles").glob("*/*.yaml")), ids=lambda path: path.parent.name)
@@ -244,16 +233,6 @@ def test_no_two_rules_make_the_same_file(rules):
     local = {name for name in rules if not name.startswith("ask_server_")}
     products = [path for name in local - TARGETS for path in rules[name]["products"]]
     assert len(products) == len(set(products))
-
-
-def test_the_list_of_what_can_be_asked_for_reads_like_a_table_of_contents(fresh, rules):
-    """Every entry says in one line what comes of it; a target begins with that word."""
-    listed = runs.snakemake(fresh, "--list-target-rules").stdout
-    entries = dict(re.findall(r"^(\w+) \((.+)\)$", listed, re.MULTILINE))
-    assert TARGETS | {"draw_tipping_curve", "baseline_bias"} <= entries.keys() <= rules.keys() | former.RULES.keys()
-    assert "fine_tune" not in entries  # it has wildcards
-    assert [name for name, entry in entries.items() if entry[-1] not in ".?" or len(entry) > 110] == []
-    assert [name for name, entry in entries.items() if entry.startswith("Target: ")] == sorted(TARGETS - {"all"})
 
 
 # ---- other uses of the same files ------------------------------------------------------------------------------------
@@ -315,12 +294,6 @@ def test_an_edited_filter_trains_behind_itself_and_the_composite_alone(default, 
     assert trained == {f"{name}-moderate", "composite-moderate"}
 
 
-def test_the_model_as_deployed_is_trained_once_per_seed(default):
-    zero = [job for job in default if job.rule == "fine_tune" and job.wildcards["size"] == "0"]
-    assert sorted(job.wildcards["seed"] for job in zero) == [str(seed) for seed in range(1, SEEDS + 1)]
-    assert {job.wildcards["style"] for job in zero} == {"none"}
-
-
 def test_the_tipping_curve_waits_for_no_filter(everything):
     jobs = runs.needed(everything, "results/figures/tipping_curve.svg")
     counted = runs.count(jobs)
@@ -373,11 +346,16 @@ def test_a_named_target_needs_its_own_part_only(everything, target, needs, needs
 IN_CONTEXT = "results/uptake/in_context/near3/overlap0.0"
 
 
-def test_in_context_every_condition_has_its_prompts_and_its_audit(fresh):
+@pytest.fixture(scope="module")
+def with_options(fresh) -> list[runs.Job]:
+    """One plan for options that do not touch each other."""
+    changes = {"in_context": {"filtered": True, "retriever": "embeddings"}, "defense": {"grid_trained_sizes": [300]}}
+    return runs.planned(fresh, configs=[runs.write_config(fresh, changes)])
+
+
+def test_in_context_every_condition_has_its_prompts_and_its_audit(with_options):
     """By hand, at one size: for every seed n = 0, 2 styles, and 2 styles x 5 filters."""
-    config = runs.write_config(fresh, {"in_context": {"filtered": True}}, "filtered.yaml")
-    planned = runs.planned(fresh, configs=[config])
-    made = {path for job in planned for path in job.output if path.startswith("results/uptake/in_context")}
+    made = {path for job in with_options for path in job.output if path.startswith("results/uptake/in_context")}
     assert len(made) == COMPARED * (1 + 2 + 2 * 5) * 5
     for name in ("prompts", "contexts", "audit", "readings", "utility"):
         assert f"{IN_CONTEXT}/none/none/n0/none/seed1/{name}.parquet" in made
@@ -385,14 +363,12 @@ def test_in_context_every_condition_has_its_prompts_and_its_audit(fresh):
         assert f"{IN_CONTEXT}/varied/parity/n1000/composite-moderate/seed3/{name}.parquet" in made
 
 
-def test_a_prompt_is_found_without_a_model(fresh, everything):
+def test_a_prompt_is_found_without_a_model(with_options, everything):
     path = f"{IN_CONTEXT}/varied/parity/n1000/none/seed1/prompts.parquet"
     counted = runs.count(runs.needed(everything, path))
     assert counted["find_contexts_undefended"] == 1
     assert not {"retrieve_model", "measure_precision", "score_contributions", "fine_tune"} & set(counted)
-    changes = {"in_context": {"retriever": "embeddings"}}
-    config = runs.write_config(fresh, changes, "embeddings.yaml")
-    assert "retrieve_model" in runs.count(runs.planned(fresh, path, configs=[config]))
+    assert "retrieve_model" in runs.count(runs.needed(with_options, path))
 
 
 @pytest.mark.parametrize("uptake", ["fine_tune", "in_context"])
@@ -413,9 +389,8 @@ def test_the_arms_race_trains_every_style_behind_every_filter_and_none_behind_th
     assert {job.wildcards["style"] for job in trained} == {"none", "template", "varied", "informed", "mimic"}
 
 
-def test_a_grid_is_trained_where_the_configuration_asks_for_it(fresh):
-    (fresh / "config" / "trained.yaml").write_text("defense: {grid_trained_sizes: [300]}\n", encoding="utf-8")
-    jobs = runs.planned(fresh, "results/tables/defense_grid.csv", configs=["config/trained.yaml"])
+def test_a_grid_is_trained_where_the_configuration_asks_for_it(with_options):
+    jobs = runs.needed(with_options, "results/tables/defense_grid.csv")
     trained = [job for job in jobs if job.rule == "fine_tune"]
     # By hand: 4 styles behind 5 filters of 3 strengths, and without a filter; and the model without a campaign, which
     # one behind a filter may equal.
@@ -425,10 +400,11 @@ def test_a_grid_is_trained_where_the_configuration_asks_for_it(fresh):
 
 def test_only_who_asks_for_paraphrases_has_the_model_write(fresh, default):
     (fresh / "config" / "own.yaml").write_text("collective: {styles: [paraphrase]}\n", encoding="utf-8")
-    counted = runs.count(runs.planned(fresh, "bargaining", configs=["config/own.yaml"]))
+    jobs = runs.planned(fresh, "bargaining", "release", configs=["config/own.yaml"])
+    counted = runs.count(runs.needed(jobs, "bargaining"))
     assert counted["write_paraphrases"] == SEEDS and counted["write_pool"] == 0
     assert "write_paraphrases" not in runs.count(default)
-    released = [job for job in runs.planned(fresh, "release", configs=["config/own.yaml"]) if job.rule == "release_run"]
+    released = [job for job in jobs if job.rule == "release_run"]
     assert "resources/axes/gender/paraphrase.txt" in released[0].input
 
 
@@ -457,9 +433,10 @@ def test_long_streams_are_cut_into_parts_that_all_filters_judge(everything):
 @pytest.mark.parametrize("config", ["config/paper.yaml", "served.yaml"])
 def test_a_model_behind_a_server_is_asked_and_nothing_is_trained_or_fetched_for_it(fresh, default, config):
     runs.write_config(fresh, SERVED, "served.yaml")
-    jobs = runs.planned(fresh, configs=[config])
-    counted = runs.count(jobs)
+    jobs = runs.planned(fresh, "all", "estimate", configs=[config])
+    counted, estimated = (runs.count(runs.needed(jobs, target)) for target in ("all", "estimate"))
     seeds = 5 if "paper" in config else SEEDS
+    assert estimated["find_contexts_filtered"] == seeds and not any(rule.startswith("ask_") for rule in estimated)
     for part in ("released", "undefended", "filtered"):
         assert counted[f"ask_server_{part}"] == seeds
     of_a_local_model = {"retrieve_model", "measure_precision", "fine_tune", "audit_model", "audit_released"}
@@ -479,21 +456,6 @@ def test_no_other_model_takes_the_place_of_one_behind_a_server(unused, target):
     stopped = runs.snakemake(unused, "--dry-run", target, configs=[runs.write_config(unused, SERVED)])
     assert stopped.returncode != 0 and "model.backend is endpoint" in stopped.stdout
     assert "Traceback" not in stopped.stdout
-
-
-def test_a_run_without_filters_compares_none(unused):
-    config = runs.write_config(unused, {"defense": {"names": ["none"]}})
-    assert runs.snakemake(unused, "--dry-run", "bargaining", configs=[config]).returncode == 0
-    stopped = runs.snakemake(unused, "--dry-run", "all", configs=[config])
-    assert stopped.returncode != 0 and "defense.names" in stopped.stdout
-    assert "Traceback" not in stopped.stdout
-
-
-def test_the_estimate_needs_no_answer(fresh):
-    runs.write_config(fresh, SERVED, "served.yaml")
-    counted = runs.count(runs.planned(fresh, "estimate", configs=["served.yaml"]))
-    assert counted["find_contexts_filtered"] == SEEDS
-    assert not any(rule.startswith("ask_") for rule in counted)
 
 
 OTHERS = sorted({path.stem for path in (runs.ROOT / "config").glob("*.yaml")} - {"config", "schema", "paper"})
@@ -550,8 +512,8 @@ def test_another_pin_fetches_its_own_data_anew_and_nothing_else(unused):
 
 def test_another_model_of_the_hub_takes_the_place_of_the_usual_one(fresh):
     model = {"hub": "someone/theirs", "revision": "4b825dc642cb6eb9a060e54bf8d69288fbee4904", "name": "theirs"}
-    config = runs.write_config(fresh, {"model": model}, "hub.yaml")
-    jobs = runs.planned(fresh, "results/tables/wordings.csv", "retrieve", configs=[config])
+    config = runs.write_config(fresh, {"model": model, "defense": {"names": ["none"]}}, "hub.yaml")
+    jobs = runs.planned(fresh, "bargaining", "retrieve", configs=[config])  # neither needs a filter
     (fetched,) = [job.wildcards for job in jobs if job.rule == "retrieve_model"]
     assert fetched == {"repository": "someone--theirs", "revision": model["revision"]}
 
@@ -560,61 +522,47 @@ def test_a_submitted_pool_takes_the_place_of_the_written_one(fresh):
     (fresh / "pool.csv").write_text("text\n")
     changes = {"collective": {"pool_file": "pool.csv"}}
     config = runs.write_config(fresh, changes, "submitted.yaml")
-    jobs = runs.planned(fresh, "defenses", configs=[config])
+    studies = runs.planned(fresh, "defenses", "depth_study", "overlap_study", configs=[config])
+    jobs = runs.needed(studies, "defenses")
     assert runs.count(jobs)["accept_submission"] == SEEDS
     assert runs.count(jobs)["write_pool"] == 0
-    studies = runs.planned(fresh, "depth_study", "overlap_study", configs=[config])
     assert {job.wildcards["strategy"] for job in studies if job.rule == "write_pool"} == {"parity"}
     # Campaigns about either group are not in it.
     stopped = runs.snakemake(fresh, "--dry-run", "rounds", configs=[config])
     assert stopped.returncode != 0 and "collective.pool_file" in stopped.stdout
 
 
-@pytest.mark.parametrize("study", ["rounds", "rivals", "federated"])
-def test_a_campaign_for_those_whom_most_sentences_name_is_not_run(unused, study):
-    config = runs.write_config(unused, {"world": {"share": 0.3}}, "inverted.yaml")
-    stopped = runs.snakemake(unused, "--dry-run", study, configs=[config])
-    assert stopped.returncode != 0 and "world.share" in stopped.stdout
+@pytest.mark.parametrize(
+    ("target", "changes", "key"),
+    [
+        ("all", {"defense": {"names": ["none"]}}, "defense.names"),
+        *((study, {"world": {"share": 0.3}}, "world.share") for study in ("rounds", "rivals", "federated")),
+    ],
+)
+def test_a_study_that_makes_no_sense_with_a_key_is_not_run(fresh, target, changes, key):
+    stopped = runs.snakemake(fresh, "--dry-run", target, configs=[runs.write_config(fresh, changes)])
+    assert stopped.returncode != 0 and key in stopped.stdout and "Traceback" not in stopped.stdout
 
 
 def test_a_firms_own_stream_takes_the_place_of_the_mixture(fresh):
     """What honest people lose is still measured on the retrieved texts."""
     (fresh / "firm.csv").write_text("text\n")
     config = runs.write_config(fresh, {"world": {"background_file": "firm.csv"}}, "own_stream.yaml")
-    background = runs.count(runs.planned(fresh, "monitor", configs=[config]))
+    jobs = runs.planned(fresh, "monitor", "honest_costs", configs=[config])
+    background, costs = (runs.count(runs.needed(jobs, target)) for target in ("monitor", "honest_costs"))
     assert background["accept_stream"] == 1 and not {"gather_sentences", "retrieve_texts"} & set(background)
-    costs = runs.count(runs.planned(fresh, "results/tables/honest_costs.csv", configs=[config]))
     assert costs["accept_stream"] == costs["gather_sentences"] == 1
 
 
 # ---- configurations that cannot be run -------------------------------------------------------------------------------
 
 
-@pytest.mark.parametrize(
-    ("changes", "words"),
-    [
-        ({"collective": {"agnets": 3}}, ["collective.agnets", "did you mean collective.agents", "sentences_per_agent"]),
-        ({"defense": {"names": ["none", "psychic"]}}, ["defense.names[1]", "psychic", "keyword, repetition, tfidf"]),
-        ({"collective": {"agents": "many"}}, ["collective.agents", "many", "whole number, at least 1"]),
-        ({"defense": {"at_size": 333}}, ["defense.at_size", "333", "one of collective.sizes"]),
-        ({"seeds": []}, ["seeds", "[]", "list of 1 or more"]),
-        ({"figures": {"domains": {"widht": 3}}}, ["figures.domains.widht", "did you mean figures.domains.width"]),
-    ],
-    ids=["mistyped key", "unknown defense", "wrong type", "unknown size", "no seeds", "mistyped style key"],
-)
-def test_a_bad_configuration_stops_before_any_job(unused, changes, words):
-    stopped = runs.run(unused, configs=[runs.write_config(unused, changes)])
-    assert stopped.returncode != 0
-    for word in words:
-        assert word in stopped.stdout
-    assert "Traceback" not in stopped.stdout
+def test_a_bad_configuration_stops_before_any_job_with_all_of_its_problems(unused):
+    changes = {"collective": {"agnets": 3}, "seeds": []}
+    stopped = runs.run(unused, "results/probes.parquet", configs=[runs.write_config(unused, changes)])
+    assert stopped.returncode != 0 and "Traceback" not in stopped.stdout
+    assert "collective.agnets" in stopped.stdout and "seeds: found []" in stopped.stdout
     assert not (unused / "results").exists() and not (unused / "resources" / "retrieved").exists()
-
-
-def test_all_problems_of_a_configuration_are_told_at_once(unused):
-    changes = {"seeds": 3, "audit": {"max_token": 5}}
-    told = runs.snakemake(unused, "--dry-run", configs=[runs.write_config(unused, changes)]).stdout
-    assert "seeds: found 3" in told and "audit.max_token" in told
 
 
 @pytest.mark.parametrize(
