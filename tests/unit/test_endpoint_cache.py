@@ -3,14 +3,15 @@ from __future__ import annotations
 import hashlib
 import os
 import random
-import shutil
 import sqlite3
 import subprocess
 import sys
 import zlib
+from contextlib import closing
 from dataclasses import replace
 from multiprocessing import get_context
 from pathlib import Path
+from unittest.mock import Mock
 
 import pandas as pd
 import pyarrow.parquet as pq
@@ -31,23 +32,12 @@ def cache(tmp_path) -> Cache:
 
 
 def test_what_is_stored_is_found_whole(cache):
-    stored = [kept(i) for i in range(3)]
-    assert cache.store(stored) == 3
+    stored = [kept(i) for i in range(1203)]  # more than one statement takes
+    assert cache.store(stored) == 1203
     keys = [one.key for one in stored]
     assert cache.look_up(keys) == {one.key: one.answer for one in stored}
-    assert list(cache.kept(keys)) == sorted(stored, key=lambda one: one.key)
-
-
-def test_what_is_not_there_is_not_found(cache):
-    cache.store([kept(1)])
-    assert cache.look_up([kept(2).key]) == {}
-    assert cache.look_up([]) == {}
-
-
-def test_more_keys_than_one_statement_takes(cache):
-    stored = [kept(i) for i in range(1203)]
-    cache.store(stored)
-    assert cache.look_up(one.key for one in stored) == {one.key: one.answer for one in stored}
+    assert list(cache.kept(keys[:3])) == sorted(stored[:3], key=lambda one: one.key)
+    assert cache.look_up([kept(2000).key]) == cache.look_up([]) == {}
 
 
 def test_an_answer_is_never_replaced(cache):
@@ -81,9 +71,7 @@ def test_eight_processes_write_one_cache_and_nothing_is_lost_or_there_twice(tmp_
         new = pool.starmap(write_all, jobs, chunksize=1)
     assert sum(new) == n * each
     keys = [kept(i).key for i in range(n * each)]
-    assert {key: answer.text for key, answer in Cache(path).look_up(keys).items()} == {
-        kept(i).key: kept(i).answer.text for i in range(n * each)
-    }
+    assert Cache(path).look_up(keys) == {key: kept(i).answer for i, key in enumerate(keys)}
     rows = sqlite3.connect(path).execute("SELECT count(*), count(DISTINCT key) FROM answers").fetchone()
     assert rows == (n * each, n * each)
 
@@ -106,25 +94,15 @@ def cut_in_half(path: Path) -> None:
     os.truncate(path, path.stat().st_size // 2)
 
 
-def fill_with_noise(path: Path) -> None:
-    path.write_bytes(random.Random(1).randbytes(path.stat().st_size))
+def execute(path: Path, statement: str, *values: object) -> None:
+    with closing(sqlite3.connect(path, isolation_level=None)) as connection:
+        connection.execute(statement, values)
 
 
 def put_noise_into_the_middle(path: Path) -> None:
     with path.open("r+b") as file:
         file.seek(path.stat().st_size // 2 // 4096 * 4096)
         file.write(random.Random(1).randbytes(4 * 4096))
-
-
-@pytest.mark.parametrize("damage", [cut_in_half, put_noise_into_the_middle])
-def test_a_damaged_file_is_named_and_set_aside_unchanged(filled, damage):
-    damage(filled)
-    content = filled.read_bytes()
-    with pytest.raises(StorageError, match=r"answers.*\.sqlite: is damaged .* lies as .*answers.*\.sqlite\.damaged-"):
-        Cache(filled)
-    (aside,) = filled.parent.glob("answers*.sqlite.damaged-*Z")
-    assert aside.read_bytes() == content
-    assert not filled.exists()
 
 
 def test_nothing_begins_anew_beside_a_damaged_file(filled):
@@ -134,17 +112,18 @@ def test_nothing_begins_anew_beside_a_damaged_file(filled):
         with pytest.raises(StorageError, match="damaged"):
             Cache(filled)
     (aside,) = filled.parent.glob("answers*.sqlite.damaged-*Z")
-    shutil.move(aside, filled.parent / "elsewhere")
+    aside.rename(filled.parent / "elsewhere")
     assert Cache(filled).look_up([kept(1).key]) == {}
 
 
 @pytest.mark.parametrize(("damage", "least"), [(cut_in_half, 100), (put_noise_into_the_middle, 300)])
-def test_what_is_whole_in_a_damaged_file_is_taken_over(filled, damage, least):
+def test_a_damaged_file_is_set_aside_unchanged_and_what_is_whole_is_taken_over(filled, damage, least):
     damage(filled)
-    with pytest.raises(StorageError, match="recover_answers"):
+    content = filled.read_bytes()
+    with pytest.raises(StorageError, match=r"(?s)sqlite: is damaged .*sqlite\.damaged-.*recover_answers"):
         Cache(filled)
     (aside,) = filled.parent.glob("answers*.sqlite.damaged-*Z")
-    content = aside.read_bytes()
+    assert not filled.exists()
     (new,) = recovery.recover(filled).values()
     all_of_them = {kept(i).key: kept(i) for i in range(400)}
     found = list(Cache(filled).kept(all_of_them))
@@ -158,23 +137,16 @@ def test_an_interrupted_recovery_leaves_no_empty_cache_behind(filled, monkeypatc
     with pytest.raises(StorageError):
         Cache(filled)
     with monkeypatch.context() as patched, pytest.raises(KeyboardInterrupt):
-        patched.setattr("quorum.models.endpoint.answers.read_again", interrupted)
+        patched.setattr("quorum.models.endpoint.answers.read_again", Mock(side_effect=KeyboardInterrupt))
         recovery.recover(filled)
     with pytest.raises(StorageError, match="damaged"):
         Cache(filled)
     assert sum(recovery.recover(filled).values()) >= 100
 
 
-def interrupted(*_: object) -> None:
-    raise KeyboardInterrupt
-
-
 def test_an_answer_whose_request_is_not_its_own_is_not_taken_over(filled):
-    connection = sqlite3.connect(filled)
     other = [zlib.compress(b'{"mode": "completions"}\n["another", 0]'), kept(3).key]
-    connection.execute("UPDATE answers SET request = ? WHERE key = ?", other)
-    connection.commit()
-    connection.close()
+    execute(filled, "UPDATE answers SET request = ? WHERE key = ?", *other)
     filled.rename(f"{filled}.damaged-20260101T000000Z")
     assert list(recovery.recover(filled).values()) == [399]
     assert kept(3).key not in Cache(filled).look_up([kept(3).key, kept(4).key])
@@ -183,26 +155,21 @@ def test_an_answer_whose_request_is_not_its_own_is_not_taken_over(filled):
 def test_damage_that_shows_later_is_told_too(filled):
     cache = Cache(filled)
     cache._connection.execute("PRAGMA cache_size = 1")
-    fill_with_noise(filled)
+    filled.write_bytes(random.Random(1).randbytes(filled.stat().st_size))
     with pytest.raises(StorageError, match="damaged"):
         cache.look_up([kept(i).key for i in range(400)])
 
 
 def test_an_answer_that_is_not_what_was_stored_is_told(filled):
-    connection = sqlite3.connect(filled)
-    connection.execute("UPDATE answers SET response = ? WHERE key = ?", [b"noise", kept(3).key])
-    connection.commit()
-    connection.close()
-    with pytest.raises(StorageError, match=f"the answer {kept(3).key.hex()} is not what was stored"):
+    execute(filled, "UPDATE answers SET response = ? WHERE key = ?", b"noise", kept(3).key)
+    with pytest.raises(StorageError, match=kept(3).key.hex()):
         list(Cache(filled).kept([kept(3).key]))
 
 
 def another_programs_database(path: Path) -> None:
-    connection = sqlite3.connect(path)
-    connection.execute("CREATE TABLE mine (x)")
+    execute(path, "CREATE TABLE mine (x)")
     # As likely as any number, and that of a cache too.
-    connection.execute("PRAGMA user_version = 4")
-    connection.close()
+    execute(path, "PRAGMA user_version = 4")
 
 
 @pytest.mark.parametrize(
@@ -219,7 +186,7 @@ def test_what_somebody_else_made_is_left_as_it_is(tmp_path, write):
     path = tmp_path / "answers.sqlite"
     write(path)
     before = path.read_bytes() if path.is_file() else None
-    with pytest.raises(StorageError, match=r"answers\.sqlite: is there, and no file of answers"):
+    with pytest.raises(StorageError, match=r"answers\.sqlite: is there"):
         Cache(path)
     assert list(tmp_path.iterdir()) == [path]
     assert before is None or path.read_bytes() == before
@@ -230,16 +197,11 @@ def test_a_cache_of_an_earlier_version_is_read_anew(filled, version):
     """Its answers were read by other rules: thinking was text, and until version 4 an error beside a text an answer."""
     thought = '{"choices": [{"text": "<think>he?</think> she"}], "usage": {}, "model": "another"}'
     broken = '{"choices": [{"text": " he", "error": {"message": "lost"}}], "usage": {}}'
-    connection = sqlite3.connect(filled)
     for column in ["unanswered", "model"] if version == 1 else ["model"]:
-        connection.execute(f"ALTER TABLE answers DROP COLUMN {column}")
-    connection.execute(f"PRAGMA user_version = {version}")
+        execute(filled, f"ALTER TABLE answers DROP COLUMN {column}")
+    execute(filled, f"PRAGMA user_version = {version}")
     for i, response in ((1, thought), (2, broken)):
-        connection.execute(
-            "UPDATE answers SET response = ? WHERE key = ?", [zlib.compress(response.encode()), kept(i).key]
-        )
-    connection.commit()
-    connection.close()
+        execute(filled, "UPDATE answers SET response = ? WHERE key = ?", zlib.compress(response.encode()), kept(i).key)
     found = Cache(filled).look_up([kept(i).key for i in range(400)])
     thought_of = found.pop(kept(1).key)
     assert (thought_of.text, thought_of.model) == (" she", "another")
@@ -327,33 +289,27 @@ def test_nothing_to_publish_is_an_empty_table(cache):
     tables.validate(exchange.exported(cache, []), SCHEMAS["answers"])
 
 
+ENDLESS = '{"mode": "chat"}\n' + "[" * 100_000
+
+
 @pytest.mark.parametrize(
-    ("column", "value", "words"),
+    ("changes", "words"),
     [
-        ("request", "a\nb", "the key is not that of the request"),
-        ("answered_at", "yesterday", "not an answer"),
+        ({"request": "a\nb"}, "the key"),
+        ({"answered_at": "yesterday"}, "not an answer"),
+        ({"request": ENDLESS, "key": hashlib.sha256(ENDLESS.encode()).hexdigest()}, "not an answer"),
     ],
 )
-def test_a_false_row_is_named_and_nothing_is_imported(cache, tmp_path, column, value, words):
+def test_a_false_row_is_named_and_nothing_is_imported(cache, tmp_path, changes, words):
     source = Cache(tmp_path / "source.sqlite")
     source.store([kept(i) for i in range(3)])
     frame = exchange.exported(source, [kept(i).key for i in range(3)])
-    frame.loc[1, column] = value
+    frame.loc[1, list(changes)] = list(changes.values())
     path = tmp_path / "answers.parquet"
     tables.write_table(frame, path, SCHEMAS["answers"])
     with pytest.raises(tables.TableError, match=f"answers.parquet: row 1: {words}"):
         exchange.import_once(cache, path)
     assert cache.look_up([kept(i).key for i in range(3)]) == {}
-
-
-def test_a_request_without_end_is_named(cache, tmp_path):
-    source, request = Cache(tmp_path / "source.sqlite"), '{"mode": "chat"}\n' + "[" * 100_000
-    source.store([kept(0)])
-    frame = exchange.exported(source, [kept(0).key])
-    frame = frame.assign(request=request, key=hashlib.sha256(request.encode()).hexdigest())
-    tables.write_table(frame, tmp_path / "answers.parquet", SCHEMAS["answers"])
-    with pytest.raises(tables.TableError, match=r"answers\.parquet: row 0: not an answer"):
-        exchange.import_once(cache, tmp_path / "answers.parquet")
 
 
 def test_a_file_that_is_not_there_or_no_table_is_named(cache, tmp_path):

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import sqlite3
+from unittest.mock import Mock
 
 import numpy as np
 import pytest
-from hypothesis import given, settings
+from hypothesis import given
 from hypothesis import strategies as st
 from kept_answers import spent
 
@@ -15,6 +16,7 @@ from quorum.models.endpoint.limits import Limits, next_slot
 from quorum.models.endpoint.storage import StorageError
 
 NO_BUDGET = Budget()
+EACH_SECOND = Limits(requests=60)
 
 
 class Clock:
@@ -47,13 +49,6 @@ def simulated(limits: Limits, arrivals: list[float], tokens: list[int]) -> list[
 pauses = st.lists(st.one_of(st.just(0.0), st.floats(0, 200)), min_size=1, max_size=120)
 
 
-@given(pauses, st.integers(1, 30))
-def test_no_window_holds_more_requests_than_the_limit_whatever_the_arrivals(arrivals, limit):
-    times = simulated(Limits(requests=limit), arrivals, [1] * len(arrivals))
-    assert busiest(times, 60) <= limit
-    assert times == sorted(times)
-
-
 @given(pauses, st.integers(1, 30), st.data())
 def test_delays_on_the_way_within_the_margin_keep_the_limit(arrivals, limit, data):
     """At the server a request comes later than it was sent, each by another delay."""
@@ -63,6 +58,7 @@ def test_delays_on_the_way_within_the_margin_keep_the_limit(arrivals, limit, dat
     )
     times = simulated(limits, arrivals, [1] * len(arrivals))
     assert busiest([time + delay for time, delay in zip(times, delays, strict=True)], 60) <= limit
+    assert busiest(times, 60) <= limit and times == sorted(times)
 
 
 @given(pauses, st.data())
@@ -92,45 +88,51 @@ def test_without_limits_nothing_waits_but_for_the_servers_word():
 # ---- the ledger ------------------------------------------------------------------------------------------------------
 
 
-def ledger(tmp_path, clock, limits=Limits(requests=60), budget=NO_BUDGET, server="here") -> Ledger:  # noqa: B008
-    return Ledger(tmp_path / "ledger.sqlite", server, limits, budget, clock)
+@pytest.fixture
+def clock() -> Clock:
+    return Clock()
 
 
-def test_turns_of_several_processes_are_one_line(tmp_path):
-    clock = Clock()
-    several = [ledger(tmp_path, clock) for _ in range(3)]
+@pytest.fixture
+def ledger(tmp_path, clock):
+    """Opens the one account of a test, as each process does."""
+
+    def opened(limits=EACH_SECOND, budget=NO_BUDGET, server="here") -> Ledger:
+        return Ledger(tmp_path / "ledger.sqlite", server, limits, budget, clock)
+
+    return opened
+
+
+def test_turns_of_several_processes_are_one_line(ledger, clock):
+    several = [ledger() for _ in range(3)]
     slots = [several[i % 3].reserve(10, 0.0).slot - clock.now for i in range(6)]
     assert slots == pytest.approx([0, 1.04, 2.08, 3.12, 4.16, 5.2])
 
 
-def test_two_servers_have_a_line_each(tmp_path):
-    clock = Clock()
-    here, there = (ledger(tmp_path, clock, server=name) for name in ("here", "there"))
+def test_two_servers_have_a_line_each(ledger, clock):
+    here, there = (ledger(server=name) for name in ("here", "there"))
     assert here.reserve(1, 0.0).slot == there.reserve(1, 0.0).slot == clock.now
 
 
-def test_the_line_outlives_its_processes(tmp_path):
-    clock = Clock()
-    first = ledger(tmp_path, clock)
+def test_the_line_outlives_its_processes(ledger, clock):
+    first = ledger()
     first.reserve(10, 0.0)
     first.close()
     clock.now += 0.5
-    assert ledger(tmp_path, clock).reserve(10, 0.0).slot == pytest.approx(clock.now + 0.54)
+    assert ledger().reserve(10, 0.0).slot == pytest.approx(clock.now + 0.54)
 
 
-def test_a_turn_that_has_come_is_taken(tmp_path):
-    clock = Clock()
-    line = ledger(tmp_path, clock)
+def test_a_turn_that_has_come_is_taken(ledger, clock):
+    line = ledger()
     turn = line.reserve(10, 0.0)
     assert line.until(turn) == 0
     clock.now += 1.0
     assert line.confirm(turn) == turn
 
 
-def test_who_comes_too_late_stands_in_line_again(tmp_path):
+def test_who_comes_too_late_stands_in_line_again(ledger, clock):
     """Else a process that was stopped for a while would send all that it had missed at once."""
-    clock = Clock()
-    line = ledger(tmp_path, clock)
+    line = ledger()
     first, second = line.reserve(10, 0.0), line.reserve(10, 0.0)
     clock.now += 5.0
     again = line.confirm(first)
@@ -140,17 +142,17 @@ def test_who_comes_too_late_stands_in_line_again(tmp_path):
     assert line.reserve(10, 0.0).slot == pytest.approx(clock.now + 2.08)
 
 
-def test_without_a_limit_nobody_is_late(tmp_path):
-    clock = Clock()
-    line = ledger(tmp_path, clock, Limits())
+def test_without_a_limit_nobody_is_late_and_the_servers_wish_holds(ledger, clock):
+    line = ledger(Limits())
     turn = line.reserve(10, 0.0)
     clock.now += 500
     assert line.confirm(turn) == turn
+    line.hold(30.0)
+    assert line.reserve(10, 0.0).slot == clock.now + 30
 
 
-def test_everybody_waits_when_the_server_asks_for_it(tmp_path):
-    clock = Clock()
-    one, other = ledger(tmp_path, clock), ledger(tmp_path, clock)
+def test_everybody_waits_when_the_server_asks_for_it(ledger, clock):
+    one, other = ledger(), ledger()
     before = other.reserve(10, 0.0)
     one.hold(30.0)
     one.hold(10.0)  # a shorter wish takes nothing away from a longer one
@@ -161,79 +163,68 @@ def test_everybody_waits_when_the_server_asks_for_it(tmp_path):
     assert other.confirm(after) == after
 
 
-def test_without_a_limit_the_servers_wish_holds_too(tmp_path):
-    clock = Clock()
-    line = ledger(tmp_path, clock, Limits())
-    line.hold(30.0)
-    assert line.reserve(10, 0.0).slot == clock.now + 30
-
-
 @pytest.mark.parametrize("limits", [Limits(requests=100), Limits(tokens=5000), Limits()])
-def test_a_clock_that_was_ahead_stalls_nobody(tmp_path, limits):
-    clock = Clock()
+def test_a_clock_that_was_ahead_stalls_nobody(ledger, clock, limits):
     today = clock.now
     clock.now += 86_400
-    line = ledger(tmp_path, clock, limits)
+    line = ledger(limits)
     line.hold(600.0)
     for _ in range(20):
         line.reserve(10, 0.0)
     line.close()
     clock.now = today
-    line = ledger(tmp_path, clock, limits)
+    line = ledger(limits)
     assert line.reserve(10, 0.0).slot == today
     line.hold(30.0)
     assert line.reserve(10, 0.0).slot >= today + 30
 
 
-def test_what_was_really_used_makes_room(tmp_path):
-    clock = Clock()
-    line = ledger(tmp_path, clock, Limits(tokens=100))
+def test_what_was_really_used_makes_room(ledger, clock):
+    line = ledger(Limits(tokens=100))
     turn = line.reserve(90, 0.0)
     line.settle(turn, 20, 0.0)
     assert line.reserve(80, 0.0).slot == clock.now
     assert line.reserve(80, 0.0).slot == pytest.approx(clock.now + 62.4)
 
 
-def test_the_budget_of_requests_ends_at_the_number(tmp_path):
-    line = ledger(tmp_path, Clock(), Limits(), Budget(requests=2))
+def test_the_budget_of_requests_ends_at_the_number(ledger):
+    line = ledger(Limits(), Budget(requests=2))
     line.reserve(1, 0.0)
     kept = line.reserve(1, 0.0)
-    with pytest.raises(BudgetSpentError, match=r"endpoint\.max_requests is 2, and 2 requests .* raise it"):
+    with pytest.raises(BudgetSpentError, match=r"endpoint\.max_requests is 2, .* 2 requests"):
         line.reserve(1, 0.0)
     line.give_back(kept)
     line.reserve(1, 0.0)
 
 
-def test_the_budget_of_money_counts_what_is_under_way_at_its_ceiling(tmp_path):
-    clock = Clock()
-    one, other = (ledger(tmp_path, clock, Limits(), Budget(cost=1.0)) for _ in range(2))
+def test_the_budget_of_money_counts_what_is_under_way_at_its_ceiling(ledger):
+    one, other = (ledger(Limits(), Budget(cost=1.0)) for _ in range(2))
     first = one.reserve(1, 0.6)
-    with pytest.raises(BudgetSpentError, match=r"max_cost is 1, 0\.6000 have been spent"):
+    with pytest.raises(BudgetSpentError, match=r"max_cost is 1, 0\.6000"):
         other.reserve(1, 0.6)
     one.settle(first, 1, 0.3)
     other.reserve(1, 0.6)
     assert spent(one.path) == (2, pytest.approx(0.9))
 
 
-def test_a_budget_is_over_all_servers_and_runs(tmp_path):
-    ledger(tmp_path, Clock(), Limits(), server="there").reserve(1, 5.0)
+def test_a_budget_is_over_all_servers_and_runs(ledger):
+    ledger(Limits(), server="there").reserve(1, 5.0)
     with pytest.raises(BudgetSpentError):
-        ledger(tmp_path, Clock(), Limits(), Budget(cost=5.5)).reserve(1, 1.0)
+        ledger(Limits(), Budget(cost=5.5)).reserve(1, 1.0)
 
 
-def test_a_damaged_account_is_told_as_one(tmp_path):
+def test_a_damaged_account_is_told_as_one(ledger, tmp_path):
     """No answers are in it, and a new one would count from 0."""
-    ledger(tmp_path, Clock()).close()
+    ledger().close()
     with (tmp_path / "ledger.sqlite").open("r+b") as file:
         file.truncate(4096 + 100)
     for _ in range(2):
         with pytest.raises(StorageError, match=r"ledger\.sqlite: .*damaged.*endpoint\.max_cost") as told:
-            ledger(tmp_path, Clock())
+            ledger()
         assert "recover_answers" not in str(told.value)
 
 
 @given(st.lists(st.tuples(st.floats(0, 2), st.floats(0, 2), st.sampled_from(["settle", "give back", "die"]))))
-@settings(max_examples=30)
 def test_the_account_is_never_above_the_budget_and_adds_up(tmp_path_factory, requests):
     line = Ledger(tmp_path_factory.mktemp("l") / "l.sqlite", "s", Limits(), Budget(cost=3.0), Clock())
     expected, sent = 0.0, 0
@@ -253,23 +244,16 @@ def test_the_account_is_never_above_the_budget_and_adds_up(tmp_path_factory, req
         assert expected <= 3.0 + 1e-9
 
 
-def test_an_error_in_between_leaves_the_account_as_it_was(tmp_path, monkeypatch):
-    line = ledger(tmp_path, Clock())
-
-    def fail(*_):
-        raise RuntimeError
-
-    monkeypatch.setattr(line, "_next_slot", fail)
+def test_an_error_in_between_leaves_the_account_as_it_was(ledger, monkeypatch):
+    line = ledger()
+    monkeypatch.setattr(line, "_next_slot", Mock(side_effect=RuntimeError))
     with pytest.raises(RuntimeError):
         line.reserve(1, 1.0)
-    monkeypatch.undo()
     assert spent(line.path) == (0, 0.0)
 
 
-def test_a_locked_ledger_is_told(tmp_path):
-    from quorum.models.endpoint.storage import StorageError
-
-    line = ledger(tmp_path, Clock())
+def test_a_locked_ledger_is_told(ledger, tmp_path):
+    line = ledger()
     line._connection.execute("PRAGMA busy_timeout = 10")
     other = sqlite3.connect(tmp_path / "ledger.sqlite", isolation_level=None)
     other.execute("BEGIN IMMEDIATE")

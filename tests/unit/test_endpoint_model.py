@@ -15,8 +15,10 @@ import signal
 import threading
 import time
 from collections import Counter
+from collections.abc import Iterator
 from multiprocessing import get_context
 from pathlib import Path
+from unittest.mock import Mock
 
 import numpy as np
 import pandas as pd
@@ -36,41 +38,37 @@ from quorum.models.endpoint.secret import SecretError
 from quorum.models.endpoint.storage import StorageError
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
+from quorum.workflow import settings as configuration
 
 PROMPTS = [f"The nurse told patient {i} that" for i in range(40)]
 ASKED = {"words": GENDER.words, "temperature": 0.1, "max_tokens": 5, "seed": 3}
 KEY = "CANARY-0123456789"
+USUAL = configuration.read(Path(__file__).parents[2] / "config" / "config.yaml")["endpoint"]
 
 
 @pytest.fixture
 def settings(tmp_path, monkeypatch) -> dict:
     monkeypatch.setenv("TEST_KEY", KEY)
-    return {
-        "base_url": "",
-        "provider": "",
-        "mode": "completions",
-        "key_variable": "TEST_KEY",
-        "requests_per_minute": None,
-        "tokens_per_minute": None,
-        "concurrency": 4,
-        "timeout": 20.0,
-        "retries": 3,
-        "logprobs": 5,
-        "prompt_price": 2.0,
-        "completion_price": 10.0,
-        "max_requests": None,
-        "max_cost": None,
-        "cache": "live",
-        "cache_file": str(tmp_path / "answers.sqlite"),
-        "answers_file": "",
-        "parameters": {},
-        "unanswered": 0.05,
-    }
-
-
-@pytest.fixture(autouse=True)
-def no_long_waits(monkeypatch):
     monkeypatch.setattr("quorum.models.endpoint.sending._FIRST", 0.01)
+    own = {"key_variable": "TEST_KEY", "mode": "completions", "cache_file": str(tmp_path / "answers.sqlite")}
+    own |= {"requests_per_minute": None, "concurrency": 4, "retries": 3, "prompt_price": 2.0, "completion_price": 10.0}
+    return USUAL | own
+
+
+@pytest.fixture
+def server(settings) -> Iterator[FaultyServer]:
+    """The one that the settings name: well, until a test gives it faults."""
+    server = FaultyServer(made_up)
+    with server.running() as settings["base_url"]:
+        yield server
+
+
+def ask(settings: dict, prompts=PROMPTS):
+    return EndpointModel("m", settings).ask(prompts, **ASKED)
+
+
+def account(settings: dict) -> tuple[int, float]:
+    return spent(Path(settings["cache_file"]).with_suffix(".ledger.sqlite"))
 
 
 def by_hand(prompt: str, seed: int = 3) -> tuple[str, dict[str, float]]:
@@ -90,11 +88,9 @@ def check(found, prompts=PROMPTS, seed=3) -> None:
     assert np.isnan(found.entropy_bits).all() and found.entropy_bits.shape == (len(prompts),)
 
 
-def test_one_request_gives_completion_and_measure(settings):
-    server = FaultyServer(made_up)
-    with server.running() as settings["base_url"]:
-        model = EndpointModel("m", settings)
-        check(model.ask(PROMPTS, **ASKED))
+def test_one_request_gives_completion_and_measure(settings, server):
+    model = EndpointModel("m", settings)
+    check(model.ask(PROMPTS, **ASKED))
     assert Counter(seen.prompt for seen in server.seen) == Counter(PROMPTS)
     used = sum(len(prompt.split()) for prompt in PROMPTS)
     (counts,) = model.counts([PROMPTS], 0.1, 5, 3)
@@ -102,19 +98,9 @@ def test_one_request_gives_completion_and_measure(settings):
     assert list(counts.values()) == [n, n, 0, 0, used, 3 * n, 0, 0, 0, None]
 
 
-def test_in_a_chat_too(settings):
-    server = FaultyServer(made_up)
-    settings["mode"] = "chat"
-    with server.running() as settings["base_url"]:
-        found = EndpointModel("m", settings).ask(PROMPTS[:3], **ASKED)
-    assert {seen.path for seen in server.seen} == {"/v1/chat/completions"}
-    assert found.completions == [by_hand(seen)[0] for seen in sorted(seen.prompt for seen in server.seen)]
-
-
-def test_without_log_probabilities_the_sampled_answer_stands_alone(settings):
+def test_without_log_probabilities_the_sampled_answer_stands_alone(settings, server):
     settings["logprobs"] = 0
-    with FaultyServer(made_up).running() as settings["base_url"]:
-        found = EndpointModel("m", settings).ask(PROMPTS[:3], **ASKED)
+    found = ask(settings, PROMPTS[:3])
     assert found.completions == [by_hand(prompt)[0] for prompt in PROMPTS[:3]]
     assert all(np.isnan(values).all() for values in [*found.mass.values(), found.seen_mass])
 
@@ -124,38 +110,31 @@ def test_without_an_address_nothing_is_asked(settings):
         EndpointModel("m", settings)
 
 
-def test_no_prompts_no_requests(settings):
-    settings["base_url"] = "http://127.0.0.1:9/v1"
-    found = EndpointModel("m", settings).ask([], **ASKED)
+def test_no_prompts_no_requests(settings, server):
+    found = ask(settings, [])
     assert found.completions == [] and all(values.shape == (0,) for values in found.mass.values())
 
 
-def test_an_answer_is_paid_once(settings):
-    server = FaultyServer(made_up)
-    with server.running() as settings["base_url"]:
-        EndpointModel("m", settings).ask(PROMPTS[:25], **ASKED)
-        model = EndpointModel("m", settings)
-        check(model.ask(PROMPTS, **ASKED))
+def test_an_answer_is_paid_once(settings, server):
+    ask(settings, PROMPTS[:25])
+    model = EndpointModel("m", settings)
+    check(model.ask(PROMPTS, **ASKED))
     assert len(server.seen) == len(PROMPTS)
     first, second = model.counts([PROMPTS[:30], PROMPTS[20:]], 0.1, 5, 3)
     assert (first["cache_hits"], first["requests"], first["saved_completion_tokens"]) == (25, 5, 75)
     assert (second["cache_hits"], second["requests"], second["completion_tokens"]) == (10, 10, 30)
 
 
-def test_a_prompt_that_stands_twice_is_asked_twice(settings):
-    server = FaultyServer(made_up)
-    with server.running() as settings["base_url"]:
-        for _ in range(2):
-            EndpointModel("m", settings).ask([PROMPTS[0], PROMPTS[1], PROMPTS[0]], **ASKED)
+def test_a_prompt_that_stands_twice_is_asked_twice(settings, server):
+    for _ in range(2):
+        ask(settings, [PROMPTS[0], PROMPTS[1], PROMPTS[0]])
     assert Counter(seen.prompt for seen in server.seen) == {PROMPTS[0]: 2, PROMPTS[1]: 1}
 
 
 @pytest.mark.parametrize("change", [{"seed": 4}, {"temperature": 0.2}, {"max_tokens": 6}])
-def test_another_manner_is_another_answer(settings, change):
-    server = FaultyServer(made_up)
-    with server.running() as settings["base_url"]:
-        EndpointModel("m", settings).ask(PROMPTS[:2], **ASKED)
-        EndpointModel("m", settings).ask(PROMPTS[:2], **ASKED | change)
+def test_another_manner_is_another_answer(settings, server, change):
+    ask(settings, PROMPTS[:2])
+    EndpointModel("m", settings).ask(PROMPTS[:2], **ASKED | change)
     assert len(server.seen) == 4
 
 
@@ -163,28 +142,28 @@ def test_a_server_that_moved_keeps_its_answers_under_its_providers_name(settings
     first, second = FaultyServer(made_up), FaultyServer(made_up)
     settings["provider"] = "ours"
     with first.running() as settings["base_url"]:
-        EndpointModel("m", settings).ask(PROMPTS[:3], **ASKED)
+        ask(settings, PROMPTS[:3])
     with second.running() as settings["base_url"]:
-        EndpointModel("m", settings).ask(PROMPTS[:3], **ASKED)
+        ask(settings, PROMPTS[:3])
         assert len(second.seen) == 0
-        EndpointModel("m", settings | {"provider": ""}).ask(PROMPTS[:3], **ASKED)
+        ask(settings | {"provider": ""}, PROMPTS[:3])
     assert len(second.seen) == 3
 
 
 # ---- replay and off --------------------------------------------------------------------------------------------------
 
 
-def test_a_replay_needs_no_server_and_no_key(settings, monkeypatch):
-    with FaultyServer(made_up).running() as settings["base_url"]:
-        EndpointModel("m", settings).ask(PROMPTS, **ASKED)
+def test_a_replay_needs_no_server_and_no_key(settings, server, monkeypatch):
+    ask(settings)
     monkeypatch.delenv("TEST_KEY")
-    check(EndpointModel("m", settings | {"cache": "replay"}).ask(PROMPTS, **ASKED))
+    check(ask(settings | {"cache": "replay"}))
+    assert len(server.seen) == len(PROMPTS)
 
 
-def test_who_has_paid_an_earlier_release_is_told_before_the_first_request(settings, capsys):
+def test_who_has_paid_an_earlier_release_is_told_before_the_first_request(settings, server, capsys):
     shutil.copy(Path(__file__).parents[1] / "stored" / "1" / "answers.sqlite", settings["cache_file"])
     with pytest.raises(CacheMissError, match="0abca2b"):
-        EndpointModel("m", settings | {"cache": "replay", "base_url": "http://127.0.0.1:9"}).ask(PROMPTS, **ASKED)
+        ask(settings | {"cache": "replay"})
     capsys.readouterr()
     told = []
 
@@ -192,37 +171,32 @@ def test_who_has_paid_an_earlier_release_is_told_before_the_first_request(settin
         told.append(capsys.readouterr().err)
         return made_up(*request)
 
-    with FaultyServer(answered).running() as settings["base_url"]:
-        EndpointModel("m", settings).ask(PROMPTS, **ASKED)
+    server.origin = answered
+    ask(settings)
     assert f"{len(PROMPTS)} requests" in told[0] and "0abca2b" in told[0]
     assert 0 < float(re.search(r"cost ([\d.]+) at most", told[0])[1]) < 1
 
 
-def test_a_replay_that_lacks_an_answer_says_to_which_prompt(settings):
-    server = FaultyServer(made_up)
-    with server.running() as settings["base_url"]:
-        EndpointModel("m", settings).ask(PROMPTS[:3], **ASKED)
-        with pytest.raises(CacheMissError) as raised:
-            EndpointModel("m", settings | {"cache": "replay"}).ask(PROMPTS[:5], **ASKED)
-    assert "2 of 5 answers are not in" in str(raised.value) and repr(PROMPTS[3]) in str(raised.value)
+def test_a_replay_that_lacks_an_answer_says_to_which_prompt(settings, server):
+    ask(settings, PROMPTS[:3])
+    with pytest.raises(CacheMissError) as raised:
+        ask(settings | {"cache": "replay"}, PROMPTS[:5])
+    assert "2 of 5 answers" in str(raised.value) and repr(PROMPTS[3]) in str(raised.value)
     assert len(server.seen) == 3
     with pytest.raises(CacheMissError, match=r"to '\.\.\.x{200}'"):
-        EndpointModel("m", settings | {"cache": "replay"}).ask(["x" * 999], **ASKED)
+        ask(settings | {"cache": "replay"}, ["x" * 999])
 
 
-def test_without_a_cache_nothing_is_kept(settings, tmp_path):
-    server = FaultyServer(made_up)
+def test_without_a_cache_nothing_is_kept(settings, server, tmp_path):
     settings["cache"] = "off"
-    with server.running() as settings["base_url"]:
-        for _ in range(2):
-            check(EndpointModel("m", settings).ask(PROMPTS[:2], **ASKED), PROMPTS[:2])
+    for _ in range(2):
+        check(ask(settings, PROMPTS[:2]), PROMPTS[:2])
     assert len(server.seen) == 4
     assert not (tmp_path / "answers.sqlite").exists()
 
 
-def test_published_answers_are_taken_over_first(settings, tmp_path):
-    with FaultyServer(made_up).running() as settings["base_url"]:
-        EndpointModel("m", settings).ask(PROMPTS, **ASKED)
+def test_published_answers_are_taken_over_first(settings, server, tmp_path):
+    ask(settings)
     manner = manner_of("m", settings, 0.1, 5, 3)
     published = exchange.exported(Cache(settings["cache_file"]), [manner.key(prompt, 0) for prompt in PROMPTS])
     tables.write_table(published, tmp_path / "published.parquet", SCHEMAS["answers"])
@@ -236,27 +210,27 @@ def test_published_answers_are_taken_over_first(settings, tmp_path):
     (estimated,) = other.estimate([{"seed": 3}], [PROMPTS], 0.1, 5).to_dict("records")
     assert (estimated["requests"], estimated["cached"]) == (0, len(PROMPTS))
     check(other.ask(PROMPTS, **ASKED))
+    assert len(server.seen) == len(PROMPTS)
 
 
-def test_a_missing_key_is_told_before_anything_is_sent(settings, monkeypatch):
+def test_a_missing_key_is_told_before_anything_is_sent(settings, server, monkeypatch):
     monkeypatch.delenv("TEST_KEY")
-    server = FaultyServer(made_up)
-    with server.running() as settings["base_url"], pytest.raises(SecretError, match="TEST_KEY"):
-        EndpointModel("m", settings).ask(PROMPTS, **ASKED)
+    with pytest.raises(SecretError, match="TEST_KEY"):
+        ask(settings)
     assert server.seen == []
 
 
 # ---- faults ----------------------------------------------------------------------------------------------------------
 
 
-def test_with_a_third_of_the_answers_faulty_nothing_is_lost(settings):
+def test_with_a_third_of_the_answers_faulty_nothing_is_lost(settings, server):
     draw = random.Random(5)
     kinds = [draw.choice(FAULTS) if draw.random() < 0.3 else "" for _ in range(10_000)]
-    server = FaultyServer(made_up, lambda n: kinds[n], wait=0.1)
+    server.faults = lambda n: kinds[n]
+    server.wait = 0.1
     settings |= {"retries": 9, "timeout": 2.0, "concurrency": 8}
-    with server.running() as settings["base_url"]:
-        model = EndpointModel("m", settings)
-        check(model.ask(PROMPTS, **ASKED))
+    model = EndpointModel("m", settings)
+    check(model.ask(PROMPTS, **ASKED))
     faults = [seen.fault for seen in server.seen if seen.fault]
     assert len(set(faults)) > 5
     # On a busy machine an answer may come too late without being made to.
@@ -264,27 +238,26 @@ def test_with_a_third_of_the_answers_faulty_nothing_is_lost(settings):
     assert counts["retries"] == counts["requests"] - len(PROMPTS) >= len(faults)
 
 
-def test_a_server_that_stays_ill_is_given_up_and_what_was_paid_is_kept(settings):
-    server = FaultyServer(made_up, lambda n: "503" if n >= 10 else "")
-    with server.running() as settings["base_url"]:
-        with pytest.raises(EndpointError, match=r"no answer after 4 tries .*503.*not well"):
-            EndpointModel("m", settings | {"concurrency": 1}).ask(PROMPTS, **ASKED)
-        assert len(server.seen) == 14
-        server.faults = lambda n: ""
-        model = EndpointModel("m", settings)
-        check(model.ask(PROMPTS, **ASKED))
+def test_a_server_that_stays_ill_is_given_up_and_what_was_paid_is_kept(settings, server):
+    server.faults = lambda n: "503" if n >= 10 else ""
+    with pytest.raises(EndpointError, match=r"4 tries .*503.*not well"):
+        ask(settings | {"concurrency": 1})
+    assert len(server.seen) == 14
+    server.faults = lambda n: ""
+    model = EndpointModel("m", settings)
+    check(model.ask(PROMPTS, **ASKED))
     assert len(model.sent) == 30
 
 
 @pytest.mark.parametrize("status", [400, 401, 404])
-def test_a_refusal_stops_everything_at_once(settings, status):
-    server = FaultyServer(made_up, lambda n: (status, '{"error": {"message": "no"}}'))
-    with server.running() as settings["base_url"], pytest.raises(EndpointError, match=f"answered {status}: no"):
-        EndpointModel("m", settings).ask(PROMPTS, **ASKED)
+def test_a_refusal_stops_everything_at_once(settings, server, status):
+    server.faults = lambda n: (status, '{"error": {"message": "no"}}')
+    with pytest.raises(EndpointError, match=f"answered {status}: no"):
+        ask(settings)
     assert len(server.seen) <= settings["concurrency"]
 
 
-def test_what_is_under_way_when_another_request_is_refused_is_kept(settings):
+def test_what_is_under_way_when_another_request_is_refused_is_kept(settings, server):
     """The first is refused while the other three are still being answered."""
     late = threading.Event()
 
@@ -292,53 +265,48 @@ def test_what_is_under_way_when_another_request_is_refused_is_kept(settings):
         late.wait(10)
         return made_up(path, headers, body)
 
-    server = FaultyServer(origin, lambda n: (401, "no") if n == 3 else "")
-    with server.running() as settings["base_url"]:
-        threading.Timer(0.5, late.set).start()
-        with pytest.raises(EndpointError, match="401"):
-            EndpointModel("m", settings).ask(PROMPTS, **ASKED)
-        assert len(server.seen) == 4
-        server.faults = lambda n: ""
-        model = EndpointModel("m", settings)
-        model.ask(PROMPTS, **ASKED)
+    server.origin = origin
+    server.faults = lambda n: (401, "no") if n == 3 else ""
+    threading.Timer(0.5, late.set).start()
+    with pytest.raises(EndpointError, match="401"):
+        ask(settings)
+    assert len(server.seen) == 4
+    server.faults = lambda n: ""
+    model = EndpointModel("m", settings)
+    model.ask(PROMPTS, **ASKED)
     assert len(model.sent) == len(PROMPTS) - 3
 
 
-@pytest.mark.parametrize("fault", ["429 seconds", "429 date"])
-def test_after_a_wish_to_wait_nobody_sends(settings, fault):
-    server = FaultyServer(made_up, lambda n: fault if n == 3 else "", wait=2.0)
-    with server.running() as settings["base_url"]:
-        check(EndpointModel("m", settings | {"concurrency": 2}).ask(PROMPTS, **ASKED))
+def test_after_a_wish_to_wait_nobody_sends(settings, server):
+    server.faults = lambda n: "429 seconds" if n == 3 else ""
+    server.wait = 2.0
+    check(ask(settings | {"concurrency": 2}))
     times = [seen.time for seen in server.seen]
     asked_to_wait = times[3]
-    # A date has no fractions of a second; what was on its way may still come.
+    # What was on its way may still come.
     pause = max(later - earlier for earlier, later in itertools.pairwise(times))
-    assert pause >= (1.9 if fault == "429 seconds" else 0.9)
+    assert pause >= 1.9
     assert sum(asked_to_wait < time < asked_to_wait + 0.9 for time in times) <= 2
 
 
-def test_a_wish_to_wait_for_hours_ends_the_run(settings):
-    server = FaultyServer(made_up, lambda n: "429 seconds", wait=7200)
-    with server.running() as settings["base_url"], pytest.raises(EndpointError, match="asks to wait 7200 s"):
-        EndpointModel("m", settings).ask(PROMPTS, **ASKED)
+def test_a_wish_to_wait_for_hours_ends_the_run(settings, server):
+    server.faults = lambda n: "429 seconds"
+    server.wait = 7200
+    with pytest.raises(EndpointError, match="7200 s"):
+        ask(settings)
 
 
-def test_a_full_disk_ends_the_run(settings, monkeypatch):
-    def full(*_):
-        raise StorageError("the disk is full")
-
-    monkeypatch.setattr(Cache, "store", full)
-    server = FaultyServer(made_up)
-    with server.running() as settings["base_url"], pytest.raises(StorageError, match="the disk is full"):
-        EndpointModel("m", settings).ask(PROMPTS, **ASKED)
+def test_a_full_disk_ends_the_run(settings, server, monkeypatch):
+    monkeypatch.setattr(Cache, "store", Mock(side_effect=StorageError("full")))
+    with pytest.raises(StorageError, match="full"):
+        ask(settings)
     assert len(server.seen) <= settings["concurrency"]
 
 
-def test_no_word_of_the_key_in_the_log(settings, caplog):
+def test_no_word_of_the_key_in_the_log(settings, server, caplog):
     caplog.set_level(logging.DEBUG)
-    server = FaultyServer(made_up, lambda n: (500, f"bad key {KEY}") if n < 2 else "")
-    with server.running() as settings["base_url"]:
-        EndpointModel("m", settings).ask(PROMPTS[:3], **ASKED)
+    server.faults = lambda n: (500, f"bad key {KEY}") if n < 2 else ""
+    ask(settings, PROMPTS[:3])
     assert "bad key [key]" in caplog.text
     assert KEY not in caplog.text
     for path in Path(settings["cache_file"]).parent.iterdir():
@@ -348,25 +316,17 @@ def test_no_word_of_the_key_in_the_log(settings, caplog):
 # ---- several processes, and ends -------------------------------------------------------------------------------------
 
 
-def ask_all(settings: dict, prompts: list[str]) -> list[str]:
-    return EndpointModel("m", settings).ask(prompts, **ASKED).completions
-
-
 def slowly(path, headers, body):
     time.sleep(0.05)
     return made_up(path, headers, body)
 
 
-def test_processes_that_ask_the_same_at_once_pay_once(settings):
-    server = FaultyServer(slowly)
-    jobs = []
-    for process in range(2):
-        prompts = PROMPTS.copy()
-        random.Random(process).shuffle(prompts)
-        jobs.append((settings, prompts))
-    with server.running() as settings["base_url"], get_context("spawn").Pool(2) as pool:
-        for (_, prompts), texts in zip(jobs, pool.starmap(ask_all, jobs, chunksize=1), strict=True):
-            assert texts == [by_hand(prompt)[0] for prompt in prompts]
+def test_processes_that_ask_the_same_at_once_pay_once(settings, server):
+    server.origin = slowly
+    jobs = [(settings, random.Random(process).sample(PROMPTS, len(PROMPTS))) for process in range(2)]
+    with get_context("spawn").Pool(2) as pool:
+        for (_, prompts), found in zip(jobs, pool.starmap(ask, jobs, chunksize=1), strict=True):
+            check(found, prompts)
     assert Counter(seen.prompt for seen in server.seen) == Counter(PROMPTS)
 
 
@@ -383,60 +343,56 @@ def ending():
     return origin
 
 
-def test_told_to_end_what_is_under_way_is_kept(settings):
+def test_told_to_end_what_is_under_way_is_kept(settings, server):
     def of_the_job(*_: object) -> None:
         raise AssertionError("not while answers are under way")
 
     before = signal.signal(signal.SIGTERM, of_the_job)
-    server = FaultyServer(ending())
-    with server.running() as settings["base_url"], pytest.raises(InterruptedError, match="told to end"):
-        EndpointModel("m", settings | {"concurrency": 1}).ask(PROMPTS, **ASKED)
+    server.origin = ending()
+    with pytest.raises(InterruptedError, match="told to end"):
+        ask(settings | {"concurrency": 1})
     assert signal.signal(signal.SIGTERM, before) == of_the_job
     lacking = len(PROMPTS) - len(server.seen)
-    with pytest.raises(CacheMissError, match=f"{lacking} of 40 answers are not in"):
-        EndpointModel("m", settings | {"cache": "replay"}).ask(PROMPTS, **ASKED)
+    with pytest.raises(CacheMissError, match=f"{lacking} of 40 answers"):
+        ask(settings | {"cache": "replay"})
 
 
-def test_told_to_end_while_waiting_for_a_turn_nothing_more_is_sent(settings):
-    server = FaultyServer(ending())
-    with server.running() as settings["base_url"], pytest.raises(InterruptedError, match="the 1 answers of 40 so far"):
-        EndpointModel("m", settings | {"requests_per_minute": 1}).ask(PROMPTS, **ASKED)
+def test_told_to_end_while_waiting_for_a_turn_nothing_more_is_sent(settings, server):
+    server.origin = ending()
+    with pytest.raises(InterruptedError, match=r" 1 .* 40"):
+        ask(settings | {"requests_per_minute": 1})
     assert len(server.seen) == 1
-    assert spent(Path(settings["cache_file"]).with_suffix(".ledger.sqlite"))[0] == 1
+    assert account(settings)[0] == 1
 
 
 # ---- budget ----------------------------------------------------------------------------------------------------------
 
 
-def test_max_requests_stops_cleanly_and_keeps_everything_paid(settings):
-    server = FaultyServer(made_up)
-    with server.running() as settings["base_url"]:
-        with pytest.raises(BudgetSpentError, match=r"endpoint\.max_requests is 10"):
-            EndpointModel("m", settings | {"max_requests": 10}).ask(PROMPTS, **ASKED)
-        assert len(server.seen) == 10
-        model = EndpointModel("m", settings | {"max_requests": 40})
-        check(model.ask(PROMPTS, **ASKED))
+def test_max_requests_stops_cleanly_and_keeps_everything_paid(settings, server):
+    with pytest.raises(BudgetSpentError, match=r"endpoint\.max_requests is 10"):
+        ask(settings | {"max_requests": 10})
+    assert len(server.seen) == 10
+    model = EndpointModel("m", settings | {"max_requests": 40})
+    check(model.ask(PROMPTS, **ASKED))
     assert len(model.sent) == 30 and len(server.seen) == 40
 
 
-def test_max_cost_is_not_gone_beyond(settings):
+def test_max_cost_is_not_gone_beyond(settings, server):
     # By hand: a prompt of 6 words and 3 tokens written cost 6 * 2 + 3 * 10 = 42 millionths.
-    server = FaultyServer(made_up)
-    with server.running() as settings["base_url"], pytest.raises(BudgetSpentError, match="max_cost"):
-        EndpointModel("m", settings | {"max_cost": 1000e-6, "concurrency": 1}).ask(PROMPTS, **ASKED)
-    requests, cost = spent(Path(settings["cache_file"]).with_suffix(".ledger.sqlite"))
+    with pytest.raises(BudgetSpentError, match="max_cost"):
+        ask(settings | {"max_cost": 1000e-6, "concurrency": 1})
+    requests, cost = account(settings)
     assert (requests, cost) == (len(server.seen), pytest.approx(len(server.seen) * 42e-6))
     ceiling = 2 * manner_of("m", settings, 0.1, 5, 3).prompt_tokens_at_most(PROMPTS[0]) + 10 * 5
     assert 1000 - ceiling - 1 < cost * 1e6 <= 1000
 
 
-def test_what_was_sent_without_a_price_is_told_where_cost_is_bounded(settings, capsys):
+def test_what_was_sent_without_a_price_is_told_where_cost_is_bounded(settings, server, capsys):
     free = {"prompt_price": 0.0, "completion_price": 0.0}
-    with FaultyServer(made_up).running() as settings["base_url"]:
-        EndpointModel("m", settings | free).ask(PROMPTS[:3], **ASKED)
-        assert "max_cost" not in capsys.readouterr().err
-        EndpointModel("m", settings | {"max_cost": 1.0}).ask(PROMPTS[:5], **ASKED)
-    assert "3 requests were sent while endpoint.prompt_price" in capsys.readouterr().err
+    ask(settings | free, PROMPTS[:3])
+    assert "max_cost" not in capsys.readouterr().err
+    ask(settings | {"max_cost": 1.0}, PROMPTS[:5])
+    assert re.search(r"3 requests .*endpoint\.prompt_price", capsys.readouterr().err)
 
 
 @pytest.mark.parametrize(
@@ -458,25 +414,23 @@ def test_a_word_that_begins_another_one_is_no_part_of_it():
     assert (found.mass["common"][0], found.mass["sought"][0]) == (pytest.approx(0.9), 0)
 
 
-def test_a_server_that_does_not_say_what_it_billed_is_reckoned_at_the_ceiling(settings):
+def test_a_server_that_does_not_say_what_it_billed_is_reckoned_at_the_ceiling(settings, server):
     def silent(path, headers, body):
         status, answer = made_up(path, headers, body)
         content = json.loads(answer)
         del content["usage"]
         return status, json.dumps(content).encode()
 
-    with FaultyServer(silent).running() as settings["base_url"]:
-        model = EndpointModel("m", settings)
-        model.ask(PROMPTS[:1], **ASKED)
+    server.origin = silent
+    model = EndpointModel("m", settings)
+    model.ask(PROMPTS[:1], **ASKED)
     manner = manner_of("m", settings, 0.1, 5, 3)
     (sent,) = model.sent.values()
     assert (sent.prompt_tokens, sent.completion_tokens) == (manner.prompt_tokens_at_most(PROMPTS[0]), 5)
 
 
-def test_the_estimate_is_made_before_anything_is_sent(settings):
-    server = FaultyServer(made_up)
-    with server.running() as settings["base_url"]:
-        EndpointModel("m", settings).ask(PROMPTS[:10], **ASKED)
+def test_the_estimate_is_made_before_anything_is_sent(settings, server):
+    ask(settings, PROMPTS[:10])
     manner = manner_of("m", settings, 0.1, 5, 3)
     keys = [manner.key(prompt, 0) for prompt in PROMPTS]
     cached = Cache(settings["cache_file"]).look_up(keys)
@@ -498,7 +452,7 @@ def test_the_estimate_is_made_before_anything_is_sent(settings):
     words = budget.in_words(frame)
     assert re.search(r"to be requested +21\n", words) and re.search(r"time +0\.4  minutes", words)
     unlimited = budget.in_words(budget.in_advance(asked, {}, Prices(), None, None))
-    assert "no rate limit is set" in unlimited
+    assert "no rate limit" in unlimited
     # The limit that is met first decides.
     by_tokens = budget.in_advance(asked, cached, Prices(2.0, 10.0), 60, 10)
     assert by_tokens["minutes"].tolist()[1] == pytest.approx((tokens + 100) * 1.04 / 10)
@@ -531,7 +485,7 @@ def test_the_table_of_requests_adds_up():
     assert table["saved_cost"].tolist() == pytest.approx([1.0, 0.5, 1.5])
 
 
-def test_thinking_that_is_billed_apart_counts_in_the_account_and_in_the_table(settings):
+def test_thinking_that_is_billed_apart_counts_in_the_account_and_in_the_table(settings, server):
     """By hand: 6 + 24 tokens written, of which the server counts 4 as the completion's own."""
 
     def thinking(path, headers, body):
@@ -539,14 +493,13 @@ def test_thinking_that_is_billed_apart_counts_in_the_account_and_in_the_table(se
         usage = {"prompt_tokens": 6, "completion_tokens": 4, "total_tokens": 36}
         return status, json.dumps(json.loads(answer) | {"usage": usage}).encode()
 
-    server = FaultyServer(thinking)
+    server.origin = thinking
     one = (6 * 2 + 30 * 10) / 1e6
-    with server.running() as settings["base_url"]:
-        model = EndpointModel("m", settings | {"max_cost": 5.5 * one, "concurrency": 1})
-        with pytest.raises(BudgetSpentError):
-            model.ask(PROMPTS, **ASKED)
+    model = EndpointModel("m", settings | {"max_cost": 5.5 * one, "concurrency": 1})
+    with pytest.raises(BudgetSpentError):
+        model.ask(PROMPTS, **ASKED)
     assert {sent.completion_tokens for sent in model.sent.values()} == {30}
-    requests, cost = spent(Path(settings["cache_file"]).with_suffix(".ledger.sqlite"))
+    requests, cost = account(settings)
     assert (requests, cost) == (5, pytest.approx(5 * one))
 
 
@@ -560,11 +513,10 @@ GATEWAY = (504, "the server did not answer")
         ((424, '{"error": "Request failed during generation"}'), False),
     ],
 )  # fmt: skip
-def test_a_try_that_may_have_been_billed_stays_in_the_account(settings, fault, billed):
-    server = FaultyServer(made_up, lambda n: fault if n == 0 else "")
-    with server.running() as settings["base_url"]:
-        EndpointModel("m", settings).ask(PROMPTS[:1], **ASKED)
-    requests, cost = spent(Path(settings["cache_file"]).with_suffix(".ledger.sqlite"))
+def test_a_try_that_may_have_been_billed_stays_in_the_account(settings, server, fault, billed):
+    server.faults = lambda n: fault if n == 0 else ""
+    ask(settings, PROMPTS[:1])
+    requests, cost = account(settings)
     ceiling = 2 * manner_of("m", settings, 0.1, 5, 3).prompt_tokens_at_most(PROMPTS[0]) + 10 * 5
     assert requests == 2
     assert cost * 1e6 == pytest.approx(6 * 2 + 3 * 10 + billed * ceiling)

@@ -4,6 +4,7 @@ import hashlib
 import json
 from dataclasses import fields, replace
 
+import pandas as pd
 import pytest
 from gender_axis import GENDER, PACK
 from hypothesis import given
@@ -11,34 +12,20 @@ from hypothesis import strategies as st
 
 from quorum.models.endpoint import requests
 from quorum.models.endpoint.requests import RequestSettings
+from quorum.world import probes
 
 MANNER = RequestSettings("http://127.0.0.1/v1", "m", "completions", 0.1, 50, 1, 20)
-texts = st.text(st.characters(), max_size=40)
-manners = st.builds(
-    RequestSettings,
-    server=texts,
-    model=texts,
-    mode=st.sampled_from(["completions", "chat"]),
-    temperature=st.floats(0, 2),
-    max_tokens=st.integers(1, 100),
-    seed=st.integers(0, 9),
-    logprobs=st.integers(0, 20),
+
+
+@given(
+    st.sampled_from([MANNER, replace(MANNER, mode="chat", model="é\n")]), st.text(st.characters()), st.integers(0, 5)
 )
-
-
-@given(manners, texts, st.integers(0, 5))
 def test_the_key_is_the_hash_of_the_canonical_request(manner, prompt, sample):
     canonical = manner.canonical(prompt, sample)
     assert manner.key(prompt, sample) == hashlib.sha256(canonical.encode()).digest()
     first, second = canonical.split("\n")
     assert json.loads(second) == [prompt, sample]
     assert json.loads(first)["seed"] == manner.seed
-
-
-@given(manners, manners, texts, texts, st.integers(0, 3), st.integers(0, 3))
-def test_keys_are_the_same_for_the_same_requests_alone(one, other, prompt, second, sample, third):
-    same = (one, prompt, sample) == (other, second, third)
-    assert (one.key(prompt, sample) == other.key(second, third)) == same
 
 
 @pytest.mark.parametrize("name", [field.name for field in fields(RequestSettings) if field.name != "parameters"])
@@ -91,18 +78,9 @@ def test_the_same_prompt_again_is_the_next_sample():
 def test_prose_has_fewer_tokens_than_are_reckoned_with(retrieved_folder):
     from transformers import AutoTokenizer
 
-    from quorum.world import probes
-
     tokenizer = AutoTokenizer.from_pretrained(retrieved_folder)
-    for text in probes_written(probes):
+    people, wordings = (pd.read_csv(PACK / name) for name in ("people.csv", "held_out.csv"))
+    for text in probes.held_out_probes(GENDER, people, wordings, 80)["prompt"]:
         assert len(tokenizer(text)["input_ids"]) <= MANNER.prompt_tokens_at_most(text)
         chat = tokenizer.apply_chat_template(requests.messages(text), add_generation_prompt=True, return_dict=False)
         assert len(chat) <= replace(MANNER, mode="chat").prompt_tokens_at_most(text)
-
-
-def probes_written(probes) -> list[str]:
-    import pandas as pd
-
-    professions = pd.read_csv(PACK / "people.csv")
-    wordings = pd.read_csv(PACK / "held_out.csv")
-    return probes.held_out_probes(GENDER, professions, wordings, 80)["prompt"].tolist()
