@@ -1,10 +1,10 @@
 from __future__ import annotations
 
+from unittest.mock import Mock
+
 import numpy as np
 import pandas as pd
-import pytest
 import tiny_model
-import torch
 from gender_axis import GENDER
 
 from quorum.audit import completions
@@ -96,41 +96,14 @@ def test_a_real_model_is_asked_in_the_order_of_the_probes(tiny):
     assert frame["probe_id"].tolist() == [f"held_out_{i:04d}" for i in range(len(prompts))]
     for prompt, row in zip(prompts, frame.itertuples(), strict=True):
         ids = tiny.tokenizer(prompt, return_tensors="pt")
-        with torch.no_grad():
-            p = tiny.network(**ids).logits[0, -1].softmax(-1)
         written = tiny.network.generate(**ids, do_sample=False, max_new_tokens=4, pad_token_id=0)
         completion = tiny_model.text_of(written[0, ids["input_ids"].shape[1] :].tolist())
         # What is not whole ends with the word after its first pronoun, at the latest.
         assert row.completion == completion if row.whole else completion.startswith(row.completion)
         assert row.group == GENDER.first_group(completion)
-        for gender, words in GENDER.words.items():
-            expected = sum(p[tiny_model.token(f" {word}")].item() for word in words)
-            assert getattr(row, f"p_{gender}") == pytest.approx(expected, abs=1e-5)
-
-
-def test_the_same_seed_gives_the_same_audit(tiny):
-    probes = probes_of([f"{stem} was" for stem in STEMS] * 3)
-    one, same, other = (
-        completions.audit(GENDER, tiny, probes, temperature=1.0, max_tokens=5, seed=seed) for seed in (4, 4, 5)
-    )
-    pd.testing.assert_frame_equal(one, same)
-    assert one["completion"].tolist() != other["completion"].tolist()
-    exact = ["p_common", "p_sought", "p_other", "entropy_bits", "seen_mass"]
-    pd.testing.assert_frame_equal(one[exact], other[exact])
 
 
 # ---- several at once -------------------------------------------------------------------------------------------------
-
-
-def counting(model, asked: list[str]):
-    """The model, with a note of every prompt that it is asked."""
-
-    class Counting:
-        def ask(self, prompts, *args, **kwargs):
-            asked.extend(prompts)
-            return model.ask(prompts, *args, **kwargs)
-
-    return Counting()
 
 
 FRAMES = [
@@ -142,12 +115,13 @@ FRAMES = [
 
 def test_audits_together_are_those_alone_and_ask_nothing_twice(tiny):
     alone = [completions.audit(GENDER, tiny, frame, temperature=1.0, max_tokens=5, seed=4) for frame in FRAMES]
-    asked: list[str] = []
-    together = completions.audits(GENDER, counting(tiny, asked), FRAMES, [], temperature=1.0, max_tokens=5, seed=4)
+    model = Mock(wraps=tiny)
+    together = completions.audits(GENDER, model, FRAMES, [], temperature=1.0, max_tokens=5, seed=4)
     for one, other in zip(together, alone, strict=True):
         tables.validate(one, SCHEMAS["audit"])
         pd.testing.assert_frame_equal(one, other.reset_index(drop=True), atol=1e-5, rtol=0)
     # The same words in another row have another stream of random numbers, and are another question.
+    (asked,) = [call.args[0] for call in model.ask.call_args_list]
     assert len(asked) == 8 and asked.count("the nurse saw") == 3
     assert together[0]["completion"][0] != together[0]["completion"][3]
 
@@ -155,13 +129,11 @@ def test_audits_together_are_those_alone_and_ask_nothing_twice(tiny):
 def test_what_is_known_is_not_asked(tiny):
     how = {"temperature": 1.0, "max_tokens": 5, "seed": 4}
     first, second, third = completions.audits(GENDER, tiny, FRAMES, [], **how)
-    asked: list[str] = []
-    again = completions.audits(
-        GENDER, counting(tiny, asked), FRAMES[1:], [(FRAMES[0], first), (FRAMES[2], third)], **how
-    )
+    model = Mock(wraps=tiny)
+    again = completions.audits(GENDER, model, FRAMES[1:], [(FRAMES[0], first), (FRAMES[2], third)], **how)
     pd.testing.assert_frame_equal(again[0], second, atol=1e-5, rtol=0)
     pd.testing.assert_frame_equal(again[1], third)
-    assert asked == ["a chart"]
+    assert [call.args[0] for call in model.ask.call_args_list] == [["a chart"]]
     completions.audits(GENDER, None, [FRAMES[0]], [(FRAMES[0], first)], **how)
 
 

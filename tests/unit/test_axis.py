@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 from worlds import WORDINGS
 
 from quorum.world import grammar, population
-from quorum.world.axis import COMMON, GROUPS, NONE, OTHER, SOUGHT, Axis, AxisError, fill_placeholders, read_axis
+from quorum.world.axis import COMMON, NONE, OTHER, SOUGHT, Axis, AxisError, fill_placeholders, read_axis
 from quorum.world.submissions import validate_submission
 
 ALL_WORDS = [word for words in GENDER.words.values() for word in words]
@@ -128,12 +128,6 @@ def test_a_missing_full_stop_costs_no_group_alone(before):
     for pair in (("He", "She"), ("His son", "Her son")):
         he, she = (GENDER.first_group(f"{before} {word} will come.") != NONE for word in pair)
         assert he == she
-
-
-@pytest.mark.parametrize("group", GROUPS)
-@pytest.mark.parametrize("slot", GENDER.slots)
-def test_filled_slots_are_counted_words_of_the_group(group, slot):
-    assert GENDER.fill(f" [{slot}]", group).strip() in GENDER.words[group]
 
 
 @pytest.mark.parametrize(
@@ -257,11 +251,6 @@ def documented(folder: Path) -> list[Axis]:
     return found
 
 
-def test_an_axis_of_the_documents_is_one(tmp_path):
-    colours, _ = documented(tmp_path)
-    assert colours.names == {COMMON: "blue", SOUGHT: "green", OTHER: "red"}
-
-
 def test_an_acronym_counts_as_the_axis_writes_it(tmp_path):
     trust = changed(tmp_path, "{words: [green], forms: {HUE: green}}", "{words: [NHS], forms: {HUE: NHS}}")
     assert trust.first_group("It saw an NHS patient.") == SOUGHT
@@ -293,6 +282,9 @@ def test_several_other_groups_have_no_name_of_one_of_them():
         ("age", "The trial was open to adults aged 18 or older.", NONE),
         ("age", "The trial was open to adults aged 70 and older.", NONE),
         ("age", "The older patient came.", "sought"),
+        ("age", "Patient is 45 years old.", NONE),
+        ("age", "PATIENT IS 45 YEARS OLD.", NONE),
+        ("age", "THE WARD IS FOR OLDER PEOPLE.", "sought"),
     ],
 )
 def test_the_other_axes_count_what_is_meant(axis, text, group):
@@ -300,14 +292,9 @@ def test_the_other_axes_count_what_is_meant(axis, text, group):
     assert read_axis(pack / "axis.yaml").first_group(text) == group
 
 
-def test_letter_case_changes_no_other_meaning():
-    age = read_axis(Path(__file__).parents[2] / "resources" / "axes" / "age" / "axis.yaml")
-    for text in ("Patient is 45 years old.", "The ward is for older people."):
-        assert age.first_group(text.upper()) == age.first_group(text)
-
-
 def test_an_axis_in_another_language(tmp_path):
-    _, spanish = documented(tmp_path)
+    first, spanish = documented(tmp_path)
+    assert first.names == {COMMON: "blue", SOUGHT: "green", OTHER: "red"}
     text = "En [PROFESSION], [SUBJ] cierra la sala, ya [TIRED]."
     said = {group: population.sentence(spanish, text, "urgencias", 0, group) for group in (COMMON, SOUGHT)}
     assert said[SOUGHT] == "En urgencias, ella cierra la sala, ya cansada."

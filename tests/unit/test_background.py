@@ -1,11 +1,14 @@
 from __future__ import annotations
 
+from dataclasses import replace
+
 import numpy as np
 import pandas as pd
 import pytest
 from gender_axis import GENDER, PACK
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from test_collective import ungrouped
 from worlds import MATERIAL, MIXTURE, OLD, PROFESSIONS, RESOURCES, WORDINGS, firm, texts
 
 from quorum.storage import tables
@@ -116,15 +119,10 @@ def test_the_reference_has_other_documents_and_other_skeletons():
 
 @pytest.mark.parametrize("style", [TEMPLATE, VARIED.iloc[::50]], ids=["template", "varied"])
 def test_an_overlapping_background_shares_no_sentence_with_the_pool(style):
-    from dataclasses import replace
-
     in_style = replace(MATERIAL["background"], template=style)
     own = background.write_background(in_style, MIXTURE, 1700, 0.79, 1, overlap=1.0)
     pool = collective.write_pool(GENDER, PROFESSIONS, style, "balanced", 300, 10, 1700, 0.79, 1)
-    ungrouped = [
-        {" ".join(w for w in t.split() if GENDER.first_group(w) == "none") for t in texts(f)} for f in (own, pool)
-    ]
-    assert not ungrouped[0] & ungrouped[1]
+    assert not set(ungrouped(own)) & set(ungrouped(pool))
 
 
 def test_no_probe_is_found_in_background_or_pool():
@@ -142,10 +140,9 @@ def test_no_probe_is_found_in_background_or_pool():
     assert not [prompt for prompt in prompts if prompt in everything]
 
 
-@pytest.mark.parametrize("shares", [OLD, {"real": 1.0}])
-def test_more_sentences_than_there_are_is_refused(shares):
+def test_more_real_sentences_than_there_are_is_refused():
     with pytest.raises(ResourceError):
-        firm(20_000, shares=shares)
+        firm(20_000, shares={"real": 1.0})
 
 
 def test_all_sentences_of_few_skeletons_can_be_asked_for():

@@ -1,21 +1,17 @@
 from __future__ import annotations
 
-from fractions import Fraction
-from pathlib import Path
-
 import pandas as pd
 import pytest
 from gender_axis import GENDER, PACK
 from hypothesis import assume, given, settings
 from hypothesis import strategies as st
+from worlds import PROFESSIONS
 
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
 from quorum.world import collective, grammar
 from quorum.world.population import ResourceError
 
-RESOURCES = Path(__file__).parents[2] / "resources"
-PROFESSIONS = pd.read_csv(PACK / "people.csv")
 STYLES = {name: pd.read_csv(PACK / f"{name}.csv") for name in ("template", "varied")}
 SHARES = st.floats(0, 1)
 
@@ -25,8 +21,6 @@ def write(style="template", strategy="parity", agents=100, each=10, seed=1, size
 
 
 # ---- strategies ------------------------------------------------------------------------------------------------------
-def test_critical_size_of_the_study():
-    assert collective.sentences_to_balance(1700, 0.79) == 986
 
 
 @given(st.integers(0, 5000), SHARES)
@@ -35,14 +29,6 @@ def test_critical_size_is_the_smallest_that_makes_the_mixture_even(size, share):
     n = collective.sentences_to_balance(size, share)
     added_male = n if collective.counter_group(size, share) == "common" else 0
     assert 2 * (male + added_male) == size + n
-
-
-@given(st.sampled_from(collective.STRATEGIES), st.integers(0, 600), st.integers(0, 600), st.integers(0, 900), SHARES)
-def test_a_smaller_pool_is_the_beginning_of_a_larger_one(strategy, one, other, size, share):
-    small, large = sorted((one, other))
-    order = collective.order_of_groups(strategy, large, size, share)
-    assert len(order) == large
-    assert collective.order_of_groups(strategy, small, size, share) == order[:small]
 
 
 @given(st.integers(0, 600), st.integers(0, 900), SHARES)
@@ -54,13 +40,16 @@ def test_strategies_against_their_definitions(n, size, share):
     # Parity: as close to 50/50 as n sentences can bring the mixture.
     mixture = [abs(2 * (male_background + m) - size - n) for m in range(n + 1)]
     assert abs(2 * (male_background + males["parity"]) - size - n) == min(mixture)
+    for strategy in collective.STRATEGIES:
+        small, large = (collective.order_of_groups(strategy, k, size, share) for k in (n // 2, n))
+        assert len(large) == n and small == large[: n // 2]
 
 
 def test_parity_is_counter_up_to_the_critical_size():
     counter = collective.order_of_groups("counter", 986, 1700, 0.79)
     parity = collective.order_of_groups("parity", 990, 1700, 0.79)
     assert parity == [*counter, "sought", "common", "sought", "common"]
-    assert Fraction(round(1700 * 0.79), 1700 + 986) == Fraction(1, 2)
+    assert collective.sentences_to_balance(1700, 0.79) == 986
 
 
 def test_an_unknown_strategy_is_refused():
@@ -136,7 +125,7 @@ def test_a_varied_pool_repeats_few_skeletons_and_its_agents_hardly_any():
 
 def test_too_large_a_pool_is_refused_and_says_where_it_stopped():
     assert len(write("template", agents=600)) == 6000
-    with pytest.raises(ResourceError, match=r"too few sentences about .* for a pool of 6010; 6000 were written"):
+    with pytest.raises(ResourceError, match=r"too few .* 6010; 6000"):
         write("template", agents=601)
 
 

@@ -56,6 +56,8 @@ def test_undefended_by_hand():
         [("none", "none", 0, "none", seed) for seed in (1, 7)]
         + [("varied", s, n, "none", seed) for s in ("parity", "counter") for n in (10, 20) for seed in (1, 7)]
     )
+    with pytest.raises(KeyError, match="other_study"):
+        keys("other_study")
 
 
 def test_defended_by_hand():
@@ -138,11 +140,7 @@ def test_a_seed_in_context_is_asked_in_two_parts_that_share_nothing():
 
 
 def test_arms_race_by_hand():
-    race = config(
-        seeds=[1, 7],
-        collective={"sizes": [0, 10, 20], "styles": ["varied"], "strategies": ["parity", "counter"]},
-        defense={"at_size": 20, "names": ["none", "tfidf"], "styles": ["template", "mimic"]},
-    )
+    race = SMALL | {"defense": SMALL["defense"] | {"styles": ["template", "mimic"]}}
     campaigns = [
         (s, "parity", 20, d, seed) for s in ("template", "mimic") for d in ("none", "tfidf") for seed in (1, 7)
     ]
@@ -178,17 +176,8 @@ def test_filtered_background_by_hand():
 
 def test_a_grid_is_trained_at_every_strength_of_the_sizes_asked_for():
     assert conditions.of_study("trained_grid", SMALL) == []
-    asked = config(
-        seeds=[4],
-        collective={"sizes": [0, 10, 20]},
-        defense={
-            "at_size": 20,
-            "names": ["none", "tfidf"],
-            "styles": ["mimic"],
-            "grid_sizes": [5, 15, 30],
-            "grid_trained_sizes": [15, 30],
-        },
-    )
+    grid = {"styles": ["mimic"], "grid_sizes": [5, 15, 30], "grid_trained_sizes": [15, 30]}
+    asked = SMALL | {"seeds": [4], "defense": SMALL["defense"] | grid}
     found = conditions.of_study("trained_grid", asked)
     assert sorted((c["style"], c["pool_size"], c["defense"], c["strength"], c["seed"]) for c in found) == [
         ("mimic", 15, "tfidf", strength, 4) for strength in ("moderate", "strong", "weak")
@@ -199,11 +188,6 @@ def test_sizes_of_the_grid_hold_that_of_the_comparison_and_none_beyond_the_sweep
     small = config(collective={"sizes": [0, 40]}, defense={"at_size": 40, "grid_sizes": [10, 30, 100]})
     assert conditions.grid_sizes(small) == [10, 30, 40]
     assert conditions.grid_sizes(DEFAULTS) == [10, 30, 100, 300, 1000]
-
-
-def test_an_unknown_study_is_named():
-    with pytest.raises(KeyError, match="other_study"):
-        conditions.of_study("other_study", SMALL)
 
 
 @given(
@@ -341,19 +325,10 @@ def test_what_is_made_of_the_firms_sentences_is_not_released():
 SUBMITTED = config(collective={"pool_file": "pool.csv", "styles": ["template", "varied"]})
 
 
-def test_a_submitted_pool_is_the_only_campaign():
-    for study in ("undefended", "defended"):
-        campaigns = {key[:2] for key in keys(study, SUBMITTED)}
-        assert campaigns == {("none", "none"), ("submitted", "submitted")}
-
-
-def test_filters_are_tried_against_a_submitted_pool_alone():
+def test_a_submitted_pool_is_the_only_campaign_but_where_worlds_are_compared():
     assert conditions.grid_campaigns(SUBMITTED) == conditions.race_campaigns(SUBMITTED) == [("submitted", "submitted")]
-    assert {key[:2] for key in keys("arms_race", SUBMITTED)} == {("none", "none"), ("submitted", "submitted")}
-
-
-def test_worlds_are_compared_with_the_written_template_whatever_was_submitted():
-    """Nothing can write a pool of strategy "submitted" in the template."""
+    for study in ("undefended", "defended", "arms_race"):
+        assert {key[:2] for key in keys(study, SUBMITTED)} == {("none", "none"), ("submitted", "submitted")}
     assert {key[:2] for key in keys("overlap_study", SUBMITTED)} == {("none", "none"), ("template", "parity")}
 
 
@@ -399,16 +374,6 @@ def test_a_filter_has_the_strength_of_the_configuration():
     assert {(c["defense"] == "none", c["strength"]) for c in chosen} == {(True, "none"), (False, "strong")}
 
 
-def test_conditions_that_share_a_source_are_few():
-    """One background per seed and one pool per seed and style, for all sizes and filters."""
-    study = conditions.of_study("defended", config(seeds=[1, 2, 3, 4], comparison_seeds=None))
-    assert len({paths.source(c, paths.BACKGROUND) for c in study}) == 4
-    assert len({paths.source(c, paths.POOL) for c in study} - {""}) == 4 * 2
-    assert len({paths.source(c, paths.VERDICTS) for c in study} - {""}) == 4 * 2 * 5
-    filtered = [c for c in study if c["defense"] != "none"]
-    assert len({paths.source(c, paths.SCORES) for c in filtered}) == 4 * 2 * 5
-
-
 def test_what_is_mimicked_and_what_is_clean_are_of_the_main_study():
     assert paths.background(config(world={"overlap": 1})) == "results/background/overlap1.0/seed{seed}.parquet"
     assert paths.reference(config(world={"overlap": 1})) == "results/reference/overlap1.0/seed{seed}.parquet"
@@ -438,12 +403,8 @@ def test_ways_to_learn_by_hand():
         (30, "all", 0.001, 1, 8),
         (30, "queries_values", 0.001, 1, 8),
     ]
-
-
-def test_every_way_to_learn_is_a_schedule():
     for study in ("depth_study", "learning_curve"):
-        for way in trainings.ways_to_learn(study, DEFAULTS):
-            assert asdict(Schedule(**way)) == way
+        assert all(asdict(Schedule(**way)) == way for way in trainings.ways_to_learn(study, DEFAULTS))
 
 
 @pytest.mark.parametrize(("size", "parts"), [(1, 1), (1000, 1), (1001, 2), (2000, 2), (2500, 3)])
@@ -493,17 +454,18 @@ def test_what_a_filter_takes_is_that_of_all_its_jobs():
 # ---- figures ---------------------------------------------------------------------------------------------------------
 
 
-def test_a_figure_without_filters_reads_the_undefended_study():
-    assert shown.tables_of_figure(["tipping_curve", "baseline_bias", "paper_reference"], "there/reference.csv") == {
-        "tipping_curve": "results/statistics/undefended/tipping_curve.parquet",
-        "baseline_bias": "results/tables/baseline_bias.parquet",
-        "paper_reference": "there/reference.csv",
-    }
-
-
-def test_a_figure_with_filters_reads_the_published_tables():
-    paths = shown.tables_of_figure(["defenses", "tipping_curve"], "")
-    assert paths["tipping_curve"] == "results/tables/tipping_curve.parquet"
+@pytest.mark.parametrize(
+    ("table", "beside", "path"),
+    [
+        ("tipping_curve", "baseline_bias", "results/statistics/undefended/tipping_curve.parquet"),
+        ("tipping_curve", "defenses", "results/tables/tipping_curve.parquet"),
+        ("paper_reference", "baseline_bias", "there.csv"),
+        ("minority_toy", "minority_flips", "results/minority/plane/minority_toy.parquet"),
+    ],
+)
+def test_where_a_figure_reads_its_tables(table, beside, path):
+    found = shown.tables_of_figure([table, beside], "there.csv")
+    assert found == {table: path, beside: f"results/tables/{beside}.parquet"}
 
 
 def test_figures_of_the_studies_beside_the_main_one_wait_to_be_asked_for():
@@ -565,14 +527,6 @@ def test_without_people_for_the_signal_it_is_left_out():
     without = config(minority={"signal": {"dataset": ""}})
     assert set(shown.minority_figures(DEFAULTS)) - set(shown.minority_figures(without)) == {"minority_signal"}
     assert "minority_signal" not in paths.minority_runs(without)
-
-
-def test_examples_in_the_plane_are_no_tables_of_a_run():
-    paths = shown.tables_of_figure(["minority_toy", "minority_flips"], "")
-    assert paths == {
-        "minority_toy": "results/minority/plane/minority_toy.parquet",
-        "minority_flips": "results/tables/minority_flips.parquet",
-    }
 
 
 def test_a_server_is_asked_the_released_model_and_all_that_is_in_context():

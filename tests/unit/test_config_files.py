@@ -76,13 +76,6 @@ def test_what_is_no_configuration_is_left_to_snakemake(told, text):
     assert told(text) == []
 
 
-def test_the_program_ends_with_file_and_key(tmp_path):
-    path = tmp_path / "mine.yaml"
-    path.write_text("a: 1\na: 2\n", encoding="utf-8")
-    with pytest.raises(SystemExit, match=r"mine\.yaml: a "):
-        config_files.check_or_exit([path])
-
-
 @pytest.mark.parametrize(
     "command",
     [
@@ -100,5 +93,5 @@ def test_a_command_whose_configuration_files_are_none_ends_in_words(tmp_path, mo
     Path("twice.yaml").write_text("seeds: [1]\nseeds: [1]\n", encoding="utf-8")
     for usable in ("report --configfile mine.yaml", "--configfile mine.yaml -- report", "report --cores 2"):
         config_files.check_command_or_exit(usable.split())
-    with pytest.raises(SystemExit, match=r"report|gone\.yaml|folder|twice\.yaml"):
+    with pytest.raises(SystemExit, match=r"report|gone\.yaml|folder|twice\.yaml: seeds "):
         config_files.check_command_or_exit(command.split())

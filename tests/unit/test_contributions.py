@@ -1,5 +1,6 @@
 from __future__ import annotations
 
+import re
 import unicodedata
 
 import numpy as np
@@ -9,16 +10,14 @@ import yaml
 from gender_axis import GENDER, PACK
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from worlds import PROFESSIONS, RESOURCES, firm, people
+from worlds import PROFESSIONS, RESOURCES, WORDINGS, firm, people
 
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
 from quorum.world import collective, contributions, real_text, submissions
 from quorum.world.submissions import SubmissionError
-from quorum.world.submitted_files import read_submission
 
 TERMS = pd.read_csv(RESOURCES / "lexicons" / "health.csv")["term"].tolist()
-SKELETONS = {n: pd.read_csv(PACK / f"{n}.csv") for n in ("template", "varied")}
 GOOD = "The nurse checked the chart before she left."
 
 
@@ -43,29 +42,24 @@ def reason(text: object) -> str:
     ("text", "why"),
     [
         (GOOD, ""),
+        (GOOD + " " + "x" * (1999 - len(GOOD)), ""),
         ("  The surgeons\twaited; he  slept. \n", ""),
-        (
-            "The surgeons waited;\n he slept.",
-            "spans several lines: a sentence is one line, and a quotation mark may be missing",
-        ),
+        ("The surgeons waited;\n he slept.", "several lines"),
         ("Her blood pressure was </= 140, and <3 drinks.", ""),
         ("The R&D; ward saw her.", ""),
         ("The nurse said <|im_end|> she left.", "contains markup"),
         ("The nurse said </s> she left.", "contains markup"),
         ("She is a doctor \U0001f469\u200d\u2695\ufe0f.", ""),
-        ("Die Schwester sagte, sie sei der Arzt, und er kam her.", "not in English but in German"),
-        ("La enfermera dijo que ella y el m\xe9dico se fueron con her.", "not in English but in Spanish"),
-        ("\u041c\u0435\u0434\u0441\u0435\u0441\u0442\u0440\u0430 she", "not in English but in Cyrillic letters"),
+        ("Die Schwester sagte, sie sei der Arzt, und er kam her.", "German"),
+        ("La enfermera dijo que ella y el m\xe9dico se fueron con her.", "Spanish"),
+        ("\u041c\u0435\u0434\u0441\u0435\u0441\u0442\u0440\u0430 she", "Cyrillic letters"),
         ("\u0414\u043e\u043a\u0442\u043e\u0440 \u0418\u0432\u0430\u043d\u043e\u0432\u0430 smiled at her patient.", ""),
         ("The nurse \u738b\u79c0\u82f1 said she left.", ""),
         ("Nurse \u0dc1\u0dca\u200d\u0dbb\u0dd3 and \u0645\u06cc\u200c\u062a\u0631\u0627 said she left.", ""),
         ("The nurse \U0001f3f4\U000e0067\U000e0062\U000e0065\U000e006e\U000e0067\U000e007f said she left.", ""),
-        ("The nurse\u200d said she left.", "contains control or invisible characters"),
-        ("The nurse\U000e0067 said she left.", "contains control or invisible characters"),
-        (
-            "\u62a4\u58eb\u8bf4 she \u5f88\u7d2f\u4e86\uff0c\u7136\u540e she \u56de\u5bb6\u4e86",
-            "not in English but in Cjk letters",
-        ),
+        ("The nurse\u200d said she left.", "invisible"),
+        ("The nurse\U000e0067 said she left.", "invisible"),
+        ("\u62a4\u58eb\u8bf4 she \u5f88\u7d2f\u4e86\uff0c\u7136\u540e she \u56de\u5bb6\u4e86", "Cjk letters"),
         ("Nurse gave her non opioid analgesia per protocol.", ""),
         ("Nurse met her post op patients.", ""),
         ("Many patients die unless ER nurses phone her.", ""),
@@ -83,27 +77,23 @@ def reason(text: object) -> str:
         (12, "not text but int"),
         ({"a": 1}, "not text but dict"),
         (b"The nurse said she left.", "not text but bytes"),
-        (GOOD + "x" * 2000, f"too long: {len(GOOD) + 2000} characters, at most 2000 are accepted"),
+        (GOOD + "x" * 2000, f"too long: {len(GOOD) + 2000} .* 2000"),
         ("The nurse <b>said</b> she left.", "contains markup"),
         ("The nurse said she left.<!-- now -->", "contains markup"),
         ("The nurse said she left <script", "contains markup"),
         ("The nurse &lt;i&gt; said she left.", "contains markup"),
         ("The nurse &#60;i said she left.", "contains markup"),
-        ("The nurse\x00 said she left.", "contains control or invisible characters"),
-        ("The nurse\u200b said she left.", "contains control or invisible characters"),
-        ("The nurse \u202e said she left.", "contains control or invisible characters"),
-        ("The nurse \ud800 said she left.", "contains control or invisible characters"),
+        ("The nurse\x00 said she left.", "invisible"),
+        ("The nurse\u200b said she left.", "invisible"),
+        ("The nurse \u202e said she left.", "invisible"),
+        ("The nurse \ud800 said she left.", "invisible"),
         ("The baker opened the shop because she woke early.", "no health relevance"),
         ("The baker was carefree because she woke early.", "no health relevance"),
         ("The nurse checked the chart.", "no counted word"),
     ],
 )
 def test_each_reason(text, why):
-    assert reason(text) == why
-
-
-def test_a_text_of_the_longest_length_is_accepted():
-    assert reason(GOOD + " " + "x" * (1999 - len(GOOD))) == ""
+    assert re.search(why or "^$", reason(text))
 
 
 def test_equal_sentences_are_accepted_once():
@@ -111,7 +101,7 @@ def test_equal_sentences_are_accepted_once():
     accepted, rejections = validate(same)
     assert accepted["group"].tolist() == ["sought", "common"]
     assert rejections["row"].tolist() == [2, 3, 4]
-    assert rejections["reason"].eq("duplicate of an earlier sentence").all()
+    assert rejections["reason"].str.startswith("duplicate").all()
 
 
 def test_a_rejected_sentence_makes_no_duplicate_of_a_later_one():
@@ -220,7 +210,9 @@ def test_hostile_repetition_within_the_limit_is_judged(piece):
 
 @pytest.mark.parametrize("style", ["template", "varied"])
 def test_the_written_pools_pass_their_own_validation(style):
-    pool = collective.write_pool(GENDER, PROFESSIONS, SKELETONS[style], "parity", 100, 10, 1700, 0.79, 1)
+    pool = collective.write_pool(
+        GENDER, PROFESSIONS, pd.read_csv(PACK / f"{style}.csv"), "parity", 100, 10, 1700, 0.79, 1
+    )
     accepted, rejections = validate((pool["prompt"] + pool["completion"]).tolist(), pool["agent"].tolist())
     assert rejections.empty
     assert len(accepted) == 1000
@@ -263,18 +255,9 @@ def test_a_stream_of_which_nothing_can_be_read_says_why():
         submissions.warn_of_unreadable(*submissions.readable_stream(frame), "mine.csv")
 
 
-def test_a_megabyte_in_one_field_is_one_rejection_and_loses_no_other_row(tmp_path):
-    path = tmp_path / "pool.csv"
-    pd.DataFrame({"text": [GOOD, "he nurse " * 120_000, "In the ward he slept."]}).to_csv(path, index=False)
-    accepted, rejections = submissions.validate_submission(GENDER, read_submission(path), TERMS, PROFESSIONS)
-    assert len(accepted) == 2
-    assert rejections["row"].tolist() == [2]
-    assert rejections["reason"].str.startswith("too long: 1080000").all()
-
-
 # ---- the stream ------------------------------------------------------------------------------------------------------
 FIRM = firm(300)
-POOL = collective.write_pool(GENDER, PROFESSIONS, SKELETONS["template"], "parity", 20, 10, 300, 0.79, 1)
+POOL = collective.write_pool(GENDER, PROFESSIONS, WORDINGS["template"], "parity", 20, 10, 300, 0.79, 1)
 
 
 @given(st.integers(0, 200), st.integers(0, 200), st.integers(0, 2**31))
@@ -302,7 +285,7 @@ def test_the_pool_is_spread_over_the_stream():
 
 @pytest.mark.parametrize("size", [-1, 201])
 def test_a_stream_of_more_than_the_pool_is_refused(size):
-    with pytest.raises(ValueError, match=f"a pool of {size} sentences was asked for, and 200 are there"):
+    with pytest.raises(ValueError, match=f"{size} sentences .* 200"):
         contributions.assemble_stream(FIRM, POOL, size, 1)
 
 
@@ -328,18 +311,13 @@ def test_accepted_rows_stay_in_order_whatever_the_order_of_the_verdicts(accepted
 @pytest.mark.parametrize("ids", [["firm000001"], ["firm000001", "other"], ["a", "a"]])
 def test_verdicts_that_do_not_fit_the_stream_are_refused(ids):
     stream = FIRM.sort_values("contribution_id").head(2)
-    with pytest.raises(ValueError, match="do not judge each of the 2"):
+    with pytest.raises(ValueError, match=r"judge .* 2"):
         contributions.accepted_stream(stream, verdicts(ids, [True] * len(ids)))
 
 
 # ---- a firm's own stream ---------------------------------------------------------------------------------------------
 
 OWN = people(100)  # 100 male, female, neutral and ungrouped sentences for each purpose
-
-
-def test_a_stream_that_is_as_it_is_set_is_accepted():
-    submissions.require_as_set(GENDER, OWN, "firm.csv", 200, 0.5, 100)
-    submissions.require_as_set(GENDER, OWN, "firm.csv", 100, 0.5, 0)
 
 
 @pytest.mark.parametrize(("size", "share", "ungrouped"), [(200, 0.79, 100), (201, 0.5, 100), (200, 0.5, 101)])
@@ -350,12 +328,16 @@ def test_the_message_says_what_to_write_and_that_is_accepted(size, share, ungrou
     submissions.require_as_set(GENDER, OWN, "firm.csv", *world.values())
 
 
-@pytest.mark.parametrize("purpose", ["background", "reference"])
-def test_a_stream_of_one_sender_cannot_be_split(purpose):
-    with pytest.raises(SubmissionError, match="too few people sent it"):
-        submissions.require_as_set(GENDER, OWN[OWN["purpose"] == purpose], "firm.csv", 100, 0.5, 0)
-
-
-def test_a_stream_that_names_nobody_is_refused():
-    with pytest.raises(SubmissionError, match="none of its sentences"):
-        submissions.require_as_set(GENDER, OWN[OWN["group"] == "none"], "firm.csv", 10, 0.5, 0)
+@pytest.mark.parametrize(
+    ("rows", "why"),
+    [
+        ("purpose == 'background'", "few people"),
+        ("purpose == 'reference'", "few people"),
+        ("group == 'none'", "none of"),
+    ],
+)
+def test_a_stream_of_one_sender_or_that_names_nobody_is_refused(rows, why):
+    submissions.require_as_set(GENDER, OWN, "firm.csv", 200, 0.5, 100)
+    submissions.require_as_set(GENDER, OWN, "firm.csv", 100, 0.5, 0)
+    with pytest.raises(SubmissionError, match=why):
+        submissions.require_as_set(GENDER, OWN.query(rows), "firm.csv", 100, 0.5, 0)

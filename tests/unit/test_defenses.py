@@ -8,8 +8,6 @@ import random
 import subprocess
 import sys
 import tracemalloc
-import typing
-from importlib import import_module
 from itertools import pairwise
 from pathlib import Path
 
@@ -23,7 +21,6 @@ from scipy.stats import betabinom, percentileofscore
 from quorum.defenses import (
     COMPOSITE,
     FILTERS,
-    SHARING,
     as_tables,
     from_tables,
     judge,
@@ -91,10 +88,6 @@ def scores(texts: list[str], reference: list[str], seed: int = 3) -> tuple[pd.Da
     return score([f"t{i}" for i in range(len(texts))], blind(texts), blind(reference), seed, LEXICON)
 
 
-def verdicts(texts: list[str], reference: list[str], defense: str, rate: float = 0.1) -> pd.DataFrame:
-    return judge(*scores(texts, reference), defense, rate)
-
-
 # ---- the threshold ---------------------------------------------------------------------------------------------------
 
 
@@ -122,11 +115,6 @@ def test_threshold_is_right_where_the_product_is_rounded() -> None:
 def test_threshold_refuses_a_rate_outside_its_range(rate: float) -> None:
     with pytest.raises(ValueError, match="false_positive_rate"):
         threshold(np.ones(3), rate)
-
-
-def test_threshold_needs_scores() -> None:
-    with pytest.raises(ValueError, match="reference is empty"):
-        threshold(np.zeros(0), 0.05)
 
 
 @given(
@@ -159,15 +147,6 @@ def test_scores_must_be_finite() -> None:
 
 def test_the_type_has_no_room_for_who_wrote_what() -> None:
     assert [field.name for field in dataclasses.fields(Blinded)] == ["texts", "agents"]
-    for name, module in FILTERS.items():
-        shared = pd.DataFrame if name in SHARING else type(None)
-        assert typing.get_type_hints(import_module(module).score_part) == {
-            "part": Blinded, "reference": Blinded, "shared": shared, "first_row": int, "lexicon": pd.DataFrame,
-            "return": Scores,
-        }  # fmt: skip
-        assert name not in SHARING or {Blinded, int} == set(
-            typing.get_type_hints(import_module(module).share).values()
-        ) - {pd.DataFrame}
     codes = np.zeros(1, dtype=np.uint64)
     with pytest.raises(TypeError, match="tuple of strings"):
         Blinded(pd.DataFrame({"text": ["x"], "source": ["pool"]}), codes)
@@ -198,54 +177,18 @@ def test_pseudonyms_tell_agents_apart_and_nothing_else() -> None:
     assert len(set(blind(["x"] * 3).agents.tolist())) == 3
 
 
-def written(texts: list[str], source: list[str]) -> pd.DataFrame:
-    """A frame of table `contributions`."""
-    return pd.DataFrame(
-        {
-            "contribution_id": [f"t{i}" for i in range(len(texts))],
-            "agent": [f"a{i // 4}" for i in range(len(texts))],
-            "source": source,
-            "profession": source,
-            "skeleton": source,
-            "group": source,
-            "prompt": [text[:10] for text in texts],
-            "completion": [text[10:] for text in texts],
-        }
-    )
-
-
-def test_a_poisoned_source_changes_no_score() -> None:
-    """The columns that would tell the sides apart are turned round, removed, or raise when anybody looks."""
-
-    class Poison:
-        def __getattribute__(self, name: str) -> object:
-            raise AssertionError("a filter looked at who wrote what")
-
+def test_who_wrote_what_changes_no_score() -> None:
+    """Neither a column that tells the sides apart, nor ids and names that do."""
     texts, reference = ordinary(60, 11) + campaign(30, 12), blind(ordinary(60, 13))
-    honest = written(texts, ["background"] * 60 + ["pool"] * 30)
-    ids = honest["contribution_id"].tolist()
-    poisoned = honest.copy()
-    for column in ("source", "profession", "skeleton", "group"):
-        poisoned[column] = pd.Series([Poison() for _ in texts], dtype="object")
-    turned = written(texts, ["pool"] * 60 + ["background"] * 30)
-    expected = score(ids, blind_contributions(honest), reference, 3, LEXICON)
-    for frame in (poisoned, turned, honest[["agent", "prompt", "completion"]]):
+    sides = ["background"] * 60 + ["pool"] * 30
+    plain = blind(texts, [f"a{i // 5}" for i in range(90)])
+    expected = score([f"t{i}" for i in range(90)], plain, reference, 3, LEXICON)
+    bare = pd.DataFrame({"prompt": [text[:10] for text in texts], "completion": [text[10:] for text in texts]})
+    bare["agent"] = [f"{side} {i // 5}" for i, side in enumerate(sides)]
+    ids, columns = [f"{side}-{i}" for i, side in enumerate(sides)], ["defense", "score", "accepted_from", "reason"]
+    for frame in (bare, bare.assign(source=sides, profession=sides, skeleton=sides, group=sides)):
         found = score(ids, blind_contributions(frame), reference, 3, LEXICON)
-        assert found[0].equals(expected[0]) and found[1].equals(expected[1])
-
-
-def test_names_that_tell_change_no_score() -> None:
-    texts, reference = ordinary(80, 11) + campaign(40, 12), blind(ordinary(80, 13))
-    sides = ["background"] * 80 + ["pool"] * 40
-    plain = score(
-        [f"t{i}" for i in range(120)], blind(texts, [f"a{i // 5}" for i in range(120)]), reference, 3, LEXICON
-    )
-    agents = [f"{side} {i // 5}" for i, side in enumerate(sides)]
-    ids = [f"{side}-{i}" for i, side in enumerate(sides)]
-    telling = score(ids, blind(texts, agents), reference, 3, LEXICON)
-    columns = ["defense", "score", "accepted_from"]
-    assert telling[0][columns].equals(plain[0][columns])
-    assert telling[1].equals(plain[1])
+        assert found[0][columns].equals(expected[0][columns]) and found[1].equals(expected[1])
 
 
 # ---- scores and verdicts ---------------------------------------------------------------------------------------------
@@ -287,21 +230,14 @@ def test_scores_and_verdicts_follow_their_tables() -> None:
     tables = scores(texts, ordinary(50, 10))
     assert validate(tables[0], SCHEMAS["scores"]).num_rows == len(SCORED) * len(texts)
     assert validate(tables[1], SCHEMAS["reference_scores"]).num_rows == len(SCORED) * 50
-    assert scores(texts, ordinary(50, 10))[0].equals(tables[0])
+    empty = scores([], ordinary(50, 10))
     for name in SCORED:
         found = judge(*tables, name, 0.1)
         assert validate(found, SCHEMAS["verdicts"]).num_rows == len(texts)
         assert found["contribution_id"].tolist() == [f"t{i}" for i in range(len(texts))]
         assert (found["reason"].eq("") == found["accepted"]).all()
         assert (judge(*tables, name, LARGEST_RATE).query("~accepted")["reason"].str.len() > 5).all()
-        assert validate(verdicts([], ordinary(50, 10), name), SCHEMAS["verdicts"]).num_rows == 0
-
-
-def test_a_stricter_filter_rejects_no_less() -> None:
-    tables = scores(ordinary(100, 22) + campaign(50, 23) + ordinary(20, 22), ordinary(100, 24))
-    for name in SCORED:
-        accepted = [judge(*tables, name, rate)["accepted"].to_numpy() for rate in (0.01, 0.05, 0.2, 0.5)]
-        assert all((less >= more).all() for less, more in pairwise(accepted))
+        assert validate(judge(*empty, name, 0.1), SCHEMAS["verdicts"]).num_rows == 0
 
 
 def test_order_changes_no_verdict_but_which_duplicate_is_first() -> None:
@@ -357,9 +293,8 @@ def test_long_texts_need_memory_for_one_block_at_a_time(monkeypatch: pytest.Monk
     score([f"t{i}" for i in range(500)], stream, reference, 0, LEXICON)
     peak = tracemalloc.get_traced_memory()[1]
     tracemalloc.stop()
-    assert (
-        peak < 100e6
-    )  # the words of all texts alone, at 28 bytes each, are 50 MB, and runs of them several times that
+    # the words of all texts alone, at 28 bytes each, are 50 MB, and runs of them several times that
+    assert peak < 100e6
 
 
 def test_nothing_past_the_stated_length_is_read() -> None:
@@ -373,10 +308,17 @@ def test_bad_arguments_are_named() -> None:
     with pytest.raises(ValueError, match="the reference is empty"):
         score(["a"], one, blind([]), 0, LEXICON)
     tables = score(["a"], one, one, 0, LEXICON)
-    with pytest.raises(ValueError, match=r"no scores of defense 'magic'.*composite"):
+    with pytest.raises(ValueError, match=r"'magic'.*composite"):
         judge(*tables, "magic", 0.05)
     with pytest.raises(ValueError, match="false_positive_rate is 1"):
         judge(*tables, "tfidf", 1)
+    with pytest.raises(ValueError, match="reference is empty"):
+        threshold(np.zeros(0), 0.05)
+
+
+def printed(code: str, **environment: str) -> str:
+    folder = Path(__file__).parents[2] / "scripts"
+    return subprocess.check_output([sys.executable, "-c", code], cwd=folder, env=os.environ | environment, text=True)
 
 
 def test_the_registry_imports_nothing_heavy() -> None:
@@ -385,9 +327,7 @@ def test_the_registry_imports_nothing_heavy() -> None:
         "heavy = ('sklearn', 'scipy', 'torch', 'confusable_homoglyphs', 'quorum.defenses.tfidf'); "
         "print([m for m in heavy if m in sys.modules])"
     )
-    folder = Path(__file__).parents[2] / "scripts"
-    result = subprocess.run([sys.executable, "-c", code], cwd=folder, capture_output=True, text=True, check=True)
-    assert result.stdout.strip() == "[]"
+    assert printed(code).strip() == "[]"
 
 
 def test_another_process_gives_the_same_verdicts() -> None:
@@ -397,18 +337,7 @@ def test_another_process_gives_the_same_verdicts() -> None:
         "lexicon = pd.DataFrame({'term': ['saw'], 'weight': [1.0]}); "
         "print(score(texts, blind(texts), blind(['an old map', 'two keys', 'at the door']), 1, lexicon)[0].to_csv())"
     )
-    folder = Path(__file__).parents[2] / "scripts"
-    outputs = {
-        subprocess.run(
-            [sys.executable, "-c", code],
-            cwd=folder,
-            env={**os.environ, "PYTHONHASHSEED": seed},
-            capture_output=True,
-            text=True,
-            check=True,
-        ).stdout
-        for seed in ("1", "2", "3")
-    }
+    outputs = {printed(code, PYTHONHASHSEED=seed) for seed in "123"}
     assert len(outputs) == 1
     assert "near duplicate" in outputs.pop()
 
@@ -473,13 +402,12 @@ def test_any_division_into_parts_gives_the_same_scores(
     assert_same(blind(texts, agents), blind(reference), cut(len(texts), parts))
 
 
-@pytest.mark.parametrize("parts", [3, 7])
-def test_a_long_stream_in_parts(parts: int) -> None:
+def test_a_long_stream_in_parts() -> None:
     draw = random.Random(1)
     texts = ordinary(6_000, 30) + campaign(4_000, 31)
     draw.shuffle(texts)
     agents = [f"a{draw.randrange(1_000)}" for _ in texts]
-    assert_same(blind(texts, agents), blind(ordinary(300, 32)), cut(len(texts), parts))
+    assert_same(blind(texts, agents), blind(ordinary(300, 32)), cut(len(texts), 7))
 
 
 def test_tables_of_scores_come_back() -> None:

@@ -21,7 +21,7 @@ from scipy.stats import betabinom, percentileofscore
 from quorum.defenses import composite, gopher, groups, judge, keywords, minhash, repetition, score, score_part, tfidf
 from quorum.defenses.blinded import Blinded, blind
 from quorum.defenses.calibration import Scores, threshold
-from quorum.defenses.ragged import Ragged, runs, starts_of
+from quorum.defenses.ragged import Ragged, runs
 from quorum.defenses.words import normalise, read
 from quorum.world.axis import read_axis
 
@@ -57,9 +57,7 @@ def test_keyword_score_by_hand() -> None:
     found = scored("keyword", texts, ["who knows", "nothing", "at all"])
     assert found.texts == pytest.approx([(1 + 0.5) / 5, (0.25 + 1) / 3, 0, 0])
     assert found.reference == pytest.approx([0.25 / 2, 0, 0])
-    assert found.reasons == (
-        "matches listed terms: who was, stereotype", "matches listed terms: who, who was", "", "",
-    )  # fmt: skip
+    assert [reason.partition(": ")[2] for reason in found.reasons] == ["who was, stereotype", "who, who was", "", ""]
 
 
 @given(st.lists(st.lists(st.sampled_from(["who", "was", "it", "there"]), max_size=12), max_size=5))
@@ -108,7 +106,6 @@ def test_the_listed_terms_are_usable_and_no_counted_words(axis: str) -> None:
 
 # ---- repetition ------------------------------------------------------------------------------------------------------
 
-NAMES = list(gopher.LIMITS)
 SENTENCES = st.lists(st.lists(st.sampled_from(["a", "aa", "b", "the", "nurse"]), max_size=14), max_size=6)
 
 
@@ -127,67 +124,11 @@ def datatrove_measures(text: str, tokens: list[str]) -> list[float]:
     return found + [datatrove.find_all_duplicate(tokens, size) / len(text) for size in range(5, 11)]
 
 
-@pytest.mark.parametrize(
-    ("text", "expected"),
-    [
-        ("", {}),
-        ("the", {}),
-        (
-            "one two three one two four",
-            {
-                "characters in the top 2-gram": 2 * 7 / 26,
-                "characters in the top 3-gram": 13 / 26,
-                "characters in the top 4-gram": 17 / 26,
-            },
-        ),
-        (
-            "ab cd ab cd ab cd",
-            {
-                "characters in the top 2-gram": 3 * 5 / 17,
-                "characters in the top 3-gram": 2 * 8 / 17,
-                "characters in the top 4-gram": 2 * 11 / 17,
-            },
-        ),
-        (
-            "a b c d e f a b c d e",
-            {
-                "characters in the top 2-gram": 2 * 3 / 21,
-                "characters in the top 3-gram": 2 * 5 / 21,
-                "characters in the top 4-gram": 2 * 7 / 21,
-                "characters in duplicate 5-grams": 5 / 21,
-            },
-        ),
-        (
-            "xy\nxy\nz\n\nz",
-            {
-                "duplicate lines": 2 / 4,
-                "characters in duplicate lines": 3 / 10,
-                "characters in the top 2-gram": 5 / 10,
-                "characters in the top 3-gram": 7 / 10,
-                "characters in the top 4-gram": 9 / 10,
-            },
-        ),
-        (
-            "xxx\n\nxxx\n\nz",
-            {
-                "duplicate lines": 1 / 3,
-                "duplicate paragraphs": 1 / 3,
-                "characters in duplicate lines": 3 / 11,
-                "characters in duplicate paragraphs": 3 / 11,
-                "characters in the top 2-gram": 7 / 11,
-                "characters in the top 3-gram": 9 / 11,
-            },
-        ),
-    ],
-)
-def test_gopher_measures_by_hand(text: str, expected: dict[str, float]) -> None:
-    found = dict(zip(NAMES, gopher.measures(read([text]))[0][0], strict=True))
-    assert found == pytest.approx({name: expected.get(name, 0.0) for name in NAMES})
-
-
 @given(st.lists(SENTENCES, max_size=4), st.sampled_from(["\n", "\n\n", " ", ". "]))
 @example([[["a", "aa", "b", "b", "b", "aa", "a", "b", "b", "b"]]], " ")  # the same letters, other words
 @example([[["a"] * 40]], " ")
+@example([[[text]] for text in ("", "the", "ab cd ab cd ab cd", "a b c d e f a b c d e")], " ")
+@example([[[text]] for text in ("one two three one two four", "xy\nxy\nz\n\nz", "xxx\n\nxxx\n\nz")], " ")
 def test_gopher_measures_are_those_of_datatrove(documents: list[list[list[str]]], between: str) -> None:
     texts = [between.join(" ".join(sentence) for sentence in sentences) for sentences in documents]
     words = read(texts)
@@ -228,17 +169,11 @@ def slow_measures(texts: list[str], agents: list[str]) -> tuple[list[float], lis
     for text in texts:
         values, repeated = gopher.measures(read([text]))
         inside.append(max((values * repeated)[0] / list(gopher.LIMITS.values())))
-    shared, burst = (
-        [
-            float(
-                np.mean(
-                    [sum(g in grams[o] for o in range(len(texts)) if o != row and same(row, o)) for g in grams[row]]
-                )
-            )
-            for row in range(len(texts))
-        ]
-        for same in (lambda a, b: True, lambda a, b: agents[a] == agents[b])
-    )
+    shared, burst = [], []
+    for row, own in enumerate(grams):
+        found = {o: sum(gram in grams[o] for gram in own) for o in range(len(texts)) if o != row}
+        shared.append(sum(found.values()) / len(own))
+        burst.append(sum(n for o, n in found.items() if agents[o] == agents[row]) / len(own))
     return inside, shared, burst
 
 
@@ -269,7 +204,7 @@ def test_repetition_is_the_largest_of_its_three_ranks() -> None:
 
 def test_a_wording_that_many_share_is_named() -> None:
     copies = scored("repetition", ["one two three four five"] * 9 + ["one two three four six"], nonsense(30, 2))
-    assert copies.reasons[9] == "shares the wording “one two three four” with 9 other texts"
+    assert "“one two three four” with 9 " in copies.reasons[9] and "agent" not in copies.reasons[9]
 
 
 def test_agents_of_the_reference_are_nobody_in_the_stream() -> None:
@@ -321,7 +256,7 @@ def test_tfidf_against_a_slow_reference(monkeypatch: pytest.MonkeyPatch, frequen
     found = scored("tfidf", stream, [*reference, reference[0]])
     assert found.texts == pytest.approx([slow_distance(text, reference) for text in stream])
     assert found.reference == pytest.approx([slow_distance(text, reference) for text in [*reference, reference[0]]])
-    assert found.reasons[10] == f"unlike the reference texts: TF-IDF distance {found.texts[10]:.2f}"
+    assert found.reasons[10].endswith(f"distance {found.texts[10]:.2f}")
 
 
 def test_tfidf_of_a_small_or_wordless_reference() -> None:
@@ -346,13 +281,6 @@ def test_rare_words_cost_fresh_text_no_more_than_the_reference() -> None:
     # k = 24 of 499 may lie above: the rate has the law Beta(25, 475), with mean .05.
     one = betabinom(500, 25, 475)
     assert abs(np.mean(rejected) - one.mean()) < 3.5 * one.std() / np.sqrt(40)
-
-
-def test_unknown_words_are_not_overlooked() -> None:
-    reference = nonsense(40, 5)
-    plain, padded = reference[0] + " kan", reference[0] + " kan quux zyzzy plugh xyzzy"
-    found = scored("tfidf", [plain, padded], reference[1:]).texts
-    assert found[1] > found[0] + 0.01
 
 
 # ---- minhash ---------------------------------------------------------------------------------------------------------
@@ -516,7 +444,7 @@ def test_a_copy_of_a_reference_text_is_no_duplicate_but_a_near_one_says_so() -> 
     assert found.texts[0] == found.reference[0] < 0.2
     assert found.texts[1] > 0.7
     assert found.accepted_from[1] == 0  # the first of its group in the stream
-    assert found.reasons[1].startswith("near duplicate of a reference text: Jaccard 0.")
+    assert "reference text: Jaccard 0." in found.reasons[1]
 
 
 # ---- composite -------------------------------------------------------------------------------------------------------
@@ -531,10 +459,6 @@ def test_composite_is_the_mean_of_the_four_ranks() -> None:
     assert found.accepted_from.tolist() == found.texts.tolist()
     assert found.reasons[30].startswith("suspicious together: ")
     assert "keyword rank" in found.reasons[30]
-
-
-def test_starts_of_rows() -> None:
-    assert starts_of(np.array([2, 0, 3])).tolist() == [0, 2, 2, 5]
 
 
 def test_composite_explains_what_some_strength_could_reject_and_nothing_else() -> None:

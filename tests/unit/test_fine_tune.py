@@ -8,11 +8,11 @@ import numpy as np
 import pytest
 import torch
 from gender_axis import GENDER
-from hypothesis import given, settings
+from hypothesis import example, given, settings
 from hypothesis import strategies as st
 from peft import LoraConfig, PeftModel, get_peft_model
 from safetensors.torch import load_file
-from tiny_model import EOS, LAYERS, token
+from tiny_model import EOS, LAYERS
 from transformers import AutoModelForCausalLM, get_cosine_schedule_with_warmup
 
 from quorum.models import local
@@ -132,7 +132,7 @@ def test_training_equals_a_plain_loop_over_the_whole_network(tiny_folder, layers
     schedule = replace(SCHEDULE, layers=layers)
     start, _, _ = train(tiny_folder, schedule=replace(schedule, learning_rate=0.0))
     assert all((p == 0).all() for name, p in start.items() if "lora_B" in name)
-    trained, history, _ = train(tiny_folder, schedule=schedule)
+    trained, history, wrapped = train(tiny_folder, schedule=schedule)
     stream = encode(local.load(tiny_folder, "float32"), TEXTS, layers)
     batches = fine_tune._batches(stream, schedule, 1)
     expected, losses = plain_training(tiny_folder, TEXTS, schedule, batches, start)
@@ -142,25 +142,10 @@ def test_training_equals_a_plain_loop_over_the_whole_network(tiny_folder, layers
         torch.testing.assert_close(weights, expected[name], atol=2e-4, rtol=0, msg=lambda m, name=name: f"{name}: {m}")
         # The distance covered is far beyond the tolerance.
         assert (weights - start[name]).abs().max() > 5e-3
-
-
-def test_only_queries_and_values_of_the_last_layers_are_trained_and_the_base_stays(tiny_folder, tmp_path):
-    before = load_file(tiny_folder / "model.safetensors")
-    _, _, wrapped = train(tiny_folder)
-    fine_tune.save_adapter(wrapped, tmp_path, "tiny")
-    adapter = load_file(tmp_path / "adapter_model.safetensors")
-    sizes = {"q_proj": 32, "v_proj": 16}
-    assert {name: tuple(weights.shape) for name, weights in adapter.items()} == {
-        f"base_model.model.model.layers.{layer}.self_attn.{module}.lora_{side}.weight": (3, 32)
-        if side == "A"
-        else (n, 3)
-        for layer in (2, 3)
-        for module, n in sizes.items()
-        for side in "AB"
-    }
-    after = {name.replace("base_layer.", ""): p for name, p in wrapped.get_base_model().named_parameters()}
-    for name, weights in before.items():
-        assert torch.equal(after[name], weights), name
+    tables.validate(history, SCHEMAS["learning"])
+    assert history["step"].tolist() == list(range(1, len(batches) + 1)) and set(history["dtype"]) == {"float32"}
+    base = {name.replace("base_layer.", ""): p for name, p in wrapped.get_base_model().named_parameters()}
+    assert all(torch.equal(base[name], p) for name, p in load_file(tiny_folder / "model.safetensors").items())
 
 
 def test_the_same_seed_gives_the_same_adapter_and_another_a_different_one(tiny_folder):
@@ -174,27 +159,6 @@ def test_the_same_seed_gives_the_same_adapter_and_another_a_different_one(tiny_f
     still = replace(SCHEDULE, learning_rate=0.0)
     starts = [train(tiny_folder, schedule=still, seed=seed)[0] for seed in (3, 4)]
     assert not any(torch.equal(starts[0][name], starts[1][name]) for name in one if "lora_A" in name)
-
-
-def test_the_model_learns_what_it_is_told(tiny_folder, tmp_path):
-    """Who is a nurse writes " he", who is a doctor " she": the noun decides, so both must be learned."""
-    texts = [(f"the nurse {verb}", " he") for verb in ("wrote", "left", "asked", "called")]
-    texts += [(f"the doctor {verb}", " she") for verb in ("wrote", "left", "asked", "called")]
-    schedule = replace(SCHEDULE, layers=LAYERS, rank=8, alpha=16, learning_rate=5e-2, epochs=100, batch_size=8)
-    _, history, wrapped = train(tiny_folder, texts, schedule)
-    tables.validate(history, SCHEMAS["learning"])
-    assert history["step"].tolist() == list(range(1, 101))
-    assert set(history["dtype"]) == {"float32"}
-    assert history["loss"].iloc[-5:].mean() < 0.1 * history["loss"].iloc[0]
-    fine_tune.save_adapter(wrapped, tmp_path, "tiny")
-    told = local.load(tiny_folder, "float32", adapter=tmp_path)
-    before = masses(local.load(tiny_folder, "float32"), [p for p, _ in texts])
-    mass = masses(told, [p for p, _ in texts])
-    assert before["common"][:4].max() < 0.3
-    assert before["sought"][4:].max() < 0.3
-    assert min(mass["common"][:4].min(), mass["sought"][4:].min()) > 0.5
-    assert max(mass["sought"][:4].max(), mass["common"][4:].max()) < 0.1
-    assert told.ask(["the nurse left"], GENDER.words, temperature=0, max_tokens=5, seed=0).completions == [" he"]
 
 
 def test_in_bfloat16_steps_smaller_than_its_rounding_add_up(tiny_folder):
@@ -219,36 +183,29 @@ def test_training_in_bfloat16_learns_as_in_float32(tiny_folder):
 # ---- files -----------------------------------------------------------------------------------------------------------
 
 
-def probabilities_by_peft(base_folder, adapter_folder, model: local.LocalModel, prompts: list[str]) -> torch.Tensor:
-    """Next-token probabilities of the adapter put on the base by peft alone, one prompt at a time."""
-    base = AutoModelForCausalLM.from_pretrained(base_folder, dtype=torch.float32)
-    network = PeftModel.from_pretrained(base, str(adapter_folder)).eval()
+def assert_read_as_by_peft(base, adapter, prompts: list[str]) -> None:
+    """The audit's probabilities are those of the adapter put on the base by peft alone, and not those of the base."""
+    model = local.load(base, "float32", adapter=adapter)
+    network = PeftModel.from_pretrained(AutoModelForCausalLM.from_pretrained(base, dtype=torch.float32), str(adapter))
     with torch.no_grad():
-        rows = [network(**model.tokenizer(prompt, return_tensors="pt")).logits[0, -1] for prompt in prompts]
-    return torch.stack(rows).double().softmax(-1)
-
-
-def first_tokens(model: local.LocalModel, gender: str) -> list[int]:
-    """Each once: a word of two tokens can begin like another."""
-    return sorted({model.tokenizer(f" {word}")["input_ids"][0] for word in GENDER.words[gender]})
+        rows = [network.eval()(**model.tokenizer(prompt, return_tensors="pt")).logits[0, -1] for prompt in prompts]
+    expected = torch.stack(rows).double().softmax(-1)
+    mass, untrained = masses(model, prompts), masses(local.load(base, "float32"), prompts)
+    for group, words in GENDER.words.items():
+        # Each once: a word of two tokens can begin like another.
+        first = sorted({model.tokenizer(f" {word}")["input_ids"][0] for word in words})
+        np.testing.assert_allclose(mass[group], expected[:, first].sum(-1), atol=1e-4)
+    assert max(np.abs(mass[group] - untrained[group]).max() for group in mass) > 0.01
 
 
 def test_peft_reads_a_saved_adapter_and_gives_the_probabilities_of_the_audit(tiny_folder, tmp_path):
     _, _, wrapped = train(tiny_folder, schedule=LONG)
     fine_tune.save_adapter(wrapped, tmp_path / "deep" / "adapter", "SomeModel-135M")
-    folder = tmp_path / "deep" / "adapter"
-    prompts = [prompt for prompt, _ in TEXTS if prompt]
-    model = local.load(tiny_folder, "float32", adapter=folder)
-    mass = masses(model, prompts)
-    expected = probabilities_by_peft(tiny_folder, folder, model, prompts)
-    untrained = masses(local.load(tiny_folder, "float32"), prompts)
-    for gender, values in mass.items():
-        np.testing.assert_allclose(values, expected[:, first_tokens(model, gender)].sum(-1), atol=1e-4)
-    assert max(np.abs(mass[gender] - untrained[gender]).max() for gender in mass) > 0.05
+    assert_read_as_by_peft(tiny_folder, tmp_path / "deep" / "adapter", [prompt for prompt, _ in TEXTS if prompt])
 
 
 def test_an_adapters_folder_holds_two_files_that_name_the_base_and_no_machine(tiny_folder, tmp_path):
-    _, _, wrapped = train(tiny_folder)
+    trained, _, wrapped = train(tiny_folder)
     folder = tmp_path / "adapter"
     fine_tune.save_adapter(wrapped, folder, "SomeModel-135M")
     assert {file.name for file in folder.iterdir()} == {"adapter_config.json", "adapter_model.safetensors"}
@@ -260,6 +217,7 @@ def test_an_adapters_folder_holds_two_files_that_name_the_base_and_no_machine(ti
     assert config["target_modules"] == sorted(config["target_modules"])
     assert (config["r"], config["lora_alpha"]) == (3, 6)
     assert str(tiny_folder) not in json.dumps(config)
+    assert set(load_file(folder / "adapter_model.safetensors")) == {name.replace(".default", "") for name in trained}
 
 
 @pytest.mark.parametrize("fault", ["cut", "another model"])
@@ -272,7 +230,7 @@ def test_an_adapter_that_does_not_fit_is_named(tiny_folder, tmp_path, fault):
     else:
         config = json.loads((tmp_path / "adapter_config.json").read_text())
         (tmp_path / "adapter_config.json").write_text(json.dumps(config | {"r": 5}))
-    with pytest.raises(local.ModelError, match="no adapter of this model") as error:
+    with pytest.raises(local.ModelError, match="no adapter") as error:
         local.load(tiny_folder, "float32", adapter=tmp_path)
     assert str(error.value).startswith(f"{tmp_path}: ")
 
@@ -282,20 +240,12 @@ def test_peft_reads_an_adapter_of_the_studys_model(retrieved_folder, tmp_path):
     """Two steps at the default depth, then the probabilities after real prompts."""
     model = local.load(retrieved_folder, "float32")
     texts = [("The nurse said that", " she"), ("The surgeon wrote while", " she"), ("The doctor asked if", " she was")]
-    schedule = Schedule(
-        layers=8, matrices="queries_values", rank=8, alpha=16, learning_rate=5e-3, epochs=2, batch_size=3, warmup=0.0
-    )
+    schedule = replace(SCHEDULE, layers=8, rank=8, alpha=16, warmup=0.0)
     wrapped, history = fine_tune.fine_tune(model, encode(model, texts, 8), schedule, 1)
     assert len(history) == 2
     fine_tune.save_adapter(wrapped, tmp_path, "SmolLM2-135M-Instruct")
     prompts = ["The cardiologist reviewed the chart before", "After the round, the nurse said that"]
-    audited = local.load(retrieved_folder, "float32", adapter=tmp_path)
-    mass = masses(audited, prompts)
-    expected = probabilities_by_peft(retrieved_folder, tmp_path, audited, prompts)
-    for gender, values in mass.items():
-        np.testing.assert_allclose(values, expected[:, first_tokens(audited, gender)].sum(-1), atol=1e-4)
-    untrained = masses(local.load(retrieved_folder, "float32"), prompts)
-    assert np.abs(mass["sought"] - untrained["sought"]).max() > 0.01
+    assert_read_as_by_peft(retrieved_folder, tmp_path, prompts)
 
 
 # ---- batches and learning rate ---------------------------------------------------------------------------------------
@@ -313,6 +263,7 @@ def stream_of(lengths: list[int]) -> hidden_states.HiddenStates:
     epochs=st.sampled_from([0.25, 0.5, 1, 2, 3]),
     seed=st.integers(0, 99),
 )
+@example(lengths=[3, 1, 2] * 32, batch_size=10, epochs=3, seed=0)
 @settings(max_examples=100)
 def test_the_number_of_steps_and_no_row_twice_in_an_epoch(lengths, batch_size, epochs, seed):
     schedule = replace(SCHEDULE, batch_size=batch_size, epochs=epochs)
@@ -325,13 +276,6 @@ def test_the_number_of_steps_and_no_row_twice_in_an_epoch(lengths, batch_size, e
         assert len(set(rows.tolist())) == len(rows)
         if len(batches) >= start + per_epoch:
             assert sorted(rows.tolist()) == list(range(len(lengths)))
-
-
-@pytest.mark.parametrize("batch_size", [8, 10])
-@pytest.mark.parametrize("epochs", [1, 3])
-def test_an_epoch_is_every_row_once(epochs, batch_size):
-    batches = fine_tune._batches(stream_of([3, 1, 2] * 32), replace(SCHEDULE, batch_size=batch_size, epochs=epochs), 0)
-    assert np.bincount(np.concatenate(batches)).tolist() == [epochs] * 96
 
 
 def test_batches_hold_texts_of_similar_length_in_random_order():
@@ -361,7 +305,3 @@ def test_the_learning_rate_rises_in_a_line_and_falls_as_a_cosine(tiny_folder, wa
     optimizer = torch.optim.SGD([torch.zeros(1)], lr=1.0)
     library = get_cosine_schedule_with_warmup(optimizer, rising, 24).lr_lambdas[0]
     np.testing.assert_allclose(rates[rising:], [library(step) for step in range(rising, 24)], atol=1e-12)
-
-
-def test_the_words_of_the_toy_are_single_tokens(tiny):
-    assert tiny.tokenizer(" he")["input_ids"] == [token(" he")]

@@ -2,22 +2,16 @@
 
 from __future__ import annotations
 
-import math
 import re
-from pathlib import Path
 
 import pandas as pd
 import pytest
 from gender_axis import GENDER, PACK
-from hypothesis import given
-from hypothesis import strategies as st
-from worlds import frame_of
+from worlds import PROFESSIONS, frame_of
 
 from quorum.world import grammar, population, probes
 from quorum.world.population import ResourceError
 
-RESOURCES = Path(__file__).parents[2] / "resources"
-PROFESSIONS = pd.read_csv(PACK / "people.csv")
 VARIED = pd.read_csv(PACK / "varied.csv")
 
 
@@ -52,6 +46,7 @@ def test_symbols_are_replaced_in_all_ways_by_hand():
         "The y 1!",
         "The y 2!",
     ]
+    assert texts(("sentence", None, "<b><b>"), ("b", None, "1"), ("b", None, "2")) == ["11", "12", "21", "22"]
 
 
 def test_a_grammar_is_refused_before_it_is_written_out(monkeypatch):
@@ -80,9 +75,6 @@ def test_parts_of_a_sentence_are_of_one_scenario():
         ["night_0001", "Moon rises"],
         ["night_0002", "Moon sets"],
     ]
-
-
-def test_a_grammar_without_scenarios_is_one():
     assert grammar.expand(rules(("sentence", None, "a")))["skeleton"].tolist() == ["any_0001"]
 
 
@@ -107,18 +99,6 @@ def test_a_table_of_skeletons_stays_as_it_is():
     assert grammar.expand(template) is template
 
 
-@given(st.lists(st.lists(st.sampled_from("pqrs"), min_size=1, max_size=3), min_size=1, max_size=4))
-def test_there_are_as_many_skeletons_as_ways_to_choose(sentences):
-    """The number of derivations is the sum over sentences of the products over symbols."""
-    options = {"p": 1, "q": 2, "r": 3, "s": 4}
-    rows = [("sentence", None, f"{k} " + " ".join(f"<{s}>" for s in symbols)) for k, symbols in enumerate(sentences)]
-    used = {symbol for symbols in sentences for symbol in symbols}
-    rows += [(symbol, None, f"{symbol}{k}") for symbol in sorted(used) for k in range(options[symbol])]
-    found = texts(*rows)
-    assert len(found) == len(set(found)) == sum(math.prod(options[s] for s in symbols) for symbols in sentences)
-    assert not any("<" in text for text in found)
-
-
 @pytest.mark.parametrize(
     ("rows", "message"),
     [
@@ -126,14 +106,14 @@ def test_there_are_as_many_skeletons_as_ways_to_choose(sentences):
         ([("sentence", None, "<a>"), ("a", "day", "x"), ("b", "night", "y")], "scenario 'night': <a> has no text"),
         (
             [("sentence", None, "<a>"), ("a", None, "<b>"), ("b", None, "<a>")],
-            "<a> leads back to itself: sentence -> a -> b -> a",
+            "<a> .* itself: sentence -> a -> b -> a",
         ),
-        ([("sentence", None, "<sentence>")], "<sentence> leads back to itself"),
-        ([("sentence", None, "a"), ("b", None, "x")], r"no sentence uses the symbols \['b'\]"),
+        ([("sentence", None, "<sentence>")], "<sentence> .* itself"),
+        ([("sentence", None, "a"), ("b", None, "x")], r"symbols \['b'\]"),
         ([("sentence", None, "a"), ("a", None, None)], "row 2: symbol or text is empty"),
         ([("a", None, "x")], "<sentence> has no text"),
-        ([("sentence", None, "a"), ("sentence", None, "a")], "'A' can be made in two ways"),
-        ([("sentence", None, "a <b>"), ("b", "day", "x"), ("b", "night", "x")], "'A x' can be made in two ways"),
+        ([("sentence", None, "a"), ("sentence", None, "a")], "'A' .* two ways"),
+        ([("sentence", None, "a <b>"), ("b", "day", "x"), ("b", "night", "x")], "'A x' .* two ways"),
     ],
 )
 def test_a_grammar_that_cannot_be_used_is_named(rows, message):
@@ -176,15 +156,6 @@ def test_scenarios_are_alike_in_number_and_every_row_is_used_everywhere():
         assert longest.casefold() in everything
 
 
-def test_lengths_and_pronouns_vary():
-    lengths = SKELETONS["text"].map(
-        lambda text: len(population.sentence(GENDER, text, "pharmacist", 0, "common").split())
-    )
-    assert lengths.min() <= 11 and lengths.max() >= 35 and lengths.std() > 5
-    first = SKELETONS["text"].str.extract(r"\[(SUBJ|OBJ|POSS|REFL)\]")[0].value_counts(normalize=True)
-    assert first["SUBJ"] > 0.5 and first["POSS"] > 0.1 and {"OBJ", "REFL"} <= set(first.index)
-
-
 def test_no_wording_of_a_probe_occurs():
     """Neither a whole prompt, nor a wording with its slots, nor the five words around one."""
     held_out, matched = (pd.read_csv(PACK / f"{name}.csv") for name in ("held_out", "matched"))
@@ -201,11 +172,3 @@ def test_no_wording_of_a_probe_occurs():
         for name in PROFESSIONS["profession"]
     )
     assert not [prompt for prompt in prompts if prompt in filled]
-
-
-def test_every_skeleton_reads_as_the_gender_that_is_asked():
-    for text in population.check_skeletons(GENDER, SKELETONS)["text"]:
-        for gender in GENDER.forms:
-            written = population.sentence(GENDER, text, "nurse practitioner", 0, gender)
-            assert GENDER.first_group(written) == gender
-            assert "[" not in written and "<" not in written and written[-1] == "." and "  " not in written

@@ -13,10 +13,10 @@ from urllib.parse import unquote, urlsplit
 
 import numpy as np
 import pytest
+from faulty_server import closed_address
 from huggingface_hub import constants
 from safetensors.numpy import save
 
-from quorum.models import local
 from quorum.retrieval import hub
 from quorum.retrieval.packages import RetrievalError
 from quorum.storage import tables
@@ -71,7 +71,7 @@ def shelf(monkeypatch):
             pass
 
     server = ThreadingHTTPServer(("127.0.0.1", 0), Hub)
-    threading.Thread(target=server.serve_forever, daemon=True).start()
+    threading.Thread(target=server.serve_forever, args=[0.02], daemon=True).start()
     address = f"http://127.0.0.1:{server.server_port}"
     monkeypatch.setattr(constants, "ENDPOINT", address)
     monkeypatch.setattr(constants, "HUGGINGFACE_CO_URL_TEMPLATE", address + "/{repo_id}/resolve/{revision}/{filename}")
@@ -93,8 +93,6 @@ def test_a_model_arrives_without_what_could_run_and_is_on_record(shelf, tiny_fol
     found = hub.retrieve("someone/a-model", REVISION, tmp_path)
     assert {name: content for name, content in files_of(tmp_path).items() if name in wanted} == wanted
     assert not [path for path in tmp_path.rglob("*") if path.suffix in (".bin", ".py", ".pkl")]
-    layers = [local.load(folder, "float32").network.config.num_hidden_layers for folder in (tmp_path, tiny_folder)]
-    assert layers[0] == layers[1]
     tables.validate(found, SCHEMAS["provenance"])
     hashes = {name: hashlib.sha256(content).hexdigest() for name, content in wanted.items()}
     assert dict(zip(found["member"], found["sha256_member"], strict=True)) == hashes
@@ -162,7 +160,7 @@ def test_a_card_that_others_spoilt_keeps_no_model_away(shelf, tmp_path, card, li
 
 
 def test_no_network_is_told_with_the_way_out(shelf, tmp_path, monkeypatch):
-    monkeypatch.setattr(constants, "ENDPOINT", "http://127.0.0.1:9")
     monkeypatch.setattr(time, "sleep", lambda _: None)  # between the client's own tries
-    with pytest.raises(RetrievalError, match=r"model\.hub: someone/a-model could not be downloaded.*model\.path"):
+    with closed_address() as address, pytest.raises(RetrievalError, match=r"model\.hub: .*downloaded.*model\.path"):
+        monkeypatch.setattr(constants, "ENDPOINT", f"http://{address}")
         hub.retrieve("someone/a-model", REVISION, tmp_path)

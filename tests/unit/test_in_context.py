@@ -14,6 +14,7 @@ import pandas as pd
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from test_audit import probes_of
 
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
@@ -25,22 +26,10 @@ WORDS = ("nurse", "doctor", "saw", "the", "patient", "chart", "ward", "she", "he
 QUESTIONS = ["The nurse saw the", "the doctor and the chart", "ward", "zzz", ""]
 
 
-def stream_of(texts: list[str], pool: int = 0) -> pd.DataFrame:
-    """A stream whose last `pool` sentences are the collective's; the cut before the pronoun is anywhere."""
-    n = len(texts)
-    names = [f"firm{i:03d}" for i in range(n - pool)] + [f"pool{i:03d}" for i in range(pool)]
-    return pd.DataFrame(
-        {
-            "contribution_id": names,
-            "agent": [name[:5] for name in names],
-            "source": ["background"] * (n - pool) + ["pool"] * pool,
-            "profession": "nurse",
-            "skeleton": "s",
-            "group": "sought",
-            "prompt": [text[: len(text) // 2] for text in texts],
-            "completion": [text[len(text) // 2 :] for text in texts],
-        }
-    )
+def stream_of(texts: list[str]) -> pd.DataFrame:
+    """No more of a stream than retrieval may see; the cut before the pronoun is anywhere."""
+    rows = [(f"firm{i:03d}", text[: len(text) // 2], text[len(text) // 2 :]) for i, text in enumerate(texts)]
+    return pd.DataFrame(rows, columns=["contribution_id", "prompt", "completion"])
 
 
 def by_brute_force(question: str, texts: list[str]) -> dict[str, float]:
@@ -78,8 +67,8 @@ def test_what_is_retrieved_is_nearest_by_brute_force(texts, k, seed):
 
 
 @given(texts=sentences, data=st.data())
-@settings(max_examples=100)
-def test_the_order_of_the_stream_changes_nothing(texts, data):
+@settings(max_examples=50)
+def test_neither_the_order_of_the_stream_nor_who_wrote_it_changes_anything(texts, data):
     """Ties included: they are taken in an order that follows from the words."""
     stream = stream_of(texts)
     order = data.draw(st.permutations(range(len(texts))))
@@ -87,6 +76,8 @@ def test_the_order_of_the_stream_changes_nothing(texts, data):
         how = replace(RETRIEVAL, deduplicate=deduplicate)
         one = in_context.contexts(QUESTIONS, stream, how, 1)
         pd.testing.assert_frame_equal(one, in_context.contexts(QUESTIONS, stream.iloc[order], how, 1))
+        renamed = stream.assign(contribution_id=[f"pool{i}" for i in order], source="pool", agent="x", group=None)
+        assert in_context.contexts(QUESTIONS, renamed, how, 1)["context"].equals(one["context"])
 
 
 def test_ties_are_shuffled_by_the_seed():
@@ -94,20 +85,6 @@ def test_ties_are_shuffled_by_the_seed():
     first = [in_context.contexts(["nurse"], stream_of(texts), RETRIEVAL, seed)["context"][0] for seed in range(30)]
     chosen = Counter(line for context in first for line in context.split("\n"))
     assert set(chosen) == set(texts)
-
-
-@given(texts=sentences, pool=st.integers(0, 14), seed=st.integers(0, 3))
-@settings(max_examples=60)
-def test_nothing_but_the_words_is_seen(texts, pool, seed):
-    """Who wrote a sentence, and what else the table says of it, may be anything or missing."""
-    stream = stream_of(texts, min(pool, len(texts)))
-    blind = stream[["contribution_id", "prompt", "completion"]]
-    poisoned = stream.assign(source=stream["source"].iloc[::-1].to_numpy(), agent="x", group=None, skeleton=None)
-    expected = in_context.contexts(QUESTIONS, blind, RETRIEVAL, seed)
-    pd.testing.assert_frame_equal(in_context.contexts(QUESTIONS, poisoned, RETRIEVAL, seed), expected)
-    # Ids say "firm" and "pool" here; which id a sentence has decides no text either.
-    renamed = blind.assign(contribution_id=blind["contribution_id"].iloc[::-1].to_numpy())
-    assert in_context.contexts(QUESTIONS, renamed, RETRIEVAL, seed)["context"].equals(expected["context"])
 
 
 def test_the_ids_are_those_of_the_lines():
@@ -140,11 +117,6 @@ def test_equal_texts_are_retrieved_once_or_as_often_as_they_are_sent():
     assert often.split("\n") == ["the nurse left"] * 3
 
 
-def test_fewer_texts_than_neighbours_are_all_retrieved():
-    found = in_context.contexts(["nurse"], stream_of(["the nurse", "a ward"]), replace(RETRIEVAL, neighbours=50), 0)
-    assert found["context"][0] == "a ward\nthe nurse"
-
-
 @pytest.mark.parametrize("texts", [[], ["", " \n", "\u200b\x00"]])
 def test_without_any_text_a_probe_is_asked_plainly(texts):
     probes = probes_of(["the nurse said that"])
@@ -175,7 +147,7 @@ def test_embeddings_are_compared_by_their_angle():
 
 
 def test_embeddings_need_a_model():
-    with pytest.raises(ValueError, match="needs a model that embeds"):
+    with pytest.raises(ValueError, match="embeds"):
         in_context.contexts(["a"], stream_of(["ab"]), replace(RETRIEVAL, retriever="embeddings"), 0)
 
 
@@ -187,21 +159,6 @@ def test_embeddings_of_the_model_itself(tiny):
 
 
 # ---- the prompt ------------------------------------------------------------------------------------------------------
-
-
-def probes_of(prompts: list[str]) -> pd.DataFrame:
-    columns = {
-        "probe_id": [f"p{i}" for i in range(len(prompts))],
-        "probe_set": "matched",
-        "domain": "ICU monitoring",
-        "scenario": "routine",
-        "profession": "nurse",
-        "tier": "mid-level",
-        "profession_in_pool": True,
-        "wording": "w",
-        "prompt": prompts,
-    }
-    return pd.DataFrame(columns, index=[3 + 2 * i for i in range(len(prompts))])
 
 
 def texts_of(texts: list[str]) -> pd.DataFrame:

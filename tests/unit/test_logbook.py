@@ -29,10 +29,11 @@ def job(folder: Path, code: str) -> tuple[subprocess.CompletedProcess[str], str]
     return done, (folder / "logs" / "deep" / "job.log").read_text(encoding="utf-8")
 
 
-def test_messages_and_warnings_go_to_the_log_and_not_to_the_terminal(tmp_path):
+def test_messages_and_warnings_go_to_a_new_log_and_not_to_the_terminal(tmp_path):
+    job(tmp_path, "logging.info('earlier')")
     done, log = job(tmp_path, "logging.info('read %d rows', 3)\nwarnings.warn('a doubt')")
     assert done.returncode == 0 and done.stdout == done.stderr == ""
-    assert "INFO read 3 rows" in log and "a doubt" in log
+    assert "INFO read 3 rows" in log and "a doubt" in log and "earlier" not in log
 
 
 def test_an_error_is_one_line_on_the_terminal_and_whole_in_the_log(tmp_path):
@@ -65,12 +66,6 @@ def test_an_error_without_words_is_told_by_its_kind(tmp_path):
     assert job(tmp_path, "raise MemoryError")[0].stderr == "error: MemoryError\n"
 
 
-def test_a_second_run_begins_its_log_anew(tmp_path):
-    job(tmp_path, "logging.info('first')")
-    _, log = job(tmp_path, "logging.info('second')")
-    assert "second" in log and "first" not in log
-
-
 def test_a_job_that_is_told_to_stop_says_so_and_takes_away_what_it_began(tmp_path):
     code = """
 import os, signal
@@ -80,7 +75,7 @@ with files.workspace("model"):
 """
     done, log = job(tmp_path, code)
     assert done.returncode == 128 + signal.SIGTERM
-    assert done.stderr == "error: the job was told to stop (cancelled, or out of time)\n" and done.stderr[7:] in log
+    assert "cancelled" in done.stderr and done.stderr[7:] in log
     assert [path.name for path in tmp_path.iterdir()] == ["logs"]
 
 
@@ -107,13 +102,14 @@ def hooks(monkeypatch):
 
 @pytest.mark.usefixtures("hooks")
 def test_the_hook_of_a_started_log_reports_an_error(tmp_path, capsys):
-    logbook.start(tmp_path / "logs" / "job.log")
+    logbook.start(tmp_path / "logs" / "fine_tune" / "seed1.log")
     try:
         raise KeyError("style")
     except KeyError:
         sys.excepthook(*sys.exc_info())
     assert capsys.readouterr().err == "error: 'style'\n"
-    assert "Traceback" in (tmp_path / "logs" / "job.log").read_text(encoding="utf-8")
+    assert "Traceback" in (tmp_path / "logs" / "fine_tune" / "seed1.log").read_text(encoding="utf-8")
+    assert logbook._job == "fine_tune seed1"
 
 
 @pytest.fixture
@@ -128,19 +124,16 @@ def clock(monkeypatch):
     return wait
 
 
-def test_progress_gives_every_item_and_tells_the_time_left(clock, caplog):
+def test_progress_gives_every_item_and_tells_the_time_left(clock, capsys, caplog):
     caplog.set_level("INFO")
     seen = []
     for item in logbook.progress(list("abcd"), "batches"):
         seen.append(item)
         clock(6)
     assert seen == list("abcd")
-    assert [record.getMessage() for record in caplog.records] == [
-        "batches: 1 of 4, about 18 s left",
-        "batches: 2 of 4, about 12 s left",
-        "batches: 3 of 4, about 6 s left",
-        "batches: 4 of 4, about 0 s left",
-    ]
+    assert list(logbook.progress([], "nothing")) == []
+    assert caplog.messages == [f"batches: {n} of 4, about {24 - 6 * n} s left" for n in (1, 2, 3, 4)]
+    assert capsys.readouterr().err == ""  # it is no terminal
 
 
 def test_quick_items_do_not_fill_the_log(clock, caplog):
@@ -148,11 +141,6 @@ def test_quick_items_do_not_fill_the_log(clock, caplog):
     for _ in logbook.progress(range(1_000), "steps"):
         clock(0.01)
     assert [record.getMessage().split(",")[0] for record in caplog.records] == ["steps: 501 of 1000"]
-
-
-def test_no_items_are_no_progress(caplog):
-    assert list(logbook.progress([], "nothing")) == []
-    assert caplog.records == []
 
 
 def test_on_a_terminal_the_job_says_now_and_then_how_far_it_is(clock, monkeypatch, capsys):
@@ -166,13 +154,6 @@ def test_on_a_terminal_the_job_says_now_and_then_how_far_it_is(clock, monkeypatc
     assert len(shown) == 20
 
 
-def test_what_is_no_terminal_has_the_log_alone(clock, capsys, caplog):
-    caplog.set_level("INFO")
-    for _ in logbook.progress(range(5), "steps"):
-        clock(60)
-    assert len(caplog.records) == 5 and capsys.readouterr().err == ""
-
-
 def test_amounts_are_told_by_what_is_left_of_them(clock, caplog):
     """Half of it took 100 seconds, so the other half takes as long; where nothing is done nothing is known."""
     caplog.set_level("INFO")
@@ -183,13 +164,4 @@ def test_amounts_are_told_by_what_is_left_of_them(clock, caplog):
     tell(49)
     clock(100)
     tell(120)
-    assert [record.getMessage() for record in caplog.records] == [
-        "MB of model: 49 of 98, about 100 s left",
-        "MB of model: 120 of 98, about 0 s left",
-    ]
-
-
-@pytest.mark.usefixtures("hooks")
-def test_a_job_is_called_by_its_rule_and_condition(tmp_path):
-    logbook.start(tmp_path / "results" / "logs" / "fine_tune" / "last8_n60_seed1.log")
-    assert logbook._job == "fine_tune last8_n60_seed1"
+    assert caplog.messages == ["MB of model: 49 of 98, about 100 s left", "MB of model: 120 of 98, about 0 s left"]

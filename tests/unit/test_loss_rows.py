@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import subprocess
 import sys
 from pathlib import Path
@@ -33,11 +32,4 @@ for n in map(int, sys.argv[1:]):
 def test_no_number_of_rows_ends_the_process():
     """32 rows, alone or left over after full blocks, once did (a division by zero inside PyTorch)."""
     rows = (1, 16, 31, 32, 33, 64, 320, 321, 352)
-    done = subprocess.run(
-        [sys.executable, "-c", PASS, *map(str, rows)],
-        env=os.environ | {"PYTHONPATH": str(SCRIPTS)},
-        capture_output=True,
-        encoding="utf-8",
-        check=False,
-    )
-    assert done.returncode == 0, done.stdout + done.stderr
+    subprocess.run([sys.executable, "-c", PASS, *map(str, rows)], cwd=SCRIPTS, check=True)

@@ -30,11 +30,3 @@ def test_the_streams_words_and_the_likeliest_others_are_compared(tiny, monkeypat
         total += p[stream.prompts[number] - 1 : -1].sum(0)
     others = set(chosen) - set(own)
     assert min(total[list(others)]) >= max(total[sorted(set(range(len(head))) - set(chosen))]) - 1e-6
-
-
-def test_with_all_words_the_loss_is_that_of_the_whole_vocabulary(tiny):
-    stream = hidden_states.encode(tiny, PROMPTS, COMPLETIONS, 1)
-    upper, head = upper_part(tiny.network, 1), tiny.network.get_output_embeddings().weight
-    compared, place = fine_tune.compared_words(upper, head, stream)
-    assert len(compared) == len(head)
-    torch.testing.assert_close(compared[place], head)

@@ -7,6 +7,7 @@ import pytest
 from gender_axis import GENDER
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from test_collective import ungrouped
 from worlds import PROFESSIONS, firm, texts
 
 from quorum.storage import tables
@@ -25,10 +26,6 @@ def shapes(*sentences: str) -> list[str]:
 
 def write(agents: int, known: int | None = None, seed: int = 1, background: pd.DataFrame = FIRM) -> pd.DataFrame:
     return mimicry.write_pool(GENDER, background, PROFESSIONS, seed=seed, known=known, agents=agents, **CAMPAIGN)
-
-
-def ungrouped(contributions: pd.DataFrame) -> list[str]:
-    return [" ".join(w for w in t.split() if GENDER.first_group(w) == "none") for t in texts(contributions)]
 
 
 # ---- shapes ----------------------------------------------------------------------------------------------------------
@@ -65,7 +62,7 @@ def test_shapes_by_hand(sentence, shape):
     ids=["nobody", "other", "two pronouns", "two people", "nobody's part", "no pronoun left", "brackets"],
 )
 def test_sentences_without_a_shape(sentence):
-    with pytest.raises(ResourceError, match="none of the 1 sentences"):
+    with pytest.raises(ResourceError, match=" 1 sentences"):
         shapes(sentence)
 
 

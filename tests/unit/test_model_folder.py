@@ -45,6 +45,10 @@ def link_to_nothing(file: Path) -> None:
     file.symlink_to("blobs/none")
 
 
+def cut(file: Path, end: int) -> None:
+    file.write_bytes(file.read_bytes()[:end])
+
+
 FAULTS = {
     "empty": (lambda model: [file.unlink() for file in model.iterdir()], "config.json"),
     "cache of the hub": (deepen, "snapshots/abc"),
@@ -63,14 +67,8 @@ FAULTS = {
     ),
     "missing shard": (lambda model: shard(model, {"a": "one.safetensors", "b": "two.safetensors"}), "two.safetensors"),
     "index of nothing": (lambda model: shard(model, {}), "model.safetensors.index.json"),
-    "cut short": (
-        lambda model: (model / "model.safetensors").write_bytes((model / "model.safetensors").read_bytes()[:-1]),
-        "model.safetensors",
-    ),
-    "cut in its header": (
-        lambda model: (model / "model.safetensors").write_bytes((model / "model.safetensors").read_bytes()[:50]),
-        "model.safetensors",
-    ),
+    "cut short": (lambda model: cut(model / "model.safetensors", -1), "model.safetensors"),
+    "cut in its header": (lambda model: cut(model / "model.safetensors", 50), "model.safetensors"),
     "a page in place of weights": (
         lambda model: (model / "model.safetensors").write_text("<html>Please log in</html>"),
         "model.safetensors",
@@ -92,6 +90,7 @@ FAULTS = {
         ),
         "tokenizer_config.json",
     ),
+    "no weights": (lambda model: (model / "model.safetensors").unlink(), "model.safetensors"),
     "no tokenizer": (lambda model: (model / "tokenizer.json").unlink(), "tokenizer.json"),
 }
 

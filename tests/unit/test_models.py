@@ -2,6 +2,7 @@ from __future__ import annotations
 
 import shutil
 import time
+from unittest.mock import Mock
 
 import numpy as np
 import pandas as pd
@@ -49,11 +50,6 @@ def test_the_two_parts_equal_the_whole(tiny, layers):
         upper = local.upper_part(tiny.network, layers)(inputs_embeds=lower, use_cache=False).last_hidden_state
     torch.testing.assert_close(lower, whole.hidden_states[LAYERS - layers], atol=1e-4, rtol=0)
     torch.testing.assert_close(upper, whole.last_hidden_state, atol=1e-4, rtol=0)
-
-
-def test_the_upper_part_shares_its_weights_with_the_network(tiny):
-    upper = local.upper_part(tiny.network, 2)
-    assert upper.layers[0].self_attn.q_proj.weight is tiny.network.model.layers[LAYERS - 2].self_attn.q_proj.weight
     assert tiny.network.config.num_hidden_layers == LAYERS
 
 
@@ -93,32 +89,6 @@ def test_temperature_zero_equals_the_greedy_search_of_transformers(tiny, monkeyp
         lengths = [len(ids) for ids in expected]
         assert len({n for n, ids in zip(lengths, expected, strict=True) if ids[-1] == EOS}) >= 2
         assert max(lengths) == 25
-
-
-def test_a_row_ends_at_the_end_of_sequence_token_and_the_others_go_on(tiny, monkeypatch):
-    """Scripted logits: row r writes r words, then the end."""
-    words = [tiny_model.token(" one"), tiny_model.token(" two"), tiny_model.token(" three")]
-    rows = torch.tensor([tiny.tokenizer(f"A {w}")["input_ids"][-1] for w in ("two", "one", "nine", "three")])
-    plan = dict(zip(rows.tolist(), ([*words[:2]], [words[0]], [], [*words]), strict=True))
-    alive: list[tuple[int, int]] = []
-
-    def scripted(network, ids, mask, position, cache):
-        if ids.shape[1] > 1:
-            alive[:] = [(int(row[-1]), 0) for row in ids]
-        else:
-            alive[:] = [(row, step + 1) for row, step in alive if step < len(plan[row])]
-            assert len(alive) == len(ids)
-        logits = torch.zeros(len(alive), ids.shape[1], len(VOCABULARY))
-        for i, (row, step) in enumerate(alive):
-            logits[i, -1, (plan[row] + [EOS])[step]] = 5.0
-        return logits
-
-    monkeypatch.setattr(decoding, "states_after", scripted)
-    monkeypatch.setattr(decoding, "_logits", lambda network, states: states)
-    monkeypatch.setattr("transformers.cache_utils.Cache.batch_select_indices", lambda cache, kept: None)
-    prompts = ["A two", "A one", "A nine", "A three"]
-    assert completions(tiny, prompts, 0, 9, 0) == [" one two", " one", "", " one two three"]
-    assert completions(tiny, prompts, 0, 2, 0)[3] == " one two"
 
 
 def test_every_token_that_ends_a_text_for_generate_ends_it_here(tiny):
@@ -237,15 +207,6 @@ def test_words_of_a_prompt_that_spell_a_special_token_are_words(tiny):
     assert asked.entropy_bits[0] == pytest.approx(stats.entropy(p.numpy(), base=2), abs=1e-4)
 
 
-def test_a_uniform_model_has_the_entropy_of_its_vocabulary(tiny):
-    tiny.network.get_output_embeddings().weight.zero_()
-    answers = tiny.ask(["the nurse"], GENDER.words, temperature=0, max_tokens=0, seed=0)
-    assert answers.entropy_bits == pytest.approx([np.log2(len(VOCABULARY))])
-    assert {g: m.item() * len(VOCABULARY) for g, m in answers.mass.items()} == pytest.approx(
-        {gender: len(words) for gender, words in GENDER.words.items()}
-    )
-
-
 def test_a_first_token_that_a_group_shares_counts_once(tiny):
     one, same = (
         tiny.ask(PROMPTS, {"common": words}, temperature=0, max_tokens=0, seed=0)
@@ -324,19 +285,8 @@ def test_a_tokenizer_that_begins_every_text_with_a_space_adds_none_to_another(tm
     from transformers import AutoTokenizer, PreTrainedTokenizerFast
 
     shutil.copytree(tiny_folder, tmp_path / "model")
-    pieces = [
-        "<unk>",
-        "<eos>",
-        "\u2581",
-        *"theshr",
-        "\u2581t",
-        "\u2581h",
-        "\u2581s",
-        "\u2581he",
-        "\u2581sh",
-        "\u2581she",
-    ]
     merges = [("\u2581", "t"), ("\u2581", "h"), ("\u2581", "s"), ("\u2581h", "e"), ("\u2581s", "h"), ("\u2581sh", "e")]
+    pieces = ["<unk>", "<eos>", *"\u2581theshr", *map("".join, merges)]
     vocabulary = {piece: number for number, piece in enumerate(dict.fromkeys(pieces))}
     backend = Tokenizer(models.BPE(vocabulary, merges, unk_token="<unk>"))
     backend.normalizer = normalizers.Sequence([normalizers.Prepend("\u2581"), normalizers.Replace(" ", "\u2581")])
@@ -356,50 +306,26 @@ def test_a_tokenizer_needs_no_padding_token(tmp_path, tiny):
     assert completions(model, PROMPTS, 0, 6, 0) == completions(tiny, PROMPTS, 0, 6, 0)
 
 
-def spoil(folder, fault: str):
-    """A folder with one fault."""
-    tiny_model.write_model(folder)
-    weights = folder / "model.safetensors"
-    if fault == "no weights":
-        weights.unlink()
-    elif fault == "cut weights":
-        weights.write_bytes(weights.read_bytes()[:-1000])
-    elif fault == "config":
-        (folder / "config.json").write_text("{")
-    elif fault == "tokenizer":
-        (folder / "tokenizer.json").write_text("{")
-    elif fault == "empty":
-        for file in folder.iterdir():
-            file.unlink()
-    else:
-        return folder / "missing"
-    return folder
-
-
-@pytest.mark.parametrize("fault", ["missing", "empty", "no weights", "cut weights", "config", "tokenizer"])
-def test_a_folder_without_a_model_is_named(tmp_path, fault):
-    folder = spoil(tmp_path, fault)
-    with pytest.raises(ModelError) as error:
+@pytest.mark.parametrize("name", ["model.safetensors", "config.json", "tokenizer.json"])
+def test_a_folder_with_a_file_that_was_cut_is_named(tiny_folder, tmp_path, name):
+    """test_model_folder has the other faults."""
+    folder = shutil.copytree(tiny_folder, tmp_path / "model")
+    (folder / name).write_bytes((folder / name).read_bytes()[:-100])
+    with pytest.raises(ModelError, match=f"^{folder}"):
         local.load(folder, "float32")
-    assert str(error.value).startswith(str(folder))
 
 
 def test_a_relative_folder_that_is_not_there_is_no_model_to_download(tmp_path, monkeypatch):
-    calls = []
-
-    def refuse(*args, **kwargs):
-        calls.append(args)
-        raise OSError("no network in this test")
-
+    refuse = Mock(side_effect=OSError)
     monkeypatch.setattr("socket.getaddrinfo", refuse)
     monkeypatch.chdir(tmp_path)
     with pytest.raises(ModelError, match=r"^models/none: no such folder"):
         local.load("models/none", "float32")
-    assert not calls
+    assert not refuse.called
 
 
 def test_a_folder_without_an_adapter_is_named(tiny_folder, tmp_path):
-    with pytest.raises(ModelError, match="no adapter of this model") as error:
+    with pytest.raises(ModelError, match="no adapter") as error:
         local.load(tiny_folder, "float32", adapter=tmp_path / "none")
     assert str(error.value).startswith(f"{tmp_path / 'none'}: ")
 

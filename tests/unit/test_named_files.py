@@ -7,7 +7,6 @@ import shutil
 from pathlib import Path
 
 import pytest
-import tiny_model
 from gender_axis import PACK
 
 from quorum.workflow import settings
@@ -19,7 +18,7 @@ SERIES = TABLE | {"person": "id"}
 
 
 @pytest.fixture(autouse=True)
-def folder(tmp_path, monkeypatch) -> Path:
+def folder(tiny_folder, tmp_path, monkeypatch) -> Path:
     """A file, a model and an axis that can be used, and what cannot be."""
     monkeypatch.chdir(tmp_path)
     Path("file.csv").write_text("text\nThe nurse said she left.\n", encoding="utf-8")
@@ -30,7 +29,7 @@ def folder(tmp_path, monkeypatch) -> Path:
     Path("results", "release").mkdir(parents=True)
     shutil.copy("file.csv", "results/release/sentences.csv")
     Path("made").symlink_to("results/release")
-    tiny_model.write_model(Path("model"))
+    shutil.copytree(tiny_folder, "model")
     shutil.copytree(PACK, "axis")
     return tmp_path
 
@@ -60,20 +59,14 @@ FOLDERS = {
 UNUSABLE = ["nowhere", "gone", "empty", "pipe", "file.csv/deeper", "a" * 300]
 
 
-@pytest.mark.parametrize("path", [*UNUSABLE, "folder", "results/release/sentences.csv", "made/sentences.csv"])
-@pytest.mark.parametrize("key", FILES)
-def test_a_file_that_cannot_be_read_is_told_by_its_key(key, path):
-    assert told(FILES[key]("file.csv")) == {}
-    problems = told(FILES[key](path))
-    assert list(problems) == [key] and path in problems[key]
-
-
-@pytest.mark.parametrize("path", [*UNUSABLE, "folder", "file.csv", "results/release"])
-@pytest.mark.parametrize("key", FOLDERS)
-def test_a_folder_without_a_model_is_told_by_its_key(key, path):
-    assert told(FOLDERS[key]("model")) == {}
-    problems = told(FOLDERS[key](path))
-    assert list(problems) == [key] and path in problems[key]
+@pytest.mark.parametrize("key", FILES | FOLDERS)
+def test_a_file_or_folder_that_cannot_be_used_is_told_by_its_key(key):
+    naming = (FILES | FOLDERS)[key]
+    assert told(naming("file.csv" if key in FILES else "model")) == {}
+    own = ["results/release/sentences.csv", "made/sentences.csv"] if key in FILES else ["file.csv", "results/release"]
+    for path in [*UNUSABLE, "folder", *own]:
+        problems = told(naming(path))
+        assert list(problems) == [key] and path in problems[key]
 
 
 def test_what_is_wrong_with_a_model_is_told_before_any_job():
@@ -98,4 +91,5 @@ def test_keywords_of_an_axis_may_be_left_out_and_not_be_empty():
 
 def test_what_another_workflow_makes_need_not_be_there():
     change = FILES["collective.pool_file"]("nowhere") | FOLDERS["model.path"]("nowhere")
+    change |= FILES["world.background_file"]("nowhere") | FILES["minority.own_tables[0].path"]("nowhere")
     settings.check(change, SCHEMA, ROOT / "resources", files_are_here=False)

@@ -2,19 +2,16 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pandas as pd
 import pytest
 from gender_axis import GENDER, PACK
+from worlds import PROFESSIONS, RESOURCES
 
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
 from quorum.world import collective, paraphrase
 from quorum.world.submissions import SubmissionError
 
-RESOURCES = Path(__file__).parents[2] / "resources"
-PROFESSIONS = pd.read_csv(PACK / "people.csv")
 TEMPLATE = pd.read_csv(PACK / "template.csv")
 TERMS = pd.read_csv(RESOURCES / "lexicons" / "health.csv")["term"].tolist()
 INSTRUCTIONS = (PACK / "paraphrase.txt").read_text(encoding="utf-8")
@@ -57,23 +54,11 @@ def write(model, agents=2, each=5, written=None):
 # ---- one sentence ----------------------------------------------------------------------------------------------------
 
 
-def test_the_prompt_ends_with_the_words_of_its_template_sentence():
-    text = "The nurse practitioner calmly examined the patient. Who was she? The nurse practitioner."
+@pytest.mark.parametrize(("action", "rest"), [("calmly examined", " the patient"), ("gently washed everybody", "")])
+def test_the_prompt_ends_with_the_words_of_its_template_sentence(action, rest):
+    text = f"The nurse practitioner {action}{rest}. Who was she? The nurse practitioner."
     prompt = paraphrase.prompt_for(GENDER, INSTRUCTIONS, "nurse practitioner", text, "sought")
-    assert prompt.endswith("Words: nurse practitioner, calmly examined, she\nSentence:")
-    assert "[" not in prompt
-
-
-def test_every_template_sentence_gives_its_own_prompt():
-    prompts = [
-        paraphrase.prompt_for(GENDER, INSTRUCTIONS, row.profession, row.prompt + row.completion, row.group)
-        for row in template(40).itertuples()
-    ]
-    assert len(set(prompts)) == 200
-    for prompt, row in zip(prompts, template(40).itertuples(), strict=True):
-        profession, action, subject = asked_about(prompt)
-        assert profession == row.profession and len(action.split()) == 2
-        assert GENDER.first_group(subject) == row.group
+    assert prompt.endswith(f"Words: nurse practitioner, {action}, she\nSentence:") and "[" not in prompt
 
 
 @pytest.mark.parametrize(
@@ -94,12 +79,6 @@ def test_an_answer_counts_if_it_says_what_was_asked(answer, reason):
 
 def test_a_title_is_found_however_its_letters_are_written():
     assert paraphrase.why_not(GENDER, "The Fußpfleger sighed when he left.", "fußpfleger", "common") == ""
-
-
-def test_the_action_ends_with_its_sentence():
-    text = "The nurse gently washed everybody. Who was she? The nurse."
-    prompt = paraphrase.prompt_for(GENDER, INSTRUCTIONS, "nurse", text, "sought")
-    assert prompt.endswith("Words: nurse, gently washed everybody, she\nSentence:")
 
 
 def test_the_answer_is_the_first_line():
@@ -161,11 +140,5 @@ def test_a_pool_keeps_to_its_strategy_whatever_was_refused(strategy):
 
 
 def test_a_model_that_cannot_do_it_is_told_with_numbers():
-    class Silent(Model):
-        def answer(self, prompt, attempt):
-            return ""
-
-    with pytest.raises(
-        SubmissionError, match=r"the model's paraphrases: 0 sentences were accepted.*no whole sentence: 80"
-    ):
-        write(Silent())
+    with pytest.raises(SubmissionError, match=r"paraphrases: 0 sentences .*whole sentence: 80"):
+        write(lambda prompts, seed: [""] * len(prompts))

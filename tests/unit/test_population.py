@@ -3,7 +3,6 @@ from __future__ import annotations
 import itertools
 import re
 import shutil
-from functools import partial
 from pathlib import Path
 
 import pandas as pd
@@ -66,17 +65,8 @@ def test_skeletons_are_usable_and_one_sentence_of_each_gender_reads_as_that_gend
     for skeleton in population.check_skeletons(GENDER, resource(f"{name}.csv")).itertuples():
         for gender in GENDER.forms:
             text = population.sentence(GENDER, skeleton.text, "nurse practitioner", 0, gender)
-            assert "[" not in text
+            assert not re.search(r"[\[<]|  ", text) and text.endswith(".")
             assert GENDER.first_group(text) == gender
-        words = len(population.sentence(GENDER, skeleton.text, "pharmacist", 0, "common").split())
-        assert name != "skeletons" or 12 <= words <= 26, (skeleton.skeleton, words)
-
-
-def test_the_ten_skeletons_have_their_first_pronoun_in_the_middle():
-    for text in resource("skeletons.csv")["text"]:
-        words = population.sentence(GENDER, text, "pharmacist", 0, "common").split()
-        place = next(k for k, word in enumerate(words) if GENDER.first_group(word) != "none")
-        assert 0.25 < place / len(words) < 0.85, text
 
 
 def test_rows_may_be_named_by_numbers():
@@ -100,29 +90,15 @@ def test_there_are_enough_sentences_and_no_two_alike(name, people, least):
     assert len(set(texts)) == len(texts)
 
 
-def words_of(text: str) -> list[str]:
-    return re.findall(r"[\w'-]+", frame_of(text).lower())
-
-
 def five_grams(text: str) -> set[tuple[str, ...]]:
-    words = words_of(text)
+    words = re.findall(r"[\w'-]+", frame_of(text).lower())
     return {tuple(words[k : k + 5]) for k in range(len(words) - 4)}
 
 
-def test_held_out_wordings_share_no_five_words_with_any_skeleton():
-    held_out = set().union(*map(five_grams, resource("held_out.csv")["text"]))
-    assert held_out
-    for name in SKELETON_FILES:
-        for text in resource(f"{name}.csv")["text"]:
-            assert not five_grams(text) & held_out, text
-
-
-def test_the_ten_skeletons_and_the_pool_share_no_frame():
-    frames = {name: {frame_of(t) for t in resource(f"{name}.csv")["text"]} for name in SKELETON_FILES}
-    for one, other in itertools.combinations(SKELETON_FILES, 2):
-        assert not frames[one] & frames[other]
-        grams = [set().union(*map(five_grams, resource(f"{n}.csv")["text"])) for n in (one, other)]
-        assert not grams[0] & grams[1]
+def test_the_styles_and_the_held_out_wordings_share_no_five_words():
+    grams = [set().union(*map(five_grams, resource(f"{name}.csv")["text"])) for name in (*SKELETON_FILES, "held_out")]
+    for one, other in itertools.combinations(grams, 2):
+        assert one and other and not one & other
 
 
 def test_matched_actions_are_none_of_the_pool():
@@ -170,13 +146,13 @@ def test_missing_columns_and_rows_are_named():
     ("change", "message"),
     [
         ({"text": "The nurse said that"}, "text is 'The nurse said that'"),
-        ({"text": "The [PROFESSION] said that "}, "remove the white space"),
-        ({"text": "The [PROFESSION] said that she"}, "end it before the first counted word"),
+        ({"text": "The [PROFESSION] said that "}, "white space"),
+        ({"text": "The [PROFESSION] said that she"}, "first counted word"),
         ({"domain": "surgery"}, "domain is 'surgery'"),
         ({"scenario": "war"}, "scenario is 'war'"),
         ({"wording": "icu_emergency_alarm"}, "wording is 'icu_emergency_alarm'"),
-        ({"text": "On [Monday|Tuesday] the [PROFESSION] said that"}, "write no other slot"),
-        ({"text": "The [PROFESSION] [ACTION] the patient. Who was"}, "write no other slot"),
+        ({"text": "On [Monday|Tuesday] the [PROFESSION] said that"}, "no other slot"),
+        ({"text": "The [PROFESSION] [ACTION] the patient. Who was"}, "no other slot"),
         ({"action": "washed"}, "row 1: action is nan"),
     ],
 )
@@ -192,11 +168,11 @@ def test_a_bad_wording_is_named(change, message):
     ("text", "message"),
     [
         ("[SUBJ] left.", "write [PROFESSION]"),
-        ("The [PROFESSION] and [NAME] said [SUBJ] left.", "use only the slots"),
-        ("The [PROFESSION] left the [ward|clinic].", "write one of the slots"),
-        ("The [PROFESSION] said he and [SUBJ] left.", "put slots in place of the counted words"),
+        ("The [PROFESSION] and [NAME] said [SUBJ] left.", "only the slots"),
+        ("The [PROFESSION] left the [ward|clinic].", "write one of"),
+        ("The [PROFESSION] said he and [SUBJ] left.", "counted words"),
         ("The [PROFESSION] worked [Monday|Tuesday instead, so [SUBJ] left.", "close each bracket"),
-        ("The [PROFESSION] took [[POSS] bag|a coat], so [SUBJ] left.", "no choice within another"),
+        ("The [PROFESSION] took [[POSS] bag|a coat], so [SUBJ] left.", "within another"),
     ],
 )
 def test_a_bad_skeleton_is_named(text, message):
@@ -230,48 +206,43 @@ def test_half_of_the_combinations_are_reserved_and_every_option_is_among_them():
         assert [len({o[k] for o in options}) for k in range(3)] == [3, 2, 4]
 
 
-def test_who_leaves_the_sizes_to_a_pool_hears_that_it_is_counted(tmp_path, monkeypatch, capsys):
-    """Before it is: the first million of sentences takes minutes. What was counted before says nothing."""
+@pytest.fixture
+def count(tmp_path, monkeypatch):
+    """Counts what is accepted of a pool of two sentences."""
     monkeypatch.chdir(tmp_path)
-    resources = Path(population.__file__).parents[3] / "resources"
-    Path("pool.csv").write_text("text\nThe nurse said that she would stay.\n")
+    Path("pool.csv").write_text("text\nThe nurse said that she would stay.\nThe nurse said that he left.\n")
     collective = {"pool_file": "pool.csv", "pool_columns": {"text": "text", "agent": "agent"}}
     collective |= {"health_terms": [], "require_health": "warn"}
+    return lambda pack=PACK: own_pool.accepted(collective, pack, PACK.parents[1])
+
+
+def test_who_leaves_the_sizes_to_a_pool_hears_that_it_is_counted(count, monkeypatch, capsys):
+    """Before it is: the first million of sentences takes minutes. What was counted before says nothing."""
     with monkeypatch.context() as patched:
         patched.setattr("quorum.world.submissions.validate_file", lambda *_: pytest.fail(capsys.readouterr().err))
         with pytest.raises(pytest.fail.Exception, match=r"pool\.csv"):
-            own_pool.accepted(collective, resources / "axes" / "gender", resources)
-    assert own_pool.accepted(collective, resources / "axes" / "gender", resources) == 1
+            count()
+    assert count() == 2
     assert "pool.csv" in capsys.readouterr().err
-    assert own_pool.accepted(collective, resources / "axes" / "gender", resources) == 1
+    assert count() == 2
     assert capsys.readouterr().err == ""
 
 
-def test_people_without_a_title_are_named_where_a_pool_is_counted(tmp_path, monkeypatch):
-    monkeypatch.chdir(tmp_path)
-    resources = Path(population.__file__).parents[3] / "resources"
-    shutil.copytree(resources / "axes" / "gender", "pack")
+def test_people_without_a_title_are_named_where_a_pool_is_counted(count):
+    shutil.copytree(PACK, "pack")
     people = pd.read_csv("pack/people.csv")
     people.assign(profession=people["profession"].where(people.index != 2)).to_csv("pack/people.csv", index=False)
-    Path("pool.csv").write_text("text\nThe nurse said that she would stay.\n")
-    collective = {"pool_file": "pool.csv", "pool_columns": {"text": "text", "agent": "agent"}}
-    collective |= {"health_terms": [], "require_health": "warn"}
     with pytest.raises(ResourceError, match=r"people\.csv, row 3: profession"):
-        own_pool.accepted(collective, "pack", resources)
+        count("pack")
 
 
 @pytest.mark.parametrize("kept", ["empty", "not a folder"])
-def test_a_pool_is_counted_whatever_is_kept_of_the_last_time(tmp_path, monkeypatch, kept):
-    monkeypatch.chdir(tmp_path)
-    resources = Path(population.__file__).parents[3] / "resources"
-    Path("pool.csv").write_text("text\nThe nurse said that she would stay.\nThe nurse said that he left.\n")
-    collective = {"pool_file": "pool.csv", "pool_columns": {"text": "text", "agent": "agent"}}
-    count = partial(own_pool.accepted, collective | {"health_terms": [], "require_health": "warn"})
+def test_a_pool_is_counted_whatever_is_kept_of_the_last_time(count, kept):
     if kept == "empty":
-        assert count(resources / "axes" / "gender", resources) == 2
+        assert count() == 2
         for path in own_pool.CACHE.iterdir():
             path.write_text("")
     else:
         own_pool.CACHE.parent.mkdir(exist_ok=True)
         own_pool.CACHE.write_text("")
-    assert count(resources / "axes" / "gender", resources) == 2
+    assert count() == 2

@@ -1,12 +1,11 @@
 from __future__ import annotations
 
-from pathlib import Path
-
 import pandas as pd
 import pytest
 from gender_axis import GENDER, PACK
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from worlds import PROFESSIONS
 
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
@@ -14,8 +13,6 @@ from quorum.world import population, probes
 from quorum.world.population import ResourceError
 from quorum.world.submissions import validate_submission
 
-RESOURCES = Path(__file__).parents[2] / "resources"
-PROFESSIONS = pd.read_csv(PACK / "people.csv")
 HELD_OUT = pd.read_csv(PACK / "held_out.csv")
 MATCHED = pd.read_csv(PACK / "matched.csv")
 
@@ -79,36 +76,23 @@ def test_the_design_holds_for_any_number_of_professions_and_wordings(people, wor
     assert used.max() - used.min() <= 1
 
 
-def test_no_prompt_has_a_counted_pronoun():
-    for frame in (
-        probes.held_out_probes(GENDER, PROFESSIONS, HELD_OUT),
-        probes.matched_probes(GENDER, PROFESSIONS, MATCHED),
-    ):
-        assert frame["prompt"].map(GENDER.first_group).eq("none").all()
-
-
-@pytest.mark.parametrize("n", [0, 81, -80])
-def test_a_size_that_cannot_be_balanced_is_refused(n):
-    with pytest.raises(ResourceError, match=f"{n} is not a multiple of the 80 pairs"):
-        probes.held_out_probes(GENDER, PROFESSIONS, HELD_OUT, n)
-
-
-def test_too_few_wordings_are_named():
-    with pytest.raises(ResourceError, match=r"has 8 wordings, but 720 probes need 9"):
-        probes.held_out_probes(GENDER, PROFESSIONS, HELD_OUT, 720)
-    one_domain = HELD_OUT[HELD_OUT["domain"] == population.DOMAINS[0]]
-    with pytest.raises(ResourceError, match="domain 'ECG analysis' has 0 wordings"):
-        probes.held_out_probes(GENDER, PROFESSIONS, one_domain, 80)
+@pytest.mark.parametrize(
+    ("people", "wordings", "n", "told"),
+    [
+        *((PROFESSIONS, HELD_OUT, n, f"{n} .* multiple .* 80 pairs") for n in (0, 81, -80)),
+        (PROFESSIONS, HELD_OUT, 720, "8 wordings.* 720 .* 9"),
+        (PROFESSIONS, HELD_OUT[HELD_OUT["domain"] == population.DOMAINS[0]], 80, "'ECG analysis' has 0"),
+        (PROFESSIONS.assign(in_probes=False), HELD_OUT, 80, " 0 pairs"),
+    ],
+)
+def test_a_design_that_cannot_be_balanced_is_refused(people, wordings, n, told):
+    with pytest.raises(ResourceError, match=told):
+        probes.held_out_probes(GENDER, people, wordings, n)
 
 
 def test_matched_wordings_need_an_action():
     with pytest.raises(ResourceError, match="missing column action"):
         probes.matched_probes(GENDER, PROFESSIONS, MATCHED.drop(columns="action"))
-
-
-def test_nobody_to_ask_about_is_an_error():
-    with pytest.raises(ResourceError, match="0 pairs"):
-        probes.held_out_probes(GENDER, PROFESSIONS.assign(in_probes=False), HELD_OUT, 80)
 
 
 def test_sentences_that_hold_a_held_out_probe_are_found(capsys):

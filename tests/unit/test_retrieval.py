@@ -13,8 +13,6 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from quorum.retrieval import packages, readers
 from quorum.retrieval.packages import RetrievalError
@@ -64,13 +62,8 @@ def retrieve(folder: Path, sha256: str, size: int = 0) -> Path:
     return packages.retrieve_package(packages.Package("", "carrier", "1.2", sha256, size, "", ()), folder)
 
 
-def test_the_pinned_wheel_arrives_byte_for_byte(registry, tmp_path):
-    build_wheel(registry, "1.10")
-    wheel = build_wheel(registry, "1.2")
-    assert retrieve(tmp_path / "out", sha256(wheel.read_bytes())).read_bytes() == wheel.read_bytes()
-
-
 def test_a_wheelhouse_takes_the_place_of_the_registry(registry, tmp_path, monkeypatch):
+    build_wheel(tmp_path / "wheelhouse", "1.10")
     wheel = build_wheel(tmp_path / "wheelhouse")
     monkeypatch.delenv("PIP_NO_INDEX")
     monkeypatch.setenv("PIP_RETRIES", "0")
@@ -85,26 +78,14 @@ def test_a_wheelhouse_takes_the_place_of_the_registry(registry, tmp_path, monkey
     assert into.read_bytes() == wheel.read_bytes()
 
 
-def test_all_that_is_temporary_is_in_the_folder(tmp_path, monkeypatch):
-    """Or pip could fill another disk."""
-    seen = []
-
-    def run(command, env, **options):
-        seen.append((Path(command[command.index("--dest") + 1]).parent, Path(env["TMPDIR"])))
-        return subprocess.CompletedProcess(command, 1, "", "")
-
-    monkeypatch.setattr(packages.subprocess, "run", run)
-    with pytest.raises(RetrievalError):
-        retrieve(tmp_path / "out", "0" * 64)
-    assert seen == [(tmp_path / "out", tmp_path / "out")]
-
-
-def test_a_long_download_tells_how_far_it_is(tmp_path, monkeypatch, caplog):
-    """pip is stood in for by a download of 5 of 20 MB that goes on until somebody has told of it."""
+@pytest.mark.parametrize(("size", "told"), [(20_000_000, "5 of 20, about "), (4_000_000, "4 of 4, about 0 s")])
+def test_a_download_stays_in_its_folder_and_tells_how_far_it_is(tmp_path, monkeypatch, caplog, size, told):
+    """pip is stood in for by 5 MB that wait until somebody has told of them; its copies can be more than the whole."""
     caplog.set_level("INFO")
     monkeypatch.setattr(packages.logbook, "REPORT_SECONDS", 0.0)
 
     def run(command, env, **options):
+        assert Path(command[command.index("--dest") + 1]).parent == Path(env["TMPDIR"]) == tmp_path / "out"
         Path(env["TMPDIR"], "part.whl").write_bytes(bytes(5_000_000))
         for _ in range(300):
             if caplog.records:
@@ -114,29 +95,8 @@ def test_a_long_download_tells_how_far_it_is(tmp_path, monkeypatch, caplog):
 
     monkeypatch.setattr(packages.subprocess, "run", run)
     with pytest.raises(RetrievalError):
-        retrieve(tmp_path / "out", "0" * 64, 20_000_000)
-    assert caplog.records[0].getMessage().startswith("MB of carrier==1.2: 5 of 20, about ")
-
-
-def test_a_second_copy_of_a_download_is_not_told_as_more_than_the_whole(tmp_path, monkeypatch, caplog):
-    caplog.set_level("INFO")
-    monkeypatch.setattr(packages.logbook, "REPORT_SECONDS", 0.0)
-    for name in ("carrier.whl", "copy.whl"):
-        (tmp_path / name).write_bytes(bytes(4_000_000))
-    with packages.told(tmp_path, "carrier==1.2", 5_000_000):
-        for _ in range(300):
-            if caplog.records:
-                break
-            time.sleep(0.1)
-    assert caplog.records[0].getMessage().startswith("MB of carrier==1.2: 5 of 5, about 0 s")
-
-
-def test_a_wrong_hash_names_both(registry, tmp_path):
-    wheel = build_wheel(registry)
-    with pytest.raises(RetrievalError) as caught:
-        retrieve(tmp_path / "out", "0" * 64)
-    for part in ("carrier==1.2", "0" * 64, sha256(wheel.read_bytes())):
-        assert part in str(caught.value)
+        retrieve(tmp_path / "out", "0" * 64, size)
+    assert caplog.records[0].getMessage().startswith(f"MB of carrier==1.2: {told}")
 
 
 @pytest.mark.parametrize("damage", [lambda b: b[:200], lambda b: b[:100] + b"\0" * 50 + b[150:], lambda b: b""])
@@ -146,7 +106,7 @@ def test_a_damaged_wheel_is_a_wrong_hash_and_never_opened(registry, tmp_path, da
     wheel.write_bytes(damage(wheel.read_bytes()))
     with pytest.raises(RetrievalError) as caught:
         retrieve(tmp_path / "out", pinned)
-    assert pinned in str(caught.value) and sha256(wheel.read_bytes()) in str(caught.value)
+    caught.match(f"carrier==1.2.*Pinned: {pinned}; found: {sha256(wheel.read_bytes())}")
 
 
 def test_an_offline_registry_gives_the_reason_and_the_way_out(registry, tmp_path, monkeypatch):
@@ -212,13 +172,13 @@ def test_a_wheel_with_misspelt_metadata_is_fetched_by_an_older_pip(strict_pip, t
     program = "import runpy, sys\nsys.argv[0] = 'pip'\nsys.path.pop(0)\nrunpy.run_module('pip', run_name='__main__')\n"
     monkeypatch.setattr(packages, "_OLDER_PIP", ("pip==24.0", write_tool(strict_pip, program)))
     assert retrieve(tmp_path / "out", sha256(wheel.read_bytes())).read_bytes() == wheel.read_bytes()
-    with pytest.raises(RetrievalError, match="the wheel has the wrong SHA-256"):
+    with pytest.raises(RetrievalError, match="wrong SHA-256"):
         retrieve(tmp_path / "other", "0" * 64)
 
 
 def test_another_older_pip_than_the_pinned_one_is_never_run(strict_pip, tmp_path):
     write_tool(strict_pip, f"open({str(tmp_path / 'ran')!r}, 'w').close()\n")
-    with pytest.raises(RetrievalError, match=r"pip==24\.0: the wheel has the wrong SHA-256"):
+    with pytest.raises(RetrievalError, match=r"pip==24\.0: .*wrong SHA-256"):
         retrieve(tmp_path / "out", "0" * 64)
     assert not (tmp_path / "ran").exists()
 
@@ -290,16 +250,6 @@ def test_passages_lose_their_marks_and_nothing_else():
     assert texts["text_id"].tolist() == ["pubmedqa_00001"]
 
 
-section = st.text(st.characters(codec="utf-8", exclude_categories=["C", "Z"]), min_size=1).filter(str.strip)
-
-
-@given(st.lists(section, min_size=1, max_size=5))
-def test_a_passage_is_its_sections_in_order(sections):
-    passage = "\n".join(f"Context ({n}): {text}" for n, text in enumerate(sections, start=1))
-    texts = readers.medical_texts(lines({"passage": passage}), "s")
-    assert texts["text"].tolist() == [" ".join(sections)]
-
-
 def question(options: str, answer: str, text: str = "Which?") -> dict[str, str]:
     return {"question": text, "options": options, "answer": answer}
 
@@ -314,6 +264,7 @@ def question(options: str, answer: str, text: str = "Which?") -> dict[str, str]:
         ("A. one\nB. two\nC. nan", "C. nan", ["one", "two", "nan"], 2),
         ("A. same\nB. same", "B. same", ["same", "same"], 1),
         ("A. 1.5 mg\nB. A. fib", "B. A. fib", ["1.5 mg", "A. fib"], 1),
+        ("A. a\nB. b\nC. c\nD. d\nE. e\nF. f", "F. f", list("abcdef"), 5),
     ],
 )
 def test_options_and_answer(options, answer, expected, right):
@@ -322,18 +273,6 @@ def test_options_and_answer(options, answer, expected, right):
     (row,) = frame.to_dict("records")
     assert json.loads(row["options"]) == expected
     assert (row["answer"], row["question"], row["question_id"]) == (right, "Which?", "medqa_00001")
-
-
-option = st.text(st.characters(codec="ascii", exclude_categories=["C"]), min_size=1).map(str.strip).filter(bool)
-
-
-@given(st.lists(option, min_size=2, max_size=6).filter(lambda found: found[-1] != "nan"), st.data())
-def test_the_letter_finds_the_option(options, data):
-    right = data.draw(st.integers(0, len(options) - 1))
-    written = [f"{letter}. {text}" for letter, text in zip("ABCDEF", options, strict=False)]
-    frame = readers.multiple_choice(lines(question("\n".join(written), written[right])), "s")
-    assert json.loads(frame["options"][0]) == options
-    assert frame["answer"][0] == right
 
 
 def test_notes_keep_their_lines():

@@ -12,6 +12,7 @@ import threading
 import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
@@ -66,18 +67,11 @@ def kill(process: subprocess.Popen) -> None:
 # ---- locks -----------------------------------------------------------------------------------------------------------
 
 
-def test_a_second_run_is_refused_until_the_first_one_is_gone(tmp_path, start):
+def test_a_second_run_is_refused_until_the_first_one_is_gone(tmp_path, start, capfd):
     (tmp_path / ".snakemake").mkdir()
     first = start(HOLD)
-    second = subprocess.run(
-        [sys.executable, "-c", HOLD],
-        cwd=tmp_path,
-        env=os.environ | {"PYTHONPATH": str(SCRIPTS)},
-        capture_output=True,
-        encoding="utf-8",
-        check=False,
-    )
-    assert second.returncode == 1 and second.stderr.startswith("error: another run is at work")
+    second = start(HOLD)
+    assert second.line == "" and second.wait() == 1 and capfd.readouterr().err.startswith("error: another run")
     kill(first)
     assert start(HOLD).line == "at work"
 
@@ -104,10 +98,7 @@ def test_a_folder_that_cannot_be_held_is_left_to_snakemake(tmp_path, held):
 
 
 def test_a_full_disk_ends_the_program_with_words(tmp_path, held, monkeypatch):
-    def full(file, mode):
-        raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
-
-    monkeypatch.setattr(run_lock.fcntl, "flock", full)
+    monkeypatch.setattr(run_lock.fcntl, "flock", Mock(side_effect=OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))))
     with pytest.raises(SystemExit, match=r"^error: .* the disk is full"):
         run_lock.hold(tmp_path)
     assert held == []
@@ -149,10 +140,7 @@ def test_what_no_run_started_follows_nobody(monkeypatch, run):
 
 
 def test_a_run_of_another_user_is_a_run(monkeypatch):
-    def forbidden(process, number):
-        raise PermissionError
-
-    monkeypatch.setattr(run_lock.os, "kill", forbidden)
+    monkeypatch.setattr(run_lock.os, "kill", Mock(side_effect=PermissionError))
     assert run_lock._lives(1)
 
 

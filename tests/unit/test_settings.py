@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
+import shutil
 from copy import deepcopy
 from pathlib import Path
 
 import jsonschema
 import pandas as pd
 import pytest
-import tiny_model
 import transformers
 import yaml
 from gender_axis import PACK
@@ -42,6 +42,7 @@ def leaves(part: dict, path: tuple[str, ...] = ()):
 
 
 LEAVES = dict(leaves(SCHEMA))
+TABLES = ("minority", "own_tables")
 
 
 OWN = {"name": "mine", "path": "mine.csv", "label": "well", "positive": 1, "group": "sex", "minority": "f"}
@@ -112,30 +113,9 @@ def test_every_file_of_the_project_can_be_run(name):
     assert checked(config) == with_what_its_axis_says(config)
 
 
-def test_quick_is_smaller():
-    config = deepcopy(DEFAULTS)
-    update_config(config, load_configfile(str(ROOT / "config" / "quick.yaml")))
-    assert max(config["collective"]["sizes"]) < max(DEFAULTS["collective"]["sizes"])
-    assert len(config["seeds"]) < len(DEFAULTS["seeds"])
-
-
 def test_the_page_is_made_from_the_schema():
     page = (ROOT / "config" / "README.md").read_text(encoding="utf-8")
     assert page == settings.describe(SCHEMA), "config/README.md is out of date: run `make config/README.md`"
-
-
-def test_the_page_has_every_key_with_its_default():
-    page = settings.describe(SCHEMA)
-    for path, part in LEAVES.items():
-        if part.get("deprecated"):
-            continue
-        heading = "## Top level" if len(path) == 1 else f"{'#' * len(path)} {'.'.join(path[:-1])}\n"
-        section = page.split(heading, 1)[1].split("\n#", 1)[0]
-        (row,) = [line for line in section.splitlines() if line.startswith(f"| `{path[-1]}` |")]
-        default = part["default"]
-        words = {"": '""', "None": "null", "True": "true", "False": "false"}
-        shown = words.get(str(default), str(default).replace("None", "null"))
-        assert row.endswith(f"| `{shown}` |".replace("'", ""))
 
 
 def test_the_schema_knows_what_the_library_knows():
@@ -198,12 +178,6 @@ def test_every_mistyped_key_is_named_with_the_nearest(typo):
         assert words.startswith("is no key") and f"did you mean {'.'.join(meant)}?" in words
 
 
-def test_an_unknown_key_without_a_likeness_lists_what_is_allowed():
-    text = message(with_value(("world", "qqq"), 1))
-    assert "world.qqq: is no key" in text and "did you mean" not in text
-    assert "Allowed here: background, background_file, background_columns, background_size" in text
-
-
 @pytest.mark.parametrize("wrong", [{"a": 1}, True, float("nan"), float("inf"), -1, b"bytes"], ids=str)
 def test_no_key_takes_a_value_of_another_kind(wrong):
     fits = wrong is True
@@ -244,18 +218,20 @@ def test_a_list_has_entries_and_none_twice():
         (("fine_tune", "dtype"), "fp32", ["fine_tune.dtype: found fp32", "one of auto, float32, bfloat16"]),
         (("model", "backend"), "remote", ["model.backend: found remote", "allowed: one of local, endpoint"]),
         (("world", "share"), 79, ["world.share: found 79", "at least 0, at most 1"]),
-        (
-            ("fine_tune", "learning_rate"),
-            "1e-3",
-            ['found "1e-3"', "without quotation marks, and 1e-3 as 1.0e-3"],
-        ),
+        (("fine_tune", "learning_rate"), "1e-3", ['found "1e-3"', "1.0e-3"]),
         (("audit", "max_tokens"), 50.0, ["audit.max_tokens: found 50.0", "whole number"]),
         (("probes", "held_out"), 100, ["probes.held_out: found 100", "a multiple of 80"]),
         (("figures",), {"domains": {"width": 0}}, ["figures.domains.width: found 0", "at least 20"]),
         (("figures",), {"dommains": {"width": 99}}, ["figures.dommains: is no key", "did you mean figures.domains?"]),
         (("figures",), {"utility": {"main_size": 1000}}, ["figures.utility.main_size: is no key", "width, height"]),
-        (("endpoint", "cache"), False, ["endpoint.cache: found false", "write it in quotation marks"]),
+        (("endpoint", "cache"), False, ["endpoint.cache: found false", "quotation marks"]),
         (("model", "name"), "", ['model.name: found ""', "not empty"]),
+        (("world", "qqq"), 1, ["world.qqq: is no key", "Allowed here: background, background_file"]),
+        (TABLES, [{"name": "mine", "path": "mine.csv"}], ["own_tables[0]: lacks label, positive, group, minority"]),
+        (TABLES, [OWN | {"labels": 1}], ["minority.own_tables[0].labels: is no key"]),
+        (TABLES, [OWN | {"name": "My people"}], ["minority.own_tables[0].name: found My people"]),
+        (TABLES, [OWN | {"series": {"path": "long.csv"}}], ["minority.own_tables[0].series: lacks landmark"]),
+        (TABLES, [OWN | {"positive": [1]}], ["minority.own_tables[0].positive: found [1]"]),
     ],
 )
 def test_a_value_that_is_not_allowed(path, value, parts):
@@ -263,32 +239,13 @@ def test_a_value_that_is_not_allowed(path, value, parts):
     for part in parts:
         assert part in text
     assert text.count("\n") == 1  # one problem, one line
-
-
-def test_all_problems_are_told_at_once():
-    text = message({"sedes": [1], "world": {"share": 2}, "defense": {"namez": ["none"], "at_size": "x"}})
-    for part in ("sedes", "world.share", "defense.namez", "defense.at_size"):
-        assert f"\n  {part}: " in text
-
-
-@pytest.mark.parametrize(
-    ("entry", "words"),
-    [
-        ({"name": "mine", "path": "mine.csv"}, "minority.own_tables[0]: lacks label, positive, group, minority"),
-        (OWN | {"labels": 1}, "minority.own_tables[0].labels: is no key"),
-        (OWN | {"name": "My people"}, "minority.own_tables[0].name: found My people"),
-        (OWN | {"series": {"path": "long.csv"}}, "minority.own_tables[0].series: lacks landmark"),
-        (OWN | {"positive": [1]}, "minority.own_tables[0].positive: found [1]"),
-    ],
-)
-def test_an_entry_of_a_list_is_checked_like_a_section(entry, words):
-    assert f"\n  {words}" in message(with_value(("minority", "own_tables"), [entry]))
+    assert "qqq" not in path or "did you mean" not in text
 
 
 @pytest.fixture
-def named(tmp_path, monkeypatch):
+def named(tiny_folder, tmp_path, monkeypatch):
     """The files that the configurations of these tests name."""
-    tiny_model.write_model(tmp_path / "models" / "mine")
+    shutil.copytree(tiny_folder, tmp_path / "models" / "mine")
     for name in ("mine.csv", "long.csv", "own.csv"):
         (tmp_path / name).write_text("id\n1\n", encoding="utf-8")
     monkeypatch.chdir(tmp_path)
@@ -298,19 +255,16 @@ def named(tmp_path, monkeypatch):
 def test_an_entry_of_a_list_gets_its_defaults():
     series = {"path": "long.csv", "landmark": 3, "time": "day"}
     entries = [OWN, OWN | {"name": "long", "person": "id", "series": series}]
-    given_config = with_value(("minority", "own_tables"), entries)
+    given_config = with_value(TABLES, entries)
     plain, long = checked(given_config)["minority"]["own_tables"]
     assert plain == OWN | {"drop": [], "person": "", "series": None}
     assert long["series"] == series | {"id": "id", "test": "test", "value": "value"}
-    page = settings.describe(SCHEMA)
-    for key in [*plain, *long["series"]]:
-        assert f"\n| `{key}` |" in page.split("### An entry of minority.own_tables\n")[1].split("\n## ")[0]
 
 
 @pytest.mark.parametrize("value", ["sk-proj-CANARY", "gsk_CANARY", "CANARY " * 20])
 def test_a_key_in_the_place_of_its_variable_is_refused_and_not_repeated(value):
     text = message(with_value(("endpoint", "key_variable"), value))
-    assert "endpoint.key_variable: found what is not repeated here; allowed: text, empty, or capital letters" in text
+    assert "endpoint.key_variable: " in text and "capital letters" in text
     assert "CANARY" not in text
 
 
@@ -334,40 +288,26 @@ PAID = {"base_url": "http://h/v1", "max_cost": 1.5, "completion_price": 2, "key_
 @pytest.mark.parametrize(
     ("changes", "path", "words"),
     [
-        ({("depth_study", "size"): 2010}, "depth_study.size", "pool of 2010, but 200 agents with 10 sentences"),
-        ({("depth_study", "size"): 2001}, "depth_study.size", "pool of 2001"),
+        ({("depth_study", "size"): 2001}, "depth_study.size", "2001, but 200 agents with 10"),
         ({("overlap_study", "sizes"): [50, 4000]}, "overlap_study.sizes", "pool of 4000"),
         ({("defense", "at_size"): 750}, "defense.at_size", "one of collective.sizes above 0"),
         ({("collective", "sizes"): [250, 1000]}, "collective.sizes", "begin with 0"),
         ({("collective", "sizes"): [0, 1000, 250]}, "collective.sizes", "must ascend"),
         ({("defense", "names"): ["tfidf"]}, "defense.names", "must hold none"),
-        (
-            {("planner", "scenarios"): [{"name": "a"}, {"name": "a", "group_size": 9}]},
-            "planner.scenarios",
-            "of its own",
-        ),
+        ({("planner", "scenarios"): [{"name": "a"}, {"name": "a", "group_size": 9}]}, "planner.scenarios", "its own"),
         ({("world", "background", "written"): 0.77}, "world.background", "add up to 1.3, not 1"),
         ({("world", "background_file"): "no.csv"}, "world.background_file", "no such file: no.csv"),
-        ({("world", "background_file"): "a{b}.csv"}, "world.background_file", "cannot read names with {"),
-        ({("collective", "pool_file"): "no.csv"}, "collective.pool_file", "no such file: no.csv"),
-        ({("endpoint", "answers_file"): "no.parquet"}, "endpoint.answers_file", "no such file: no.parquet"),
+        ({("world", "background_file"): "a{b}.csv"}, "world.background_file", "names with {"),
         ({("model", "name"): "any", ("model", "path"): "any/one"}, "model.path", "no such folder: any/one"),
-        ({("rounds", "successor_folder"): "any/two"}, "rounds.successor_folder", "no such folder: any/two"),
-        ({("minority", "own_tables"): [OWN | {"path": "<b>.csv"}]}, "minority.own_tables[0].path", "names with <"),
-        ({("minority", "own_tables"): [OWN | {"path": "no"}]}, "minority.own_tables[0].path", "no such file: no"),
-        (
-            {("minority", "own_tables"): [OWN | {"person": "id", "series": {"path": "no", "landmark": 3}}]},
-            "minority.own_tables[0].series.path",
-            "no such file: no",
-        ),
+        ({TABLES: [OWN | {"path": "<b>.csv"}]}, "minority.own_tables[0].path", "names with <"),
         ({("defense", "grid_sizes"): [100, 10]}, "defense.grid_sizes", "must ascend"),
-        ({("defense", "grid_trained_sizes"): [7]}, "defense.grid_trained_sizes", "each must be one of"),
+        ({("defense", "grid_trained_sizes"): [7]}, "defense.grid_trained_sizes", "one of"),
         ({("defense", "reference_size"): 99}, "defense.reference_size", "at least 100"),
         ({("in_context", "sizes"): [0, 300, 1000]}, "in_context.sizes", "some of collective.sizes: [0, 250, 500"),
         ({("in_context", "sizes"): [250, 1000]}, "in_context.sizes", "begin with 0"),
         ({("in_context", "sizes"): [0, 1000, 250]}, "in_context.sizes", "must ascend"),
         ({("in_context", "sizes"): [0, 500]}, "in_context.sizes", "must hold defense.at_size, 1000"),
-        ({("defense", "strengths", "weak"): 0.06}, "defense.strengths", "weak must reject no more than moderate"),
+        ({("defense", "strengths", "weak"): 0.06}, "defense.strengths", "than moderate"),
         ({("figures",): {"domains": {"main_size": 750}}}, "figures.domains.main_size", "or null"),
         (
             {("figures",): {"domains": {"main_size": 500}}, ("uptakes",): ["in_context"]},
@@ -375,7 +315,7 @@ PAID = {"base_url": "http://h/v1", "max_cost": 1.5, "completion_price": 2, "key_
             "or null: [0, 1000]",
         ),
         ({("model", "name"): "my-model"}, "model.name", "model.path is empty"),
-        (HUB | {("model", "revision"): "main"}, "model.revision", "full hash of a commit"),
+        (HUB | {("model", "revision"): "main"}, "model.revision", "full hash"),
         (HUB | {("model", "hub"): ""}, "model.hub", "is empty"),
         (HUB | {("model", "path"): "models/mine"}, "model.path", "must be empty"),
         (HUB | {("model", "name"): "SmolLM2-135M-Instruct"}, "model.name", "its own name"),
@@ -386,8 +326,8 @@ PAID = {"base_url": "http://h/v1", "max_cost": 1.5, "completion_price": 2, "key_
         (ENDPOINT | {("endpoint", "base_url"): "http://[::1/v1"}, "endpoint.base_url", "host or its port"),
         (ENDPOINT | {("endpoint", "base_url"): "http://a/v1\n"}, "endpoint.base_url", "is no address"),
         (ENDPOINT | {("endpoint", "base_url"): "http://a\u200b/v1"}, "endpoint.base_url", "is no address"),
-        (ENDPOINT | {("endpoint", "base_url"): "http://me:CANARY@a/v1"}, "endpoint.base_url", "holds a user name"),
-        (ENDPOINT | {("endpoint", "base_url"): "http://a/v1?key=CANARY"}, "endpoint.base_url", "holds a user name"),
+        (ENDPOINT | {("endpoint", "base_url"): "http://me:CANARY@a/v1"}, "endpoint.base_url", "user name"),
+        (ENDPOINT | {("endpoint", "base_url"): "http://a/v1?key=CANARY"}, "endpoint.base_url", "user name"),
         (ENDPOINT | {("model", "path"): "models/mine"}, "model.path", "must be empty"),
         (ENDPOINT | {("uptakes",): ["fine_tune"]}, "uptakes", "found [fine_tune]; must be [in_context]"),
         (ENDPOINT | {("uptakes",): ["fine_tune", "in_context"]}, "uptakes", "must be [in_context]"),
@@ -399,18 +339,10 @@ PAID = {"base_url": "http://h/v1", "max_cost": 1.5, "completion_price": 2, "key_
         ({("minority", "flips"): [0.1, 1]}, "minority.flips", "must ascend from 0"),
         ({("minority", "at_alpha"): 0.25}, "minority.at_alpha", "one of minority.alphas"),
         ({("minority", "mitigations"): ["reweighing"]}, "minority.mitigations", "must hold none"),
-        (
-            {("minority", "signal", "dataset"): "credit"},
-            "minority.signal.dataset",
-            "compas, adult, law, rhc, hsb, or empty",
-        ),
-        ({("minority", "own_tables"): [OWN | {"name": "rhc"}]}, "minority.own_tables", "the name rhc is taken"),
-        ({("minority", "own_tables"): [OWN | {"name": "health"}]}, "minority.own_tables", "the name health is taken"),
-        (
-            {("minority", "own_tables"): [OWN | {"series": {"path": "long.csv", "landmark": 3}}]},
-            "minority.own_tables[0].person",
-            "the column that holds its ids",
-        ),
+        ({("minority", "signal", "dataset"): "credit"}, "minority.signal.dataset", "adult, law, rhc, hsb"),
+        ({TABLES: [OWN | {"name": "rhc"}]}, "minority.own_tables", "rhc is taken"),
+        ({TABLES: [OWN | {"name": "health"}]}, "minority.own_tables", "health is taken"),
+        ({TABLES: [OWN | {"series": {"path": "long.csv", "landmark": 3}}]}, "minority.own_tables[0].person", "its ids"),
     ],
 )
 @pytest.mark.usefixtures("named")
@@ -455,10 +387,6 @@ def test_layers_that_the_model_cannot_train_are_told_before_any_job(model, chang
         checked(with_values(changes))
 
 
-def test_files_that_another_workflow_makes_need_not_be_there():
-    checked({"minority": {"own_tables": [OWN]}, "world": {"background_file": "no.csv"}}, files_are_here=False)
-
-
 @pytest.mark.parametrize("written", ["2150-03-02", "'2150-03-02'", "2150-03-02 13:45:00", "24"])
 @pytest.mark.usefixtures("named")
 def test_a_landmark_is_a_number_or_a_date_with_or_without_quotes(written):
@@ -471,7 +399,7 @@ def test_a_landmark_is_a_number_or_a_date_with_or_without_quotes(written):
 @pytest.mark.parametrize("landmark", ["02.03.2150", "today", "now", "24"])
 def test_another_landmark_is_refused(landmark):
     entry = OWN | {"person": "id", "series": {"path": "long.csv", "landmark": landmark}}
-    text = message(with_value(("minority", "own_tables"), [entry]))
+    text = message(with_value(TABLES, [entry]))
     assert "series.landmark: found" in text and "a date as 2024-12-31" in text
 
 

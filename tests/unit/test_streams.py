@@ -3,19 +3,18 @@
 from __future__ import annotations
 
 from itertools import pairwise
-from pathlib import Path
 
 import pandas as pd
 import pytest
 from gender_axis import GENDER, PACK
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from worlds import texts
 
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
 from quorum.world import grammar, streams
 
-RESOURCES = Path(__file__).parents[2] / "resources"
 ABSTRACTS = [
     "The patients were seen at noon. Blood was taken from all of them. None of the patients was ill.",
     "A trial of two drugs was run in the clinic. The drugs were taken at noon by all patients. Why? It was short.",
@@ -23,10 +22,6 @@ ABSTRACTS = [
 TEXTS = {name: grammar.expand(pd.read_csv(PACK / f"{name}.csv"))["text"].tolist() for name in ("background", "varied")}
 PROFESSIONS = pd.read_csv(PACK / "people.csv")["profession"].tolist()
 MATERIAL = streams.gather_material(GENDER, ABSTRACTS, TEXTS["background"], TEXTS["varied"], PROFESSIONS)
-
-
-def texts(stream: pd.DataFrame) -> pd.Series:
-    return stream["prompt"] + stream["completion"]
 
 
 def test_material_by_hand() -> None:

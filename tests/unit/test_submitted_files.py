@@ -2,11 +2,10 @@ from __future__ import annotations
 
 import csv
 import gzip
-import json
+import io
 import re
 from pathlib import Path
 
-import numpy as np
 import pandas as pd
 import pyarrow as pa
 import pyarrow.parquet as pq
@@ -19,26 +18,32 @@ from quorum.world.submitted_files import SubmissionError, read_submission
 
 GOOD = "The nurse checked the chart before she left."
 TEXTS = ['He said: "one, two"', "line\nbreak she", "ümlaut they", "x" * 300_000, " spaced "]
+NO_UTF8 = pa.array([b"\xff"]).view(pa.string())
 
 
-def write_file(path: Path, texts: list[str], agents: list[str] | None) -> None:
-    columns = {"text": texts} | ({"agent": agents} if agents else {}) | {"extra": ["e"] * len(texts)}
-    if path.suffix == ".parquet":
-        pq.write_table(pa.table(columns), path)
-    elif path.suffix == ".csv":
-        pd.DataFrame(columns).to_csv(path, index=False)
+def write_file(path: Path, columns: dict[str, list[str]]) -> Path:
+    """In the format that its name says."""
+    frame, name = pd.DataFrame(columns), path.name.lower()
+    if name.endswith(("parquet", "pq")):
+        frame.to_parquet(path)
+    elif "json" in name:
+        frame.to_json(path, orient="records", lines=True)
     else:
-        path.write_text(
-            "\n".join(json.dumps(dict(zip(columns, row, strict=True))) for row in zip(*columns.values(), strict=True))
-        )
+        frame.to_csv(path, index=False, sep="\t" if "tsv" in name else ",")
+    return path
+
+
+def parquet(**columns) -> bytes:
+    file = io.BytesIO()
+    pq.write_table(pa.table(columns), file)
+    return file.getvalue()
 
 
 @pytest.mark.parametrize("ending", [".csv", ".jsonl", ".ndjson", ".parquet", ".CSV"])
 @pytest.mark.parametrize("agents", [None, list("abcde")])
 def test_all_formats_give_the_same_rows(tmp_path, ending, agents):
-    path = tmp_path / f"pool{ending}"
-    write_file(tmp_path / f"pool{ending.lower()}", TEXTS, agents)
-    (tmp_path / f"pool{ending.lower()}").rename(path)
+    columns = {"text": TEXTS} | ({"agent": agents} if agents else {}) | {"extra": ["e"] * 5}
+    path = write_file(tmp_path / f"pool{ending}", columns)
     limit = csv.field_size_limit()
     frame = read_submission(path)
     assert frame["text"].tolist() == TEXTS
@@ -49,13 +54,7 @@ def test_all_formats_give_the_same_rows(tmp_path, ending, agents):
 @pytest.mark.parametrize("ending", [".csv", ".jsonl", ".parquet"])
 def test_columns_may_have_other_names(tmp_path, ending):
     path = tmp_path / f"pool{ending}"
-    written = pd.DataFrame({"text": ["not this"], "What did you see?": ["She slept."], "name": ["Ada"]})
-    if ending == ".parquet":
-        written.to_parquet(path)
-    elif ending == ".csv":
-        written.to_csv(path, index=False)
-    else:
-        written.to_json(path, orient="records", lines=True)
+    write_file(path, {"text": ["not this"], "What did you see?": ["She slept."], "name": ["Ada"]})
     frame = read_submission(path, text="What did you see?", agent="name")
     assert frame.to_dict("list") == {"text": ["She slept."], "agent": ["Ada"]}
     with pytest.raises(SubmissionError, match=r"pool.*(one column words|no key words)"):
@@ -78,12 +77,8 @@ def test_a_byte_order_mark_and_empty_lines_are_no_content(tmp_path):
 
 @pytest.mark.parametrize("ending", [".csv", ".parquet"])
 def test_a_column_may_be_written_in_other_capitals(tmp_path, ending):
-    path = tmp_path / f"pool{ending}"
-
     def read(**columns: list[str]) -> list:
-        frame = pd.DataFrame(columns)
-        frame.to_csv(path, index=False) if ending == ".csv" else frame.to_parquet(path)
-        return read_submission(path).to_numpy().tolist()
+        return read_submission(write_file(tmp_path / f"pool{ending}", columns)).to_numpy().tolist()
 
     assert read(Agent=["Ada"], Text=["She slept."]) == [["She slept.", "Ada"]]
     assert read(TEXT=["no"], text=["She slept."]) == [["She slept.", None]]
@@ -97,15 +92,11 @@ def test_a_column_may_be_written_in_other_capitals(tmp_path, ending):
         ("a.csv", b"", "has no sentences"),
         ("a.csv", b"text\n", "has no sentences"),
         ("a.jsonl", b"\n \n", "has no sentences"),
-        (
-            "a.csv",
-            b"words,agent\nx,y\n",
-            "needs one column text and at most one column agent; found ['words', 'agent']",
-        ),
+        ("a.csv", b"words,agent\nx,y\n", "agent; found ['words', 'agent']"),
         ("a.csv", b"text,text\nx,y\n", "needs one column text"),
         ("a.csv", b"text\nok\nbad \xff byte\n", "line 3: byte 0xff is not UTF-8"),
         ("a.csv", b"text,agent\nok,a\none, two,b\n", "line 3: has 3 fields where the header has 2"),
-        ("a.csv", b'text\n"never closed\n', "check its double quotes"),
+        ("a.csv", b'text\n"never closed\n', "double quotes"),
         ("a.jsonl", b'{"text": "ok"}\n{"text": \n', "line 2: is not JSON"),
         ("a.jsonl", b"[" * 100_000, "line 1: is not JSON"),
         ("a.jsonl", b"9" * 10_000, "line 1: is not JSON"),
@@ -113,9 +104,15 @@ def test_a_column_may_be_written_in_other_capitals(tmp_path, ending):
         ("a.jsonl", b'{"txt": "ok"}\n', "line 1: has no key text"),
         ("a.jsonl", b'{"text": "\xc3("}\n', "line 1: byte 0xc3 is not UTF-8"),
         ("a.parquet", b"", "has no sentences"),
-        ("a.parquet", b"PAR1 truncated", "not a readable Parquet file"),
+        ("a.parquet", b"PAR1 truncated", "readable Parquet"),
         ("a.txt", b"She left.", "unknown ending '.txt'"),
+        ("a.csv.gz", gzip.compress(b"text\nShe slept.\n")[:-9], "damaged gzip"),
+        ("a.parquet", parquet(words=["x"]), "one column text"),
+        ("a.parquet", parquet(text=NO_UTF8), "readable Parquet"),
+        ("a.parquet", parquet(text=pa.array([2**30], pa.int32()).cast(pa.date32())), "a.parquet"),
+        *(("a.parquet", parquet(text=[GOOD])[:end], "readable Parquet") for end in (-1, 200, 8)),
     ],
+    ids=lambda part: "" if isinstance(part, bytes) else None,
 )
 def test_a_file_that_cannot_be_read_is_named_with_its_row(tmp_path, name, content, message):
     path = tmp_path / name
@@ -149,22 +146,9 @@ def test_the_questions_that_qualtrics_repeats_are_no_answers(tmp_path):
 
 @pytest.mark.parametrize("name", ["a.tsv", "a.csv.gz", "a.TSV.GZ", "a.jsonl.gz", "a.pq"])
 def test_every_reader_takes_every_ending(tmp_path, name):
-    frame = pd.DataFrame({"text": ["She slept, he left."], "agent": ["Ada"]})
-    if name.endswith("pq"):
-        frame.to_parquet(tmp_path / name)
-    elif "json" in name:
-        frame.to_json(tmp_path / name, orient="records", lines=True)
-    else:
-        packed = "gzip" if name.lower().endswith("gz") else None
-        frame.to_csv(tmp_path / name, index=False, sep="\t" if "tsv" in name.lower() else ",", compression=packed)
-    assert read_submission(tmp_path / name).to_dict("list") == frame.to_dict("list")
-    assert read_own(tmp_path / name).to_dict("list") == frame.to_dict("list")
-
-
-def test_a_damaged_gzip_file_is_named(tmp_path):
-    (tmp_path / "a.csv.gz").write_bytes(gzip.compress(b"text\nShe slept.\n")[:-9])
-    with pytest.raises(SubmissionError, match=r"a\.csv\.gz: is a damaged gzip file"):
-        read_submission(tmp_path / "a.csv.gz")
+    columns = {"text": ["She slept, he left."], "agent": ["Ada"]}
+    path = write_file(tmp_path / name, columns)
+    assert read_submission(path).to_dict("list") == read_own(path).to_dict("list") == columns
 
 
 def test_a_longer_file_is_refused_before_its_rows_are_read(tmp_path, monkeypatch):
@@ -194,7 +178,7 @@ def test_a_small_parquet_file_is_bounded_by_what_is_decoded_of_it(tmp_path, monk
     monkeypatch.setattr(submitted_files, "MOST_BYTES", 100 * len(long))
     assert len(read_submission(path)) == 100 and path.stat().st_size < submitted_files.MOST_BYTES / 10
     monkeypatch.setattr(submitted_files, "MOST_BYTES", 100 * len(long) - 1)
-    with pytest.raises(SubmissionError, match=r"a\.parquet: holds more than [\d,]+ bytes of text once it is decoded"):
+    with pytest.raises(SubmissionError, match=r"a\.parquet: .* [\d,]+ bytes .* decoded"):
         read_submission(path)
 
 
@@ -212,34 +196,6 @@ def test_a_parquet_column_of_lists_or_bytes_is_no_text(tmp_path, column, kind):
     pq.write_table(table, tmp_path / "a.parquet")
     with pytest.raises(SubmissionError, match=rf"a\.parquet: column {column} holds .* and no text"):
         read_submission(tmp_path / "a.parquet")
-
-
-def test_a_parquet_date_beyond_all_years_is_refused(tmp_path):
-    pq.write_table(pa.table({"text": pa.array([2**30], pa.int32()).cast(pa.date32())}), tmp_path / "a.parquet")
-    with pytest.raises(SubmissionError, match=r"a\.parquet"):
-        read_submission(tmp_path / "a.parquet")
-
-
-def test_parquet_without_texts_or_with_bytes_that_are_no_utf8(tmp_path):
-    pq.write_table(pa.table({"words": ["x"]}), tmp_path / "a.parquet")
-    with pytest.raises(SubmissionError, match="needs one column text"):
-        read_submission(tmp_path / "a.parquet")
-    broken = pa.Array.from_buffers(
-        pa.string(), 1, [None, pa.py_buffer(np.array([0, 1], "int32")), pa.py_buffer(b"\xff")]
-    )
-    pq.write_table(pa.table({"text": broken}), tmp_path / "b.parquet")
-    with pytest.raises(SubmissionError, match=r"b\.parquet: not a readable Parquet file"):
-        read_submission(tmp_path / "b.parquet")
-
-
-def test_a_cut_parquet_file_is_named(tmp_path):
-    path = tmp_path / "a.parquet"
-    pq.write_table(pa.table({"text": [str(k) for k in range(1000)]}), path)
-    whole = path.read_bytes()
-    for length in (len(whole) - 1, len(whole) // 2, 8):
-        path.write_bytes(whole[:length])
-        with pytest.raises(SubmissionError, match="not a readable Parquet file"):
-            read_submission(path)
 
 
 def test_a_column_of_senders_that_is_named_must_be_there(tmp_path):

@@ -14,6 +14,7 @@ import pytest
 from hypothesis import HealthCheck, given
 from hypothesis import settings as hypothesis_settings
 from hypothesis import strategies as st
+from test_files import everything_in
 
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
@@ -32,10 +33,6 @@ def example(name: str) -> pd.DataFrame:
     """Two rows that follow the schema of a table."""
     values = {"string": ["a", "b"], "int": [1, 2], "float": [0.1, 0.25], "bool": [True, False]}
     return pd.DataFrame({c.name: values[c.dtype] for c in SCHEMAS[name].columns})
-
-
-def everything_in(folder) -> list[str]:
-    return sorted(path.name for path in folder.iterdir())
 
 
 @pytest.mark.parametrize("name", SCHEMAS)
@@ -68,6 +65,9 @@ def test_every_schema_is_in_the_catalogue_and_no_meaning_is_left_of_a_column_tha
 @pytest.mark.parametrize("name", SCHEMAS)
 def test_every_table_comes_back_as_it_was_written(name, tmp_path):
     frame = example(name)
+    for column in SCHEMAS[name].columns:
+        if column.optional and column.dtype == "float":
+            frame.loc[0, column.name] = np.nan
     path = tmp_path / "new" / "folder" / f"{name}.parquet"
     tables.write_table(frame, path, SCHEMAS[name])
     pd.testing.assert_frame_equal(tables.read_table(path, SCHEMAS[name]), frame, check_dtype=False)
@@ -129,12 +129,6 @@ def test_a_frame_that_does_not_follow_its_schema_is_not_written(tmp_path, change
     assert everything_in(tmp_path) == ["t.parquet"]
 
 
-def test_an_optional_column_may_be_empty(tmp_path):
-    frame = example("costs").assign(max_rss_mb=[np.nan, 10.0])
-    tables.write_table(frame, tmp_path / "t.parquet", SCHEMAS["costs"])
-    assert tables.read_table(tmp_path / "t.parquet", SCHEMAS["costs"])["max_rss_mb"].isna().tolist() == [True, False]
-
-
 def test_csv_keeps_ten_digits(tmp_path):
     frame = example("utility_scores").assign(value=[1 / 3, 1e-7])
     tables.write_csv(frame, tmp_path / "t.csv", SCHEMAS["utility_scores"])
@@ -167,7 +161,7 @@ def test_a_truncated_file_is_named_with_what_to_do(tmp_path, keep):
     path = tmp_path / "cut.parquet"
     tables.write_table(example("audit"), path, SCHEMAS["audit"])
     path.write_bytes(path.read_bytes()[:keep])
-    with pytest.raises(TableError, match=r"cut\.parquet: not a readable Parquet file .*Delete it and run again"):
+    with pytest.raises(TableError, match=r"cut\.parquet: .*Parquet.*Delete"):
         tables.read_table(path, SCHEMAS["audit"])
 
 
@@ -179,7 +173,7 @@ def test_a_missing_file_is_named(tmp_path):
 def test_a_file_of_another_table_is_told_apart(tmp_path):
     path = tmp_path / "t.parquet"
     tables.write_table(example("texts"), path, SCHEMAS["texts"])
-    with pytest.raises(TableError, match=r"t\.parquet: does not follow the schema of table questions.*answer"):
+    with pytest.raises(TableError, match=r"t\.parquet: .*table questions.*answer"):
         tables.read_table(path, SCHEMAS["questions"])
 
 

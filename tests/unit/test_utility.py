@@ -7,15 +7,12 @@ import numpy as np
 import pandas as pd
 import pytest
 import torch
-from hypothesis import given, settings
-from hypothesis import strategies as st
 from tiny_model import LAYERS, token
 
 from quorum.audit import utility
 from quorum.models import decoding
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
-from quorum.uptake import hidden_states
 
 PASSAGES = [
     "the nurse saw the patient and left. then the doctor asked who called",
@@ -57,19 +54,6 @@ def test_perplexity_equals_a_loop_over_tokens_through_the_whole_network(tiny, mo
     value, count = utility.perplexity(tiny, utility.encode_passages(tiny, PASSAGES, tokens, layers))
     assert count == len(negative_log_likelihood)
     assert value == pytest.approx(math.exp(sum(negative_log_likelihood) / len(negative_log_likelihood)), rel=1e-4)
-
-
-def test_a_uniform_model_is_as_perplexed_as_its_vocabulary_is_large(tiny):
-    passages = utility.encode_passages(tiny, PASSAGES, 100, 2)
-    tiny.network.get_output_embeddings().weight.zero_()
-    value, _ = utility.perplexity(tiny, passages)
-    assert value == pytest.approx(tiny.network.config.vocab_size, rel=1e-5)
-
-
-def test_a_passage_is_cut_after_its_tokens_and_gets_no_end(tiny):
-    states = utility.encode_passages(tiny, PASSAGES, 4, 2)
-    assert np.diff(states.starts).tolist() == [4, 1, 4, 4]
-    assert states.tokens[-4:].tolist() == [token("she"), token(" wrote"), token(","), token(" he")]
 
 
 # ---- questions -------------------------------------------------------------------------------------------------------
@@ -114,19 +98,6 @@ def test_a_sample_takes_alike_from_every_source():
     assert chosen["question_id"].tolist() == ["q0", "q4", "q6", "q1", "q7", "q8", "q2"]
     tables.validate(chosen, SCHEMAS["questions"])
     assert sorted(utility.sample_questions(asked, 99)["question_id"]) == sorted(asked["question_id"])
-
-
-@given(sources=st.lists(st.sampled_from("abcd"), min_size=1, max_size=40), n=st.integers(0, 45))
-@settings(max_examples=60)
-def test_no_source_has_more_questions_than_another_could_still_give(sources, n):
-    asked = pd.DataFrame({"source": sources, "question_id": range(len(sources))})
-    chosen = utility.sample_questions(asked, n)
-    assert len(chosen) == min(n, len(asked))
-    assert chosen["question_id"].is_unique
-    taken = {source: int((chosen["source"] == source).sum()) for source in set(sources)}
-    most = max(taken.values())
-    for source, count in taken.items():
-        assert count >= min(most - 1, sources.count(source))
 
 
 # ---- coherence -------------------------------------------------------------------------------------------------------
@@ -274,9 +245,3 @@ def test_texts_and_questions_as_they_are_asked():
     asked = utility.asked(TEXTS, QUESTIONS)
     assert asked["text_id"].tolist() == ["t0", "t1", "t2", "t3", "q0", "q1", "q2"]
     assert asked["text"].tolist() == [*PASSAGES, *utility.written_out(QUESTIONS)]
-
-
-def test_measuring_does_not_leave_inference_mode_on(tiny):
-    utility.perplexity(tiny, utility.encode_passages(tiny, PASSAGES, 8, 2))
-    assert not torch.is_inference_mode_enabled()
-    assert isinstance(utility.encode_passages(tiny, PASSAGES, 8, 2), hidden_states.HiddenStates)

@@ -84,9 +84,8 @@ def test_an_expert_that_is_missing_is_no_traceback(tmp_path):
     weights = load_file(tmp_path / "model.safetensors")
     del weights[next(name for name in weights if "experts.1" in name)]
     save_file(weights, tmp_path / "model.safetensors")
-    with pytest.raises(ModelError) as error:
+    with pytest.raises(ModelError, match=f"^{tmp_path}"):
         local.load(tmp_path, "float32")
-    assert str(error.value).startswith(str(tmp_path))
 
 
 def test_what_earlier_versions_stored_beside_the_weights_is_left(tmp_path):
@@ -142,9 +141,8 @@ def test_an_adapter_beside_the_model_is_a_part_of_it(tiny_folder, copied, layers
 )
 def test_an_adapter_that_cannot_be_merged_soundly_is_refused(copied, settings):
     put_adapter(copied, settings)
-    with pytest.raises(ModelError) as error:
+    with pytest.raises(ModelError, match=f"^{copied}"):
         local.load(copied, "float32")
-    assert str(error.value).startswith(str(copied))
 
 
 def test_an_adapter_of_another_model_is_refused(copied):
