@@ -151,7 +151,10 @@ def vectors(texts: Sequence[Words], clean: Sequence[Words]) -> tuple:
 
     tokens = [[words.of(row) for words in part for row in range(len(words))] for part in (clean, texts)]
     counts = CountVectorizer(analyzer=analyse).fit_transform([*tokens[0], *tokens[1]])
-    weighted = TfidfTransformer().fit(counts[: len(tokens[0])]).transform(counts)
+    weights = TfidfTransformer().fit(counts[: len(tokens[0])])
+    # By the filter's definition a term that no clean text has weighs as much as one that a single one has.
+    weights.idf_ = weights.idf_.clip(max=np.log((1 + len(tokens[0])) / 2) + 1)
+    weighted = weights.transform(counts)
     return weighted[len(tokens[0]) :], weighted[: len(tokens[0])]
 
 
