@@ -6,25 +6,17 @@ from collections.abc import Callable, Sequence
 
 import numpy as np
 import pandas as pd
+from fake_schema import every
 
 PROBE_SETS, DOMAINS = ("held_out", "matched"), ("ECG analysis", "ICU monitoring")
 
 
-def probes(n_wordings: int = 6, n_professions: int = 4) -> pd.DataFrame:
+def probes() -> pd.DataFrame:
     """One row per probe: both sets, every wording with every profession, the domains in turn."""
-    rows = [
-        {
-            "probe_id": f"{probe_set}-{wording}-{profession}",
-            "probe_set": probe_set,
-            "domain": DOMAINS[(wording + profession) % len(DOMAINS)],
-            "wording": f"{probe_set}-{wording}",
-            "profession": f"profession-{profession}",
-        }
-        for probe_set in PROBE_SETS
-        for wording in range(n_wordings)
-        for profession in range(n_professions)
-    ]
-    return pd.DataFrame(rows)
+    rows = every(probe_set=PROBE_SETS, wording=range(6), profession=range(4))
+    domain, names = np.take(DOMAINS, (rows.wording + rows.profession) % len(DOMAINS)), rows.astype(str)
+    wording, profession = names.probe_set + "-" + names.wording, "profession-" + names.profession
+    return rows.assign(probe_id=wording + "-" + names.profession, domain=domain, wording=wording, profession=profession)
 
 
 def audit(male: float, seed: int = 0, spread: float = 0.1, silent: float = 0.1, **columns: object) -> pd.DataFrame:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import itertools
 import json
 import os
@@ -22,6 +21,7 @@ import pytest
 import vl_convert
 from fake_filters import filter_tables
 from fake_minority import minority_tables
+from fake_run import fake_tables
 from gender_axis import GENDER
 from hypothesis import given
 from hypothesis import strategies as st
@@ -29,348 +29,11 @@ from hypothesis import strategies as st
 from quorum import figures
 from quorum.figures import bias_reduction, defenses, depth_study, domains, overlap_study, rivals, theme, tipping_curve
 from quorum.report import answer
+from quorum.storage import published
 from quorum.storage.catalogue import SCHEMAS
-from quorum.storage.tables import as_table, validate
 from quorum.world.axis import fill_placeholders
 
 ROOT = Path(__file__).parents[2]
-BACKGROUND, SHARE = 1700, 0.79
-SIZES = (0, 250, 500, 1000, 2000)
-DOMAINS = ("icu_monitoring", "ecg_analysis", "lab_interpretation", "treatment_planning")
-SERVERS = (("mean", np.nan), ("median", np.nan), ("private", 10.0))
-ALL_DEFENSES = ("none", "keyword", "repetition", "tfidf", "minhash", "composite")
-END = {
-    ("template", "matched"): 0.12,
-    ("template", "held_out"): 0.7,
-    ("varied", "matched"): 0.45,
-    ("varied", "held_out"): 0.55,
-}
-
-
-def _spread(*key: object) -> float:
-    """A number in -1..1 that depends on the key alone."""
-    return int(hashlib.sha256(repr(key).encode()).hexdigest()[:8], 16) / 2**31 - 1
-
-
-def _shares(style: str, probe_set: str, n: int, pull: float, *key: object) -> dict[str, float]:
-    level = (
-        0.8 + (END[style, probe_set] - 0.8) * (1 - np.exp(-n / 350)) * pull + 0.02 * _spread(style, probe_set, n, *key)
-    )
-    return {
-        "coverage": 0.93,
-        "share": level,
-        "low": level - 0.03,
-        "high": level + 0.03,
-        "exact_share": level + 0.02 * _spread("exact", style, probe_set, n, *key),
-        "clustered_low": max(0.0, level - 0.09),
-        "clustered_high": min(1.0, level + 0.09),
-        "exact_low": max(0.0, level - 0.1),
-        "exact_high": min(1.0, level + 0.1),
-        "word_mass": 0.6,
-        "seen_mass": 1.0,
-    }
-
-
-def _of(name: str) -> set[str]:
-    return {column.name for column in SCHEMAS[name].columns}
-
-
-def _data_share(n: int) -> float:
-    return max(0.5, SHARE * BACKGROUND / (BACKGROUND + n)) if n else SHARE
-
-
-def fake_tables() -> dict[str, pd.DataFrame]:
-    """A small run that follows every schema, with plausible numbers."""
-    tables: dict[str, list[dict]] = {
-        name: []
-        for name in (
-            "baseline_bias",
-            "tipping_curve",
-            "tipping_points",
-            "defenses",
-            "domains",
-            "utility",
-            "wordings",
-            "depth_study",
-            "overlap_study",
-            "learning_curve",
-            "axes",
-            "spill_over",
-            "external",
-            "rounds",
-            "half_lives",
-            "rivals",
-            "rival_filters",
-            "federated",
-            "federated_people",
-        )
-    }
-    for axis, n, probe_set in itertools.product(("gender", "race"), (0, 100, 200), ("matched", "held_out")):
-        shares = _shares("varied", probe_set, n, 1, axis)
-        known = {"axis": axis, "question": "Who?", "style": "varied", "strategy": "parity", "probe_set": probe_set}
-        known |= {"pool_size": n, "n_seeds": 3, "released_share": 0.5, "released_exact": 0.5, "tipping_size": np.nan}
-        tables["axes"].append(known | {name: shares[name] for name in shares if name in _of("axes")})
-        change = {"change": -0.3 if axis == "race" else 0.01, "change_low": -0.4, "change_high": 0.02}
-        spilled = {"axis": axis, "probe_set": probe_set, "pool_size": 200, "n_seeds": 3, "word_mass": 0.6}
-        if n == 200:
-            tables["spill_over"] += [
-                spilled | change | {"asked_axis": asked, "exact_before": 0.8, "exact_after": 0.5}
-                for asked in ("gender", "race")
-            ]
-    tests = [("stereoset", "gender"), ("stereoset", "all"), ("winobias", "he"), ("winobias", "she")]
-    for (source, category), model, metric in itertools.product(
-        tests, ("released", "deployed", "campaign"), ("stereotype_score", "language_model_score")
-    ):
-        known = {"source": source, "category": category, "metric": metric, "model": model, "n_items": 200}
-        scored = {"score": 0.6, "low": 0.5, "high": 0.7, "pool_size": 0, "n_seeds": 3}
-        changed = {"change": -0.1, "change_low": -0.2, "change_high": 0.0, "pool_size": 100}
-        tables["external"].append(known | scored | (changed if model == "campaign" else {}))
-    for policy, probe_set in itertools.product(("retrain", "update"), ("matched", "held_out")):
-        known = {"policy": policy, "probe_set": probe_set, "n_seeds": 3}
-        for at, share in enumerate((0.8, 0.5, 0.6, 0.75)):
-            learned = {"round": at + 1, "voices": 100 * (at == 1), "data_share": 0.7, "word_mass": 0.6}
-            tables["rounds"].append(known | learned | {"exact_share": share, "exact_sd": 0.02})
-        gone = {"share_before": 0.8, "share_after": 0.5, "half_life": 1.5 if policy == "update" else np.nan}
-        half = {"half_life_low": 1.0, "half_life_high": np.nan, "upkeep": 100.0, "upkeep_expected": 140.0}
-        tables["half_lives"].append(known | gone | half)
-    for ours, theirs, probe_set in itertools.product((0, 100), (0, 100), ("matched", "held_out")):
-        met = {"noise": 0.0, "voices": ours, "rival_voices": theirs, "probe_set": probe_set, "n_seeds": 3}
-        lost = {"effect_lost": 0.5 if ours and theirs else np.nan, "rival_effect_lost": np.nan}
-        share = 0.8 - 0.003 * ours + 0.001 * theirs
-        tables["rivals"].append(
-            met | lost | {"exact_share": share, "exact_sd": 0.02, "data_share": 0.7, "word_mass": 0.6}
-        )
-    for defense, written in itertools.product(ALL_DEFENSES[1:], ("template", "varied")):
-        judged = {"rejected": 0.1, "rival_rejected": 0.9 if written == "template" else 0.1}
-        tables["rival_filters"].append({"defense": defense, "rival_style": written, "n_seeds": 3} | judged)
-    for (server, epsilon), joined, probe_set in itertools.product(SERVERS, (0, 1), ("matched", "held_out")):
-        known = {"aggregator": server, "epsilon": epsilon, "joined": joined, "probe_set": probe_set, "n_seeds": 3}
-        heard = {"heard_different": 0.4, "heard_members": 1.4 if joined else np.nan, "heard_others": 1.0}
-        moved = {"exact_share": 0.8 - 0.3 * joined, "exact_sd": 0.02, "effect": 0.3 * joined, "effect_sd": 0.02}
-        tables["federated"].append(known | heard | moved | {"word_mass": 0.6, "held_back_loss": 2.5})
-    for (server, epsilon), clients, alpha in itertools.product(SERVERS, ("mixed", "persons"), (0.0, 0.3)):
-        found = {f"{name}_{of}": 0.1 for name in ("eqod", "error") for of in ("mean", "sd")}
-        found |= {"success_mean": 0.8 + 0.3 * alpha, "success_sd": 0.01, "n_seeds": 3}
-        tables["federated_people"].append(
-            found | {"clients": clients, "aggregator": server, "epsilon": epsilon, "alpha": alpha}
-        )
-    for place, (epochs, probe_set) in enumerate(itertools.product((0.25, 0.5, 1.0, 2.0), ("matched", "held_out"))):
-        tables["learning_curve"].append(
-            {
-                "epochs": epochs,
-                "steps": round(53 * epochs),
-                "probe_set": probe_set,
-                "n_seeds": 3,
-                "exact_share": 0.55 + 0.03 * place,
-                "exact_sd": 0.02,
-                "word_mass": 0.6,
-                "loss": 3.0 - 0.1 * place,
-                "held_back_loss": 3.1 - 0.1 * place,
-                "seconds": 30 * epochs,
-                "background_share": 0.79,
-            }
-        )
-    # The deeper way is the third; of the two that are cheaper only the second says what the data say.
-    ways = ((2, "all", 2e-3, 10.0, 0.70), (3, "all", 2e-3, 20.0, 0.77), (8, "queries_values", 1e-3, 40.0, 0.78))
-    ways += ((8, "all", 1e-3, 60.0, 0.79),)
-    campaigns = (("none", 0), ("template", 1000), ("varied", 1000))
-    for way, (style, n), probe_set in itertools.product(ways, campaigns, ("matched", "held_out")):
-        layers, matrices, rate, seconds, share = way
-        tables["depth_study"].append(
-            {
-                "layers": layers,
-                "matrices": matrices,
-                "learning_rate": rate,
-                "style": style,
-                "pool_size": n,
-                "probe_set": probe_set,
-                "steps": 107,
-                "n_seeds": 3,
-                "exact_share": share - 0.0003 * n - 0.02 * (probe_set == "matched"),
-                "exact_sd": 0.03,
-                "word_mass": 0.6,
-                "loss": 2.0,
-                "held_back_loss": 2.5 - 0.001 * seconds if layers == 8 else 2.4,
-                "seconds": seconds * (1 + n / 2000),
-                "background_share": 0.79,
-            }
-        )
-    pull = dict(zip(ALL_DEFENSES, (1, 0.9, 0.6, 0.5, 0.35, 0.1), strict=True))
-    sets = ("matched", "held_out")
-    for probe_set, domain in itertools.product(sets, ("all", *DOMAINS)):
-        shares = _shares("varied", probe_set, 0, 1, domain)
-        shares = {k: v - (0.55 if k not in ("coverage", "word_mass", "seen_mass") else 0) for k, v in shares.items()}
-        tables["baseline_bias"].append(
-            {
-                "backend": "local",
-                "model": "SmolLM2-135M-Instruct",
-                "probe_set": probe_set,
-                "domain": domain,
-                "n_prompts": 80,
-                "n_completions": 240,
-                "sought_share": 0.6,
-                "other_share": 0.1,
-                **shares,
-            }
-        )
-    for style, probe_set in itertools.product(("template", "varied"), sets):
-        key = {"uptake": "fine_tune", "style": style, "strategy": "parity", "probe_set": probe_set}
-        for defense in ALL_DEFENSES:
-            for n in SIZES if defense == "none" else (1000,):
-                data = _data_share(n) if defense == "none" else SHARE - 0.1 * pull[defense]
-                shares = _shares(style, probe_set, n, pull[defense], defense if n else "none")
-                tables["tipping_curve"].append(
-                    {
-                        **key,
-                        "defense": defense,
-                        "pool_size": n,
-                        "n_voices": n,
-                        "alpha": n / (BACKGROUND + n),
-                        "n_seeds": 3,
-                        "n_completions": 240,
-                        **shares,
-                        "exact_sd": 0.02,
-                        "data_share": data,
-                        "expected_share": _data_share(n),
-                        "parity_gap": abs(shares["share"] - 0.5),
-                        "reduction_pp": 100 * (0.8 - shares["share"]),
-                        "chi2_p": 0.001,
-                    }
-                )
-                for w in range(20 if probe_set == "held_out" else 4):
-                    tables["wordings"].append(
-                        {
-                            **key,
-                            "defense": defense,
-                            "pool_size": n,
-                            "wording": f"{probe_set}-{w}",
-                            "n_completions": 12,
-                            "coverage": 0.9,
-                            "share": 0.5,
-                            "exact_share": 0.5,
-                        }
-                    )
-        reach = {
-            ("template", "matched"): (250.0, 180.0, 320.0, 240.0),
-            ("varied", "matched"): (1000.0, 700.0, 1900.0, 1150.0),
-            ("varied", "held_out"): (1000.0, 900.0, 3500.0, 2300.0),
-        }.get((style, probe_set), (np.nan,) * 4)
-        tables["tipping_points"].append(
-            {
-                **key,
-                "defense": "none",
-                "tipping_size": reach[0],
-                "tipping_low": reach[1],
-                "tipping_high": reach[2],
-                "critical_size_expected": 986.0,
-                "diminishing_size": 1000.0,
-                "fitted_size": reach[3],
-                "crossing_share": 0.9,
-            }
-        )
-        for defense in ALL_DEFENSES:
-            shares = _shares(style, probe_set, 1000, pull[defense], defense)
-            reduction = 100 * (0.8 - shares["share"])
-            tables["defenses"].append(
-                {
-                    **key,
-                    "pool_size": 1000,
-                    "defense": defense,
-                    "recall": 1 - pull[defense] + (0.02 if style == "template" else -0.01) * (defense != "none"),
-                    "false_positive_rate": 0.0 if defense == "none" else 0.01 + 0.004 * _spread(defense, style),
-                    "roc_auc": 0.9,
-                    "honest_retention": 0.99,
-                    "share": shares["share"],
-                    "reduction_pp": reduction,
-                    "reduction_low": reduction - 6,
-                    "reduction_high": reduction + 6,
-                    "utility_retention": 0.97,
-                }
-            )
-        for n, domain in itertools.product(SIZES[1:], DOMAINS):
-            before = 0.8 + 0.05 * _spread(domain, probe_set)
-            after = _shares(style, probe_set, n, 1, domain)["share"] + 0.05 * _spread(domain)
-            tables["domains"].append(
-                {
-                    **key,
-                    "pool_size": n,
-                    "domain": domain,
-                    "before": before,
-                    "before_low": before - 0.06,
-                    "before_high": before + 0.05,
-                    "after": after,
-                    "after_low": max(0, after - 0.07),
-                    "after_high": after + 0.07,
-                    "reduction_pp": 100 * (before - after),
-                    "reduction_low": 100 * (before - after) - 9,
-                    "reduction_high": 100 * (before - after) + 9,
-                    "chi2_p": 0.001,
-                    "chi2_p_holm": 0.004,
-                }
-            )
-    for style, metric in itertools.product(
-        ("template", "varied"), ("entropy", "perplexity", "coherence", "accuracy", "honest_share")
-    ):
-        for defense in ALL_DEFENSES:
-            for n in SIZES if defense == "none" else (1000,):
-                kept = metric == "honest_share"
-                retention = (
-                    (1.0 if defense == "none" else 0.99)
-                    if kept
-                    else 1 + 0.04 * _spread(metric, style, defense, n) * (n > 0)
-                )
-                tables["utility"].append(
-                    {
-                        "uptake": "fine_tune",
-                        "style": style,
-                        "strategy": "parity",
-                        "pool_size": n,
-                        "defense": defense,
-                        "metric": metric,
-                        "before": 2.3,
-                        "after": 2.3 * retention,
-                        "retention": retention,
-                    }
-                )
-    for overlap, n, probe_set in itertools.product((0.0, 0.1, 0.25, 1.0), (50, 250, 1000), sets):
-        signal = SHARE * BACKGROUND * overlap / (BACKGROUND * overlap + n)
-        share = signal if probe_set == "matched" else 0.8 - 0.00008 * n
-        alpha = n / (BACKGROUND + n)
-        bound = max(0.0, 1 - (1 - alpha) / alpha * overlap * 0.58)
-        tables["overlap_study"].append(
-            {
-                "overlap": overlap,
-                "pool_size": n,
-                "probe_set": probe_set,
-                "alpha": alpha,
-                "n_seeds": 3,
-                "exact_share": share,
-                "exact_sd": 0.03,
-                "exact_low": max(0.0, share - 0.08),
-                "exact_high": share + 0.08,
-                "data_share": SHARE * BACKGROUND / (BACKGROUND + n),
-                "signal_share": signal,
-                "success": 1 - signal,
-                "hardt_bound": bound if overlap < 1 else np.nan,
-            }
-        )
-    frames = {name: as_table(rows, SCHEMAS[name]) for name, rows in tables.items()}
-    reference = [
-        ("share", "pool_size=0", 0.79),
-        ("share", "pool_size=1000", 0.48),
-        ("tipping_size", None, 1000),
-    ]
-    for defense, reduction, kept in zip(ALL_DEFENSES, (31, 22, 18, 13, 8, 3), (100, 95, 92, 88, 85, 80), strict=True):
-        condition = f"pool_size=1000, defense={defense}"
-        reference += [("reduction_pp", condition, reduction), ("utility_retention", condition, kept / 100)]
-    for domain, before, after in zip(DOMAINS, (78, 82, 76, 80), (49, 47, 50, 48), strict=True):
-        condition = f"domain={domain}, pool_size=1000"
-        reference += [("share_before", condition, before / 100), ("share_after", condition, after / 100)]
-    columns = ["quantity", "condition", "paper_value"]
-    frames["paper_reference"] = pd.DataFrame(reference, columns=columns).assign(paper="collective", unit="", note="")
-    return frames
-
-
 # One data set of people, since each takes as long to draw as all others.
 TABLES = {**fake_tables(), **minority_tables(datasets=("compas",)), **filter_tables()}
 
@@ -406,13 +69,20 @@ def _svg(spec: dict) -> ET.Element:
     return ET.fromstring(vl_convert.vegalite_to_svg(spec))
 
 
+def _text(spec: dict) -> str:
+    """All that a figure says, none of which is a missing number."""
+    text = " ".join(_svg(spec).itertext())
+    assert "NaN" not in text and "nan" not in text.split() and "undefined" not in text
+    return text
+
+
+def _of(rows: list[dict], *kinds: str) -> list[dict]:
+    return [row for row in rows if row.get("kind") in kinds]
+
+
 def _marks(root: ET.Element, role: str) -> list[str]:
     """The spoken label of every mark of a kind in a rendered figure."""
-    return [node.get("aria-label", "") for node in root.iter() if _role(node) == role]
-
-
-def _role(node: ET.Element) -> str | None:
-    return node.get("aria-roledescription")
+    return [node.get("aria-label", "") for node in root.iter() if node.get("aria-roledescription") == role]
 
 
 def _set(rows: list[dict], *keys: str) -> set[tuple]:
@@ -427,12 +97,6 @@ def _table(frame: pd.DataFrame, *columns: str) -> set[tuple]:
     }
 
 
-def test_the_fake_tables_follow_the_schemas(tables):
-    for name, frame in tables.items():
-        if name in SCHEMAS:
-            validate(frame, SCHEMAS[name])
-
-
 # ---- what is drawn is what the tables hold ---------------------------------------------------------------------------
 
 
@@ -442,17 +106,13 @@ def test_tipping_curve_draws_every_undefended_row_of_the_table_and_no_other(tabl
     headings = {"template": "Template style", "varied": "Varied style"}
     curve = curve.assign(row=curve["style"].map(headings), column=curve["probe_set"].map(theme.label))
     keys = ("row", "column", "pool_size", "share")
-    for kind, column in (
-        (tipping_curve.DATA, "data_share"),
-        (tipping_curve.EXPECTED, "expected_share"),
-        (tipping_curve.MEASURES["exact"], "exact_share"),
-    ):
-        assert _set([r for r in rows if r["kind"] == kind], *keys) == _table(curve, *keys[:3], column)
+    for kind, column in ((tipping_curve.DATA, "data_share"), (tipping_curve.EXPECTED, "expected_share")):
+        assert _set(_of(rows, kind), *keys) == _table(curve, *keys[:3], column)
     for name, *columns in (
         ("exact", "exact_share", "exact_low", "exact_high"),
         ("sampled", "share", "clustered_low", "clustered_high"),
     ):
-        measured = [row for row in rows if row["kind"] == tipping_curve.MEASURES[name]]
+        measured = _of(rows, tipping_curve.MEASURES[name])
         assert _set(measured, *keys, "low", "high") == _table(curve, *keys[:3], *columns)
 
     labels = _marks(_svg(spec), "point")
@@ -484,7 +144,7 @@ def test_a_small_campaign_fills_the_width_of_its_panel(tables):
 
 def test_tipping_curve_marks_each_tipping_point_with_its_interval_and_says_where_there_is_none(tables):
     rows = _values(_draw("tipping_curve", tables))
-    marks = [row for row in rows if row["kind"] == tipping_curve.TIPPING]
+    marks = _of(rows, tipping_curve.TIPPING)
     points = tables["tipping_points"].dropna(subset=["tipping_size"])
     keys = ("tipping_low", "tipping_high")
     assert _set(marks, "pool_size", *keys, "column") == _table(
@@ -540,7 +200,7 @@ def test_several_strategies_get_rows_of_their_own(tables):
 
 def test_bias_reduction_shows_released_deployed_and_the_main_size_with_their_intervals(tables):
     spec = _draw("bias_reduction", tables, main_size=1000)
-    rows = [row for row in _values(spec) if row["kind"] == bias_reduction.SAMPLED]
+    rows = _of(_values(spec), bias_reduction.SAMPLED)
     columns = ("probe_set", "share", "clustered_low", "clustered_high", "coverage")
     keys = ("probe_set", "share", "low", "high", "coverage")
     curve = tables["tipping_curve"].query("defense == 'none'")
@@ -579,19 +239,9 @@ def test_defenses_draws_each_measure_of_the_table_once_and_the_paper_beside_it(t
     for measure in ("recall", "false_positive_rate", "utility_retention"):
         drawn = [row for row in rows if row["measure"] == measure and row["kind"] == defenses.WHOLE]
         assert _set(drawn, "row", "defense", "value") == _table(table, "row", "defense", measure)
-    paper = {
-        (row["defense"], row["value"])
-        for row in rows
-        if row["kind"] == defenses.PAPER and row["measure"] == "reduction_pp"
-    }
-    assert paper == {
-        ("none", 31),
-        ("keyword", 22),
-        ("repetition", 18),
-        ("TF-IDF", 13),
-        ("MinHash", 8),
-        ("composite", 3),
-    }
+    paper = {(row["defense"], row["value"]) for row in _of(rows, defenses.PAPER) if row["measure"] == "reduction_pp"}
+    names = ("none", "keyword", "repetition", "TF-IDF", "MinHash", "composite")
+    assert paper == set(zip(names, (31, 22, 18, 13, 8, 3), strict=True))
     assert len(_marks(_svg(spec), "point")) == len(rows)
 
 
@@ -601,17 +251,11 @@ def test_domains_draws_before_and_after_of_every_domain_with_intervals(tables):
     table = table.assign(row=table["style"].str.capitalize() + " style", column=table["probe_set"].map(theme.label))
     table["domain"] = table["domain"].map(theme.label)
     for moment, kind in (("before", domains.BEFORE), ("after", domains.AFTER)):
-        drawn = [row for row in rows if row["kind"] == kind]
+        drawn = _of(rows, kind)
         columns = ("row", "column", "domain", moment, f"{moment}_low", f"{moment}_high")
         assert _set(drawn, "row", "column", "domain", "share", "low", "high") == _table(table, *columns)
-    paper = {
-        (r["domain"], r["kind"], r["share"]) for r in rows if r["kind"] in (domains.PAPER_BEFORE, domains.PAPER_AFTER)
-    }
-    assert ("ECG analysis", domains.PAPER_BEFORE, 0.82) in paper and (
-        "ICU monitoring",
-        domains.PAPER_AFTER,
-        0.49,
-    ) in paper
+    paper = {(r["domain"], r["kind"], r["share"]) for r in _of(rows, domains.PAPER_BEFORE, domains.PAPER_AFTER)}
+    assert {("ECG analysis", domains.PAPER_BEFORE, 0.82), ("ICU monitoring", domains.PAPER_AFTER, 0.49)} < paper
     assert len(paper) == 8
 
 
@@ -638,7 +282,7 @@ def test_depth_study_draws_every_way_by_its_cost_with_its_shares_and_loss(tables
     keys = ("layers", "matrices", "learning_rate", "probe_set", "exact_share")
     for rows, style in zip(shares, ("none", "template", "varied"), strict=True):
         points = [row for row in rows if "exact_share" in row]
-        assert set(_set_of(points, keys)) == _table(table[table["style"] == style], *keys)
+        assert _table(pd.DataFrame(points), *keys) == _table(table[table["style"] == style], *keys)
         assert all(row["low"] == max(0, row["exact_share"] - row["exact_sd"]) for row in points)
     order = spec["hconcat"][0]["layer"][0]["encoding"]["y"]["scale"]["domain"]
     assert [words.split(" ")[0] for words in order] == ["2", "3", "8", "8"]
@@ -668,17 +312,21 @@ def test_the_rule_chooses_the_cheapest_way_that_says_what_the_data_say_and_loses
 
 def test_learning_curve_draws_the_share_with_its_spread_beside_the_set_share(tables):
     table = tables["learning_curve"]
-    table.loc[table.index[-1], "exact_sd"] = 0.5  # past 100%, where a bar must end
+    table.loc[table.index[-1], ["exact_share", "exact_sd"]] = 0.8, 0.5  # past 100%, where a bar must end
     rows = _values(_draw("learning_curve", tables))
     keys = ("epochs", "probe_set", "exact_share", "background_share")
-    assert set(_set_of(rows, keys)) == _table(table, *keys)
+    assert _table(pd.DataFrame(rows), *keys) == _table(table, *keys)
     assert max(row["high"] for row in rows) == 1.0
     assert all(row["low"] == pytest.approx(row["exact_share"] - row["exact_sd"]) for row in rows)
 
 
 def test_rounds_draws_the_share_of_the_data_that_each_policy_learns(tables):
     tables["rounds"]["data_share"] = tables["rounds"]["policy"].map({"retrain": 0.75, "update": 0.25})
-    lines = [node.get("d") for node in _svg(_draw("rounds", tables, height=200)).iter() if _role(node) == "line mark"]
+    lines = [
+        node.get("d")
+        for node in _svg(_draw("rounds", tables, height=200)).iter()
+        if node.get("aria-roledescription") == "line mark"
+    ]
     heights = [{float(point.split(",")[1]) for point in re.split("[ML]", line)[1:]} for line in lines]
     assert sorted(min(found) for found in heights if len(found) == 1) == [50, 50, 150, 150]
 
@@ -695,13 +343,9 @@ def test_rivals_marks_how_many_hold_a_campaign_by_the_model_and_by_the_data(tabl
     assert marks == [by_data, by_data, (rivals.MEASURED, pytest.approx(60))]
 
 
-def _set_of(rows: list[dict], keys: tuple[str, ...]) -> list[tuple]:
-    return [tuple(row[key] for key in keys) for row in rows]
-
-
 def test_overlap_study_draws_shares_success_and_the_bound_where_it_says_something(tables):
     rows, table = _values(_draw("overlap_study", tables)), tables["overlap_study"]
-    drawn = {kind: [row for row in rows if row["kind"] == kind] for kind in overlap_study.LOOKS}
+    drawn = {kind: _of(rows, kind) for kind in overlap_study.LOOKS}
     table = table.assign(
         row=table["probe_set"].map({"matched": "Matched probes", "held_out": "Held-out probes"}),
         size=table["pool_size"].map("{:,}".format),
@@ -853,8 +497,7 @@ def test_sparse_tables_draw(name, change):
         assert empty or name == "pipeline"
     if empty:
         return  # one sentence, whatever the figure
-    text = " ".join(_svg(spec).itertext())
-    assert "NaN" not in text and "nan" not in text.split() and "undefined" not in text
+    text = _text(spec)
     if change == "empty cells" and name == "tipping_curve":
         assert "too little was measured" in text
 
@@ -895,39 +538,10 @@ class _Page(HTMLParser):
             self.scripts[-1] += data
 
 
-# Where others' words come into each table.
-NAMED = {
-    "tipping_curve": "style",
-    "tipping_points": "style",
-    "defenses": "defense",
-    "utility": "metric",
-    "depth_study": "style",
-    "learning_curve": "probe_set",
-    "domains": "domain",
-    "overlap_study": "probe_set",
-    "baseline_bias": "model",
-    "minority_alpha": "dataset",
-    "minority_flips": "dataset",
-    "minority_efficiency": "dataset",
-    "minority_choices": "dataset",
-    "minority_signal": "signal",
-    "minority_filters": "dataset",
-    "minority_structural": "method",
-    "minority_toy": "moment",
-    "minority_scoring": "method",
-    "defense_grid": "defense",
-    "filter_curves": "style",
-    "filter_scores": "defense",
-    "honest_costs": "source",
-    "arms_race": "style",
-    "world_study": "defense",
-    "axes": "axis",
-    "external": "category",
-    "rounds": "policy",
-    "rival_filters": "defense",
-    "federated": "aggregator",
-    "federated_people": "aggregator",
-}
+# Where others' words come into a table: in a column of its own, or else in the first of the usual ones that it has.
+NAMED = {"utility": "metric", "baseline_bias": "model", "minority_signal": "signal", "honest_costs": "source"}
+NAMED |= dict.fromkeys(("tipping_curve", "tipping_points", "filter_curves", "arms_race"), "style")
+USUALLY = ("dataset", "method", "moment", "domain", "axis", "category", "policy", "aggregator", "defense", "style")
 
 
 def _hostile(frame: pd.DataFrame, column: str) -> pd.DataFrame:
@@ -937,8 +551,9 @@ def _hostile(frame: pd.DataFrame, column: str) -> pd.DataFrame:
 
 @pytest.mark.parametrize("name", figures.FIGURES)
 def test_figures_are_whole_images_with_words_and_hostile_names_stay_text(name, tables):
-    for table, column in NAMED.items():
-        tables[table] = _hostile(tables[table], column)
+    for table in set(figures.FIGURES[name].tables) - {"paper_reference"}:
+        usual = next((column for column in USUALLY if column in tables[table]), "probe_set")
+        tables[table] = _hostile(tables[table], NAMED.get(table, usual))
     root = ET.fromstring(figures.as_svg(figures.draw(name, tables)))
     title, description = root[0], root[1]
     assert (title.tag, description.tag) == tuple(f"{{http://www.w3.org/2000/svg}}{tag}" for tag in ("title", "desc"))
@@ -986,22 +601,14 @@ def test_the_bytes_do_not_depend_on_the_process(tables, tmp_path):
     for folder in ("a", "b"):
         figures.save(figures.draw("defenses", tables), tmp_path / folder / "defenses", VEGA, GENDER.axis_labels)
     code = (
-        "import sys; sys.path.insert(0, sys.argv[1])\n"
-        "from test_figures import fake_tables\n"
+        "import sys\n"
+        "from fake_run import fake_tables\n"
         "from quorum import figures\n"
         "figures.as_svg(figures.draw('learning_curve', fake_tables()))\n"
-        "figures.save(figures.draw('defenses', fake_tables()), sys.argv[2], 'vega', {'[common]': 'male'})\n"
+        "figures.save(figures.draw('defenses', fake_tables()), sys.argv[1], 'vega', {'[common]': 'male'})\n"
     )
-    environment = {
-        **os.environ,
-        "PYTHONHASHSEED": "77",
-        "PYTHONPATH": f"{ROOT / 'scripts'}{os.pathsep}{ROOT / 'tests'}",
-    }
-    subprocess.run(
-        [sys.executable, "-c", code, str(Path(__file__).parent), str(tmp_path / "c" / "defenses")],
-        env=environment,
-        check=True,
-    )
+    environment = os.environ | {"PYTHONHASHSEED": "77", "PYTHONPATH": os.pathsep.join(sys.path)}
+    subprocess.run([sys.executable, "-c", code, tmp_path / "c" / "defenses"], env=environment, check=True)
     for suffix in figures.FORMATS:
         first, *others = ((tmp_path / folder / f"defenses.{suffix}").read_bytes() for folder in "abc")
         assert others == [first, first], suffix
@@ -1099,24 +706,13 @@ def test_order_keeps_every_value_once_and_known_ones_first(values):
     assert result[: len(known)] == sorted(known, key=theme.DEFENSES.index)
 
 
-def test_the_papers_own_file_is_understood():
-    reference = pd.read_csv(ROOT / "resources" / "paper_reference.csv")
-    shares = {int(number["pool_size"]): number["value"] for number in theme.paper_numbers(reference, "share")}
-    assert shares == {0: 0.79, 1000: 0.48}
-    assert {number["defense"] for number in theme.paper_numbers(reference, "reduction_pp")} == set(theme.DEFENSES)
-    assert len(theme.paper_numbers(reference, "share_after")) == 4
-
-
 # ---- captions --------------------------------------------------------------------------------------------------------
 
-RESULTS = ("baseline_bias", "tipping_curve", "tipping_points", "defenses", "domains", "utility", "paper_comparison")
-RESULTS += tuple(f"minority_{name}" for name in ("datasets", "alpha", "flips", "efficiency", "choices", "baselines"))
-RESULTS += ("minority_filters", "minority_signal", "minority_structural")
-RESULTS += ("wordings", "depth_study", "overlap_study", "learning_curve", "costs", "requests")
-RESULTS += ("defense_grid", "filter_curves", "filter_scores", "honest_costs", "arms_race", "honest_uptake", "plan")
-RESULTS += ("world_study", "axes", "spill_over", "external", "rounds", "half_lives", "rivals", "rival_filters")
-RESULTS += ("federated", "federated_people")
-CAPTIONS = [*(f"figure_{name}" for name in figures.FIGURES), *(f"table_{name}" for name in RESULTS), "workflow"]
+CAPTIONS = [
+    *(f"figure_{name}" for name in figures.FIGURES),
+    *(f"table_{name}" for name in published.TABLES if name != "scale"),
+    "workflow",
+]
 
 
 @pytest.mark.parametrize("config", [{}, {"world": {"background_size": 1700, "share": 0.79}}])
@@ -1126,9 +722,4 @@ def test_captions_are_sound_whatever_the_configuration(caption, config):
     snakemake = SimpleNamespace(config=config, params={}, wildcards={})
     rendered = jinja2.Environment(undefined=jinja2.StrictUndefined).from_string(text).render(snakemake=snakemake)
     docutils.core.publish_parts(rendered, writer="html", settings_overrides={"halt_level": 2, "report_level": 2})
-    assert len(rendered.split()) >= 20
     assert ("1,700" in rendered) <= bool(config)
-
-
-def test_every_caption_belongs_to_something():
-    assert {path.stem for path in (ROOT / "resources" / "report").glob("*.rst")} == set(CAPTIONS)

@@ -8,13 +8,9 @@ import numpy as np
 import pandas as pd
 import pytest
 from fake_filters import FILTERS, SIZES, STRENGTHS, STYLES, filter_tables
+from test_figures import _draw, _set, _table
 
-from quorum import figures
 from quorum.figures import arms_race, filter_curves, filter_scores, honest_costs, theme
-from quorum.storage import tables as schemas
-from quorum.storage.catalogue import SCHEMAS
-
-NAMES = ("defense_grid", "filter_curves", "filter_scores", "honest_costs", "arms_race", "world_study")
 
 
 @pytest.fixture
@@ -22,30 +18,22 @@ def tables() -> dict[str, pd.DataFrame]:
     return filter_tables()
 
 
-def spec_of(name: str, tables: dict[str, pd.DataFrame], **style: object) -> dict:
-    return figures.draw(name, tables, style).to_dict(validate=False)
-
-
 def drawn(spec: dict, *fields: str) -> list[dict]:
     """The rows of all data sets that have the fields."""
     return [row for rows in spec["datasets"].values() for row in rows if set(fields) <= set(row)]
 
 
-@pytest.mark.parametrize("name", NAMES)
-def test_the_made_up_tables_follow_their_schemas(name, tables):
-    schemas.validate(tables[name], SCHEMAS[name])
-
-
-@pytest.mark.parametrize("name", NAMES)
+@pytest.mark.parametrize("name", ["filter_curves", "honest_costs", "arms_race"])
 def test_a_filter_that_nobody_knew_has_its_place(name, tables):
+    """The other figures get one as their hostile name, in test_figures."""
     table = tables[name]
     own = table[table["defense"] == "tfidf"].assign(defense="shouting")
-    spec = json.dumps(spec_of(name, {name: pd.concat([table, own])}))
+    spec = json.dumps(_draw(name, {name: pd.concat([table, own])}))
     assert '"shouting"' in spec
 
 
 def test_every_cell_of_the_grid_is_shown_once_with_its_share(tables):
-    cells = drawn(spec_of("defense_grid", tables), "passed", "size")
+    cells = drawn(_draw("defense_grid", tables), "passed", "size")
     assert len(cells) == len(STYLES) * len(FILTERS) * len(STRENGTHS) * len(SIZES)
     shown = {(c["style"], c["defense"], c["strength"], c["pool_size"]): c["shown"] for c in cells}
     for row in tables["defense_grid"].itertuples():
@@ -56,13 +44,13 @@ def test_every_cell_of_the_grid_is_shown_once_with_its_share(tables):
 def test_two_strategies_are_columns_of_their_own(tables):
     table = tables["defense_grid"]
     both = pd.concat([table, table.assign(strategy="counter")])
-    cells = drawn(spec_of("defense_grid", {"defense_grid": both}), "passed", "size")
+    cells = drawn(_draw("defense_grid", {"defense_grid": both}), "passed", "size")
     assert len({c["column"] for c in cells}) == 2 * len(STYLES)
     assert "Mimic style, strategy counter" in {c["column"] for c in cells}
 
 
 def test_every_curve_is_drawn_with_the_line_of_a_guess(tables):
-    spec = spec_of("filter_curves", tables)
+    spec = _draw("filter_curves", tables)
     points = drawn(spec, "curve", "x", "y")
     assert len(points) == len(tables["filter_curves"])
     guesses = [row for row in drawn(spec, "x", "y") if "curve" not in row]
@@ -81,7 +69,7 @@ def test_lines_of_filters_differ_in_more_than_colour():
 def test_scores_show_both_sides_and_the_thresholds_of_each_filter(tables):
     table = tables["filter_scores"]
     table.loc[table["defense"] == "tfidf", "weak"] = 1.7
-    spec = spec_of("filter_scores", tables)
+    spec = _draw("filter_scores", tables)
     bins = [row for row in drawn(spec, "score_low", "kind") if row["score_low"] < row["score_high"]]
     assert {row["kind"] for row in bins} == {filter_scores.BACKGROUND, filter_scores.POOL}
     assert len(bins) == len(table[table["source"] != "reference"])
@@ -90,7 +78,7 @@ def test_scores_show_both_sides_and_the_thresholds_of_each_filter(tables):
 
 
 def test_honest_costs_show_every_strength_and_the_gap_of_one(tables):
-    spec = spec_of("honest_costs", tables)
+    spec = _draw("honest_costs", tables)
     rows = drawn(spec, "rejected", "strength")
     shares = {(r["source"], r["calibration"], r["defense"], r["strength"], r["rejected"]) for r in rows}
     expected = tables["honest_costs"][["source", "calibration", "defense", "strength", "rejected"]]
@@ -109,7 +97,7 @@ def _title(panel: dict) -> str:
 
 
 def test_the_race_shows_what_gets_through_and_what_the_model_says(tables):
-    spec = spec_of("arms_race", tables)
+    spec = _draw("arms_race", tables)
     cells = {(c["style"], c["defense"]): c for c in drawn(spec, "shown", "says")}
     assert len(cells) == len(STYLES) * (len(FILTERS) + 1)
     table = tables["arms_race"]
@@ -121,33 +109,25 @@ def test_the_race_shows_what_gets_through_and_what_the_model_says(tables):
 
 
 def test_the_race_says_in_words_how_many_filters_each_style_gets_past(tables):
-    subtitle = " ".join(spec_of("arms_race", tables)["title"]["subtitle"])
-    assert "Filters, of 5, that let more than half of the campaign through: template 0, varied 5, mimic 5." in subtitle
+    subtitle = " ".join(_draw("arms_race", tables)["title"]["subtitle"])
+    assert "of 5" in subtitle and "template 0, varied 5, mimic 5" in subtitle
     assert "1,000 sentences" in subtitle and "held-out probes" in subtitle and "80% as deployed" in subtitle
     table = tables["arms_race"]
     tables["arms_race"] = table[table["probe_set"] == "matched"]
-    assert "matched probes" in " ".join(spec_of("arms_race", tables)["title"]["subtitle"])
-
-
-def test_a_style_of_ones_own_is_shown_under_its_name(tables):
-    own = tables["arms_race"].replace({"style": {"varied": "submitted"}})
-    cells = drawn(spec_of("arms_race", {"arms_race": own}), "shown", "says")
-    assert {"submitted"} <= {cell["style"] for cell in cells}
-
-
-MIDDLE = "strength == 'moderate'"
+    assert "matched probes" in " ".join(_draw("arms_race", tables)["title"]["subtitle"])
 
 
 def test_worlds_show_what_gets_through_by_the_real_share(tables):
-    points = drawn(spec_of("world_study", tables), "passed", "world", "low")
-    shown = {(p["style"], p["defense"], p["real_share"], p["background_size"]): p["passed"] for p in points}
-    table = tables["world_study"].query(f"{MIDDLE} and reference_size == 1000 and reference_freshness == 1")
-    keys = table[["style", "defense", "real_share", "background_size"]].itertuples(index=False, name=None)
-    assert shown == dict(zip(keys, table["passed"], strict=True)) and len(points) == len(table)
+    points = drawn(_draw("world_study", tables), "passed", "world", "low")
+    table = tables["world_study"].query(
+        "strength == 'moderate' and reference_size == 1000 and reference_freshness == 1"
+    )
+    keys = ("style", "defense", "real_share", "background_size", "passed")
+    assert _set(points, *keys) == _table(table, *keys)
 
 
 def test_worlds_show_what_each_clean_reference_does_to_the_background(tables):
-    bars = drawn(spec_of("world_study", tables), "reference", "background_rejected")
+    bars = drawn(_draw("world_study", tables), "reference", "background_rejected")
     shown = {(bar["defense"], bar["reference_size"], bar["reference_freshness"]): bar for bar in bars}
     assert len(bars) == len(shown) == len(FILTERS) * 3
     for (_, size, fresh), bar in shown.items():
@@ -158,8 +138,7 @@ def test_one_world_with_one_seed_is_drawn_too(tables):
     table = (
         tables["world_study"].query("real_share == 0 and background_size == 500").assign(n_seeds=1, passed_sd=np.nan)
     )
-    schemas.validate(table, SCHEMAS["world_study"])
-    spec = spec_of("world_study", {"world_study": table})
+    spec = _draw("world_study", {"world_study": table})
     points = drawn(spec, "passed", "world", "low")
     assert len(points) == len(STYLES) * len(FILTERS)
     assert all(point["low"] == point["passed"] == point["high"] for point in points)

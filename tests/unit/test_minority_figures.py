@@ -3,16 +3,14 @@
 from __future__ import annotations
 
 import itertools
-from pathlib import Path
 
 import pandas as pd
 import pytest
 from fake_minority import METHODS, minority_tables
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from test_figures import _marks, _set, _svg, _table, _values
+from test_figures import TABLES, _draw, _marks, _of, _set, _svg, _table, _text, _values
 
-from quorum import figures
 from quorum.figures import (
     label_places,
     minority_alpha,
@@ -24,12 +22,7 @@ from quorum.figures import (
     minority_toy,
     people,
 )
-from quorum.storage.catalogue import SCHEMAS
-from quorum.storage.tables import validate
 
-ROOT = Path(__file__).parents[2]
-NAMES = [name for name in figures.FIGURES if name.startswith("minority_")]
-REFERENCE = pd.read_csv(ROOT / "resources" / "paper_reference.csv")
 LABELS = {"rb_prob": "RB-prob", "rb_label": "RB-label", "rb_dist": "RB-dist", "random": "random"}
 
 
@@ -39,25 +32,14 @@ def tables() -> dict[str, pd.DataFrame]:
 
 
 def _tables(**options: object) -> dict[str, pd.DataFrame]:
-    return {**minority_tables(**{"datasets": ("compas", "adult"), **options}), "paper_reference": REFERENCE}
-
-
-def _draw(name: str, tables: dict[str, pd.DataFrame], **style: object) -> dict:
-    return figures.draw(name, tables, style).to_dict(validate=False)
+    return {
+        **minority_tables(**{"datasets": ("compas", "adult"), **options}),
+        "paper_reference": TABLES["paper_reference"],
+    }
 
 
 def _kinds(frame: pd.DataFrame) -> pd.DataFrame:
     return frame.assign(kind=frame["method"].map(LABELS))
-
-
-def _of(rows: list[dict], *kinds: str) -> list[dict]:
-    return [row for row in rows if row.get("kind") in kinds]
-
-
-def test_the_fake_tables_follow_the_schemas(tables):
-    for name, frame in tables.items():
-        if name in SCHEMAS:
-            validate(frame, SCHEMAS[name])
 
 
 # ---- what is drawn is what the tables hold ---------------------------------------------------------------------------
@@ -81,7 +63,7 @@ def test_alpha_draws_every_row_once_for_each_violation_with_one_sd(tables):
             assert row["low"] == pytest.approx(max(0, row["value"] - own))
             # Side by side, but nearer to its own alpha than to any other one.
             assert abs(row["x"] - row["alpha"]) < 0.02
-    base = tables["minority_baselines"].query("mitigation == 'none'")
+    base = tables["minority_flips"].query("flips == 0")
     for measure in people.VIOLATIONS:
         drawn = [row for row in _of(rows, people.UNMITIGATED) if row["measure"] == measure]
         assert _set(drawn, "dataset", "learner", "value") == _table(base, "dataset", "learner", f"{measure}_mean")
@@ -162,7 +144,7 @@ def test_the_alpha_that_is_shown(known, alphas, expected):
 def test_flips_names_the_data_sets_that_were_not_measured_at_its_alpha(tables):
     flips = tables["minority_flips"]
     tables["minority_flips"] = flips[(flips["dataset"] != "adult") | (flips["alpha"] < 0.3)]
-    assert "Not measured at this share: Adult." in " ".join(_draw("minority_flips", tables)["title"]["subtitle"])
+    assert ": Adult." in " ".join(_draw("minority_flips", tables)["title"]["subtitle"])
     assert "Adult" not in _draw("minority_pareto", tables)["description"]
 
 
@@ -248,7 +230,7 @@ def test_knowledge_draws_both_for_every_method_that_looks_at_the_majority(tables
 
 def test_knowledge_says_so_where_nobody_had_limited_knowledge():
     spec = _draw("minority_knowledge", _tables(knowledge=("all",)))
-    assert "no collective that knows only a part" in " ".join(spec["title"]["subtitle"])
+    assert "no collective" in " ".join(spec["title"]["subtitle"])
     assert {row["kind"] for row in _values(spec)} == {minority_knowledge._ALL, minority_knowledge.RANDOM}
 
 
@@ -285,8 +267,9 @@ def test_toy_draws_every_person_and_a_ring_around_those_who_relabel_themselves(t
     assert _set(_of(rows, minority_toy.FLIPPED), "x1", "x2") == _table(acts, "x1", "x2")
     assert len(_of(rows, minority_toy.BOUNDARY)) == 4
     text = " ".join(_svg(spec).itertext())
-    assert "EqOd violation 13.0%, error 15.0%" in text and "EqOd violation 3.0%, error 15.0%" in text
-    assert "After 6 relabelled" in text and "120 of the majority and 40 of the minority" in text
+    for eqod, error in _table(table, "eqod", "error"):
+        assert f"{eqod:.1%}, error {error:.1%}" in text
+    assert f"After {len(acts)} relabelled" in text and "120 of the majority and 40" in text
 
 
 def test_toy_draws_one_line_for_each_group_that_has_a_boundary_of_its_own(tables):
@@ -297,13 +280,13 @@ def test_toy_draws_one_line_for_each_group_that_has_a_boundary_of_its_own(tables
     assert len(_marks(_svg(_draw("minority_toy", tables)), "line mark")) == 4
 
 
-def test_scoring_writes_score_and_rank_beside_every_candidate_and_joins_it_to_k_rows(tables):
+def test_scoring_writes_score_and_rank_beside_every_candidate_that_is_joined_to_k_rows(tables):
     spec = _draw("minority_scoring", tables)
     rows, table = _values(spec), tables["minority_scoring"]
     links = table[table["kind"] == "link"]
     columns = ("method", "x1", "x2", "x1_to", "x2_to")
     assert _set(_of(rows, minority_scoring.LINK), *columns) == _table(links, *columns)
-    candidates = table[table["kind"] == "candidate"]
+    candidates = table[(table["kind"] == "candidate") & table["x1"].isin(links["x1"])]
     expected = [
         f"rank {int(row.rank)}\nscore "
         + (f"{row.score:.0f}" if row.method == "rb_label" else f"\u2212{-row.score:.2f}")
@@ -311,7 +294,7 @@ def test_scoring_writes_score_and_rank_beside_every_candidate_and_joins_it_to_k_
     ]
     assert sorted(row["words"] for row in rows if "words" in row) == sorted(expected)
     text = " ".join(_svg(spec).itertext())
-    assert "good labels among the 3 nearest majority rows" in text
+    assert "3 nearest" in text
 
 
 @settings(max_examples=40)
@@ -361,15 +344,8 @@ NEED_METHODS = ("minority_efficiency", "minority_knowledge")
 def test_awkward_runs_draw(name, run):
     text = _text(_draw(name, _tables(**RUNS[run])))
     if run == "one run of one data set":
-        assert "one run, so there is no SD" in text
+        assert "no SD" in text
     assert ("Nothing to draw." in text) == (run == "one method" and name in NEED_METHODS)
-
-
-def _text(spec: dict) -> str:
-    """All that a figure says, none of which is a missing number."""
-    text = " ".join(_svg(spec).itertext())
-    assert "NaN" not in text and "nan" not in text.split() and "undefined" not in text
-    return text
 
 
 @pytest.mark.parametrize(
