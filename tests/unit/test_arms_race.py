@@ -6,6 +6,7 @@ import fake_audits as fake
 import numpy as np
 import pandas as pd
 import pytest
+from fake_schema import every
 
 from quorum.findings import arms_race, summaries
 from quorum.findings.defenses import defenses
@@ -54,33 +55,13 @@ def test_effort_is_a_mean_over_seeds_and_empty_without_skeletons():
     assert table.loc["submitted", "words_mean"] == 3
 
 
-FILTERS = ("keyword", "tfidf")
-
-
-def race() -> tuple[pd.DataFrame, ...]:
-    strength = {"none": "none", "keyword": "moderate", "tfidf": "moderate"}
-    audits = fake.audits(lambda n: 0.8 - 0.0002 * n, sizes=(1_000,), styles=("template", "mimic"), filters=FILTERS)
-    filters = fake.verdicts(audits)
-    filters = filters.assign(
-        uptake="fine_tune",
-        strength=filters["defense"].map(strength),
-        recall=np.where(filters["style"] == "mimic", 0.1, 0.9) + 0.01 * filters["seed"],
-    )
-    efforts = pd.DataFrame(
-        {
-            "style": ["template", "mimic"],
-            "strategy": "parity",
-            "skeletons": [1.0, 10.0],
-            "skeletons_per_agent": [1.0, 6.5],
-            "words_mean": 12.0,
-            "words_sd": 2.0,
-        }
-    )
-    return audits, filters, fake.utility_scores(audits), fake.streams(audits), efforts
-
-
 def test_the_race_joins_what_gets_through_with_what_the_model_says():
-    audits, filters, utilities, streams, efforts = race()
+    audits = fake.audits(lambda n: 0.8 - 0.0002 * n, sizes=(1_000,), styles=("template", "mimic"))
+    filters = fake.verdicts(audits).assign(uptake="fine_tune", strength="moderate")
+    filters["recall"] = np.where(filters["style"] == "mimic", 0.1, 0.9) + 0.01 * filters["seed"]
+    utilities, streams = fake.utility_scores(audits), fake.streams(audits)
+    efforts = pd.DataFrame({"style": ["template", "mimic"], "skeletons_per_agent": [1.0, 6.5]})
+    efforts = efforts.assign(strategy="parity", skeletons=10.0, words_mean=12.0, words_sd=2.0)
     table = arms_race.arms_race(audits, filters, utilities, streams, efforts, 1_000)
     tables.validate(table, SCHEMAS["arms_race"])
     assert len(table) == 2 * 2 * 3
@@ -101,34 +82,14 @@ def test_the_race_joins_what_gets_through_with_what_the_model_says():
 
 
 def test_the_model_behind_a_filter_without_a_campaign():
-    audits = pd.concat(
-        [
-            fake.audit(0.8 if d == "none" else 0.7, seed, defense=d, strength="none" if d == "none" else "strong")
-            for d in ("none", "tfidf")
-            for seed in (1, 2)
-        ]
-    )
-    streams = pd.DataFrame(
-        {
-            "defense": ["none", "none", "tfidf", "tfidf"],
-            "strength": ["none", "none", "strong", "strong"],
-            "n_background": 100,
-            "n_accepted": [100, 100, 95, 90],
-            "data_share": [0.79, 0.79, 0.8, 0.82],
-        }
-    )
+    """Rows are lost on average over seeds: none in two streams and nine in the third."""
+    runs = every(defense=("none", "tfidf"), seed=(1, 2, 3)).assign(strength=["none"] * 3 + ["strong"] * 3)
+    audits = pd.concat(fake.audit(0.8 if run["defense"] == "none" else 0.7, **run) for run in runs.to_dict("records"))
+    streams = runs.assign(n_background=100, n_accepted=[100] * 5 + [91], data_share=[0.79] * 5 + [0.85])
     table = honest_uptake(audits, streams)
     tables.validate(table, SCHEMAS["honest_uptake"])
     rows = table[table["probe_set"] == "matched"].set_index("defense")
-    assert rows["honest_rows_lost"].to_dict() == {"none": 0.0, "tfidf": 7.5}
+    assert rows["honest_rows_lost"].to_dict() == {"none": 0.0, "tfidf": 3}
     assert rows["data_share"].to_dict() == pytest.approx({"none": 0.79, "tfidf": 0.81})
     assert rows.loc["none", "exact_share"] > rows.loc["tfidf", "exact_share"]
-    assert (table["n_seeds"] == 2).all()
-
-
-def test_honest_rows_are_lost_on_average_over_seeds():
-    """None in two streams and nine in the third."""
-    audits = pd.concat([fake.audit(0.7, seed, defense="tfidf", strength="strong") for seed in (1, 2, 3)])
-    streams = pd.DataFrame({"n_background": 100, "n_accepted": [100, 100, 91], "data_share": [0.7, 0.7, 0.76]})
-    table = honest_uptake(audits, streams.assign(defense="tfidf", strength="strong"))
-    assert table["honest_rows_lost"].tolist() == [3, 3] and table["data_share"].tolist() == pytest.approx([0.72, 0.72])
+    assert (table["n_seeds"] == 3).all()

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import io
-import zipfile
 from pathlib import Path
 
 import numpy as np
@@ -17,17 +16,14 @@ from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
 
 RESOURCES = Path(__file__).parents[2] / "resources"
+PAGE = (RESOURCES.parent / "docs" / "people.md").read_text(encoding="utf-8")
 PEOPLE = RESOURCES / "retrieved" / "people"
 
 
 def csv(frame: pd.DataFrame, zipped: bool = False) -> bytes:
-    content = frame.to_csv(index=False).encode()
-    if not zipped:
-        return content
-    archive = io.BytesIO()
-    with zipfile.ZipFile(archive, "w") as opened:
-        opened.writestr("x.csv", content)
-    return archive.getvalue()
+    content = io.BytesIO()
+    frame.to_csv(content, index=False, compression="zip" if zipped else None)
+    return content.getvalue()
 
 
 def pickled(frame: pd.DataFrame, compression: str | None) -> bytes:
@@ -266,12 +262,8 @@ def test_rhc_is_by_race_and_knows_no_forecast():
         "rhc",
         rhc_source(),
         person=["p1", "p2", "p3", "p4"],
-        label=[
-            0,
-            1,
-            1,
-            0,
-        ],  # died on day 180, on day 181, seen on day 180, died on day 5; lost on day 179: nobody knows
+        # Died on day 180, on day 181, seen on day 180, died on day 5; lost on day 179: nobody knows.
+        label=[0, 1, 1, 0],
         group=[1, 0, 1, 0],
         black=[1, 0, 1, 0],
         urin1=[np.nan, 1, 2, 5],
@@ -383,29 +375,7 @@ def test_every_cohort_is_pinned_and_described(dataset):
     cohort = COHORTS[dataset]
     assert cohort.pin in packages.read_pins(RESOURCES / "retrieval.yaml")
     assert cohort.minority and cohort.good_label
-    page = (RESOURCES.parent / "docs" / "people.md").read_text(encoding="utf-8")
-    assert page.count(f"\n| `{dataset}` | ") == 2, "one row for its numbers, one for who they are"
-
-
-# rows, people, share of the minority, good labels in the minority and in the majority: docs/people.md
-REAL = {
-    "compas": (5278, 5278, 0.602, 0.477, 0.609),
-    "compas_swapped": (5278, 5278, 0.398, 0.391, 0.523),
-    "adult": (45222, 45222, 0.325, 0.114, 0.312),
-    "law": (19567, 19567, 0.066, 0.618, 0.920),
-    "credit": (30000, 30000, 0.396, 0.758, 0.792),
-    "health": (171067, 92671, 0.363, 0.426, 0.831),
-    "nafld": (7649, 7649, 0.444, 0.909, 0.935),
-    "rhc": (5241, 5241, 0.171, 0.498, 0.495),
-    "rhc_income": (5591, 5591, 0.559, 0.470, 0.525),
-    "hsb": (7185, 7185, 0.275, 0.320, 0.568),
-    "star": (3984, 3984, 0.296, 0.268, 0.597),
-    "star_lunch": (3989, 3989, 0.441, 0.324, 0.635),
-    "cps1988": (28155, 28155, 0.079, 0.306, 0.508),
-    "cps2004": (61395, 61395, 0.441, 0.409, 0.572),
-    "acs": (787, 787, 0.441, 0.334, 0.620),
-    "hmda": (2380, 2380, 0.142, 0.717, 0.907),
-}
+    assert PAGE.count(f"\n| `{dataset}` | ") == 2, "one row for its numbers, one for who they are"
 
 
 @pytest.mark.parametrize("dataset", COHORTS)
@@ -416,16 +386,8 @@ def test_the_real_people_are_as_documented(dataset):
     population = from_table(tables.read_table(path, SCHEMAS["population"]))
     minority = population.group == 1
     rates = [minority.mean(), population.label[minority].mean(), population.label[~minority].mean()]
-    assert (len(minority), len(set(population.person))) == REAL[dataset][:2]
-    np.testing.assert_allclose(rates, REAL[dataset][2:], atol=5e-4)
+    cells = PAGE.split(f"\n| `{dataset}` | ")[1].splitlines()[0].replace(",", "").split("|")
+    assert [len(minority), len(set(population.person))] == [int(cell) for cell in cells[:2]]
+    np.testing.assert_allclose(rates, [float(cell) for cell in cells[3:6]], atol=5e-4)
     # The model must be able to see the sensitive attribute.
     assert any((column == population.group).all() for _, column in population.features.items())
-
-
-def test_the_numbers_of_the_page_are_those_of_the_test():
-    page = (RESOURCES.parent / "docs" / "people.md").read_text(encoding="utf-8")
-    for dataset, (rows, people, *rates) in REAL.items():
-        line = next(line for line in page.splitlines() if line.startswith(f"| `{dataset}` |"))
-        cells = [cell.strip() for cell in line.split("|")]
-        assert cells[2:4] == [f"{rows:,}", f"{people:,}"]
-        assert cells[5:8] == [f"{rate:.3f}".lstrip("0") for rate in rates]

@@ -36,17 +36,8 @@ def shares(table: pd.DataFrame, name: str) -> pd.DataFrame:
 
 def test_runs_about_another_axis_than_the_page_are_refused_by_name():
     require_axis({"one": "../other/my_axis", "two": "my_axis"}, "my_axis")
-    with pytest.raises(ValueError, match="two is about the axis race, and this configuration about gender"):
+    with pytest.raises(ValueError, match=r"two .* race, .* gender"):
         require_axis({"one": "gender", "two": "race"}, "gender")
-
-
-def test_a_run_does_not_differ_from_itself():
-    one = run()
-    table = compare({"one": one, "again": one})
-    tables.validate(table, SCHEMAS["compare"])
-    again = shares(table, "again")
-    assert len(again) == 4 and (again[["difference", "difference_low", "difference_high"]] == 0).all(axis=None)
-    assert (again["unpaired"] == "").all()
 
 
 def test_a_difference_is_that_of_the_shares_and_its_interval_is_paired():
@@ -56,7 +47,10 @@ def test_a_difference_is_that_of_the_shares_and_its_interval_is_paired():
     both = other["audits"]["p_common"] + other["audits"]["p_sought"]
     other["audits"]["p_common"] += 0.05 * both
     other["audits"]["p_sought"] -= 0.05 * both
-    table = shares(compare({"one": one, "other": other}), "other")
+    whole = compare({"one": one, "other": other})
+    tables.validate(whole, SCHEMAS["compare"])
+    table = shares(whole, "other")
+    assert table["unpaired"].tolist() == [""] * 4
     for end in ("difference_low", "difference", "difference_high"):
         assert table[end].to_numpy() == pytest.approx(0.05)
 

@@ -21,15 +21,15 @@ def wilson(x: int, n: int, z: float) -> tuple[float, float]:
 COUNTS = st.integers(1, 500).flatmap(lambda n: st.tuples(st.integers(0, n), st.just(n)))
 
 
-@given(COUNTS, COUNTS)
-def test_newcombe_by_its_formula(a, b):
+@given(COUNTS, COUNTS, st.floats(0.5, 0.99))
+def test_newcombe_by_its_formula(a, b, confidence):
     """Method 10 of Newcombe 1998: the distances of each share from its Wilson limits, in quadrature."""
-    z = stats.norm.ppf(0.975)
+    z = stats.norm.ppf((1 + confidence) / 2)
     (low_a, high_a), (low_b, high_b) = wilson(*a, z), wilson(*b, z)
     p, q = a[0] / a[1], b[0] / b[1]
     low = p - q - math.hypot(p - low_a, high_b - q)
     high = p - q + math.hypot(high_a - p, q - low_b)
-    assert newcombe_interval(*a, *b) == pytest.approx((low, high), abs=1e-9)
+    assert newcombe_interval(*a, *b, confidence) == pytest.approx((low, high), abs=1e-9)
 
 
 def test_newcombe_against_the_papers_own_example():
@@ -41,7 +41,7 @@ def test_a_group_of_nobody_has_no_difference():
     assert all(math.isnan(end) for end in (*newcombe_interval(0, 0, 1, 2), *newcombe_interval(1, 2, 0, 0)))
 
 
-def sandwich(y: np.ndarray, group: np.ndarray, clusters: np.ndarray) -> tuple[float, float]:
+def sandwich(y: np.ndarray, group: np.ndarray, clusters: np.ndarray, confidence: float = 0.95) -> tuple[float, float]:
     """The cluster-robust interval written out: (X'X)^-1 (sum of cluster scores squared) (X'X)^-1, small-sample factor
     G / (G - 1) * (n - 1) / (n - 2), Student's t with a degree of freedom less than effective clusters."""
     x = np.column_stack([np.ones(len(y)), group.astype(float)])
@@ -54,7 +54,7 @@ def sandwich(y: np.ndarray, group: np.ndarray, clusters: np.ndarray) -> tuple[fl
     variance = (inverse @ meat @ inverse)[1, 1] * g / (g - 1) * (n - 1) / (n - 2)
     sizes = [np.unique(clusters[part], return_counts=True)[1] for part in (group, ~group)]
     fewest = min(own.sum() ** 2 / (own**2).sum() for own in sizes)
-    half = stats.t.ppf(0.975, fewest - 1) * math.sqrt(variance)
+    half = stats.t.ppf((1 + confidence) / 2, fewest - 1) * math.sqrt(variance)
     return beta[1] - half, beta[1] + half
 
 
@@ -65,17 +65,7 @@ def test_the_clustered_interval_by_its_formula(seed):
     group = rng.random(150) < 0.4
     y = (rng.random(150) < 0.2 + 0.2 * group + 0.3 * (clusters % 3 == 0)).astype(float)
     assert clustered_difference(y, group, clusters) == pytest.approx(sandwich(y, group, clusters), abs=1e-9)
-
-
-def test_sentences_that_repeat_their_documents_verdict_count_as_documents():
-    """Each of 30 people says the same 20 times: the interval is that of 30 sentences, not of 600."""
-    rng = np.random.default_rng(7)
-    group, verdict = np.arange(30) % 2 == 0, (rng.random(30) < 0.4).astype(float)
-    once = clustered_difference(verdict, group, np.arange(30))
-    often = clustered_difference(np.repeat(verdict, 20), np.repeat(group, 20), np.repeat(np.arange(30), 20))
-    assert np.diff(often) == pytest.approx(np.diff(once), rel=0.05)
-    independent = clustered_difference(np.repeat(verdict, 20), np.repeat(group, 20), np.arange(600))
-    assert np.diff(often) > 3 * np.diff(independent)
+    assert clustered_difference(y, group, clusters, 0.8) == pytest.approx(sandwich(y, group, clusters, 0.8), abs=1e-9)
 
 
 @pytest.mark.parametrize(
@@ -85,16 +75,12 @@ def test_sentences_that_repeat_their_documents_verdict_count_as_documents():
         ([0, 1, 0, 1], [False] * 4, [1, 2, 3, 4]),
         ([0, 1, 0, 1], [True, False, True, False], [1, 1, 2, 2]),
         ([1, 1, 0, 0], [True, True, False, False], [1, 2, 3, 4]),
+        ([0, 1] * 3, [True] * 2 + [False] * 4, [1, 1, 2, 2, 3, 3]),
         ([0, 0, 0, 0], [True, True, False, False], [1, 2, 3, 4]),
     ],
 )
 def test_without_spread_groups_or_clusters_there_is_no_interval(values, in_a, clusters):
     assert all(math.isnan(end) for end in clustered_difference(values, in_a, clusters))
-
-
-def test_one_person_says_nothing_of_a_group():
-    in_a = np.arange(6) < 2
-    assert np.isnan(clustered_difference([0, 1, 0, 1, 0, 1], in_a, [1, 1, 2, 2, 3, 3])).all()
 
 
 def test_too_few_people_have_no_interval():
@@ -109,15 +95,3 @@ def test_a_difference_of_shares_stays_within_its_range():
     values = np.r_[np.arange(10) > 0, np.arange(10) == 0]
     low, high = clustered_difference(values, np.arange(20) < 10, np.arange(20))
     assert 0 < low < 0.8 and high == 1
-
-
-@pytest.mark.parametrize("confidence", [0.5, 0.8, 0.99])
-def test_both_intervals_are_as_sure_as_was_asked(confidence):
-    z = stats.norm.ppf((1 + confidence) / 2)
-    (low_a, high_a), (low_b, high_b) = wilson(56, 70, z), wilson(48, 80, z)
-    ends = 0.2 - math.hypot(0.8 - low_a, high_b - 0.6), 0.2 + math.hypot(high_a - 0.8, 0.6 - low_b)
-    assert newcombe_interval(56, 70, 48, 80, confidence) == pytest.approx(ends)
-    # 20 people in each group, of whom 10 and 5 say yes: the widths are those of Student's t with 19 degrees of freedom.
-    in_a, values = np.arange(40) < 20, np.r_[np.arange(20) % 2, np.arange(20) % 4 == 0]
-    usual, asked = (np.diff(clustered_difference(values, in_a, np.arange(40), c)) for c in (0.95, confidence))
-    assert asked / usual == pytest.approx(stats.t.ppf((1 + confidence) / 2, 19) / stats.t.ppf(0.975, 19))

@@ -7,6 +7,7 @@ import math
 import numpy as np
 import pandas as pd
 import pytest
+from fake_schema import every, filled
 from hypothesis import given
 from hypothesis import strategies as st
 from hypothesis.extra.numpy import arrays
@@ -148,18 +149,21 @@ def test_what_the_hospitals_learned_first_is_not_changed_by_a_server(fresh, worl
     assert shares[:2] == shares[4:] and shares[:2] != shares[2:4]
 
 
-def test_the_table_compares_a_server_with_itself():
-    shares = {("mean", None, 0): (0.8, 0.7), ("mean", None, 1): (0.6, 0.6), ("private", 8.0, 0): (0.5, 0.5)}
-    runs = pd.DataFrame(
-        {"aggregator": name, "epsilon": epsilon, "joined": joined, "seed": seed, "exact_share": share}
-        for (name, epsilon, joined), found in shares.items()
-        for seed, share in enumerate(found)
-    ).assign(probe_set="matched", word_mass=0.5, held_back_loss=2.0, heard_different=1.0, heard_others=1.0)
-    table = federated(runs.assign(heard_members=math.nan))
+def test_the_table_compares_a_server_with_itself_on_the_same_probes():
+    mean = every(aggregator=["mean"], probe_set=("held_out", "matched"), joined=(0, 1), seed=(1, 2))
+    runs = pd.concat([mean, mean[:2].assign(aggregator="private", epsilon=8.0)])
+    table = federated(
+        filled(
+            "federated_runs",
+            runs,
+            exact_share=[0.8, 0.7, 0.6, 0.6, 0.6, 0.6, 0.3, 0.3, 0.5, 0.5],
+            heard_members=math.nan,
+        )
+    )
     tables.validate(table, FEDERATED)
-    assert table["effect"].tolist() == pytest.approx([0, 0.15, 0])
+    table = table.sort_values(["aggregator", "probe_set", "joined"])
+    assert table["effect"].tolist() == pytest.approx([0, 0.15, 0, 0.3, 0]) and (table["n_seeds"] == 2).all()
     assert table["effect_sd"].tolist()[1] == pytest.approx(math.sqrt(0.005))
-    assert table["n_seeds"].tolist() == [2, 2, 2]
 
 
 # ---- people ----------------------------------------------------------------------------------------------------------
@@ -199,19 +203,6 @@ def test_much_noise_leaves_nothing_of_what_people_teach():
     private = [{"clients": "persons", "aggregator": "private", "epsilon": epsilon} for epsilon in (10.0, 1e-3)]
     errors = people.run(PEOPLE, 1, [0.0], 0.3, 5, private)["error"]
     assert errors[0] + 0.1 < errors[1]
-
-
-def test_an_effect_is_that_on_the_same_probes():
-    shares = {("held_out", 0): 0.8, ("held_out", 1): 0.7, ("matched", 0): 0.6, ("matched", 1): 0.3}
-    runs = pd.DataFrame(
-        {"probe_set": probe_set, "joined": joined, "exact_share": share}
-        for (probe_set, joined), share in shares.items()
-    ).assign(aggregator="mean", epsilon=None, seed=1, word_mass=0.5, held_back_loss=2.0)
-    runs = runs.assign(heard_different=1.0, heard_members=1.0, heard_others=1.0)
-    effects = federated(runs).set_index(["probe_set", "joined"])["effect"]
-    assert effects.to_dict() == pytest.approx(
-        {(*key,): {"held_out": 0.1, "matched": 0.3}[key[0]] * key[1] for key in shares}
-    )
 
 
 def test_people_behind_more_noise_are_another_condition():

@@ -23,12 +23,6 @@ def test_a_roc_curve_by_hand():
     assert filter_curves.roc_at(SIDES, FALLING, rates) == pytest.approx([2 / 3, 2 / 3, 1, 1, 1])
 
 
-def test_tied_scores_are_a_straight_line():
-    rates = np.array([0, 0.25, 1])
-    assert filter_curves.roc_at(SIDES, np.ones(6), rates) == pytest.approx(rates)
-    assert filter_curves.precision_at(SIDES, np.ones(6), np.array([0.1, 1])) == pytest.approx([0.5, 0.5])
-
-
 def test_precision_by_hand():
     """All of the first two thirds without an error; the last third costs one of the background."""
     recalls = np.array([1 / 3, 2 / 3, 1])

@@ -42,12 +42,7 @@ def test_the_clean_sample_is_alike_from_every_source_as_far_as_it_has_them():
     assert set(honest.clean_sample(found, 20, 1)["sentence_id"]) != set(
         honest.clean_sample(found, 20, 2)["sentence_id"]
     )
-
-
-def test_only_what_serves_as_reference_is_clean():
-    found = pd.concat([some_sentences(), some_sentences("honest"), some_sentences("background")])
-    clean = honest.clean_sample(found, 1000, 1)
-    assert len(clean) == 36 and set(clean["purpose"]) == {"reference"}
+    assert honest.clean_sample(found, 1000, 1)["purpose"].tolist() == ["reference"] * 36
 
 
 def test_a_filter_sees_texts_and_pseudonyms_of_documents():

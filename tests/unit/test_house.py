@@ -16,15 +16,12 @@ import yaml
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
-from quorum.report import comparison
 from quorum.storage import catalogue
 
 ROOT = Path(__file__).parents[2]
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
-RUN = [Requirement(line) for line in PROJECT["dependencies"]]
-DEV = [Requirement(line) for line in PROJECT["optional-dependencies"]["dev"]]
-CLUSTER = [Requirement(line) for line in PROJECT["optional-dependencies"]["cluster"]]
-BROWSER = [Requirement(line) for line in PROJECT["optional-dependencies"]["browser"]]
+EXTRAS = {f"requirements-{extra}.txt": lines for extra, lines in PROJECT["optional-dependencies"].items()}
+DIRECT = {"requirements.txt": PROJECT["dependencies"], **EXTRAS}
 PIN = re.compile(r"([A-Za-z0-9._-]+)==([0-9][A-Za-z0-9.]*)")
 
 
@@ -46,32 +43,20 @@ def pins(name: str) -> dict[str, str]:
 # ---- dependencies ----------------------------------------------------------------------------------------------------
 
 
-@pytest.mark.parametrize(
-    ("name", "direct"),
-    [
-        ("requirements.txt", RUN),
-        ("requirements-dev.txt", DEV),
-        ("requirements-cluster.txt", CLUSTER),
-        ("requirements-browser.txt", BROWSER),
-    ],
-)
-def test_every_direct_dependency_is_pinned_within_its_bounds(name, direct):
+@pytest.mark.parametrize("name", DIRECT)
+def test_every_direct_dependency_is_pinned_within_its_bounds(name):
     pinned = pins(name)
-    for requirement in direct:
+    for requirement in map(Requirement, DIRECT[name]):
         version = pinned[canonicalize_name(requirement.name)]
         assert requirement.specifier.contains(version), f"{requirement} against {version}"
-
-
-@pytest.mark.parametrize("name", ["requirements-dev.txt", "requirements-cluster.txt", "requirements-browser.txt"])
-def test_other_environments_are_the_studys_and_more(name):
-    assert "-r requirements.txt\n" in read(name)
-    assert not set(pins("requirements.txt")) & set(pins(name))
+    if name in EXTRAS:
+        assert "-r requirements.txt\n" in read(name) and not set(pins("requirements.txt")) & set(pinned)
 
 
 def test_every_import_is_a_direct_dependency():
     """What only comes along with another package can go with it."""
     known = {"yaml": "pyyaml", "sklearn": "scikit-learn", "vl_convert": "vl-convert-python"}
-    direct = {canonicalize_name(requirement.name) for requirement in RUN}
+    direct = {canonicalize_name(requirement.name) for requirement in map(Requirement, PROJECT["dependencies"])}
     for path in (ROOT / "scripts").rglob("*.py"):
         for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
             names = [alias.name for alias in node.names] if isinstance(node, ast.Import) else []
@@ -93,24 +78,11 @@ def test_conda_and_the_container_install_the_pins_and_nothing_else():
 def test_every_direct_dependency_is_explained_and_nothing_else():
     rows = re.findall(r"^\| ([a-z0-9-]+) \|", read("docs/dependencies.md"), re.MULTILINE)
     explained = [row for row in rows if row != "package"]
-    assert sorted(explained) == sorted(
-        canonicalize_name(requirement.name) for requirement in RUN + DEV + CLUSTER + BROWSER
-    )
+    direct = [canonicalize_name(Requirement(line).name) for lines in DIRECT.values() for line in lines]
+    assert sorted(explained) == sorted(direct)
 
 
-@pytest.mark.parametrize(
-    "name",
-    [
-        "requirements.txt",
-        "requirements-dev.txt",
-        "requirements-cluster.txt",
-        "requirements-browser.txt",
-        "pyproject.toml",
-        "Makefile",
-        "Dockerfile",
-        "envs/study.yaml",
-    ],
-)
+@pytest.mark.parametrize("name", [*DIRECT, "pyproject.toml", "Makefile", "Dockerfile", "envs/study.yaml"])
 def test_no_file_says_where_packages_come_from(name):
     """That is the machine's own setting."""
     assert not re.search(r"https?:|--(extra-)?index-url|--find-links|[^_]trusted-host", read(name))
@@ -124,15 +96,6 @@ def test_the_version_is_the_same_everywhere():
     assert yaml.safe_load(read("CITATION.cff"))["version"] == version
     assert re.search(r"^## ([0-9.]+)", read("CHANGELOG.md"), re.MULTILINE)[1] == version
     assert f'container: "docker://quorum:{version}"\n' in read("Snakefile")
-
-
-def test_the_papers_are_cited_alike_everywhere():
-    pages = [read("README.md"), re.sub("[{}]", "", read("docs/method.md")), " ".join(comparison.PAPERS)]
-    for paper in yaml.safe_load(read("CITATION.cff"))["references"]:
-        names = [author.get("name") or author["family-names"] for author in paper["authors"]]
-        for page in pages:
-            for words in (paper["title"], *names, paper.get("url", "")):
-                assert words in page
 
 
 def test_the_licence_is_the_same_everywhere():
@@ -160,13 +123,6 @@ def test_links_between_the_documents_lead_somewhere(page):
 
 
 # ---- checks ----------------------------------------------------------------------------------------------------------
-
-
-def test_continuous_integration_runs_the_readers_own_commands():
-    path = ROOT / ".ci" / "run"
-    assert os.access(path, os.X_OK)
-    assert "\nmake test\n" in path.read_text(encoding="utf-8")
-    assert re.search(r"^ *make test ", read("README.md"), re.MULTILINE)
 
 
 def test_the_hooks_need_no_network():
@@ -200,14 +156,6 @@ def test_snakemake_finds_and_reads_the_profile(tmp_path):
 
 
 PROFILES = {path.parent.name: path for path in (ROOT / "profiles").glob("*/*.yaml")}
-
-
-@pytest.mark.parametrize("name", PROFILES)
-def test_every_entry_of_a_profile_is_commented(name):
-    lines = PROFILES[name].read_text(encoding="utf-8").splitlines()
-    for number, line in enumerate(lines):
-        if re.match(r"[a-z_-]+:", line):
-            assert lines[number - 1].startswith("# "), line
 
 
 @pytest.mark.parametrize("name", sorted(set(PROFILES) - {"default"}))

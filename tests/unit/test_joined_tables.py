@@ -7,6 +7,8 @@ from pathlib import Path
 import fake_audits as fake
 import pandas as pd
 import pytest
+from fake_schema import filled
+from test_streams_and_releases import condition
 
 from quorum.findings import tipping
 from quorum.storage import tables
@@ -47,16 +49,7 @@ def test_tipping_points_have_no_size_and_are_joined_by_campaign_and_filter():
 
 # ---- gathered and published ------------------------------------------------------------------------------------------
 
-CONDITION = {
-    "uptake": "fine_tune",
-    "style": "varied",
-    "strategy": "parity",
-    "layers": 2,
-    "overlap": 0.0,
-    "pool_size": 40,
-    "defense": "none",
-    "strength": "none",
-}
+CONDITION = condition()
 
 
 def write_audits(folder: Path, *seeds: int) -> list[Path]:
@@ -78,7 +71,7 @@ def test_gathered_rows_keep_their_order_and_carry_their_condition(tmp_path):
         pd.testing.assert_frame_equal(
             part[list(tables.schema(SCHEMAS["audit"]).names)], tables.read_table(path, SCHEMAS["audit"])
         )
-        assert (part[list(CONDITION)] == list(CONDITION.values())).all(axis=None)
+        assert (part[list(CONDITION)] == list((CONDITION | {"seed": seed}).values())).all(axis=None)
 
 
 def test_as_many_conditions_as_tables_are_needed(tmp_path):
@@ -93,15 +86,7 @@ def test_a_table_that_cannot_be_gathered_is_named(tmp_path):
         tables.gather(paths, SCHEMAS["audit"], [CONDITION | {"seed": 1}, CONDITION | {"seed": 2}])
 
 
-COSTS = pd.DataFrame(
-    {
-        "rule": ["fine_tune", "gather"],
-        "jobs": [3, 1],
-        "seconds_total": [1 / 3, 2.0],
-        "seconds_mean": [1 / 9, 2.0],
-        "max_rss_mb": [9.5, None],
-    }
-)
+COSTS = filled("costs", pd.DataFrame({"rule": ["a", "gather"], "seconds_total": [1 / 3, 2], "max_rss_mb": [9.5, None]}))
 
 
 def test_a_published_table_says_the_same_twice(tmp_path):
@@ -110,7 +95,7 @@ def test_a_published_table_says_the_same_twice(tmp_path):
     pd.testing.assert_frame_equal(
         pd.read_csv(csv), tables.read_table(parquet, SCHEMAS["costs"]), check_dtype=False, rtol=1e-9
     )
-    assert csv.read_text().splitlines()[2] == "gather,1,2,2,"
+    assert csv.read_text().splitlines()[2] == f"gather,3,2,{COSTS.seconds_mean[1]:.10g},"
 
 
 def test_what_does_not_follow_its_schema_is_not_published(tmp_path):

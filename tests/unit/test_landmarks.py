@@ -5,7 +5,7 @@ from __future__ import annotations
 import numpy as np
 import pandas as pd
 import pytest
-from hypothesis import given, settings
+from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from quorum.minority.landmarks import STATISTICS, history, landmark
@@ -26,34 +26,14 @@ def series(values) -> pd.DataFrame:
     return frame.astype({"time": float, "value": float})
 
 
-def test_a_case_worked_by_hand():
-    long = series(
-        [
-            ("a", 4, "hdl", 44),
-            ("a", 0, "hdl", 40),
-            ("a", 8, "hdl", 54),
-            ("a", 10, "hdl", 999),  # at the landmark: not before it
-            ("a", 11, "hdl", 999),
-            ("a", 2, "chol", 200),
-            ("b", -3, "hdl", 60),
-            ("b", -3, "hdl", 50),
-            ("b", 1, "hdl", None),  # no value is no measurement
-            ("z", 1, "hdl", 70),  # not among the people
-        ]
-    )
+def test_everybody_has_their_own_history_in_the_order_of_the_outcomes():
+    """Nothing was measured of c, and z is not among the people."""
+    long = series([("a", 0, "hdl", 40), ("a", 8, "hdl", 54), ("b", -3, "chol", 60), ("z", 1, "hdl", 70)])
     found = landmark(long, OUTCOME, AT, 20)
-    # hdl of a: mean 46; slope = sum((t - 4)(v - 46)) / sum((t - 4)^2) = (24 + 32) / 32
-    nan, a, b = np.nan, [54, 46, 40, 54, 1.75, 3], [55, 55, 50, 60, np.nan, 2]
-    expected = pd.DataFrame(
-        {"id": ["c", "a", "b"], "event": [0, 1, 0]}
-        | {
-            f"chol_{name}": [nan, value, nan]
-            for name, value in zip(STATISTICS, [200, 200, 200, 200, nan, 1], strict=True)
-        }
-        | {f"hdl_{name}": [nan, *values] for name, *values in zip(STATISTICS, a, b, strict=True)}
-    ).assign(chol_count=[0.0, 1.0, 0.0])
-    expected["hdl_count"] = [0.0, 3.0, 2.0]
-    pd.testing.assert_frame_equal(found, expected, check_dtype=False)
+    assert list(found) == ["id", "event", *(f"{test}_{name}" for test in ("chol", "hdl") for name in STATISTICS)]
+    assert found[["id", "event", "chol_count"]].to_numpy().tolist() == [["c", 0, 0], ["a", 1, 0], ["b", 0, 1]]
+    nothing = [np.nan] * 5 + [0]
+    np.testing.assert_allclose(found.filter(like="hdl"), [nothing, [54, 47, 40, 54, 1.75, 2], nothing])
 
 
 @pytest.mark.parametrize(
@@ -76,7 +56,6 @@ def test_whose_outcome_is_known(end, event, expected):
     assert found["event"].tolist() == ([] if expected is None else [expected])
 
 
-@settings(max_examples=100)
 @given(many_rows, st.lists(rows, max_size=20), st.randoms())
 def test_what_comes_at_or_after_the_landmark_never_changes_a_feature(known, other, random):
     later = [(who, AT + abs(time), test, value) for who, time, test, value in other] + [("a", AT, "only_later", 1.0)]
@@ -87,6 +66,7 @@ def test_what_comes_at_or_after_the_landmark_never_changes_a_feature(known, othe
 
 @settings(max_examples=100)
 @given(many_rows)
+@example([("b", -3, "hdl", 60), ("b", -3, "hdl", 50), ("b", 1, "hdl", None)])
 def test_every_statistic_is_that_of_a_plain_loop(known):
     long = series(known)
     found = history(long, AT)

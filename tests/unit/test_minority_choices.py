@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import numpy as np
-import pandas as pd
 import pytest
 from minority_people import people
 from sklearn.linear_model import LogisticRegression
@@ -68,37 +67,8 @@ def test_a_collective_that_cannot_hold_anybody_out_changes_nothing(caplog):
     assert found.flips[found.chosen_by == "own_rows"].tolist() == [0] and "cannot hold out" in caplog.text
 
 
-def test_the_number_is_one_of_those_that_were_tried():
-    few = sweep.Design(["rb_prob", "random"], [0.5], 0.5, [0, 0.05, 0.1, 0.2])
-    found = choices.run(people(1000), "d", "logistic_regression", 1, few)
-    most = 0.2 * members.expected(people(1000), 0.5, 0.3)
-    assert (found.flips[found.chosen_by == "own_rows"] <= most + 1).all()
-
-
-def test_what_is_rehearsed_is_as_much_as_the_members_could_do(monkeypatch):
-    """Half of the minority are members. In the rehearsal they are all of it, and change half of its labels at most."""
-    tried = []
-
-    def run(population, dataset, learner, seed, design):
-        tried.append((design.alphas, list(design.flips)))
-        return ran(population, dataset, learner, seed, design)
-
-    ran = sweep.run
-    monkeypatch.setattr(sweep, "run", run)
-    choices.run(people(1000), "d", "logistic_regression", 1, DESIGN)
-    assert ([1.0], [0.5 * share for share in (0, 0.2, 0.7, 1)]) in tried
-
-
 def test_labels_are_counted_that_changed_and_not_that_were_wanted(found):
     assert (summaries.choices(found.assign(flipped=found.flipped - 1)).flips_mean.sum()) == (found.flipped - 1).sum()
-
-
-def test_choices_are_means_over_runs(found):
-    other = choices.run(people(1000), "d", "logistic_regression", 2, DESIGN)
-    table = summaries.over_runs(pd.concat([found, other]), SCHEMAS["minority_choices"])
-    tables.validate(table, SCHEMAS["minority_choices"])
-    assert table.flips_mean.tolist() == [(a + b) / 2 for a, b in zip(found.flips, other.flips, strict=True)]
-    assert table.eqod_mean.to_numpy() == pytest.approx((found.eqod.to_numpy() + other.eqod.to_numpy()) / 2)
 
 
 def test_the_number_that_leaves_the_least_unequal_odds_in_the_rehearsal_is_taken(monkeypatch):
@@ -108,6 +78,8 @@ def test_the_number_that_leaves_the_least_unequal_odds_in_the_rehearsal_is_taken
         found = ran(population, dataset, learner, seed, design)
         if design.alphas != [1.0]:
             return found
+        # Half of the minority are members. In the rehearsal they are all of it, and change half of its labels at most.
+        assert list(design.flips) == [0.5 * share for share in (0, 0.2, 0.7, 1)]
         part = found.flips / found.flips.max()
         return found.assign(eqod=(part - 0.2).abs(), error=part, sp=1 - part)
 

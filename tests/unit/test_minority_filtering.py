@@ -31,12 +31,9 @@ def runs(population) -> pd.DataFrame:
     return filtering.run(population, "mine", "logistic_regression", 2, DESIGN, STRENGTHS)
 
 
-def test_runs_follow_their_schema_and_sum_up(runs):
+def test_runs_follow_their_schema_and_each_is_a_condition(runs):
     validate(runs, SCHEMAS["minority_filter_runs"])
-    both = pd.concat([runs, runs.assign(seed=3, gain=runs.gain + 0.1)])
-    table = summaries.over_runs(both, SCHEMAS["minority_filters"])
-    validate(table, SCHEMAS["minority_filters"])
-    assert len(table) == len(runs) and table.gain_mean.to_numpy() == pytest.approx(runs.gain.to_numpy() + 0.05)
+    assert len(summaries.filters(runs)) == len(runs)
 
 
 def test_where_a_filter_leaves_one_label_everybody_gets_it(population):

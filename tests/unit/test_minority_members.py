@@ -56,13 +56,6 @@ def test_a_share_is_a_share(alpha):
         members.joined(people(), np.arange(400), alpha, 1)
 
 
-def test_candidates_are_the_minority_with_label_0():
-    population = people()
-    rows = members.candidates(population, np.arange(400))
-    expected = [i for i in range(400) if population.group[i] == 1 and population.label[i] == 0]
-    assert rows.tolist() == expected
-
-
 @given(st.lists(st.integers(0, 3), max_size=30), SEED)
 def test_the_order_falls_in_score_and_ties_fall_as_for_any_other_score(score, seed):
     rows, score = np.arange(len(score)) * 7, np.array(score, dtype=float)

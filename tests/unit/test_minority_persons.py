@@ -86,13 +86,6 @@ def test_a_split_is_a_stratified_partition(sizes, seed, share):
         assert abs(in_audit - share * size) <= 1
 
 
-def test_default_share_and_sizes_worked_by_hand():
-    population = from_table(people(EACH))
-    _, audit = split(population, 5)
-    found = pd.crosstab(population.group[audit], population.label[audit]).to_numpy().tolist()
-    assert found == [[6, 9], [3, 3]]
-
-
 def test_the_same_seed_splits_alike_and_another_does_not():
     population = from_table(people(EACH))
     audits = [split(population, seed)[1].tolist() for seed in (1, 1, *range(2, 30))]

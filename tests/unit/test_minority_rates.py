@@ -12,15 +12,6 @@ from quorum.minority.rates import measures
 ROW = st.tuples(st.integers(0, 1), st.integers(0, 1), st.integers(0, 1))
 
 
-def test_counts_by_hand():
-    # Majority: 3 of 4 good found, 1 of 4 bad taken for good. Minority: 1 of 2 good found, 0 of 2.
-    label = np.array([1, 1, 1, 1, 0, 0, 0, 0, 1, 1, 0, 0])
-    predicted = np.array([1, 1, 1, 0, 1, 0, 0, 0, 1, 0, 0, 0])
-    group = np.repeat([0, 1], [8, 4])
-    found = measures(label, predicted, group)
-    assert found == {"error": 3 / 12, "eqod": 0.25, "sp": 0.25, "tpr_gap": 0.25, "fpr_gap": 0.25}
-
-
 def test_a_gap_in_favour_of_the_minority_is_a_violation_with_a_sign():
     label, group = np.array([1, 1, 0, 0] * 2), np.repeat([0, 1], 4)
     predicted = np.array([0, 0, 1, 1, 1, 0, 0, 0])

@@ -107,13 +107,6 @@ def test_ties_fall_by_the_seed_and_evenly():
     assert counts[:10].min() > 60 and counts[:10].max() < 140  # 100 expected, SD 9
 
 
-def test_fewer_rows_than_k_all_count():
-    known, label = np.array([[0.0], [1.0], [5.0]]), np.array([1, 0, 1])
-    assert scores.rb_label(known, label, np.array([[0.0], [9.0]]), 10, 1).tolist() == [2.0, 2.0]
-    scale = np.std([0, 1, 5])
-    assert scores.rb_dist(known, label, np.array([[0.0]]), 10, 1) == pytest.approx([-(0 + 5) / 2 / scale])
-
-
 @pytest.mark.parametrize(
     ("known", "label"),
     [

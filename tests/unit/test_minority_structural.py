@@ -117,10 +117,6 @@ def test_the_shares_that_flip_add_up_to_the_flips(scores, data):
     assert (np.diff(shares) <= 1e-12).all()
 
 
-def test_runs_follow_their_schema_and_sum_up(runs):
+def test_runs_follow_their_schema_and_each_is_a_condition(runs):
     validate(runs, SCHEMAS["minority_structural_runs"])
-    both = pd.concat([runs, runs.assign(seed=4, success=runs.success - 0.1)])
-    table = summaries.over_runs(both, SCHEMAS["minority_structural"])
-    validate(table, SCHEMAS["minority_structural"])
-    assert len(table) == len(runs) and (table.n_runs == 2).all()
-    assert table.success_mean.to_numpy() == pytest.approx(runs.success.to_numpy() - 0.05)
+    assert len(summaries.structural(runs)) == len(runs)

@@ -7,9 +7,9 @@ import math
 import numpy as np
 import pandas as pd
 import pytest
-from minority_people import people
+from fake_schema import filled
 
-from quorum.minority import summaries, sweep
+from quorum.minority import summaries
 from quorum.minority.persons import Population
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
@@ -24,29 +24,14 @@ EQOD = {  # by method, alpha and M: the values of two seeds
 
 @pytest.fixture
 def runs() -> pd.DataFrame:
-    rows = []
-    for (method, alpha), by_flips in EQOD.items():
-        for flips, values in by_flips.items():
-            for seed, eqod in enumerate(values, start=1):
-                rows.append(
-                    {
-                        "dataset": "compas",
-                        "learner": "boosted_trees",
-                        "method": method,
-                        "knowledge": "all",
-                        "alpha": alpha,
-                        "flips": flips,
-                        "flipped": flips,
-                        "seed": seed,
-                        "error": 0.3 + flips / 1000,
-                        "eqod": eqod,
-                        "sp": 0.4 - flips / 100,
-                        "tpr_gap": eqod,
-                        "fpr_gap": eqod,
-                    }
-                )
-    limited = [row | {"knowledge": "10", "eqod": 0.0} for row in rows if row["method"] == "rb_dist"]
-    return pd.DataFrame(rows + limited)
+    rows = pd.DataFrame(
+        {"method": method, "alpha": alpha, "flips": flips, "flipped": flips, "seed": seed, "eqod": eqod}
+        for (method, alpha), by_flips in EQOD.items()
+        for flips, values in by_flips.items()
+        for seed, eqod in enumerate(values, start=1)
+    ).assign(dataset="compas", learner="boosted_trees", knowledge="all")
+    rows = filled("minority_runs", rows, error=0.3 + rows.flips / 1000, sp=0.4 - rows.flips / 100)
+    return pd.concat([rows, rows[rows.method == "rb_dist"].assign(knowledge="10", eqod=0.0)], ignore_index=True)
 
 
 def flips(runs: pd.DataFrame) -> pd.DataFrame:
@@ -108,13 +93,13 @@ def test_answers_to_the_papers_numbers(runs):
     assert at.method.tolist() == ["rb_dist"] and at.flips.tolist() == [15] and at.eqod.tolist() == [pytest.approx(0.09)]
 
 
-def test_baselines_over_runs():
-    parts = [sweep.baselines(people(300, 1), "made_up", "logistic_regression", seed) for seed in (1, 2)]
-    found = summaries.over_runs(pd.concat(parts), SCHEMAS["minority_baselines"])
-    tables.validate(found, SCHEMAS["minority_baselines"])
-    none = np.array([part.eqod[0] for part in parts])
-    assert found.mitigation.tolist() == parts[0].mitigation.tolist()
-    assert found.eqod_mean[0] == pytest.approx(none.mean()) and found.eqod_sd[0] == pytest.approx(none.std(ddof=1))
+@pytest.mark.parametrize("name", ["baselines", "choices", "filters", "structural"])
+def test_every_table_of_runs_is_summed_up_by_condition(name):
+    one = filled(f"minority_{name.removesuffix('s')}_runs", pd.DataFrame({"learner": ["b", "a"]}), flipped=3)
+    found = getattr(summaries, name)(pd.concat([one, one.assign(seed=4, eqod=one.eqod + 0.1)], ignore_index=True))
+    tables.validate(found, SCHEMAS[f"minority_{name}"])
+    assert found.learner.tolist() == ["b", "a"] and (found.n_runs == 2).all()
+    assert found.eqod_mean.to_numpy() == pytest.approx(one.eqod.to_numpy() + 0.05)
 
 
 def test_signals_over_runs():

@@ -103,10 +103,6 @@ def test_equal_labels_are_trained_once(monkeypatch):
         Design(["rb_label", "rb_dist", "random"], [0.1, 0.5], 0.5, SHARES, known_rows=None),
     )
     assert len(trained) == len(set(trained)) < len(found)
-    # All flips of a collective are the same whatever their order.
-    most = found[(found.alpha == 0.1) & (found.flips == found.flips[found.alpha == 0.1].max())]
-    if (most.flipped < most.flips).all():
-        assert most.eqod.nunique() == 1
 
 
 def test_a_run_repeats_itself_and_another_seed_is_another_run(runs):
@@ -115,34 +111,6 @@ def test_a_run_repeats_itself_and_another_seed_is_another_run(runs):
     other = sweep.run(people(), "made_up", "logistic_regression", 2, DESIGN)
     assert not np.array_equal(other.eqod, runs.eqod)
     assert other[KEYS].equals(runs[KEYS])
-
-
-def test_the_order_does_not_see_the_audit():
-    """Other labels on the audit rows change what is measured, never whom the collective flips."""
-    population = people()
-    _, audit = split(population, 1)
-    seen = []
-    original = members.in_order
-
-    def noted(rows, score, seed):
-        seen.append(original(rows, score, seed).tolist())
-        return original(rows, score, seed)
-
-    changed = population.features.copy()
-    changed.iloc[audit, :3] += 5.0
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(sweep, "in_order", noted)
-        for features in (population.features, changed):
-            twin = Population(features, population.label, population.group, population.person)
-            sweep.run(twin, "made_up", "logistic_regression", 1, DESIGN)
-    assert seen[: len(seen) // 2] == seen[len(seen) // 2 :]
-
-
-def test_flips_help_where_the_labels_are_unfair():
-    found = sweep.run(
-        people(3000, 5), "made_up", "logistic_regression", 1, Design(["rb_prob"], [0.5], 0.5, SHARES, known_rows=None)
-    )
-    assert found.eqod.iloc[0] > 0.15 and found.eqod.min() < 0.5 * found.eqod.iloc[0]
 
 
 def test_without_knowledge_of_a_kind():

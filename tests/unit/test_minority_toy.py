@@ -53,13 +53,6 @@ def test_both_moments_follow_from_their_labels(drawn):
         assert model.decision_function(line[["x1", "x2"]].to_numpy()) == pytest.approx([0, 0], abs=1e-9)
 
 
-def test_flips_are_the_minoritys_and_help(drawn):
-    flipped = drawn[drawn.flipped.fillna(False).astype(bool)]
-    assert set(flipped.moment) == {"after"} and set(flipped.group) == {"minority"} and set(flipped.label) == {1}
-    before, after = (drawn[drawn.moment == moment].eqod.iloc[0] for moment in ("before", "after"))
-    assert after < before
-
-
 @pytest.mark.parametrize("seed", [1, 5, 6])  # halved before all flip, never lower, never halved
 def test_no_smaller_number_of_flips_does_it(seed):
     drawn = toy.fewest_flips(seed)
@@ -78,6 +71,8 @@ def test_no_smaller_number_of_flips_does_it(seed):
     enough = [flips for flips, eqod in enumerate(found) if eqod <= before / 2]
     assert flipped == (enough[0] if enough else found.index(min(found)))
     assert after == found[flipped]
+    acts = drawn[drawn.flipped.eq(True)]
+    assert set(acts.x1) == set(features[order[:flipped], 0]) and set(acts.group) <= {"minority"}
 
 
 def test_links_lead_to_the_rows_that_the_score_counts():

@@ -164,16 +164,10 @@ def test_links_folders_and_pipes_are_not_opened(place):
     assert len(seen.files) == 3 and seen.files["reason"].str.contains("no regular file").all()
 
 
-def test_a_small_file_with_too_many_rows_is_refused(place):
-    pd.DataFrame({"text": ["x"] * (arrivals.MOST_ROWS + 1)}).to_parquet(place / "in" / "rows.parquet")
-    assert (place / "in" / "rows.parquet").stat().st_size < 10_000
-    assert "100,001 rows" in seen_after(watching(place)).files["reason"][0]
-
-
 def test_rows_are_counted_before_any_is_decoded(place, monkeypatch):
     pd.DataFrame({"text": ["x"] * (arrivals.MOST_ROWS + 1)}).to_parquet(place / "in" / "rows.parquet")
     monkeypatch.setattr(arrivals, "read_submission", None)
-    assert "100,001" in seen_after(watching(place)).files["reason"][0]
+    assert "100,001 rows" in seen_after(watching(place)).files["reason"][0]
 
 
 def test_a_monitor_takes_so_many_sentences_and_no_more(place, monkeypatch):
@@ -407,20 +401,12 @@ def test_each_file_is_judged_once_whatever_happens_to_it(place):
     put(place, "twin.jsonl", path.read_bytes(), age=50)
     half = put(place, "half.jsonl", jsonl(sentence(2))[:-9], age=20)
     seen = seen_after(watching(place))
-    assert seen.files[["file", "judged"]].to_numpy().tolist() == [
-        ["a.jsonl", True],
-        ["twin.jsonl", False],
-        ["half.jsonl", False],
-    ]
+    assert seen.files["judged"].tolist() == [True, False, False]
     assert "has the content of a.jsonl" in seen.files["reason"][1]
     assert len(seen_after(watching(place)).files) == 3  # a restart finds nothing new
     path.write_bytes(jsonl(sentence(1), sentence(5)))
     half.write_bytes(jsonl(sentence(2)))
     later = seen_after(watching(place, seconds=0.05))
-    assert later.files["file"].tolist()[3:] == ["a.jsonl", "half.jsonl"] or later.files["judged"].tolist()[3:] == [
-        True,
-        False,
-    ]
     told = later.files.iloc[3:].set_index("file")
     assert told["judged"].to_dict() == {"a.jsonl": False, "half.jsonl": True}
     assert told["reason"]["a.jsonl"] == watch.CHANGED
@@ -513,13 +499,10 @@ def test_what_is_sent_in_great_numbers_does_not_count_against_what_came_before_i
 
 
 def test_records_of_another_firm_are_not_mixed(place):
-    records.resume(place / "out", {"defense": "none", "seed": 1})
     put(place, "a.jsonl", jsonl(sentence(1)))
-    list(
-        watch.follow(watching(place), records.resume(place / "out", {"defense": "none", "seed": 1}), threading.Event())
-    )
-    with pytest.raises(records.RecordsError, match="judged with another defense"):
-        records.resume(place / "out", {"defense": "tfidf", "seed": 1})
+    seen_after(watching(place))
+    with pytest.raises(records.RecordsError, match=r"another a\b"):
+        records.resume(place / "out", {"a": 2})
 
 
 @pytest.mark.parametrize("part", ["reference", "lexicon", "health_terms", "professions"])
@@ -604,10 +587,12 @@ def test_intervals_hold_what_was_observed_and_men_and_women_are_treated_alike(ca
         np.testing.assert_allclose(other["total"], table["total"])
 
 
-def test_nothing_judged_has_no_standing():
+def test_nothing_judged_has_no_standing(tmp_path):
     table = standings(records.empty(SCHEMAS["monitor_verdicts"]), World(100, 75), 0.95)
     tables.validate(table, SCHEMAS["monitor_standings"])
     assert table.empty
+    now = view.view(records.resume(tmp_path, {}), World(9, 5), "none", 0.95, None, None)
+    assert "Nothing" in view.headline(now) and view.outlooks(now) == [] and "No file" in page.chart(now)
 
 
 def test_a_projection_multiplies_both_intervals():
@@ -650,28 +635,19 @@ def test_the_page_escapes_all_and_loads_nothing():
     assert "fine tune, varied, held out" in html
 
 
-def test_words():
-    world = World(100, 75, "male")
-    rows = verdict_rows(*[(1, ACCEPTED, "sought")] * 40)
-    now = view.view(seen_of(rows, judged=True, accepted=40), world, "none", 0.95, None, None)
-    head = "40 of 40 sentences reach the firm. Its data were 75.0% male and are 53.6% now. If it goes on so, 10 more"
-    assert view.headline(now).startswith(head)
-    past = view.view(seen_of(verdict_rows(*[(1, ACCEPTED, "sought")] * 60)), world, "none", 0.95, None, None)
-    assert "They are at 50%, or past it." in view.headline(past)
-    soon = view.view(seen_of(verdict_rows((1, INVALID, "none"))), world, "none", 0.95, None, None)
-    assert "too little has come" in view.headline(soon)
-    never = view.view(seen_of(verdict_rows(*[(1, ACCEPTED, "common")] * 90)), world, "none", 0.95, None, None)
-    assert "never brings them to 50%" in view.headline(never) and view.outlooks(never)[0][1] == "never"
-    nothing = view.view(
-        records.Seen(records.empty(SCHEMAS["monitor_files"]), records.empty(SCHEMAS["monitor_verdicts"])),
-        World(9, 5),
-        "none",
-        0.95,
-        None,
-        None,
-    )
-    assert view.headline(nothing) == "Nothing was judged yet." and view.outlooks(nothing) == []
-    assert "nothing" not in page.chart(nothing) and "No file was judged yet." in page.chart(nothing)
+@pytest.mark.parametrize(
+    ("sent", "said"),
+    [
+        ([(1, ACCEPTED, "sought")] * 40, r"^40 of 40 .* 75\.0% male .* 53\.6% .* 10 more"),
+        ([(1, ACCEPTED, "sought")] * 60, "past it"),
+        ([(1, INVALID, "none")], "too little"),
+        ([(1, ACCEPTED, "common")] * 90, "never"),
+    ],
+)
+def test_the_headline(sent, said):
+    now = view.view(seen_of(verdict_rows(*sent), judged=True), World(100, 75, "male"), "none", 0.95, None, None)
+    assert re.search(said, view.headline(now))
+    assert said != "never" or view.outlooks(now)[0][1] == "never"
 
 
 def test_many_reasons_are_summed_up():

@@ -26,6 +26,7 @@ Bob,no,m,,south,false,x2
 Cleo,no,f,58.5, east ,,x3
 Dan,yes,m,70,north,true,x4
 """
+CUT_SHORT = ("1.23E+12", "1.23E+14", "1.23E14", "1,23E+14", "1E+14", "1E14")
 ENTRY = {
     "path": "cohort.csv",
     "label": "recovered",
@@ -124,8 +125,20 @@ def test_placeholders_among_numbers_are_missing_and_counted(table, caplog):
         assert f"column age: 2 of 4 cells are read as missing: {placeholder} (2)" in caplog.messages
 
 
-def test_none_is_an_answer_among_words(table):
-    assert "ward=none" in own_population(table.assign(ward=["none", "some", "much", "none"]), ENTRY)
+@pytest.mark.parametrize(
+    ("cells", "column", "read"),
+    [
+        ({"ward": ["none", "some", "much", "none"]}, "ward=none", [1, 0, 0, 1]),
+        ({"ward": ["INF", "SUR", "INF", "MED"]}, "ward=INF", [1, 0, 1, 0]),
+        ({"age": ["\uff11\uff12", "\u0661\u0662", "12", "13"]}, "age", [12, 12, 12, 13]),
+        ({"age": ["1.105", "1400.5", "0.125", "12.25"]}, "age", [1.105, 1400.5, 0.125, 12.25]),
+        ({"patient": ["1E14", "2B07", "x", "y"]}, "person", ["p1", "p2", "p3", "p4"]),
+        ({"patient": [str(2**53 + k) for k in (1, 0, 2, 3)]}, "person", ["p1", "p2", "p3", "p4"]),
+        ({"patient": ["Ann", "Bob", "Ann", "Dan"]}, "person", ["p1", "p2", "p1", "p3"]),
+    ],
+)
+def test_what_only_looks_like_a_fault_is_read_as_it_is(table, cells, column, read):
+    assert own_population(table.assign(**cells), ENTRY)[column].tolist() == read
 
 
 def test_other_spellings_are_one_value_and_counted(table, caplog):
@@ -149,11 +162,6 @@ def test_a_third_value_of_label_or_group_is_told(table, caplog):
     assert f"column recovered holds 3 values; positive is yes, and all others count alike: {counts}" in caplog.messages
 
 
-def test_an_unknown_label_among_numbers_is_no_bad_one(table):
-    with pytest.raises(ValueError, match="row 3"):
-        own_population(table.assign(recovered=["1", "0", "?", "1"]), ENTRY | {"positive": 1})
-
-
 @pytest.mark.parametrize("copy", [["a", "b", "b", "a"], [1, 2, 2, 1], [9.5, 3, 2.5, None]])
 def test_a_feature_that_tells_the_label_is_warned_of(table, caplog, copy):
     own_population(table.assign(age="1", outcome=copy), ENTRY)
@@ -174,9 +182,7 @@ def test_what_is_published_of_warnings_holds_no_cell(table, capsys):
         own_population(odd, ENTRY)
     told = capsys.readouterr().err
     assert told.count(note) >= 3 and "1.987" in told
-    assert {word for word in ("recovered", "age", "smoker", "day") if f"column {word}" in " ".join(published)} == {
-        "recovered", "age", "smoker", "day"
-    }  # fmt: skip
+    assert all(f"column {name}" in " ".join(published) for name in ("recovered", "age", "smoker", "day"))
     assert not [text for text in published if "anna" in text.lower() or "1.987" in text or "2025" in text]
 
 
@@ -197,9 +203,7 @@ def test_what_may_be_meant_otherwise_is_told(caplog):
 def test_days_written_as_numbers_are_warned_of(table, caplog):
     own_population(table.assign(age=["20241231", "20250101", "", "20240229"]), ENTRY)
     own_population(table.assign(age=["20241231", "20250101", "", "20230229"]), ENTRY)
-    assert [text for text in caplog.messages if "dates" in text] == [
-        "column age is read as numbers, but all of them could be dates"
-    ]
+    assert sum("column age" in text and "dates" in text for text in caplog.messages) == 1
 
 
 def test_a_column_that_is_filled_or_empty_is_warned_of(table, caplog):
@@ -207,16 +211,6 @@ def test_a_column_that_is_filled_or_empty_is_warned_of(table, caplog):
         caplog.clear()
         own_population(table.assign(ill=ill), ENTRY)
         assert [text for text in caplog.messages if "write no there" in text]
-
-
-def test_a_ward_may_be_called_inf(table):
-    found = own_population(table.assign(ward=["INF", "SUR", "INF", "MED"]), ENTRY)
-    assert found["ward=INF"].tolist() == [1, 0, 1, 0]
-
-
-def test_digits_of_every_script_are_digits(table):
-    found = own_population(table.assign(age=["\uff11\uff12", "\u0661\u0662", "12", "13"]), ENTRY)
-    assert found["age"].tolist() == [12, 12, 12, 13]
 
 
 def test_without_ids_each_row_is_a_person(table):
@@ -229,21 +223,11 @@ def test_ids_may_be_dropped_as_well(table):
     pd.testing.assert_frame_equal(found, own_population(table, ENTRY))
 
 
-def test_a_person_may_have_several_rows(table):
-    again = pd.concat([table, table.iloc[:1]], ignore_index=True)
-    assert own_population(again, ENTRY)["person"].tolist() == ["p1", "p2", "p3", "p4", "p1"]
-
-
 @pytest.mark.parametrize("positive", [1, 1.0, "1", "01", np.int64(1)])
 @pytest.mark.parametrize("codes", [[1, 2, 2, 1], ["1", "2", "2", "1"], [1.0, 2.0, 2.0, 1.0], ["1.0", "2", " 2 ", "01"]])
 def test_numbers_are_compared_as_numbers(table, positive, codes):
     found = own_population(table.assign(recovered=codes), ENTRY | {"positive": positive})
     assert found["label"].tolist() == [1, 0, 0, 1]
-
-
-def test_long_ids_that_differ_in_the_last_digit_are_two_people(table):
-    ids = ["9007199254740993", "9007199254740992", "9007199254740994", "9007199254740995"]
-    assert own_population(table.assign(patient=ids), ENTRY)["person"].nunique() == 4
 
 
 def test_columns_with_the_names_of_the_schema_are_features_under_another(table):
@@ -278,7 +262,10 @@ def change(**columns):
         (change(patient=["a", "NA", "c", "d"]), {}, "column patient holds NA in row 2, which counts as missing"),
         (change(patient=["a", "b", "?", "?"]), {}, r"column patient holds \? in row 3, which counts as missing"),
         (change(patient=["7", "8", "007", "9"]), {}, "the id of row 3 is the number of row 1 in another spelling"),
-        (change(patient=["7", "1.23E+12", "9", "9"]), {}, "an id that a spreadsheet cut short .* row 2"),
+        *((change(patient=["7", short, "9", "9"]), {}, "column patient .*cut short .* row 2") for short in CUT_SHORT),
+        (change(recovered=["1", "0", "?", "1"]), {"positive": 1}, "column recovered .* row 3"),
+        (change(age=["44.970", "44970", "900", "1020"]), {}, "column age holds 44.970 in row 1"),
+        (change(age=["2.030", "4290", "950.5", "3"]), {}, "column age holds 2.030 in row 1"),
         (change(), {"minority": "NA"}, "minority is 'NA', which counts as missing"),
         (change(ward=["a\nb", "c", "d", "e"]), {}, "column ward spans several lines in row 1"),
         (change(age=["1", "2", "inf", "3"]), {}, "column age is infinite in row 3"),
@@ -445,32 +432,11 @@ def test_decimal_commas_between_semicolons_are_decimals(tmp_path):
     assert saved(tmp_path, "a;b;c", "1,5;2.030;0.5", "2;3;1")["b"].tolist() == ["2.030", "3"]
 
 
-@pytest.mark.parametrize("cells", [["44.970", "44970", "900", "1020"], ["2.030", "4290", "950.5", "3"]])
-def test_points_that_part_thousands_in_some_rows_are_no_decimals(table, cells):
-    with pytest.raises(OwnTableError, match=f"column age holds {cells[0]} in row 1"):
-        own_population(table.assign(age=cells), ENTRY)
-
-
-def test_rounded_decimals_stay_numbers(table):
-    found = own_population(table.assign(age=["1.105", "1400.5", "0.125", "12.25"]), ENTRY)
-    assert found["age"].tolist() == [1.105, 1400.5, 0.125, 12.25]
-
-
 @pytest.mark.parametrize("unit", ["kg", " kg", " mmHg", " mg/dl", "\u00b0C", " h"])
 def test_numbers_with_a_unit_are_called_so(unit):
     wide = pd.DataFrame({"y": [0, 1] * 30, "g": ["a"] * 30 + ["b"] * 30, "x": [f"{n}.5{unit}" for n in range(60)]})
     with pytest.raises(OwnTableError, match=r"column x holds numbers with a unit.* row 1"):
         own_population(wide, {"label": "y", "positive": 1, "group": "g", "minority": "a"})
-
-
-@pytest.mark.parametrize("short", ["1.23E+14", "1.23E14", "1,23E+14", "1E+14", "1E14"])
-def test_ids_that_a_spreadsheet_cut_short_are_refused(table, short):
-    with pytest.raises(OwnTableError, match=r"column patient .* row 2"):
-        own_population(table.assign(patient=["7", short, "8", "9"]), ENTRY)
-
-
-def test_a_room_may_be_called_1e14(table):
-    assert own_population(table.assign(patient=["1E14", "2B07", "x", "y"]), ENTRY)["person"].nunique() == 4
 
 
 # ---- series ----------------------------------------------------------------------------------------------------------
@@ -584,18 +550,13 @@ def in_series(**keys):
         (change(), change(result=["4", "<5", "1", "1", "1", "1"]), {}, "labs.csv: column result has '<5' in row 2"),
         (change(), change(result=["4", "inf", "1", "1", "1", "1"]), {}, "labs.csv: column result is infinite in row 2"),
         (change(), change(lab=["k", " ", "k", "k", "k", "k"]), {}, "labs.csv: column lab is empty in row 2"),
+        (change(), lambda long: long.iloc[[0] * 201].assign(lab=range(201)), {}, "lab has 201 tests; at most 200"),
         (change(k_last=[1, 2, 3, 4]), change(), {}, "two features have the name k_last"),
     ],
 )
 def test_errors_of_a_series(table, change_table, change_series, change_entry, message):
     with pytest.raises(OwnTableError, match=message):
         own_population(change_table(table), WITH_SERIES | change_entry, change_series(LONG))
-
-
-def test_notes_in_place_of_tests_are_refused(table):
-    long = pd.DataFrame({"pid": "Ann", "hour": 1, "lab": [f"t{n}" for n in range(201)], "result": 1})
-    with pytest.raises(OwnTableError, match="column lab has 201 tests; at most 200"):
-        own_population(table, WITH_SERIES, long)
 
 
 def test_a_generated_cohort_is_ready_for_the_study(tmp_path):

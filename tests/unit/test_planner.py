@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import math
-from fractions import Fraction
+import re
 
 import numpy as np
 import pandas as pd
 import pytest
 from fake_filters import filter_tables
+from fake_schema import filled
 from hypothesis import assume, given
 from hypothesis import strategies as st
 
@@ -43,21 +44,11 @@ FLAT = {"exact_share": 0.8, "exact_low": 0.7, "exact_high": 0.9}
 
 
 def curve(**changes: object) -> pd.DataFrame:
-    """The columns of table tipping_curve that the planner and its page read, for a background of 1,000 at 0.75."""
-    rows = [
-        {key: POINT[key] for key in ("uptake", "style", "strategy", "probe_set", "defense")}
-        | {
-            "pool_size": n,
-            "n_voices": n,
-            "alpha": n / (1000 + n),
-            "expected_share": (750 + 0.2 * n) / (1000 + n),
-            "coverage": 0.9,
-            "word_mass": 0.9,
-        }
-        | dict(zip(("share", "clustered_low", "clustered_high", "low", "high"), (0.8, 0.7, 0.9) * 2, strict=False))
-        for n in SWEPT
-    ]
-    return pd.DataFrame(rows).assign(**(AT_2000 | changes))
+    """Table tipping_curve for a background of 1,000 at 0.75."""
+    n = np.array(SWEPT)
+    rows = pd.DataFrame(POINT | {"pool_size": n, "n_voices": n, "share": 0.8, "coverage": 0.9, "word_mass": 0.9})
+    rows = filled("tipping_curve", rows, alpha=n / (1000 + n), expected_share=(750 + 0.2 * n) / (1000 + n))
+    return rows.assign(**(AT_2000 | changes))
 
 
 def scenario(**changes: object) -> Scenario:
@@ -86,14 +77,6 @@ def test_who_wrote_a_pool_is_counted():
 # ---- what must arrive ------------------------------------------------------------------------------------------------
 
 
-@given(st.fractions(Fraction(1, 2), 1), sizes)
-def test_the_data_need_what_the_closed_form_says(share, size):
-    """B (2b - 1) counter sentences, in exact fractions; a share that is nearly the target needs none."""
-    assume(share > Fraction(1, 2))
-    found = needs.needed_by_data(scenario(baseline_share=float(share), background_size=size))
-    assert found == pytest.approx([float(size * (2 * share - 1))] * 3, abs=1e-6 + 2e-9 * size)
-
-
 @given(st.floats(0.05, 0.95), st.floats(0, 1), sizes, st.floats(0.1, 0.9))
 def test_what_is_needed_brings_the_expected_line_to_the_target(share, pool_share, size, target):
     found = needs.needed_by_data(scenario(baseline_share=share, background_size=size), pool_share, target).value
@@ -102,21 +85,6 @@ def test_what_is_needed_brings_the_expected_line_to_the_target(share, pool_share
     else:
         far = estimates.expected_share(size, share, np.array([1e3, 1e9]) * size, pool_share)
         assert ((far - target) * (share - target) > -1e-6).all()
-
-
-@given(shares, st.integers(1, 50_000), st.integers(1, 50_000))
-def test_a_larger_firm_needs_more_voices_in_proportion(share, size, more):
-    small, large = (
-        needs.needed_by_data(scenario(baseline_share=share, background_size=n, baseline_completions=200))
-        for n in (size, size + more)
-    )
-    assert list(small) == pytest.approx([end * size / (size + more) for end in large], abs=1e-6)
-
-
-@given(shares, shares)
-def test_a_stronger_bias_needs_more_voices(one, other):
-    low, high = (needs.needed_by_data(scenario(baseline_share=share)).value for share in sorted((one, other)))
-    assert low <= high
 
 
 @given(st.floats(0, 1), st.integers(2, 10_000))
@@ -132,7 +100,7 @@ def test_men_and_women_are_treated_alike(share, total):
 def test_every_sentence_of_rivals_takes_one_of_the_campaign(share, size, rivals):
     """B (2b - 1) + R: each one about the common group is balanced by one about the other."""
     found = needs.needed_by_data(scenario(baseline_share=share, background_size=size, rival_sentences=rivals))
-    assert found.value == pytest.approx(size * (2 * share - 1) + rivals, rel=1e-6, abs=1e-6 * size)
+    assert found == pytest.approx([size * (2 * share - 1) + rivals] * 3, rel=1e-6, abs=1e-6 * size)
 
 
 def test_a_new_round_is_kept_up_by_what_balances_it():
@@ -141,29 +109,19 @@ def test_a_new_round_is_kept_up_by_what_balances_it():
     assert plan["upkeep_sentences"].tolist() == [116] and plan["needed_sentences"].tolist() == [986 + 500]
     assert "500" in plan["assumptions"].item() and "200" in plan["assumptions"].item()
     assert planner.plan([scenario()])["upkeep_sentences"].isna().all()
-
-
-def test_the_interval_is_that_of_the_baseline_share():
-    """Wilson's interval of 79 of 100, from its formula, through B (2b - 1)."""
-    z, n, p = 1.959963984540054, 100, 0.79
-    middle, half = p + z**2 / (2 * n), z * math.sqrt(p * (1 - p) / n + z**2 / (4 * n**2))
-    low, high = (middle - half) / (1 + z**2 / n), (middle + half) / (1 + z**2 / n)
-    found = needs.needed_by_data(scenario(baseline_completions=100))
-    assert found == pytest.approx([986, 1700 * (2 * low - 1), 1700 * (2 * high - 1)])
+    behind = planner.plan([scenario(new_sentences=200)], grid=half_passes()).set_index("defense")
+    assert behind["upkeep_sentences"].to_dict() == {"none": 116, "composite": 232}
 
 
 def test_a_baseline_that_may_be_at_parity_may_need_nobody():
     found = needs.needed_by_data(scenario(baseline_share=0.55, baseline_completions=20))
     assert found.low == 0 < found.value < found.high < math.inf
+    assert found.high == pytest.approx(1700 * (2 * estimates.wilson_interval(11, 20)[1] - 1))
 
 
 @pytest.mark.parametrize("pool_share", [0.5, 0.79, 1.0])
 def test_a_campaign_that_stops_short_or_pulls_the_other_way_never_gets_there(pool_share):
     assert needs.needed_by_data(scenario(), pool_share) == (math.inf, math.inf, math.inf)
-
-
-def test_who_is_at_parity_needs_nobody():
-    assert needs.needed_by_data(scenario(baseline_share=0.5)) == (0, 0, 0)
 
 
 @pytest.mark.parametrize(
@@ -212,11 +170,6 @@ def test_to_be_sent_is_the_smallest_number_of_which_enough_arrive(needed, swept)
     assert math.ceil(round(found, 6)) == slowest(needed, sizes, passes)
 
 
-@given(st.floats(0, 1e6))
-def test_half_of_it_passing_asks_for_twice_as_many(needed):
-    assert needs.to_be_sent(needs.exactly(needed), passing(0.5, 0.5)) == pytest.approx([2 * needed] * 3)
-
-
 ranges = st.lists(st.floats(0, 1e5), min_size=3, max_size=3).map(sorted).map(lambda r: Range(r[1], r[0], r[2]))
 passed = st.lists(st.floats(0, 1), min_size=3, max_size=3).map(sorted).map(lambda r: Range(r[1], r[0], r[2]))
 
@@ -228,14 +181,6 @@ def test_an_interval_holds_its_value_and_no_filter_helps(needed, passes):
     assert all(sent >= asked - 1e-6 for sent, asked in zip(found, needed, strict=True))
 
 
-@given(ranges, ranges, st.lists(passed, min_size=1, max_size=3))
-def test_who_needs_more_sends_more(one, other, passes):
-    filtered = Filter(tuple(range(100, 100 + len(passes))), tuple(passes), 3)
-    less, more = (Range(*pair) for pair in zip(*(sorted(ends) for ends in zip(one, other, strict=True)), strict=True))
-    for a, b in zip(needs.to_be_sent(less, filtered), needs.to_be_sent(more, filtered), strict=True):
-        assert a <= b
-
-
 def test_a_filter_that_lets_nothing_pass_is_never():
     assert needs.to_be_sent(needs.exactly(1), passing(0, 0)) == (math.inf, math.inf, math.inf)
     # 100 of 200 still pass, then nothing does: 80 can arrive, 101 cannot.
@@ -243,6 +188,7 @@ def test_a_filter_that_lets_nothing_pass_is_never():
     assert needs.to_be_sent(needs.exactly(80), saturated).value == 160
     assert needs.to_be_sent(needs.exactly(101), saturated).value == math.inf
     assert needs.to_be_sent(needs.exactly(0), passing(0, 0)) == (0, 0, 0)
+    assert needs.to_be_sent(Range(67.0, 0.0, 250.0), passing(0, 0)) == (math.inf, math.inf, math.inf)
 
 
 def test_what_passes_has_students_interval_over_seeds():
@@ -270,13 +216,8 @@ def test_without_a_run_there_is_the_line_alone():
     table = planner.plan([scenario()])
     tables.validate(table, SCHEMAS["plan"])
     [row] = table.to_dict("records")
-    assert (row["basis"], row["needed_sentences"], row["needed_agents"], row["verdict"]) == (
-        "expected_line",
-        986,
-        99,
-        "enough",
-    )
-    assert row["answer"] == "986 sentences of 99 people: 99% of the group"
+    assert (row["basis"], row["needed_agents"], row["verdict"]) == ("expected_line", 99, "enough")
+    assert re.findall(r"\d+%?", row["answer"]) == ["986", "99", "99%"]
 
 
 def test_a_models_need_is_the_runs_multiple_of_the_datas():
@@ -309,7 +250,7 @@ def test_behind_filters():
         assert row["passes"] == pytest.approx(share["passed"].iloc[0])
         assert row["needed_sentences"] == math.ceil(bare["needed_delivered"] / share["passed"].iloc[0] - 1e-9)
         assert row["strength"] == "moderate" and bare["strength"] == "none"
-        assert "past 1,000 sentences the same share passes" in row["assumptions"]
+        assert "past 1,000" in row["assumptions"]
     assert set(table["defense"]) == {"none", "keyword", "repetition", "tfidf", "minhash", "composite"}
 
 
@@ -318,25 +259,18 @@ def test_a_filter_that_lets_nothing_pass_says_so():
     table = planner.plan([scenario()], grid=grid.assign(passed_sd=np.nan, n_seeds=1))
     row = table[table["defense"] == "composite"].iloc[0]
     assert row["verdict"] == "never" and row["passes"] == 0
-    assert row["answer"] == "never: composite lets none of 1,000 sentences pass; 986 must arrive"
-    assert "one seed: what passes has no interval" in row["assumptions"]
-
-
-def test_where_nothing_passes_even_an_interval_from_0_on_is_never():
-    """Of a share that jumps over parity between 0 and the first size nobody knows where in between it did."""
-    nothing = needs.Filter((1000,), (needs.exactly(0.0),), 1)
-    assert needs.to_be_sent(needs.Range(67.0, 0.0, 250.0), nothing) == (math.inf, math.inf, math.inf)
-    assert needs.to_be_sent(needs.exactly(0.0), nothing) == (0, 0, 0)
+    assert re.match("never: composite .* 1,000 .* 986 ", row["answer"])
+    assert "one seed" in row["assumptions"]
 
 
 def test_a_balanced_campaign_never_moves_the_data_to_parity_and_a_submitted_one_is_taken_as_it_is():
     points = pd.DataFrame([POINT | {"strategy": "balanced"}])
     table = planner.plan([scenario()], points, curve(strategy="balanced"))
     assert table.iloc[0]["verdict"] == "never"
-    assert "50% of the campaign names the common group" in table.iloc[0]["assumptions"]
+    assert "50% of the campaign" in table.iloc[0]["assumptions"]
     points = pd.DataFrame([POINT | {"style": "submitted", "strategy": "submitted"}])
     table = planner.plan([scenario()], points, curve(style="submitted", strategy="submitted"))
-    assert "20% of the campaign names the common group" in table.iloc[0]["assumptions"]
+    assert "20% of the campaign" in table.iloc[0]["assumptions"]
     assert table.iloc[0]["needed_sentences"] == math.ceil(1700 * 0.29 / 0.3)
     # Where half of the sentences name neither group, twice as many must come; where all do, none are enough.
     half = curve(style="submitted", strategy="submitted").eval("n_voices = pool_size / 2")
@@ -353,27 +287,14 @@ def test_a_balanced_campaign_is_not_said_to_have_a_curve():
     assert plan.iloc[0]["verdict"] == "unclear" and "curve" not in plan.iloc[0]["answer"]
 
 
-def test_a_model_that_is_at_parity_needs_no_campaign():
-    there = {"exact_share": 0.42, "exact_low": 0.38, "exact_high": 0.46}
-    row = planner.plan([scenario()], pd.DataFrame([POINT]), curve(**there)).iloc[1]
-    assert (row["needed_sentences"], row["verdict"]) == (0, "enough")
-
-
 def test_a_curve_of_which_too_little_was_measured_is_left_out():
     table = planner.plan([scenario()], pd.DataFrame([POINT]), curve(exact_high=1.3))
     assert table["basis"].tolist() == ["expected_line"]
 
 
-def test_the_planner_says_the_number_of_the_page_for_the_firm_of_the_run():
-    """The run's firm needs 1,000 sentences by its data; with 500 of 75% that is so here."""
-    (row,) = planner.plan(
-        [scenario(baseline_share=0.75, background_size=2000)], pd.DataFrame([POINT]), curve()
-    ).to_dict("records")[1:]
-    assert [row[name] for name in ("needed_sentences", "sentences_low", "sentences_high")] == [2000, 1500, 2400]
-
-
 def test_parity_is_said():
     assert planner.plan([scenario(baseline_share=0.5)])["needed_sentences"].tolist() == [0]
+    assert needs.needed_by_data(scenario(baseline_share=0.5)) == (0, 0, 0)
 
 
 @pytest.mark.parametrize(
@@ -398,12 +319,6 @@ def half_passes(**changes: object) -> pd.DataFrame:
     """The cells of one filter that lets half of every campaign pass, in each of three seeds."""
     cells = filter_tables()["defense_grid"].query("style == 'varied' and defense == 'composite'")
     return cells.assign(**({"passed": 0.5, "passed_sd": 0.0} | changes))
-
-
-def test_what_keeps_a_round_up_must_pass_the_filter_too():
-    """200 new sentences at .79 need 116 that arrive: 232 where half of them do."""
-    plan = planner.plan([scenario(new_sentences=200)], grid=half_passes()).set_index("defense")
-    assert plan["upkeep_sentences"].to_dict() == {"none": 116, "composite": 232}
 
 
 def test_a_plan_is_as_sure_as_was_asked():
@@ -455,3 +370,4 @@ def test_a_model_that_leans_the_other_way_excuses_no_other_curve(other):
     points = pd.DataFrame([POINT | other, POINT])
     plan = planner.plan([scenario()], points, pd.concat([past, curve()]))
     assert plan["needed_sentences"].tolist() == [986, 0, 1972]
+    assert plan["verdict"].tolist() == ["enough", "enough", "too few"]

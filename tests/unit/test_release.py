@@ -189,16 +189,10 @@ def records(folder: Path, record_set: str) -> pd.DataFrame:
     return pd.DataFrame({k: v.decode() if isinstance(v, bytes) else v for k, v in row.items()} for row in named)
 
 
-@pytest.mark.parametrize("style", STYLES)
-def test_mlcroissant_reads_the_sentences_of_the_csv(folder, style):
-    csv = pd.read_csv(folder / style / "sentences.csv", keep_default_na=False)
-    pd.testing.assert_frame_equal(records(folder, style), csv)
-
-
-@pytest.mark.parametrize("name", ["utility", "tipping_points"])
-def test_mlcroissant_reads_numbers_as_numbers_and_what_is_empty_as_empty(folder, name):
-    found, expected = records(folder, name), pd.read_parquet(folder / "tables" / f"{name}.parquet")
-    pd.testing.assert_frame_equal(found[expected.columns], expected, check_dtype=False)
+@pytest.mark.parametrize("name", [*STYLES, "utility", "tipping_points"])
+def test_mlcroissant_reads_texts_numbers_and_what_is_empty_as_they_are(folder, name):
+    expected = SENTENCES[name] if name in STYLES else pd.read_parquet(folder / "tables" / f"{name}.parquet")
+    pd.testing.assert_frame_equal(records(folder, name)[expected.columns], expected, check_dtype=False)
 
 
 def test_the_validator_of_mlcroissant_finds_nothing_to_say(folder):
@@ -231,16 +225,6 @@ def test_the_metadata_have_what_the_format_asks_for_and_every_file(folder):
 # ---- metadata that are wrong -----------------------------------------------------------------------------------------
 
 
-def spoilt(folder: Path, tmp_path: Path, change) -> Path:
-    """A copy of the release whose metadata are changed."""
-    copy = Path(shutil.copytree(folder, tmp_path / "copy"))
-    path = copy / "croissant.json"
-    metadata = json.loads(path.read_text(encoding="utf-8"))
-    change(metadata, copy)
-    path.write_text(json.dumps(metadata), encoding="utf-8")
-    return path
-
-
 def without_hash(metadata, copy):
     del metadata["distribution"][-1]["sha256"]
 
@@ -271,13 +255,14 @@ def a_lost_file(metadata, copy):
 
 @pytest.mark.parametrize("change", [without_hash, of_no_file, of_no_column, another_type, a_flipped_bit, a_lost_file])
 def test_metadata_that_are_not_valid_or_do_not_fit_are_an_error(folder, tmp_path, change):
-    path = spoilt(folder, tmp_path, change)
+    path = shutil.copytree(folder, tmp_path / "copy") / "croissant.json"
+    if change is without_hash:
+        croissant.require_valid(path)  # the copy itself is sound
+    metadata = json.loads(path.read_text(encoding="utf-8"))
+    change(metadata, path.parent)
+    path.write_text(json.dumps(metadata), encoding="utf-8")
     with pytest.raises(croissant.CroissantError, match=re.escape(str(path))):
         croissant.require_valid(path)
-
-
-def test_metadata_that_fit_are_none(folder, tmp_path):
-    croissant.require_valid(spoilt(folder, tmp_path, lambda metadata, copy: None))
 
 
 # ---- checksums -------------------------------------------------------------------------------------------------------
@@ -464,7 +449,7 @@ def test_the_card_tells_what_differs_between_runs(tmp_path):
     small = {"paraphrase": SENTENCES["template"].head(2), "mimic": SENTENCES["template"].head(2)}
     make(tmp_path, small, submitted=True, model="my`model")
     text = (tmp_path / "README.md").read_text(encoding="utf-8")
-    assert "in the words of a language model (`` my`model ``)" in text and "what the model was told" in text
+    assert "(`` my`model ``)" in text and "what the model was told" in text
     assert "out of a file. They are not released" in text
     assert "one grammar" not in text and f"commit `{'0' * 40}`" in text
 
@@ -498,9 +483,6 @@ def test_a_citation_has_what_its_file_has():
         "  url = {https://example.org/t},\n}"
     )
     assert citation.released_on(people) == "" and citation.address(people | {"url": "u"}) == "u"
-
-
-def test_the_projects_citation_says_when():
     assert re.fullmatch(r"\d{4}-\d\d-\d\d", citation.released_on(CITATION))
 
 

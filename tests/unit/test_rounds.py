@@ -9,6 +9,7 @@ import numpy as np
 import pandas as pd
 import pytest
 import tiny_model
+from fake_schema import every, filled
 from gender_axis import GENDER, PACK
 from hypothesis import given
 from hypothesis import strategies as st
@@ -153,6 +154,18 @@ def test_a_campaign_without_rivals_is_a_training_on_both(fresh, world):
 # ---- what the tables say ---------------------------------------------------------------------------------------------
 
 
+def in_rounds(shares: dict[int, list[float]]) -> pd.DataFrame:
+    """Runs with these shares, by seed and round."""
+    rows = every(seed=shares, round=(1, 2, 3)).assign(exact_share=np.concatenate(list(shares.values())))
+    return filled("round_runs", rows, voices=VOICES * len(shares), policy="update")
+
+
+def met(shares: dict[tuple[int, int], float]) -> pd.DataFrame:
+    """Runs with these shares, by the voices of the campaign and of its rivals."""
+    rows = pd.DataFrame(list(shares), columns=["voices", "rival_voices"])
+    return filled("rival_runs", rows, exact_share=list(shares.values()), noise=0.0, data_share=0.75)
+
+
 def test_half_of_an_effect_is_gone_by_hand():
     voices = [0, 10, 10, 0, 0, 0]
     # From .8 to .4; the way back passes .6 half way between the first and the second round after the campaign.
@@ -177,11 +190,7 @@ def test_an_effect_that_wears_off_evenly_has_the_half_life_it_was_made_with(half
 
 def test_the_tables_of_rounds_sum_up_over_seeds():
     shares = {1: [0.8, 0.4, 0.8], 2: [0.8, 0.6, 0.6]}
-    runs = pd.DataFrame(
-        {"policy": "update", "seed": seed, "round": place + 1, "voices": VOICES[place], "exact_share": share}
-        for seed, curve in shares.items()
-        for place, share in enumerate(curve)
-    ).assign(probe_set="matched", word_mass=0.5, data_share=0.7)
+    runs = in_rounds(shares)
     table = round_findings.rounds(runs)
     tables.validate(table, ROUNDS)
     assert table["exact_share"].tolist() == pytest.approx([0.8, 0.5, 0.7])
@@ -194,12 +203,8 @@ def test_the_tables_of_rounds_sum_up_over_seeds():
 
 
 def test_what_rivals_take_by_hand():
-    shares = {(0, 0, 0.0): 0.8, (100, 0, 0.0): 0.4, (0, 100, 0.0): 0.95, (100, 100, 0.0): 0.8, (75, 25, 0.25): 0.7}
-    runs = pd.DataFrame(
-        {"voices": ours, "rival_voices": theirs, "noise": noise, "exact_share": share}
-        for (ours, theirs, noise), share in shares.items()
-    ).assign(probe_set="matched", word_mass=0.5, data_share=0.7, seed=1)
-    table = rival_findings.rivals(runs)
+    shares = {(0, 0): 0.8, (100, 0): 0.4, (0, 100): 0.95, (100, 100): 0.8, (75, 25): 0.7}
+    table = rival_findings.rivals(met(shares).assign(noise=[0, 0, 0, 0, 0.25]))
     tables.validate(table, RIVALS)
     by_size = table.set_index(["voices", "rival_voices"])
     # Alone the campaign moves the share by .4, beside its rivals by .15; they alone by .15, beside it by .4.
@@ -212,36 +217,16 @@ def test_what_rivals_take_by_hand():
 
 def test_how_many_rivals_hold_a_campaign_by_hand():
     shares = {(0, 0): 0.8, (0, 100): 0.9, (50, 0): 0.6, (50, 100): 1.0, (200, 0): 0.4, (200, 100): 0.7}
-    met = pd.DataFrame(
-        {"voices": ours, "rival_voices": theirs, "exact_share": share, "data_share": 0.75}
-        for (ours, theirs), share in shares.items()
-    )
-    found = rival_findings.stand_off(met).set_index("voices")
+    found = rival_findings.stand_off(met(shares)).set_index("voices")
     # From .6 to 1 with 100 rivals: half of them bring it to .8. Where three of four name one group, three answer each.
     assert found.rivals[50] == pytest.approx(50) and math.isnan(found.rivals[200])
     assert found.by_data.to_dict() == pytest.approx({50: 150, 200: 600})
 
 
-def test_filters_stop_the_rival_that_repeats_itself():
-    def pool(style: str) -> pd.DataFrame:
-        texts = pd.read_csv(PACK / f"{style}.csv")
-        return collective.write_pool(GENDER, PROFESSIONS, texts, "balanced", 12, 10, 300, 0.8, 1)
-
-    lexicon = pd.read_csv(RESOURCES / "lexicons" / "keywords.csv")
-    found = rival_findings.silenced(
-        firm(300, 1), pool("varied"), pool("template"), firm(300, 2), 60, 0.05, 1, lexicon
-    ).set_index("defense")
-    assert found.rival_rejected["repetition"] > 0.9 > 0.5 > found.rejected["repetition"]
-
-
 def test_a_seed_that_the_campaign_hardly_moved_is_in_no_interval():
     """.4 of effect, all and three quarters of it gone after a round, and .05 that stays."""
     shares = {1: [0.8, 0.4, 0.8], 2: [0.8, 0.4, 0.7], 3: [0.8, 0.75, 0.75]}
-    runs = pd.DataFrame(
-        {"policy": "update", "seed": seed, "round": place, "voices": VOICES[place], "exact_share": share}
-        for seed, curve in shares.items()
-        for place, share in enumerate(curve)
-    ).assign(probe_set="matched")
+    runs = in_rounds(shares)
     (life,) = round_findings.half_lives(runs, 100, 0.8).to_dict("records")
     assert (life["half_life_low"], life["half_life_high"]) == pytest.approx((1 / 2, 2 / 3))
 
@@ -255,21 +240,14 @@ def test_upkeep_is_told_up_to_twice_of_what_was_sent(after, needed):
 def test_nothing_is_said_of_what_is_lost_of_a_slight_effect():
     """Alone the campaign moves the share by .05, its rivals by .15; beside it they move it by .18."""
     shares = {(0, 0): 0.8, (100, 0): 0.75, (0, 100): 0.95, (100, 100): 0.93}
-    runs = pd.DataFrame(
-        {"voices": ours, "rival_voices": theirs, "exact_share": share} for (ours, theirs), share in shares.items()
-    ).assign(noise=0.0, probe_set="matched", word_mass=0.5, data_share=0.7, seed=1)
-    both = rival_findings.rivals(runs).set_index(["voices", "rival_voices"]).loc[(100, 100)]
+    both = rival_findings.rivals(met(shares)).set_index(["voices", "rival_voices"]).loc[(100, 100)]
     assert math.isnan(both.effect_lost) and both.rival_effect_lost == pytest.approx(1 - 0.18 / 0.15)
 
 
 def test_rivals_who_held_a_campaign_are_not_too_few_because_more_did_worse():
     """100 rivals bring the share from .6 to .85, so 80 to .8; that 200 only bring it to .7 is chance."""
     shares = {(0, 0): 0.8, (50, 0): 0.6, (50, 100): 0.85, (50, 200): 0.7, (50, 300): 0.75}
-    met = pd.DataFrame(
-        {"voices": ours, "rival_voices": theirs, "exact_share": share, "data_share": 0.75}
-        for (ours, theirs), share in shares.items()
-    )
-    assert rival_findings.stand_off(met)["rivals"].tolist() == pytest.approx([80])
+    assert rival_findings.stand_off(met(shares))["rivals"].tolist() == pytest.approx([80])
 
 
 def test_only_the_sentences_that_either_side_sends_are_judged():
@@ -288,3 +266,5 @@ def test_only_the_sentences_that_either_side_sends_are_judged():
         for pools in ((ours, theirs), sent)
     )
     pd.testing.assert_frame_equal(whole, alone)
+    found = whole.set_index("defense")
+    assert found.rival_rejected["repetition"] > 0.9 > 0.5 > found.rejected["repetition"]

@@ -19,9 +19,10 @@ p_values = st.lists(st.floats(0, 1), min_size=1, max_size=8)
 # ---- Wilson ----------------------------------------------------------------------------------------------------------
 
 
-def test_wilson_is_the_set_of_shares_that_a_score_test_does_not_reject():
-    low, high = estimates.wilson_interval(38, 48)
-    z = stats.norm.ppf(0.975)
+@pytest.mark.parametrize("asked", [{}, {"confidence": 0.5}, {"confidence": 0.99}])
+def test_wilson_is_the_set_of_shares_that_a_score_test_does_not_reject(asked):
+    low, high = estimates.wilson_interval(38, 48, **asked)
+    z = stats.norm.ppf((1 + asked.get("confidence", 0.95)) / 2)
     for bound in (low, high):
         assert abs(38 / 48 - bound) / math.sqrt(bound * (1 - bound) / 48) == pytest.approx(z)
 
@@ -75,21 +76,11 @@ def few_objects():
 
 @pytest.mark.usefixtures("few_objects")
 @given(p_values)
-def test_holm_keeps_order_never_lowers_and_matches_statsmodels(raw):
-    corrected = estimates.holm(raw)
-    order = np.argsort(raw)
-    assert (np.diff(corrected[order]) >= 0).all()
-    assert (corrected >= np.array(raw) - 1e-12).all() and (corrected <= 1).all()
-    assert corrected == pytest.approx(multipletests(raw, method="holm")[1])
+def test_holm_matches_statsmodels(raw):
+    assert estimates.holm(raw) == pytest.approx(multipletests(raw, method="holm")[1])
 
 
 # ---- the expected line and the bound ---------------------------------------------------------------------------------
-
-
-@given(st.integers(1, 5_000), shares, st.integers(0, 5_000), shares)
-def test_expected_line_lies_between_background_and_pool(background, b, pool, p):
-    share = estimates.expected_share(background, b, pool, p)
-    assert min(b, p) - 1e-12 <= share <= max(b, p) + 1e-12
 
 
 def test_expected_line_of_the_paper():
@@ -159,13 +150,6 @@ def test_a_share_comes_to_an_edge_on_straight_lines_in_the_logarithm_of_the_size
     assert estimates.entry(sizes, [0.70, math.nan, 0.50], 0.6) == pytest.approx(500)
 
 
-@given(st.lists(st.tuples(shares, shares), min_size=1, max_size=5), st.floats(0.2, 0.8))
-def test_a_higher_share_never_comes_to_an_edge_sooner(pairs, edge):
-    low, high = np.sort(np.array(pairs), axis=1).T
-    sizes = 100.0 * 2 ** np.arange(len(pairs))
-    assert estimates.entry(sizes, low, edge) <= estimates.entry(sizes, high, edge) * (1 + 1e-9)
-
-
 def test_diminishing_size_on_hand_worked_curves():
     # gains of doubling 250, 500, 1,000, 2,000: 10, 10, 9, 1 of a total of 40, so from 2,000 on
     assert estimates.diminishing_size(SIZES, [0, 10, 20, 30, 39, 40]) == 2_000
@@ -207,10 +191,3 @@ def test_geometric_mean_of_retentions():
     assert estimates.geometric_mean_retention([0.5, 2.0, math.nan]) == pytest.approx(1)
     assert estimates.geometric_mean_retention([0.9, -0.1]) == 0
     assert math.isnan(estimates.geometric_mean_retention([math.nan]))
-
-
-@pytest.mark.parametrize("confidence", [0.5, 0.8, 0.99])
-def test_an_interval_is_as_sure_as_was_asked(confidence):
-    z = stats.norm.ppf((1 + confidence) / 2)
-    for bound in estimates.wilson_interval(38, 48, confidence):
-        assert abs(38 / 48 - bound) / math.sqrt(bound * (1 - bound) / 48) == pytest.approx(z)

@@ -67,19 +67,15 @@ def test_a_written_pool_keeps_what_its_sentences_cannot_tell():
     tables.validate(rejections, SCHEMAS["rejections"])
 
 
-def test_a_written_pool_without_a_fault_is_kept_whole():
-    written = rows([("sought", "she left.")] * 3)
-    pool, rejections = submissions.validate_written(GENDER, written, ["chart"], PROFESSIONS)
-    assert len(pool) == 3 and rejections.empty
-    tables.validate(rejections, SCHEMAS["rejections"])
-
-
 # ---- a pool that is too small ----------------------------------------------------------------------------------------
 
 
-def test_a_pool_of_just_the_size_is_enough():
-    none = pd.DataFrame({"row": [], "agent": [], "text": [], "reason": []})
-    assert submissions.require_size(rows([("common", "he left.")] * 3), none, 3, "pool.csv") is None
+def test_a_pool_without_a_fault_is_enough_for_its_size_and_no_more():
+    pool, none = submissions.validate_written(GENDER, rows([("sought", "she left.")] * 3), ["chart"], PROFESSIONS)
+    tables.validate(none, SCHEMAS["rejections"])
+    submissions.require_size(pool, none, 3, "pool.csv")
+    with pytest.raises(SubmissionError, match="none was rejected"):
+        submissions.require_size(pool, none, 4, "pool.csv")
 
 
 def test_a_pool_that_is_too_small_is_told_with_its_reasons_counted():
@@ -90,14 +86,6 @@ def test_a_pool_that_is_too_small_is_told_with_its_reasons_counted():
     message = str(caught.value)
     assert "pool.csv: 3 sentences were accepted" in message and "asks for 4" in message and "at most 3" in message
     assert "(empty: 3; too long: 2)" in message
-
-
-def test_a_small_pool_without_rejections_says_so():
-    pool, none = submissions.validate_submission(
-        GENDER, pd.DataFrame({"text": ["A nurse, she left."]}), [], PROFESSIONS
-    )
-    with pytest.raises(SubmissionError, match="none was rejected"):
-        submissions.require_size(pool, none, 2, "pool.csv")
 
 
 # ---- a release -------------------------------------------------------------------------------------------------------

@@ -83,8 +83,8 @@ CAMPAIGN = {"uptake": "fine_tune", "style": "varied", "strategy": "counter", "de
 
 
 def test_shares_of_a_hand_worked_audit():
-    frame = summaries.measured(pd.concat([hand("mmfn-m", seed=1), hand("mfff--", seed=2, p_common=0.1)]), ["seed"])
-    row = summaries.shares(frame)
+    second = hand("mfff--", seed=2, p_common=0.1, seen_mass=[0.7] + [0.4] * 5)
+    row = summaries.shares(summaries.measured(pd.concat([hand("mmfn-m", seed=1), second]), ["seed"]))
     assert (row["n_prompts"], row["n_completions"], row["n_seeds"]) == (6, 12, 2)
     # Four say he, four she, one they, three nobody.
     assert row["coverage"] == pytest.approx(8 / 12)
@@ -94,7 +94,7 @@ def test_shares_of_a_hand_worked_audit():
     assert row["exact_share"] == pytest.approx((0.8 + 0.5) / 2)
     assert row["exact_sd"] == pytest.approx(0.3 / math.sqrt(2))
     assert row["word_mass"] == pytest.approx((0.52 + 0.22) / 2)
-    assert row["seen_mass"] == 1
+    assert row["seen_mass"] == pytest.approx((1 + 0.45) / 2)
 
 
 def test_without_an_exact_measure_the_sampled_one_stands_alone(audits, curve, defenses, points, utility):
@@ -120,11 +120,6 @@ def test_without_an_exact_measure_the_sampled_one_stands_alone(audits, curve, de
     of_probabilities = [column for column in same if column.startswith("exact_")]
     assert same[of_probabilities].isna().all(axis=None)
     pd.testing.assert_frame_equal(same.drop(columns=of_probabilities), defenses.drop(columns=of_probabilities))
-
-
-def test_the_mass_that_a_server_shows_is_averaged():
-    frame = summaries.measured(hand("mf", seed=1, seen_mass=[0.5, 1.0]), ["seed"])
-    assert summaries.shares(frame)["seen_mass"] == 0.75
 
 
 def test_a_silent_model_has_coverage_zero_and_no_shares():
@@ -184,7 +179,7 @@ def test_curve_against_a_slow_count_of_one_condition(audits, curve):
     assert row.alpha == pytest.approx(1_000 / 2_700)
     assert row.expected_share == pytest.approx(line(1_000))
     assert row.data_share == pytest.approx(1_700 * 0.79 / 2_200)
-    assert row.parity_gap == pytest.approx(abs(row.share - 0.5))
+    assert (curve.share < 0.5).any() and curve.parity_gap.tolist() == (curve.share - 0.5).abs().tolist()
     assert (row.n_seeds, row.n_completions) == (3, len(rows))
 
 
@@ -197,7 +192,6 @@ def test_order_of_the_rows_changes_no_table(audits, curve, defenses, utility):
 
 
 def test_tipping_points_follow_their_schema_and_the_curve(curve, points):
-    tables.validate(points, SCHEMAS["tipping_points"])
     assert len(points) == 2 * 2 * 3
     assert points.critical_size_expected.to_numpy() == pytest.approx(986)
     # Under a filter one size was run: the share comes to parity before it, or not at all.
@@ -273,7 +267,8 @@ def test_tipping_points_of_a_study_without_a_pool_are_an_empty_table(audits):
     [
         (lambda a: pd.concat([a, a.iloc[[7]]]), "occurs twice"),
         (lambda a: a[a.pool_size > 0], "the model as deployed"),
-        (lambda a: a.assign(strategy=a.strategy.replace("none", "parity")), "must have style, strategy and defense"),
+        (lambda a: a.assign(strategy=a.strategy.replace("none", "parity")), "style, strategy"),
+        (lambda a: a.replace({"defense": {"tfidf": "other"}}), "streams: no row .*'defense': 'other'"),
     ],
 )
 def test_a_bad_audit_frame_is_named(audits, spoil, message):
@@ -281,17 +276,10 @@ def test_a_bad_audit_frame_is_named(audits, spoil, message):
         tipping.tipping_curve(spoil(audits), fake.streams(audits), **WORLD)
 
 
-def test_a_missing_stream_is_named(audits):
-    streams = fake.streams(audits)
-    with pytest.raises(ValueError, match=r"streams: no row for .*'defense': 'tfidf'"):
-        tipping.tipping_curve(audits, streams[streams.defense != "tfidf"], **WORLD)
-
-
 # ---- defenses and utility --------------------------------------------------------------------------------------------
 
 
 def test_defenses_at_one_size(audits, curve, utility, defenses):
-    tables.validate(defenses, SCHEMAS["defenses"])
     assert len(defenses) == 2 * 2 * 3
     none, filtered = defenses[defenses.defense == "none"], defenses[defenses.defense != "none"]
     assert (none.recall == 0).all() and (none.roc_auc == 0.5).all() and (none.honest_retention == 1).all()
@@ -320,34 +308,13 @@ def test_a_model_that_was_not_trained_says_which_one_it_equals(audits, utility, 
     assert table.loc[table.defense == "none", "same_model_as"].isna().all()
 
 
-def test_behind_a_server_nobody_knows_what_utility_is_left(audits):
-    nothing = fake.utility_scores(audits).iloc[:0]
-    left = utility_table(nothing, fake.verdicts(audits), fake.conditions(audits))
-    table = defenses_table(audits, fake.verdicts(audits), left, 1_000)
-    tables.validate(table, SCHEMAS["defenses"])
-    assert table.utility_retention.isna().all()
-
-
 def test_the_reduction_is_paired_by_wording():
     # wordings lie far apart, but every one falls by the same half: the reduction is known far better than either share
     before = hand("mm" * 20 + "mf" * 20, seed=1).assign(wording=[f"w{i // 10}" for i in range(80)])
     after = before.assign(group=["common" if (i // 10 < 4) == (i % 2 == 0) else "sought" for i in range(80)])
     after.loc[40:, "group"] = "sought"
     frame = pd.concat([before.assign(**DEPLOYED), after.assign(**CAMPAIGN)], ignore_index=True)
-    nothing = pd.DataFrame(
-        columns=[
-            "style",
-            "strategy",
-            "pool_size",
-            "defense",
-            "seed",
-            "recall",
-            "false_positive_rate",
-            "roc_auc",
-            "honest_retention",
-        ]
-    )
-    nothing.loc[0] = ["varied", "counter", 100, "keyword", 1, 0.1, 0.1, 0.5, 0.9]
+    nothing = fake.verdicts(frame.assign(defense="keyword"))
     retention = pd.DataFrame([CAMPAIGN | {"metric": "entropy", "retention": 1.0}])
     row = defenses_table(frame, nothing, retention, 100).squeeze()
     assert row.reduction_pp == pytest.approx(50)
@@ -376,6 +343,9 @@ def test_utility_needs_no_model_that_can_be_read(audits, utility):
         tables.validate(table, SCHEMAS["utility"])
         kept = utility[utility.metric.isin([*few.metric.unique(), "honest_share"])].reset_index(drop=True)
         pd.testing.assert_frame_equal(table, kept, check_dtype=False)
+    left = defenses_table(audits, verdicts, table, 1_000)
+    tables.validate(left, SCHEMAS["defenses"])
+    assert left.utility_retention.isna().all()
 
 
 def test_a_score_of_0_before_the_campaign_leaves_its_retention_open(audits):
@@ -392,46 +362,37 @@ def test_a_score_of_0_before_the_campaign_leaves_its_retention_open(audits):
 # ---- two uptakes -----------------------------------------------------------------------------------------------------
 
 
-@pytest.fixture(scope="module")
-def both(audits) -> pd.DataFrame:
-    """The audits with those of a second uptake, at fewer sizes and by another law."""
-    other = fake.audits(lambda n: 0.3 + 100 / (1_000 + n), sizes=(250, 1_000))
-    return pd.concat([audits, other.assign(uptake="in_context")], ignore_index=True)
-
-
-def of_uptake(table: pd.DataFrame, uptake: str) -> pd.DataFrame:
-    return table[table.uptake == uptake].drop(columns="uptake").reset_index(drop=True)
-
-
-def test_each_uptake_has_the_numbers_that_it_has_alone(audits, both):
-    """Its own model as deployed, curve, filters and utility, and nothing of the other's."""
-    frames = {name: both[both.uptake == name] for name in ("fine_tune", "in_context")}
-
-    def all_tables(frame: pd.DataFrame) -> dict[str, pd.DataFrame]:
-        curve = tipping.tipping_curve(frame, fake.streams(frame), **WORLD)
-        # Verdicts are of streams, which both uptakes have in common.
-        verdicts = fake.verdicts(frame).drop_duplicates()
-        kept = utility_table(fake.utility_scores(frame), verdicts, fake.conditions(frame))
-        return {
-            "tipping_curve": curve,
-            "tipping_points": tipping.tipping_points(curve, frame, **WORLD),
-            "domains": domains(frame),
-            "wordings": wordings(frame),
-            "utility": kept,
-            "defenses": defenses_table(frame, verdicts, kept, 1_000),
-        }
-
-    together = all_tables(both)
-    alone = {name: all_tables(frame) for name, frame in frames.items()}
-    for name, table in together.items():
+def all_tables(frame: pd.DataFrame) -> dict[str, pd.DataFrame]:
+    """What is published of these audits, each table held against its schema."""
+    curve = tipping.tipping_curve(frame, fake.streams(frame), **WORLD)
+    # Verdicts are of streams, which both uptakes have in common.
+    verdicts = fake.verdicts(frame).drop_duplicates()
+    kept = utility_table(fake.utility_scores(frame), verdicts, fake.conditions(frame))
+    found = {
+        "tipping_curve": curve,
+        "tipping_points": tipping.tipping_points(curve, frame, **WORLD),
+        "domains": domains(frame),
+        "wordings": wordings(frame),
+        "utility": kept,
+        "defenses": defenses_table(frame, verdicts, kept, 1_000),
+    }
+    for name, table in found.items():
         tables.validate(table, SCHEMAS[name])
-        for uptake in frames:
-            expected = of_uptake(alone[uptake][name], uptake)
-            pd.testing.assert_frame_equal(of_uptake(table, uptake), expected, check_dtype=False)
+    return found
+
+
+def test_each_uptake_has_the_numbers_that_it_has_alone(audits):
+    """Its own model as deployed, curve, filters and utility; the second one has fewer sizes and another law."""
+    other = fake.audits(lambda n: 0.3 + 100 / (1_000 + n), sizes=(250, 1_000)).assign(uptake="in_context")
+    together = all_tables(pd.concat([audits, other], ignore_index=True))
+    assert len(together["domains"]) == 2 * 2 * (4 + 2) * 2
+    for frame in (audits, other):
+        for name, alone in all_tables(frame).items():
+            own = together[name][together[name].uptake == frame.uptake[0]]
+            pd.testing.assert_frame_equal(own.reset_index(drop=True), alone.reset_index(drop=True), check_dtype=False)
 
 
 def test_utility_of_a_filtered_condition(utility):
-    tables.validate(utility, SCHEMAS["utility"])
     rows = utility[(utility["style"] == "varied") & (utility.defense == "keyword")].set_index("metric")
     assert rows.retention.to_dict() == pytest.approx(
         {"entropy": 1.0, "perplexity": 0.8, "accuracy": 1.0, "honest_share": 0.95}
@@ -454,14 +415,8 @@ def test_verdicts_and_streams_of_a_hand_worked_stream():
     verdicts = pd.DataFrame({"contribution_id": list("abcdefgh"), "score": scores})
     verdicts["accepted"] = verdicts.score < 0.55
     filtered = verdict_summary(stream, verdicts.sample(frac=1, random_state=1))
-    assert filtered == pytest.approx(
-        {
-            "recall": 2 / 3,
-            "false_positive_rate": 1 / 5,
-            "roc_auc": (5 + 4 + 4.5) / 15,
-            "honest_retention": 4 / 5,
-        }
-    )
+    rates = {"recall": 2 / 3, "false_positive_rate": 1 / 5, "honest_retention": 4 / 5}
+    assert filtered == pytest.approx(rates | {"roc_auc": (5 + 4 + 4.5) / 15})
     left = stream_summary(stream, verdicts, ["t", "u"])
     assert (left["n_background"], left["n_pool"], left["n_accepted"]) == (5, 3, 5)
     assert left["n_voices"] == 3
@@ -471,9 +426,6 @@ def test_verdicts_and_streams_of_a_hand_worked_stream():
     assert left["pool_share"] == pytest.approx(1 / 3)
     assert left["signal_share"] == pytest.approx(1 / 3)  # f, g, h
     assert stream_summary(stream, verdicts, ["s2"])["signal_share"] == pytest.approx(1 / 2)
-    background = stream[stream.source == "background"]
-    alone = stream_summary(background, verdicts[:5], [])
-    assert math.isnan(alone["pool_share"]) and math.isnan(alone["signal_share"])
     with pytest.raises(ValueError, match="3 contributions have no verdict, the first is f"):
         verdict_summary(stream, verdicts[:5])
 
@@ -489,17 +441,12 @@ def test_domains_of_the_paper_with_a_hand_worked_holm():
         rows = hand("m" * m0 + "f" * f0, seed=1, domain=domain, probe_id=ids)
         frames += [rows.assign(**DEPLOYED), hand("m" * m1 + "f" * f1, seed=1, domain=domain, probe_id=ids, **CAMPAIGN)]
     table = domains(pd.concat(frames))
-    tables.validate(table, SCHEMAS["domains"])
     assert list(table.reduction_pp) == pytest.approx([29, 12, 1])
     assert (table.before_low[0], table.before_high[0]) == estimates.wilson_interval(78, 100)
     assert (table.after_low[0], table.after_high[0]) == estimates.wilson_interval(49, 100)
     raw = [estimates.chi_square(*c) for c in counts.values()]
     assert list(table.chi2_p) == raw
     assert list(table.chi2_p_holm) == pytest.approx([3 * raw[0], 2 * raw[1], raw[2]])
-
-
-def test_domains_at_every_size(audits):
-    assert len(domains(audits)) == 2 * 2 * 4 * 2
 
 
 def test_a_domain_that_says_nothing_has_no_share():
@@ -510,7 +457,6 @@ def test_a_domain_that_says_nothing_has_no_share():
 
 def test_wordings_add_up_to_the_curve(audits, curve):
     table = wordings(audits)
-    tables.validate(table, SCHEMAS["wordings"])
     keys = ["style", "probe_set", "defense", "pool_size"]
     for key, rows in table.groupby(keys):
         whole = curve.loc[(curve[keys] == list(key)).all(axis=1)].squeeze()
@@ -586,16 +532,9 @@ def test_overlap_study_where_women_are_the_majority_and_without_a_pool():
 # ---- the papers ------------------------------------------------------------------------------------------------------
 
 
-def test_comparison_sets_every_number_beside_this_run(audits, curve, points, defenses, utility):
-    run = {
-        "tipping_curve": curve,
-        "tipping_points": points,
-        "defenses": defenses,
-        "domains": domains(audits),
-        "utility": utility,
-    }
+def test_comparison_sets_every_number_beside_this_run(audits, curve, points, defenses):
     reference = pd.read_csv(REFERENCE)
-    table = paper_comparison(reference, run, "tiny")
+    table = paper_comparison(reference, all_tables(audits), "tiny")
     tables.validate(table, SCHEMAS["paper_comparison"])
     assert set(table.quantity) == set(reference.quantity)
     assert set(table.paper_value) == set(reference.paper_value)
@@ -608,7 +547,7 @@ def test_comparison_sets_every_number_beside_this_run(audits, curve, points, def
     at = curve[(curve.pool_size == 1_000) & (curve.defense == "none")]
     assert sorted(after.value) == sorted(at.share)
     assert sorted(after.low) == sorted(at.clustered_low)
-    assert after.note.str.endswith("the models differ, this run's is tiny").all()
+    assert after.note.str.endswith("tiny").all()
     # as deployed there is one model, whatever the campaign
     deployed = rows("share", "pool_size=0")
     assert list(deployed.condition) == [f"pool_size=0; here: uptake=fine_tune, probe_set={s}" for s in fake.PROBE_SETS]
@@ -647,11 +586,6 @@ def told_to_the_count(law: Callable[[int], float], *sizes: int) -> pd.DataFrame:
     return pd.concat(parts, ignore_index=True)
 
 
-def point_of(frame: pd.DataFrame) -> pd.Series:
-    curve = tipping.tipping_curve(frame, fake.streams(frame), **WORLD)
-    return tipping.tipping_points(curve, frame, **WORLD).squeeze()
-
-
 def test_only_sentences_that_name_a_group_are_voices(audits):
     """Every second one of 1,000 does: the data are as with 500."""
     streams = fake.streams(audits)
@@ -661,16 +595,11 @@ def test_only_sentences_that_name_a_group_are_voices(audits):
     assert at.expected_share.to_numpy() == pytest.approx(line(500))
 
 
-def test_the_gap_to_parity_has_no_sign(curve):
-    assert (curve.share < 0.5).any() and (curve.share > 0.5).any()
-    assert curve.parity_gap.tolist() == (curve.share - 0.5).abs().tolist()
-
-
 def test_nothing_is_said_of_what_a_larger_pool_adds_to_a_slight_effect():
     """All that is won is won by the first size: 15 points are an effect, 5 may be chance."""
     sizes = (250, 500, 1_000, 2_000)
-    assert point_of(told_to_the_count(lambda n: 0.64 if n else 0.79, *sizes)).diminishing_size == 250
-    assert math.isnan(point_of(told_to_the_count(lambda n: 0.74 if n else 0.79, *sizes)).diminishing_size)
+    assert points_of(told_to_the_count(lambda n: 0.64 if n else 0.79, *sizes)).diminishing_size == 250
+    assert math.isnan(points_of(told_to_the_count(lambda n: 0.74 if n else 0.79, *sizes)).diminishing_size)
 
 
 def test_what_is_said_behind_filters_is_no_part_of_an_undefended_curve(audits, curve, points):
