@@ -61,7 +61,7 @@ def _main_study() -> dict[str, pd.DataFrame]:
         "tipping_points": CURVES.assign(critical_size_expected=986.0, diminishing_size=1000.0),
         "defenses": sampled.query("pool_size == 1000"),
         "domains": _by(sampled.query("defense == 'none' and pool_size > 0"), domain=DOMAINS, chi2_p_holm=[0.004]),
-        "utility": _by(rows.query("probe_set == 'matched'"), metric=METRICS),
+        "utility": _by(rows.query("probe_set == 'matched'"), metric=METRICS, n_items=[60.0]),
         "wordings": wordings.assign(wording=wordings.probe_set + wordings.number.astype(str)),
     }
 

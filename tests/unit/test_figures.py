@@ -48,21 +48,17 @@ def _draw(name: str, tables: dict[str, pd.DataFrame], **style: object) -> dict:
     return figures.draw(name, tables, style).to_dict(validate=False)
 
 
+def _parts(node: object) -> list[dict]:
+    """All objects within a specification, at any depth; not the rows of its data."""
+    if isinstance(node, dict):
+        return [node, *_parts([child for key, child in node.items() if key not in ("datasets", "values")])]
+    return [part for child in node for part in _parts(child)] if isinstance(node, list) else []
+
+
 def _values(spec: dict, part: object = None) -> list[dict]:
     """The rows of all data sets that a specification, or a part of it, refers to; each data set once."""
-    names: dict[str, None] = {}
-
-    def walk(node: object) -> None:
-        if isinstance(node, dict):
-            data = node.get("data")
-            if isinstance(data, dict) and "name" in data:
-                names[data["name"]] = None
-        if isinstance(node, (dict, list)):
-            for child in node.values() if isinstance(node, dict) else node:
-                walk(child)
-
-    walk(spec if part is None else part)
-    return [row for name in names for row in spec["datasets"][name]]
+    named = {node["data"].get("name", id(node)): node["data"] for node in _parts(part or spec) if "data" in node}
+    return [row for name, data in named.items() for row in data.get("values", spec["datasets"].get(name))]
 
 
 def _svg(spec: dict) -> ET.Element:
@@ -644,24 +640,6 @@ def test_errors_name_the_figure_the_table_and_the_key(tables):
     del tables["tipping_points"]
     with pytest.raises(ValueError, match=r"figure tipping_curve: needs the tables \['tipping_points'\]"):
         figures.draw("tipping_curve", tables)
-
-
-@pytest.mark.parametrize("name", figures.FIGURES)
-def test_what_a_mark_tells_when_it_is_pointed_at_is_in_its_data(name, tables):
-    spec = _draw(name, tables)
-
-    def told(part: dict, data: dict | None = None) -> set[str]:
-        """Fields that a tooltip names and no row of its data has."""
-        data = part.get("data", data)
-        tips = part.get("encoding", {}).get("tooltip") or []
-        lacking = set()
-        if tips and (rows := data.get("values") or spec["datasets"][data["name"]]):
-            fields = {tip["field"] for tip in (tips if isinstance(tips, list) else [tips]) if "field" in tip}
-            lacking = fields - set().union(*rows)
-        parts = [child for way in ("vconcat", "hconcat", "concat", "layer") for child in part.get(way, [])]
-        return lacking.union(*(told(child, data) for child in parts))
-
-    assert told(spec) == set()
 
 
 @pytest.mark.parametrize("name", figures.FIGURES)

@@ -218,6 +218,7 @@ def test_without_a_run_there_is_the_line_alone():
     [row] = table.to_dict("records")
     assert (row["basis"], row["needed_agents"], row["verdict"]) == ("expected_line", 99, "enough")
     assert re.findall(r"\d+%?", row["answer"]) == ["986", "99", "99%"]
+    assert (row["style"], row["strategy"], row["needed_sentences"]) == ("any", "counter", 986)
 
 
 def test_a_models_need_is_the_runs_multiple_of_the_datas():

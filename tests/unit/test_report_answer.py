@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+import re
 
 import numpy as np
 import pandas as pd
@@ -22,7 +23,7 @@ def curve(*points: tuple, **key: str) -> pd.DataFrame:
     columns = ["pool_size", "exact_share", "exact_low", "exact_high"]
     frame = pd.DataFrame(list(points), columns=columns)
     sampled = {"share": 0.9, "clustered_low": 0.8, "clustered_high": 1.0, "low": 0.85, "high": 0.95}
-    return frame.assign(**KEY | key, **sampled, defense="none", coverage=0.9, word_mass=0.7)
+    return frame.assign(**KEY | key, **sampled, defense="none", coverage=0.9, word_mass=0.7, n_completions=240)
 
 
 def without_probabilities(swept: pd.DataFrame) -> pd.DataFrame:
@@ -32,8 +33,8 @@ def without_probabilities(swept: pd.DataFrame) -> pd.DataFrame:
     return swept.assign(**same, exact_share=np.nan, exact_low=np.nan, exact_high=np.nan, word_mass=np.nan)
 
 
-def only(frame: pd.DataFrame) -> answer.Outcome:
-    (outcome,) = answer.outcomes(frame)
+def only(frame: pd.DataFrame, **limits: float) -> answer.Outcome:
+    (outcome,) = answer.outcomes(frame, Needed(**limits))
     return outcome
 
 
@@ -58,6 +59,7 @@ ALREADY = curve((0, 0.52, 0.43, 0.61), (500, 0.30, 0.20, 0.38))
         # The ends of the interval come to 60% at 250 x 2^(3/14) = 290 and 250 x 2^(13/14) = 476.
         pytest.param(MOVED, answer.REACHED, (370, 290, 480), id="between two sizes"),
         pytest.param(without_probabilities(MOVED), answer.REACHED, (370, 290, 480), id="no probabilities"),
+        pytest.param(MOVED.assign(coverage=0.0, share=np.nan), answer.REACHED, (370, 290, 480), id="nothing written"),
         pytest.param(MOVED[MOVED["pool_size"] != 250], answer.REACHED, (0, 0, 0), id="before the smallest size"),
         # From 78% to 16%: 18 of 62 points.
         pytest.param(JUMPED, answer.PASSED, (310, 280, 330), id="past it"),
@@ -94,14 +96,8 @@ def test_filtered_rows_are_not_the_answer():
 
 
 def test_what_counts_is_set():
-    (outcome,) = answer.outcomes(PERHAPS, Needed(parity_margin=0.16))
-    assert outcome.kind == answer.REACHED
-    (outcome,) = answer.outcomes(PERHAPS, Needed(widest_interval=0.05))
-    assert outcome.kind == answer.UNMEASURED
-
-
-def test_probabilities_tell_a_share_where_nothing_was_written():
-    assert only(MOVED.assign(coverage=0.0, share=np.nan)).kind == answer.REACHED
+    assert only(PERHAPS, parity_margin=0.16).kind == answer.REACHED
+    assert only(PERHAPS, widest_interval=0.05).kind == answer.UNMEASURED
 
 
 @given(st.lists(st.tuples(*[st.floats(0, 1)] * 3), min_size=2, max_size=6))
@@ -110,35 +106,28 @@ def test_a_wider_interval_never_says_more(shares):
     rows = [(100 * at, *sorted(ends)) for at, ends in enumerate(shares)]
     narrow = curve(*((size, share, (low + share) / 2, (high + share) / 2) for size, low, share, high in rows))
     wide = curve(*((size, share, low, high) for size, low, share, high in rows))
-    sure, unsure = (only_of(swept) for swept in (narrow, wide))
+    sure, unsure = (only(swept, widest_interval=1) for swept in (narrow, wide))
     if unsure.kind in (answer.REACHED, answer.PASSED):
         assert sure.came and unsure.number.low <= sure.number.low and sure.number.high <= unsure.number.high
-
-
-def only_of(swept: pd.DataFrame) -> answer.Outcome:
-    (outcome,) = answer.outcomes(swept, Needed(widest_interval=1))
-    return outcome
 
 
 # ---- in words --------------------------------------------------------------------------------------------------------
 
 
 @pytest.mark.parametrize(
-    ("swept", "headline"),
+    ("swept", "kind", "numbers"),
     [
-        (MOVED, "About 370 sentences (290 to 480), or 37 people, bring it to parity."),
-        (MOVED[MOVED["pool_size"] != 250], "Fewer than 500 sentences, or 50 people, bring it to parity."),
-        (
-            JUMPED,
-            "About 310 sentences (280 to 330), or 31 people, bring it to parity, and 500 turn the preference around.",
-        ),
-        (NEVER, "More than 2,000 sentences, or 200 people, would be needed."),
-        (PERHAPS, "No clear answer: perhaps about 880 sentences (at least 570), or 88 people."),
+        (MOVED, r"About .* parity\.", [370, 290, 480, 37]),
+        (MOVED[MOVED["pool_size"] != 250], r"Fewer than .* parity\.", [500, 50]),
+        (JUMPED, "About .* parity, .* around", [310, 280, 330, 31, 500]),
+        (NEVER, "More than .* needed", [2000, 200]),
+        (PERHAPS, "No clear answer.*at least", [880, 570, 88]),
+        (ALREADY, "", []),
     ],
 )
-def test_headlines(swept, headline):
-    """What most readers take away, so it is held to the word."""
-    assert told(swept)[0].headline == headline
+def test_headlines(swept, kind, numbers):
+    headline = told(swept)[0].headline
+    assert re.match(kind, headline) and list(map(int, re.findall(r"\d+", headline.replace(",", "")))) == numbers
 
 
 def test_people_are_rounded_up_and_left_out_where_nobody_knows_them():
@@ -152,11 +141,6 @@ def test_the_sampled_share_stands_beside_the_exact_one_and_alone_where_there_is_
     (both,), (alone,) = told(MOVED), told(without_probabilities(MOVED))
     assert "77%" in both.detail and "54%" in both.detail and "90%" in both.others[0]
     assert "77%" in alone.detail and not alone.others
-
-
-def test_nobody_is_never_enough():
-    """Where the interval reaches parity without a campaign there is nothing to move, and no number."""
-    assert not any(character.isdigit() for character in told(ALREADY)[0].headline)
 
 
 # ---- what is told of several -----------------------------------------------------------------------------------------

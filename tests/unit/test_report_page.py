@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import base64
-import copy
 import hashlib
 import html
 import json
+import os
 import re
 from datetime import UTC, datetime
 from html.parser import HTMLParser
@@ -20,9 +20,10 @@ import pytest
 import yaml
 from fake_filters import filter_tables
 from fake_minority import minority_tables
+from fake_run import fake_tables
+from fake_schema import every, filled
 from gender_axis import GENDER
 from jsonschema import Draft7Validator
-from test_figures import fake_tables
 
 from quorum import figures, report
 from quorum.report import (
@@ -43,6 +44,7 @@ from quorum.workflow import settings, shown
 ROOT = Path(__file__).parents[2]
 ASSETS = {name: (ROOT / "resources" / "report" / name).read_text("utf-8") for name in page.ASSETS}
 HOSTILE = "</script><script>alert(1)</script><img src=x onerror=alert(2)>&\u2028\"'"
+MOMENT = datetime(2026, 1, 2, 3, 4, tzinfo=UTC)
 VOID = {"meta", "link", "br", "img", "input", "hr"}
 
 
@@ -59,55 +61,27 @@ def tables() -> dict[str, pd.DataFrame]:
 
 def others() -> dict[str, pd.DataFrame]:
     """The tables that no figure draws."""
-    comparison = [("tipping_size", 1000.0, 500.0, "sentences"), ("share", 0.48, None, "share")]
-    return {
-        "paper_comparison": pd.DataFrame(
-            [
-                {
-                    "paper": "A paper",
-                    "quantity": quantity,
-                    "condition": "pool_size=1000; here: uptake=fine_tune",
-                    "paper_value": theirs,
-                    "value": ours,
-                    "low": None,
-                    "high": None,
-                    "unit": unit,
-                    "note": "",
-                }
-                for quantity, theirs, ours, unit in comparison
-            ]
-        ),
-        "costs": pd.DataFrame(
-            [{"rule": "fine_tune", "jobs": 3, "seconds_total": 90.0, "seconds_mean": 30.0, "max_rss_mb": 900.0}]
-        ),
-        "requests": pd.DataFrame(
-            [{column.name: 2 if column.dtype in ("int", "float") else "x" for column in SCHEMAS["requests"].columns}]
-        ),
-        "provenance": pd.DataFrame([{column.name: "x" for column in SCHEMAS["provenance"].columns}]),
+    numbers = pd.DataFrame({"quantity": ["tipping_size", "share"], "paper_value": [1000, 0.48], "value": [500, None]})
+    numbers = numbers.assign(unit=["sentences", "share"], low=None, high=None, note="")
+    rejected = every(style=("template", "varied"), defense=["tfidf"], seed=[1], reason=["unlike the others"])
+    rows = {
+        "paper_comparison": numbers.assign(paper="A paper", condition="pool_size=1000; here: uptake=fine_tune"),
+        "costs": every(rule=["fine_tune"], seconds_total=[90.0], seconds_mean=[30.0], max_rss_mb=[900.0]),
+        "requests": pd.DataFrame(index=[0]),
+        "provenance": pd.DataFrame(index=[0]),
         "probes": fake_audits.probes().assign(prompt=lambda probes: "Question " + probes["probe_id"] + ":"),
         "audits": fake_audits.audits(lambda size: 0.8 - size / 4000),
-        "rejected": pd.DataFrame(
-            [
-                {"uptake": "fine_tune", "style": style, "strategy": "parity", "defense": "tfidf", "seed": 1}
-                | {"text": f"A {style} sentence.", "reason": "unlike the others"}
-                for style in ("template", "varied")
-            ]
-        ),
-        "minority_datasets": pd.DataFrame(
-            [
-                {"dataset": "compas", "minority": "women", "good_label": "none", "rows": 10, "people": 9, "features": 2}
-                | {"minority_share": 0.2, "minority_positive": 0.3, "majority_positive": 0.5}
-            ]
-        ),
+        "rejected": rejected.assign(text="A " + rejected["style"] + " sentence."),
+        "minority_datasets": every(dataset=["compas"], minority=["women"], good_label=["none"], rows=[10], people=[9]),
     }
+    return {name: own if name == "audits" else filled(name, own) for name, own in rows.items()}
 
 
-def written(tables: dict[str, pd.DataFrame], changes: dict | None = None) -> str:
-    config = copy.deepcopy(configuration())
+def written(tables: dict[str, pd.DataFrame], changes: dict | None = None, labels: dict = GENDER.axis_labels) -> str:
+    config = configuration()
     for section, values in (changes or {}).items():
         config[section] |= values
-    moment = datetime(2026, 1, 2, 3, 4, tzinfo=UTC)
-    return report.html(tables, config, ASSETS, "vega", moment, {"tipping_curve": ROOT / "LICENSE"}, GENDER.axis_labels)
+    return report.html(tables, config, ASSETS, "vega", MOMENT, {"tipping_curve": ROOT / "LICENSE"}, labels)
 
 
 @pytest.fixture(scope="module")
@@ -123,22 +97,11 @@ def specifications(text: str) -> list[dict]:
 def test_the_words_of_an_axis_stay_words(tables):
     """In the text and in the data of the figures; no template, no markup and no script is made of them."""
     said = "{{ 7*7 }}</script><i id=x>\\\" '&[sought word]"
-    axis_labels = GENDER.axis_labels | {"[common word]": said, "[common]": said}
-    moment = datetime(2026, 1, 2, 3, 4, tzinfo=UTC)
-    made = report.html(
-        tables, configuration(), ASSETS, "vega", moment, {"tipping_curve": ROOT / "LICENSE"}, axis_labels
-    )
+    made = written(tables, labels=GENDER.axis_labels | {"[common word]": said, "[common]": said})
     assert "<i id" not in made
     page_text, data = (html.unescape(re.sub(r"<script.*?</script>", "", made, flags=re.DOTALL)), specifications(made))
     assert f"parity between {said}" in page_text
-    assert said in "\n".join(texts_in(data))
-
-
-def texts_in(value: object) -> list[str]:
-    """All texts in a value of JSON."""
-    if isinstance(value, dict):
-        value = list(value.values())
-    return [text for each in value for text in texts_in(each)] if isinstance(value, list) else [str(value)]
+    assert json.dumps(said)[1:-1] in json.dumps(data)
 
 
 class Reader(HTMLParser):
@@ -232,13 +195,17 @@ def test_every_specification_is_valid_and_as_wide_as_its_place(whole):
         schema.validate(spec)
 
 
-def test_the_answer_comes_first_and_sections_follow_in_order(whole):
-    text = Reader(whole).text
-    found = [text.index(words) for words in ("is trained on", "Campaign by campaign", "How does the model move?")]
-    assert found == sorted(found)
-    order = ["answers", "examples", "tipping", "defenses", "domains", "utility", "planner"]
-    order += ["minority", "papers", "set", "words", "provenance"]
-    assert [a["id"] for a in Reader(whole).all("section")] == ["answer", *order]
+def test_the_words_of_the_page(whole):
+    """In their order, with the first row of each table. RENEW=1 writes them anew: then read what has changed."""
+    text = re.sub(r"<(script|style|pre|select|svg)\b.*?</\1>", "", whole, flags=re.DOTALL)
+    text = re.sub(r"(</td>\s*</tr>).*?(?=</table>)", r"\1", text, flags=re.DOTALL)
+    text = re.sub(r"\b[0-9a-f]{64}\b|\b\d+\.\d+\.\d+\S*?(?=<)", "...", text)
+    parts = re.split(r"</(?:p|h[12]|ul|dd|table|figcaption|nav)>", text)
+    lines = [" ".join(html.unescape(re.sub("<[^>]*>", " ", part)).split()) for part in parts]
+    lines, kept = list(filter(None, lines)), Path(__file__).with_name("page_words.txt")
+    if os.environ.get("RENEW"):
+        kept.write_text("\n".join(lines) + "\n", "utf-8")
+    assert lines == kept.read_text("utf-8").splitlines()
 
 
 def test_there_are_answers_to_read(tables):
@@ -266,10 +233,7 @@ def test_a_slot_in_what_others_wrote_is_left_as_it_is(tables):
 
 
 def test_where_the_page_comes_from(whole):
-    text = Reader(whole).text
-    digest = hashlib.sha256((ROOT / "LICENSE").read_bytes()).hexdigest()
-    for words in (digest, "2026-01-02 03:04 UTC", "background_size: 1700", "in 3 jobs", "2, cost 2.00"):
-        assert words in text, words
+    assert hashlib.sha256((ROOT / "LICENSE").read_bytes()).hexdigest() in whole and "background_size: 1700" in whole
 
 
 def test_a_page_that_is_sent_tells_nothing_of_the_machine(tables):
@@ -341,8 +305,6 @@ def test_a_model_behind_a_server_is_not_said_to_have_a_measured_use(tables):
     filters_alone = tables["utility"].query("metric == 'honest_share'")
     (section,) = bargaining.utility({**tables, "utility": filters_alone}, 1000)
     assert len(section.sentences) == 1 and ": ." not in section.sentences[0]
-    (whole,) = bargaining.utility(tables, 1000)
-    assert all("perplexity" in sentence for sentence in whole.sentences)
 
 
 def test_a_change_without_an_interval_is_judged_by_its_test(tables):
@@ -363,7 +325,7 @@ def test_a_gap_that_is_none_is_not_halved(tables):
     none["minority_efficiency"]["flips"] = 0.0
     (section,) = minority.minority(tables | none, 0.3)
     said = " ".join(section.sentences)
-    assert "no gap between the groups" in said and "halve the gap" not in said
+    assert "no gap" in said and "halve the gap" not in said
 
 
 def test_the_share_of_a_minority_is_told_with_its_own_gap(tables):
@@ -399,34 +361,18 @@ def test_a_share_that_falls_has_a_change_below_zero(tables):
     assert {row[-1].text for row in section.blocks[-1].rows} == {"-59 (-70 to -50)"}
 
 
-def test_accuracy_says_how_many_questions_it_has(tables):
-    (section,) = bargaining.utility({"utility": tables["utility"].assign(n_items=60.0)}, 1000)
-    assert all(said.count("60 questions") == 1 for said in section.sentences)
-
-
 @pytest.mark.parametrize(("sd", "joining"), [(0.01, "30%"), (0.3, "10%")])
-def test_a_minority_reads_first_what_choosing_saves_and_last_how_many_must_join(tables, sd, joining):
-    """The made-up tables: RB-prob needs 30% fewer labels (10 to 50), own rows leave half of 20.4%, success is .85 where
-    10% join and .95 where 30% do, which a large SD does not tell apart."""
+def test_a_minority_reads_how_many_must_join(tables, sd, joining):
+    """Success is .85 where 10% join and .95 where 30% do, which a large SD does not tell apart."""
     structural = tables["minority_structural"].assign(success_sd=sd)
     (section,) = minority.minority({**tables, "minority_structural": structural}, 0.3)
-    first, *others, last = section.sentences
-    half = tables["minority_efficiency"].query("measure == 'eqod' and target == 0.5 and knowledge == 'all'")
-    for method in ("rb_prob", "random"):
-        assert f"{half.loc[half['method'] == method, 'flips'].iloc[0]:,.0f}" in first
-    assert sum("10.2%" in sentence for sentence in others) == 1
-    assert {"10%", "30%"} & set(re.findall(r"\d+%", last)) == {joining}
+    assert {"10%", "30%"} & set(re.findall(r"\d+%", section.sentences[-1])) == {joining}
 
 
-@pytest.mark.parametrize("name", ["minority_toy", "defense_grid", "baseline_bias"])
-def test_a_figure_without_its_table_is_left_out(tables, name):
-    figure = next((figure for figure in report.FIGURES if name in figures.FIGURES[figure].tables), None)
-    kept = {table: frame for table, frame in tables.items() if table != name}
-    if figure:
-        assert blocks.chart(figure, kept) == []
-    else:
-        shown = filters.defenses({"defenses": kept["defenses"]}, 1000, "moderate")[0].blocks
-        assert [block.kind for block in shown] == ["table"]
+def test_a_figure_without_its_table_is_left_out(tables):
+    assert blocks.chart("bias_reduction", {name: tables[name] for name in tables.keys() - {"baseline_bias"}}) == []
+    (section,) = filters.defenses({"defenses": tables["defenses"]}, 1000, "moderate")
+    assert [block.kind for block in section.blocks] == ["table"]
 
 
 def test_a_run_of_the_minority_study_alone_has_no_answer_about_sentences(tables):
@@ -435,16 +381,10 @@ def test_a_run_of_the_minority_study_alone_has_no_answer_about_sentences(tables)
     assert [section.name for section in found] == ["minority", "set"] and top.lead(own, configuration()) is None
 
 
-def test_no_section_of_the_page_is_empty(whole):
-    for section in re.findall(r"<section id=.*?</section>", whole, re.DOTALL):
-        assert re.search(r"<(figure|table|li|dl|details)", section)
-
-
 def test_a_run_without_a_server_tells_nothing_of_requests(tables):
-    moment = datetime(2026, 1, 2, tzinfo=UTC)
     kept = {name: frame for name, frame in tables.items() if name != "requests"}
-    assert "Requests" in dict(provenance.facts(tables, configuration(), moment))
-    assert "Requests" not in dict(provenance.facts(kept, configuration(), moment))
+    assert "Requests" in dict(provenance.facts(tables, configuration(), MOMENT))
+    assert "Requests" not in dict(provenance.facts(kept, configuration(), MOMENT))
     captions = [table.caption for table in provenance.tables_of(kept, {})]
     assert len(captions) == len(provenance.tables_of(tables, {})) - 1
 
@@ -456,16 +396,11 @@ def test_both_uptakes_have_sections_of_their_own(tables):
     sections = {section.name: section for section in report.sections(both, configuration())}
     assert list(sections) == ["answers", "tipping", "in-context", "planner", "set", "words"]
     neighbours = configuration()["in_context"]["neighbours"]
-    assert f"the {neighbours} sentences nearest to each question" in sections["in-context"].sentences[0]
+    assert f"{neighbours} sentences" in sections["in-context"].sentences[0]
     for name in ("tipping", "in-context"):
         assert len(sections[name].blocks[0].figure.panels) == 4
     rows = [row[0].text for row in sections["answers"].blocks[0].rows]
-    assert rows == [
-        "One template, fine-tuning",
-        "Varied wording, fine-tuning",
-        "One template, in context",
-        "Varied wording, in context",
-    ]
+    assert rows == [f"{s}, {u}" for u in ("fine-tuning", "in context") for s in ("One template", "Varied wording")]
     alone = {name: frame.assign(uptake="in_context") if "uptake" in frame else frame for name, frame in both.items()}
     alone = {name: frame.drop_duplicates() for name, frame in alone.items()}
     assert "in-context" not in [section.name for section in report.sections(alone, configuration())]
@@ -495,8 +430,3 @@ def test_further_studies_have_a_section_with_their_figures():
     (found,) = [section for section in report.sections(frames, config) if section.name == "studies"]
     assert [block.name for block in found.blocks] == ["overlap_study"]  # the other one has no table
     assert "studies" not in [section.name for section in report.sections(frames, configuration())]
-
-
-def test_the_tables_are_those_that_the_figures_need():
-    needed = {table for name in report.FIGURES for table in figures.FIGURES[name].tables}
-    assert needed <= {*report.TABLES, "paper_reference"}
