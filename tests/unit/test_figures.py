@@ -135,7 +135,7 @@ def test_a_small_campaign_fills_the_width_of_its_panel(tables):
     tables["tipping_curve"] = tables["tipping_curve"].query("pool_size <= 500")
     spec = _draw("tipping_curve", tables)
     assert {row["pool_size"] for row in _values(spec) if row["kind"] == tipping_curve.PAPER} == {0}
-    assert spec["spec"]["layer"][1]["encoding"]["x"]["scale"]["domain"][1] == pytest.approx(1.03 * 500)
+    assert spec["spec"]["layer"][2]["encoding"]["x"]["scale"]["domain"][1] == pytest.approx(1.03 * 500)
 
 
 def test_tipping_curve_marks_each_tipping_point_with_its_interval_and_says_where_there_is_none(tables):

@@ -624,7 +624,7 @@ def test_domains_are_as_many_tests_as_there_are_at_one_size():
 
 
 def test_utility_is_a_mean_over_seeds():
-    scores = pd.DataFrame({"seed": [1, 2, 3], "metric": "entropy", "value": [1.0, 1.0, 4.0]}).assign(**DEPLOYED)
+    scores = pd.DataFrame({"seed": [1, 2, 3], "metric": "entropy", "value": [1.0, 1.0, 4.0], "n_items": 9} | DEPLOYED)
     verdicts = pd.DataFrame(columns=["style", "strategy", "pool_size", "defense", "seed", "honest_retention"])
     table = utility_table(scores, verdicts, pd.DataFrame([DEPLOYED])).set_index("metric")
     assert table.after["entropy"] == 2
