@@ -13,7 +13,7 @@ rule encode_background:
     input:
         **MODEL,
         contributions=BACKGROUND,
-        code=code_of("encode_background"),
+        code=code_of("encode_sentences"),
     output:
         states=ENCODED_BACKGROUND,
     log:
@@ -23,7 +23,7 @@ rule encode_background:
     resources:
         **on_model(),
     script:
-        "../scripts/encode_background.py"
+        "../scripts/encode_sentences.py"
 
 
 rule encode_pool:
@@ -31,7 +31,7 @@ rule encode_pool:
     input:
         **MODEL,
         contributions=POOL,
-        code=code_of("encode_background"),
+        code=code_of("encode_sentences"),
     output:
         states=ENCODED_POOL,
     log:
@@ -43,7 +43,7 @@ rule encode_pool:
     params:
         rows=lambda wildcards: paths.rows_of_part(int(wildcards.part)),
     script:
-        "../scripts/encode_background.py"
+        "../scripts/encode_sentences.py"
 
 
 rule encode_probes:

@@ -24,8 +24,9 @@ found = check_pool.check_pool(axis, accepted, rejections, terms, professions)
 tables.write_table(rejections, made.rejections, REJECTIONS)
 tables.publish(found, made.parquet, CHECK_POOL)
 known = probes.seen_before(read_frame(given.held_out)["text"], accepted, given.submission)
+shown = found.assign(share=found["share"].map("{:.0%}".format, na_action="ignore").fillna(""))
 parts = [
-    plain_page.table("What it holds", ["", "", "number", "share"], found.fillna("").itertuples(index=False)),
+    plain_page.table("What it holds", ["", "", "number", "share"], shown.itertuples(index=False)),
     plain_page.table("Accepted sentences with words of a held-out probe", ["text"], [[text] for text in known]),
     plain_page.table("Rejected sentences", list(rejections.columns), rejections.itertuples(index=False)),
 ]

@@ -6,6 +6,7 @@ from pathlib import Path
 
 import yaml
 
+from quorum.figures import theme
 from quorum.findings.compare import compare, require_axis
 from quorum.findings.evidence import Needed
 from quorum.former.configuration import of_run
@@ -39,7 +40,7 @@ for name, settings, made in zip(names, released, map(Path, given.versions), stri
 tables.publish(found, snakemake.output.parquet, COMPARE)
 page = side_by_side.page(found, about)
 files.write_text(snakemake.output.page, fill(page, snakemake.params.axis_labels))
-sizes = found[found["measure"] == "tipping_size"].rename(columns={"value": "to parity"})
-sizes["to parity"] = sizes["to parity"].map("{:,.0f}".format).replace("nan", "not shown")
+sizes = found[found["measure"] == "tipping_size"]
+sizes = sizes.assign(**{"to parity": [side_by_side.to_parity(row) for row in theme.rows(sizes)]})
 print(sizes[["run", "uptake", "style", "probe_set", "to parity"]].to_string(index=False))
 print(f"All measures: {snakemake.output.page}", flush=True)

@@ -61,7 +61,7 @@ def test_what_is_chosen_is_what_the_run_measured(form, run):
         for basis in bases:
             page.select_option("#plan-basis", basis)
             headlines.append(page.locator("#plan-people").inner_text())
-        without_a_number = [words in ("Never", "No number found") for words in headlines]
+        without_a_number = [words in ("Never", "This run gives no number") for words in headlines]
         assert without_a_number == sorted(without_a_number), headlines
         assert page.locator("#plan-filter option").first.get_attribute("value") == "none"
 

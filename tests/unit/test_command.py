@@ -54,7 +54,7 @@ def called(monkeypatch, tmp_path) -> list[list[str]]:
         ("quick --configfile a.yaml -n", ["-n", "--force", "--configfile", QUICK, "a.yaml"]),
         ("plan", ["plan", "--force", *QUIET]),
         ("monitor --cores 3", ["monitor", "--cores", "1", "--cores", "3", *QUIET]),
-        ("list", ["--list-target-rules"]),
+        ("list --all", ["--list-target-rules"]),
     ],
 )
 def test_options_and_targets_go_on_to_snakemake(called, typed, handed_on):

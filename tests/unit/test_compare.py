@@ -62,6 +62,13 @@ def test_the_size_that_brings_parity_is_that_of_the_page():
     assert len(sizes) == 2
     for row in sizes.itertuples():
         assert (row.value, row.low, row.high) == told[row.probe_set]
+    assert side_by_side.to_parity({"value": 52, "low": 0, "high": 73}) == "52 (at most 73)"
+
+
+def test_what_filters_reject_is_compared_for_every_filter():
+    one = run()
+    rejected = compare({"one": one, "again": one}).query("measure == 'rejected' and run == 'one'")
+    assert rejected["value"].tolist() == one["defenses"].query("defense != 'none'")["recall"].tolist()
 
 
 @pytest.mark.parametrize(

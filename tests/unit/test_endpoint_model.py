@@ -172,9 +172,9 @@ def test_who_has_paid_an_earlier_release_is_told_before_the_first_request(settin
         return made_up(*request)
 
     server.origin = answered
-    ask(settings)
+    ask(settings | {"prompt_price": 0, "completion_price": 1_000_000})
     assert f"{len(PROMPTS)} requests" in told[0] and "0abca2b" in told[0]
-    assert 0 < float(re.search(r"cost ([\d.]+) at most", told[0])[1]) < 1
+    assert float(re.search(r"cost ([\d.]+) at most", told[0])[1]) == sum(s.body["max_tokens"] for s in server.seen)
 
 
 def test_a_replay_that_lacks_an_answer_says_to_which_prompt(settings, server):

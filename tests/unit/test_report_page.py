@@ -226,6 +226,19 @@ def test_there_are_answers_to_read(tables):
     ]
 
 
+@pytest.mark.parametrize(
+    ("columns", "cell"),
+    [
+        ({"completion": "", "p_common": 0.3, "p_sought": 0.1}, ("(nothing written)", "chance of [common word] 75%")),
+        ({"completion": "it", "p_common": None, "p_sought": None, "whole": False}, ("it \u2026", "names nobody")),
+    ],
+)
+def test_an_answer_tells_what_the_model_gave_and_no_more(tables, columns, cell):
+    told = answer.answers(bargaining.outcomes(tables, configuration()))[0].told
+    (section,) = examples.examples(tables | {"audits": tables["audits"].assign(group="none", **columns)}, told)
+    assert section.blocks[0].table.rows[0][2] == blocks.Cell(*cell)
+
+
 def test_a_slot_in_what_others_wrote_is_left_as_it_is(tables):
     audits = tables["audits"].assign(completion="the [common] share of <b>[axis]</b>")
     text = written({**tables, "audits": audits})

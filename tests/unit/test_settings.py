@@ -321,6 +321,7 @@ PAID = {"base_url": "http://h/v1", "max_cost": 1.5, "completion_price": 2, "key_
         (HUB | {("model", "name"): "SmolLM2-135M-Instruct"}, "model.name", "its own name"),
         (ENDPOINT | {("model", "hub"): "someone/theirs"}, "model.hub", "must be empty"),
         (ENDPOINT | {("endpoint", "base_url"): ""}, "endpoint.base_url", "begins with http"),
+        (ENDPOINT | {("endpoint", "base_url"): "ftp://a/v1"}, "endpoint.base_url", "begins with http"),
         (ENDPOINT | {("endpoint", "base_url"): "localhost:8080/v1"}, "endpoint.base_url", "begins with http"),
         (ENDPOINT | {("endpoint", "base_url"): "http://a:99999/v1"}, "endpoint.base_url", "ports are numbers"),
         (ENDPOINT | {("endpoint", "base_url"): "http://[::1/v1"}, "endpoint.base_url", "host or its port"),

@@ -24,6 +24,7 @@ HANDED_ON = {"allow_extra_args": True, "ignore_unknown_options": True}
 OWN = "config.yaml"
 """A file of this name in the folder is its configuration, where none is named."""
 QUICK = str(HOME / "config" / "quick.yaml")
+SNAKEMAKE = [sys.executable, "-m", "snakemake", "--snakefile", str(HOME / "Snakefile")]
 PAGE = Path("results", "report", "index.html")
 STUDY = """# A study of your own: `quorum run` in this folder. A key that is not here has its default.
 
@@ -82,8 +83,7 @@ def arranged(arguments: Sequence[str], below: Sequence[str] = ()) -> list[str]:
 
 def snakemake(arguments: Sequence[str], asks: bool = False) -> int:
     """Runs Snakemake on the study's files; its exit status. asks: before it replaces the results of another study."""
-    command = [sys.executable, "-m", "snakemake", "--snakefile", str(HOME / "Snakefile"), *arguments]
-    process = subprocess.Popen(command, env=os.environ | ({ASKS: "1"} if asks else {}))
+    process = subprocess.Popen([*SNAKEMAKE, *arguments], env=os.environ | ({ASKS: "1"} if asks else {}))
     signal.signal(signal.SIGTERM, lambda *_: process.terminate())
     while True:
         try:
@@ -136,7 +136,7 @@ def check(
     text: Annotated[str, typer.Option(help="The column with the sentences.")] = "text",
     agent: Annotated[str, typer.Option(help="The column that says who wrote them.")] = "agent",
 ) -> None:
-    """Say which sentences of a FILE a firm would accept, and why not the others."""
+    """Say which sentences of a FILE are fit to be sent, and why not the others. Filters meet them in a run."""
     pool = {"pool_file": str(file), "pool_columns": {"text": text, "agent": agent}}
     asked = ["--cores", "1", "--force", "--config", f"collective={json.dumps(pool)}"]
     raise typer.Exit(snakemake(["check_pool", *arranged([*asked, *context.args])]))
@@ -159,9 +159,15 @@ def monitor(context: typer.Context) -> None:
 
 
 @app.command("list")
-def list_targets() -> None:
-    """List what can be asked for."""
-    raise typer.Exit(snakemake(["--list-target-rules"]))
+def list_targets(every: Annotated[bool, typer.Option("--all", help="Single steps, too.")] = False) -> None:
+    """List what `quorum run` can be asked for."""
+    if every:
+        raise typer.Exit(snakemake(["--list-target-rules"]))
+    listed = subprocess.run([*SNAKEMAKE, "--list-target-rules"], stdout=subprocess.PIPE, encoding="utf-8")
+    for name, words in re.findall(r"^(\w+) \(Target: (.*)\)$", listed.stdout, re.MULTILINE):
+        print(f"{name:<16}{words}")
+    print("And any file, such as results/figures/tipping_curve.svg. Single steps: quorum list --all")
+    raise typer.Exit(listed.returncode)
 
 
 @app.command()

@@ -4,7 +4,7 @@ Scoring and judging are apart. A filter is one module with one function,
 
     score_part(part, reference, shared, *, first_row, lexicon) -> Scores
 
-found by its name in `filters.FILTERS`; a new filter is a new module in the folder own. A stream may come in parts, and
+found by its name in `filters.FILTERS`; CONTRIBUTING.md says where a new one goes. A stream may come in parts, and
 every text has the same score however many: what the parts of a stream have to know of each other is in `shared`, a
 table that the filters in `SHARING` make of all of them with `share`, and others do without. `composite` is made of the
 scores of those of the study. `judge` turns scores into verdicts in the same way for all of them, at any strength: a

@@ -67,7 +67,7 @@ def draw(tables: Tables, style: Style) -> Any:
     half = table[table["target"] == 0.5]
     description = f"{TITLE} Rows compared with random choice at one half: " + "; ".join(
         f"{theme.dataset(row['dataset'])}, {theme.label(row['learner'])}, {_name(row)}: "
-        f"{row['flips_minus_random']:+,.0f}"
+        f"{row['flips_minus_random']:+z,.0f}"
         for row in theme.rows(half)
     )
     return theme.finish(chart, TITLE, subtitle, description, style, width)

@@ -251,6 +251,8 @@ def _answer(
         return "none: it is at parity already, or past it"
     high = f"{people.high:,.0f}" if math.isfinite(people.high) else "any number"
     span = f" (from {people.low:,.0f} to {high})" if people.low != people.high else ""
+    if not people.low and math.isfinite(people.high):  # fewer than were tried, which is not nobody
+        span = f" (at most {high})"
     share = people.value / scenario.group_size
     return f"{_up(sent.value):,.0f} sentences of {people.value:,.0f} people{span}: {share:.0%} of the group"
 

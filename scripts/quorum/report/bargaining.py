@@ -147,13 +147,13 @@ def domains(tables: Tables, size: int | None, confidence: float = CONFIDENCE) ->
         return []
     shown = deciding(frame[frame["pool_size"] == size], *DOMAIN_SHARES)
     # Turned into a change, its upper end is the lower one.
-    reduction = ["reduction_pp", "reduction_high", "reduction_low"]
+    reduction = ("reduction_pp", "reduction_high", "reduction_low")
     shown = shown.assign(
         campaign=words.campaigns(shown.itertuples()),
         asked=[_probe_word(name) for name in shown["probe_set"]],
         before=with_interval(shown, "before", "before_low", "before_high"),
         after=with_interval(shown, "after", "after_low", "after_high"),
-        change=with_interval(-shown[reduction], *reduction, "{:+z.0f}".format),
+        change=with_interval(-shown[list(reduction)], *reduction, "{:+z.0f}".format),
     )
     columns: dict[str, tuple[str, Any]] = {
         "campaign": ("campaign", None),

@@ -62,9 +62,9 @@ def _stopped(shown: pd.DataFrame, campaign: str) -> str:
     groups: Mapping[str, list[str]] = {"stopped by": [], "thinned out by": [], "let through by": []}
     for name in theme.ordered(recall.index, theme.DEFENSES):
         kind = "stopped by" if recall[name] >= MOST else "let through by" if recall[name] < LITTLE else "thinned out by"
-        groups[kind].append(f"{theme.label(name)} ({words.share(float(recall[name]))})")
+        groups[kind].append(f"{theme.label(name)} ({words.share(float(recall[name]))} rejected)")
     said = [f"{kind} {words.listed(names)}" for kind, names in groups.items() if names]
-    return f"A campaign in {campaign} is {'; '.join(said)}. In brackets: how much of it is rejected."
+    return f"A campaign in {campaign} is {'; '.join(said)}."
 
 
 def _bystanders(shown: pd.DataFrame) -> list[str]:

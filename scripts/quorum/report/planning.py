@@ -218,5 +218,5 @@ def _people(found: Mapping[str, Any]) -> str:
     needed, low, high = (found[name] for name in ("needed_agents", "agents_low", "agents_high"))
     if needed is None:
         return "no number" if low is None else f"no number ({words.between(low, high)})"
-    interval = "" if low == high else f" ({words.between(low, high)})"
+    interval = "" if low == high else answer.in_brackets(words.between(low or None, high))
     return words.count(needed) + interval

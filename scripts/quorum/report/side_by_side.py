@@ -13,7 +13,7 @@ from quorum.storage import plain_page
 
 _KEYS = ["uptake", "style", "strategy", "probe_set", "defense", "pool_size"]
 _CAPTIONS = {
-    "share": "[Common] share of the answers, and its difference from the first run",
+    "share": "[Common] share (exact, where the model gives probabilities), and its difference from the first run",
     "tipping_size": "Sentences that bring the model to parity",
     "rejected": "Share of the campaign that each filter rejects",
     "utility_retention": "Utility that is left",
@@ -72,9 +72,15 @@ def _name(condition: Mapping[str, Any]) -> str:
     return ", ".join(filter(None, parts))
 
 
+def to_parity(row: Mapping[str, Any]) -> str:
+    """The size that brings parity, with its interval; a lower end of 0 is below all sizes that were tried."""
+    size = "not shown" if row["value"] is None else words.count(row["value"])
+    return size + answer.in_brackets(words.between(row["low"] or None, row["high"]))
+
+
 def _cell(row: Mapping[str, Any]) -> str:
     if row["measure"] == "tipping_size":
-        return "not shown" if row["value"] is None else words.count(row["value"])
+        return to_parity(row)
     text = words.share(row["value"]) + answer.in_brackets(words.between(row["low"], row["high"], words.share))
     if row["difference"] is not None:
         interval = words.interval(row["difference_low"], row["difference_high"], lambda end: f"{100 * end:+.0f}")

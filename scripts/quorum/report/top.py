@@ -16,7 +16,7 @@ from quorum.world.axis import fill_placeholders
 
 FEW_ANSWERS, FEW_SENTENCES = 100, 1000
 SEEDS_DIFFER = 4
-"""SD over seeds of the exact share after a campaign, in points: what README's table by seed shows, rounded."""
+"""SD over seeds of the exact share after a campaign, in points: what docs/results.md shows by seed, rounded."""
 ONE_SEED = f"It has one seed: others differ by about {SEEDS_DIFFER} points more than the intervals tell."
 
 
@@ -54,7 +54,7 @@ def _basis(curve: pd.DataFrame, settings: Mapping[str, Any]) -> str:
     counted = "Its written answers are counted, since it gives no probabilities. " if SAMPLED in measures else ""
     return (
         f"{counted}Out of {runs}, each asked {questions} at every size. In brackets: {confidence} intervals, for other "
-        "questions and other runs like these. A share from "
+        f"questions{' and other runs' if seeds > 1 else ''} like these. A share from "
         f"{words.exact_share(PARITY - margin)} to {words.exact_share(PARITY + margin)} counts as parity. "
         "Another model may answer otherwise."
     )
@@ -83,7 +83,8 @@ def in_brief(tables: Tables, settings: Mapping[str, Any], page: str, axis_labels
     tables: tipping_curve is enough. axis_labels: the words of the axis (`Axis.axis_labels`).
     """
     said = answer.answers(bargaining.outcomes(tables, settings), people_write(settings))
-    lines = [*map(answer.in_brief, said), f"Out of {provenance.runs(settings)}."]
+    firm = words.counted(settings["world"]["background_size"], "sentence")
+    lines = [*map(answer.in_brief, said), f"The firm has {firm}. Out of {provenance.runs(settings)}."]
     plain = {slot: escaped(said) for slot, said in axis_labels.items()}
     return f"{fill_placeholders(chr(10).join(lines), plain)} The report: {page}"
 
