@@ -5,6 +5,11 @@
 #     snakemake --workflow-profile generic
 # It takes the place of profiles/default. What the command line gives takes the place of a whole key, not of one entry.
 
+# Lets this file look at the folder that it is used in.
+__use_yte__: true
+__definitions__:
+  - import os
+
 # Jobs are submitted by the command of the next key, by the package snakemake-executor-plugin-cluster-generic.
 executor: cluster-generic
 
@@ -33,7 +38,8 @@ retries: 2
 rerun-incomplete: true
 
 # A run holds a lock of its own (onstart in rules/running.smk), which ends with it. Snakemake's stays after a kill -9.
-nolock: true
+# Of a module Snakemake runs no onstart: where snakedeploy has copied this file, its own lock has to stay.
+nolock: ?not os.path.exists("workflow/Snakefile")
 
 # What does not need a failed job goes on.
 keep-going: true

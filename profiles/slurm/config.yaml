@@ -28,7 +28,8 @@ retries: 2
 rerun-incomplete: true
 
 # A run holds a lock of its own (onstart in rules/running.smk), which ends with it. Snakemake's stays after a kill -9.
-nolock: true
+# Of a module Snakemake runs no onstart: where snakedeploy has copied this file, its own lock has to stay.
+nolock: ?not os.path.exists("workflow/Snakefile")
 
 # What does not need a failed job goes on.
 keep-going: true
