@@ -21,6 +21,7 @@ rule gather_sentences:
         "results/logs/gather_sentences.log",
     benchmark:
         "results/benchmarks/gather_sentences/table.tsv"
+    priority: 2
     params:
         axis=AXIS.counting,
     script:
@@ -78,6 +79,7 @@ rule write_background:
         "results/logs/write_background/overlap{overlap}_seed{seed}.log",
     benchmark:
         "results/benchmarks/write_background/overlap{overlap}_seed{seed}.tsv"
+    priority: 2
     params:
         axis=AXIS.counting,
         purpose="background",

@@ -20,6 +20,8 @@ rule encode_background:
         "results/logs/encode_background/last{layers}_overlap{overlap}_seed{seed}.log",
     benchmark:
         "results/benchmarks/encode_background/last{layers}_overlap{overlap}_seed{seed}.tsv"
+    # The longest chain of jobs goes first, up to the trainings: else one core waits while the other ends it.
+    priority: 2
     resources:
         **on_model(),
     script:
@@ -114,6 +116,7 @@ rule fine_tune:
         "results/logs/fine_tune/last{layers}_overlap{overlap}_{style}_{strategy}_n{size}_{defense}_seed{seed}.log",
     benchmark:
         "results/benchmarks/fine_tune/last{layers}_overlap{overlap}_{style}_{strategy}_n{size}_{defense}_seed{seed}.tsv"
+    priority: 1
     resources:
         **on_model(20),
     params:

@@ -33,7 +33,7 @@ show-failed-logs: true
 # The files and commands of hundreds of jobs would bury the progress; -p shows them.
 printshellcmds: false
 
-# Jobs are alike, so the best order saves nothing, and greedy decides at once; the default solves a linear program for
+# The rules say which jobs go first, and greedy decides at once; the default solves a linear program for
 # each choice.
 scheduler: greedy
 
