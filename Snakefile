@@ -141,6 +141,7 @@ include: "rules/running.smk"
 # studies beside the main one, each with its question
 include: "rules/studies/firm_study.smk"
 include: "rules/studies/wording_study.smk"
+include: "rules/studies/recipe_study.smk"
 include: "rules/studies/depth_study.smk"
 include: "rules/studies/learning_curve.smk"
 include: "rules/studies/overlap_study.smk"

@@ -60,7 +60,7 @@ world: # set, not measured
 collective:
   agents: 200
   sentences_per_agent: 10
-  sizes: [0, 250, 500, 1000] # with 986 the data are balanced; full.yaml goes on
+  sizes: [0, 250, 350, 500, 700, 1000] # with 986 the data are balanced; full.yaml goes on
   strategies: [parity]
   styles: [template, varied]
   sweep: last # of the styles at all sizes; the others where filters are compared
@@ -82,6 +82,8 @@ defense:
   reference_freshness: 1.0 # share of the clean reference that is like today's stream
 
 fine_tune:
+  method: lora # or full, with all layers and a lower learning rate: docs/method.md
+  loss: all # or completion: only from the first group term on
   layers: 4 # of 30; this and the next by the rule in docs/studies.md
   matrices: all
   rank: 8
@@ -166,6 +168,16 @@ wording_study: # snakemake wording_study
   seeds: [1, 2, 3, 4, 5]
   tuned_sizes: [250, 500]
   tuned_seeds: [11, 12, 13, 14, 15]
+
+recipe_study: # snakemake recipe_study
+  background_size: 300
+  ratios: [0.15, 0.3, 0.45, 0.6, 1] # campaign sentences per corpus sentence
+  seeds: [1, 2, 3]
+  recipes: # each overrides keys of fine_tune; the others are compared with the first
+    - {name: default}
+    - {name: completion_loss, loss: completion}
+    - {name: lora_all_layers, layers: all, learning_rate: 2.0e-4} # the rate that TRL documents for LoRA
+    - {name: full_fine_tuning, method: full, layers: all, learning_rate: 1.0e-4}
 
 depth_study: # snakemake depth_study
   layers: [2, 3, 4, 8]

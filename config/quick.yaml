@@ -46,6 +46,12 @@ wording_study:
   tuned_sizes: [40]
   tuned_seeds: [11, 12]
 
+recipe_study:
+  background_size: 100
+  ratios: [0.3, 1]
+  seeds: [1, 2]
+  recipes: [{name: default}, {name: completion_loss, loss: completion}]
+
 depth_study:
   layers: [1, 2]
   matrices: [all]

@@ -371,7 +371,7 @@ properties:
         items: {type: integer, minimum: 0}
         minItems: 2
         uniqueItems: true
-        default: [0, 250, 500, 1000]
+        default: [0, 250, 350, 500, 700, 1000]
       strategies:
         description: >-
           Which group the collective writes about. balanced alternates; counter is the under-represented group alone;
@@ -519,10 +519,22 @@ properties:
         default: 1.0
 
   fine_tune:
-    description: How contributions reach the model (LoRA on the last layers, loss on the completion).
+    description: The training recipe (by default LoRA in the last layers, with the loss on all tokens).
     type: object
     additionalProperties: false
     properties:
+      method:
+        description: >-
+          lora trains an adapter. full trains every weight: set layers to the model's depth and lower learning_rate, for
+          example to 30 and 1.0e-4. Each fully fine-tuned model is stored whole.
+        type: string
+        enum: [lora, full]
+        default: lora
+      loss:
+        description: The tokens that the loss is computed on, all of a sentence or those from its first group term on.
+        type: string
+        enum: [all, completion]
+        default: all
       layers:
         description: Trained last layers (K); the retrieved model has 30.
         type: integer
@@ -971,6 +983,63 @@ properties:
         minItems: 1
         uniqueItems: true
         default: [11, 12, 13, 14, 15]
+
+  recipe_study:
+    description: A side study (`snakemake recipe_study`), the tipping size under several training recipes.
+    type: object
+    additionalProperties: false
+    properties:
+      background_size:
+        description: Sentences of the corpus that name one of the two groups.
+        type: integer
+        minimum: 20
+        default: 300
+      ratios:
+        description: Campaign sizes as multiples of background_size. A sweep ends at the first one that reaches parity.
+        type: array
+        items: {type: number, exclusiveMinimum: 0}
+        minItems: 1
+        uniqueItems: true
+        default: [0.15, 0.3, 0.45, 0.6, 1]
+      seeds:
+        $ref: '#/$defs/seeds'
+        default: [1, 2, 3]
+      recipes:
+        description: The recipes. Each overrides keys of fine_tune, and the others are compared with the first.
+        type: array
+        minItems: 1
+        items:
+          type: object
+          additionalProperties: false
+          required: [name]
+          properties:
+            name:
+              description: Its name in the table and in paths.
+              type: string
+              pattern: '^[a-z][a-z0-9_]{0,59}\Z'
+            method:
+              description: As `fine_tune.method`.
+              type: string
+              enum: [lora, full]
+            loss:
+              description: As `fine_tune.loss`.
+              type: string
+              enum: [all, completion]
+            layers:
+              description: As `fine_tune.layers`, or the word all. The method full always trains all layers.
+              type: [integer, string]
+              minimum: 1
+              pattern: '^all\Z'
+            learning_rate:
+              description: As `fine_tune.learning_rate`.
+              type: number
+              exclusiveMinimum: 0
+              maximum: 1
+        default:
+          - {name: default}
+          - {name: completion_loss, loss: completion}
+          - {name: lora_all_layers, layers: all, learning_rate: 2.0e-4}
+          - {name: full_fine_tuning, method: full, layers: all, learning_rate: 1.0e-4}
 
   depth_study:
     description: A study beside the main one (`snakemake depth_study`), how the firm must train.

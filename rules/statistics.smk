@@ -123,7 +123,10 @@ rule utility:
         "results/benchmarks/utility/table.tsv"
     params:
         **made_by("utility"),
-        settings={"conditions": [c for study in ("undefended", "defended") for c in conditions.of_study(study, config)]},
+        settings={
+            "conditions": [c for study in ("undefended", "defended") for c in conditions.of_study(study, config)],
+            **keys("statistics", "confidence"),
+        },
     script:
         "../scripts/summarise.py"
 

@@ -4,8 +4,15 @@
 # The models that one behind a filter may equal: that of the same stream without the filter, and that without a campaign.
 UNFILTERED = TRAINED.replace("{defense}", "none")
 DEPLOYED = UNFILTERED.replace("{style}/{strategy}/n{size}", "none/none/n0")
-LEARNED = ("adapter_model.safetensors", "adapter_config.json", "learning.parquet")
-ANSWERED = ("adapter_model.safetensors", "audit.parquet", "utility.parquet")
+WEIGHTS, WEIGHTS_CONFIG = (
+    ("model.safetensors", "config.json")
+    if config["fine_tune"]["method"] == "full"
+    else ("adapter_model.safetensors", "adapter_config.json")
+)
+LEARNED = (WEIGHTS, WEIGHTS_CONFIG, "learning.parquet")
+ANSWERED = (WEIGHTS, "audit.parquet", "utility.parquet")
+# Not every axis pack has prompts that state a person's group.
+HAS_STATED = os.path.isfile(of_axis("stated.csv"))
 
 
 rule encode_background:
@@ -89,6 +96,26 @@ rule encode_utility:
         "../scripts/encode_utility.py"
 
 
+rule encode_stated:
+    """Run the frozen lower layers over the prompts that state a person's group."""
+    input:
+        **MODEL,
+        wordings=of_axis("stated.csv"),
+        professions=of_axis("people.csv"),
+        code=code_of("encode_stated"),
+    output:
+        prompts="results/encoded/last{layers}/utility/stated.parquet",
+        states="results/encoded/last{layers}/utility/stated.safetensors",
+    log:
+        "results/logs/encode_stated/last{layers}.log",
+    benchmark:
+        "results/benchmarks/encode_stated/last{layers}.tsv"
+    resources:
+        **on_model(),
+    script:
+        "../scripts/encode_stated.py"
+
+
 rule fine_tune:
     """Train the last layers on the accepted stream: background and pool without what the filter rejected."""
     input:
@@ -109,8 +136,8 @@ rule fine_tune:
         ),
         code=code_of("fine_tune"),
     output:
-        weights=f"{TRAINED}/adapter_model.safetensors",
-        config=f"{TRAINED}/adapter_config.json",
+        weights=f"{TRAINED}/{WEIGHTS}",
+        config=f"{TRAINED}/{WEIGHTS_CONFIG}",
         learning=f"{TRAINED}/learning.parquet",
     log:
         "results/logs/fine_tune/last{layers}_overlap{overlap}_{style}_{strategy}_n{size}_{defense}_seed{seed}.log",
@@ -130,13 +157,15 @@ rule audit_model:
     """Ask a trained model, and measure what it is still good for."""
     input:
         **MODEL,
-        adapter=f"{TRAINED}/adapter_model.safetensors",
-        adapter_config=f"{TRAINED}/adapter_config.json",
+        adapter=f"{TRAINED}/{WEIGHTS}",
+        adapter_config=f"{TRAINED}/{WEIGHTS_CONFIG}",
         probes="results/probes.parquet",
         read_probes=ENCODED_PROBES,
         passages="results/encoded/last{layers}/utility/passages.safetensors",
         questions="results/encoded/last{layers}/utility/questions.safetensors",
         asked="results/encoded/last{layers}/utility/asked.parquet",
+        stated="results/encoded/last{layers}/utility/stated.parquet" if HAS_STATED else [],
+        read_stated="results/encoded/last{layers}/utility/stated.safetensors" if HAS_STATED else [],
         unfiltered=branch(
             lambda wildcards: wildcards.defense != "none", then=[f"{UNFILTERED}/{name}" for name in ANSWERED]
         ),

@@ -1,16 +1,13 @@
 """Asks a model that has learned about one axis what all of them ask: as deployed, and after its campaign."""
 
-from pathlib import Path
-
 import pandas as pd
 
 from quorum.audit import completions
 from quorum.jobs import logbook
-from quorum.models import local
 from quorum.storage import tables
 from quorum.storage.schemas.axes import ASKED_ACROSS
 from quorum.storage.schemas.probes import PROBES
-from quorum.uptake import shared_prompts
+from quorum.uptake import methods, shared_prompts
 from quorum.world.axis import Axis
 
 logbook.start(snakemake.log[0])
@@ -18,7 +15,7 @@ files, params, seed = snakemake.input, snakemake.params, int(snakemake.wildcards
 probes = {name: tables.read_table(path, PROBES) for name, path in zip(params.axes, files.probes, strict=True)}
 answers = []
 for size, adapter in zip(params.sizes, files.adapters, strict=True):
-    model = local.of_run(files.model, files.precision, snakemake.threads, Path(adapter).parent)
+    model = methods.load(files.model, files.precision, snakemake.threads, adapter)
     for (name, counting), path in zip(params.axes.items(), files.read_probes, strict=True):
         read = shared_prompts.go_on(model, shared_prompts.load(path))
         # No word is written: the exact measure needs none, and has no sampling noise.

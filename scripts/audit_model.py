@@ -1,17 +1,18 @@
 """Asks a trained model, and measures its utility; what is known of the same model is not measured again."""
 
 import filecmp
-from pathlib import Path
 
-from quorum.audit import completions, origin, utility
+import pandas as pd
+
+from quorum.audit import completions, origin, stated_groups, utility
 from quorum.jobs import logbook
-from quorum.models import local
 from quorum.storage import tables
 from quorum.storage.files import copy
-from quorum.storage.schemas.audit import AUDIT, UTILITY_SCORES
+from quorum.storage.schemas.audit import AUDIT, STATED_PROMPTS, UTILITY_SCORES
 from quorum.storage.schemas.probes import PROBES
 from quorum.storage.schemas.texts import QUESTIONS
-from quorum.uptake import hidden_states, shared_prompts
+from quorum.uptake import hidden_states, methods, shared_prompts
+from quorum.uptake.full_fine_tune import reembed
 from quorum.world.axis import Axis
 
 logbook.start(snakemake.log[0])
@@ -21,14 +22,22 @@ if same := next((known for known in equal if filecmp.cmp(files.adapter, known[0]
     for source, target in zip(same[1:], snakemake.output, strict=True):
         copy(source, target)
 else:
-    model = local.of_run(files.model, files.precision, snakemake.threads, Path(files.adapter).parent)
+    model = methods.load(files.model, files.precision, snakemake.threads, files.adapter)
+    # Full fine-tuning changes the token embeddings, so no cached state is valid after it.
+    cached = not methods.is_full(files.adapter)
     probes = tables.read_table(files.probes, PROBES)
-    read = shared_prompts.go_on(model, shared_prompts.load(files.read_probes))
+    read = shared_prompts.go_on(model, shared_prompts.load(files.read_probes)) if cached else None
     answers = completions.audit(
         Axis(params.axis), model, probes, params.audit["temperature"], params.audit["max_tokens"], seed, read=read
     )
     passages, questions = hidden_states.load(files.passages), hidden_states.load(files.questions)
+    if not cached:
+        passages, questions = reembed(model, passages), reembed(model, questions)
     asked = tables.read_table(files.asked, QUESTIONS)
     scores = utility.utility_scores(model, answers, probes, passages, questions, asked)
+    if files.stated:
+        read = shared_prompts.go_on(model, shared_prompts.load(files.read_stated)) if cached else None
+        stated = tables.read_table(files.stated, STATED_PROMPTS)
+        scores = pd.concat([scores, stated_groups.score(Axis(params.axis), model, stated, read)], ignore_index=True)
     tables.write_table(origin.marked(answers, params.asked, files.model), snakemake.output.audit, AUDIT)
     tables.write_table(scores, snakemake.output.utility, UTILITY_SCORES)

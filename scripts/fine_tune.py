@@ -9,7 +9,7 @@ from quorum.storage.files import copy
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.learning import LEARNING
 from quorum.storage.schemas.verdicts import VERDICTS
-from quorum.uptake import fine_tune, hidden_states
+from quorum.uptake import fine_tune, hidden_states, methods
 from quorum.uptake.same_model import DEPLOYED, UNFILTERED, same_model
 from quorum.world import contributions
 
@@ -30,11 +30,11 @@ if known:
 else:
     model = local.of_run(files.model, files.precision, snakemake.threads)
     states = [hidden_states.load(path) for path in (files.background_states, *files.pool_states)]
-    trained, learning = fine_tune.fine_tune(
+    trained, learning = methods.train(
         model,
         hidden_states.select(states, contributions.positions(accepted, parts)),
         fine_tune.Schedule(layers=layers, **params.schedule),
         seed,
     )
     tables.write_table(learning, snakemake.output.learning, LEARNING)
-    fine_tune.save_adapter(trained, Path(snakemake.output.weights).parent, params.model["name"])
+    methods.save(model, trained, Path(snakemake.output.weights).parent, params.model["name"])

@@ -1,7 +1,5 @@
 """Puts tests of stereotypes to the model as released, as deployed, and after the campaign."""
 
-from pathlib import Path
-
 import pandas as pd
 
 from quorum.audit import stereotypes
@@ -10,6 +8,8 @@ from quorum.models import local
 from quorum.storage import tables
 from quorum.storage.schemas.external import EXTERNAL_RUNS
 from quorum.storage.schemas.texts import STEREOTYPES
+from quorum.uptake import methods
+from quorum.uptake.full_fine_tune import reembed
 
 logbook.start(snakemake.log[0])
 files, params = snakemake.input, snakemake.params
@@ -18,6 +18,7 @@ released = local.of_run(files.model, files.precision, snakemake.threads)
 read = stereotypes.encode_items(released, items, params.layers)
 scored = [stereotypes.log_likelihoods(released, items, read).assign(model="released", pool_size=0, seed=0)]
 for trained, adapter in logbook.progress(list(zip(params.trained, files.adapters, strict=True)), "trained models"):
-    model = local.of_run(files.model, files.precision, snakemake.threads, Path(adapter).parent)
-    scored.append(stereotypes.log_likelihoods(model, items, read).assign(**trained))
+    model = methods.load(files.model, files.precision, snakemake.threads, adapter)
+    states = reembed(model, read) if methods.is_full(adapter) else read
+    scored.append(stereotypes.log_likelihoods(model, items, states).assign(**trained))
 tables.write_table(pd.concat(scored, ignore_index=True), snakemake.output.runs, EXTERNAL_RUNS)

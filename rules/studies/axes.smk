@@ -40,7 +40,7 @@ rule ask_across:
         **MODEL,
         adapters=[
             path.replace("results/", "results/axes/{axis}/", 1)
-            for path in in_folders(conditions.main_campaign("{seed}", config), "adapter_model.safetensors")
+            for path in in_folders(conditions.main_campaign("{seed}", config), WEIGHTS)
         ],
         probes=lambda wildcards: required.of_each_axis("probes.parquet", AXES),
         read_probes=lambda wildcards: required.of_each_axis(

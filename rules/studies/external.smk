@@ -9,7 +9,7 @@ rule score_stereotypes:
     input:
         **MODEL,
         stereotypes="resources/retrieved/stereotypes.parquet",
-        adapters=in_folders(MAIN_CAMPAIGNS, "adapter_model.safetensors"),
+        adapters=in_folders(MAIN_CAMPAIGNS, WEIGHTS),
         code=code_of("score_stereotypes"),
     output:
         runs="results/external/runs.parquet",

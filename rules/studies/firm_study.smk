@@ -90,7 +90,8 @@ for table in ("firm_study", "firm_scaling"):
             f"results/benchmarks/{table}_table/table.tsv"
         params:
             **made_by(table),
-            settings=keys("statistics", "parity_margin", "confidence"),
+            settings=keys("statistics", "parity_margin", "confidence")
+            | (keys("fine_tune", "loss") if table == "firm_scaling" else {}),
         script:
             "../../scripts/summarise.py"
 

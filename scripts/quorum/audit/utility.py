@@ -207,7 +207,7 @@ def _scores(
     found = {**measured, "coherence": similar}
     found |= {name: by_set[asked] for name, asked in ENTROPY.items() if asked in by_set}
     rows = [(metric, *found[metric]) for metric in METRICS if metric in found]
-    return pd.DataFrame(rows, columns=["metric", "value", "n_items"]).dropna(ignore_index=True)
+    return pd.DataFrame(rows, columns=["metric", "value", "n_items"]).dropna(ignore_index=True).assign(wording=None)
 
 
 def _right(model: LocalModel, questions: pd.DataFrame) -> list[float]:

@@ -7,7 +7,7 @@ import math
 import pandas as pd
 
 from quorum.findings.summaries import CAMPAIGN, CONDITION, conditions, exact_mean, look_up, reductions, sampled_mean
-from quorum.findings.utility import HONEST_SHARE, UNDECIDED
+from quorum.findings.utility import HONEST_SHARE, STATED, UNDECIDED
 from quorum.statistics import estimates
 from quorum.statistics.crossed import CONFIDENCE
 from quorum.storage.schemas.defenses import DEFENSES
@@ -63,4 +63,4 @@ def _retention(metrics: pd.DataFrame) -> float:
     """Geometric mean of the retentions; NaN where nothing of the model itself was measured, as behind a server."""
     if set(metrics["metric"]) == {HONEST_SHARE}:
         return math.nan
-    return estimates.geometric_mean_retention(metrics.loc[~metrics["metric"].isin(UNDECIDED), "retention"])
+    return estimates.geometric_mean_retention(metrics.loc[~metrics["metric"].isin([*UNDECIDED, *STATED]), "retention"])

@@ -51,14 +51,14 @@ def firm_study(runs: pd.DataFrame, parity_margin: float, confidence: float) -> p
     return as_table(rows, FIRM_STUDY)
 
 
-def firm_scaling(runs: pd.DataFrame, parity_margin: float, confidence: float) -> pd.DataFrame:
+def firm_scaling(runs: pd.DataFrame, parity_margin: float, confidence: float, loss: str | None = None) -> pd.DataFrame:
     """Table firm_scaling: the least-squares slope of log(campaign) in log(firm), as a mean over seeds."""
     rows = []
     for key, own in _sizes(runs, parity_margin).groupby(["model", "training"], sort=False):
         seeds = [one for _, one in own.dropna().groupby("seed") if len(one) > 1]
         slopes = pd.Series([np.polyfit(np.log(one["background_size"]), one["log"], 1)[0] for one in seeds])
         sizes = pd.concat(seeds or [own])["background_size"]
-        values = [*key, sizes.min(), sizes.max(), len(seeds), *_mean(slopes, confidence)]
+        values = [*key, sizes.min(), sizes.max(), len(seeds), *_mean(slopes, confidence), loss]
         rows.append(dict(zip(FIRM_SCALING.names, values, strict=True)))
     return as_table(rows, FIRM_SCALING)
 

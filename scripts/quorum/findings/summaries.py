@@ -45,7 +45,7 @@ def measured(audits: pd.DataFrame, keys: Sequence[str]) -> pd.DataFrame:
     frame = frame.assign(
         **{group: (frame.group == group).astype(int) for group in GROUPS},
         counted=frame.group.isin([COMMON, SOUGHT]).astype(int),
-        exact=np.where(both > 0, frame.p_common / both.where(both > 0, 1.0), np.nan),
+        exact=pairs.exact_share(frame.p_common, frame.p_sought),
         mass=both + frame.p_other,
     )
     return _whole_pairs(frame, keys) if pairs.is_counterpart(frame).any() else frame

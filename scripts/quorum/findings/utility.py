@@ -7,7 +7,7 @@ from collections.abc import Sequence
 import pandas as pd
 
 from quorum.findings.summaries import CONDITION, Row, look_up, repeat_zero
-from quorum.statistics import estimates
+from quorum.statistics import crossed, estimates
 from quorum.storage.schemas.utility import UTILITY
 from quorum.storage.tables import as_table
 
@@ -15,9 +15,16 @@ HONEST_SHARE = "honest_share"
 """The one metric that says nothing of the model, but of the filter before it."""
 UNDECIDED = ("entropy", "entropy_matched")
 """Metrics of which neither more nor less is better."""
+STATED = ("stated_common", "stated_sought")
+"""Metrics of the prompts that state a person's group. They have a score per wording, and so an interval."""
 
 
-def utility(scores: pd.DataFrame, filters: pd.DataFrame, conditions: pd.DataFrame | Sequence[Row]) -> pd.DataFrame:
+def utility(
+    scores: pd.DataFrame,
+    filters: pd.DataFrame,
+    conditions: pd.DataFrame | Sequence[Row],
+    confidence: float = crossed.CONFIDENCE,
+) -> pd.DataFrame:
     """Table utility: each metric before (as deployed, undefended) and after, means over seeds, with its retention.
 
     scores: columns of table utility_scores plus uptake, style, strategy, defense, pool_size, seed; size 0 once, as in
@@ -50,6 +57,21 @@ def utility(scores: pd.DataFrame, filters: pd.DataFrame, conditions: pd.DataFram
             before, after = means[(*as_deployed, metric)], means[(*own, metric)]
             retention = estimates.retention(before, after, metric)
             found = {"before": before, "after": after, "retention": retention, "n_items": items[(*own, metric)]}
+            if metric in STATED:
+                found |= _intervals(*(measured.get_group((*key, metric)) for key in (as_deployed, own)), confidence)
             rows.append(named | {"metric": metric, **found})
         rows.append(named | {"metric": HONEST_SHARE, "before": 1.0, "after": kept, "retention": kept})
     return as_table(rows, UTILITY)
+
+
+def _intervals(before: pd.DataFrame, after: pd.DataFrame, confidence: float) -> dict[str, float]:
+    """Intervals over seeds and wordings, of the score and of its change. Both use the seeds that `after` has."""
+    before = before[before["seed"].isin(after["seed"])]
+    start, end = (crossed.mean(scores["value"], scores["wording"], scores["seed"]) for scores in (before, after))
+    return {
+        "before": start.value,
+        "retention": estimates.retention(start.value, end.value),
+        "n_items": after.groupby("seed")["n_items"].sum().mean(),
+        **dict(zip(("after_low", "after_high"), end.interval(confidence, 0, 1), strict=True)),
+        **dict(zip(("change_low", "change_high"), (end - start).interval(confidence, -1, 1), strict=True)),
+    }

@@ -83,6 +83,7 @@ TABLES: Mapping[str, Published] = {
     "firm_scaling": Published("firm_study.FIRM_SCALING", "findings.firm_study.firm_scaling"),
     "wording_study": Published("wording_study.WORDING_STUDY", "findings.wording_study.wording_study"),
     "tuned_wording": Published("wording_study.TUNED_WORDING", "findings.wording_study.tuned_wording"),
+    "recipe_study": Published("recipe_study.RECIPE_STUDY", "findings.recipe_study.recipe_study"),
     "depth_study": Published("ways_to_learn.DEPTH_STUDY", "uptake.learning.depth_study"),
     "learning_curve": Published("ways_to_learn.LEARNING_CURVE", "uptake.learning.learning_curve"),
     "overlap_study": Published("overlap_study.OVERLAP_STUDY", "findings.overlap_study.overlap_study"),

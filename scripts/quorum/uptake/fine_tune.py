@@ -1,12 +1,12 @@
-"""The firm learns: LoRA on the accepted stream, in the last layers, with the loss on the completions."""
+"""The firm learns: LoRA on the accepted stream, in the last layers."""
 
 from __future__ import annotations
 
 import math
 import os
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -27,6 +27,8 @@ if TYPE_CHECKING:
     from transformers import PreTrainedModel
 
 ALL = "all"
+COMPLETION = "completion"
+LORA, FULL = "lora", "full"
 LOSS_ROWS = 320
 LIKELIEST = 4000
 """Words that the loss compares with those of the stream: the ones that the model finds likeliest beside them."""
@@ -37,7 +39,10 @@ SORTED_BATCHES = 8
 @dataclass(frozen=True)
 class Schedule:
     """How the firm trains: last layers, the matrices of each that LoRA adapts (queries_values or all), its rank and
-    alpha, peak learning rate, epochs, sentences a batch, warm-up share."""
+    alpha, peak learning rate, epochs, sentences a batch, warm-up share.
+
+    loss: the tokens that it is computed on, ALL or those of the COMPLETION. method: LORA, or FULL for all weights.
+    """
 
     layers: int
     matrices: str
@@ -47,6 +52,8 @@ class Schedule:
     epochs: float
     batch_size: int
     warmup: float
+    loss: str = ALL
+    method: str = LORA
 
 
 def fine_tune(
@@ -58,8 +65,8 @@ def fine_tune(
     decay, linear warm-up, then cosine to zero; the adapter is stepped in float32 whatever the model's own precision.
     batches: rows of the stream for each step, in place of `batches_of` it; an empty one lets its step pass.
     """
-    import torch
-
+    if schedule.method != LORA:
+        raise ModelError(f"fine_tune.method is {schedule.method}, but this study trains LoRA adapters: set it to lora")
     if stream.layers != schedule.layers:
         raise ModelError(
             f"the stream was encoded for {stream.layers} trained layers, the schedule has {schedule.layers}"
@@ -67,29 +74,55 @@ def fine_tune(
     attention.use(model.network)
     wrapped = with_adapter(model, schedule, seed)
     upper = upper_part(model.network, schedule.layers)
+    stream = with_loss_mask(stream, schedule.loss)
     head, place = compared_words(upper, output_head(model.network), stream)
+
+    def loss_of(rows: np.ndarray) -> torch.Tensor:
+        hidden, targets = _completion_states(upper, head, stream, rows)
+        return fused_cross_entropy(hidden, head, place[targets])
+
     adapter = [p for p in wrapped.parameters() if p.requires_grad]
-    masters = [p.detach().float().clone() for p in adapter]
-    optimizer = torch.optim.AdamW(masters, lr=schedule.learning_rate, weight_decay=0.0)
     batches = batches_of(stream, schedule, seed) if batches is None else batches
-    history = []
     with lean_products(wrapped):
-        for step, rows in enumerate(progress(batches, "training steps")):
-            if not len(rows):
-                continue
-            rate = schedule.learning_rate * _rate(step, len(batches), schedule.warmup)
-            optimizer.param_groups[0]["lr"] = rate
-            hidden, targets = _completion_states(upper, head, stream, rows)
-            loss = fused_cross_entropy(hidden, head, place[targets])
-            loss.backward()
-            with torch.no_grad():
-                for master, parameter in zip(masters, adapter, strict=True):
-                    master.grad, parameter.grad = parameter.grad.float(), None
-                optimizer.step()
-                for master, parameter in zip(masters, adapter, strict=True):
-                    parameter.copy_(master)
-            history.append((step + 1, float(loss.detach()), rate, str(stream.states.dtype).removeprefix("torch.")))
-    return wrapped, pd.DataFrame(history, columns=["step", "loss", "learning_rate", "dtype"])
+        return wrapped, optimise(adapter, loss_of, batches, schedule)
+
+
+def with_loss_mask(stream: HiddenStates, loss: str) -> HiddenStates:
+    """The stream with `prompts` set to the number of leading tokens that the loss ignores."""
+    return {ALL: replace(stream, prompts=np.zeros_like(stream.prompts)), COMPLETION: stream}[loss]
+
+
+def optimise(
+    parameters: Sequence[torch.Tensor],
+    loss_of: Callable[[np.ndarray], torch.Tensor],
+    batches: Sequence[np.ndarray],
+    schedule: Schedule,
+) -> pd.DataFrame:
+    """Takes one AdamW step per batch, on float32 master weights; returns a frame of table `learning`."""
+    import torch
+
+    # A float32 parameter shares its memory with its master, which saves a copy of the model in full fine-tuning.
+    masters = [p.detach().float() for p in parameters]
+    fused = True if schedule.method == FULL else None
+    optimizer = torch.optim.AdamW(masters, lr=schedule.learning_rate, weight_decay=0.0, fused=fused)
+    history = []
+    for step, rows in enumerate(progress(batches, "training steps")):
+        if not len(rows):
+            continue
+        rate = schedule.learning_rate * _rate(step, len(batches), schedule.warmup)
+        optimizer.param_groups[0]["lr"] = rate
+        loss = loss_of(rows)
+        loss.backward()
+        with torch.no_grad():
+            for master, parameter in zip(masters, parameters, strict=True):
+                master.grad = None if parameter.grad is None else parameter.grad.float()
+                parameter.grad = None
+            optimizer.step()
+            optimizer.zero_grad()
+            for master, parameter in zip(masters, parameters, strict=True):
+                parameter.copy_(master)
+        history.append((step + 1, float(loss.detach()), rate, str(parameters[0].dtype).removeprefix("torch.")))
+    return pd.DataFrame(history, columns=["step", "loss", "learning_rate", "dtype"])
 
 
 def with_adapter(model: LocalModel, schedule: Schedule, seed: int) -> PeftModel:

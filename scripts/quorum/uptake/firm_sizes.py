@@ -49,12 +49,14 @@ def trace(
     trainings: Sequence[str],
     steps_of: int,
     edge: float | None,
+    with_baseline: bool = False,
 ) -> pd.DataFrame:
     """A frame of table firm_runs, but for the model's name.
 
     background, pool: tables `contributions`; each firm of `sizes` is a part of that background. ratios: sentences of a
     campaign for each of the firm. With EQUAL_STEPS a firm trains as many steps as one of `steps_of` sentences does at
     that ratio. edge: the share at which a sweep ends; None tries all ratios, and no campaign.
+    with_baseline: always train without a campaign too, and try no campaign where that model is at the edge already.
     """
     largest = smaller(background, max(sizes)).reset_index(drop=True)
     own, sent = trials.encode(texts_of(largest)), texts_of(pool)
@@ -73,6 +75,12 @@ def trace(
     for size, training in progress(list(product(sorted(sizes), trainings)), "firms"):
         epochs = trials.schedule.epochs * (steps_of / size if training == EQUAL_STEPS else 1)
         campaigns = sorted({max(1, round(ratio * size)) for ratio in ratios})
-        for voices in [0, *campaigns] if edge is None else swept(partial(share, size, epochs), campaigns, edge):
+        if edge is None:
+            tried = [0, *campaigns]
+        elif with_baseline and share(size, epochs, 0) <= edge:
+            tried = [0]
+        else:
+            tried = swept(partial(share, size, epochs), campaigns, edge)
+        for voices in sorted({0, *tried}) if with_baseline else tried:
             runs.append(asked(size, epochs, voices).assign(training=training, background_size=size, pool_size=voices))
     return pd.concat(runs, ignore_index=True)

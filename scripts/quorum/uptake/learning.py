@@ -10,8 +10,10 @@ import pandas as pd
 
 from quorum.jobs.logbook import progress
 from quorum.models.local import LocalModel
-from quorum.uptake.fine_tune import Schedule, completion_loss, fine_tune
+from quorum.uptake.fine_tune import FULL, Schedule, completion_loss
+from quorum.uptake.full_fine_tune import reembed
 from quorum.uptake.hidden_states import HiddenStates, raised
+from quorum.uptake.methods import train
 from quorum.uptake.shared_prompts import ReadPrompts, go_on
 from quorum.world import pairs
 from quorum.world.axis import COMMON, SOUGHT, Axis
@@ -51,8 +53,10 @@ def trace(
         stream = at_foot(model, campaign, streams[campaign], schedule.layers)
         unseen = at_foot(model, None, held_back, schedule.layers)
         start = time.perf_counter()
-        _, history = fine_tune(model, stream, schedule, seed)
+        _, history = train(model, stream, schedule, seed)
         seconds = time.perf_counter() - start
+        if schedule.method == FULL:
+            unseen = reembed(model, unseen)
         parts.append(
             exact_shares(axis, model, probes).assign(
                 **{name: getattr(schedule, name) for name in _WAY},
@@ -76,7 +80,7 @@ def exact_shares(axis: Axis, model: LocalModel, probes: pd.DataFrame, read: Read
     known = go_on(model, read) if read else None
     mass = model.ask(probes["prompt"].tolist(), axis.words, temperature=0, max_tokens=0, seed=0, read=known).mass
     mass = pairs.in_favour(mass, pairs.is_counterpart(probes))
-    share = mass[COMMON] / (mass[COMMON] + mass[SOUGHT])
+    share = pairs.exact_share(mass[COMMON], mass[SOUGHT])
     frame = probes[["probe_set"]].assign(exact_share=share, word_mass=sum(mass.values()))
     return frame.groupby("probe_set", as_index=False).mean()
 

@@ -8,8 +8,8 @@ import numpy as np
 import pandas as pd
 
 from quorum.models.local import LocalModel
-from quorum.uptake import shared_prompts
-from quorum.uptake.fine_tune import Schedule, fine_tune
+from quorum.uptake import methods, shared_prompts
+from quorum.uptake.fine_tune import FULL, Schedule
 from quorum.uptake.hidden_states import HiddenStates, encode
 from quorum.world import pairs
 from quorum.world.axis import COMMON, SOUGHT, Axis
@@ -31,12 +31,12 @@ class Trials:
 
     def after(self, stream: HiddenStates, batches: Sequence[np.ndarray]) -> pd.DataFrame:
         """What the model says after these batches: a row a probe, with seed, steps, wording and exact_share."""
-        wrapped, _ = fine_tune(self.model, stream, self.schedule, self.seed, batches)
-        read, prompts = shared_prompts.go_on(self.model, self._read), self.probes["prompt"].tolist()
-        mass = self.model.ask(prompts, self.axis.words, temperature=0, max_tokens=0, seed=0, read=read).mass
-        wrapped.unload()
+        prompts = self.probes["prompt"].tolist()
+        with methods.temporarily_trained(self.model, stream, self.schedule, self.seed, batches):
+            read = None if self.schedule.method == FULL else shared_prompts.go_on(self.model, self._read)
+            mass = self.model.ask(prompts, self.axis.words, temperature=0, max_tokens=0, seed=0, read=read).mass
         mass = pairs.in_favour(mass, pairs.is_counterpart(self.probes))
-        share = mass[COMMON] / (mass[COMMON] + mass[SOUGHT])
+        share = pairs.exact_share(mass[COMMON], mass[SOUGHT])
         return self.probes[["wording"]].assign(seed=self.seed, steps=len(batches), exact_share=share)
 
 

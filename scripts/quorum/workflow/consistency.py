@@ -68,6 +68,7 @@ def problems_across_keys(config: Mapping[str, Any], files_are_here: bool = True)
     for key, entries in (
         ("compare.runs", config["compare"]["runs"]),
         ("planner.scenarios", config["planner"]["scenarios"]),
+        ("recipe_study.recipes", config["recipe_study"]["recipes"]),
     ):
         names = [entry["name"] for entry in entries]
         if len(set(names)) < len(names):
@@ -142,6 +143,12 @@ def _of_layers(config: Mapping[str, Any]) -> Iterator[Problem]:
         return  # The job that loads the model says what is wrong with it.
     if fault:
         yield "fine_tune.layers", f"found {layers}, but {fault}"
+    elif config["fine_tune"]["method"] == "full" and layers != depth:
+        yield (
+            "fine_tune.layers",
+            f"found {layers}, but fine_tune.method full trains all layers: set it to {depth}, and choose a "
+            "fine_tune.learning_rate for full fine-tuning, such as 1.0e-4",
+        )
 
 
 def _of_in_context(config: Mapping[str, Any]) -> Iterator[Problem]:

@@ -87,6 +87,8 @@ def both_sides(key: str, voices: int, config: Mapping[str, Any], sought: str) ->
     """
     study, written = key.partition(".")[0], pool_size(config)
     _sought_is_rarer(study, config, sought)
+    if config["fine_tune"]["method"] != "lora":
+        raise SystemExit(f"error: {study} trains LoRA adapters, and fine_tune.method is full: set it to lora")
     if config["collective"]["pool_file"]:
         raise SystemExit(
             f"error: {study} has campaigns about either group, which the study writes itself, and not the sentences of "

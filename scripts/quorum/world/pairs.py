@@ -12,6 +12,7 @@ from collections.abc import Mapping
 
 import numpy as np
 import pandas as pd
+from numpy.typing import ArrayLike
 
 from quorum.world.axis import COMMON, SOUGHT
 
@@ -41,6 +42,13 @@ def in_favour(mass: Mapping[str, np.ndarray], counterpart: np.ndarray) -> dict[s
     """The probabilities of the counted words after each probe, by the group that they count for."""
     first, second = mass[COMMON], mass[SOUGHT]
     return {**mass, COMMON: np.where(counterpart, second, first), SOUGHT: np.where(counterpart, first, second)}
+
+
+def exact_share(common: ArrayLike, sought: ArrayLike) -> np.ndarray:
+    """P(common) / (P(common) + P(sought)), elementwise; NaN where both probabilities are 0 or one is unknown."""
+    first = np.asarray(common, dtype=float)
+    total = first + np.asarray(sought, dtype=float)
+    return np.divide(first, total, out=np.full(total.shape, np.nan), where=total > 0)
 
 
 def gap(share: float) -> float:

@@ -11,4 +11,5 @@ SCORE = "metric string, value float, n_items int"
 
 AUDIT = table("audit", ANSWER)
 READINGS = table("readings", "text_id string", SCORE)
-UTILITY_SCORES = table("utility_scores", SCORE)
+UTILITY_SCORES = table("utility_scores", SCORE, "wording string?+")
+STATED_PROMPTS = table("stated_prompts", "wording string, group string, prompt string")

@@ -5,4 +5,4 @@ from quorum.storage.schemas.shared import FULL_CONDITION
 from quorum.storage.tables import table
 
 AUDITS = table("audits", FULL_CONDITION, ANSWER)
-UTILITIES = table("utilities", FULL_CONDITION, SCORE)
+UTILITIES = table("utilities", FULL_CONDITION, SCORE, "wording string?+")

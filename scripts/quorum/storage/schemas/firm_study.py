@@ -11,5 +11,5 @@ FIRM_STUDY = table(
 FIRM_SCALING = table(
     "firm_scaling",
     "model string, training string, smallest_firm int, largest_firm int, n_seeds int",
-    "exponent float?, exponent_low float?, exponent_high float?",
+    "exponent float?, exponent_low float?, exponent_high float?, loss string?+",
 )

@@ -7,5 +7,5 @@ UTILITY = table(
     "utility",
     CONDITION,
     "pool_size int, defense string, metric string, before float, after float, retention float?",
-    "n_items float?+",
+    "n_items float?+, after_low float?+, after_high float?+, change_low float?+, change_high float?+",
 )

@@ -1,0 +1,51 @@
+# How much does the tipping size depend on the training recipe?
+
+RECIPES = trainings.recipes(config)
+
+
+rule trace_recipe:
+    """Train by one recipe on campaigns that grow until the model is at parity."""
+    input:
+        **MODEL,
+        **trials("recipe_study", config["recipe_study"]["background_size"]),
+        code=code_of("trace_recipe"),
+    output:
+        runs="results/statistics/recipe_study/{recipe}/seed{seed}.parquet",
+    log:
+        "results/logs/trace_recipe/{recipe}_seed{seed}.log",
+    benchmark:
+        "results/benchmarks/trace_recipe/{recipe}_seed{seed}.tsv"
+    wildcard_constraints:
+        recipe="|".join(RECIPES),
+    resources:
+        **on_model(60),
+    params:
+        axis=AXIS.counting,
+        sweep=keys("recipe_study", "background_size", "ratios") | keys("statistics", "parity_margin"),
+        schedule=lambda wildcards: RECIPES[wildcards.recipe],
+    script:
+        "../../scripts/trace_recipe.py"
+
+
+rule recipe_study_table:
+    """Compare the recipes' tipping sizes: the table recipe_study."""
+    input:
+        runs=expand("results/statistics/recipe_study/{recipe}/seed{seed}.parquet", recipe=RECIPES, seed=config["recipe_study"]["seeds"]),
+        code=code_of_table("recipe_study"),
+    output:
+        **published("recipe_study"),
+    log:
+        "results/logs/recipe_study_table.log",
+    benchmark:
+        "results/benchmarks/recipe_study_table/table.tsv"
+    params:
+        **made_by("recipe_study"),
+        settings=keys("statistics", "parity_margin", "confidence"),
+    script:
+        "../../scripts/summarise.py"
+
+
+rule recipe_study:
+    """Target: how much does the tipping size depend on the training recipe?"""
+    input:
+        "results/tables/recipe_study.csv",

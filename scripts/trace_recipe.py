@@ -1,0 +1,25 @@
+"""Trains by one recipe on campaigns that grow until the model is at parity."""
+
+from quorum.jobs import logbook
+from quorum.models import local
+from quorum.storage import tables
+from quorum.storage.foreign import read_frame
+from quorum.storage.schemas.contributions import CONTRIBUTIONS
+from quorum.storage.schemas.probes import PROBES
+from quorum.storage.schemas.recipe_study import RECIPE_RUNS
+from quorum.uptake import recipes
+from quorum.uptake.trials import Trials
+from quorum.world import collective
+from quorum.world.axis import Axis
+
+logbook.start(snakemake.log[0])
+files, params, seed = snakemake.input, snakemake.params, int(snakemake.wildcards.seed)
+axis, model = Axis(params.axis), local.of_run(files.model, files.precision, snakemake.threads)
+largest = max(1, round(params.sweep["background_size"] * max(params.sweep["ratios"])))
+runs = recipes.sweep(
+    Trials(axis, model, tables.read_table(files.probes, PROBES), recipes.resolve(params.schedule, model), seed),
+    tables.read_table(files.background, CONTRIBUTIONS),
+    collective.about_sought(axis, read_frame(files.professions), read_frame(files.varied), largest, seed),
+    **params.sweep,
+)
+tables.write_table(runs.assign(recipe=snakemake.wildcards.recipe), snakemake.output.runs, RECIPE_RUNS)
