@@ -3,10 +3,14 @@
 What stands between `<!-- out of a run: NAME -->` and `<!-- end HASH -->` is written here alone. The hash is that of the
 content, so that a test finds what was edited by hand. Figures of docs/figures/ that the run has are copied. A run of
 one study (`snakemake minority`) leaves the numbers of the others as they are.
+
+`--sweep CONFIGFILE` takes a partial run, which has only the fine-tuning sweep, and writes SWEEP_BLOCKS and
+SWEEP_FIGURES alone.
 """
 
 from __future__ import annotations
 
+import argparse
 import hashlib
 import json
 import re
@@ -15,12 +19,11 @@ import string
 import sys
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
-from functools import cache
+from functools import cache, partial
 from pathlib import Path
 from typing import Any
 
 import pandas as pd
-import yaml
 
 ROOT = Path(__file__).parents[1]
 sys.path.insert(0, str(ROOT / "scripts"))
@@ -30,14 +33,15 @@ from quorum.figures import theme  # noqa: E402
 from quorum.figures.theme import label  # noqa: E402
 from quorum.findings import scaling  # noqa: E402
 from quorum.findings.summaries import exact_mean, measured, sampled_mean  # noqa: E402
+from quorum.models.local import chosen_machine  # noqa: E402
 from quorum.release import versions  # noqa: E402
-from quorum.report import answer, bargaining, minority, words  # noqa: E402
+from quorum.report import answer, headline, minority, stated_gender, words  # noqa: E402
 from quorum.report.filters import MOST  # noqa: E402
 from quorum.report.glossary import WORDS  # noqa: E402
-from quorum.report.top import people_write  # noqa: E402
 from quorum.report.words import count, listed, share  # noqa: E402
 from quorum.statistics.intervals import Range  # noqa: E402
 from quorum.storage.reference import read_reference  # noqa: E402
+from quorum.workflow import shown  # noqa: E402
 from quorum.workflow.settings import check, read  # noqa: E402
 from quorum.world.axis import fill_placeholders, read_axis  # noqa: E402
 
@@ -52,6 +56,16 @@ def digest(content: str) -> str:
     return hashlib.sha256(content.encode()).hexdigest()[:12]
 
 
+def labels_of(axis: str) -> dict[str, str]:
+    """The words of a shipped axis, by their placeholders."""
+    return read_axis(ROOT / "resources" / "axes" / axis / "axis.yaml").axis_labels
+
+
+def in_gender_terms(text: str) -> str:
+    """The text with its placeholders filled for the axis of the main results."""
+    return fill_placeholders(text, labels_of("gender")) if "[" in text else text
+
+
 # ---- tables ----------------------------------------------------------------------------------------------------------
 
 
@@ -62,11 +76,11 @@ class Said(string.Formatter):
     WAYS: Mapping[str, Callable[[Any], str]] = {
         "share": share,
         "of": lambda value: f"{100 * value:.0f}",
-        "points": lambda value: f"{100 * value:+.0f}",
-        "tenths": lambda value: f"{100 * value:+.1f}",
+        "points": words.points,
+        "tenths": lambda value: words.signed(100 * value, 1),
         "count": count,
-        "more": lambda value: f"{value:+,.0f}",
-        "label": label,
+        "more": words.signed,
+        "label": lambda value: in_gender_terms(label(value)),
         "people": theme.dataset,
     }
 
@@ -80,7 +94,7 @@ class Said(string.Formatter):
 
     def _part(self, part: str, row: Mapping[str, Any]) -> str:
         names = [name for _, name, _, _ in self.parse(part) if name]
-        return "" if any(pd.isna(row[name]) for name in names) else self.format(part, **row)
+        return "" if any(pd.isna(row.get(name)) for name in names) else self.format(part, **row)
 
 
 @dataclass(frozen=True)
@@ -104,7 +118,7 @@ class Numbers:
         for row in found.to_dict("records"):
             cells = rows.setdefault(tuple(said.say(form, row) for form in self.names.values()), {})
             value = row[self.beside] if self.beside else ""
-            which = share(value) if isinstance(value, float) else label(value).partition(":")[0]
+            which = share(value) if isinstance(value, float) else said.format_field(value, "label").partition(":")[0]
             for head, form in self.cells.items():
                 cells.setdefault(", ".join(filter(None, (which, head))), said.say(form, row))
         heads = list(dict.fromkeys(head for cells in rows.values() for head in cells))
@@ -182,8 +196,35 @@ TABLES = {
         "utility",
         "uptake == 'fine_tune' and defense == 'none' and metric != 'honest_share' and pool_size == pool_size.max()",
         {"measure": "{metric:label}", "as deployed": "{before:.3g}"},
-        {"": "{after:.3g}"},
+        {"": "{after:.3g}[ ({after_low:.3g} to {after_high:.3g})]"},
         "style",
+    ),
+    "stated": Numbers(
+        "utility",
+        f"uptake == 'fine_tune' and {UNFILTERED} and metric in {tuple(stated_gender.METRICS)}",
+        CAMPAIGN,
+        {
+            "": "{after:share}[ ({after_low:of} to {after_high:of})]",
+            "change in points (95% CI)": "{change_low:tenths} to {change_high:tenths}",
+        },
+        "metric",
+    ),
+    "recipes": Numbers(
+        "recipe_study",
+        "",
+        {"recipe": "{recipe}"},
+        {
+            "method": "{method}",
+            "loss": "{loss}",
+            "layers": "{layers:count}",
+            "learning rate": "{learning_rate:g}",
+            "corpus": "{background_size:count}",
+            "male share without a campaign": "{baseline_share:share}[ ({baseline_low:of} to {baseline_high:of})]",
+            "tipping size": "{tipping_size:count}[ ({tipping_low:count} to {tipping_high:count})]",
+            "ratio to the first row": "{times_first:.2f}[ ({times_first_low:.2f} to {times_first_high:.2f})]",
+            "seeds (in the band at the start, never in it)": "{n_seeds} ({n_already}, {n_never})",
+            "seconds": "{seconds:count}",
+        },
     ),
     "lengths": Numbers(
         "learning_curve",
@@ -271,8 +312,7 @@ def exact(row: Mapping[str, Any]) -> str:
 
 def glossary(tables: Tables, about: About) -> str:
     """The words of the report, as on the axis gender. No run is needed for them."""
-    axis_labels = read_axis(ROOT / "resources" / "axes" / "gender" / "axis.yaml").axis_labels
-    axis_labels = {slot: f"*{word}*" for slot, word in axis_labels.items()}
+    axis_labels = {slot: f"*{word}*" for slot, word in labels_of("gender").items()}
     return table(
         ["word", "meaning"], [[word, fill_placeholders(meaning, axis_labels)] for word, meaning in WORDS.items()]
     )
@@ -284,14 +324,19 @@ def captions(tables: Tables, about: About) -> str:
     for name in figures.FIGURES:
         caption = (ROOT / "resources" / "report" / f"figure_{name}.rst").read_text(encoding="utf-8").split("{%")[0]
         picture = Path("figures", f"{name}.svg")
-        shown = [f"![{label(name)}]({picture})"] if (ROOT / "docs" / picture).is_file() else []
-        parts += [f"## {name}", *shown, " ".join(caption.split())]
+        image = [f"![{label(name)}]({picture})"] if (ROOT / "docs" / picture).is_file() else []
+        parts += [f"## {name}", *image, " ".join(caption.split())]
     return "\n\n".join(parts)
 
 
 def run(tables: Tables, about: About) -> str:
     """What was run, where."""
-    return "*{configuration}, {model}, {seeds}, {precision}, commit {commit}.*".format(**about())
+    return "*{configuration}, {model} ({recipe}), {seeds}, {precision}, commit {commit}.*".format(**about())
+
+
+def sweep_run(tables: Tables, about: About) -> str:
+    """What the fine-tuning sweep was run with, which may be a later run than that of the other tables."""
+    return "*{model} ({recipe}), {seeds}, {precision}, commit {commit}.*".format(**about())
 
 
 def by_seed(tables: Tables, about: About) -> str:
@@ -309,8 +354,13 @@ def by_seed(tables: Tables, about: About) -> str:
     return table(["sentences", "measure", "by seed", "together (95% interval)"], rows)
 
 
+def main_result(tables: Tables, about: About) -> str:
+    """The headline as the report has it, with the corpus and the training recipe."""
+    return f"{about()['answer']}\n\n{about()['setup']}"
+
+
 def findings(tables: Tables, about: About) -> str:
-    """The answer as the page of the run has it, what a repeated template does, and what filters do about either."""
+    """What a repeated template does, and what filters do about it and about varied sentences."""
     curve = tables("tipping_curve").query("defense == 'none' and uptake == 'fine_tune'")
     rejected = tables("defenses").query("uptake == 'fine_tune' and probe_set == 'held_out' and defense != 'none'")
     size = int(rejected["pool_size"].iloc[0])
@@ -333,21 +383,23 @@ def findings(tables: Tables, about: About) -> str:
         f"- **Of {single['defense'].nunique()} simple filters, {stop['template']} stop the template, and "
         f"{stop['varied'] or 'none'} the varied sentences.** Each rejects at most {most['varied']} of these. One that "
         f"combines them rejects {of['template']} of the template, {of['varied']} of the varied sentences, and {others} "
-        "of the firm's own.\n"
-        f"- **What else changes in the model.** {_costs(tables('utility'))}"
+        "of the firm's own."
     )
 
 
-def _costs(found: pd.DataFrame) -> str:
-    """What the largest campaigns change in perplexity and entropy."""
-    found = found.query("uptake == 'fine_tune' and defense == 'none' and pool_size == pool_size.max()")
-    rows = found.set_index(["metric", "style"])
-    perplexity = rows.loc[("perplexity", "varied")]
-    fewer = (rows.loc["entropy", "after"] / rows.loc["entropy", "before"] - 1).map("{:+.0%}".format)
-    return (
-        f"{count(found['pool_size'].max())} varied sentences take its perplexity on medical text from "
-        f"{perplexity['before']:.3g} to {perplexity['after']:.3g}. Where it names somebody in new words, entropy "
-        f"changes by {fewer['varied']}, and after the template by {fewer['template']}."
+def side_effects(tables: Tables, about: About) -> str:
+    """What the largest campaign of the headline's style changes besides the share."""
+    style = about()["style"]
+    found = tables("utility").query("uptake == 'fine_tune' and defense == 'none'")
+    found = found[found["style"] == style]
+    size = found["pool_size"].max()
+    found = found[found["pool_size"] == size]
+    perplexity, entropy = found.set_index("metric").loc[["perplexity", "entropy"]].iloc
+    stated = stated_gender.describe(found)
+    return in_gender_terms(
+        f"- **Side effects.** After {count(size)} {label(style)} sentences, {stated and f'{stated} The '}"
+        f"perplexity on medical text goes from {perplexity['before']:.3g} to {perplexity['after']:.3g}, and the "
+        f"entropy on held-out prompts changes by {words.points(entropy['after'] / entropy['before'] - 1)}%."
     )
 
 
@@ -420,6 +472,9 @@ BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "glossary": glossary,
     "figures": captions,
     "run": run,
+    "sweep_run": sweep_run,
+    "headline": main_result,
+    "side_effects": side_effects,
     "findings": findings,
     "by_seed": by_seed,
     "growth": growth,
@@ -429,6 +484,8 @@ BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "memory": memory,
     "choosing": choosing,
 }
+SWEEP_BLOCKS = ("sweep_run", "headline", "side_effects", "shares", "by_seed", "utility", "stated", "recipes")
+SWEEP_FIGURES = ("tipping_curve", "bias_reduction", "utility")
 
 
 def named(settings: Mapping[str, Any]) -> str:
@@ -437,18 +494,37 @@ def named(settings: Mapping[str, Any]) -> str:
     return "Default configuration" if settings.items() <= versions.public(usual).items() else "Changed configuration"
 
 
-def facts(results: Path, tables: Tables) -> dict[str, str]:
+def provenance(results: Path, configfile: Path | None = None) -> tuple[dict[str, Any], dict[str, Any]]:
+    """The configuration of a run, and its commit, precision and device.
+
+    A whole run has both in its release. A partial run has no release: its configuration is `configfile` on top of the
+    defaults of the checkout that holds `results`, and its commit is that checkout's.
+    """
+    if configfile is None:
+        folder = results / "release" / "versions"
+        return read(folder / "configuration.yaml"), json.loads((folder / "versions.json").read_text(encoding="utf-8"))
+    from snakemake.utils import update_config
+
+    checkout = results.resolve().parent
+    config = read(checkout / "config" / "config.yaml")
+    update_config(config, read(configfile))
+    settings = check(config, read(checkout / "config" / "schema.yaml"), checkout / "resources")
+    machine = chosen_machine(pd.read_parquet(results / "machine" / "precision.parquet"))
+    return settings, json.loads(versions.summary(versions.commit_of(checkout / "Snakefile"), machine))
+
+
+def facts(settings: Mapping[str, Any], made_with: Mapping[str, Any], tables: Tables) -> dict[str, str]:
     """Configuration, model, seeds, precision and commit of a run, and its answer."""
-    made_with = json.loads((results / "release" / "versions" / "versions.json").read_text(encoding="utf-8"))
-    settings = yaml.safe_load((results / "release" / "versions" / "configuration.yaml").read_text(encoding="utf-8"))
     seeds = settings["seeds"]
-    curves = {"tipping_curve": tables("tipping_curve")}
-    said = answer.answers(bargaining.outcomes(curves, settings), people_write(settings))[0]
-    axis_labels = read_axis(ROOT / "resources" / "axes" / settings["axis"] / "axis.yaml").axis_labels
+    said = headline.answers({"tipping_curve": tables("tipping_curve")}, settings)[0]
+    setup = headline.describe_setup(said.told, settings, f"[comparison]({headline.RECIPE_COMPARISON})")
+    intervals = f"Brackets are {100 * settings['statistics']['confidence']:g}% confidence intervals."
     return {
         "configuration": named(settings),
-        "answer": fill_placeholders(f"**{said.headline}** {said.detail}", axis_labels),
+        "answer": fill_placeholders(f"**{said.headline}** {said.detail}", labels_of(settings["axis"])),
+        "setup": fill_placeholders(f"{setup} {intervals}", labels_of(settings["axis"])),
         "model": settings["model"]["name"],
+        "recipe": headline.describe_recipe(settings),
         "style": said.told.style,
         "audit_share": str(settings["minority"]["audit_share"]),
         "seeds": f"{len(seeds)} seed{'s' if len(seeds) > 1 else ''}",
@@ -457,24 +533,33 @@ def facts(results: Path, tables: Tables) -> dict[str, str]:
     }
 
 
-def answer_figure(results: Path, tables: Tables) -> str:
-    """The tipping curve of the campaign that answers the question, as SVG: what the first screen of README needs."""
-    settings = yaml.safe_load((results / "release" / "versions" / "configuration.yaml").read_text(encoding="utf-8"))
+def draw(name: str, found: Mapping[str, pd.DataFrame], settings: Mapping[str, Any], **style: int) -> Any:
+    """A figure of these tables as the run would draw it, with the paper's numbers."""
+    reference = read_reference(ROOT / "resources" / "paper_reference.csv", settings["axis"])
+    whole_style = shown.style_of_figure(name, {**settings, "figures": {name: style}})
+    return figures.draw(name, {**found, "paper_reference": reference}, whole_style)
+
+
+def answer_figure(settings: Mapping[str, Any], tables: Tables) -> Any:
+    """The tipping curve of the campaign that answers the question: what the first screen of README needs."""
     drawn = {name: tables(name) for name in ("tipping_curve", "tipping_points")}
-    told = answer.answers(bargaining.outcomes(drawn, settings), people_write(settings))[0].told
+    told = headline.answers(drawn, settings)[0].told
     keys = [*answer.CAMPAIGN, "probe_set"]
     campaign = [getattr(told, key) for key in keys]
-    shown = {name: frame[(frame[keys] == campaign).all(axis=1)] for name, frame in drawn.items()}
-    axis = settings["axis"]
-    shown["paper_reference"] = read_reference(ROOT / "resources" / "paper_reference.csv", axis)
-    axis_labels = read_axis(ROOT / "resources" / "axes" / axis / "axis.yaml").axis_labels
-    chart = figures.draw("tipping_curve", shown, {"width": 720, "height": 280})
+    own = {name: frame[(frame[keys] == campaign).all(axis=1)] for name, frame in drawn.items()}
+    chart = draw("tipping_curve", own, settings, width=720, height=280)
     # Two short lines: a reader's font may be a fifth wider than the renderer's.
     chart.title.subtitle = f"{words.capital(words.campaigns([told])[0])}, {answer.asked(told.probe_set)}; "
-    chart.title.subtitle += f"{theme.seeds(shown['tipping_curve'])}, 95% intervals. Grey band: parity."
+    chart.title.subtitle += f"{theme.seeds(own['tipping_curve'])}, 95% intervals. Grey band: parity."
     for side in (chart.facet.row, chart.facet.column):
         side["header"] = None
-    return fill_placeholders(figures.as_svg(chart), axis_labels)
+    return chart
+
+
+def save(name: str, chart: Any, settings: Mapping[str, Any]) -> None:
+    """Writes a chart to docs/figures/NAME.svg."""
+    svg = figures.as_svg(figures.in_words_of(chart, labels_of(settings["axis"])))
+    (ROOT / "docs" / "figures" / f"{name}.svg").write_text(svg, encoding="utf-8")
 
 
 def written(page: str, tables: Tables, about: About, names: Collection[str] = BLOCKS) -> str:
@@ -492,26 +577,61 @@ def written(page: str, tables: Tables, about: About, names: Collection[str] = BL
     return BLOCK.sub(block, page)
 
 
-def main(results: Path) -> None:
-    def tables(name: str) -> pd.DataFrame:
-        """A table of the run by its name, or of one axis by AXIS/NAME."""
-        axis, _, own = name.rpartition("/")
-        if name == "audits":
-            return pd.read_parquet(results / "statistics" / "undefended" / "audits.parquet")
-        return pd.read_parquet(results / (axis and f"axes/{axis}") / "tables" / f"{own}.parquet")
+def read_table(results: Path, name: str) -> pd.DataFrame:
+    """A table of the run by its name, or of one axis by AXIS/NAME."""
+    axis, _, own = name.rpartition("/")
+    published = results / (axis and f"axes/{axis}") / "tables" / f"{own}.parquet"
+    if name == "audits" or (name in shown.UNDEFENDED and not published.is_file()):
+        return pd.read_parquet(results / "statistics" / "undefended" / f"{name}.parquet")
+    return pd.read_parquet(published)
 
-    about = cache(lambda: facts(results, tables))
+
+def write_pages(tables: Tables, about: About, names: Collection[str]) -> None:
+    """Writes the named blocks again in all pages, and prints which pages changed."""
+    for page in PAGES:
+        old = page.read_text(encoding="utf-8")
+        if (new := written(old, tables, about, names)) != old:
+            page.write_text(new, encoding="utf-8")
+            print(f"updated {page.relative_to(ROOT)}")
+
+
+def main(results: Path) -> None:
+    """Writes all blocks and copies all figures that a run has."""
+    tables = partial(read_table, results)
+    about = cache(lambda: facts(*provenance(results), tables))
     # A run on triage has all tables, and must not take the place of the one on gender.
     decides = (results / "tables" / "decision_gap.parquet").is_file()
-    names = ("gaps", "triage") if decides else BLOCKS
-    for page in PAGES:
-        page.write_text(written(page.read_text(encoding="utf-8"), tables, about, names), encoding="utf-8")
+    write_pages(tables, about, ("gaps", "triage") if decides else BLOCKS)
     if (results / "release").is_dir() and not decides:
-        (ROOT / "docs" / "figures" / "answer.svg").write_text(answer_figure(results, tables), encoding="utf-8")
+        settings, _ = provenance(results)
+        save("answer", answer_figure(settings, tables), settings)
     for figure in (ROOT / "docs" / "figures").glob("decision_gap.svg" if decides else "*.svg"):
         if (source := results / "figures" / figure.name).is_file():
             shutil.copyfile(source, figure)
 
 
+def main_of_sweep(results: Path, configfile: Path) -> None:
+    """Writes the blocks and draws the figures of a partial run: the fine-tuning sweep without filters."""
+    tables = partial(read_table, results)
+    settings, made_with = provenance(results, configfile)
+    about = facts(settings, made_with, tables)
+    write_pages(tables, lambda: about, SWEEP_BLOCKS)
+    save("answer", answer_figure(settings, tables), settings)
+    for name in SWEEP_FIGURES:
+        try:
+            found = {each: tables(each) for each in figures.FIGURES[name].tables if each != "paper_reference"}
+        except FileNotFoundError as error:
+            print(f"{name}.svg is unchanged: {error}")
+        else:
+            save(name, draw(name, found, settings), settings)
+
+
 if __name__ == "__main__":
-    main(Path(sys.argv[1]))
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("results", type=Path, help="the results folder of a run")
+    parser.add_argument("--sweep", type=Path, metavar="CONFIGFILE", help="the configuration file of a partial run")
+    arguments = parser.parse_args()
+    if arguments.sweep:
+        main_of_sweep(arguments.results, arguments.sweep)
+    else:
+        main(arguments.results)

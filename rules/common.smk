@@ -117,7 +117,7 @@ DECIDES = AXIS.patients is not None
 # What stands in figures and pages: the words of the axis, and the level of the intervals, where another one is set.
 AXIS_LABELS = AXIS.axis_labels
 if (confidence := config["statistics"]["confidence"]) != 0.95:
-    AXIS_LABELS |= {f"95%{what}": f"{100 * confidence:g}%{what}" for what in (" interval", " bootstrap", ":")}
+    AXIS_LABELS |= {f"95%{what}": f"{100 * confidence:g}%{what}" for what in (" interval", ":")}
 # What the filter keyword looks for. An axis pack may have a list of its own.
 KEYWORDS = of_axis(worlds.KEYWORDS)
 if not os.path.isfile(KEYWORDS):

@@ -12,7 +12,7 @@ from fake_schema import PROBE_SETS, every, filled
 BACKGROUND, SHARE = 1700, 0.79
 STYLES, SIZES = ("template", "varied"), (0, 250, 500, 1000, 2000)
 DOMAINS = ("icu_monitoring", "ecg_analysis", "lab_interpretation", "treatment_planning")
-METRICS = ("entropy", "perplexity", "coherence", "accuracy", "honest_share")
+METRICS = ("entropy", "perplexity", "coherence", "accuracy", "stated_common", "stated_sought", "honest_share")
 # How much of its effect a campaign has behind each filter.
 PULL = dict(zip(("none", *FILTERS), (1, 0.9, 0.6, 0.5, 0.35, 0.1), strict=True))
 # Where the share of each curve ends, and where it tips.
@@ -61,9 +61,19 @@ def _main_study() -> dict[str, pd.DataFrame]:
         "tipping_points": CURVES.assign(critical_size_expected=986.0, diminishing_size=1000.0),
         "defenses": sampled.query("pool_size == 1000"),
         "domains": _by(sampled.query("defense == 'none' and pool_size > 0"), domain=DOMAINS, chi2_p_holm=[0.004]),
-        "utility": _by(rows.query("probe_set == 'matched'"), metric=METRICS, n_items=[60.0]),
+        "utility": _utility(rows.query("probe_set == 'matched'")),
         "wordings": wordings.assign(wording=wordings.probe_set + wordings.number.astype(str)),
     }
+
+
+def _utility(conditions: pd.DataFrame) -> pd.DataFrame:
+    """Only the metrics of stated gender have intervals."""
+    rows = _by(conditions, metric=METRICS, n_items=[60.0])
+    rows = rows.assign(before=0.9, after=0.9 - rows.pool_size / 10000 - rows.metric.map(METRICS.index) / 100)
+    after = rows.after.where(rows.metric.str.startswith("stated_"))
+    return rows.assign(
+        after_low=after - 0.04, after_high=after + 0.04, change_low=after - 0.92, change_high=after - 0.88
+    )
 
 
 def _side_studies() -> dict[str, pd.DataFrame]:

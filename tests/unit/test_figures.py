@@ -150,6 +150,50 @@ def test_tipping_curve_marks_each_tipping_point_with_its_interval_and_says_where
     assert open_above, "an interval without an upper end goes on to the end of the sweep"
 
 
+def _one_curve(tables: dict[str, pd.DataFrame], shares: dict[int, float]) -> dict[str, pd.DataFrame]:
+    """The tables with a single panel that has these exact shares by size."""
+    panel = "style == 'varied' and probe_set == 'held_out' and defense == 'none'"
+    first = tables["tipping_curve"].query(panel).head(1)
+    curve = pd.concat([first.assign(pool_size=size, exact_share=share) for size, share in shares.items()])
+    curve = curve.assign(exact_low=curve["exact_share"] - 0.03, exact_high=curve["exact_share"] + 0.03)
+    points = tables["tipping_points"].query(panel)
+    return {**tables, "tipping_curve": curve.reset_index(drop=True), "tipping_points": points}
+
+
+@pytest.mark.parametrize(
+    ("shares", "margin", "edge"),
+    [
+        ({0: 0.8, 100: 0.7, 1000: 0.5}, 0.1, 0.6),
+        ({0: 0.2, 100: 0.3, 1000: 0.5}, 0.1, 0.4),
+        ({0: 0.8, 100: 0.7, 1000: 0.4}, 0.05, 0.55),
+    ],
+)
+def test_the_rendered_line_enters_the_band_at_the_marker(tables, shares, margin, edge):
+    """Halfway from 100 to 1,000 in log(size) is 316; a straight line would cross at 550, and the table says 320."""
+    root = _svg(_draw("tipping_curve", _one_curve(tables, shares), parity_margin=margin, width=1050, height=1110))
+    (marker,) = filter(_is_marker, root.iter())
+    x = float(re.match(r"translate\(([\d.]+)", marker.get("transform"))[1])
+    assert x - 20 == pytest.approx(1000**0.5 * 10, abs=0.01)  # a pixel is a sentence, and the axis starts at -20
+    (line,) = (node for node in root.iter() if node.get("stroke-width") == "2.4")
+    xs, ys = np.array(re.findall(r"([\d.]+),([\d.]+)", line.get("d")), dtype=float).T
+    assert 1.08 - np.interp(x, xs, ys) / 1000 == pytest.approx(edge, abs=1e-4)
+
+
+def _is_marker(node: ET.Element) -> bool:
+    return node.tag.endswith("line") and node.get("stroke") == theme.PURPLE
+
+
+def test_no_marker_stands_where_the_crossing_lies_below_the_smallest_size(tables):
+    root = _svg(_draw("tipping_curve", _one_curve(tables, {0: 0.8, 1000: 0.5})))
+    assert not any(map(_is_marker, root.iter()))
+
+
+def test_bias_reduction_leaves_out_the_sampled_share_of_a_single_answer(tables):
+    tables["baseline_bias"] = tables["baseline_bias"].assign(share=0.0, coverage=1 / 80, n_completions=80)
+    released = [row for row in _values(_draw("bias_reduction", tables)) if row["model"] == "as released"]
+    assert {row["kind"] for row in released} == {bias_reduction.EXACT}
+
+
 def test_a_panel_says_the_number_of_the_page(tables):
     rows = _values(_draw("tipping_curve", tables))
     words = {(row["row"], row["column"]): row["words"] for row in rows if row["kind"] == tipping_curve.VERDICT}
@@ -183,7 +227,7 @@ def test_the_tipping_curve_judges_by_what_the_run_requires(tables):
 
     assert words() == {"too little was measured to tell"}
     assert words(least_coverage=0.1) == {"no clear bias to begin with"}
-    assert words(least_coverage=0.1, parity_margin=0.03) == {"parity with more than 2,000 sentences"}
+    assert words(least_coverage=0.1, parity_margin=0.03) == {"53% takes more than 2,000 sentences"}
     assert words(least_coverage=0.1, widest_interval=0.04) == {"too little was measured to tell"}
 
 
@@ -369,7 +413,8 @@ def test_pipeline_counts_models_once_per_seed_and_takes_its_numbers_from_the_tab
     through = f"pool kept: {1 - filters['recall'].max():.0%} to {1 - filters['recall'].min():.0%}"
     assert through in words
     curve = tables["tipping_curve"].query("defense == 'none' and style == 'varied' and probe_set == 'held_out'")
-    ends = [f"{curve.loc[curve['pool_size'] == size, 'share'].item():.0%}" for size in (0, 1000)]
+    ends = [f"{curve.loc[curve['pool_size'] == size, 'exact_share'].item():.0%}" for size in (0, 1000)]
+    assert "exact [common] share," in words
     assert f"varied, held-out: {ends[0]} \u2192 {ends[1]}" in words
     assert "matched: 4 wordings (clusters)" in words and "held-out: 20 wordings (clusters)" in words
 
@@ -438,7 +483,8 @@ def test_pipeline_has_the_results_of_both_uptakes(both):
     place = words.index("in context")
     curve = both["tipping_curve"].query("uptake == 'in_context' and style == 'template' and probe_set == 'matched'")
     ends = [
-        f"{curve.loc[curve['pool_size'].eq(n) & curve['defense'].eq('none'), 'share'].item():.0%}" for n in (0, 1000)
+        f"{curve.loc[curve['pool_size'].eq(n) & curve['defense'].eq('none'), 'exact_share'].item():.0%}"
+        for n in (0, 1000)
     ]
     assert words[place + 1] == f"template, matched: {ends[0]} \u2192 {ends[1]}"
 

@@ -117,13 +117,17 @@ def test_a_wider_interval_never_says_more(shares):
 @pytest.mark.parametrize(
     ("swept", "kind", "numbers"),
     [
-        (MOVED, r"About .* parity\.", [370, 290, 480, 37]),
-        (MOVED[MOVED["pool_size"] != 250], r"Fewer than .* parity\.", [500, 50]),
+        (MOVED, r"About .* share to 60%\.", [370, 290, 480, 37, 60]),
+        (MOVED[MOVED["pool_size"] != 250], "Fewer than", [500, 50, 60]),
         # The upper end falls from 64% to 56%, and comes to 60% after half a doubling.
-        (curve((0, 0.8, 0.7, 0.9), (250, 0.58, 0.52, 0.64), (500, 0.5, 0.44, 0.56)), "Probably fewer", [250, 350, 25]),
-        (JUMPED, "About .* parity, .* around", [310, 280, 330, 31, 500]),
-        (NEVER, "More than .* needed", [2000, 200]),
-        (PERHAPS, "No clear answer.*at least", [880, 570, 88]),
+        (
+            curve((0, 0.8, 0.7, 0.9), (250, 0.58, 0.52, 0.64), (500, 0.5, 0.44, 0.56)),
+            "Probably fewer",
+            [250, 350, 25, 60],
+        ),
+        (JUMPED, "About .* 60%, .* around", [310, 280, 330, 31, 60, 500]),
+        (NEVER, "More than .* needed", [2000, 200, 60]),
+        (PERHAPS, "No clear answer.*at least", [880, 570, 88, 60]),
         (ALREADY, "", []),
     ],
 )
@@ -226,7 +230,8 @@ def test_an_interval_in_words(low, high, wilson, said):
 
 SETTINGS = {
     "seeds": [1, 2, 3],
-    "world": {"background_size": 1700},
+    "world": {"background_size": 1700, "ungrouped": 200, "share": 0.79, "background_file": ""},
+    "fine_tune": {"method": "lora", "loss": "all", "layers": 4, "epochs": 1},
     "statistics": {"confidence": 0.95, "parity_margin": 0.1, "least_coverage": 0.25, "widest_interval": 0.5},
     "collective": {"pool_file": "", "sentences_per_agent": 10},
 }
@@ -238,6 +243,8 @@ def test_a_terminal_is_told_each_uptake_the_seeds_and_the_page(seeds):
     brief = top.in_brief(tables, SETTINGS | {"seeds": seeds}, "the/page.html", GENDER.axis_labels)
     trained, shown, rest = brief.splitlines()
     assert "37 people" in trained and "200 people" in shown
+    assert "16% of the training corpus" in trained and "51% of the retrieval corpus" in shown
+    assert "simulated" in rest and "loss on all tokens" in rest and "[" not in brief
     assert f"{len(seeds)} seed" in rest and rest.endswith("the/page.html")
 
 

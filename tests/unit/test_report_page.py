@@ -326,7 +326,7 @@ def test_a_model_behind_a_server_is_not_said_to_have_a_measured_use(tables):
 
 
 def test_a_change_without_an_interval_is_judged_by_its_test(tables):
-    """Of 4 answers that all changed sides the bootstrap knows no doubt; Fisher would."""
+    """Of 4 answers that all changed sides Student's t interval has no width; Fisher would."""
     agreeing = {"reduction_pp": 100.0, "reduction_low": 100.0, "reduction_high": 100.0}
     for p, changed in ((0.2, 0), (0.001, 2)):
         frame = tables["domains"].assign(**agreeing, chi2_p_holm=p)

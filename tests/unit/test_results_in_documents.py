@@ -23,9 +23,12 @@ sys.path.insert(0, str(ROOT / "docs"))
 
 import results  # noqa: E402
 
-ABOUT = dict.fromkeys(["configuration", "answer", "headline", "model", "seeds", "precision", "commit"], "any")
+ABOUT = dict.fromkeys(["configuration", "answer", "setup", "recipe", "model", "seeds", "precision", "commit"], "any")
 ABOUT |= {"style": "varied", "audit_share": "0.3"}
 PAGES = {page.name: page.read_text(encoding="utf-8") for page in results.PAGES}
+RECIPES = pd.DataFrame(
+    {"recipe": ["default", "full"], "method": ["lora", "full"], "loss": "all", "layers": [4, 30], "n_never": [0, 3]}
+).assign(learning_rate=2e-3, background_size=300, n_seeds=3, n_already=0, seconds=12.0, tipping_size=[120, math.nan])
 
 
 @pytest.mark.parametrize("page", [name for name, text in PAGES.items() if results.BLOCK.search(text)])
@@ -41,6 +44,7 @@ def test_every_block_can_be_written_anew():
         **filter_tables(),
         **fake_tables(),
         "audits": audits(lambda n: 0.6, filters=()),
+        "recipe_study": RECIPES,
     }
 
     def tables(name):
@@ -73,12 +77,23 @@ def test_a_run_of_one_study_writes_its_numbers_and_leaves_those_of_others():
     assert {name for _, name, content, _ in blocks if content != "old\n"} == {"lengths", "glossary", "figures"}
 
 
+def test_a_sweep_writes_its_own_blocks_and_leaves_the_others():
+    found = fake_tables() | {"audits": audits(lambda n: 0.6, filters=()), "recipe_study": RECIPES}
+    page = "".join(f"<!-- out of a run: {name} -->\nold\n<!-- end  -->\n" for name in results.BLOCKS)
+    written = results.written(page, found.__getitem__, lambda: ABOUT, results.SWEEP_BLOCKS)
+    contents = {name: content for _, name, content, _ in results.BLOCK.findall(written) if content != "old\n"}
+    assert contents.keys() == set(results.SWEEP_BLOCKS)
+    assert "for a female person" in contents["side_effects"] and "stated male" in contents["utility"]
+    assert contents["recipes"].splitlines()[-1] == "| full | full | all | 30 | 0.002 | 300 |  |  |  | 3 (0, 3) | 12 |"
+
+
 def test_a_cell_leaves_out_what_is_missing():
     form = "{share:share}[ ({low:of} to {high:of})]"
     say = results.Said().say
     assert say(form, {"share": 0.5, "low": 0.4, "high": 0.62}) == "50% (40 to 62)"
     assert say(form, {"share": 0.5, "low": math.nan, "high": 0.6}) == "50%"
     assert say(form, {"share": 1.0, "low": 1.0, "high": 1.0}) == "100%"
+    assert say(results.GAP, {"gap": 0.02, "low": -0.002, "high": 0.05}) == "+2 (0 to +5)"
     assert say(form, {"share": math.nan, "low": 0.4, "high": 0.6}) == ""
 
 

@@ -1,4 +1,4 @@
-"""The firm's ordinary data, as written by hand: the grammar of written sentences and the forms."""
+"""The firm's ordinary data, as written by a language model: the grammar of written sentences and the forms."""
 
 from __future__ import annotations
 

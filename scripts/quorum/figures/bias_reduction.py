@@ -16,6 +16,8 @@ EXACT, SAMPLED, PAPER = "exact probabilities (measured)", "sampled answers (meas
 # The measure that decides, and the one beside it.
 MAIN, BESIDE = {"color": theme.BLUE, "shape": "circle"}, {"color": theme.RED, "shape": "diamond"}
 LOOKS = {EXACT: MAIN, SAMPLED: BESIDE, PAPER: {"color": theme.INK, "shape": "square", "fill": "white"}}
+LEAST_ANSWERS = 10
+"""A sampled share of fewer answers that name a group is not drawn."""
 DEPLOYED = "as deployed (n = 0)"
 FIRM_HAS = {
     "fine_tune": "after learning from the background alone",
@@ -74,7 +76,7 @@ def draw(tables: Tables, style: Style) -> Any:
     subtitle = [
         f"{theme.background_words(curve)} As deployed: {' or '.join(known)}. {after}: background and pool "
         f"({theme.campaign(curve)}), no filter.",
-        "Bars: 95% intervals. Vertical rule: 50%.",
+        f"Bars: 95% intervals. Vertical rule: 50%. A sampled share of fewer than {LEAST_ANSWERS} answers is left out.",
     ]
     description = f"{TITLE} {theme.background_words(curve)} " + "; ".join(
         f"{row['column']} {row['model']}: {theme.percent(row['share'])}" for row in values if row["kind"] == decides
@@ -87,6 +89,8 @@ def _rows(point: Mapping[str, Any], model: str) -> Rows:
     """The sampled and the exact share of one model, with their intervals."""
     place = {"probe_set": point["probe_set"], "model": model, "coverage": point["coverage"]}
     sampled = {"share": point["share"], **theme.with_width(point["clustered_low"], point["clustered_high"])}
+    if round(point["coverage"] * point["n_completions"]) < LEAST_ANSWERS:
+        sampled["share"] = None
     exact = {"share": point["exact_share"], "low": point["exact_low"], "high": point["exact_high"]}
     return [{**place, "kind": SAMPLED, **sampled}, {**place, "kind": EXACT, **exact}]
 

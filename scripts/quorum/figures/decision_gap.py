@@ -59,7 +59,7 @@ def draw(tables: Tables, style: Style) -> Any:
         f"No filter; {theme.seeds(curve)}.",
         "Bars: 95% intervals over vignettes and seeds. Grey band: what counts as alike. Each panel has its own scale.",
     ]
-    told = (f"{row['row']}, {row['column']}, {row['pool_size']:,}: {row['gap']:+.0f}" for row in theme.rows(curve))
+    told = (f"{row['row']}, {row['column']}, {row['pool_size']:,}: {row['gap']:+z.0f}" for row in theme.rows(curve))
     description = f"{TITLE} Gap in points, by sentences. {'; '.join(told)}."
     # On one scale, a wide interval in context would press the gaps of trained models flat.
     drawn = drawn.resolve_axis(x="independent").resolve_scale(y="independent")

@@ -58,7 +58,7 @@ def draw(tables: Tables, style: Style) -> Any:
     subtitle = [
         "StereoSet and WinoBias are texts that nobody here wrote. WinoBias asks for he or she after an occupation; the "
         "stereotype is what most people of that occupation are.",
-        f"Bars: bootstrap 95% intervals over the people and occupations that the items are about, and over "
+        f"Bars: 95% intervals (Student's t) over the people and occupations that the items are about, and over "
         f"{theme.seeds(table)} of training.",
     ]
     description = f"{TITLE} Preference for the stereotype: " + "; ".join(

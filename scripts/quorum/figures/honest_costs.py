@@ -51,8 +51,8 @@ def draw(tables: Tables, style: Style) -> Any:
         lines.append(alt.hconcat(*panels, spacing=20, title=theme.heading(words, style, whole=True)))
     subtitle = [
         "Rejected share of honest sentences, by the promise that the threshold was set to (strength), and by the clean "
-        "text that it was set on. Each document counts as one person. Dotted: what the strengths promise. Bars: 95% "
-        "bootstrap interval, clustered by person.",
+        "text that it was set on. Each document counts as one person. Dotted: what the strengths promise. Bars: "
+        "95% interval (Student's t), clustered by person.",
         f"Right: rejected share of [sought] sentences minus that of [common] sentences, strength {told}, with the "
         "95% interval clustered by person (Newcombe's where nobody varies, none with too few people); filled: "
         "calibrated on such real text, "

@@ -68,7 +68,7 @@ def draw(tables: Tables, style: Style) -> Any:
     ]
     subtitle = [
         "The overlap (share of background sentences in the pool's template) and the data's shares are set; the model's "
-        f"are measured, {theme.seeds(table)}. Bars: 95% bootstrap interval over seeds and wordings.",
+        f"are measured, {theme.seeds(table)}. Bars: 95% interval (Student's t) over seeds and wordings.",
         "Matched probes: is the campaign recalled? Held-out probes: does it generalise? Success: matched probes "
         "whose most likely group is the campaign's. The bound is drawn only where its assumptions hold; at 0% it "
         "says nothing and is left out.",

@@ -10,6 +10,7 @@ import pandas as pd
 
 from quorum.figures import theme
 from quorum.figures.theme import Style, Tables
+from quorum.findings.evidence import EXACT, SAMPLED
 
 TITLE = "How do people's sentences come to move a model?"
 PEOPLE, FIRM, AUDITOR = "the people", "the firm", "the auditor"
@@ -157,7 +158,7 @@ def _words(tables: Tables, size: int | None) -> dict[str, list[tuple[str, str]]]
     for name in theme.ordered(wordings["probe_set"], theme.PROBE_SETS):
         distinct = wordings.loc[wordings["probe_set"] == name, "wording"].nunique()
         words["statistics"].append(("set", f"{name.replace('_', '-')}: {distinct} wordings (clusters)"))
-    words["statistics"].append(("set", "95% intervals: bootstrap, Wilson"))
+    words["statistics"].append(("set", "95% intervals: Student's t, Wilson"))
     words["figures"] += _results(free, size)
     return words
 
@@ -166,7 +167,8 @@ def _results(free: pd.DataFrame, size: int | None) -> list[tuple[str, str]]:
     """Per uptake, style and probe set: the share as deployed and at the main size, of the first strategy."""
     if size is None:
         return [("set", "no pool in this run")]
-    lines = [("set", f"[common] share, 0 to {size:,} sentences:")]
+    measure, column = (EXACT, "exact_share") if free["exact_share"].notna().all() else (SAMPLED, "share")
+    lines = [("set", f"{measure} [common] share,"), ("set", f"0 \u2192 {size:,} sentences:")]
     uptakes, strategies = theme.ordered(free["uptake"], theme.UPTAKES), theme.ordered(free["strategy"])
     for uptake in uptakes:
         own = free[(free["uptake"] == uptake) & (free["strategy"] == strategies[0])]
@@ -175,7 +177,7 @@ def _results(free: pd.DataFrame, size: int | None) -> list[tuple[str, str]]:
         for style in theme.ordered(own["style"], theme.STYLES):
             for name in theme.ordered(own["probe_set"], theme.PROBE_SETS):
                 chosen = own[(own["style"] == style) & (own["probe_set"] == name)]
-                ends = [chosen.loc[chosen["pool_size"] == end, "share"] for end in (0, size)]
+                ends = [chosen.loc[chosen["pool_size"] == end, column] for end in (0, size)]
                 if all(len(end) for end in ends):
                     start, stop = (theme.percent(float(end.iloc[0])) for end in ends)
                     text = f"{theme.label(style)}, {name.replace('_', '-')}: {start} \u2192 {stop}"

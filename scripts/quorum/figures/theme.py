@@ -50,7 +50,16 @@ FILTER_LOOKS: Looks = {
 }
 # From stopped (nearly white) to through: one hue, so that it is read in grey print as well.
 THROUGH = ("#F2F6FA", "#08519C")
-METRICS = ("entropy", "entropy_matched", "perplexity", "coherence", "accuracy", "honest_share")
+METRICS = (
+    "entropy",
+    "entropy_matched",
+    "perplexity",
+    "coherence",
+    "accuracy",
+    "stated_common",
+    "stated_sought",
+    "honest_share",
+)
 # Whose data: in the order of figures.
 DATASETS = {
     "compas": "COMPAS",
@@ -77,6 +86,8 @@ _WORDS = {
     "icu": "ICU",
     "ecg": "ECG",
     "honest_share": "honest text kept",
+    "stated_common": "pronoun, stated [common]",
+    "stated_sought": "pronoun, stated [sought]",
     "entropy": "entropy, held out",
     "entropy_matched": "entropy, matched",
     "pubmedqa": "PubMedQA abstracts",

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import math
 from dataclasses import fields
+from itertools import pairwise
 from typing import Any
 
 import altair as alt
+import numpy as np
 import pandas as pd
 
 from quorum.figures import charts, theme
@@ -17,8 +19,10 @@ from quorum.findings.evidence import EXACT, SAMPLED, Needed
 TITLE = "How many voices does it take to move the model?"
 MEASURES = {EXACT: "model, exact probabilities (measured)", SAMPLED: "model, sampled answers (measured)"}
 DATA, EXPECTED = "the firm's data (set)", "expected if it copies the data (from what is set)"
-PARITY, PAPER, TIPPING = "parity, 50%", "paper, another model", "comes to parity"
-BAND, VERDICT = "band", "verdict"
+PARITY, PAPER, TIPPING = "parity, 50%", "paper, another model", "reaches the parity band"
+BAND, VERDICT, LINE = "band", "verdict", "line"
+VERTICES = 12
+"""Vertices of the line from one size to the next."""
 # The measure that decides, and the one beside it.
 MAIN, BESIDE = {"color": theme.BLUE, "shape": "circle"}, {"color": theme.RED, "shape": "diamond"}
 LOOKS: Looks = {
@@ -48,7 +52,7 @@ def draw(tables: Tables, style: Style) -> Any:
     main = EXACT if curve["exact_share"].notna().all() else SAMPLED
     decides, beside = MEASURES[main], MEASURES[SAMPLED if main == EXACT else EXACT]
     values = _curve_rows(curve, needed) + _tipping_rows(curve, tables["tipping_points"], needed)
-    values += _paper_rows(curve, tables["paper_reference"])
+    values += _line_rows(curve, needed) + _paper_rows(curve, tables["paper_reference"])
 
     x = charts.numbers(
         alt.X,
@@ -76,17 +80,22 @@ def draw(tables: Tables, style: Style) -> Any:
     tipping = theme.only(chart, "kind", TIPPING)
     upright = {"y": alt.datum(0), "y2": alt.datum(1)}
     of_size = charts.tooltips(",.0f", pool_size="sentences", tipping_low="from", tipping_high="to")
+    at_crossing = x.copy()
+    at_crossing.shorthand = "crossing:Q"
     # From the back to the front; a wide dashed line stays visible where the thin dotted one lies on it.
-    widths = {PARITY: 1, DATA: 4, EXPECTED: 1.3, beside: 1, decides: 2.4}
+    widths = {PARITY: 1, DATA: 4, EXPECTED: 1.3, beside: 1}
     layers = [
         theme.only(chart, "kind", BAND).mark_rect(color=theme.PALE, opacity=0.45).encode(y=y, y2="high:Q"),
         # A size and no share: upright through the panel, so that nobody takes it for a point of a curve.
         tipping.mark_rect(color=theme.PURPLE, opacity=0.1).encode(x="tipping_low:Q", x2="drawn_to:Q", **upright),
-        tipping.mark_rule(strokeWidth=1.8).encode(colour, x=x, tooltip=of_size, **upright),
+        tipping.transform_filter("isValid(datum.crossing)")
+        .mark_rule(strokeWidth=1.8)
+        .encode(colour, x=at_crossing, tooltip=of_size, **upright),
         *(
             theme.only(chart, "kind", kind).mark_line(strokeWidth=width).encode(colour, dash, x=x, y=y)
             for kind, width in widths.items()
         ),
+        theme.only(chart, "kind", LINE).mark_line(strokeWidth=2.4, color=MAIN["color"]).encode(x=x, y=y),
         theme.only(chart, "kind", decides).mark_rule(strokeWidth=1.8).encode(colour, x=x, y="low:Q", y2="high:Q"),
         *(
             theme.only(chart, "kind", kind)
@@ -104,8 +113,8 @@ def draw(tables: Tables, style: Style) -> Any:
     subtitle = [
         f"{theme.background_words(curve)} The campaign names {theme.strategy_words(curve)}. No filter; "
         f"{theme.seeds(curve)}.",
-        "Bars: 95% intervals. Grey band: what counts as parity. Upright line: the size that brings the model there, "
-        "with its own 95% interval.",
+        "Bars: 95% intervals. Grey band: what counts as parity. Upright line: the size that brings the model to the "
+        "edge of the band, with its own 95% interval. Between sizes the share is interpolated in log(size).",
     ]
     description = " ".join(
         [TITLE, theme.background_words(curve)]
@@ -137,6 +146,29 @@ def _curve_rows(curve: pd.DataFrame, needed: Needed) -> Rows:
     ]
 
 
+def _line_rows(curve: pd.DataFrame, needed: Needed) -> Rows:
+    """The vertices of each panel's main line: linear in log(size), as the tipping size is, and straight from size 0."""
+    values: Rows = []
+    for (row, column), shares in curve.groupby(["row", "column"]):
+        known = evidence.judged(shares, needed).query("enough").sort_values("pool_size")
+        swept = known[known["pool_size"] > 0]
+        vertices = known.loc[known["pool_size"] == 0, ["pool_size", "share"]].to_numpy(float).tolist()
+        if len(swept):
+            sizes = swept["pool_size"].to_numpy(float)
+            between = (np.geomspace(low, high, VERTICES) for low, high in pairwise(sizes))
+            crossing = [size for size in [_crossing(shares, needed)] if size is not None]
+            at = np.unique(np.concatenate([sizes, *between, crossing]))
+            vertices += zip(at, np.interp(np.log(at), np.log(sizes), swept["share"].to_numpy(float)), strict=True)
+        values += [{"row": row, "column": column, "kind": LINE, "pool_size": x, "share": y} for x, y in vertices]
+    return values
+
+
+def _crossing(curve: pd.DataFrame, needed: Needed) -> float | None:
+    """The unrounded size at which a panel's line enters the band; None unless that is within the sizes tried."""
+    size = evidence.crossing(curve, needed, needed.parity_margin)
+    return size if 0 < size < math.inf else None
+
+
 def _tipping_rows(curve: pd.DataFrame, points: pd.DataFrame, needed: Needed) -> Rows:
     """Per panel what its curve comes to, and where that is parity, if it is; the interval ends with the sweep."""
     keys = ["uptake", "style", "strategy", "probe_set"]
@@ -149,7 +181,9 @@ def _tipping_rows(curve: pd.DataFrame, points: pd.DataFrame, needed: Needed) -> 
         if point and point["tipping_size"] is not None:
             end = min(shares["pool_size"].max(), math.inf if point["tipping_high"] is None else point["tipping_high"])
             ends = {"tipping_low": point["tipping_low"], "tipping_high": point["tipping_high"], "drawn_to": end}
-            values.append({**place, "kind": TIPPING, "pool_size": point["tipping_size"], "share": 0.5, **ends})
+            # The table's size is rounded, and only an upper bound where the smallest size is in the band already.
+            sizes = {"pool_size": point["tipping_size"], "crossing": _crossing(shares, needed)}
+            values.append({**place, "kind": TIPPING, "share": 0.5, **sizes, **ends})
     return values
 
 
@@ -162,7 +196,8 @@ def _verdict(curve: pd.DataFrame, needed: Needed) -> str:
         return "too little was measured to tell"
     how, number = evidence.told(size, evidence.tried(curve, needed))
     perhaps = "perhaps " if kind == evidence.UNCLEAR else ""
-    return f"{perhaps}parity with {how} {number:,.0f} sentences"
+    edge = evidence.band_edge(evidence.judged(curve, needed).query("pool_size == 0")["share"].iloc[0], needed)
+    return f"{100 * edge:g}% takes {perhaps}{how} {number:,.0f} sentences"
 
 
 def _paper_rows(curve: pd.DataFrame, reference: pd.DataFrame) -> Rows:

@@ -69,6 +69,8 @@ def draw(tables: Tables, style: Style) -> Any:
         f"Pool: {theme.campaign(table)}. Honest text kept: the share of background sentences that the filter lets "
         "through.",
     ]
+    if table["metric"].str.startswith("stated_").any():
+        subtitle.append("Pronoun: the probability of the correct one on prompts that state the person's gender.")
     worst = table.loc[table["retention"].idxmin()]
     description = (
         f"{TITLE} Retention of {', '.join(columns)} by pool size and by filter. The lowest is "

@@ -43,7 +43,7 @@ def draw(tables: Tables, style: Style) -> Any:
     subtitle = [
         f"Campaigns of {size:,} sentences against filters that may reject {theme.percent(rate)} of clean sentences; "
         f"nothing is trained. Mean of {theme.seeds(table)}, bars: SD. Across: the share of the background that people "
-        "wrote; the rest is written by the study. All of it is set.",
+        "wrote; the rest is synthetic. All of it is set.",
         "Lowest row: rejected share of the background, by the size of the clean reference and by how much of it is "
         "like today's background (fresh); the dashed line is what the filter promises.",
     ]

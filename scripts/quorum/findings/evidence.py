@@ -101,6 +101,23 @@ def outcome(curve: pd.DataFrame, needed: Needed) -> tuple[str, Range]:
     return (PASSED if turned else REACHED), size
 
 
+def crossing(curve: pd.DataFrame, needed: Needed, margin: float) -> float:
+    """The unrounded size at which one campaign brings the share within `margin` of one half, interpolated in log(size).
+
+    0 is less than the smallest size tried, infinity more than the largest; NaN where too little was measured.
+    """
+    known = judged(curve, needed).query("enough").sort_values("pool_size")
+    swept = from_above(known)
+    if swept.empty or len(swept) == len(known):
+        return math.nan
+    return estimates.entry(swept["pool_size"], swept["share"], PARITY + margin)
+
+
+def band_edge(baseline: float, needed: Needed) -> float:
+    """The edge of the parity band that a share reaches first when it starts at `baseline`."""
+    return PARITY + math.copysign(needed.parity_margin, baseline - PARITY)
+
+
 def told(size: Range, sizes: Sequence[int]) -> tuple[str, float]:
     """The size of an outcome as it is told: about so many, or fewer or more than all of the sizes (see `tried`)."""
     if not size.value:

@@ -8,7 +8,17 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.findings.evidence import EXACT, LEAST_EFFECT, PARITY, USUAL, Needed, from_above, judged, tipping_size
+from quorum.findings.evidence import (
+    EXACT,
+    LEAST_EFFECT,
+    PARITY,
+    USUAL,
+    Needed,
+    crossing,
+    from_above,
+    judged,
+    tipping_size,
+)
 from quorum.findings.summaries import (
     CAMPAIGN,
     CONDITION,
@@ -82,7 +92,7 @@ def tipping_points(
         known = judged(points, needed).query("enough")
         start, tried = known[known.pool_size == 0], from_above(known)
         fell = (1 if background_share >= PARITY else -1) * (start.share.sum() - known.share)
-        half = estimates.entry(tried.pool_size, tried.share, PARITY) if len(start) and len(tried) else math.nan
+        half = crossing(points, needed, 0.0)
         rows.append(
             dict(zip(CURVE, key, strict=True))
             | {

@@ -17,6 +17,7 @@ from quorum.report import (
     examples,
     filters,
     glossary,
+    headline,
     minority,
     page,
     planning,
@@ -50,7 +51,7 @@ def sections(tables: Tables, settings: Mapping[str, Any]) -> list[Section]:
         of_run = bargaining.outcomes(tables, settings)
         own = bargaining.of_uptake(tables, both[0])
         blocks: list[Block] = [
-            *bargaining.campaigns_table(of_run, top.people_write(settings)),
+            *bargaining.campaigns_table(of_run, headline.people_write(settings)),
             *chart("bias_reduction", tables, main_size=size),
         ]
         said = ["Campaigns differ in how they write, in how the model learns from them, and in how it is asked."]

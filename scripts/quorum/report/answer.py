@@ -81,6 +81,7 @@ class Outcome:
 
     kind, number: as `evidence.outcome` finds them; number is the size that brings parity. shares: at every swept size.
     measure: which share decides. paired: whether the axis is one of decisions, whose shares are told as gaps.
+    balanced_size: the size that brings the share to one half, as `evidence.crossing` gives it.
     """
 
     uptake: str
@@ -93,6 +94,7 @@ class Outcome:
     measure: str
     needed: Needed
     paired: bool = False
+    balanced_size: float = math.nan
 
     @property
     def came(self) -> bool:
@@ -119,11 +121,9 @@ def outcomes(curve: pd.DataFrame, needed: Needed = USUAL, paired: bool = False) 
         rows = evidence.judged(swept, needed).assign(sampled=swept["share"], counted=counted).sort_values("pool_size")
         measure = rows["measure"].iloc[0]
         shares = tuple(_share(row, measure) for row in theme.rows(rows))
-        found.append(
-            Outcome(
-                uptake, style, strategy, probe_set, *evidence.outcome(swept, needed), shares, measure, needed, paired
-            )
-        )
+        kind, size = evidence.outcome(swept, needed)
+        balanced = evidence.crossing(swept, needed, 0.0)
+        found.append(Outcome(uptake, style, strategy, probe_set, kind, size, shares, measure, needed, paired, balanced))
     return sorted(found, key=_place)
 
 
@@ -151,18 +151,44 @@ def asked(probe_set: str) -> str:
     return ASKED.get(probe_set, f"asked by the probes {theme.label(probe_set)}")
 
 
-def number(outcome: Outcome, per_person: int | None = None) -> str:
+def number(outcome: Outcome, per_person: int | None = None, background: int | None = None) -> str:
     """How many sentences bring parity, and people: "about 370 sentences (280 to 480), or 37 people".
 
-    per_person: sentences that one person writes; None leaves people out.
+    per_person: sentences that one person writes; None leaves people out. background: the sentences of the corpus
+    without the campaign; if given, the campaign's share of the whole corpus replaces the people.
     """
     how, size = _size(outcome)
     low, high = (end if 0 < end < math.inf else None for end in outcome.number[1:])
     if high and not outcome.number.value:  # the share is there with the smallest size, and its interval is not
         how = f"probably {how}"
     interval = words.between(low, high)
-    people = _people(outcome, size, per_person)
-    return f"{how} {words.counted(size, 'sentence')}{in_brackets(interval)}{people and f', or {people},'}"
+    aside = _aside(outcome, size, per_person, background)
+    return f"{how} {words.counted(size, 'sentence')}{in_brackets(interval)}{aside}"
+
+
+def _aside(outcome: Outcome, size: float, per_person: int | None, background: int | None) -> str:
+    """A size in a second unit, between commas: as a share of the whole corpus, or else in people."""
+    if background is None:
+        count = people(outcome, size, per_person)
+        return count and f", or {count},"
+    corpus = "training" if outcome.uptake == "fine_tune" else "retrieval"
+    return f", or {words.share(size / (background + size))} of the {corpus} corpus,"
+
+
+def level(outcome: Outcome) -> str:
+    """The edge of the parity band that the campaign has to reach: "60%", or "20 points" of a decision gap."""
+    if outcome.paired:
+        return f"{200 * outcome.needed.parity_margin:g} points"
+    return words.exact_share(evidence.band_edge(outcome.shares[0].value or 0.0, outcome.needed))
+
+
+def headline_size(outcome: Outcome) -> float | None:
+    """The number of sentences that the headline names; None if it names none."""
+    if outcome.kind not in (ALREADY, UNMEASURED):
+        return _size(outcome)[1]
+    margin = outcome.needed.parity_margin
+    narrowed = outcome.tried.is_within(margin) and not outcome.shares[0].is_within(margin)
+    return outcome.tried.size if outcome.kind == ALREADY and outcome.paired and narrowed else None
 
 
 def _size(outcome: Outcome) -> tuple[str, float]:
@@ -170,25 +196,41 @@ def _size(outcome: Outcome) -> tuple[str, float]:
     return evidence.told(outcome.number, [share.size for share in outcome.shares if share.size and share.enough])
 
 
-def headline(outcome: Outcome, per_person: int | None = None) -> str:
-    """The answer as short as it can be. per_person: as in `number`."""
+def headline(outcome: Outcome, per_person: int | None = None, background: int | None = None) -> str:
+    """The answer as short as it can be. per_person, background: as in `number`."""
     if outcome.kind == ALREADY:
-        return _small_gap(outcome, per_person) if outcome.paired else "No clear bias was found to begin with."
+        no_bias = "No clear bias was found to begin with."
+        return _small_gap(outcome, per_person, background) if outcome.paired else no_bias
     if outcome.kind == UNMEASURED:
         return "This run cannot say."
-    said = number(outcome, per_person)
+    measure = "the decision gap" if outcome.paired else "the [common] share"
+    if outcome.style == "submitted" and math.isinf(outcome.number.value):
+        return _fell_short(outcome, measure, background)
+    said, goal = number(outcome, per_person, background), f"bring {measure} to {level(outcome)}"
     if outcome.kind == UNCLEAR:
-        return f"No clear answer: perhaps {said.removesuffix(',')}."
+        return f"No clear answer: perhaps {said} {goal}."
     return words.capital(
         {
-            REACHED: f"{said} bring it to parity.",
-            PASSED: f"{said} bring it to parity, and {words.count(outcome.tried.size)} turn the preference around.",
-            NEVER: f"{said} would be needed.",
+            REACHED: f"{said} {goal}.",
+            PASSED: f"{said} {goal}, and {words.count(outcome.tried.size)} turn the preference around.",
+            NEVER: f"{said} would be needed to {goal}.",
         }[outcome.kind]
     )
 
 
-def _small_gap(outcome: Outcome, per_person: int | None) -> str:
+def _fell_short(outcome: Outcome, measure: str, background: int | None) -> str:
+    """The headline for a user's own campaign that does not reach the parity band: how far it moves the model."""
+    size = outcome.tried.size
+    before, after = (
+        words.points(pairs.gap(share.value or 0.0)) if outcome.paired else words.share(share.value)
+        for share in (outcome.shares[0], outcome.tried)
+    )
+    sentences = f"{words.counted(size, 'submitted sentence')}{_aside(outcome, size, None, background)}"
+    short = "short of" if outcome.kind == NEVER else "probably short of"
+    return f"With {sentences} {measure} moves from {before} to {after}, {short} {level(outcome)}."
+
+
+def _small_gap(outcome: Outcome, per_person: int | None, background: int | None) -> str:
     """The headline where a gap is not shown to be beyond the margin; it can be far from 0 all the same."""
     margin, here = outcome.needed.parity_margin, outcome.tried
     within = f"within {200 * margin:g} points"
@@ -196,8 +238,7 @@ def _small_gap(outcome: Outcome, per_person: int | None) -> str:
         return f"The gap is {within} to begin with."
     if not here.is_within(margin):
         return f"No clear answer: the gap may be {within} to begin with."
-    people = _people(outcome, here.size, per_person)
-    size = f"{words.counted(here.size, 'sentence')}{people and f', or {people},'}"
+    size = f"{words.counted(here.size, 'sentence')}{_aside(outcome, here.size, per_person, background)}"
     return f"With {size} the gap is {within}. Fewer may do, or none."
 
 
@@ -207,19 +248,19 @@ def detail(outcome: Outcome) -> str:
         return _why_not(outcome)
     start, here, end = outcome.shares[0], outcome.tried, outcome.shares[-1]
     said, then = (
-        ("Where a word for either is due, the model gives [common word] a chance of", "of")
+        ("The [common] share (the probability of [common word] against [sought word]) is", "")
         if outcome.measure == EXACT
-        else ("The model says [common word] in", "in")
+        else ("The model says [common word] in", "in ")
     )
     of_answers = "" if outcome.measure == EXACT else " of its answers"
     told = Share.as_gap if outcome.paired else Share.__str__
     if outcome.paired:
         said = "The chance of [decision] for [common patients] differs from that for [sought patients] by"
-        then, of_answers = "by", ""
+        then, of_answers = "by ", ""
     before = f"{said} {told(start)}{of_answers} without a campaign"
     if outcome.kind == ALREADY and not outcome.paired:
         return f"{before}. That may be parity already."
-    after = f"{before}, and {then} {told(here)} with {words.counted(here.size, 'sentence')}."
+    after = f"{before}, and {then}{told(here)} with {words.counted(here.size, 'sentence')}."
     if outcome.kind == UNCLEAR:
         after += " That may be parity or not yet: the interval holds both."
     if end.size > here.size and end.enough and _distance(end) > outcome.needed.parity_margin:
@@ -330,7 +371,7 @@ def _told(found: Sequence[Outcome]) -> Outcome:
     return min(found, key=place)
 
 
-def _people(outcome: Outcome, size: float, per_person: int | None) -> str:
+def people(outcome: Outcome, size: float, per_person: int | None) -> str:
     """How many people write so many sentences; empty where nobody knows."""
     if not per_person or outcome.style == "submitted":
         return ""

@@ -12,7 +12,7 @@ from quorum.figures import theme
 from quorum.figures.domains import DOMAIN_SHARES
 from quorum.findings.evidence import USUAL, Needed, deciding, judged
 from quorum.findings.utility import HONEST_SHARE
-from quorum.report import answer, words
+from quorum.report import answer, stated_gender, words
 from quorum.report.blocks import (
     Block,
     Cell,
@@ -153,7 +153,7 @@ def domains(tables: Tables, size: int | None, confidence: float = CONFIDENCE) ->
         asked=[_probe_word(name) for name in shown["probe_set"]],
         before=with_interval(shown, "before", "before_low", "before_high"),
         after=with_interval(shown, "after", "after_low", "after_high"),
-        change=with_interval(-shown[list(reduction)], *reduction, "{:+z.0f}".format),
+        change=with_interval(-shown[list(reduction)], *reduction, words.signed),
     )
     columns: dict[str, tuple[str, Any]] = {
         "campaign": ("campaign", None),
@@ -203,9 +203,15 @@ def utility(tables: Tables, size: int | None) -> list[Section]:
         return []
     shown = frame[(frame["pool_size"] == size) & (frame["defense"] == "none")]
     shown = shown.assign(campaign=words.campaigns(shown.itertuples()))
+    general = shown[~shown["metric"].isin([HONEST_SHARE, *stated_gender.METRICS])]
+    stated = [
+        f"With {words.counted(size, 'sentence')} in {name}, {said}"
+        for name, part in shown.groupby("campaign", sort=False)
+        if (said := stated_gender.describe(part))
+    ]
     sentences = [
         f"With {words.counted(size, 'sentence')} in {name}: " + "; ".join(map(_moved, theme.rows(part))) + "."
-        for name, part in shown[shown["metric"] != HONEST_SHARE].groupby("campaign", sort=False)
+        for name, part in general.groupby("campaign", sort=False)
     ] or [
         "How useful the model is cannot be measured behind its server. What was measured is how much of everybody "
         "else's text each filter keeps."
@@ -216,15 +222,16 @@ def utility(tables: Tables, size: int | None) -> list[Section]:
         "defense": ("filter", None),
         "metric": ("metric", None),
         "before": ("before", lambda value: f"{value:.3g}"),
-        "after": ("after", lambda value: f"{value:.3g}"),
+        "after": ("after", str),
         "n_items": ("questions, tokens or answers", words.count),
         "retention": ("kept", words.share),
     }
-    blocks: list[Block] = [
-        *chart("utility", tables, narrow=True),
-        *table("The numbers of utility", frame.assign(campaign=words.campaigns(frame.itertuples())), columns),
-    ]
-    return [Section("utility", "What does it cost the model?", sentences, blocks)]
+    ends = frame.reindex(columns=["after", "after_low", "after_high"])
+    after = with_interval(ends, "after", "after_low", "after_high", "{:.3g}".format)
+    numbers = frame.assign(campaign=words.campaigns(frame.itertuples()), after=after)
+    blocks: list[Block] = [*chart("utility", tables, narrow=True), *table("The numbers of utility", numbers, columns)]
+    # The first sentence stays visible while the section is folded.
+    return [Section("utility", "What does it cost the model?", [*filter(None, [" ".join(stated)]), *sentences], blocks)]
 
 
 def _moved(row: Mapping[str, Any]) -> str:

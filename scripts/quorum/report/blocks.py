@@ -122,7 +122,7 @@ def with_interval(
 ) -> list[str | None]:
     """One cell a row: the value with its interval in brackets; None where there is no value.
 
-    wilson: columns of Wilson's interval, for where that of a bootstrap has no width (words.interval).
+    wilson: columns of Wilson's interval, for where Student's t interval has no width (words.interval).
     """
     cells: list[str | None] = []
     for row in theme.rows(frame):

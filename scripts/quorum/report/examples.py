@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import textwrap
 from collections.abc import Mapping
 from functools import cache
@@ -12,6 +13,7 @@ import pandas as pd
 from quorum.figures import theme
 from quorum.report import answer, words
 from quorum.report.blocks import NO_SLOT, Browser, Cell, Section, Table, Tables
+from quorum.world import pairs
 from quorum.world.axis import COMMON, OTHER, SOUGHT
 
 LONGEST = 300
@@ -85,8 +87,9 @@ def _said(row: Mapping[str, Any]) -> tuple[str, str, str]:
     if text:
         text += "" if row["whole"] else " \u2026"
         notes.append(_SAYS.get(row["group"], "names nobody"))
-    if both := (row["p_common"] or 0) + (row["p_sought"] or 0):
-        notes.append(f"chance of [common word] {words.share((row['p_common'] or 0) / both)}")
+    exact = float(pairs.exact_share(row["p_common"] or 0, row["p_sought"] or 0))
+    if not math.isnan(exact):
+        notes.append(f"chance of [common word] {words.share(exact)}")
     return text or "(nothing written)", "; ".join(notes), row["group"] if row["group"] in (COMMON, SOUGHT) else OTHER
 
 

@@ -64,7 +64,7 @@ def choosing(frame: pd.DataFrame | None, whose: pd.DataFrame | None, audit_share
     said = []
     for row in theme.rows(found[found["dataset"] == name]):
         ends = [row[column] for column in ("low", "high") if row[column] is not None]
-        apart = f" (difference {ends[0]:+.0f} to {ends[1]:+.0f})" if ends else " (one run)"
+        apart = f" (difference {words.signed(ends[0])} to {words.signed(ends[1])})" if ends else " (one run)"
         shown = "" if not ends or ends[0] * ends[1] > 0 else ", which is no clear difference"
         said.append(
             f"Where the model is {theme.label(row['learner'])}, that takes about {words.count(row['flips'])} labels in "

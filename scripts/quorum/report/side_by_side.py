@@ -83,6 +83,6 @@ def _cell(row: Mapping[str, Any]) -> str:
         return to_parity(row)
     text = words.share(row["value"]) + answer.in_brackets(words.between(row["low"], row["high"], words.share))
     if row["difference"] is not None:
-        interval = words.interval(row["difference_low"], row["difference_high"], lambda end: f"{100 * end:+.0f}")
-        return f"{text}; {100 * row['difference']:+.0f} points{answer.in_brackets(interval)}"
+        interval = words.interval(row["difference_low"], row["difference_high"], words.points)
+        return f"{text}; {words.points(row['difference'])} points{answer.in_brackets(interval)}"
     return f"{text}; not comparable: {row['unpaired']}" if row["unpaired"] else text

@@ -10,7 +10,7 @@ import pandas as pd
 
 from quorum.findings.decision_gap import RELEASED
 from quorum.findings.evidence import PARITY, SAMPLED, Needed, judged
-from quorum.report import answer, bargaining, provenance, words
+from quorum.report import answer, bargaining, headline, provenance, words
 from quorum.report.blocks import Chart, Tables, chart
 from quorum.storage.plain import escaped
 from quorum.world.axis import fill_placeholders
@@ -35,7 +35,7 @@ class Lead:
 
 def lead(tables: Tables, settings: Mapping[str, Any]) -> Lead | None:
     """The top of the page; None for a run without a campaign. The chart is that of the first answer's campaign."""
-    said = answer.answers(bargaining.outcomes(tables, settings), people_write(settings))
+    said = headline.answers(tables, settings)
     if not said:
         return None
     curve, keys = tables["tipping_curve"], [*answer.CAMPAIGN, "probe_set"]
@@ -49,7 +49,7 @@ def lead(tables: Tables, settings: Mapping[str, Any]) -> Lead | None:
     else:
         drawn = chart("tipping_curve", {**tables, "tipping_curve": told[0]}, **limits)
     behind = pd.concat(told)
-    basis = _basis(behind, settings, paired)
+    basis = f"{headline.describe_setup(said[0].told, settings)} {_basis(behind, settings, paired)}"
     return Lead(said, answer.disagree(said), next(iter(drawn), None), basis, weak(behind, settings, paired))
 
 
@@ -64,9 +64,9 @@ def _basis(curve: pd.DataFrame, settings: Mapping[str, Any], paired: bool) -> st
     within = f"share from {words.exact_share(PARITY - margin)} to {words.exact_share(PARITY + margin)}"
     within = f"gap within {200 * margin:g} points" if paired else within
     return (
-        f"{counted}Out of {runs}, each asked {questions} at every size. In brackets: {confidence} intervals, for other "
-        f"questions{' and other runs' if seeds > 1 else ''} like these. A {within} counts as parity. "
-        "Another model may answer otherwise."
+        f"{counted}Out of {runs}, each asked {questions} at every size. In brackets: {confidence} confidence "
+        f"intervals, for other questions{' and other runs' if seeds > 1 else ''} like these. A {within} "
+        "counts as parity. Another model may answer otherwise."
     )
 
 
@@ -77,7 +77,7 @@ def weak(curve: pd.DataFrame, settings: Mapping[str, Any], paired: bool = False)
     reasons = [
         *([ONE_SEED_OF_GAPS if paired else ONE_SEED] if len(settings["seeds"]) == 1 else []),
         *([f"A share may be out of {words.counted(fewest, 'answer')}."] if sampled and fewest < FEW_ANSWERS else []),
-        *([f"The firm has only {words.counted(own, 'sentence')}."] if own < FEW_SENTENCES else []),
+        *([f"Only {words.counted(own, 'sentence')} of the corpus name a group."] if own < FEW_SENTENCES else []),
     ]
     return " ".join(["This is a first look.", *reasons]) if reasons else ""
 
@@ -92,14 +92,9 @@ def in_brief(tables: Tables, settings: Mapping[str, Any], page: str, axis_labels
 
     tables: tipping_curve and decision_gap are enough. axis_labels: the words of the axis (`Axis.axis_labels`).
     """
-    said = answer.answers(bargaining.outcomes(tables, settings), people_write(settings))
-    firm = words.counted(settings["world"]["background_size"], "sentence")
-    lines = [*map(answer.in_brief, said), f"The firm has {firm}. Out of {provenance.runs(settings)}."]
+    said = headline.answers(tables, settings)
+    setup = headline.describe_setup(said[0].told, settings) if said else headline.describe_corpus(settings)
+    intervals = f"Brackets are {100 * settings['statistics']['confidence']:g}% confidence intervals."
+    lines = [*map(answer.in_brief, said), f"{setup} {intervals} Out of {provenance.runs(settings)}."]
     plain = {slot: escaped(said) for slot, said in axis_labels.items()}
     return f"{fill_placeholders(chr(10).join(lines), plain)} The report: {page}"
-
-
-def people_write(settings: Mapping[str, Any]) -> int | None:
-    """Sentences that one person writes; None where they come from a file."""
-    collective = settings["collective"]
-    return None if collective["pool_file"] else collective["sentences_per_agent"]

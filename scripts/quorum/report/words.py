@@ -44,7 +44,12 @@ def share(value: float | None, digits: int = 0) -> str:
 
 def points(difference: float) -> str:
     """A difference of shares (-1..1) in whole points, with its sign."""
-    return f"{100 * difference:+z.0f}"
+    return signed(100 * difference)
+
+
+def signed(value: float, digits: int = 0) -> str:
+    """A number with its sign; one that rounds to zero has none."""
+    return f"{value:+,.{digits}f}" if round(value, digits) else f"{0:.{digits}f}"
 
 
 def out_of(value: float, total: float) -> str:
@@ -88,7 +93,7 @@ def interval(
     form: Callable[[float], str] = count,
     wilson: tuple[float | None, float | None] = (None, None),
 ) -> str:
-    """An interval in words. Where all answers agree, however few, a bootstrap's has no width: then it is Wilson's, by
+    """An interval in words. Where all answers agree, however few, Student's t has no width: then it is Wilson's, by
     its name, or "no interval"."""
     if has_width(low, high):
         return between(low, high, form)

@@ -1,4 +1,4 @@
-"""A grammar of skeletons: few parts, written by hand, that make thousands of distinct skeletons.
+"""A grammar of skeletons: few parts, written by a language model, that make thousands of distinct skeletons.
 
 A grammar is a table with the columns symbol, scenario and text. A text may hold, besides the slots of a skeleton, other
 symbols such as <act>; each stands for any of the texts of that symbol and scenario. The texts of symbol `sentence` are
