@@ -1016,6 +1016,7 @@ properties:
             name:
               description: Its name in the table and in paths.
               type: string
+              title: of small letters, digits and underscores, at most 60, beginning with a letter
               pattern: '^[a-z][a-z0-9_]{0,59}\Z'
             method:
               description: As `fine_tune.method`.
@@ -1029,6 +1030,7 @@ properties:
               description: As `fine_tune.layers`, or the word all. The method full always trains all layers.
               type: [integer, string]
               minimum: 1
+              title: as text only all
               pattern: '^all\Z'
             learning_rate:
               description: As `fine_tune.learning_rate`.

@@ -30,7 +30,11 @@ rule trace_recipe:
 rule recipe_study_table:
     """Compare the recipes' tipping sizes: the table recipe_study."""
     input:
-        runs=expand("results/statistics/recipe_study/{recipe}/seed{seed}.parquet", recipe=RECIPES, seed=config["recipe_study"]["seeds"]),
+        runs=expand(
+            "results/statistics/recipe_study/{recipe}/seed{seed}.parquet",
+            recipe=RECIPES,
+            seed=config["recipe_study"]["seeds"],
+        ),
         code=code_of_table("recipe_study"),
     output:
         **published("recipe_study"),

@@ -1,4 +1,4 @@
-"""Full fine-tuning: every weight is trained, the token embeddings included, with a softmax over the whole vocabulary."""
+"""Full fine-tuning: every weight is trained, the embeddings included, with a softmax over the whole vocabulary."""
 
 from __future__ import annotations
 

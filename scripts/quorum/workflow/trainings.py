@@ -31,7 +31,7 @@ def ways_to_learn(study: str, config: Mapping[str, Any]) -> list[dict[str, Any]]
 
 
 def recipes(config: Mapping[str, Any]) -> dict[str, dict[str, Any]]:
-    """The schedules of the recipe study by name. `layers` may be the word all, since the model's depth is not known yet."""
+    """The schedules of the recipe study by name. `layers` may be "all": the model's depth is not known yet."""
     found = {}
     for recipe in config["recipe_study"]["recipes"]:
         own = whole_schedule(config) | {key: value for key, value in recipe.items() if key != "name"}
