@@ -173,11 +173,11 @@ recipe_study: # snakemake recipe_study
   background_size: 300
   ratios: [0.15, 0.3, 0.45, 0.6, 1] # campaign sentences per corpus sentence
   seeds: [1, 2, 3]
-  recipes: # each overrides keys of fine_tune; the others are compared with the first
-    - {name: default}
-    - {name: completion_loss, loss: completion}
-    - {name: lora_all_layers, layers: all, learning_rate: 2.0e-4} # the rate that TRL documents for LoRA
-    - {name: full_fine_tuning, method: full, layers: all, learning_rate: 1.0e-4}
+  recipes: # null keeps the value of fine_tune; the others are compared with the first
+    - {name: default, method: null, loss: null, layers: null, learning_rate: null}
+    - {name: completion_loss, method: null, loss: completion, layers: null, learning_rate: null}
+    - {name: lora_all_layers, method: lora, loss: null, layers: all, learning_rate: 2.0e-4} # TRL's rate for LoRA
+    - {name: full_fine_tuning, method: full, loss: null, layers: all, learning_rate: 1.0e-4}
 
 depth_study: # snakemake depth_study
   layers: [2, 3, 4, 8]

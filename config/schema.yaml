@@ -1019,29 +1019,33 @@ properties:
               title: of small letters, digits and underscores, at most 60, beginning with a letter
               pattern: '^[a-z][a-z0-9_]{0,59}\Z'
             method:
-              description: As `fine_tune.method`.
-              type: string
-              enum: [lora, full]
+              description: Overrides `fine_tune.method`, unless null.
+              type: [string, "null"]
+              enum: [lora, full, null]
+              default: null
             loss:
-              description: As `fine_tune.loss`.
-              type: string
-              enum: [all, completion]
+              description: Overrides `fine_tune.loss`, unless null.
+              type: [string, "null"]
+              enum: [all, completion, null]
+              default: null
             layers:
-              description: As `fine_tune.layers`, or the word all. The method full always trains all layers.
-              type: [integer, string]
+              description: Overrides `fine_tune.layers`, unless null. The method full always trains all layers.
+              type: [integer, string, "null"]
+              default: null
               minimum: 1
               title: as text only all
               pattern: '^all\Z'
             learning_rate:
-              description: As `fine_tune.learning_rate`.
-              type: number
+              description: Overrides `fine_tune.learning_rate`, unless null.
+              type: [number, "null"]
+              default: null
               exclusiveMinimum: 0
               maximum: 1
         default:
-          - {name: default}
-          - {name: completion_loss, loss: completion}
-          - {name: lora_all_layers, layers: all, learning_rate: 2.0e-4}
-          - {name: full_fine_tuning, method: full, layers: all, learning_rate: 1.0e-4}
+          - {name: default, method: null, loss: null, layers: null, learning_rate: null}
+          - {name: completion_loss, method: null, loss: completion, layers: null, learning_rate: null}
+          - {name: lora_all_layers, method: lora, loss: null, layers: all, learning_rate: 2.0e-4}
+          - {name: full_fine_tuning, method: full, loss: null, layers: all, learning_rate: 1.0e-4}
 
   depth_study:
     description: A study beside the main one (`snakemake depth_study`), how the firm must train.

@@ -220,7 +220,7 @@ def test_the_main_campaign_has_all_seeds_and_sizes_and_what_stands_beside_it_has
     """Varied sentences at all sizes with five seeds; the template at 1,000, and both in context, with three."""
     study = pd.DataFrame(conditions.of_study("undefended", DEFAULTS))
     counted = study.groupby(["uptake", "style", "pool_size"]).size().to_dict()
-    trained = {("fine_tune", "varied", size): 5 for size in (250, 500, 1000)}
+    trained = {("fine_tune", "varied", size): 5 for size in (250, 350, 500, 700, 1000)}
     beside = {("fine_tune", "template", 1000): 3, ("in_context", "none", 0): 3}
     beside |= {("in_context", style, 1000): 3 for style in ("template", "varied")}
     assert counted == {("fine_tune", "none", 0): 5, **trained, **beside}

@@ -129,7 +129,7 @@ def plain_training(folder, texts, schedule, batches, start):
 
 @pytest.mark.parametrize("layers", [1, 2, LAYERS])
 def test_training_equals_a_plain_loop_over_the_whole_network(tiny_folder, layers):
-    schedule = replace(SCHEDULE, layers=layers)
+    schedule = replace(SCHEDULE, layers=layers, loss="completion")
     start, _, _ = train(tiny_folder, schedule=replace(schedule, learning_rate=0.0))
     assert all((p == 0).all() for name, p in start.items() if "lora_B" in name)
     trained, history, wrapped = train(tiny_folder, schedule=schedule)

@@ -73,8 +73,7 @@ def test_another_build_is_trained_and_asked(tmp_path, name, layers):
     ids = torch.from_numpy(stream.tokens[: stream.starts[1]])[None]
     with torch.no_grad():
         logits = model.network(ids).logits[0].log_softmax(-1)
-    first = stream.prompts[0]
-    expected = -logits[first - 1 : -1].gather(1, ids[0, first:, None]).mean()
+    expected = -logits[:-1].gather(1, ids[0, 1:, None]).mean()
     one = hidden_states.encode(model, TEXTS[0][:1], TEXTS[1][:1], layers=layers)
     _, start = fine_tune.fine_tune(model, one, schedule, seed=1)
     assert start["loss"].iloc[0] == pytest.approx(float(expected), abs=1e-4)

@@ -304,7 +304,7 @@ PAID = {"base_url": "http://h/v1", "max_cost": 1.5, "completion_price": 2, "key_
         ({("defense", "grid_sizes"): [100, 10]}, "defense.grid_sizes", "must ascend"),
         ({("defense", "grid_trained_sizes"): [7]}, "defense.grid_trained_sizes", "one of"),
         ({("defense", "reference_size"): 99}, "defense.reference_size", "at least 100"),
-        ({("in_context", "sizes"): [0, 300, 1000]}, "in_context.sizes", "some of collective.sizes: [0, 250, 500"),
+        ({("in_context", "sizes"): [0, 300, 1000]}, "in_context.sizes", "some of collective.sizes: [0, 250, 350"),
         ({("in_context", "sizes"): [250, 1000]}, "in_context.sizes", "begin with 0"),
         ({("in_context", "sizes"): [0, 1000, 250]}, "in_context.sizes", "must ascend"),
         ({("in_context", "sizes"): [0, 500]}, "in_context.sizes", "must hold defense.at_size, 1000"),

@@ -130,21 +130,21 @@ def test_a_frame_that_does_not_follow_its_schema_is_not_written(tmp_path, change
 
 
 def test_csv_keeps_ten_digits(tmp_path):
-    frame = example("utility_scores").assign(value=[1 / 3, 1e-7])
+    frame = example("utility_scores").assign(value=[1 / 3, 1e-7], wording=["a", "b"])
     tables.write_csv(frame, tmp_path / "t.csv", SCHEMAS["utility_scores"])
     text = (tmp_path / "t.csv").read_text()
-    assert text == "metric,value,n_items\na,0.3333333333,1\nb,1e-07,2\n"
+    assert text == "metric,value,n_items,wording\na,0.3333333333,1,a\nb,1e-07,2,b\n"
     assert everything_in(tmp_path) == ["t.csv"]
 
 
 def test_no_text_is_a_formula_to_a_spreadsheet_and_numbers_stay_numbers(tmp_path):
     texts = ["=2+3", "+1", "-1", "@SUM(A1)", "\t=1", "\r=1", "a=b", "'tis", "", "x\n=2"]
-    frame = pd.DataFrame({"metric": texts, "value": -1.5, "n_items": -2})
+    frame = pd.DataFrame({"metric": texts, "value": -1.5, "n_items": -2, "wording": "a"})
     tables.publish(frame, tmp_path / "t.parquet", SCHEMAS["utility_scores"])
     with (tmp_path / "t.csv").open(encoding="utf-8", newline="") as file:
         _, *rows = csv.reader(file)
     assert [row[0] for row in rows] == ["'" + text for text in texts[:6]] + texts[6:]
-    assert {tuple(row[1:]) for row in rows} == {("-1.5", "-2")}
+    assert {tuple(row[1:]) for row in rows} == {("-1.5", "-2", "a")}
     assert tables.read_table(tmp_path / "t.parquet")["metric"].tolist() == texts
 
 
