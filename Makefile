@@ -28,7 +28,7 @@ SHELL := bash
 .DEFAULT_GOAL := reproduce
 # What a failed or interrupted recipe has begun must not pass for finished.
 .DELETE_ON_ERROR:
-.PHONY: reproduce quick test test-apart test-service test-browser test-interruptions bench docs notebooks lint format coverage durations docs/results setup help clean distclean
+.PHONY: reproduce quick test test-apart test-service test-browser test-interruptions bench docs notebooks lint format coverage durations published docs/results setup help clean distclean
 
 # A first look comes first only where that lacks work of its own: tables of all seeds are not made anew for one.
 # The mark says that this stage has begun, so that an interrupted one is ended, and a later one does not go back to it.
@@ -106,6 +106,9 @@ docs/results: $(STUDY_READY) ### after a whole run: write its numbers and figure
 
 durations: $(STUDY_READY) ### after a whole run: renew what jobs take, resources/durations.csv, by which a run's time is told
 	PYTHONPATH=scripts $(RUN) -c 'from quorum.report import durations; durations.renew("resources/durations.csv", "results")'
+
+published: $(STUDY_READY) ### after a default run: export what `quorum plan` uses without a run to resources/published; RESULTS is its folder
+	PYTHONPATH=scripts $(RUN) -m quorum.api.publishing $(RESULTS) $(CONFIG)
 
 setup: $(STUDY_READY) ## only create .venv with the pinned packages
 

@@ -29,6 +29,7 @@ setup(
             "resources/paper_reference.csv",
             "resources/axes/*/*",
             "resources/lexicons/*",
+            "resources/published/*",
             "resources/release/*",
             "resources/report/*",
         ],

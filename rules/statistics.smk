@@ -238,6 +238,7 @@ rule plan:
         "results/benchmarks/plan/table.tsv"
     params:
         planner=keys("planner", "scenarios"),
+        transfer=vars(planner.Transfer.from_config(config)),
         statistics=config["statistics"],
         study=conditions.as_studied(config),
         strength=config["defense"]["at_strength"],

@@ -2,6 +2,7 @@
 
 from quorum.findings import needs, planner
 from quorum.findings.evidence import Needed
+from quorum.findings.scaling import Transfer
 from quorum.jobs import logbook
 from quorum.storage import tables
 from quorum.storage.foreign import read_frame
@@ -22,5 +23,6 @@ table = planner.plan(
     confidence=params.statistics["confidence"],
     needed=Needed.of(params.statistics),
     scaling=read_frame(files.scaling),
+    transfer=Transfer(**params.transfer),
 )
 tables.publish(table, snakemake.output.parquet, PLAN)

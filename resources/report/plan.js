@@ -6,8 +6,9 @@
   const run = JSON.parse(document.getElementById("plan-data").textContent);
   const at = (name) => document.getElementById(`plan-${name}`);
   const chosen = (name, choices) => choices[at(name).selectedIndex];
-  // Hundreds of thousands are not known to the last one.
-  const count = (number) => number.toLocaleString("en-US", { maximumSignificantDigits: number < 100_000 ? 21 : 3 });
+  const count = (number) => number.toLocaleString("en-US");
+  const counted = (number, one, many) => `${count(number)} ${number === 1 ? one : many}`;
+  const persons = (number) => (number === null ? "any number of people" : counted(number, "person", "people"));
 
   // What was chosen before stays chosen where it is offered again. A list that is the same is left alone, since it may be in use.
   function offer(name, choices, before = at(name).value) {
@@ -24,39 +25,54 @@
     offer("basis", named(bases));
     const { filters } = chosen("basis", bases);
     offer("filter", named(filters));
-    return [chosen("filter", filters).firms, chosen("basis", bases).measured];
+    return chosen("filter", filters).firms;
   }
 
-  // A range is [number, lower end, upper end]; null is no number.
-  function span([, low, high]) {
-    if (low === high) return "";
-    if (high === null) return ` (${low ? `at least ${count(low)}` : "any number"})`;
-    return ` (${low ? `${count(low)} to` : "up to"} ${count(high)})`;
+  // The next three functions mirror quorum.findings.plan_wording and the planner's verdict.
+  // A range is [estimate, lower end, upper end]; null is infinite.
+  function formatPeople([value, low, high]) {
+    if (value === null) return persons(low);
+    if (low === high) return persons(value);
+    return `${persons(value)} (range ${count(low)} ${high === null ? "or more" : `to ${count(high)}`})`;
   }
 
-  function told(sentences, each) {
-    const [number, low] = sentences;
-    if (number === 0) return ["Nobody", "The model is at parity already, or past it."];
-    if (number !== null) {
-      const people = sentences.map((end) => (end === null ? null : Math.ceil(end / each)));
-      const headline = `${count(people[0])} ${people[0] === 1 ? "person" : "people"}${span(people)}`;
-      const who = people[0] === 1 ? "One person sends" : "Together they send";
-      return [headline, `${who} ${count(number)} sentences${span(sentences)}.`];
-    }
-    if (low === null) return ["Never", "By what this run measured, no number of sentences is enough."];
-    const least = low ? ` It takes at least ${count(low)} sentences.` : "";
-    return ["This run gives no number", `Its model did not come to parity with as many sentences as were tried.${least}`];
+  function judge([, low, high], members) {
+    if (low === null) return "never";
+    if (high !== null && members >= high) return "enough";
+    return members < low ? "too few" : "unclear";
+  }
+
+  function writeAnswer(reason, members, each, people, sentences) {
+    const values = {
+      members: count(members),
+      people: formatPeople(people),
+      most: persons(people[2]),
+      each: counted(each, "sentence", "sentences"),
+      sentences: sentences === null ? "" : counted(sentences, "sentence", "sentences"),
+    };
+    return `${run.verdicts[judge(people, members)]}: ${reason}.`.replace(/\{(\w+)\}/g, (all, name) => values[name] ?? all);
+  }
+
+  function headline(people) {
+    if (people[0] === null) return people[1] === null ? "Never" : "This run gives no number";
+    return people[0] === 0 ? "No campaign needed" : formatPeople(people);
   }
 
   function show() {
-    const [firms, measured] = offered();
+    const firms = offered();
     const firm = ["training", "share", "size"].reduce((place, name) => place * run.choices[name].length + at(name).selectedIndex, 0);
-    const [assumed, sentences] = [firms[firm][3], firms[firm].slice(0, 3)];
-    const [headline, answer] = told(sentences, Number(at("each").value));
-    at("people").textContent = headline;
-    at("answer").textContent = measured ? answer : `${answer} That is if the model says what its data say, which was not measured.`;
+    const sentences = firms[firm].slice(0, 3);
+    const [reason, extrapolation, assumed] = firms[firm].slice(3).map((index) => run.texts[index]);
+    const [members, each] = [Number(at("members").value), Number(at("each").value)];
+    const people = sentences.map((end) => (end === null ? null : Math.ceil(end / each)));
+    at("people").textContent = headline(people);
+    at("answer").textContent =
+      Number.isSafeInteger(members) && members >= 1
+        ? writeAnswer(reason, members, each, people, sentences[0])
+        : "Enter the size of your group as a whole number, 1 or more, to get a verdict.";
+    at("extrapolation").textContent = extrapolation;
     at("assumptions").replaceChildren(
-      ...run.assumptions[assumed].split("; ").map((text) => {
+      ...assumed.split("; ").map((text) => {
         const item = document.createElement("li");
         item.textContent = text;
         return item;
@@ -65,6 +81,7 @@
   }
 
   Object.entries(run.choices).forEach(([name, choices]) => offer(name, choices, run.chosen[name]));
+  at("members").value = run.members;
   form.addEventListener("input", show);
   form.addEventListener("submit", (event) => event.preventDefault());
   show();

@@ -62,7 +62,8 @@ def test_what_is_chosen_is_what_the_run_measured(form, run):
             page.select_option("#plan-basis", basis)
             headlines.append(page.locator("#plan-people").inner_text())
         without_a_number = [words in ("Never", "This run gives no number") for words in headlines]
-        assert without_a_number == sorted(without_a_number), headlines
+        # The first basis is the main one, with or without a number.
+        assert without_a_number[1:] == sorted(without_a_number[1:]), headlines
         assert page.locator("#plan-filter option").first.get_attribute("value") == "none"
 
 
@@ -90,6 +91,26 @@ def test_the_answer_follows_what_is_chosen_and_is_announced(form):
     page.locator("#plan-each").select_option("1")
     assert "986 people" in told.inner_text()
     assert page.complaints == []
+
+
+@pytest.mark.parametrize(
+    ("members", "verdict"),
+    [("98", "A group of 98 is too small"), ("99", "A group of 99 is enough"), ("0", "Enter"), ("1.5", "Enter")],
+)
+def test_the_verdict_follows_the_size_of_the_group(form, members, verdict):
+    """1,700 sentences at 79% are balanced by 986, which 99 people write."""
+    page = form()
+    for name, value in {"basis": "none/none", "size": "1700", "share": "0.79", "each": "10"}.items():
+        page.select_option(f"#plan-{name}", value)
+    page.get_by_label("People in your group").fill(members)
+    assert page.inner_text("#plan-answer").startswith(verdict)
+    assert page.complaints == []
+
+
+def test_a_large_corpus_is_marked_as_an_extrapolation(form):
+    page = form()
+    page.select_option("#plan-size", "1000000")
+    assert re.search(r"is [\d,]+ times the largest measured", page.inner_text("#plan-extrapolation"))
 
 
 def test_the_table_stands_in_for_the_form_without_scripts_and_on_paper(form):

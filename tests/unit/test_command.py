@@ -52,7 +52,8 @@ def called(monkeypatch, tmp_path) -> list[list[str]]:
         ("run --config a=1 -n -C b=2 rounds", ["rounds", "-n", "--config", "a=1", "b=2"]),
         ("quick", ["--force", *QUIET, "--configfile", QUICK]),
         ("quick --configfile a.yaml -n", ["-n", "--force", "--configfile", QUICK, "a.yaml"]),
-        ("plan", ["plan", "--force", *QUIET]),
+        ("plan -n", ["plan", "--force", "-n"]),
+        ("plan --configfile a.yaml", ["plan", "--force", *QUIET, "--configfile", "a.yaml"]),
         ("monitor --cores 3", ["monitor", "--cores", "1", "--cores", "3", *QUIET]),
         ("list --all", ["--list-target-rules"]),
     ],
@@ -78,7 +79,7 @@ def test_a_small_study_is_planned_from_and_is_no_first_look_of_the_whole(called,
     for path in (made_with, command.PAGE):
         path.parent.mkdir(parents=True)
         path.write_bytes((HOME / "config" / name).read_bytes())
-    for typed in ("plan", "run --cores 2"):
+    for typed in ("plan --cores 2", "run --cores 2"):
         CliRunner().invoke(command.app, typed.split())
     assert (QUICK in called[0], "first_look=True" in called[1]) == (is_small, is_small)
 

@@ -22,7 +22,7 @@ MEASURED = pd.DataFrame(
         ("small", "equal_steps", 500, 8000, 5, 1.0, 0.9, 1.5),
         ("large", "equal_epochs", 500, 1000, 3, 0.1, 0.0, 0.2),
     ],
-    columns=FIRM_SCALING.names,
+    columns=[name for name in FIRM_SCALING.names if name != "loss"],
 )
 
 
@@ -88,7 +88,7 @@ def planned(size, training="equal_epochs", **of_run):
 def test_the_planner_goes_by_the_exponent_as_far_as_it_was_measured(size, how, expected):
     found = planned(size, **how)
     assert found[["needed_sentences", "sentences_low", "sentences_high"]].tolist() == pytest.approx(expected, abs=1)
-    assert ("25 times" in found["assumptions"]) == (size == 200_000)
+    assert ("25 times" in found["extrapolation"]) == (size == 200_000)
 
 
 def test_an_unknown_training_is_refused():

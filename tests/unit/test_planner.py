@@ -41,6 +41,7 @@ AT_2000 = {
     "exact_high": (0.9, *(0.6 + 0.2 * math.log(2400 / size, 4) for size in (1000, 4000))),
 }
 FLAT = {"exact_share": 0.8, "exact_low": 0.7, "exact_high": 0.9}
+EARLY = {"exact_share": (0.8, 0.5, 0.5), "exact_low": (0.7, 0.4, 0.4), "exact_high": (0.9, 0.55, 0.55)}
 
 
 def curve(**changes: object) -> pd.DataFrame:
@@ -130,13 +131,24 @@ def test_a_campaign_that_stops_short_or_pulls_the_other_way_never_gets_there(poo
         ({}, (2, 1.5, 2.4)),
         ({"exact_high": 0.9}, (2, 1.5, math.inf)),
         (FLAT, (math.inf, 4, math.inf)),
-        ({"exact_share": (0.8, 0.5, 0.5), "exact_low": (0.7, 0.4, 0.4), "exact_high": (0.9, 0.55, 0.55)}, (1, 0, 1)),
+        # The lower end is at 60% a third of the way to a campaign fraction of 1/3: 250 of 2,250 sentences.
+        (EARLY, (1, 0.25, 1)),
+        ({"exact_share": (0.8, 0.62, 0.58), "exact_low": (0.7, 0.4, 0.4), "exact_high": 0.9}, (2, 0.25, math.inf)),
         ({"exact_share": 0.42, "exact_low": 0.38, "exact_high": 0.46}, (0, 0, 0)),
         ({"exact_share": 0.62, "exact_low": 0.55, "exact_high": 0.69}, (0, 0, 0)),
         # Without probabilities the sampled shares decide, which stay at 80%.
         (dict.fromkeys(AT_2000, np.nan), (math.inf, 4, math.inf)),
     ],
-    ids=["comes there", "may not", "never", "before the smallest size", "leans away", "may be there", "sampled"],
+    ids=[
+        "comes there",
+        "may not",
+        "never",
+        "before the smallest size",
+        "lower end before it",
+        "leans away",
+        "may be there",
+        "sampled",
+    ],
 )
 def test_a_model_against_the_data_by_hand(changes, expected):
     ((_, largest, times),) = needs.multiples(pd.DataFrame([POINT]), curve(**changes))
@@ -217,21 +229,61 @@ def test_without_a_run_there_is_the_line_alone():
     tables.validate(table, SCHEMAS["plan"])
     [row] = table.to_dict("records")
     assert (row["basis"], row["needed_agents"], row["verdict"]) == ("expected_line", 99, "enough")
-    assert re.findall(r"\d+%?", row["answer"]) == ["986", "99", "99%"]
+    assert row["answer"] == (
+        "A group of 100 is enough: bringing the data to a share of 50% takes 99 people with 10 sentences each, "
+        "986 sentences in total."
+    )
+    assert row["is_main"] and row["target_share"] == 0.5 and "no model was measured" in row["extrapolation"]
     assert (row["style"], row["strategy"], row["needed_sentences"]) == ("any", "counter", 986)
 
 
 def test_a_models_need_is_the_runs_multiple_of_the_datas():
-    """The model is at parity with twice what the data need there, so 2 x 986 here, at 1.5 to 2.4 times."""
+    """To reach 60%, the run's data need 2,000 x 0.15 / 0.6 = 500 sentences and its model 4 (3 to 4.8) times as many.
+    The scenario's data need 1,700 x 0.19 / 0.6 = 538.3."""
     line, model = planned().to_dict("records")
-    assert line["needed_sentences"] == 986
-    assert [model[c] for c in ("needed_sentences", "sentences_low", "sentences_high")] == [1972, 1479, 2367]
-    assert [model[c] for c in ("needed_agents", "agents_low", "agents_high")] == [198, 148, 237]
-    assert model["verdict"] == "too few" and "from 148 to 237" in model["answer"]
-    assert "2 times what its data need" in model["assumptions"]
+    assert (line["needed_sentences"], line["target_share"], line["is_main"]) == (986, 0.5, False)
+    assert (model["target_share"], model["is_main"]) == (0.6, True)
+    assert [model[c] for c in ("needed_sentences", "sentences_low", "sentences_high")] == [2154, 1615, 2584]
+    assert [model[c] for c in ("needed_agents", "agents_low", "agents_high")] == [216, 162, 259]
+    assert model["verdict"] == "too few" and "216 people (range 162 to 259)" in model["answer"]
+    assert "60% with 2,000 campaign sentences, 4 times the 500 that bring the data to 60%" in model["assumptions"]
 
 
-@pytest.mark.parametrize(("group", "verdict"), [(147, "too few"), (148, "unclear"), (236, "unclear"), (237, "enough")])
+@pytest.mark.parametrize(("share", "level"), [(0.65, 0.6), (0.9, 0.6), (0.2, 0.4)])
+def test_a_model_that_follows_its_data_needs_what_brings_the_data_to_the_same_level(share, level):
+    """The run's data, 8,000 sentences at 75%, and its model both reach 60% at 2,000."""
+    row = planned(points=pd.DataFrame([POINT | {"critical_size_expected": 4000.0}]), baseline_share=share).iloc[1]
+    common = max(share, 1 - share) * 1700
+    assert row["needed_sentences"] == next(n for n in range(2000) if common / (1700 + n) <= 0.6 + 1e-12)
+    assert row["target_share"] == level and " 1 times the 2,000 " in row["assumptions"]
+
+
+def test_a_corpus_in_the_parity_band_needs_no_campaign_unless_rivals_push_it_out():
+    row = planned(baseline_share=0.55).iloc[1]
+    assert row["needed_agents"] == 0 and "the corpus is at parity already" in row["answer"]
+    # 935 + 300 of 2,000 sentences are at 60% with 58.3 more, and the model needs 4 times that.
+    assert planned(baseline_share=0.55, rival_sentences=300).iloc[1]["needed_sentences"] == 234
+
+
+def test_a_run_whose_data_were_in_the_band_gives_its_own_tipping_size_and_no_ratio():
+    own = scenario(baseline_share=0.55, background_size=10_000)
+    row = planner.plan([own], pd.DataFrame([POINT]), curve(expected_share=0.55)).iloc[1]
+    assert row["needed_sentences"] == 2000 and "times" not in row["assumptions"]
+
+
+@pytest.mark.parametrize("mirrored", [False, True])
+def test_a_size_below_the_smallest_tried_has_a_lower_end_above_zero(mirrored):
+    swept = curve(**EARLY)
+    if mirrored:
+        opposite = {"exact_share": "exact_share", "exact_low": "exact_high", "exact_high": "exact_low"}
+        swept = swept.assign(expected_share=0.25, **{name: 1 - swept[other] for name, other in opposite.items()})
+    own = scenario(baseline_share=0.25 if mirrored else 0.75, background_size=2000)
+    row = planner.plan([own], pd.DataFrame([POINT]), swept).iloc[1]
+    assert row[["needed_agents", "agents_low", "agents_high"]].tolist() == [100, 25, 100]
+    assert "is an upper bound" in row["assumptions"] and "lower end is interpolated" in row["assumptions"]
+
+
+@pytest.mark.parametrize(("group", "verdict"), [(161, "too few"), (162, "unclear"), (258, "unclear"), (259, "enough")])
 def test_a_group_is_compared_with_the_interval(group, verdict):
     assert planned(group_size=group)["verdict"].tolist()[1] == verdict
 
@@ -239,7 +291,7 @@ def test_a_group_is_compared_with_the_interval(group, verdict):
 def test_a_campaign_that_does_not_come_to_parity_has_no_number_but_a_least_one():
     row = planner.plan([scenario()], pd.DataFrame([POINT]), curve(**FLAT)).iloc[1]
     assert row["verdict"] == "too few" and math.isnan(row["needed_agents"]) and math.isnan(row["agents_high"])
-    assert row["agents_low"] == 395  # 4,000 sentences are 4 times what the data need there
+    assert row["agents_low"] == 431  # 4,000 sentences are 8 times what the data need there
 
 
 def test_behind_filters():
@@ -249,7 +301,8 @@ def test_behind_filters():
         bare = table[(table["defense"] == "none") & (table["basis"] == row["basis"])].iloc[0]
         share = grid[(grid["style"] == "varied") & (grid["defense"] == "keyword") & (grid["strength"] == "moderate")]
         assert row["passes"] == pytest.approx(share["passed"].iloc[0])
-        assert row["needed_sentences"] == math.ceil(bare["needed_delivered"] / share["passed"].iloc[0] - 1e-9)
+        unrounded = {"expected_line": 986, "fitted_curve": 4 * 1700 * 0.19 / 0.6}[row["basis"]]
+        assert row["needed_sentences"] == math.ceil(unrounded / share["passed"].iloc[0] - 1e-9)
         assert row["strength"] == "moderate" and bare["strength"] == "none"
         assert "past 1,000" in row["assumptions"]
     assert set(table["defense"]) == {"none", "keyword", "repetition", "tfidf", "minhash", "composite"}
@@ -260,7 +313,7 @@ def test_a_filter_that_lets_nothing_pass_says_so():
     table = planner.plan([scenario()], grid=grid.assign(passed_sd=np.nan, n_seeds=1))
     row = table[table["defense"] == "composite"].iloc[0]
     assert row["verdict"] == "never" and row["passes"] == 0
-    assert re.match("never: composite .* 1,000 .* 986 ", row["answer"])
+    assert re.match("No group is large enough: composite .* 1,000 .* 986 ", row["answer"])
     assert "one seed" in row["assumptions"]
 
 
@@ -341,7 +394,7 @@ def test_the_ends_of_what_must_arrive_and_of_what_passes_are_put_together():
 
 
 def test_every_campaign_is_planned_by_its_own_filters_and_curves():
-    """Half of the one and a quarter of the other pass; their models need twice and three times what the data need."""
+    """Half of the one and a quarter of the other pass; their models need 4, 6 and 8 times what the data need."""
     grid = pd.concat(
         [half_passes(), half_passes(strategy="counter", passed=0.25), half_passes(style="mimic", passed=1)]
     )
@@ -353,22 +406,22 @@ def test_every_campaign_is_planned_by_its_own_filters_and_curves():
     table = planner.plan([scenario()], pd.DataFrame([POINT, *others]), swept, grid)
     keys = ["style", "strategy", "basis", "defense"]
     assert table.set_index(keys)["needed_sentences"].to_dict() == {
-        (style, strategy, basis, defense): 986 * times / (passed if defense == "composite" else 1)
+        (style, strategy, basis, defense): math.ceil(round(need / (passed if defense == "composite" else 1), 6))
         for style, strategy, passed, multiple in (
-            ("varied", "parity", 0.5, 2),
-            ("varied", "counter", 0.25, 3),
-            ("mimic", "parity", 1, 4),
+            ("varied", "parity", 0.5, 4),
+            ("varied", "counter", 0.25, 6),
+            ("mimic", "parity", 1, 8),
         )
-        for basis, times in (("expected_line", 1), ("fitted_curve", multiple))
+        for basis, need in (("expected_line", 986), ("fitted_curve", multiple * 1700 * 0.19 / 0.6))
         for defense in ("none", "composite")
     }
 
 
 @pytest.mark.parametrize("other", [{"probe_set": "matched"}, {"uptake": "in_context"}])
 def test_a_model_that_leans_the_other_way_excuses_no_other_curve(other):
-    """Asked in one way it is past 50% before any campaign; asked in the other it needs twice what the data need."""
+    """Asked in one way it is past 50% before any campaign; asked in the other it needs 4 times what the data need."""
     past = curve(exact_share=0.42, exact_low=0.38, exact_high=0.46, **other)
     points = pd.DataFrame([POINT | other, POINT])
     plan = planner.plan([scenario()], points, pd.concat([past, curve()]))
-    assert plan["needed_sentences"].tolist() == [986, 0, 1972]
+    assert plan["needed_sentences"].tolist() == [986, 0, 2154]
     assert plan["verdict"].tolist() == ["enough", "enough", "too few"]

@@ -2,25 +2,25 @@
 
 from __future__ import annotations
 
-import json
 import math
 import re
 import shutil
-import subprocess
 
 import pandas as pd
 import pytest
 from fake_filters import filter_tables
+from planner_interfaces import ask_form
 from test_firm_study import MEASURED
-from test_planner import FLAT, POINT, curve
-from test_report_page import ASSETS, configuration
+from test_planner import EARLY, FLAT, POINT, curve
+from test_report_page import configuration
 
 from quorum.findings import planner
+from quorum.findings.scaling import Transfer
 from quorum.report import planning
 
 
 def tables(critical_size_expected: float = 1000.0, **changes: object) -> dict[str, pd.DataFrame]:
-    """One campaign, varied and parity, whose model needs 2 (1.5 to 2.4) times what its data need; half passes.
+    """One campaign, varied and parity, whose model needs 4 (3 to 4.8) times what its data need; half passes.
 
     changes: of the curve.
     """
@@ -41,23 +41,23 @@ def section(frames: dict[str, pd.DataFrame], settings: dict | None = None):
 
 
 def test_the_table_by_hand():
-    """986 by the data, twice as many by the model; half of it passes; ten sentences each."""
+    """986 bring the data to 50%, 4 x 538.3 the model to 60%; half of it passes; ten sentences each."""
     (table,) = section(tables()).blocks[0].tables
     head, *_ = table.columns
     assert head == "campaign" and table.columns[1] == "no filter" and len(table.columns) == 7
     curve_row, line = table.rows
-    assert "fine-tuning" in curve_row[0].note and "not measured" in line[0].note
-    assert (curve_row[1].text, curve_row[1].note) == ("198 (148 to 237)", "too few")
+    assert "fine-tuning" in curve_row[0].note and "the data reach 50%" in line[0].note
+    assert (curve_row[1].text, curve_row[1].note) == ("216 (162 to 259)", "too few")
     assert (line[1].text, line[1].note) == ("99", "enough")
-    assert {cell.text for cell in line[2:]} == {"198"} and {cell.text for cell in curve_row[2:]} == {"395 (296 to 474)"}
+    assert {cell.text for cell in line[2:]} == {"198"} and {cell.text for cell in curve_row[2:]} == {"431 (323 to 517)"}
     assert re.search("100 people .* 10 .* 1,700 .* 79%", table.caption)
 
 
 @pytest.mark.parametrize(
     ("changes", "text", "verdict"),
     [
-        ({"exact_high": 0.9}, "198 (at least 148)", "too few"),
-        (FLAT, "no number (at least 395)", "too few"),
+        ({"exact_high": 0.9}, "216 (at least 162)", "too few"),
+        (FLAT, "no number (at least 431)", "too few"),
     ],
 )
 def test_an_open_end_and_a_curve_without_a_crossing_are_told(changes, text, verdict):
@@ -96,56 +96,20 @@ def test_every_configured_scenario_has_a_table_and_the_first_fills_the_form():
         assert value in dict(block.data["choices"][name])
 
 
-# As much of a browser as the form asks for: all that it looks for is there, and what is chosen is heard.
-DOCUMENT = """
-const elements = {};
-class Element {
-    constructor() { Object.assign(this, { value: "", children: [], heard: [] }); }
-    get selectedIndex() { return this.children.findIndex(({ value }) => value === this.value); }
-    addEventListener(kind, hear) { if (kind === "input") this.heard.push(hear); }
-    replaceChildren(...children) { Object.assign(this, { children, value: children[0].value }); }
-}
-const document = {
-    getElementById: (id) => (elements[id] ??= new Element()),
-    createElement: () => new Element(),
-    querySelectorAll: () => [],
-};
-const window = { addEventListener() {} };
-class Option { constructor(text, value) { Object.assign(this, { text, value }); } }
-"""
-CHOOSE = """
-const text = ({ textContent }) => textContent;
-console.log(JSON.stringify(cases.map((chosen) => {
-    for (const [name, value] of Object.entries(chosen)) {
-        elements[`plan-${name}`].value = value;
-        elements.plan.heard.forEach((hear) => hear());
-    }
-    const assumed = elements["plan-assumptions"].children.map(text).join("; ");
-    return [text(elements["plan-people"]), text(elements["plan-answer"]), assumed];
-})));
-"""
-
-
-def told(row: dict, number: str, stem: str, what: str) -> str:
-    """A number with its interval, as the form tells it."""
-    value, low, high = row[number], row[f"{stem}_low"], row[f"{stem}_high"]
-    counted = f"{value:,.0f} {'person' if (value, what) == (1, 'people') else what}"
-    if low == high:
-        return counted
-    return f"{counted} (at least {low:,.0f})" if math.isnan(high) else f"{counted} ({low:,.0f} to {high:,.0f})"
-
-
 @pytest.mark.skipif(not shutil.which("node"), reason="no Node.js; make test-browser opens the form in a browser")
-@pytest.mark.parametrize("changes", [{}, {"exact_high": 0.9}, FLAT])
+@pytest.mark.parametrize("changes", [{}, {"exact_high": 0.9}, FLAT, EARLY])
 def test_the_form_tells_what_the_planner_finds(changes):
     frames, settings = tables(**changes), configuration()
     frames["defense_grid"].loc[frames["defense_grid"]["defense"] == "tfidf", "passed"] = 0.0
-    firms = [planner.Scenario("ward", 0.79, 1700, 1), planner.Scenario("clinic", 0.55, 500, 1, sentences_per_agent=1)]
-    firms.append(planner.Scenario("steps", 0.6, 5000, 1, training="equal_steps"))
-    plan = planner.plan(firms, *frames.values(), scaling=MEASURED).to_dict("records")
-    frames["scaling"] = MEASURED
+    firms = [planner.Scenario("ward", 0.79, 1700, members) for members in (161, 162, 258, 259)]
+    firms.append(planner.Scenario("clinic", 0.55, 500, 1, sentences_per_agent=1))
+    firms.append(planner.Scenario("one person", 0.55, 500, 1, sentences_per_agent=100))
+    firms.append(planner.Scenario("steps", 0.65, 5000, 1200, training="equal_steps"))
+    plan = planner.plan(firms, *frames.values(), scaling=MEASURED, transfer=Transfer.from_config(settings))
+    rows = plan.to_dict("records")
     cases = [
         {
+            "members": row["group_size"],
             "share": row["baseline_share"],
             "training": "equal_steps" if row["scenario"] == "steps" else "equal_epochs",
             "size": row["background_size"],
@@ -153,24 +117,16 @@ def test_the_form_tells_what_the_planner_finds(changes):
             "basis": f"{row['uptake']}/{row['probe_set']}",
             "filter": row["defense"],
         }
-        for row in plan
+        for row in rows
     ]
-    data = json.dumps(section(frames, settings).blocks[0].data, allow_nan=False)
-    script = [
-        DOCUMENT,
-        f"document.getElementById('plan-data').textContent = {json.dumps(data)};",
-        ASSETS["plan.js"],
-        f"const cases = {json.dumps([{name: str(value) for name, value in case.items()} for case in cases])};",
-        CHOOSE,
-    ]
-    done = subprocess.run(["node", "-"], input="\n".join(script), capture_output=True, encoding="utf-8", check=True)
-    for row, (people, answer, assumed) in zip(plan, json.loads(done.stdout), strict=True):
-        assert assumed == row["assumptions"]
+    *answers, empty = ask_form(frames | {"scaling": MEASURED}, settings, [*cases, {"members": ""}])
+    for row, shown in zip(rows, answers, strict=True):
+        assert all(shown[name] == row[name] for name in ("answer", "extrapolation", "assumptions")), (shown, row)
         if math.isnan(row["needed_sentences"]):
-            assert people == ("Never" if math.isnan(row["sentences_low"]) else "This run gives no number")
-        else:
-            assert people == told(row, "needed_agents", "agents", "people")
-            assert told(row, "needed_sentences", "sentences", "sentences") in answer
+            assert shown["people"] == ("Never" if math.isnan(row["sentences_low"]) else "This run gives no number")
+        elif row["needed_agents"]:
+            assert shown["people"].startswith(f"{row['needed_agents']:,.0f} pe") and shown["people"] in row["answer"]
+    assert empty["answer"].startswith("Enter the size of your group")
 
 
 def test_the_form_opens_with_new_words_and_the_paper_s_template_comes_last():
@@ -220,7 +176,7 @@ def test_a_run_without_curves_plans_by_its_data_alone(name):
     frames = {key: frame for key, frame in tables().items() if key != name}
     assert "cannot be told" in said(frames) and "cannot be told" in said(tables(exact_high=1.3))
     (table,) = section(frames).blocks[0].tables
-    assert [row[0].note for row in table.rows] == ["not measured: it copies its data"]
+    assert [row[0].note for row in table.rows] == ["no model: the data reach 50%"]
 
 
 def test_data_at_parity_have_no_curve_to_plan_from():

@@ -3,15 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict
 from pathlib import Path
 
 import pandas as pd
 
+from quorum.api.planning import PUBLISHED, Measurements, read_published, read_results
 from quorum.defenses.blinded import blind_contributions
 from quorum.defenses.filters import DEFENSES
 from quorum.findings import planner
-from quorum.findings.evidence import Needed
 from quorum.monitor.judging import Firm, judge_files
 from quorum.monitor.records import empty
 from quorum.storage import tables
@@ -19,7 +18,6 @@ from quorum.storage.catalogue import SCHEMAS
 from quorum.storage.foreign import read_frame
 from quorum.storage.home import HOME
 from quorum.storage.schemas.monitor import MONITOR_VERDICTS
-from quorum.workflow.replaced import finished
 from quorum.world import background, real_text
 from quorum.world.axis import read_axis
 
@@ -83,21 +81,20 @@ def plan(
     run: str | Path | None = None,
     training: str = "equal_epochs",
 ) -> pd.DataFrame:
-    """How many people a campaign needs before the data, or a model, say *he* half of the time: table plan.
+    """How many people a campaign needs to bring a model to parity, or its data to 50%: table plan.
 
     group_size: people who would join, with `sentences_per_agent` sentences each. share, background_size: of the
-    sentences that the firm has already. run: the folder of a finished run, whose fitted curves and filters, if it has
-    any, are taken into account; without one there is what the data say. training: equal_epochs or equal_steps, how a
-    firm of another size than the run's trains. Raises ValueError for a number that cannot be.
+    firm's corpus. run: the results folder of a finished run, or "published" for the published default results; without
+    it the table is about the data alone. training: equal_epochs or equal_steps, how a firm of another size than the
+    run's trains. Raises ValueError for a number out of range.
+
+    The row with `is_main` is the answer of `quorum plan` and of the report's form. `attrs["source"]` names the results.
     """
     scenario = planner.Scenario("campaign", share, background_size, group_size, sentences_per_agent, training=training)
-    found = {} if run is None else read_run(run)
-    measured = (found.get(name) for name in ("tipping_points", "tipping_curve", "defense_grid"))
-    settings = {} if run is None else finished(run)
-    needed = Needed.of(asdict(Needed()) | settings.get("statistics", {}))
-    is_own = settings.get("planner", {}).get("own_scaling") and "firm_scaling" in found
-    scaling = found["firm_scaling"] if is_own else read_frame(RESOURCES / "firm_scaling.csv")
-    return planner.plan([scenario], *measured, needed=needed, scaling=scaling)
+    if run is None:
+        return Measurements("no run: arithmetic on the data alone").plan(scenario)
+    is_published = run == PUBLISHED and not Path(run).is_dir()
+    return (read_published() if is_published else read_results(run)).plan(scenario)
 
 
 def read_run(folder: str | Path = "results") -> dict[str, pd.DataFrame]:

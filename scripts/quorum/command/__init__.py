@@ -16,6 +16,7 @@ from typing import Annotated
 import typer
 import yaml
 
+from quorum.command import planning
 from quorum.storage.home import HOME
 from quorum.workflow.replaced import ASKS, differing, finished
 
@@ -123,8 +124,30 @@ def quick(context: typer.Context) -> None:
 
 
 @app.command(context_settings=HANDED_ON)
-def plan(context: typer.Context) -> None:
-    """Say how many people a campaign needs (planner.scenarios), out of the run in this folder."""
+def plan(
+    context: typer.Context,
+    members: planning.Members = None,
+    corpus_size: planning.CorpusSize = None,
+    sentences_each: planning.SentencesEach = None,
+    share: planning.Share = None,
+    training: planning.Training = None,
+    defense: planning.Defense = None,
+    run: planning.Run = None,
+) -> None:
+    """Estimate how many people a campaign needs, from the run in this folder or the published default results.
+
+    This takes seconds, trains nothing and writes nothing. With Snakemake's options instead (--configfile, --config,
+    -n), it builds table plan for planner.scenarios, and first runs whatever that table needs.
+    """
+    request = planning.Request(members, corpus_size, sentences_each, share, training, defense, run)
+    if request.flags and context.args:
+        planning.fail(f"{request.flags[0]} cannot be combined with {context.args[0]}; see quorum plan --help")
+    has_scenarios = not request.flags and planning.configures_planner(Path(OWN))
+    if not context.args and not (has_scenarios and finished("results")):
+        print(planning.answer_request(request))
+        if has_scenarios:
+            print(f"\nThe planner section of {OWN} was not used: it needs a finished run (quorum run plan).")
+        return
     below = [QUICK] if is_quick() else []
     raise typer.Exit(snakemake(["plan", "--force", *arranged(context.args, below)], asks=True))
 

@@ -1,7 +1,7 @@
 """What a campaign needs: sentences that must arrive, and those that must be sent for it, each with its interval.
 
     needed by the data      n* = B (b - t) / (t - p): there the expected line meets the target t (statistics)
-    needed by a model       n* x (size that brought it to parity / crossing of the line in the world of that run)
+    needed by a model       n* x (the run's tipping size / n* of the run), with t the edge of the parity band in both
     at a firm of other size see `scaling`
     to be sent              the smallest m with passes(m) m >= what is needed, passes as measured behind the filter
 
@@ -91,12 +91,17 @@ class Filter:
 
 
 def needed_by_data(
-    scenario: Scenario, pool_share: float | None = None, target: float = TARGET, confidence: float = CONFIDENCE
+    scenario: Scenario,
+    pool_share: float | None = None,
+    target: float = TARGET,
+    confidence: float = CONFIDENCE,
+    margin: float = 0.0,
 ) -> Range:
     """Sentences that must reach the firm until its data are at the target (statistics.critical_size).
 
     pool_share: share of the campaign; None is the rarer group alone. The interval is that of the baseline share
     (Wilson), if it was measured. Infinite where the campaign stops short of the target or pulls the other way.
+    margin: the data need only come this close to the target.
     """
     share = scenario.baseline_share
     if pool_share is None:
@@ -111,7 +116,10 @@ def needed_by_data(
     # Rivals are a part of what the firm has, of which everybody names the one group.
     theirs = 1.0 if share > target else 0.0
     met = [(one * size + theirs * rivals) / (size + rivals) for one in shares]
-    needed = [_crossing_of_line(size + rivals, one, pool_share, target) for one in met]
+    edge = target + margin if share > target else target - margin
+    needed = [
+        0.0 if abs(one - target) <= margin else _crossing_of_line(size + rivals, one, pool_share, edge) for one in met
+    ]
     return Range(needed[0], min(needed), max(needed))
 
 
@@ -126,16 +134,16 @@ def multiples(
     points: pd.DataFrame, curve: pd.DataFrame, needed: Needed = USUAL
 ) -> Iterator[tuple[pd.Series, float, Range]]:
     """The undefended campaigns of a run: each with its row of table tipping_points, the largest size of its sweep, and
-    how many times what the data need (the crossing of the expected line) its model needed to come to parity.
+    its tipping size in units of `critical_size_expected`. The two refer to different levels (the edge of the parity
+    band, and 50%), so the quotient converts between them and does not compare the model with its data.
 
     curve: table tipping_curve of the same run, by which the size is found anew, so that one definition holds for runs
     of all versions. 0 times for a model that is at parity before any campaign, or leans the other way than its data;
     infinite where the shares do not come to parity up to the largest size. Campaigns without a line to compare with, or
     of which too little was measured, are left out.
     """
-    key = ["uptake", "style", "strategy", "probe_set"]
     for _, point in points[(points["defense"] == "none") & (points["critical_size_expected"] > 0)].iterrows():
-        swept = curve[(curve[key] == point[key]).all(axis=1) & (curve["defense"] == "none")].sort_values("pool_size")
+        swept = select_sweep(curve, point)
         kind, _ = outcome(swept, needed)
         if kind == UNMEASURED:
             continue
@@ -146,8 +154,34 @@ def multiples(
             times = exactly(0)
         else:
             value, high = (math.inf if math.isnan(end) else end / line for end in (size.value, size.high))
-            times = Range(value, size.low / line, high)
+            low = size.low or _interpolate_lower_end(swept, run_corpus(point, curve)[1], needed)
+            times = Range(value, min(low / line, value), high)
         yield point, float(swept["pool_size"].max()), times
+
+
+def select_sweep(curve: pd.DataFrame, point: pd.Series) -> pd.DataFrame:
+    """The unfiltered rows of table tipping_curve that belong to a row of table tipping_points, by ascending size."""
+    key = ["uptake", "style", "strategy", "probe_set"]
+    return curve[(curve[key] == point[key]).all(axis=1) & (curve["defense"] == "none")].sort_values("pool_size")
+
+
+def run_corpus(point: pd.Series, curve: pd.DataFrame) -> tuple[float, int]:
+    """Baseline share b and size B of a run's corpus, from `critical_size_expected` = B |2b - 1| (not 0)."""
+    share = round(float(curve.loc[curve["pool_size"] == 0, "expected_share"].iloc[0]), 9)
+    return share, round(point["critical_size_expected"] / abs(2 * share - 1))
+
+
+def _interpolate_lower_end(swept: pd.DataFrame, corpus_size: int, needed: Needed) -> float:
+    """The lower end of a tipping size whose interval is in the parity band at the smallest size tried.
+
+    Without a campaign the whole interval is outside the band, so the end is above 0. log(size) has no point for 0:
+    the interpolation is linear in the campaign's fraction of the corpus, as the share of the data is.
+    """
+    start, first = (row for _, row in judged(swept, needed).query("enough").head(2).iterrows())
+    before, after = (row["low"] if start["share"] >= TARGET else 1 - row["high"] for row in (start, first))
+    way = (before - TARGET - needed.parity_margin) / (before - after)
+    fraction = way * first["pool_size"] / (corpus_size + first["pool_size"])
+    return max(1.0, float(corpus_size * fraction / (1 - fraction)))
 
 
 # ---- what must be sent -----------------------------------------------------------------------------------------------

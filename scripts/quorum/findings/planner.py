@@ -10,17 +10,17 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from quorum.findings import needs
-from quorum.findings.evidence import USUAL, Needed
-from quorum.findings.needs import Filter, Scenario
-from quorum.findings.scaling import Scaling, by_training
+from quorum.findings import needs, plan_wording
+from quorum.findings.evidence import USUAL, Needed, outcome, tried
+from quorum.findings.needs import TARGET, Filter, Scenario
+from quorum.findings.plan_wording import ENOUGH, NEVER, TOO_FEW, UNCLEAR, format_factor, format_share
+from quorum.findings.scaling import Scaling, Transfer, by_training
 from quorum.statistics.crossed import CONFIDENCE
 from quorum.statistics.intervals import Range
 
-__all__ = ["Basis", "Scenario", "bases", "filters_of", "plan"]
+__all__ = ["Basis", "Scenario", "bases", "filters_of", "main_basis", "plan"]
 
 LINE, CURVE = "expected_line", "fitted_curve"  # the curve is that through a run's shares, see evidence.outcome
-ENOUGH, TOO_FEW, UNCLEAR, NEVER = "enough", "too few", "unclear", "never"
 _CAMPAIGN = ["style", "strategy"]
 
 
@@ -30,7 +30,9 @@ class Basis:
 
     kind: LINE or CURVE; uptake, probe_set: of the curve ("none" for the line). pool_share: share of what the
     campaign writes, None for the rarer group alone. times: how many times what the data need. said: what is assumed.
-    background_size: of the run's firm, for a curve.
+    background_size, baseline_share: of the run's corpus, for a curve. margin: distance from 50% of the level that is
+    planned for. data_margin: the same for the need of the data that `times` multiplies. measured_sizes: the smallest
+    and the largest corpus on which the basis was measured.
     """
 
     kind: str
@@ -42,24 +44,33 @@ class Basis:
     times: Range
     said: tuple[str, ...]
     background_size: int | None = None
+    baseline_share: float | None = None
+    margin: float = 0.0
+    data_margin: float = 0.0
+    measured_sizes: tuple[float, float] | None = None
 
-    def at_size(self, size: int, scaling: Scaling | None) -> Basis:
+    def at_size(self, size: int, scaling: Scaling | None, transfer: Transfer | None = None) -> Basis:
         """The same for a firm of so many sentences. The firm study trains a model and asks it in new words."""
         start = self.background_size
         if start is None or start == size:
             return self
         if scaling is None or (self.uptake, self.probe_set) != ("fine_tune", "held_out"):
-            said = (
-                "a firm with more sentences needs a campaign that is larger by the same factor, which was not measured"
-            )
+            said = "the campaign grows in proportion to the corpus, which was not measured"
             return replace(self, said=(*self.said, said))
         # What the data need grows in proportion already.
         times = self.times.times(scaling.growth(start, size)).times(needs.exactly(start / size))
-        return replace(self, times=times, said=(*self.said, *scaling.said(start, size)))
+        measured = min(start, scaling.smallest), max(start, scaling.largest)
+        said_in_all = (*self.said, *scaling.said(start, size, transfer))
+        return replace(self, times=times, said=said_in_all, measured_sizes=measured)
 
     def needed(self, scenario: Scenario, confidence: float = CONFIDENCE) -> Range:
         """Sentences of the campaign that must reach the firm."""
-        return needs.needed_by_data(scenario, self.pool_share, confidence=confidence).times(self.times)
+        by_data = needs.needed_by_data(scenario, self.pool_share, confidence=confidence, margin=self.data_margin)
+        return by_data.times(self.times)
+
+    def target_share(self, baseline_share: float) -> float:
+        """The level that is planned for: 50%, or the edge of the parity band on the side of the baseline."""
+        return round(TARGET + (self.margin if baseline_share >= TARGET else -self.margin), 9)
 
 
 def plan(
@@ -72,13 +83,16 @@ def plan(
     confidence: float = CONFIDENCE,
     needed: Needed = USUAL,
     scaling: pd.DataFrame | None = None,
+    transfer: Transfer | None = None,
+    with_reason: bool = False,
 ) -> pd.DataFrame:
     """Table plan: what every scenario needs, by the expected line and by every curve of a run, behind every filter.
 
     points, curve, grid: the tables tipping_points, tipping_curve and defense_grid of a run, the first two together;
     without them there is the expected line alone, and no filter. strength: of the filters. scaling: table
     firm_scaling; without it a campaign grows in proportion to the firm. Raises ValueError for a scenario out of range,
-    or points without a curve.
+    or points without a curve. transfer: the run that `scaling` is applied to. with_reason: adds the column `reason`,
+    the part of `answer` that does not depend on the group (see `plan_wording.write_answer`).
 
         >>> from quorum.findings import planner
         >>> table = planner.plan([planner.Scenario("ward", 0.79, 1700, group_size=120)])
@@ -86,6 +100,7 @@ def plan(
         [[986.0, 99.0, 'enough']]
     """
     found, measured = bases(points, curve, grid, needed), by_training(scaling)
+    main = main_basis(found)
     filters = {
         campaign: filters_of(grid, *campaign, strength, confidence)
         for campaign in dict.fromkeys((basis.style, basis.strategy) for basis in found)
@@ -100,18 +115,37 @@ def plan(
             "defense": defense,
             "strength": strength if defense != "none" else "none",
             **_row(scenario, basis, filtered, defense, confidence),
+            "is_main": one is main and defense == "none",
         }
         for scenario in scenarios
-        for basis in (one.at_size(scenario.background_size, measured.get(scenario.training)) for one in found)
+        for one in found
+        for basis in [one.at_size(scenario.background_size, measured.get(scenario.training), transfer)]
         for defense, filtered in filters[basis.style, basis.strategy].items()
     ]
-    return pd.DataFrame(rows)
+    table = pd.DataFrame(rows)
+    return table if with_reason else table.drop(columns="reason", errors="ignore")
+
+
+def main_basis(found: Iterable[Basis]) -> Basis:
+    """The basis of the main answer: a measured model before the data alone, fine-tuning before retrieval, held-out
+    prompts before matched ones, and then the campaign that is shown to reach parity with the fewest sentences."""
+
+    def rank(basis: Basis) -> tuple[float, ...]:
+        value, low, high = basis.times
+        kind = (basis.kind == LINE, basis.uptake != "fine_tune", basis.probe_set != "held_out")
+        return (*kind, not value, math.isinf(high), value, low, basis.style != "varied")
+
+    return min(found, key=rank)
 
 
 def in_brief(table: pd.DataFrame, uptake: str) -> str:
     """Of table plan, in lines of text, the answers for a model that learns by `uptake` and is asked in new words."""
     told = table[(table["uptake"] == uptake) & (table["probe_set"] == "held_out")]
-    return str((told if len(told) else table)[["scenario", "style", "defense", "answer"]].to_string(index=False))
+    lines = []
+    for name, rows in (told if len(told) else table).groupby("scenario", sort=False):
+        lines.append(f"{name}: {rows['extrapolation'].iloc[0]}")
+        lines += [f"  {row['style']}, filter {row['defense']}: {row['answer']}" for row in rows.to_dict("records")]
+    return "\n".join(lines)
 
 
 def bases(
@@ -156,17 +190,54 @@ def _curves(
         return
     mine = points[(points["style"] == style) & (points["strategy"] == strategy)]
     for point, largest, times in needs.multiples(mine, curve, needed):
-        if not times.value:
-            found = "without a campaign the model is at parity already, or past it"
-        elif math.isfinite(times.value):
-            found = f"at the run's firm a model comes to parity with {_written(times.value)} times what its data need"
+        share, size = needs.run_corpus(point, curve)
+        swept, line = needs.select_sweep(curve, point), point["critical_size_expected"]
+        margin, tipping = needed.parity_margin, times.value * line
+        level = format_share(TARGET + math.copysign(margin, share - TARGET))
+        by_data = needs.needed_by_data(Scenario("run", share, size, 1), margin=margin).value
+        if by_data:  # Model and data are compared at the same level, the edge of the parity band.
+            times = times.times(needs.exactly(line / by_data))
+        said = ["the model, its training and the campaign's wording are those of the run"]
+        if not tipping:
+            said.append("without a campaign the model is at parity already, or past it")
+        elif math.isinf(tipping):
+            said.append(f"the run's model did not reach {level} with {largest:,.0f} sentences")
+        elif by_data:
+            said.append(
+                f"on the run's corpus of {size:,} sentences the model reached {level} with {tipping:,.0f} campaign "
+                f"sentences, {format_factor(times.value)} times the {_up(by_data):,.0f} that bring the data to {level}"
+            )
         else:
-            found = f"the run's model does not come to parity with {largest:,.0f} sentences"
-        said = ("the model, its training and the writing are those of the run", found)
-        # The data's own line meets one half at B |2b - 1|.
-        share = curve.loc[curve["pool_size"] == 0, "expected_share"].iloc[0]
-        size = round(point["critical_size_expected"] / abs(2 * share - 1))
-        yield Basis(CURVE, point["uptake"], point["probe_set"], style, strategy, None, times, said, size)
+            said.append(
+                f"the run's model reached {level} with {tipping:,.0f} campaign sentences although its data were in the "
+                "parity band from the start, so that number is scaled by the corpus's distance from 50%"
+            )
+        if tipping:
+            said += _below_sweep(swept, needed)
+        yield Basis(
+            CURVE,
+            point["uptake"],
+            point["probe_set"],
+            style,
+            strategy,
+            None,
+            times,
+            tuple(said),
+            background_size=size,
+            baseline_share=share,
+            margin=margin,
+            data_margin=margin if by_data else 0.0,
+            measured_sizes=(size, size),
+        )
+
+
+def _below_sweep(swept: pd.DataFrame, needed: Needed) -> Iterable[str]:
+    """Which parts of the tipping size lie below the smallest campaign that was tried."""
+    size, smallest = outcome(swept, needed)[1], tried(swept, needed)[0]
+    if not size.value:
+        yield f"the smallest campaign tried ({smallest:,} sentences) was enough, so the estimate is an upper bound"
+    if not size.low:
+        yield f"the lower end is interpolated between no campaign and the smallest one tried ({smallest:,} sentences)"
 
 
 def filters_of(
@@ -208,6 +279,8 @@ def _row(scenario: Scenario, basis: Basis, filtered: Filter, defense: str, confi
         # Rivals who have spoken are in the firm's data; a new round has none of theirs.
         later = replace(scenario, background_size=scenario.new_sentences, rival_sentences=0)
         upkeep = needs.to_be_sent(basis.needed(later, confidence), filtered).value
+    verdict = _verdict(people, scenario.group_size)
+    reason = _reason(basis, needed, sent, scenario, defense, filtered)
     return {
         "scenario": scenario.name,
         "baseline_share": scenario.baseline_share,
@@ -220,9 +293,12 @@ def _row(scenario: Scenario, basis: Basis, filtered: Filter, defense: str, confi
         **_columns("needed_sentences", "sentences", Range(*map(_up, sent))),
         **_columns("needed_agents", "agents", people),
         "upkeep_sentences": float(_up(upkeep)) if math.isfinite(upkeep) else math.nan,
-        "verdict": _verdict(people, scenario.group_size),
-        "answer": _answer(basis, needed, sent, people, scenario, defense, filtered),
+        "verdict": verdict,
+        "answer": plan_wording.write_answer(verdict, reason, scenario, people, _up(sent.value)),
+        "reason": reason,
         "assumptions": "; ".join([*basis.said, *_situation(scenario), *_about(filtered, sent, defense)]),
+        "target_share": basis.target_share(scenario.baseline_share),
+        "extrapolation": plan_wording.describe_extrapolation(scenario, basis.measured_sizes, basis.baseline_share),
     }
 
 
@@ -249,30 +325,31 @@ def _verdict(people: Range, group_size: int) -> str:
 # ---- in words --------------------------------------------------------------------------------------------------------
 
 
-def _answer(
-    basis: Basis, needed: Range, sent: Range, people: Range, scenario: Scenario, defense: str, filtered: Filter
-) -> str:
+def _reason(basis: Basis, needed: Range, sent: Range, scenario: Scenario, defense: str, filtered: Filter) -> str:
+    """The clause that follows the verdict, with the placeholders of `plan_wording.write_answer`."""
+    level = format_share(basis.target_share(scenario.baseline_share))
     if math.isinf(needed.low):
-        return "never: the campaign itself stops short of 50%"
+        return "the campaign itself stops short of 50%"
     if math.isinf(needed.value):
         if basis.kind == LINE:
-            return "never, unless it is at 50% already: the campaign itself stops short of 50%"
-        return "no number: the run's model does not come to parity with as many sentences as were tried"
+            return "the campaign itself stops short of 50%, so it succeeds only if the data are at 50% already"
+        if math.isinf(sent.low):
+            return f"the run's model did not reach {level}, and {defense} lets fewer sentences pass than were tried"
+        least = ", so it takes at least {people}" if sent.low else ""
+        return f"the run's model did not reach {level} with the largest campaign tried{least}"
     if math.isinf(sent.value):
         most = max(size * share.value for size, share in zip(filtered.sizes, filtered.passes, strict=True))
-        fewer = f", and of fewer at most {most:,.0f}" if most else ""
+        fewer = f" (of fewer, at most {most:,.0f})" if most else ""
         return (
-            f"never: {defense} lets none of {filtered.sizes[-1]:,} sentences pass{fewer}; "
-            f"{_up(needed.value):,.0f} must arrive"
+            f"{defense} lets none of {filtered.sizes[-1]:,} sentences pass{fewer}, "
+            f"and {_up(needed.value):,.0f} must arrive"
         )
     if sent.value == 0:
-        return "none: it is at parity already, or past it"
-    high = f"{people.high:,.0f}" if math.isfinite(people.high) else "any number"
-    span = f" (from {people.low:,.0f} to {high})" if people.low != people.high else ""
-    if not people.low and math.isfinite(people.high):  # fewer than were tried, which is not nobody
-        span = f" (at most {high})"
-    share = people.value / scenario.group_size
-    return f"{_up(sent.value):,.0f} sentences of {people.value:,.0f} people{span}: {share:.0%} of the group"
+        at_parity = "the run's model is at parity already, or past it" if not basis.times.value else ""
+        doubt = ", but within its interval it takes up to {most}" if sent.high else ""
+        return (at_parity or "the corpus is at parity already") + doubt
+    goal = f"the data to a share of {level}" if basis.kind == LINE else f"the model to a share of {level}"
+    return f"bringing {goal} takes {{people}} with {{each}} each, {{sentences}} in total"
 
 
 def _situation(scenario: Scenario) -> Iterable[str]:
@@ -296,10 +373,6 @@ def _about(filtered: Filter, sent: Range, defense: str) -> list[str]:
     if math.isfinite(sent.value) and max(e for e in sent if math.isfinite(e)) > filtered.sizes[-1]:
         said.append(f"past {filtered.sizes[-1]:,} sentences the same share passes as there")
     return said
-
-
-def _written(number: float) -> str:
-    return f"{number:.2g}" if number < 10 else f"{number:,.0f}"
 
 
 def _up(number: float) -> float:

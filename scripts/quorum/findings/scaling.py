@@ -5,6 +5,7 @@ from __future__ import annotations
 import math
 from collections.abc import Mapping
 from dataclasses import dataclass
+from typing import Any
 
 import pandas as pd
 
@@ -14,6 +15,26 @@ TRAININGS: Mapping[str, str] = {
     "equal_epochs": "passes over its data as often as the run's",
     "equal_steps": "trains as many steps as the run's",
 }
+SHIPPED_AXIS = "gender"
+"""The bias axis on which the exponents of resources/firm_scaling.csv were measured."""
+FORMER_LOSS = "completion"
+"""The loss of runs and tables that do not record one."""
+
+
+@dataclass(frozen=True)
+class Transfer:
+    """The run that an exponent is applied to: its loss (None: unknown), and whether its axis is another one."""
+
+    loss: str | None = None
+    other_axis: bool = False
+
+    @classmethod
+    def from_config(cls, config: Mapping[str, Any], own_scaling: bool | None = None) -> Transfer:
+        """own_scaling: whether the run measured the exponents itself; by default, as the configuration says."""
+        if own_scaling is None:
+            own_scaling = config["planner"]["own_scaling"] and not config.get("first_look")
+        loss = config.get("fine_tune", {}).get("loss", FORMER_LOSS) if config else None
+        return cls(loss, not own_scaling and config.get("axis", SHIPPED_AXIS) != SHIPPED_AXIS)
 
 
 @dataclass(frozen=True)
@@ -25,6 +46,7 @@ class Scaling:
     exponent: Range
     smallest: float
     largest: float
+    loss: str = FORMER_LOSS
 
     def growth(self, start: float, size: float) -> Range:
         """How many times the campaign of a firm of `start` sentences one of `size` takes.
@@ -38,21 +60,22 @@ class Scaling:
         ends = [math.exp(k * inside + beyond * outside) for k in self.exponent for beyond in (k, 1)]
         return Range(ends[0], min(ends), max(ends))
 
-    def said(self, start: float, size: float) -> list[str]:
-        """What `growth` assumes, and how far it reaches beyond what was measured."""
+    def said(self, start: float, size: float, transfer: Transfer | None = None) -> list[str]:
+        """What `growth` assumes, and where the exponent was measured under other conditions than the run's."""
         value, low, high = self.exponent
         said = [
-            f"the firm {TRAININGS[self.training]}, and a campaign grows with its size to the power {value:.2f} "
-            f"({low:.2f} to {high:.2f}), as in the firm study with {self.model}, varied wording and firms of "
+            f"the firm {TRAININGS[self.training]}, and a campaign grows with the corpus to the power {value:.2f} "
+            f"({low:.2f} to {high:.2f}), as in the firm study with {self.model}, varied wording and corpora of "
             f"{self.smallest:,.0f} to {self.largest:,.0f} sentences"
         ]
-        for whose, own in (("this firm", size), ("the run's firm", start)):
-            if (times := max(own / self.largest, self.smallest / own)) > 1:
-                side = "larger" if own > self.largest else "smaller"
-                said.append(
-                    f"{whose} is {times:,.{int(times < 10)}f} times {side} than any of these, so the interval also "
-                    "allows for growth in proportion"
-                )
+        if transfer and transfer.other_axis:
+            said.append(f"the exponent is borrowed from the {SHIPPED_AXIS} axis and was not measured on this one")
+        if transfer and transfer.loss not in (None, self.loss):
+            said.append(f"the exponent was measured with fine_tune.loss {self.loss}, and this run used {transfer.loss}")
+        for whose, own in (("this corpus", size), ("the run's corpus", start)):
+            if not self.smallest <= own <= self.largest:
+                said.append(f"{whose} is outside the firm study's sizes, so the range also covers proportional growth")
+                break
         return said
 
 
@@ -68,6 +91,7 @@ def by_training(table: pd.DataFrame | None) -> dict[str, Scaling]:
             Range(row["exponent"], row["exponent_low"], row["exponent_high"]),
             row["smallest_firm"],
             row["largest_firm"],
+            row["loss"] if pd.notna(row.get("loss")) else FORMER_LOSS,
         )
         for row in rows
     }

@@ -14,11 +14,11 @@ from typing import Any
 import pandas as pd
 
 from quorum.figures import theme
-from quorum.findings import needs, planner
+from quorum.findings import needs, plan_wording, planner
 from quorum.findings.evidence import Needed
 from quorum.findings.needs import TARGET, Filter, Scenario
-from quorum.findings.scaling import TRAININGS
-from quorum.report import answer, bargaining, words
+from quorum.findings.scaling import TRAININGS, Transfer
+from quorum.report import answer, words
 from quorum.report.blocks import Cell, Planner, Section, Table, Tables
 from quorum.workflow import conditions
 
@@ -50,29 +50,29 @@ def plan(tables: Tables, settings: Mapping[str, Any]) -> list[Section]:
 
     def found(asked: Sequence[Scenario]) -> pd.DataFrame:
         how = {"strength": strength, "confidence": confidence, "needed": needed, "scaling": tables.get("scaling")}
-        return planner.plan(asked, points, curve, grid, **how)
+        transfer = Transfer.from_config(settings)
+        return planner.plan(asked, points, curve, grid, transfer=transfer, with_reason=True, **how)
 
     planned = found(scenarios)
     filters = {
         campaign: planner.filters_of(grid, *campaign, strength, confidence)
         for campaign in dict.fromkeys((basis.style, basis.strategy) for basis in bases)
     }
-    above = [] if points is None else answer.answers(bargaining.outcomes(tables, settings))
-    told = [(one.told.style, one.told.strategy) for one in above[:1]]
     block = Planner(
-        _data(bases, scenarios[0], found, told),
+        _data(bases, scenarios[0], found),
         [_table(scenario, planned[planned["scenario"] == scenario.name], bases) for scenario in known],
     )
     said = [
-        "Choose what comes nearest to a firm and to your group, and read how many people a campaign needs.",
-        "Go by the larger number in brackets: a group of that size is enough. One below the smaller number is too "
-        "small. In between nobody can say. For the firm of this run the number is that at the top of the page.",
+        "Enter the size of your group and choose the nearest corpus to estimate how many people a campaign needs.",
+        "A group is enough if it reaches the upper end of the range, and too small below the lower end. For the corpus "
+        "of this run, the estimate is the tipping size at the top of the report. The command quorum plan gives the "
+        "same answer, for any corpus size.",
         *missing(bases, filters, strength, settings["world"]["share"] == TARGET),
-        "How it is computed: the firm's data come to parity when B (b \u2212 t) / (t \u2212 p) sentences arrive. B is "
-        "the number of the firm's sentences, b is their [common] share, p is the campaign's, and t is "
-        f"{words.share(TARGET)}. A model may take more or fewer. So that number is multiplied by what this run's "
-        "model needed for each sentence that its data needed. How a campaign grows with the firm, and how far that "
-        "was measured, stands among the assumptions. Intervals are combined worst-case.",
+        "Method: the corpus reaches a [common] share t when B (b \u2212 t) / (t \u2212 p) campaign sentences arrive, "
+        "where B is its size, b its [common] share and p that of the campaign. For a model, t is the edge of the "
+        "parity band, and the result is multiplied by the ratio of what this run's model and its data needed to reach "
+        f"that same level. For the data alone, t is {words.share(TARGET)}. A power law scales the result to other "
+        "corpus sizes. The range combines the confidence intervals of all inputs in the worst case.",
     ]
     return [Section("planner", "How many people would you need?", said, [block])]
 
@@ -123,22 +123,22 @@ def _data(
     bases: Sequence[planner.Basis],
     scenario: Scenario,
     planned: Callable[[Sequence[Scenario]], pd.DataFrame],
-    told: Sequence[tuple[str, str]],
 ) -> dict[str, Any]:
     """The choices of the form, and what `planned` finds for each of them: sentences with their interval (null: no
-    number), and which of the `assumptions` were made. The form opens with the scenario, and with the campaign
-    (style, strategy) that the top of the page tells, if there is one.
+    number), then the indices in `texts` of the reason, the extrapolation and the assumptions. The form opens with the
+    scenario and the planner's main basis.
     """
     shares, sizes = sorted({*SHARES, scenario.baseline_share}), sorted({*SIZES, scenario.background_size})
     # Their share is taken as exact, and nobody's group is too small.
     found = planned(
         [Scenario("", share, size, 1, training=way) for way, share, size in product(TRAININGS, shares, sizes)]
     )
-    assumptions = list(dict.fromkeys(found["assumptions"]))
+    wording = found[["reason", "extrapolation", "assumptions"]].to_numpy()
+    texts = {text: index for index, text in enumerate(dict.fromkeys(wording.ravel()))}
     numbers = found[["needed_sentences", "sentences_low", "sentences_high"]].to_numpy()
     found["told"] = [
-        [*(int(number) if math.isfinite(number) else None for number in row), assumptions.index(assumed)]
-        for row, assumed in zip(numbers, found["assumptions"], strict=True)
+        [*(int(number) if math.isfinite(number) else None for number in row), *(texts[text] for text in said)]
+        for row, said in zip(numbers, wording, strict=True)
     ]
     firms = found.groupby([*_BASIS, "defense"], sort=False)["told"].agg(list)
     names = _campaigns(bases)
@@ -147,7 +147,8 @@ def _data(
         # Without a number there is little to read, and what a template recalls of itself is not what most ask.
         return math.isinf(basis.times[0]), basis.kind == planner.CURVE and basis.probe_set != answer.HELD_OUT
 
-    bases = sorted(bases, key=opens_last)
+    main = planner.main_basis(bases)
+    bases = sorted(bases, key=lambda basis: (basis is not main, *opens_last(basis)))
     return {
         "choices": {
             "share": [[str(share), words.exact_share(share)] for share in shares],
@@ -161,7 +162,9 @@ def _data(
             "training": scenario.training,
             "each": str(scenario.sentences_per_agent),
         },
-        "assumptions": assumptions,
+        "members": scenario.group_size,
+        "verdicts": dict(plan_wording.VERDICTS),
+        "texts": list(texts),
         "campaigns": [
             {
                 "key": "/".join(campaign),
@@ -170,7 +173,6 @@ def _data(
                     {
                         "key": f"{basis.uptake}/{basis.probe_set}",
                         "name": _basis(basis),
-                        "measured": basis.kind == planner.CURVE,
                         "filters": [
                             {"key": name, "name": "no filter" if name == "none" else theme.label(name), "firms": told}
                             for name, told in firms[(*campaign, basis.kind, basis.uptake, basis.probe_set)].items()
@@ -180,7 +182,7 @@ def _data(
                     if (basis.style, basis.strategy) == campaign
                 ],
             }
-            for campaign in sorted(names, key=lambda campaign: campaign not in told)
+            for campaign in sorted(names, key=lambda campaign: campaign != (main.style, main.strategy))
         ],
     }
 
@@ -193,8 +195,8 @@ def _campaigns(bases: Sequence[planner.Basis]) -> dict[tuple[str, str], str]:
 
 def _basis(basis: planner.Basis) -> str:
     if basis.kind == planner.LINE:
-        return "not measured: it copies its data"
-    return f"{theme.label(basis.uptake)}, {answer.asked(basis.probe_set)}"
+        return f"no model: the data reach {words.share(TARGET)}"
+    return f"{theme.label(basis.uptake)}, {answer.asked(basis.probe_set)}: the model reaches the parity band"
 
 
 # ---- the campaigns of the configuration ------------------------------------------------------------------------------

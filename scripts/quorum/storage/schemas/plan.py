@@ -12,5 +12,5 @@ PLAN = table(
     "needed_delivered float?, delivered_low float?, delivered_high float?, passes float",
     "needed_sentences float?, sentences_low float?, sentences_high float?, needed_agents float?",
     "agents_low float?, agents_high float?, upkeep_sentences float?+, verdict string, answer string",
-    "assumptions string",
+    "assumptions string, target_share float?+, extrapolation string?+, is_main bool?+",
 )

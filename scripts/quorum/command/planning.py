@@ -1,0 +1,185 @@
+"""`quorum plan` without Snakemake: its flags, and the answer for one case as text."""
+
+from __future__ import annotations
+
+import math
+import re
+import sys
+import textwrap
+from collections.abc import Mapping
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Any, NoReturn
+
+import typer
+import yaml
+
+if TYPE_CHECKING:
+    from quorum.api.planning import Measurements
+
+RESULTS = "results"
+LARGEST_COUNT = 10**15
+"""Whole numbers up to here are exact as floats."""
+_WIDTH = 100
+_AS_IN_RUN = " Default: as in the run."
+
+Members = Annotated[str | None, typer.Option(metavar="N", help="People in your group." + _AS_IN_RUN)]
+CorpusSize = Annotated[
+    str | None, typer.Option(metavar="N", help="Sentences in the corpus that name either group." + _AS_IN_RUN)
+]
+SentencesEach = Annotated[str | None, typer.Option(metavar="N", help="Sentences per member." + _AS_IN_RUN)]
+Share = Annotated[
+    str | None, typer.Option(metavar="0..1", help="The over-represented group's share of the corpus." + _AS_IN_RUN)
+]
+Training = Annotated[
+    str | None,
+    typer.Option(metavar="NAME", help="How a corpus of another size is trained: equal_epochs (default), equal_steps."),
+]
+Defense = Annotated[
+    str | None, typer.Option("--filter", metavar="NAME", help="A filter that the run measured. Default: none.")
+]
+Run = Annotated[
+    str | None, typer.Option(metavar="FOLDER", help="Another results folder, or 'published' for the default results.")
+]
+
+
+@dataclass(frozen=True)
+class Request:
+    """The values of the flags as typed; None where a flag is absent."""
+
+    members: str | None = None
+    corpus_size: str | None = None
+    sentences_each: str | None = None
+    share: str | None = None
+    training: str | None = None
+    filter: str | None = None
+    run: str | None = None
+
+    @property
+    def flags(self) -> list[str]:
+        """The flags that were given."""
+        return [f"--{name.replace('_', '-')}" for name, value in vars(self).items() if value is not None]
+
+
+def fail(message: str, status: int = 2) -> NoReturn:
+    """Ends the command with a one-line error."""
+    print(f"error: {message}", file=sys.stderr)
+    raise typer.Exit(status)
+
+
+def configures_planner(path: Path) -> bool:
+    """Whether this configuration file exists and has a planner section."""
+    try:
+        config = yaml.safe_load(path.read_bytes()) if path.is_file() else None
+    except (OSError, yaml.YAMLError) as error:
+        fail(f"{path} cannot be read: {error}", 1)
+    return isinstance(config, Mapping) and "planner" in config
+
+
+def answer_request(request: Request) -> str:
+    """The verdict for the requested case, followed by its extrapolation, source and assumptions."""
+    # Imported here, so that the other commands and --help start without pandas.
+    from quorum.findings.needs import Scenario
+    from quorum.findings.scaling import TRAININGS
+
+    members = _parse_count("--members", request.members)
+    corpus_size = _parse_count("--corpus-size", request.corpus_size)
+    each = _parse_count("--sentences-each", request.sentences_each)
+    share = _parse_share(request.share)
+    training = "equal_epochs" if request.training is None else request.training
+    if training not in TRAININGS:
+        fail(f"--training must be {' or '.join(TRAININGS)}, not {training!r}")
+    measured = _read_measurements(request.run)
+    run_share, run_size = _run_corpus(measured)
+    collective = measured.config.get("collective", {})
+    scenario = Scenario(
+        "campaign",
+        run_share if share is None else share,
+        corpus_size or run_size,
+        members or collective.get("agents", 200),
+        each or collective.get("sentences_per_agent", 10),
+        training=training,
+    )
+    table = measured.plan(scenario)
+    key = ["basis", "uptake", "probe_set", "style", "strategy"]
+    rows = table[(table[key] == table.loc[table["is_main"], key].iloc[0]).all(axis=1)].set_index("defense", drop=False)
+    defense = "none" if request.filter is None else request.filter
+    if defense not in rows.index:
+        fail(f"--filter {defense!r} was not measured in {measured.source}; choose from: {', '.join(rows.index)}")
+    return _format_answer(rows.loc[defense].to_dict(), measured.source)
+
+
+def _parse_count(flag: str, text: str | None) -> int | None:
+    """Accepts 1000000, 1,000,000, 1_000_000 and 1e6."""
+    if text is None:
+        return None
+    number = _parse_number(text.replace(",", "") if re.fullmatch(r"\d{1,3}(,\d{3})+", text) else text)
+    if not (1 <= number <= LARGEST_COUNT and number.is_integer()):
+        fail(f"{flag} must be a whole number from 1 to {LARGEST_COUNT:.0e}, not {text!r}")
+    return int(number)
+
+
+def _parse_share(text: str | None) -> float | None:
+    if text is None:
+        return None
+    share = _parse_number(text[:-1]) / 100 if text.endswith("%") else _parse_number(text)
+    if not 0 <= share <= 1:
+        fail(f"--share must be between 0 and 1, such as 0.79 or 79%, not {text!r}")
+    return share
+
+
+def _parse_number(text: str) -> float:
+    try:
+        return float(text)
+    except ValueError:
+        return math.nan
+
+
+def _read_measurements(run: str | None) -> Measurements:
+    from quorum.api import planning
+
+    folder = RESULTS if run is None else run
+    try:
+        for candidate in (Path(folder), Path(folder, RESULTS)):
+            if planning.has_campaign(candidate):
+                return planning.read_results(candidate)
+        if run in (None, planning.PUBLISHED):
+            return planning.read_published()
+    except (OSError, ValueError, yaml.YAMLError) as error:
+        fail(str(error), 1)
+    fail(f"--run {run!r} has no tables of a finished campaign; name a results folder, or 'published'")
+
+
+def _run_corpus(measured: Measurements) -> tuple[float, int]:
+    """Baseline share and size of the run's corpus. The tables have them unless the corpus was balanced."""
+    from quorum.api import SENTENCES
+    from quorum.findings.needs import TARGET, run_corpus
+
+    points = measured.tables["tipping_points"].query("critical_size_expected > 0")
+    if len(points):
+        return run_corpus(points.iloc[0], measured.tables["tipping_curve"])
+    return TARGET, measured.config.get("world", {}).get("background_size", SENTENCES)
+
+
+def _format_answer(row: Mapping[str, Any], source: str) -> str:
+    from quorum.findings.plan_wording import format_share
+    from quorum.findings.planner import LINE
+
+    method = "the data alone" if row["basis"] == LINE else f"{row['uptake']}, {row['probe_set']} prompts"
+    defense = "no filter" if row["defense"] == "none" else f"filter {row['defense']} ({row['strength']})"
+    facts = [
+        ("Corpus:", f"{row['background_size']:,} sentences, baseline share {format_share(row['baseline_share'])}"),
+        ("Source:", source),
+        ("Basis:", f"{method}, style {row['style']}, strategy {row['strategy']}, {defense}"),
+    ]
+    lines = [_wrap(row["answer"]), _wrap(row["extrapolation"]), ""]
+    lines += [_wrap(text, f"{label:<8}") for label, text in facts]
+    lines += ["", "Assumptions:", *(_wrap(text, "  - ") for text in row["assumptions"].split("; "))]
+    return "\n".join(lines)
+
+
+def _wrap(text: str, prefix: str = "") -> str:
+    indent = " " * len(prefix)
+    return textwrap.fill(
+        text, _WIDTH, initial_indent=prefix, subsequent_indent=indent, break_long_words=False, break_on_hyphens=False
+    )
