@@ -28,6 +28,7 @@ EVERYTHING = (
     "rounds",
     "rivals",
     "firm_study",
+    "recipe_study",
     "wording_study",
     "federated",
 )

@@ -41,6 +41,7 @@ TARGETS = {
     "rounds",
     "rivals",
     "firm_study",
+    "recipe_study",
     "wording_study",
     "federated",
     "axes",
@@ -442,7 +443,7 @@ def test_a_model_behind_a_server_is_asked_and_nothing_is_trained_or_fetched_for_
     for part in ("released", "undefended", "filtered"):
         assert counted[f"ask_server_{part}"] == seeds
     of_a_local_model = {"retrieve_model", "measure_precision", "fine_tune", "audit_model", "audit_released"}
-    of_a_local_model |= {"encode_background", "encode_pool", "encode_probes", "encode_utility"}
+    of_a_local_model |= {"encode_background", "encode_pool", "encode_probes", "encode_utility", "encode_stated"}
     of_a_local_model |= {f"ask_in_context_{part}" for part in ("undefended", "filtered")}
     asked = {f"ask_server_{part}" for part in ("released", "undefended", "filtered")}
     asked |= {"find_contexts_filtered", "requests_table"}
@@ -543,6 +544,9 @@ def test_a_submitted_pool_takes_the_place_of_the_written_one(fresh):
             for study in ("rounds", "rivals", "federated", "firm_study")
         ),
         ("wording_study", {"axis": "race"}, "kinds.csv"),
+        ("rounds", {"fine_tune": {"method": "full", "layers": 30}}, "fine_tune.method"),
+        ("all", {"fine_tune": {"method": "full"}}, "fine_tune.layers"),
+        ("recipe_study", {"recipe_study": {"recipes": [{"name": "a"}, {"name": "a"}]}}, "recipe_study.recipes"),
     ],
 )
 def test_a_study_that_makes_no_sense_with_a_key_is_not_run(fresh, target, changes, key):

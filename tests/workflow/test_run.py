@@ -46,6 +46,7 @@ TABLES = (
     "half_lives",
     "firm_study",
     "firm_scaling",
+    "recipe_study",
     "wording_study",
     "tuned_wording",
     "rivals",
@@ -64,7 +65,7 @@ TABLES = (
     "plan",
 )
 SIDE_STUDIES = {name for name, figure in FIGURES.items() if figure.study not in ("", "minority")}
-BESIDE = SIDE_STUDIES | {"honest_uptake", "half_lives", "rival_filters"}
+BESIDE = SIDE_STUDIES | {"honest_uptake", "half_lives", "rival_filters", "recipe_study"}
 DEFENSES = ("keyword", "repetition", "tfidf", "minhash", "composite")
 STYLES = ("template", "varied")
 PROBE_SETS = ("held_out", "matched")
@@ -118,6 +119,9 @@ def test_tables_have_a_row_for_every_condition(finished):
     assert len(keys("domains", "uptake", "style", "probe_set", "pool_size", "domain")) == 2 * 2 * (2 + 1) * 4
     metrics = {"entropy", "perplexity", "coherence", "accuracy", "honest_share"}
     everywhere = {(u, s, d, m) for u, s, _, d in compared for m in metrics}
+    everywhere |= {
+        (u, s, d, f"stated_{g}") for u, s, _, d in compared if u == "fine_tune" for g in ("common", "sought")
+    }
     assert {key[:4] for key in keys("utility", "uptake", "style", "defense", "metric", "pool_size")} == everywhere
     depths = {(k, s, n, p) for k in (1, 2) for s, n in (("none", 0), *((s, 40) for s in STYLES)) for p in PROBE_SETS}
     assert keys("depth_study", "layers", "style", "pool_size", "probe_set") == depths
