@@ -205,7 +205,7 @@ TABLES = {
         CAMPAIGN,
         {
             "": "{after:share}[ ({after_low:of} to {after_high:of})]",
-            "change in points (95% CI)": "{change_low:tenths} to {change_high:tenths}",
+            "95% CI of the change in points": "{change_low:tenths} to {change_high:tenths}",
         },
         "metric",
     ),
