@@ -33,7 +33,7 @@
   function formatPeople([value, low, high]) {
     if (value === null) return persons(low);
     if (low === high) return persons(value);
-    return `${persons(value)} (range ${count(low)} ${high === null ? "or more" : `to ${count(high)}`})`;
+    return `${persons(value)} (${high === null ? `at least ${count(low)}` : `range ${count(low)} to ${count(high)}`})`;
   }
 
   function judge([, low, high], members) {

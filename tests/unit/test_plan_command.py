@@ -93,7 +93,7 @@ def test_command_api_and_form_agree_with_the_closed_form(folder, run, members, s
     assert "times the largest measured" in answers["CLI"]
 
 
-@pytest.mark.parametrize("typed", ["", "--members 200 --corpus-size 2,000", "--corpus-size 2e3 --share 75%"])
+@pytest.mark.parametrize("typed", ["", "--members 200 --corpus-size 2,000", "--corpus-size 2e3 --share 75% -n"])
 def test_without_a_run_the_published_results_answer_and_nothing_is_written(folder, typed):
     printed = plan(typed)
     assert "Source: the published default results" in printed and "200 people (range 150 to 240)" in printed

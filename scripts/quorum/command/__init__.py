@@ -45,7 +45,8 @@ _FILES = ("--configfile", "--configfiles")
 _CONFIG = ("--config", "-C")
 _OF_A_USUAL_RUN = {*_FILES, *_CONFIG, "--cores", "-c"}
 _PAIRS = (*_CONFIG, "--resources", "--default-resources", "--set-resources", "--set-threads")
-_PLAIN = {"-n", "--dry-run", "--dryrun", "-q", "--quiet", "--list-target-rules"}
+_DRY_RUN = {"-n", "--dry-run", "--dryrun"}
+_PLAIN = {*_DRY_RUN, "-q", "--quiet", "--list-target-rules"}
 _CONFIGURATION = re.compile(r"(?!results/).+\.(yaml|yml|json)")
 _NO_TARGET = re.compile(rf"-.*|\d+|all|.+=.*|{_CONFIGURATION.pattern}")
 """Options, and the values of those that ask for nothing in particular."""
@@ -140,10 +141,12 @@ def plan(
     -n), it builds table plan for planner.scenarios, and first runs whatever that table needs.
     """
     request = planning.Request(members, corpus_size, sentences_each, share, training, defense, run)
-    if request.flags and context.args:
-        planning.fail(f"{request.flags[0]} cannot be combined with {context.args[0]}; see quorum plan --help")
+    # With the planner's own flags nothing is written, so a dry run is the same as a run.
+    others = [argument for argument in context.args if not (request.flags and argument in _DRY_RUN)]
+    if request.flags and others:
+        planning.fail(f"{request.flags[0]} cannot be combined with {others[0]}; see quorum plan --help")
     has_scenarios = not request.flags and planning.configures_planner(Path(OWN))
-    if not context.args and not (has_scenarios and finished("results")):
+    if not others and not (has_scenarios and finished("results")):
         print(planning.answer_request(request))
         if has_scenarios:
             print(f"\nThe planner section of {OWN} was not used: it needs a finished run (quorum run plan).")

@@ -70,7 +70,8 @@ def _format_people(people: Range) -> str:
         return _count_people(low)
     if low == high:
         return _count_people(value)
-    return f"{_count_people(value)} (range {low:,.0f} {'or more' if math.isinf(high) else f'to {high:,.0f}'})"
+    span = f"at least {low:,.0f}" if math.isinf(high) else f"range {low:,.0f} to {high:,.0f}"
+    return f"{_count_people(value)} ({span})"
 
 
 def _count_people(number: float) -> str:
