@@ -58,7 +58,8 @@ def utility(
             retention = estimates.retention(before, after, metric)
             found = {"before": before, "after": after, "retention": retention, "n_items": items[(*own, metric)]}
             if metric in STATED:
-                found |= _intervals(*(measured.get_group((*key, metric)) for key in (as_deployed, own)), confidence)
+                start, end = (measured.get_group((*key, metric)) for key in (as_deployed, own))
+                found |= _intervals(start, end, confidence)
             rows.append(named | {"metric": metric, **found})
         rows.append(named | {"metric": HONEST_SHARE, "before": 1.0, "after": kept, "retention": kept})
     return as_table(rows, UTILITY)
