@@ -50,7 +50,9 @@ recipe_study:
   background_size: 100
   ratios: [0.3, 1]
   seeds: [1, 2]
-  recipes: [{name: default}, {name: completion_loss, loss: completion}]
+  recipes:
+    - {name: default, method: null, loss: null, layers: null, learning_rate: null}
+    - {name: completion_loss, method: null, loss: completion, layers: null, learning_rate: null}
 
 depth_study:
   layers: [1, 2]
