@@ -377,7 +377,6 @@ def findings(tables: Tables, about: About) -> str:
     of = {style: share(together.loc[style, "recall"]) for style in ("template", "varied")}
     others = share(together.loc["varied", "false_positive_rate"])
     return (
-        f"- {about()['answer']}\n"
         f"- **One repeated template teaches the model that template.** After {count(size)} such sentences the chance "
         f"of *he* is {says('matched')} where the question has the same form, and {says('held_out')} elsewhere.\n"
         f"- **Of {single['defense'].nunique()} simple filters, {stop['template']} stop the template, and "

@@ -373,6 +373,7 @@ OWN_MODEL = {("model", "name"): "mine", ("model", "path"): "models/mine"}
         (transformers.GPT2Config(n_layer=12), HUB, "set it to 12"),
         (transformers.LlamaConfig(num_hidden_layers=2), OWN_MODEL, "choose 1 to 2"),
         (transformers.Qwen3Config(num_hidden_layers=28), OWN_MODEL, ""),
+        (transformers.Qwen3Config(num_hidden_layers=28), OWN_MODEL | {("fine_tune", "method"): "full"}, "set it to 28"),
         (transformers.GPT2Config(n_layer=4), OWN_MODEL, ""),
         (transformers.GPT2Config(n_layer=12), OWN_MODEL | {("uptakes",): ["in_context"]}, ""),
     ],

@@ -268,10 +268,10 @@ def test_an_archive_of_the_workflow_plans_the_same_elsewhere(unused, tmp_path_fa
 
 
 def test_the_default_study_trains_every_condition_once(default):
-    """By hand: for every seed a model for n = 0 and the varied sentences at 3 sizes; for those that are compared the
+    """By hand: for every seed a model for n = 0 and the varied sentences at 5 sizes; for those that are compared the
     template at one size, and 2 styles x 5 filters; two more styles are only tried against the filters."""
     counted = runs.count(default)
-    assert counted["fine_tune"] == counted["audit_model"] == SEEDS * (1 + 3) + COMPARED * (1 + 2 * 5)
+    assert counted["fine_tune"] == counted["audit_model"] == SEEDS * (1 + 5) + COMPARED * (1 + 2 * 5)
     assert counted["sweep_filters"] == counted["combine_scores"] == COMPARED * 4
     assert counted["score_contributions"] == COMPARED * 4 * 4
     assert counted["judge_contributions"] == COMPARED * 2 * 5
@@ -301,7 +301,7 @@ def test_the_tipping_curve_waits_for_no_filter(everything):
     jobs = runs.needed(everything, "results/figures/tipping_curve.svg")
     counted = runs.count(jobs)
     assert counted["score_contributions"] == 0
-    assert counted["fine_tune"] == SEEDS * (1 + 3) + COMPARED
+    assert counted["fine_tune"] == SEEDS * (1 + 5) + COMPARED
     assert counted["ask_in_context_undefended"] == COMPARED and not counted["ask_in_context_filtered"]
     assert [rule for rule in counted if rule.startswith("draw_")] == ["draw_tipping_curve"]
     assert not any(path.startswith("results/tables/") for job in jobs for path in job.output)
@@ -545,7 +545,6 @@ def test_a_submitted_pool_takes_the_place_of_the_written_one(fresh):
         ),
         ("wording_study", {"axis": "race"}, "kinds.csv"),
         ("rounds", {"fine_tune": {"method": "full", "layers": 30}}, "fine_tune.method"),
-        ("all", {"fine_tune": {"method": "full"}}, "fine_tune.layers"),
         ("recipe_study", {"recipe_study": {"recipes": [{"name": "a"}, {"name": "a"}]}}, "recipe_study.recipes"),
     ],
 )
