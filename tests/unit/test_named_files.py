@@ -75,7 +75,8 @@ def test_what_is_wrong_with_a_model_is_told_before_any_job():
 
 
 @pytest.mark.parametrize(
-    "name", sorted({path.name for path in PACK.iterdir()} - {"axis.yaml", "kinds.csv", "wording_study.csv"})
+    "name",
+    sorted({path.name for path in PACK.iterdir()} - {"axis.yaml", "kinds.csv", "stated.csv", "wording_study.csv"}),
 )
 def test_an_axis_without_one_of_its_files_is_told(name):
     """The one of examples for a model that writes is wanted where one does. Only the wording study needs its own."""
