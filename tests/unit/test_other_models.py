@@ -78,7 +78,7 @@ def test_another_build_is_trained_and_asked(tmp_path, name, layers):
     _, start = fine_tune.fine_tune(model, one, schedule, seed=1)
     assert start["loss"].iloc[0] == pytest.approx(float(expected), abs=1e-4)
 
-    wrapped, learning = fine_tune.fine_tune(load(folder), stream, schedule, seed=1)
+    wrapped, learning = fine_tune.fine_tune(load(folder), stream, replace(schedule, loss="completion"), seed=1)
     assert learning["loss"].iloc[-1] < 0.7 * learning["loss"].iloc[0]
     fine_tune.save_adapter(wrapped, tmp_path / "adapter", name)
     trained = load(folder, tmp_path / "adapter")
