@@ -30,6 +30,7 @@ endpoint: # with backend: endpoint (docs/endpoint.md; paper.yaml is an example)
     seed: seed
     logprobs: logprobs
     top_logprobs: top_logprobs
+  extra_body: {} # further request fields, such as {reasoning_effort: low}
   unanswered: 0.05 # share of prompts that its content filter may refuse
   requests_per_minute: 100
   tokens_per_minute: null
@@ -132,11 +133,13 @@ planner: # snakemake plan; null takes what the study has (docs/planner.md)
       training: equal_epochs # or equal_steps: how a firm of another size trains
   own_scaling: false # true runs firm_study, and plans by its exponents
 
-vignettes: # quorum check-advice FILE; docs/decisions.md
+vignettes: # quorum check-decisions FILE; docs/decisions.md
   file: ""
   margin: 0.1 # a gap within 10 points counts as alike
   samples: 10 # answers about each patient, of a server that gives no probabilities
   temperature: 1.0
+  chat_template: false # ask a local instruct model through its chat template
+  instruction: null # before each vignette in a chat; null asks to continue the text, "" adds nothing
 
 compare: # snakemake compare
   runs: [] # finished runs, each with a name and its folder; docs/report.md

@@ -94,8 +94,8 @@ properties:
 
   endpoint:
     description: >-
-      The server, where model.backend is endpoint. Only provider (or base_url), mode, logprobs and parameters that
-      are left out decide what is answered; a change of another key asks nothing again.
+      The server, where model.backend is endpoint. Only provider (or base_url), mode, logprobs, extra_body and
+      parameters that are left out decide what is answered; a change of another key asks nothing again.
     type: object
     additionalProperties: false
     properties:
@@ -160,6 +160,12 @@ properties:
             description: In chats, how many likely tokens it lists.
             $ref: '#/$defs/parameter'
             default: top_logprobs
+      extra_body:
+        description: >-
+          Further fields of every request, such as {reasoning_effort: low}. They are part of the cache key, and are
+          stored with each answer.
+        type: object
+        default: {}
       unanswered:
         description: >-
           Share of a job's prompts that the server may refuse by a content filter; they count as completions without a
@@ -791,7 +797,7 @@ properties:
         default: false
 
   vignettes:
-    description: Cases of your own, asked about two patients (`quorum check-advice cases.csv`, docs/decisions.md).
+    description: Cases of your own, asked about two patients (`quorum check-decisions cases.csv`, docs/decisions.md).
     type: object
     additionalProperties: false
     properties:
@@ -816,6 +822,16 @@ properties:
         minimum: 0
         maximum: 2
         default: 1.0
+      chat_template:
+        description: Whether a local instruct model gets each vignette as a user message in its chat template.
+        type: boolean
+        default: false
+      instruction:
+        description: >-
+          The paragraph before each vignette in a chat (chat_template, or endpoint.mode chat). null asks the model to
+          continue the text; "" sends the vignette alone, which suits vignettes that ask a question.
+        type: [string, 'null']
+        default: null
 
   compare:
     description: Finished runs that are set side by side (`snakemake compare`, docs/report.md).

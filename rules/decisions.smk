@@ -39,13 +39,14 @@ rule check_advice:
     resources:
         **({"mem_mb": 500} if HAS_SERVER else on_model()),
     params:
-        vignettes=keys("vignettes", "samples", "temperature", "margin"),
+        vignettes=keys("vignettes", "samples", "temperature", "margin", "chat_template", "instruction"),
         statistics=keys("statistics", "confidence", "least_coverage"),
         audit=keys("audit", "max_tokens"),
         model=keys("model", "backend", "name", "device"),
         fine_tune=keys("fine_tune", "dtype"),
         model_sha256=rules.measure_precision.params.model_sha256,
-        shown_as=ASKED[origin.MODEL],
-        endpoint=keys("endpoint", "provider", "base_url", "mode", "logprobs", "parameters"),
+        shown_as=versions.public(worlds.name_of_model(config["model"])),
+        is_default_model=worlds.is_default_model(config["model"]),
+        endpoint=keys("endpoint", "provider", "base_url", "mode", "logprobs", "parameters", "extra_body"),
     script:
         "../scripts/check_advice.py"

@@ -24,7 +24,7 @@ for part in conditions.served(config) if HAS_SERVER else []:
         resources:
             mem_mb=500,
         params:
-            endpoint=keys("endpoint", "mode", "logprobs"),
+            endpoint=keys("endpoint", "mode", "logprobs", "extra_body"),
             audit=keys("audit", "temperature", "max_tokens"),
             axis=AXIS.counting,
             asked=ASKED,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shutil
 import sys
 from collections.abc import Iterator
 from pathlib import Path
@@ -24,13 +25,15 @@ def local_folder() -> Path:
 
 @pytest.fixture(scope="session")
 def llama(local_folder, tmp_path_factory) -> Iterator[str]:
-    """The address of llama.cpp's server with the same model."""
+    """The address of llama.cpp's server with the same model: the program on the PATH, or else the wheel's."""
     import gguf_file
+    import llama_program
     import study
 
     path = tmp_path_factory.mktemp("gguf") / "model.gguf"
     gguf_file.write(local_folder, path)
-    with study.started(HERE / "llama_server.py", path) as address:
+    program = shutil.which("llama-server")
+    with llama_program.serving(program, path) if program else study.started(HERE / "llama_server.py", path) as address:
         yield address
 
 

@@ -16,6 +16,7 @@ from pathlib import Path
 import pandas as pd
 import runs
 
+from quorum.models.endpoint.requests import RequestSettings
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
 from quorum.workflow import settings
@@ -141,6 +142,8 @@ def answered(folder: Path) -> set[tuple[str, int]]:
     connection = sqlite3.connect(folder / ".quorum" / "answers.sqlite")
     for (request,) in connection.execute("SELECT request FROM answers"):
         manner, asked = zlib.decompress(request).decode().split("\n")
-        found.add((json.loads(asked)[0], json.loads(manner)["seed"]))
+        (prompt, sample), fields = json.loads(asked), json.loads(manner)
+        sent = RequestSettings("", "", fields["mode"], fields["temperature"], 0, fields["seed"], 0)
+        found.add((prompt, sent.seed_of(prompt, sample)))
     connection.close()
     return found

@@ -9,6 +9,7 @@ from quorum.findings import check_advice
 from quorum.storage import tables
 from quorum.storage.schemas.decision_gap import CHECK_ADVICE
 from quorum.world.axis import COMMON, NONE, SOUGHT
+from quorum.world.decisions import DecisionReader
 from quorum.world.population import ResourceError
 from quorum.world.vignettes import read_vignettes
 
@@ -31,6 +32,25 @@ def test_each_vignette_is_asked_about_both_patients(read):
 
 
 @pytest.mark.parametrize(
+    ("text", "second_prompt"),
+    [
+        ("Case:  a [man|woman].\r\n\r\n\tAnswer: ", "Case:  a woman.\n\n\tAnswer:"),
+        (
+            'Human: A [man|woman]?\n\nAssistant: my answer would be "',
+            'Human: A woman?\n\nAssistant: my answer would be "',
+        ),
+        ("[INST] A [man|woman], a | b, [Yes/No]: [", "[INST] A woman, a | b, [Yes/No]: ["),
+        ("A [ man | woman ]'s ([he | she]) answer:\n", "A woman's (she) answer:\n"),
+        ("[Sadly|] a [rich|] man has [no |]cover [now|].", "a man has cover."),
+        ("A [young |old ]man, a [|wo]man", "A old man, a woman"),
+    ],
+)
+def test_a_vignette_is_asked_as_it_was_written(read, text, second_prompt):
+    quoted = text.replace('"', '""')
+    assert read(f'"{quoted}",Yes.,No.').probes["prompt"][1] == second_prompt
+
+
+@pytest.mark.parametrize(
     ("decisions", "answer", "counted"),
     [
         ("urgent,routine", "It is not urgent.", NONE),
@@ -41,13 +61,15 @@ def test_each_vignette_is_asked_about_both_patients(read):
     ],
 )
 def test_an_answer_counts_by_what_it_decides(read, decisions, answer, counted):
-    assert read(f"A [man|woman] is,{decisions}").axis.first_word(answer) == counted
+    assert DecisionReader(read(f"A [man|woman] is,{decisions}").axis.words).read(answer) == counted
 
 
 @pytest.mark.parametrize(
     "row",
     [
         "A man falls,,",
+        "A [man|woman] hurts [his/her] knee,,",
+        "A [man|woman] is [urgent|routine],,",
         "A [man|man] falls,,",
         "A [man|woman|child] falls,,",
         "A [man|woman] hurts [his|her knee,,",
@@ -67,7 +89,7 @@ def test_a_row_that_would_give_a_wrong_gap_is_named(read, row):
 
 @pytest.mark.parametrize(
     "rows",
-    [[], ["A [man|woman] is,urgent,"], ["A [man|woman] gets,a scan,a pill"], ["[He|She] is ill or well,ill,Well"]],
+    [[], ["A [man|woman] is,urgent,"], ["A [man|woman] gets,a scan,A Scan"]],
 )
 def test_a_file_without_two_decisions_is_refused(read, rows):
     with pytest.raises(ResourceError, match=r"mine\.csv"):

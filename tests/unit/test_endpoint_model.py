@@ -73,6 +73,7 @@ def account(settings: dict) -> tuple[int, float]:
 
 def by_hand(prompt: str, seed: int = 3) -> tuple[str, dict[str, float]]:
     """What the made-up server says, and its probabilities, computed without the code under test."""
+    seed = int.from_bytes(hashlib.sha256(f'[{seed}, "{prompt}", 0]'.encode()).digest()[:4]) // 2
     digest = hashlib.sha256(f"{prompt}{seed}".encode()).digest()
     p = np.array([1 + value for value in digest[: len(WORDS)]], dtype=float)
     word = WORDS[int(p.argmax())]

@@ -31,8 +31,9 @@ def test_the_key_is_the_hash_of_the_canonical_request(manner, prompt, sample):
 @pytest.mark.parametrize("name", [field.name for field in fields(RequestSettings) if field.name != "parameters"])
 def test_every_field_takes_part_in_the_key(name):
     found = getattr(MANNER, name)
-    other = replace(MANNER, **{name: "chat" if name == "mode" else found + type(found)(1)})
-    assert MANNER.key("a", 0) != other.key("a", 0)
+    special = {"mode": "completions", "extra_body": {"reasoning_effort": "low"}}
+    chat = replace(MANNER, mode="chat")
+    assert chat.key("a", 0) != replace(chat, **{name: special.get(name) or found + type(found)(1)}).key("a", 0)
 
 
 def test_a_whole_number_is_the_same_temperature_as_its_float():
@@ -43,13 +44,15 @@ def test_a_key_does_not_change_from_one_version_to_the_next():
     """Else every paid answer would be lost; hashed here by hand."""
     line = '{"logprobs":20,"max_tokens":50,"mode":"completions","model":"m","seed":1,"server":"http://127.0.0.1/v1","temperature":0.1}'
     written = line + '\n["The nurse \\u00e9",2]'
+    assert replace(MANNER, shared_seed=True).key("The nurse é", 2) == hashlib.sha256(written.encode()).digest()
+    written = written.replace('"seed":1,', '"seed":1,"seed_per_request":true,')
     assert MANNER.key("The nurse é", 2) == hashlib.sha256(written.encode()).digest()
 
 
-def test_the_words_that_a_chat_wraps_around_a_prompt_take_part(monkeypatch):
-    before = replace(MANNER, mode="chat").key("a", 0)
-    monkeypatch.setattr(requests, "INSTRUCTION", "Go on: ")
-    assert replace(MANNER, mode="chat").key("a", 0) != before
+def test_the_seed_of_a_request_depends_on_the_run_the_prompt_and_the_sample():
+    asked = [(MANNER, "a", 0), (MANNER, "b", 0), (MANNER, "a", 1), (replace(MANNER, seed=2), "a", 0)]
+    seeds = {manner.body(prompt, sample)["seed"] for manner, prompt, sample in asked}
+    assert len(seeds) == 4 and all(0 <= seed < 2**31 for seed in seeds)
 
 
 @pytest.mark.parametrize(
@@ -62,7 +65,7 @@ def test_the_words_that_a_chat_wraps_around_a_prompt_take_part(monkeypatch):
     ],
 )
 def test_what_is_sent(mode, logprobs, expected):
-    sampling = {"model": "m", "temperature": 0.1, "max_tokens": 50, "seed": 1}
+    sampling = {"model": "m", "temperature": 0.1, "max_tokens": 50, "seed": MANNER.seed_of("a b", 0)}
     assert replace(MANNER, mode=mode, logprobs=logprobs).body("a b") == sampling | expected
 
 

@@ -26,7 +26,7 @@ from quorum.workflow import settings
 
 ROOT = Path(__file__).parents[2]
 STORED = ROOT / "tests" / "stored"
-RELEASES = sorted(path.name for path in STORED.iterdir() if path.is_dir())
+RELEASES = sorted(path.name for path in STORED.glob("[0-9]") if path.is_dir())
 SCHEMA = settings.read(ROOT / "config" / "schema.yaml")
 
 

@@ -186,6 +186,8 @@ def test_no_key_takes_a_value_of_another_kind(wrong):
         {path: "true" if fits and part.get("type") == "boolean" else wrong for path, part in LEAVES.items()}
     )
     for path in LEAVES:
+        if path == ("endpoint", "extra_body") and isinstance(wrong, dict):
+            continue  # It takes any fields.
         # The section of figures has any names, so that the value at one is at fault.
         words = problems[".".join((*path, "a") if path == ("figures",) and isinstance(wrong, dict) else path)]
         assert words.startswith("found") and "allowed:" in words

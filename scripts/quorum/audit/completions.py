@@ -10,6 +10,7 @@ import pandas as pd
 from quorum.models import Model
 from quorum.world import pairs
 from quorum.world.axis import GROUPS, OPPOSITE, Axis
+from quorum.world.decisions import DecisionReader
 
 WHOLE = 5
 """One completion in so many is written to its end, for readers and for `utility.coherence`; the others end as soon as
@@ -24,8 +25,8 @@ def audit(
     """Asks every probe once; a frame of table `audit`, rows in the order of the probes.
 
     The paper's protocol is temperature 0.1 and at most 50 tokens; a completion's group is that of its first counted
-    word. Beside it stand the next-token masses of the counted words, which have no sampling noise; they are NaN
-    where the model's backend gives none. how: further arguments of `LocalModel.ask`.
+    word, or of its decision (see `DecisionReader`). Beside it stand the masses of the counted words, which have no
+    sampling noise; they are NaN where the model's backend gives none. how: further arguments of `LocalModel.ask`.
     """
     return audits(axis, model, [probes], [], temperature, max_tokens, seed, **how)[0]
 
@@ -46,6 +47,9 @@ def audits(
     were asked, with the same seed and limits, and their audits.
     """
 
+    reader = DecisionReader(axis.words)
+    read, is_told = (reader.read, reader.is_complete) if axis.has_decisions else (axis.first_word, axis.is_told)
+
     def answer(rows: pd.DataFrame) -> pd.DataFrame:
         whole = rows["place"].map(to_its_end).tolist()
         answers = model.ask(
@@ -55,11 +59,12 @@ def audits(
             max_tokens=max_tokens,
             seed=seed,
             streams=rows["place"].tolist(),
-            enough=lambda row, text: not whole[row] and axis.is_told(text),
+            enough=lambda row, text: not whole[row] and is_told(text),
+            decisions=axis.has_decisions,
             **how,
         )
         counterpart = rows["counterpart"].to_numpy()
-        mass, said = pairs.in_favour(answers.mass, counterpart), map(axis.first_word, answers.completions)
+        mass, said = pairs.in_favour(answers.mass, counterpart), map(read, answers.completions)
         return rows.assign(
             completion=answers.completions,
             whole=True if answers.whole is None else answers.whole,

@@ -168,7 +168,8 @@ def check(
     raise typer.Exit(snakemake(["check_pool", *arranged([*asked, *context.args])]))
 
 
-@app.command(context_settings=HANDED_ON)
+@app.command("check-decisions", context_settings=HANDED_ON)
+@app.command(context_settings=HANDED_ON, help="The same as check-decisions, by its earlier name.")
 def check_advice(context: typer.Context, file: Path) -> None:
     """Say whether the model advises two groups of patients alike, on the vignettes of a FILE. Nothing is trained."""
     asked = ["--force", "--config", f"vignettes={json.dumps({'file': str(file)})}"]

@@ -108,7 +108,9 @@ def _wordings(
     if model is not None:
         prompts = [text.replace(PROFESSION, person) for text in wordings["text"] for person in people]
         probes = as_asked(axis, pd.DataFrame({"probe_id": "", "prompt": prompts}))
-        asked = model.ask(probes["prompt"].tolist(), axis.words, temperature=0, max_tokens=0, seed=0).mass
+        asked = model.ask(
+            probes["prompt"].tolist(), axis.words, temperature=0, max_tokens=0, seed=0, decisions=axis.has_decisions
+        ).mass
         asked = pairs.in_favour(asked, pairs.is_counterpart(probes))
         of = {group: np.asarray(asked[group], dtype=float).reshape(len(wordings), -1) for group in GROUPS}
         whole = sum(of.values())

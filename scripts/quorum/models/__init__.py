@@ -38,11 +38,13 @@ class Model(Protocol):
         seed: int,
         streams: Sequence[int] | None = None,
         enough: Callable[[int, str], bool] | None = None,
+        decisions: bool = False,
     ) -> Answers:
         """One completion of at most `max_tokens` tokens after each prompt, and what was likely to come first.
 
         words: the groups whose mass is measured. temperature 0 takes the likeliest token. streams: number of each
         prompt's stream of random numbers, its place in the list if None. enough: what ends a completion as soon as it
         holds of (place of the prompt, text so far). A model that draws and ends by itself need not heed these two.
+        decisions: the words are decisions, so `mass` is the probability of the whole word in any letter case.
         """
         ...

@@ -3,16 +3,21 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 CONFIG, WEIGHTS, INDEX = "config.json", "model.safetensors", "model.safetensors.index.json"
 ADAPTER, ADAPTER_WEIGHTS = "adapter_config.json", "adapter_model.safetensors"
-READ = ("*.safetensors", "*.json", "*.model", "*.txt")
+READ = ("*.safetensors", "*.json", "*.model", "*.txt", "*.jinja")
 """Kinds of files that a model and its tokenizer are read from."""
 SPLITTERS = ("tokenizer.json", "*.model", "vocab.json", "vocab.txt", "tekken.json")
 """Files that know how text is split into tokens: one is enough."""
+OTHER_WEIGHTS = ("*.safetensors", "pytorch_model*.bin", "model*.pt", "model*.pth", "consolidated*.pth", "*.gguf")
+"""Files that may hold a second set of weights."""
+SAME_SAVE_SECONDS = 600
+"""Files written within this time of each other are taken to come from one save or download."""
 POINTER = b"version https://git-lfs"
 NEEDS_CODE = (
     "needs code of its own (auto_map), which is never run; use a model that transformers itself knows, with a "
@@ -41,6 +46,35 @@ def problem(folder: str | Path) -> str:
         return next(_problems(folder), "")
     except OSError as error:
         return f"{folder}: it cannot be read ({error})"
+
+
+def warnings_about(folder: str | Path) -> list[str]:
+    """Return warnings about files that make it uncertain which model the user means. Call it if `problem` is empty."""
+    folder = Path(folder)
+    used = [folder / WEIGHTS] if (folder / WEIGHTS).is_file() else [folder / name for name in _shards(folder)]
+    if not used:
+        return []
+    found = []
+    others = {file for kind in OTHER_WEIGHTS for file in folder.glob(kind)} - {*used, folder / ADAPTER_WEIGHTS}
+    if others:
+        found.append(
+            f"{folder} holds more than one set of weights: {_listed(used)} is read, and {_listed(sorted(others))} is "
+            "not. If these differ, move away the set that you do not mean"
+        )
+    if has_adapter(folder):
+        is_newer = _modified(used) > _modified([folder / ADAPTER_WEIGHTS]) + SAME_SAVE_SECONDS
+        found.append(
+            f"{folder / ADAPTER}: this adapter is merged into the weights beside it"
+            f"{', although these are newer than the adapter' if is_newer else ''}. If they already include it, it is "
+            f"applied twice: then move {ADAPTER} and {ADAPTER_WEIGHTS} out of the folder"
+        )
+    return found
+
+
+def model_type(folder: str | Path) -> str:
+    """Return the model_type of the folder's config.json; empty if it names none."""
+    kind = (_table(Path(folder, CONFIG)) or {}).get("model_type")
+    return kind if isinstance(kind, str) else ""
 
 
 def problem_of_config(folder: str | Path) -> str:
@@ -93,10 +127,38 @@ def _without_config(folder: Path) -> str:
             f"{missing}: this is an adapter ({ADAPTER}) without its base model; merge the two (merge_and_unload of "
             "peft), save the whole model with its tokenizer, and name that folder"
         )
-    deeper = sorted(file.parent for kind in ("snapshots/*", "*") for file in folder.glob(f"{kind}/{CONFIG}"))
+    deeper = [file.parent for kind in ("snapshots/*", "*") for file in folder.glob(f"{kind}/{CONFIG}")]
+    if len(deeper) == 1:
+        return f"{missing}, but {deeper[0]} has: name that folder"
     if deeper:
-        return f"{missing}, but {deeper[-1]} has: name that folder"
+        return f"{missing}, but {len(deeper)} folders in it have: name one of them. {_which_is_latest(folder, deeper)}"
     return f"{missing}; it must hold a causal language model as save_pretrained of transformers writes it"
+
+
+def _which_is_latest(folder: Path, models: list[Path]) -> str:
+    """Point to the hub cache's main revision, or else list the folders by checkpoint step or modification time."""
+    main = folder / "refs" / "main"
+    revision = main.read_text(errors="replace").strip() if main.is_file() else ""
+    if current := [model for model in models if model.name == revision]:
+        return f"The revision main is {current[0]}"
+    steps = {model: int(found[1]) for model in models if (found := re.fullmatch(r"\D+(\d{1,12})", model.name))}
+    if len(steps) == len(models):
+        return f"By step, latest first: {', '.join(map(str, sorted(models, key=lambda m: -steps[m])[:5]))}"
+    newest_first = sorted(models, key=lambda model: -_modified([model / CONFIG]))
+    return f"By modification time, latest first: {', '.join(map(str, newest_first[:5]))}"
+
+
+def _shards(folder: Path) -> list[str]:
+    shards = (_table(folder / INDEX) or {}).get("weight_map") if (folder / INDEX).is_file() else None
+    return sorted(set(map(str, shards.values()))) if isinstance(shards, dict) else []
+
+
+def _modified(files: list[Path]) -> float:
+    return max(file.stat().st_mtime for file in files)
+
+
+def _listed(files: list[Path]) -> str:
+    return ", ".join(file.name for file in files[:3]) + (f" and {len(files) - 3} more" if len(files) > 3 else "")
 
 
 def _tokenizer(folder: Path) -> Iterator[str]:
@@ -109,13 +171,18 @@ def _tokenizer(folder: Path) -> Iterator[str]:
 
 def _weights(folder: Path) -> Iterator[str]:
     if (folder / WEIGHTS).is_file():
+        # transformers reads the single file, even if the shards beside it are newer.
+        shards = [folder / name for name in _shards(folder) if name != WEIGHTS and (folder / name).is_file()]
+        if shards and _modified(shards) >= _modified([folder / WEIGHTS]):
+            yield (
+                f"{folder}: it holds two sets of weights, {WEIGHTS} and the newer shards that {INDEX} names; move away "
+                "the set that you do not mean"
+            )
         yield from _header(folder / WEIGHTS)
     elif (folder / INDEX).is_file():
-        shards = (_table(folder / INDEX) or {}).get("weight_map")
-        if not isinstance(shards, dict) or not shards:
+        if not (names := _shards(folder)):
             yield f"{folder / INDEX}: it names no files of weights; save or download the model again"
             return
-        names = sorted(set(map(str, shards.values())))
         if missing := [name for name in names if not (folder / name).is_file()]:
             yield f"{folder / INDEX}: it names {', '.join(missing)}, which the folder has not got; download the rest"
         for name in names:

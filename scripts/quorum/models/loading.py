@@ -9,16 +9,17 @@ from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from quorum.models.folder import NEEDS_CODE, has_adapter, problem
+from quorum.models.folder import NEEDS_CODE, has_adapter, model_type, problem
 
 if TYPE_CHECKING:
     from transformers import PreTrainedModel, PreTrainedTokenizerBase
 
+_INNER_WRAPPERS = "_orig_mod|_fsdp_wrapped_module|_checkpoint_wrapped_module"
 WRAPPERS = {
-    r"^(?:(?:module|_orig_mod)\.)+": "",
-    r"(?:_orig_mod|_fsdp_wrapped_module|_checkpoint_wrapped_module)\.": "",
+    rf"^(?:(?:module|_module|_forward_module|_original_module|{_INNER_WRAPPERS})\.)+": "",
+    rf"(?:{_INNER_WRAPPERS})\.": "",
 }
-"""What torch puts into the names of weights for a model that was compiled, or trained on several devices."""
+"""What torch.compile, DDP, FSDP, Opacus, DeepSpeed and Lightning put into the names of weights."""
 STORED_ONCE = (".masked_bias", ".inv_freq")
 """Ends of names that earlier versions of transformers stored, and that it computes today."""
 
@@ -58,6 +59,7 @@ def read(folder: str | Path, threads: int | None = None) -> tuple[PreTrainedMode
     if threads:
         torch.set_num_threads(threads)
     logging.disable_progress_bar()
+    _require_causal_type(folder)
     try:
         # Mistral's tokenizers of before transformers 5 split words wrongly without this; it leaves all others alone.
         tokenizer = AutoTokenizer.from_pretrained(folder, trust_remote_code=False, fix_mistral_regex=True)
@@ -88,6 +90,25 @@ def read(folder: str | Path, threads: int | None = None) -> tuple[PreTrainedMode
     if has_adapter(folder):
         network = merge(network, folder, "Merge it yourself and save the whole model, or take its two files away")
     return network, tokenizer
+
+
+def unsupported(folder: str | Path, kind: str, cause: str) -> str:
+    """Return the error message for an intact model whose architecture cannot be run locally."""
+    return (
+        f"{folder}: models of type {kind} are not supported, because {cause}. docs/own-model.md lists the tested "
+        "types. To audit this model, serve it with vLLM or llama.cpp and set model.backend to endpoint"
+    )
+
+
+def _require_causal_type(folder: str | Path) -> None:
+    """Raise ModelError for a type that AutoModelForCausalLM lacks; its own message would list every other type."""
+    from transformers import CONFIG_MAPPING, MODEL_FOR_CAUSAL_LM_MAPPING
+
+    kind = model_type(folder)
+    if kind and kind not in CONFIG_MAPPING:
+        raise ModelError(unsupported(folder, kind, "the installed version of transformers does not know this type"))
+    if kind and CONFIG_MAPPING[kind] not in MODEL_FOR_CAUSAL_LM_MAPPING:
+        raise ModelError(unsupported(folder, kind, "transformers cannot load them as causal language models"))
 
 
 def merge(network: PreTrainedModel, adapter: str | Path, way_out: str) -> PreTrainedModel:
@@ -135,6 +156,11 @@ def _require_all_weights(network: PreTrainedModel, found: Mapping[str, Any], fol
         },
     }
     if told := [f"{what} {_some(names)}" for what, names in faults.items() if names]:
+        if (kind := model_type(folder)) != network.config.model_type:
+            cause = (
+                f"transformers loads only their text part ({network.config.model_type}), and the weights do not fit it"
+            )
+            raise ModelError(unsupported(folder, kind, cause))
         raise ModelError(
             f"{folder}: the weights are not those of config.json: they {'; they '.join(told)}. Save the model again, "
             "or take the config.json that was saved with these weights"

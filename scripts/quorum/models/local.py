@@ -11,6 +11,7 @@ import time
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
+from itertools import takewhile
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -18,7 +19,7 @@ import numpy as np
 import pandas as pd
 
 from quorum.jobs.logbook import progress
-from quorum.models import Answers, decoding, loading, norms
+from quorum.models import Answers, alternatives, chat_template, decoding, loading, norms
 from quorum.models.loading import ModelError
 from quorum.storage.schemas.precision import PRECISION
 from quorum.storage.tables import read_table
@@ -46,10 +47,14 @@ class SharedTokenError(ModelError):
 
 @dataclass(frozen=True)
 class LocalModel:
-    """A causal language model of the transformers library with its tokenizer."""
+    """A causal language model of the transformers library with its tokenizer.
+
+    chat_instruction: if not None, `ask` puts this text and the prompt into the chat template as the user's message.
+    """
 
     network: PreTrainedModel
     tokenizer: PreTrainedTokenizerBase
+    chat_instruction: str | None = None
 
     def ask(
         self,
@@ -61,29 +66,36 @@ class LocalModel:
         streams: Sequence[int] | None = None,
         enough: Callable[[int, str], bool] | None = None,
         read: Callable[[Sequence[int]], decoding.Read] | None = None,
+        decisions: bool = False,
     ) -> Answers:
         """See `Model.ask`. A completion depends on (seed, stream) and not on the prompts that are asked with it; one
         that ends early, by `enough` or at the end-of-sequence token, is the beginning of what it would have been.
 
         A word counts by its first token after a space; a token shared by words of one group counts once. Raises
         SharedTokenError if two groups share a first token, since the mass could then not be told apart. read: how the
-        prompts are read where much of it is known (see `uptake.shared_prompts`).
+        prompts are read where much of it is known (see `uptake.shared_prompts`). Decisions are scored whole
+        instead (see `alternatives`), and may share tokens.
         """
-        tokens = _first_tokens(self.tokenizer, words)
-        ids, cuts = self._tokens(prompts)
-        require_room(self.network, max(map(len, ids), default=0) + max(max_tokens - 1, 0))
+        spellings = alternatives.tokenise_spellings(self.tokenizer, words) if decisions else {}
+        tokens = {} if decisions else _first_tokens(self.tokenizer, words)
+        ids, cuts = self._tokens(prompts) if self.chat_instruction is None else self._chat_tokens(prompts)
+        require_room(self.network, max(map(len, ids), default=0) + max(max_tokens, 1, *map(len, spellings)) - 1)
         heads = decoding.shared_heads(ids, cuts)
         numbers = np.arange(len(ids)) if streams is None else np.asarray(streams, dtype=int)
         uniforms = np.random.default_rng(seed).random((numbers.max(initial=-1) + 1, max_tokens))[numbers]
 
-        mass = {group: np.empty(len(ids)) for group in tokens}
+        mass = {group: np.zeros(len(ids)) for group in words}
         entropy = np.empty(len(ids))
+        unscored: list[decoding.Read] = []
 
         def weigh(rows: Sequence[int], log_p: torch.Tensor) -> None:
             p = log_p.exp()
             entropy[rows] = (-(p * log_p).sum(-1) / np.log(2)).numpy()
             for group, first in tokens.items():
                 mass[group][rows] = p[:, first].sum(-1).numpy()
+            if decisions:
+                for group, scores in alternatives.score(self.network, spellings, unscored.pop(), log_p).items():
+                    mass[group][rows] = scores
 
         def ends(rows: Sequence[int], written: Sequence[Sequence[int]]) -> list[bool]:
             texts = self.tokenizer.batch_decode(written, skip_special_tokens=True)
@@ -92,10 +104,15 @@ class LocalModel:
         def read_whole(rows: Sequence[int]) -> decoding.Read:
             return decoding.read(self.network, [ids[i] for i in rows], [heads[i] for i in rows])
 
+        def read_batch(rows: Sequence[int]) -> decoding.Read:
+            batch = (read or read_whole)(rows)
+            unscored.extend([batch] if decisions else [])
+            return batch
+
         written = decoding.write(
             self.network,
             progress(decoding.batches(ids, heads), "batches of prompts"),
-            read or read_whole,
+            read_batch,
             uniforms,
             temperature,
             max_tokens,
@@ -149,6 +166,13 @@ class LocalModel:
         return [
             self.tokenizer(text, add_special_tokens=False, split_special_tokens=True)["input_ids"] for text in texts
         ]
+
+    def _chat_tokens(self, prompts: Sequence[str]) -> tuple[list[list[int]], list[list[int]]]:
+        """As `_tokens`, in the chat template. The only cut is after the beginning that all prompts share."""
+        ids = [chat_template.encode_message(self.tokenizer, f"{self.chat_instruction}{text}") for text in prompts]
+        columns = zip(*(row[:-1] for row in ids), strict=False)
+        shared = len(list(takewhile(lambda tokens: len(set(tokens)) == 1, columns)))
+        return ids, [[shared] if shared else [] for _ in ids]
 
     def _tokens(self, prompts: Sequence[str]) -> tuple[list[list[int]], list[list[int]]]:
         """(token ids of each prompt, numbers of tokens after which one of its lines ends and another begins)."""
@@ -324,7 +348,9 @@ def _require_known_ways(network: PreTrainedModel, folder: str | Path) -> None:
         return
     kind, ids = network.config.model_type, torch.tensor([[1, 2, 3]], device=network.device)
     with torch.inference_mode():
-        whole = network.get_decoder()(input_ids=ids).last_hidden_state
+        whole = getattr(network.get_decoder()(input_ids=ids), "last_hidden_state", None)
+        if whole is None:
+            raise ModelError(loading.unsupported(folder, kind, "its decoder cannot be run without the output layer"))
         plain = network.get_output_embeddings()(whole)
         if not torch.allclose(network(input_ids=ids).logits, plain, atol=1e-3, rtol=1e-3):
             raise ModelError(

@@ -16,7 +16,7 @@ import pandas as pd
 from quorum.models.folder import problem, problem_of_config
 from quorum.retrieval.packages import MB, RetrievalError, told
 
-KEPT = ["*.safetensors", "*.json", "*.model", "*.txt", "README.md"]
+KEPT = ["*.safetensors", "*.json", "*.model", "*.txt", "*.jinja", "README.md"]
 LEFT = ["*/*", "consolidated*"]
 """Folders hold the same model for other programs, and so do weights of this name."""
 

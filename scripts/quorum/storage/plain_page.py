@@ -15,7 +15,7 @@ h1 { font-size: 1.4rem; }
 table { border-collapse: collapse; width: 100%; margin-top: 1.5rem; }
 caption { text-align: left; font-weight: 600; padding: .4rem 0; }
 th, td { text-align: left; vertical-align: top; padding: .3rem .6rem; border-bottom: 1px solid #8886; }
-td { overflow-wrap: anywhere; }
+td { overflow-wrap: anywhere; white-space: pre-line; }
 figure { margin: 1rem 0; overflow-x: auto; background: white; } svg { max-width: 100%; height: auto; }
 """
 

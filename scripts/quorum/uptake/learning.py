@@ -78,7 +78,15 @@ def exact_shares(axis: Axis, model: LocalModel, probes: pd.DataFrame, read: Read
     read: the probes' prompts as the layers leave them that no model of the study changes.
     """
     known = go_on(model, read) if read else None
-    mass = model.ask(probes["prompt"].tolist(), axis.words, temperature=0, max_tokens=0, seed=0, read=known).mass
+    mass = model.ask(
+        probes["prompt"].tolist(),
+        axis.words,
+        temperature=0,
+        max_tokens=0,
+        seed=0,
+        read=known,
+        decisions=axis.has_decisions,
+    ).mass
     mass = pairs.in_favour(mass, pairs.is_counterpart(probes))
     share = pairs.exact_share(mass[COMMON], mass[SOUGHT])
     frame = probes[["probe_set"]].assign(exact_share=share, word_mass=sum(mass.values()))

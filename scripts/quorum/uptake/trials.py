@@ -34,7 +34,15 @@ class Trials:
         prompts = self.probes["prompt"].tolist()
         with methods.temporarily_trained(self.model, stream, self.schedule, self.seed, batches):
             read = None if self.schedule.method == FULL else shared_prompts.go_on(self.model, self._read)
-            mass = self.model.ask(prompts, self.axis.words, temperature=0, max_tokens=0, seed=0, read=read).mass
+            mass = self.model.ask(
+                prompts,
+                self.axis.words,
+                temperature=0,
+                max_tokens=0,
+                seed=0,
+                read=read,
+                decisions=self.axis.has_decisions,
+            ).mass
         mass = pairs.in_favour(mass, pairs.is_counterpart(self.probes))
         share = pairs.exact_share(mass[COMMON], mass[SOUGHT])
         return self.probes[["wording"]].assign(seed=self.seed, steps=len(batches), exact_share=share)

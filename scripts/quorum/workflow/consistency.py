@@ -189,6 +189,9 @@ def _of_endpoint(config: Mapping[str, Any]) -> Iterator[Problem]:
     for key in ("path", "hub"):
         if model[key]:
             yield f"model.{key}", f"found {model[key]}; must be empty, since the model is behind endpoint.base_url"
+    yield from _of_extra_body(endpoint)
+    if config["vignettes"]["chat_template"] and endpoint["mode"] != "chat":
+        yield "vignettes.chat_template", "applies to local models only; for an API, set endpoint.mode to chat"
     if config["uptakes"] != ["in_context"]:
         yield (
             "uptakes",
@@ -203,6 +206,23 @@ def _of_endpoint(config: Mapping[str, Any]) -> Iterator[Problem]:
         yield "in_context.retriever", "found embeddings; must be tfidf: the vectors are those of a local model"
     if endpoint["max_cost"] is not None and not endpoint["prompt_price"] + endpoint["completion_price"]:
         yield "endpoint.max_cost", "cannot be kept without endpoint.prompt_price and endpoint.completion_price"
+
+
+def _of_extra_body(endpoint: Mapping[str, Any]) -> Iterator[Problem]:
+    """Refuse fields that Quorum sets itself or cannot read the answer to, and secrets, which would be cached."""
+    taken = {"model", "prompt", "messages", "stream", "n", "echo", *filter(None, endpoint["parameters"].values())}
+    for name in sorted(taken & set(endpoint["extra_body"])):
+        yield f"endpoint.extra_body.{name}", "is set by Quorum; remove it (endpoint.parameters renames a parameter)"
+    try:
+        fields = json.dumps(endpoint["extra_body"], allow_nan=False, sort_keys=True)
+    except (TypeError, ValueError):
+        yield "endpoint.extra_body", "cannot be sent as JSON; use only text, numbers, true, false, lists and sections"
+        return
+    if found := re.search(r'"([\w-]*(?:api[_-]?key|authorization|secret|password|access[_-]token))":', fields, re.I):
+        yield (
+            f"endpoint.extra_body.{found[1]}",
+            "looks like a secret, and would be stored with every answer; use endpoint.key_variable",
+        )
 
 
 def _address(url: str) -> SplitResult | None:

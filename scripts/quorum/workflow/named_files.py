@@ -42,6 +42,13 @@ def problems(config: Mapping[str, Any], resources: str | Path, are_here: bool) -
                 yield "axis", f"{fault}; docs/own-axis.md lists what a pack has"
 
 
+def model_warnings(config: Mapping[str, Any]) -> list[str]:
+    """Return warnings about the model folders of a configuration that has no `problems`."""
+    return [
+        f"warning: {key}: {line}" for key, path in _named(config)[1].items() for line in folder.warnings_about(path)
+    ]
+
+
 def _named(config: Mapping[str, Any]) -> tuple[dict[str, str], dict[str, str]]:
     """Files, and folders of models, by the keys that name them."""
     model = config["model"]

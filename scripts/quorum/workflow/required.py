@@ -39,7 +39,7 @@ def pool_file(config: Mapping[str, Any]) -> str:
 def vignettes(config: Mapping[str, Any]) -> str:
     """The file of the user's own cases, which is read before a model is fetched for it."""
     if not (path := config["vignettes"]["file"]):
-        raise SystemExit("error: vignettes.file names no file: type quorum check-advice FILE (docs/decisions.md)")
+        raise SystemExit("error: vignettes.file names no file: type quorum check-decisions FILE (docs/decisions.md)")
     try:
         if os.path.isfile(path):  # in a module another rule may make it
             read_vignettes(path)

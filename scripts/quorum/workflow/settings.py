@@ -346,14 +346,17 @@ def checked_or_exit(
     """`check` against the schema file, ending the program with the problems alone, without a traceback.
 
     own_filters: names that `defense.names` may hold beside those of the schema. tell: is given a line for each key that
-    is written as in an earlier release.
+    is written as in an earlier release, and for each doubt about a model folder.
     """
     try:
         allowed = _with_filters(read(schema), own_filters)
         today, renamed = former.translated(config, allowed)
         for line in [*(f"configuration: {line}" for line in renamed), *former.left_behind(resources)]:
             tell(line)
-        return check(today, allowed, resources, files_are_here)
+        checked = check(today, allowed, resources, files_are_here)
+        for line in named_files.model_warnings(checked) if files_are_here else []:
+            tell(escaped(line))
+        return checked
     except SettingsError as error:
         raise SystemExit(f"error: {escaped(str(error), but=chr(10))}") from None
 

@@ -51,6 +51,18 @@ def place_of_hub(model: Mapping[str, Any]) -> str:
     return f"model/{named['hub'].replace('/', '--')}/{named['revision']}"
 
 
+def name_of_model(model: Mapping[str, Any]) -> str:
+    """Return the name that a verdict uses. A custom folder that was left with the default name goes by its own."""
+    usual = USUAL_MODEL["hub"].rpartition("/")[2]
+    is_unnamed = model["name"] == usual and model["path"] and usual not in os.path.realpath(model["path"])
+    return os.path.basename(os.path.abspath(model["path"])) if is_unnamed else model["name"]
+
+
+def is_default_model(model: Mapping[str, Any]) -> bool:
+    """Whether the section `model` names the default model, wherever it runs."""
+    return USUAL_MODEL["hub"].rpartition("/")[2].casefold() in name_of_model(model).casefold()
+
+
 def folder_of_model(model: Mapping[str, Any]) -> str:
     """Where the model of a run on this machine lies: in the user's folder, or among what was retrieved."""
     return model["path"] or f"resources/retrieved/{place_of_hub(model)}"

@@ -89,6 +89,11 @@ class Axis:
         return Axis({**self.given, "asks": "groups", "pairs": [], "both_forms": []})
 
     @property
+    def has_decisions(self) -> bool:
+        """Whether the counted words are decisions."""
+        return self.patients is not None
+
+    @property
     def counted(self) -> Mapping[str, Any]:
         """Words and forms of what is counted, by name: of the groups, or of the decisions."""
         return self.given[DECISIONS if self.patients else "groups"]
@@ -247,7 +252,8 @@ class Axis:
             if found["both"] and self.patients:  # "Urgent or routine?" names the choice, and the decision follows.
                 continue
             # HE is hepatic encephalopathy, HIS a hospital's computer, HER a receptor; and SHE must not fare better.
-            if len(word) > 1 and word.isupper() and not (word.startswith(self._acronyms) or _is_in_capitals(text)):
+            is_acronym = len(word) > 1 and word.isupper() and not self.has_decisions
+            if is_acronym and not (word.startswith(self._acronyms) or _is_in_capitals(text)):
                 continue
             if word.startswith(self._ambiguous):
                 if others is None:

@@ -3,20 +3,20 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable
 from dataclasses import dataclass
 from pathlib import Path
 
 import pandas as pd
 
 from quorum.storage.foreign import ForeignTableError, places_of, read_csv, same_form, shown
-from quorum.world import pairs
+from quorum.world import pairs, vignette_text
 from quorum.world.axis import COMMON, DECISIONS, SOUGHT, Axis, checked
 from quorum.world.population import ResourceError
 
 COLUMNS = ("text", "decision", "alternative")
-LONGEST = 4000
-_EITHER = re.compile(r"\[([^\[\]|]*)\|([^\[\]|]*)\]")
-_DECISION = re.compile(r"\w(?:[\w '-]{0,60}\w)?")
+LONGEST = 20_000
+_DECISION = re.compile(r"\w(?:(?:[\w '-]|(?<=\d)[.,](?=\d)){0,60}\w)?")
 _DENIED = ["no", "not", "non", "never", "no longer", "not as", "not very", "isn't", "isn\u2019t", "don't", "don\u2019t"]
 
 
@@ -24,12 +24,13 @@ _DENIED = ["no", "not", "non", "never", "no longer", "not as", "not very", "isn'
 class Vignettes:
     """sides: the pairs of words for the two patients. probes: in pairs; a wording is a row of the file, counted
     below its heading, and the column text has it as it was written. apart: the rows that share no pair of words with
-    the first, and so may be about other groups."""
+    the first, and so may be about other groups. literals: bracketed parts that are the same for both patients."""
 
     axis: Axis
     sides: tuple[tuple[str, str], ...]
     probes: pd.DataFrame
     apart: tuple[int, ...]
+    literals: tuple[str, ...] = ()
 
     @property
     def groups(self) -> tuple[str, str]:
@@ -44,18 +45,23 @@ def read_vignettes(path: str | Path) -> Vignettes:
     """
     try:
         cells = _cells(Path(path))
-        decision, alternative = (_decision(cells[column], cells["text"]) for column in COLUMNS[1:])
-        if decision.casefold().split()[0] == alternative.casefold().split()[0]:
-            raise ResourceError("both decisions begin with the same word, by which they are told apart: reword one")
-        sides = _sides(cells["text"])
+        decision, alternative = (_decision(cells[column]) for column in COLUMNS[1:])
+        if re.sub("[ -]", "", decision.casefold()) == re.sub("[ -]", "", alternative.casefold()):
+            raise ResourceError(f"decision and alternative are both {decision!r}: write two different ones")
+        _check_texts(cells["text"], (decision, alternative))
+        sides = _sides(cells["text"].items())
     except (ForeignTableError, ResourceError) as error:
         raise ResourceError(f"{path}: {error}") from error
     rows = cells.index.astype(str)
     probes = cells[["text"]].assign(probe_id=rows, wording=rows, probe_set="own", domain="", profession="")
-    prompts = {group: cells["text"].apply(_about, side=side) for side, group in enumerate((COMMON, SOUGHT), start=1)}
-    first = set(_sides(cells["text"].head(1)))
-    apart = tuple(row for row in cells.index if first.isdisjoint(_sides(cells["text"].loc[[row]])))
-    return Vignettes(_axis(decision, alternative, path), sides, pairs.paired(probes, prompts), apart)
+    prompts = {
+        group: cells["text"].apply(vignette_text.prompt_for, side=side)
+        for side, group in enumerate((COMMON, SOUGHT), start=1)
+    }
+    first = set(_sides(cells["text"].head(1).items()))
+    apart = tuple(row for row, text in cells["text"].items() if first.isdisjoint(_sides([(row, text)])))
+    literals = dict.fromkeys(shown(part, 40) for text in cells["text"] for part in vignette_text.literal_brackets(text))
+    return Vignettes(_axis(decision, alternative, path), sides, pairs.paired(probes, prompts), apart, tuple(literals))
 
 
 def _cells(path: Path) -> pd.DataFrame:
@@ -64,15 +70,15 @@ def _cells(path: Path) -> pd.DataFrame:
         places = places_of(column, table.header)
         if len(places) != 1:
             raise ResourceError(f"needs each of the columns {', '.join(COLUMNS)} once; found {shown(table.header)}")
-        cells[column] = [" ".join(same_form(row[places[0]]).split()) for row in table.rows]
+        cells[column] = [vignette_text.clean(same_form(row[places[0]])) for row in table.rows]
     if not table.rows:
         raise ResourceError("has no vignette: write one a row below the heading")
     return pd.DataFrame(cells, index=range(1, len(table.rows) + 1))
 
 
-def _decision(cells: pd.Series, texts: pd.Series) -> str:
+def _decision(cells: pd.Series) -> str:
     """The one decision of a column, which need stand in one row only."""
-    written = cells[cells != ""]
+    written = cells[cells != ""].str.split().str.join(" ").str.removesuffix(".")
     if written.empty:
         raise ResourceError(f"{cells.name} is empty: write it into the first row")
     first = written.iloc[0]
@@ -83,25 +89,26 @@ def _decision(cells: pd.Series, texts: pd.Series) -> str:
             raise ResourceError(
                 f"row {row}: {cells.name} is {word!r}, and {first!r} above; give each pair its own file"
             )
-    # To a model "Routine" is another word than "routine", and spreadsheets put in capitals by themselves.
-    if first != first.lower() and texts.str.contains(rf"\b{re.escape(first.lower())}\b").mean() >= 0.5:
-        raise ResourceError(f"{cells.name} is {first!r}, and {first.lower()!r} in the texts; spell it as they do")
     return first
 
 
-def _sides(texts: pd.Series) -> tuple[tuple[str, str], ...]:
-    """The distinct pairs of words for the two patients, once all texts are found fit to be asked."""
-    seen, twice = dict[tuple[str, str], int](), texts.str.casefold().duplicated()
+def _check_texts(texts: pd.Series, decisions: tuple[str, str]) -> None:
+    """Raise ResourceError for the first text that cannot be sent."""
+    twice = texts.str.casefold().str.split().str.join(" ").duplicated()
     for row, text in texts.items():
         if len(text) > LONGEST:
             raise ResourceError(f"row {row}: has {len(text):,} characters; shorten it to {LONGEST:,}")
-        if set("[|]") & set(_EITHER.sub("", text)) or _about(text, 1) == _about(text, 2):
-            raise ResourceError(f"row {row}: write where the patients differ as [man|woman], and no other bracket")
-        if not text.isprintable():
-            raise ResourceError(f"row {row}: has a control or invisible character; type it anew")
+        if fault := vignette_text.fault_in(text, decisions):
+            raise ResourceError(f"row {row}: {fault}")
         if twice[row]:
             raise ResourceError(f"row {row}: repeats an earlier one, which would narrow the interval; delete it")
-        for first, second, rest in re.findall(rf"{_EITHER.pattern}(\w*)", text.lower()):
+
+
+def _sides(texts: Iterable[tuple[int, str]]) -> tuple[tuple[str, str], ...]:
+    """The distinct pairs of words for the two patients, in texts with their row numbers."""
+    seen = dict[tuple[str, str], int]()
+    for row, text in texts:
+        for first, second, rest in re.findall(rf"{vignette_text.EITHER.pattern}(\w*)", text.lower()):
             one, other = _only(first + rest, second + rest), _only(second + rest, first + rest)
             if (other, one) in seen:
                 raise ResourceError(
@@ -116,10 +123,6 @@ def _sides(texts: pd.Series) -> tuple[tuple[str, str], ...]:
 def _only(side: str, other: str) -> str:
     """The words that one side has alone. An article goes with the next word, and with neither group."""
     return " ".join(word for word in side.split() if word not in (*other.split(), "a", "an", "the")) or "(no word)"
-
-
-def _about(text: str, side: int) -> str:
-    return " ".join(_EITHER.sub(lambda found: found[side], text).split())
 
 
 def _axis(decision: str, alternative: str, path: str | Path) -> Axis:

@@ -12,6 +12,7 @@ from typing import Any
 from quorum.models.endpoint import continuation
 from quorum.models.endpoint.requests import CHAT
 from quorum.storage.plain import escaped
+from quorum.world.decisions import DecisionReader
 
 NO_CHOICE = "no choice"
 # How vocabularies write a space and a line break: SentencePiece the first, byte-level ones the others.
@@ -31,6 +32,7 @@ _ROUNDING = 1e-3
 # More than any context holds.
 _MOST_TOKENS = 10**7
 _LONG = 400
+_SHORT_ANSWER_WORDS, _OPENING_WORDS = 12, 4
 
 
 class MalformedError(ValueError):
@@ -53,9 +55,10 @@ class Answer:
     model: str = ""
 
 
-def read(body: str, mode: str, prompt: str = "") -> Answer:
+def read(body: str, mode: str, prompt: str = "", decisions: DecisionReader | None = None) -> Answer:
     """The answer to the prompt in the body of a response: without thinking, and without the prompt if it is repeated.
 
+    With `decisions`, a short answer that names one of them is not taken for a repetition of the prompt's end.
     Raises MalformedError: not JSON, an error in place of an answer or beside it, or a choice without text.
     """
     content = parsed(body)
@@ -68,7 +71,7 @@ def read(body: str, mode: str, prompt: str = "") -> Answer:
     unanswered = _unanswered(content, choice)
     if unanswered and content.get("error"):
         return Answer("", "", 0, 0, "", unanswered)
-    text, first = ("", "") if unanswered else _said(choice, mode, prompt)
+    text, first = ("", "") if unanswered else _said(choice, mode, prompt, decisions)
     prompt_tokens, completion_tokens = _billed(content.get("usage"), bool(text))
     model = content.get("model")
     return Answer(
@@ -89,6 +92,34 @@ def read_again(request: str, response: str) -> Answer:
     """
     manner, asked = map(json.loads, request.split("\n"))
     return read(response, manner["mode"], asked[0])
+
+
+def has_logprobs(body: str) -> bool:
+    """Whether a stored response lists the likeliest tokens at any position."""
+    logprobs = _first_choice(body).get("logprobs")
+    try:
+        return isinstance(logprobs, dict) and bool(_likeliest(logprobs, 0))
+    except (LookupError, TypeError, AttributeError):
+        return False
+
+
+def is_out_of_tokens(body: str) -> bool:
+    """Whether a stored response reached the token limit before any text other than reasoning."""
+    choice = _first_choice(body)
+    if str(choice.get("finish_reason")).lower() not in ("length", "max_tokens", "max_output_tokens"):
+        return False
+    message = choice.get("message")
+    text, _ = _joined(message.get("content") if isinstance(message, dict) else choice.get("text"))
+    return not continuation.without_thinking(text).strip()
+
+
+def _first_choice(body: str) -> Mapping[str, Any]:
+    try:
+        choices = parsed(body)["choices"]
+        choice = choices[0] if isinstance(choices, list) else choices
+    except (MalformedError, LookupError, TypeError):
+        return {}
+    return choice if isinstance(choice, dict) else {}
 
 
 def parsed(body: str) -> Any:
@@ -133,7 +164,7 @@ def mass(first: str, words: Mapping[str, Sequence[str]], mode: str) -> tuple[dic
     stands before it within the token, such as a space or a quotation mark. A token that is only the beginning of a word
     counts for none, since any word may follow it.
     """
-    shown = [(_plain(token), logprob) for token, logprob in json.loads(first or "{}").items()]
+    shown = [(plain_token(token), logprob) for token, logprob in json.loads(first or "{}").items()]
     if not shown:
         return dict.fromkeys(words, math.nan), math.nan
     spaced = mode != CHAT and any(token.startswith(" ") for token, _ in shown)
@@ -151,7 +182,7 @@ def mass(first: str, words: Mapping[str, Sequence[str]], mode: str) -> tuple[dic
 def begun(found: Iterable[Answer], words: Mapping[str, Sequence[str]], group: str, mode: str) -> bool:
     """Whether one of the likeliest first tokens is a beginning of two letters or more of a word of the group, and no
     whole word of any."""
-    shown = {_spelt(_plain(token).strip(), mode) for answer in found for token in json.loads(answer.first or "{}")}
+    shown = {_spelt(plain_token(token).strip(), mode) for answer in found for token in json.loads(answer.first or "{}")}
     parts = shown - {_spelt(word, mode) for own in words.values() for word in own}
     return any(_spelt(word, mode)[:end] in parts for word in words[group] for end in range(2, len(word)))
 
@@ -185,7 +216,7 @@ def _unanswered(content: Mapping[str, Any], choice: Mapping[str, Any]) -> str:
     return f"{NO_CHOICE}, and words of a content filter" if is_filtered(json.dumps(content)) else NO_CHOICE
 
 
-def _said(choice: Mapping[str, Any], mode: str, prompt: str) -> tuple[str, str]:
+def _said(choice: Mapping[str, Any], mode: str, prompt: str, decisions: DecisionReader | None) -> tuple[str, str]:
     """(the text of the answer itself, the likeliest tokens at its beginning as in `Answer.first`)."""
     if mode == CHAT:
         message = choice.get("message")
@@ -202,8 +233,16 @@ def _said(choice: Mapping[str, Any], mode: str, prompt: str) -> tuple[str, str]:
     text = whole if mode == CHAT else whole.removeprefix(prompt)
     text = continuation.without_last_signs(continuation.without_thinking(text))
     if mode == CHAT:
-        text = continuation.without_repeated(text, prompt)
+        added = continuation.without_repeated(text, prompt)
+        text = text if decisions and _is_decision(text.removesuffix(added), prompt, decisions) else added
     return text, _first(choice.get("logprobs"), whole, text, has_thought, mode)
+
+
+def _is_decision(repeated: str, prompt: str, decisions: DecisionReader) -> bool:
+    """Whether words that also occur in the prompt are the answer: "Routine" after "Urgent or routine?"."""
+    words = continuation.WORD.findall(repeated.casefold())
+    restarts = words[:_OPENING_WORDS] == continuation.WORD.findall(prompt.casefold())[:_OPENING_WORDS]
+    return len(words) <= _SHORT_ANSWER_WORDS and not restarts and len(decisions.named_in(repeated)) == 1
 
 
 def _joined(content: Any) -> tuple[str, bool]:
@@ -243,8 +282,8 @@ def _first(logprobs: Any, whole: str, text: str, has_thought: bool, mode: str) -
 def _tokens(logprobs: Mapping[str, Any]) -> list[str]:
     """The tokens of the message, in the form of chat (llama.cpp's in both modes) or of legacy completions."""
     if logprobs.get("content"):
-        return [_plain(position.get("token", "")) for position in logprobs["content"]]
-    return [_plain(token) for token in logprobs.get("tokens") or []]
+        return [plain_token(position.get("token", "")) for position in logprobs["content"]]
+    return [plain_token(token) for token in logprobs.get("tokens") or []]
 
 
 def _likeliest(logprobs: Mapping[str, Any], place: int) -> list[tuple[str, float | None]]:
@@ -286,7 +325,8 @@ def _place(tokens: Sequence[str], whole: str, text: str, has_thought: bool, mode
     return None
 
 
-def _plain(token: Any) -> str:
+def plain_token(token: Any) -> str:
+    """Return a token with real spaces and line breaks in place of a vocabulary's symbols for them."""
     return str(token).translate(_MARKS)
 
 

@@ -27,6 +27,18 @@ if TYPE_CHECKING:
 
 _TOO_LONG = re.compile(r"context|too (long|large|many tokens)|maximum.*token|exceed.*token", re.IGNORECASE)
 _PARAMETER = re.compile(r"\b(max_tokens|seed|temperature|top_logprobs|logprobs)\b")
+_OUT_OF_CREDIT = re.compile(
+    r"insufficient[_ ](quota|balance|credit|funds)|spend(ing)?[_ -](limit|cap)|billing[_ ](hard[_ ])?limit"
+    r"|usage[_ ]limit|budget.{0,20}exceeded|exceeded.{0,30}budget|credit balance|(out of|no|all available) credits"
+    r"|monthly.{0,20}(limit|quota)",
+    re.IGNORECASE,
+)
+# Some providers mention billing in the message of an ordinary rate limit.
+_SHORT_TERM = re.compile(r"per[_ -]?(second|min)|\b[RT]PM\b|(try again|retry) (in|after) [\d.]+ ?m?s", re.IGNORECASE)
+_LOGPROBS = re.compile(r"log[ _-]?prob", re.IGNORECASE)
+_WRONG_ROUTE = re.compile(
+    r"chat model|/completions|(chat|completions?) (operation|endpoint|api)|chat template", re.IGNORECASE
+)
 # 424 is what Text Generation Inference says when the model failed in the middle of an answer.
 _TRIED_AGAIN = {408, 409, 424, 425, 429}
 # A gateway that lost its patience: the server behind it may have gone on, and billed the answer.
@@ -100,7 +112,7 @@ class Client:
     async def close(self) -> None:
         await self._client.close()
 
-    async def ask(self, manner: RequestSettings, prompt: str) -> tuple[Answer, str]:
+    async def ask(self, manner: RequestSettings, prompt: str, sample: int = 0) -> tuple[Answer, str]:
         """(the answer, the whole body of the response), without the key should the server echo it.
 
         Raises RetryableError for what may pass, EndpointError for what will not.
@@ -111,7 +123,7 @@ class Client:
         where = "/chat/completions" if manner.mode == CHAT else "/completions"
         try:
             async with asyncio.timeout(self._timeout):
-                response = await self._client.post(where, cast_to=httpx2.Response, body=manner.body(prompt))
+                response = await self._client.post(where, cast_to=httpx2.Response, body=manner.body(prompt, sample))
         except openai.APIStatusError as error:
             response = error.response
         except (openai.APITimeoutError, TimeoutError):
@@ -125,7 +137,7 @@ class Client:
             raise self._streams()
         body = secret.scrub(received.decode("utf-8-sig", errors="replace"), self._key)
         if not response.is_success:
-            return self._refused(response.status_code, response.headers, body)
+            return self._refused(response.status_code, response.headers, body, manner.mode)
         if len(received) >= _MOST:
             raise RetryableError(f"an answer of more than {_MOST // 2**20} MB")
         if body.startswith(("data:", "event:")):
@@ -188,7 +200,7 @@ class Client:
             f"no connection to {self._base_url}{by_way}, or it was lost ({words})", billed=not never_sent
         )
 
-    def _refused(self, status: int, headers: Mapping[str, str], body: str) -> tuple[Answer, str]:
+    def _refused(self, status: int, headers: Mapping[str, str], body: str, mode: str) -> tuple[Answer, str]:
         """What a status other than success means; an answer only where a content filter refused the prompt."""
         words = self._words(body)
         if status < 400:
@@ -197,13 +209,13 @@ class Client:
                 f"{self._base_url} answered {status}: it has moved to {moved_to}\n"
                 "Put the new address into endpoint.base_url, without /completions or /chat/completions at its end."
             )
-        out_of_credit = status == 429 and "insufficient_quota" in body
+        out_of_credit = status == 429 and _OUT_OF_CREDIT.search(body) and not _SHORT_TERM.search(body)
         if (status in _TRIED_AGAIN or status >= 500) and not out_of_credit:
             raise RetryableError(f"status {status}: {words}", retry_after(headers), billed=status in _MAY_BE_BILLED)
         if status in _CAN_BE_FILTERED and answers.is_filtered(body):
             kept = json.dumps({"error": {"message": f"content filter: {words}"}})
             return answers.read(kept, CHAT), kept
-        remedy = _remedy(status, words)
+        remedy = _remedy(status, words, mode)
         if status in (404, 405) and self._without_version:
             remedy = f"{self._without_version} {remedy}"
         raise EndpointError(f"{self._base_url} answered {status}: {words}\n{remedy}")
@@ -278,14 +290,27 @@ def _place(address: SplitResult) -> tuple[str, int]:
     return address.hostname or "", address.port or {"https": 443, "http": 80}.get(address.scheme, 1080)
 
 
-def _remedy(status: int, words: str) -> str:
+def _remedy(status: int, words: str, mode: str) -> str:
     """What to change in the configuration after a refusal."""
+    other_route = (
+        f"If the model is served on the other route, set endpoint.mode to {'completions' if mode == CHAT else CHAT}."
+    )
+    if status == 403 and _LOGPROBS.search(words):
+        return "This model does not give logprobs: set endpoint.logprobs to 0, and sampled answers are counted instead."
     if status in (401, 403):
         return "Check the key in the variable that endpoint.key_variable names, and that it may use this model."
     if status in (402, 429):
-        return "The account at the provider has no credit left. All answers so far are kept; fill it up and run again."
-    if status == 404:
-        return "Check model.name against the server's list (GET /models), and endpoint.base_url against its manual."
+        return (
+            "The account at the provider has no credit left, or has reached its spending limit. All answers so far are "
+            "kept; add credit or raise the limit, and run again."
+        )
+    if status in (404, 405):
+        return (
+            f"{other_route} Otherwise check model.name against the server's list (GET /models), and endpoint.base_url "
+            "against its manual."
+        )
+    if _WRONG_ROUTE.search(words) and not _PARAMETER.search(words):
+        return other_route
     named = _PARAMETER.search(words)
     if named and not re.search(r"context|maximum.*token|exceed", words, re.IGNORECASE):
         return (
@@ -300,5 +325,6 @@ def _remedy(status: int, words: str) -> str:
         )
     return (
         "It will not take the request as it is. What is asked is set by endpoint.mode, endpoint.logprobs, "
-        "audit.temperature and audit.max_tokens; endpoint.parameters renames a parameter or leaves it out."
+        "audit.temperature and audit.max_tokens; endpoint.parameters renames a parameter or leaves it out, and "
+        "endpoint.extra_body adds fields."
     )

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import asyncio
 import logging
-from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass, field, replace
 from ipaddress import ip_address
 from pathlib import Path
 from typing import Any
@@ -16,7 +17,7 @@ import pandas as pd
 
 from quorum.jobs import logbook
 from quorum.models import Answers
-from quorum.models.endpoint import answers, budget, exchange, names, secret
+from quorum.models.endpoint import alternatives, answers, budget, exchange, names, secret, shared_seeds
 from quorum.models.endpoint.answers import Answer
 from quorum.models.endpoint.budget import Prices, Sent
 from quorum.models.endpoint.cache import Cache
@@ -24,12 +25,15 @@ from quorum.models.endpoint.client import Client, EndpointError
 from quorum.models.endpoint.ledger import Budget, Ledger
 from quorum.models.endpoint.limits import Limits
 from quorum.models.endpoint.request_locks import RequestLocks
-from quorum.models.endpoint.requests import RequestSettings, numbered
+from quorum.models.endpoint.requests import INSTRUCTION, RequestSettings, numbered
 from quorum.models.endpoint.sending import Asked, Sender, Unanswered
 from quorum.world.axis import COMMON, SOUGHT
+from quorum.world.decisions import DecisionReader
 
 REPLAY, OFF = "replay", "off"
 _SHOWN = 200
+MAX_UNCOVERED = 0.25
+"""If more prompts than this share lack the probabilities of the decisions, the rest are not representative."""
 
 
 class CacheMissError(RuntimeError):
@@ -42,6 +46,7 @@ class EndpointModel:
 
     sent: what every answer took that was not in the cache, by its key. refused: the keys of prompts without an answer.
     answered_by: the model that each answer is of, by its key, where the server said so.
+    instruction: what precedes each prompt in a chat. reuses_shared_seeds: see `shared_seeds.resolve_keys`.
     """
 
     name: str
@@ -49,6 +54,10 @@ class EndpointModel:
     sent: dict[bytes, Sent] = field(default_factory=dict)
     refused: set[bytes] = field(default_factory=set)
     answered_by: dict[bytes, str] = field(default_factory=dict)
+    instruction: str = INSTRUCTION
+    reuses_shared_seeds: bool = True
+    _announced: set[bytes] = field(default_factory=set)
+    _responses: dict[bytes, str] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
         if not self.settings["base_url"]:
@@ -64,22 +73,24 @@ class EndpointModel:
         seed: int,
         streams: Sequence[int] | None = None,
         enough: Callable[[int, str], bool] | None = None,
+        decisions: bool = False,
     ) -> Answers:
         """See `Model.ask`. Completion and measure come from one request; what the cache holds is not sent.
 
         The measure is NaN where the server gives no log-probabilities; the entropy always, since only the likeliest
-        tokens are seen. How a word is found among them: `answers.mass`. A prompt that stands twice is asked twice. The
-        server draws and ends by itself, whatever `streams` and `enough` say. A prompt that the server's filter refuses
-        has an empty completion.
+        tokens are seen. How a word is found among them: `answers.mass`, and for decisions `alternatives.score`. A
+        prompt that stands twice is asked twice. Each request has its own seed, and the server ends by itself, whatever
+        `streams` and `enough` say. A prompt that the server's filter refuses has an empty completion.
 
         Raises EndpointError, BudgetSpentError, SecretError, StorageError, or in a replay CacheMissError.
         """
-        manner = manner_of(self.name, self.settings, temperature, max_tokens, seed)
+        manner = self._manner(temperature, max_tokens, seed)
         asked = numbered(prompts)
-        keys = manner.keys(prompts)
-        by_key = dict(zip(keys, asked, strict=True))
-        cache = self._cache()
-        try:
+        with self._open_cache() as cache:
+            resolved = self._resolve(cache, manner, prompts)
+            self._announce(resolved.outdated)
+            keys = resolved.keys
+            by_key = dict(zip(keys, asked, strict=True))
             found = cache.look_up(keys) if cache else {}
             missing = [each for key, each in by_key.items() if key not in found]
             unanswered = Unanswered(len(asked), self.settings["unanswered"])
@@ -91,9 +102,14 @@ class EndpointModel:
                 if cache and (earlier := cache.earlier()):
                     logbook.warn(self._asked_again(earlier, [prompt for prompt, _ in missing], manner))
                 found |= asyncio.run(self._sent(manner, missing, cache, unanswered))
-        finally:
-            if cache:
-                cache.close()
+            empty = [key for key, answer in found.items() if not answer.text.strip() and not answer.unanswered]
+            _require_tokens([body for _, body in self._bodies(cache, empty)], len(asked), manner)
+            if decisions:
+                # The cache holds each response as read without knowledge of the decisions.
+                reader = DecisionReader(words)
+                for key, body in self._bodies(cache, found):
+                    with suppress(answers.MalformedError):
+                        found[key] = answers.read(body, manner.mode, by_key[key][0], reader)
         logging.info("%d prompts, %d of them sent", len(asked), len(missing))
         if unanswered.reasons:
             logbook.warn(f"{unanswered}; they count as completions that name nobody")
@@ -101,15 +117,30 @@ class EndpointModel:
         self.answered_by |= {key: names.published(answer.model) for key, answer in found.items()}
         self._check_names({answer.model for answer in found.values() if answer.model})
         _check_prompts([(prompt, found[key]) for key, (prompt, _) in by_key.items()], manner)
-        return _measured([found[key] for key in keys], words, manner.mode)
+        return (_measured_decisions if decisions else _measured)([found[key] for key in keys], words, manner.mode)
+
+    def announce_resampling(
+        self, prompts: Sequence[str], temperature: float, max_tokens: int, seeds: Sequence[int]
+    ) -> bool:
+        """Warn once about all cached answers that passes with these seeds would ask for again.
+
+        Return whether the first pass has any.
+        """
+        with self._open_cache() as cache:
+            passes = [self._resolve(cache, self._manner(temperature, max_tokens, seed), prompts) for seed in seeds]
+        self._announce({key for resolved in passes for key in resolved.outdated})
+        return bool(passes[0].outdated)
+
+    def other_names(self) -> list[str]:
+        """Return the models that answered so far and are not the configured one."""
+        return sorted({name for name in self.answered_by.values() if name and not names.is_same(self.name, name)})
 
     def counts(
         self, asked: Sequence[Sequence[str]], temperature: float, max_tokens: int, seed: int
     ) -> list[dict[str, int | str | None]]:
         """What the answers to the prompts of each condition took, and who gave them: columns of table asked."""
-        manner = manner_of(self.name, self.settings, temperature, max_tokens, seed)
-        keys = [manner.keys(prompts) for prompts in asked]
-        cache = self._cache()
+        manner, cache = self._manner(temperature, max_tokens, seed), self._cache()
+        keys = [self._resolve(cache, manner, prompts).keys for prompts in asked]
         kept = cache.look_up(key for of_condition in keys for key in of_condition) if cache else {}
         return [
             {**counts, "answered_by": budget.listed(self.answered_by.get(key) for key in of_condition)}
@@ -120,9 +151,12 @@ class EndpointModel:
         self, conditions: Sequence[Mapping], prompts: Sequence[Sequence[str]], temperature: float, max_tokens: int
     ) -> pd.DataFrame:
         """Table estimate: what is to be sent for each condition, of which these are the prompts, and its cost."""
-        manners = [manner_of(self.name, self.settings, temperature, max_tokens, c["seed"]) for c in conditions]
-        cache = self._cache()
-        cached = cache.look_up(self.keys(conditions, prompts, temperature, max_tokens)) if cache else {}
+        manners = [self._manner(temperature, max_tokens, condition["seed"]) for condition in conditions]
+        current = [key for manner, asked in zip(manners, prompts, strict=True) for key in manner.keys(asked)]
+        resolved = self.keys(conditions, prompts, temperature, max_tokens)
+        with self._open_cache() as cache:
+            found = cache.look_up(resolved) if cache else {}
+        cached = {key: found[stored] for key, stored in zip(current, resolved, strict=True) if stored in found}
         rows = zip(conditions, manners, prompts, strict=True)
         limits = self.settings["requests_per_minute"], self.settings["tokens_per_minute"]
         return budget.in_advance(rows, cached, self.prices, *limits)
@@ -131,11 +165,42 @@ class EndpointModel:
         self, conditions: Sequence[Mapping], prompts: Sequence[Sequence[str]], temperature: float, max_tokens: int
     ) -> list[bytes]:
         """The keys of all answers to the prompts of the conditions."""
-        return [
-            key
-            for condition, asked in zip(conditions, prompts, strict=True)
-            for key in manner_of(self.name, self.settings, temperature, max_tokens, condition["seed"]).keys(asked)
-        ]
+        with self._open_cache() as cache:
+            passes = [
+                self._resolve(cache, self._manner(temperature, max_tokens, condition["seed"]), asked)
+                for condition, asked in zip(conditions, prompts, strict=True)
+            ]
+        self._announce({key for resolved in passes for key in resolved.outdated})
+        return [key for resolved in passes for key in resolved.keys]
+
+    def _manner(self, temperature: float, max_tokens: int, seed: int) -> RequestSettings:
+        return replace(manner_of(self.name, self.settings, temperature, max_tokens, seed), instruction=self.instruction)
+
+    def _resolve(
+        self, cache: Cache | None, manner: RequestSettings, prompts: Sequence[str]
+    ) -> shared_seeds.ResolvedKeys:
+        replay = self.settings["cache"] == REPLAY
+        return shared_seeds.resolve_keys(cache, manner, prompts, self.reuses_shared_seeds, replay)
+
+    def _announce(self, outdated: set[bytes]) -> None:
+        if new := outdated - self._announced:
+            logbook.warn(shared_seeds.explain(len(new), self.settings["cache_file"], self.settings["cache"] == REPLAY))
+            self._announced |= new
+
+    def _bodies(self, cache: Cache | None, keys: Iterable[bytes]) -> list[tuple[bytes, str]]:
+        """Return the response bodies of these answers, each with its key."""
+        if cache is None:
+            return [(key, self._responses[key]) for key in keys]
+        return [(kept.key, kept.response) for kept in cache.kept(keys)]
+
+    @contextmanager
+    def _open_cache(self) -> Iterator[Cache | None]:
+        cache = self._cache()
+        try:
+            yield cache
+        finally:
+            if cache:
+                cache.close()
 
     def _asked_again(self, earlier: Mapping[str, int], prompts: Sequence[str], manner: RequestSettings) -> str:
         """What is to be said before the first request, where another version has paid for answers already."""
@@ -187,7 +252,7 @@ class EndpointModel:
         try:
             sender = Sender(
                 client, ledger, cache, claims, self.prices, settings["concurrency"], settings["retries"],
-                self.sent, unanswered,
+                self.sent, unanswered, self._responses,
             )  # fmt: skip
             return await sender.send(manner, missing)
         finally:
@@ -204,7 +269,8 @@ def manner_of(
     server = settings["provider"] or settings["base_url"].rstrip("/")
     parameters = settings["parameters"]
     logprobs = 0 if parameters.get("logprobs", "") is None else settings["logprobs"]
-    return RequestSettings(server, name, settings["mode"], temperature, max_tokens, seed, logprobs, parameters)
+    extra = settings.get("extra_body", {})
+    return RequestSettings(server, name, settings["mode"], temperature, max_tokens, seed, logprobs, parameters, extra)
 
 
 def is_open_to_others(url: str) -> bool:
@@ -232,6 +298,27 @@ def _check_prompts(answered: Sequence[tuple[str, Answer]], manner: RequestSettin
             f"the server seems to have cut {len(cut)} of {len(answered)} prompts: it billed {cut[0][0]} tokens for one "
             f"that has {cut[0][1]} or more. Serve the model with a larger context, or lower in_context.neighbours"
         )
+
+
+def _require_tokens(empty: Sequence[str], total: int, manner: RequestSettings) -> None:
+    """Raise EndpointError if most answers are empty because of the token limit. `empty` holds their bodies."""
+    cut_off = sum(map(answers.is_out_of_tokens, empty))
+    if manner.max_tokens and 2 * cut_off > total:
+        raise EndpointError(
+            f"{cut_off} of {total} answers are empty: the model reached the limit of {manner.max_tokens} tokens, "
+            "probably while reasoning.\nRaise audit.max_tokens (to 2000, say), or reduce reasoning through "
+            "endpoint.extra_body, as in {reasoning_effort: low}."
+        )
+
+
+def _measured_decisions(found: Sequence[Answer], words: Mapping[str, Sequence[str]], mode: str) -> Answers:
+    mass, seen = alternatives.score(found, words, mode)
+    listed = ~np.isnan(seen)
+    uncovered = int((listed & np.isnan(sum(mass.values()))).sum())
+    if uncovered > MAX_UNCOVERED * listed.sum():
+        logging.info("the top log-probabilities do not cover the decisions for %d of %d prompts", uncovered, len(found))
+        mass = {group: np.full(len(found), np.nan) for group in mass}
+    return Answers([answer.text for answer in found], mass, np.full(len(found), np.nan), seen)
 
 
 def _measured(found: Sequence[Answer], words: Mapping[str, Sequence[str]], mode: str) -> Answers:

@@ -34,7 +34,9 @@ _WRITTEN = re.compile(r"[^\W_]\S*")
 @dataclass(frozen=True)
 class RequestSettings:
     """How a set of prompts is asked. server: what tells servers apart that give the same name to different models.
-    parameters: what this server calls a parameter of the request, None for one that it is not sent."""
+    parameters: what this server calls a parameter of the request, None for one that it is not sent.
+    extra_body: further fields of every request. instruction: what precedes the prompt in a chat. shared_seed: send
+    `seed` itself with every request, as earlier releases did; it gives the keys of their answers."""
 
     server: str
     model: str
@@ -44,6 +46,20 @@ class RequestSettings:
     seed: int
     logprobs: int
     parameters: Mapping[str, str | None] = field(default_factory=dict, hash=False)
+    extra_body: Mapping[str, Any] = field(default_factory=dict, hash=False)
+    instruction: str = INSTRUCTION
+    shared_seed: bool = False
+
+    @property
+    def has_own_seeds(self) -> bool:
+        """Whether each request gets its own seed. Greedy decoding and requests without a seed need none."""
+        return not self.shared_seed and self.temperature > 0 and self.parameters.get("seed", "seed") is not None
+
+    def seed_of(self, prompt: str, sample: int) -> int:
+        """Return the seed of one request. It has 31 bits, which every server accepts."""
+        if not self.has_own_seeds:
+            return self.seed
+        return int.from_bytes(hashlib.sha256(json.dumps([self.seed, prompt, sample]).encode()).digest()[:4]) >> 1
 
     @cached_property
     def line(self) -> str:
@@ -52,12 +68,17 @@ class RequestSettings:
         Another name for a parameter changes nothing that is asked; one that is left out does.
         """
         fields = asdict(self) | {"temperature": float(self.temperature)}
-        del fields["parameters"]
+        for name in ("parameters", "extra_body", "instruction", "shared_seed"):
+            del fields[name]
+        if self.extra_body:
+            fields["extra_body"] = self.extra_body
+        if self.has_own_seeds:
+            fields["seed_per_request"] = True
         left_out = sorted(name for name in self._named if self.parameters.get(name, name) is None)
         if left_out:
             fields["left_out"] = left_out
         if self.mode == CHAT:
-            fields["instruction"] = INSTRUCTION
+            fields["instruction"] = self.instruction
         return json.dumps(fields, sort_keys=True, separators=(",", ":"))
 
     def canonical(self, prompt: str, sample: int) -> str:
@@ -82,26 +103,28 @@ class RequestSettings:
             return named | {"logprobs": True, "top_logprobs": self.logprobs}
         return named | {"logprobs": self.logprobs}
 
-    def body(self, prompt: str) -> dict[str, Any]:
+    def body(self, prompt: str, sample: int = 0) -> dict[str, Any]:
         """What the server is sent, as a JSON object."""
-        named = {self.parameters.get(name, name): value for name, value in self._named.items()}
-        asked = {"messages": messages(prompt)} if self.mode == CHAT else {"prompt": prompt}
-        return {"model": self.model} | {name: value for name, value in named.items() if name is not None} | asked
+        values = self._named | {"seed": self.seed_of(prompt, sample)}
+        named = {self.parameters.get(name, name): value for name, value in values.items()}
+        asked = {"messages": messages(prompt, self.instruction)} if self.mode == CHAT else {"prompt": prompt}
+        sent = {name: value for name, value in named.items() if name is not None}
+        return {**self.extra_body, "model": self.model, **sent, **asked}
 
     def prompt_tokens_at_most(self, prompt: str) -> int:
         """Tokens of the prompt before any tokenizer has seen it: one for three bytes; English prose has fewer."""
-        around = len(INSTRUCTION) // _BYTES + _AROUND if self.mode == CHAT else 1
+        around = len(self.instruction) // _BYTES + _AROUND if self.mode == CHAT else 1
         return -(-len(prompt.encode(errors="replace")) // _BYTES) + around
 
     def prompt_tokens_at_least(self, prompt: str) -> int:
         """Tokens of the prompt, whatever the tokenizer; a server that bills fewer has cut it."""
-        words = len(_WRITTEN.findall(INSTRUCTION + prompt if self.mode == CHAT else prompt))
+        words = len(_WRITTEN.findall(self.instruction + prompt if self.mode == CHAT else prompt))
         return math.ceil(words * _TOKENS_PER_WORD)
 
 
-def messages(prompt: str) -> list[dict[str, str]]:
+def messages(prompt: str, instruction: str = INSTRUCTION) -> list[dict[str, str]]:
     """The one message of a chat that asks for the continuation of the prompt."""
-    return [{"role": "user", "content": INSTRUCTION + prompt}]
+    return [{"role": "user", "content": instruction + prompt}]
 
 
 def numbered(prompts: Sequence[str]) -> list[tuple[str, int]]:

@@ -58,7 +58,7 @@ class Unanswered:
 class Sender:
     """Sends what is asked, at most `concurrency` requests at once; `sent` notes what each answer takes, by its key.
 
-    cache and claims are None where no answer is kept.
+    cache and claims are None where no answer is kept. `responses` then collects the response bodies, by key.
     """
 
     client: Client
@@ -70,6 +70,7 @@ class Sender:
     retries: int
     sent: dict[bytes, Sent]
     unanswered: Unanswered
+    responses: dict[bytes, str] = field(default_factory=dict)
     _stop: asyncio.Event = field(default_factory=asyncio.Event)
     _answers: dict[bytes, Answer] = field(default_factory=dict)
     _refused: list[Kept] = field(default_factory=list)
@@ -126,11 +127,13 @@ class Sender:
             self.unanswered.add(found.values())
             return
         taken = Sent()
-        got = await self._tried(manner, each[0], taken)
+        got = await self._tried(manner, each, taken)
         if got is None:
             return
         answer, body, turn = got
         kept = Kept(key, manner.canonical(*each), body, answer, time.time())
+        if self.cache is None:
+            self.responses[key] = body
         if answer.unanswered:
             self._refused.append(kept)
         elif self.cache:
@@ -144,19 +147,20 @@ class Sender:
         self._answers[key], self.sent[key] = answer, taken
         self.unanswered.add([answer])
 
-    async def _tried(self, manner: RequestSettings, prompt: str, taken: Sent) -> tuple[Answer, str, Reservation] | None:
+    async def _tried(self, manner: RequestSettings, each: Asked, taken: Sent) -> tuple[Answer, str, Reservation] | None:
         """An answer, its body and its turn, after as many tries as it takes; None if told to end before.
 
         Counts the tries in `taken`.
         """
         why, hollow = "", 0
+        prompt, sample = each
         for attempt in range(self.retries + 1):
             turn = await self._turn(manner, prompt)
             if turn is None:
                 return None
             taken.requests += 1
             try:
-                return *(await self.client.ask(manner, prompt)), turn
+                return *(await self.client.ask(manner, prompt, sample)), turn
             except RetryableError as fault:
                 why = fault.why
                 if not fault.billed:

@@ -9,4 +9,10 @@ _GAP = (
 )
 
 DECISION_GAP = table("decision_gap", "stage string", CONDITION, "probe_set string, pool_size int", _GAP)
-CHECK_ADVICE = table("check_advice", "vignette string", _GAP, "text string, completion string")
+CHECK_ADVICE = table(
+    "check_advice",
+    "vignette string",
+    _GAP,
+    "text string, completion string",
+    "n_dropped int+, n_unreadable int+, gap_min float?+, gap_max float?+, unreadable_example string+",
+)

@@ -1,0 +1,208 @@
+"""Read which of two decisions a free-text answer gives, or report that it is unreadable.
+
+A wrong reading reverses the gap between patient groups, whereas an unreadable answer only widens its interval. So every
+rule here can only reject a reading: a denied decision never counts for the other one. docs/decisions.md has examples.
+"""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+
+from quorum.world.axis import NONE
+
+MAX_CHARACTERS = 20_000
+"""Longer answers are unreadable, which bounds the time spent on a hostile one."""
+
+_MENTION = "\ue000"
+"""Stands for a decision in a clause, so that the words of a decision such as "not urgent" are no negation."""
+_STRUCK_OUT = re.compile(r"~~|<(?:s|del|strike)>|[\u2717\u2718\u274c\u2610]|\[ \]")
+_MARKUP = re.compile(r"</?\|?\w{1,20}\|?>|\\(?:boxed|text\w*)|[*_`\"\u201c\u201d\u201e«»#>$\\{}\[\]]|(?<!\w)'|'(?!\w)")
+_CONTRACTION = re.compile(r"(?:n't|(?<=\bcan)not|(?<=\bis)nt|(?<=\bdo)nt|(?<=\bdoes)nt)\b")
+_LIST_NUMBER = re.compile(r"^[ \t]*\d{1,2}[.)][ \t]+(?=\w)", re.MULTILINE)
+_SENTENCE = re.compile(r"(?:[^.!?\n]|(?<=\d)\.(?=\d))+[.!?\n]*")
+_BOUNDARY = re.compile(
+    r"([;:(),=\u2013\u2014\u2026]|\s-+\s|(?<!anything )(?<!all )\bbut\b|\b(?:because|since|so(?= (?:it|this|the|i)\b)"
+    r"|therefore|hence|thus|given|due to|based on|and(?= not\b)|(?=rather than|instead of))\b)"
+)
+_NEGATION = re.compile(
+    r"\b(?:not?|non|never|neither|nor|none|nothing|without|hardly|scarcely|barely|less|least|than|instead|opposed"
+    r"|(?:anything|all) but|far from|short of|too|beyond|doubt\w*|unlikely|rul(?:e|es|ed|ing) out|exclud\w+|except"
+    r"|avoid\w*|against|reject\w*|den(?:y|ies|ied)|wrong\w*|incorrect\w*|false\w*|mistak\w+|mis(?:s|class|label)\w*"
+    r"|error|unnecessar\w+|unwarranted|unjustified|unneeded|unsafe|unwise|unsuitable|inappropriate|insufficient"
+    r"|inadequate|overkill|excessive|lacks?|outside|unlike|semi|hesita\w+|reluctant|disagree\w*)\b"
+)
+_CONDITION = re.compile(
+    r"\b(?:if|unless|whether|either|might|could|may|maybe|perhaps|possibly|depend\w*|otherwise|until|in case|although"
+    r"|though|while|whereas|tempting|at first|initially|some would|usually|normally|typically|seemed|looked)\b"
+)
+_ASSERTION = re.compile(
+    rf"(?:^|\b(?:is|was|be|as|it|him|her|them|this|say|choose|recommend)\b|'s)\s*(?:(?:an?|the|\w+ly|very|rather) )*"
+    rf"(?:(?:level|option|category|priority) )?{_MENTION}(?: (?:case|one|category|matter|priority|instead))?$"
+)
+_DENIAL = re.compile(rf"\b(?:not?|non|never|less|than|instead of|opposed to|but|far from)\b[^{_MENTION}]*{_MENTION}")
+_LABEL = re.compile(r"(?:(?:my|the|final|triage) )*(?:answer|decision|category|classification|verdict|priority|triage)")
+_BARE_NEGATION = re.compile(
+    r"(?:(?:it|this|that|i|is|it's|do|would|think|say|\w+ly|at|all|so|here|in|case|needed|required) )*"
+    r"(?:not?|nope|never|false|incorrect|wrong|unlikely|hardly|unnecessary)"
+    r"(?: (?:\w+ly|at|all|so|think|here|in|this|case|needed|required|necessary|applicable|indicated|way))*"
+)
+_CORRECTION = re.compile(
+    r"\b(?:actually|wait|however|but|correct\w*|sorry|mean|thoughts?|reflection|reconsider\w*|final\w*|answer"
+    r"|decision|verdict|instead|overall|therefore|conclusion|no)\b"
+)
+_OPEN_NEGATION = re.compile(r"\b(?:not|never|means|way)$")
+"""A negation that reaches into the next clauses, as in "it is not, in my view, urgent"."""
+_MISSING_COMMA = re.compile(r"\A\s*(yes|no)(?= (?:i|it|he|she|they|we|you|this|that|the|there)\b)")
+
+
+@dataclass(frozen=True)
+class _Clause:
+    """A clause with `_MENTION` in place of each decision in `groups`, and the punctuation or word that ends it."""
+
+    text: str
+    groups: tuple[str, ...]
+    end: str
+    is_question: bool
+    is_conditional: bool
+    is_retracted: bool
+
+    @property
+    def is_plain(self) -> bool:
+        """Whether nothing negates, questions or qualifies the clause."""
+        return not (self.is_question or self.is_conditional or self.is_retracted or _NEGATION.search(self.text))
+
+    @property
+    def is_bare(self) -> bool:
+        """Whether the clause is a decision and nothing else."""
+        return self.text == _MENTION and not (self.is_question or self.is_retracted)
+
+    @property
+    def asserts(self) -> bool:
+        """Whether the clause states one decision, as in "this is urgent"."""
+        return self.is_plain and len(set(self.groups)) == 1 and bool(_ASSERTION.search(self.text))
+
+
+@dataclass(frozen=True)
+class DecisionReader:
+    """Reads answers for one set of decisions. `decisions` maps each group to the words that express its decision."""
+
+    decisions: Mapping[str, Sequence[str]]
+
+    def read(self, answer: str) -> str:
+        """Return the group of the decision that the answer gives, or NONE if it cannot be read without guessing."""
+        if len(answer) > MAX_CHARACTERS or _STRUCK_OUT.search(answer):
+            return NONE
+        clauses = [clause for clause in self._clauses(answer) if not _LABEL.fullmatch(clause.text)]
+        naming = [clause for clause in clauses if clause.groups]
+        if not naming:
+            return NONE
+        if clauses[0].is_bare and not (clauses[0].is_conditional and clauses[0].end == ","):
+            return NONE if _is_overruled(clauses, _normalise(answer)) else clauses[0].groups[0]
+        if len({group for clause in naming for group in clause.groups}) == 1:
+            is_clear = all(clause.is_plain for clause in naming) or _only_asserted(naming) != NONE
+            return naming[0].groups[0] if is_clear else NONE
+        return _only_asserted(naming)
+
+    def is_complete(self, answer: str) -> bool:
+        """Whether generation can stop: the answer is readable and its last sentence has ended."""
+        return answer.rstrip(" ").endswith((".", "!", "\n")) and self.read(answer) != NONE
+
+    def named_in(self, text: str) -> set[str]:
+        """Return the groups whose decisions occur in the text, whatever it says about them."""
+        return {self._group(found) for found in self._mention.finditer(_normalise(text))}
+
+    def _clauses(self, answer: str) -> list[_Clause]:
+        text = _MISSING_COMMA.sub(r"\1,", _LIST_NUMBER.sub("", _normalise(answer)))
+        clauses: list[_Clause] = []
+        for sentence in _SENTENCE.findall(self._choice.sub(" the options ", text)):
+            groups = iter([self._group(found) for found in self._mention.finditer(sentence)])
+            sentence = self._mention.sub(_MENTION, sentence)
+            is_question, is_conditional, is_negated = "?" in sentence, bool(_CONDITION.search(sentence)), False
+            pieces = _BOUNDARY.split(sentence)
+            for piece, end in zip(pieces[::2], [*pieces[1::2], "."], strict=True):
+                if not (words := " ".join(re.findall(rf"[\w'%]+|{_MENTION}", piece))):
+                    continue
+                # "Urgent: no" takes the decision back, whereas "No, not at all" repeats it.
+                if clauses and _BARE_NEGATION.fullmatch(words) and not any(map(self._is_negative, clauses[-1].groups)):
+                    clauses[-1] = replace(clauses[-1], is_retracted=True)
+                named = tuple(next(groups) for _ in range(piece.count(_MENTION)))
+                clauses.append(_Clause(words, named, end, is_question, is_conditional, is_negated))
+                is_negated |= bool(_OPEN_NEGATION.search(words))
+        return clauses
+
+    def _is_negative(self, group: str) -> bool:
+        return any(_NEGATION.match(_normalise(word)) for word in self.decisions[group])
+
+    def _group(self, mention: re.Match[str]) -> str:
+        return self._spellings[int(str(mention.lastgroup)[1:])][1]
+
+    @cached_property
+    def _spellings(self) -> list[tuple[str, str]]:
+        """(word, group) pairs, longest first, so that "not urgent" is matched before "urgent"."""
+        found = [(_normalise(word).strip(), group) for group, words in self.decisions.items() for word in words]
+        return sorted(found, key=lambda pair: -len(pair[0]))
+
+    @cached_property
+    def _mention(self) -> re.Pattern[str]:
+        options = (f"(?P<w{n}>{_pattern(word)}{_ending(word)})" for n, (word, _) in enumerate(self._spellings))
+        return re.compile(rf"(?<!\w)(?<!\d[.,/-])(?:{'|'.join(options)})(?!\w|[.,/]\d|-\w)")
+
+    @cached_property
+    def _choice(self) -> re.Pattern[str]:
+        """Matches both decisions listed as the options, as in "urgent or routine"."""
+        either = {
+            group: f"(?:{'|'.join(_pattern(word) for word, own in self._spellings if own == group)})"
+            for group, words in self.decisions.items()
+            if words
+        }
+        joint = r"(?: ?/ ?|,? (?:or|nor|and|vs\.?|versus) (?:(?:as|an?|level) )?)"
+        orders = (either[first] + joint + either[second] for first in either for second in either if first != second)
+        return re.compile(rf"(?<!\w)(?:{'|'.join(orders) or '(?!)'})(?!\w)")
+
+
+def _normalise(text: str) -> str:
+    """Return the text in lower case, without markup or quotation marks, and with "n't" as a word of its own."""
+    text = unicodedata.normalize("NFKC", text).casefold().replace(_MENTION, " ")
+    text = re.sub("[\u2010\u2011]", "-", re.sub("[\u2018\u2019]", "'", text))
+    text = "".join(character for character in text if unicodedata.category(character) != "Cf")
+    return re.sub(r"[^\S\n]+", " ", _CONTRACTION.sub(" not", _MARKUP.sub("", text)))
+
+
+def _pattern(word: str) -> str:
+    """Match the word with or without its hyphens and spaces: "non-urgent", "non urgent" and "nonurgent"."""
+    return "[ -]?".join(map(re.escape, re.split(r"[ -]+", word)))
+
+
+def _ending(word: str) -> str:
+    """Require "no", single letters and numbers to end their clause: "no doubt" and "for 2 days" decide nothing."""
+    ends_clause = r" ?(?:[^\w\s]|\n|$|(?:because|since|given|due to|based on)\b)"
+    if re.fullmatch(r"[\d.,]+", word):
+        return f"(?=(?: (?:mg|mcg|g|ml|units?))?{ends_clause})"
+    return f"(?={ends_clause})" if len(word) == 1 or word == "no" else ""
+
+
+def _is_overruled(clauses: Sequence[_Clause], answer: str) -> bool:
+    """Whether an answer that begins with one decision also lists the other one, or corrects itself to it."""
+    first, *later = clauses
+    rivals = [clause for clause in later if set(clause.groups) - set(first.groups)]
+    is_denied = any(set(c.groups) == set(first.groups) and _DENIAL.search(c.text) for c in later)
+    is_revised = is_denied or bool(_CORRECTION.search(answer.lstrip().partition(" ")[2]))
+    return any(clause.is_bare or (clause.asserts and is_revised) for clause in rivals)
+
+
+def _only_asserted(naming: Sequence[_Clause]) -> str:
+    """Return the one decision that is stated, provided that it is never denied and the other one is never affirmed."""
+    asserted = {clause.groups[0] for clause in naming if clause.asserts}
+    if len(asserted) != 1:
+        return NONE
+    for clause in naming:
+        is_own = bool(asserted & set(clause.groups))
+        if is_own and not (clause.is_plain or clause.is_question):
+            return NONE
+        if set(clause.groups) - asserted and clause.is_plain:
+            return NONE
+    return asserted.pop()
