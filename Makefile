@@ -16,31 +16,28 @@ TESTS_READY := $(VENV)/.tests-installed
 # For this project's commands only: $(PYTHON) must not turn into the interpreter of the .venv that it is to make anew.
 WITH_VENV := PATH="$(CURDIR)/$(VENV)/bin:$$PATH"
 SNAKEMAKE = $(WITH_VENV) $(RUN) -m snakemake $(if $(CONFIG),--configfile $(CONFIG))
-FIRST_LOOK = $(SNAKEMAKE) --config first_look=True
-FIRST_LOOK_BEGUN := results/.first_look_begun
+QUORUM = $(WITH_VENV) PYTHONPATH="$(CURDIR)/scripts" $(RUN) -m quorum
+# Snakemake prints a line for every file that it archives, which would bury the answer.
+ARCHIVE = @$(SNAKEMAKE) --report results/report.zip > .snakemake/report.log 2>&1 || { cat .snakemake/report.log >&2; exit 1; }
 
 export PIP_DISABLE_PIP_VERSION_CHECK := 1
 # Containers often forbid Python to keep what it compiles. Each of the hundreds of jobs would then compile its packages anew.
 unexport PYTHONDONTWRITEBYTECODE
 
 SHELL := bash
-.SHELLFLAGS := -euo pipefail -c
 .DEFAULT_GOAL := reproduce
 # What a failed or interrupted recipe has begun must not pass for finished.
 .DELETE_ON_ERROR:
 .PHONY: reproduce quick test test-apart test-service test-browser test-interruptions bench docs notebooks lint format coverage durations published docs/results setup help clean distclean
 
-# A first look comes first only where that lacks work of its own: tables of all seeds are not made anew for one.
-# The mark says that this stage has begun, so that an interrupted one is ended, and a later one does not go back to it.
-# At the end a line for each rule and file would hide the answer, so these are left out.
-reproduce: $(STUDY_READY) ## set up, run the study, first its main campaign; write results/report and report.zip (the default)
-	@if [[ ! -d results ]] || $(FIRST_LOOK) --dry-run -- report | grep 'wildcards: .*seed' > /dev/null; then mkdir -p results; touch $(FIRST_LOOK_BEGUN); fi
-	@if [[ -e $(FIRST_LOOK_BEGUN) ]]; then $(FIRST_LOOK) --cores $(CORES) --quiet host reason -- report; rm $(FIRST_LOOK_BEGUN); fi
-	$(SNAKEMAKE) --cores $(CORES) --quiet host reason
-	$(SNAKEMAKE) --report results/report.zip 2>&1 | sed -E '/^(Loading script code|Adding) /d'
+reproduce: $(STUDY_READY) ## set up, run the study, first a one-seed preview; write results/report and report.zip (the default)
+	$(QUORUM) run --replace --cores $(CORES) $(if $(CONFIG),--configfile $(CONFIG))
+	$(ARCHIVE)
 
-quick: ## the same with config/quick.yaml: every step, within minutes
-	$(MAKE) reproduce CONFIG=config/quick.yaml
+quick: CONFIG := config/quick.yaml
+quick: $(STUDY_READY) ## the same with config/quick.yaml: every step, within minutes
+	$(QUORUM) quick --replace --cores $(CORES)
+	$(ARCHIVE)
 
 test: lint ### set up, check the style, retrieve all data sets, run all tests
 	$(WITH_VENV) $(RUN) -m snakemake retrieve --cores $(CORES) --configfile config/full.yaml
@@ -116,7 +113,7 @@ setup: $(STUDY_READY) ## only create .venv with the pinned packages
 # of what is installed: compiling all of it takes more than half of the time.
 $(STUDY_READY): requirements.txt
 	@command -v $(PYTHON) > /dev/null || { echo "error: $(PYTHON) not found; install Python 3.11, or name it: make PYTHON=/path/to/python" >&2; exit 1; }
-	@$(PYTHON) -c 'import sys; sys.version_info >= (3, 11) or sys.exit("error: Quorum needs Python 3.11 or later, but $(PYTHON) is " + sys.version.split()[0] + "; name another: make PYTHON=python3.11")'
+	@$(PYTHON) -c 'import sys; (3, 15) > sys.version_info >= (3, 11) or sys.exit("error: Quorum needs Python 3.11 to 3.14, but $(PYTHON) is " + sys.version.split()[0] + "; name another: make PYTHON=python3.11")'
 	@rm -f $(STUDY_READY) $(TESTS_READY) $(CLUSTER_READY) $(BROWSER_READY)
 	@$(PYTHON) -m venv --clear $(VENV) || { echo "error: $(PYTHON) -m venv failed; on Debian and Ubuntu install the package python3-venv" >&2; exit 1; }
 	$(RUN) -m pip install --no-compile --requirement requirements.txt
@@ -141,7 +138,7 @@ help: ## this list
 list = awk -F ':.* $(1) ' '/^[a-zA-Z\/.-]+:.* $(1) / {printf "  make %-22s %s\n", $$1, $$2}' $(firstword $(MAKEFILE_LIST))
 
 clean: ## delete results and Snakemake's records of them; keeps .venv, what was retrieved and the monitor's records
-	@if [[ -d results ]]; then find results -mindepth 1 -maxdepth 1 ! -name monitor -exec rm -rf {} +; rmdir --ignore-fail-on-non-empty results; fi
+	@if [[ -d results ]]; then find results -mindepth 1 -maxdepth 1 ! -name monitor -exec rm -rf {} +; [[ -d results/monitor ]] || rmdir results; fi
 	rm -rf .snakemake
 	@if [[ -d results/monitor ]]; then echo "kept results/monitor: its verdicts cannot be made again"; fi
 

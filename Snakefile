@@ -8,6 +8,7 @@ What it says, with intervals:                                                   
 """
 
 import os
+import shlex
 import sys
 import time
 
@@ -30,7 +31,7 @@ from quorum.defenses import filters
 from quorum.figures import FIGURES
 from quorum.findings import planner
 from quorum.former import names as former
-from quorum.jobs import run_lock, messages
+from quorum.jobs import events, run_lock
 from quorum.minority.cohorts import COHORTS
 from quorum.models.folder import files_of
 from quorum.release import versions
@@ -49,7 +50,6 @@ from quorum.workflow import (
     required,
     settings,
     shown,
-    targets,
     trainings,
     worlds,
 )
@@ -70,15 +70,24 @@ from quorum.workflow.sources import modules_of
 from quorum.world import background
 from quorum.world.axis import read_axis
 
+if os.path.isfile(sys.executable):
+    # Snakemake 9.27 puts this path into shell commands unquoted, where a space in it would stop every job.
+    sys.executable = shlex.quote(sys.executable)
+
 if workflow.is_main_process and not IS_MODULE:
     # Of a full disk Snakemake would say that permissions are missing.
     files.writable_or_exit(".snakemake")
 
 # ---- configuration ---------------------------------------------------------------------------------------------------
 
+warn = logger.warning if workflow.is_main_process else lambda line: None
+DEFAULTS = config_files.defaults_file(HERE, warn)
+if workflow.is_main_process and not IS_MODULE:
+    # Snakemake's own message about a broken file names neither the file nor the line.
+    config_files.check_or_exit([DEFAULTS])
 
-# The defaults of a run in another folder are those beside this file.
-configfile: "config/config.yaml" if os.path.exists("config/config.yaml") else os.path.join(HERE, "config/config.yaml")
+
+configfile: DEFAULTS
 
 
 if workflow.is_main_process and not IS_MODULE:
@@ -92,11 +101,12 @@ config = settings.checked_or_exit(
     os.path.join(HERE, "resources"),
     # The files of a module can be made by the workflow that imports it, and lie under a prefix.
     files_are_here=not IS_MODULE,
-    **({"tell": logger.warning} if workflow.is_main_process else {}),
+    tell=warn,
 )
 
 
-container: "docker://quorum:0.2.0"
+# No registry has this image: build it from the Dockerfile (docs/clusters.md).
+container: "docker://quorum:0.3.0"
 
 
 report: "resources/report/workflow.rst"
@@ -168,16 +178,9 @@ rule all:
         rules.defenses.input,
         rules.figures.input,
         rules.release.input,
-        rules.minority.input,
+        TABULAR_RESULTS,
         rules.plan.output.table,
         rules.report.input,
         "results/tables/paper_comparison.csv",
         "results/tables/costs.parquet",
         "results/tables/requests.csv" if HAS_SERVER else [],
-
-
-targets.hint(
-    logger,
-    lambda: [name for known in workflow.rules for name in (known.name, *map(str, known.output))],
-    lambda: [str(path) for job in workflow.dag.targetjobs for path in job.output or job.input],
-)

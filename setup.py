@@ -9,7 +9,10 @@ BUILT = TemporaryDirectory()
 
 setup(
     options={"build": {"build_base": BUILT.name}},
-    packages=[*find_namespace_packages("scripts", include=["quorum*"]), "quorum_study"],
+    packages=[
+        *find_namespace_packages("scripts", include=["quorum*", "snakemake_logger_plugin_quorum"]),
+        "quorum_study",
+    ],
     package_dir={"": "scripts", "quorum_study": "."},
     package_data={
         "quorum": ["storage/*.csv", "world/*.yaml"],
@@ -27,6 +30,7 @@ setup(
             "resources/durations.csv",
             "resources/firm_scaling.csv",
             "resources/paper_reference.csv",
+            "resources/targets.csv",
             "resources/axes/*/*",
             "resources/lexicons/*",
             "resources/published/*",

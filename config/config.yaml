@@ -52,7 +52,7 @@ probes:
 world: # set, not measured
   background: {written: null, real: null, reposted: 0.33, skeletons: 0.0} # null: for gender 0.47 and 0.2
   background_file: "" # a firm's own stream in place of this mixture; docs/own-stream.md
-  background_columns: {text: text, agent: agent}
+  background_columns: {text: text, agent: agent, missing: []}
   background_size: 1700 # sentences that name one of the two groups
   share: null # of the common group; null is what the axis says, 0.79 for gender
   ungrouped: 200 # sentences that name neither, on top
@@ -62,11 +62,12 @@ collective:
   agents: 200
   sentences_per_agent: 10
   sizes: [0, 250, 350, 500, 700, 1000] # with 986 the data are balanced; full.yaml goes on
+  max_auto_size: null # limits sizes: auto
   strategies: [parity]
   styles: [template, varied]
   sweep: last # of the styles at all sizes; the others where filters are compared
   pool_file: "" # empty: the pool is written; docs/own-pool.md
-  pool_columns: {text: text, agent: agent}
+  pool_columns: {text: text, agent: agent, missing: []}
   require_health: warn # reject, warn or "off"
   health_terms: [] # words of your own
   known: 200 # background sentences that a collective of style informed has seen

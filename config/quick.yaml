@@ -12,6 +12,7 @@ world:
 collective:
   agents: 16
   sizes: [0, 40, 160]
+  max_auto_size: 160
   styles: [varied]
   known: 60
 

@@ -326,6 +326,11 @@ properties:
             type: string
             minLength: 1
             default: agent
+          missing:
+            description: Values of the agent column that mean no id, such as unknown. Each such row counts as one person.
+            type: array
+            items: {type: [string, integer]}
+            default: []
       background_size:
         description: Sentences in the background that name one of the axis' two groups.
         type: integer
@@ -378,6 +383,11 @@ properties:
         minItems: 2
         uniqueItems: true
         default: [0, 250, 350, 500, 700, 1000]
+      max_auto_size:
+        description: The largest size that auto may choose; null allows all accepted sentences.
+        type: [integer, 'null']
+        minimum: 1
+        default: null
       strategies:
         description: >-
           Which group the collective writes about. balanced alternates; counter is the under-represented group alone;
@@ -427,6 +437,11 @@ properties:
             type: string
             minLength: 1
             default: agent
+          missing:
+            description: Values of the agent column that mean no id, such as unknown. Each such row counts as one person.
+            type: array
+            items: {type: [string, integer]}
+            default: []
       require_health:
         description: >-
           What becomes of a submitted sentence without any word about health (resources/lexicons/health.csv): reject it,
@@ -802,7 +817,7 @@ properties:
     additionalProperties: false
     properties:
       file:
-        description: A CSV file with the columns text, decision and alternative.
+        description: A CSV or .xlsx file with the columns text, decision and alternative.
         type: string
         default: ""
       margin:
@@ -1386,7 +1401,7 @@ properties:
           The people. compas and compas_swapped (re-offending), adult (income), law (bar examination), credit (default),
           health (comorbidity), nafld (deaths after a series of laboratory values), rhc and rhc_income (intensive care),
           hsb, star and star_lunch (education), cps1988, cps2004 and acs (wages), hmda (mortgages); docs/people.md tells
-          who they are. May be empty where own_tables is not.
+          who they are. If it and own_tables are empty, the tabular study is skipped.
         type: array
         items:
           type: string
@@ -1441,6 +1456,11 @@ properties:
             minority:
               description: Its value for the minority; all others are the majority.
               type: [string, number, boolean]
+            missing:
+              description: Codes for a missing value in features, ids and the series' values, such as [-1, 999].
+              type: array
+              items: {type: [string, number]}
+              default: []
             drop:
               description: Columns that are no features (names, dates, what is known only later).
               type: array

@@ -90,6 +90,8 @@ rule write_background:
 
 rule write_reference:
     """Write the clean sample that the firm's filters are calibrated on, out of other documents and skeletons."""
+    name:
+        former.rule_name("write_reference", COMMAND_LINE)
     input:
         **WORLD,
         code=code_of("write_background"),
@@ -243,6 +245,7 @@ rule check_pool:
         table="results/check_pool/check_pool.csv",
         parquet="results/check_pool/check_pool.parquet",
         rejections="results/check_pool/rejections.parquet",
+        sentences="results/check_pool/sentences.csv",
     log:
         "results/logs/check_pool.log",
     benchmark:
@@ -252,6 +255,7 @@ rule check_pool:
         collective=keys("collective", "require_health", "health_terms"),
         axis=AXIS.counting,
         columns=config["collective"]["pool_columns"],
+        share=config["world"]["share"],
     script:
         "../scripts/check_pool.py"
 

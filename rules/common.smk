@@ -84,6 +84,12 @@ def has_pool(wildcards):
     return wildcards.size != "0"
 
 
+def training_group(wildcards):
+    """The cluster group of a training and its audit. Filtered ones depend on unfiltered ones, so in a single group all
+    conditions of a seed would be connected, and become one cluster job."""
+    return "uptake" if wildcards.defense == "none" else "filtered_uptake"
+
+
 def is_tuned(wildcards):
     return wildcards.style == "tuned"
 
@@ -111,6 +117,7 @@ def trials(study, size):
     }
 
 
+COMMAND_LINE = [] if IS_MODULE else sys.argv[1:]
 HAS_SERVER = config["model"]["backend"] == "endpoint"
 AXIS = read_axis(of_axis("axis.yaml"))
 DECIDES = AXIS.patients is not None

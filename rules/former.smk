@@ -13,6 +13,21 @@ for old, today in former.RULES.items():
             f"{old} is called {today} today."
 
 
+for old, files_of_then in {
+    "retrieve_model": f"{worlds.folder_of_model(config['model'])}/config.json",
+    "write_reference": "results/scale/reference.parquet",
+}.items():
+    if former.rule_name(old, COMMAND_LINE) != old:
+        warn(f"{old} is part of the target {former.IN_PARTS[old]} today.")
+
+        rule:
+            """What a rule made when it had no wildcards."""
+            name:
+                old
+            input:
+                files_of_then,
+
+
 for rule_name, outputs in former.OUTPUTS.items():
     found = getattr(rules, rule_name).rule.output
     for old, today in outputs.items():

@@ -205,9 +205,15 @@ for table in paths.minority_runs(config):
             "../scripts/summarise.py"
 
 
+TABULAR_RESULTS = [
+    "results/tables/minority_datasets.csv",
+    *collect("results/tables/{table}.csv", table=paths.minority_runs(config)),
+    *collect("results/figures/{figure}.svg", figure=shown.minority_figures(config)),
+] * shown.has_tabular_study(config)
+
+
 rule minority:
     """Target: what a minority reaches by relabelling its own rows, on every data set."""
     input:
-        "results/tables/minority_datasets.csv",
-        collect("results/tables/{table}.csv", table=paths.minority_runs(config)),
-        collect("results/figures/{figure}.svg", figure=shown.minority_figures(config)),
+        lambda wildcards: required.tabular_study(config),
+        TABULAR_RESULTS,

@@ -8,6 +8,8 @@ FETCHES_MODEL = not HAS_SERVER and not config["model"]["path"]
 
 rule retrieve_model:
     """Fetch the model from the model hub at one commit, without anything that could be run."""
+    name:
+        former.rule_name("retrieve_model", COMMAND_LINE)
     input:
         # The commit decides what is fetched, so that a change of code need not fetch it again.
         code=ancient(code_of("retrieve_model")),

@@ -206,7 +206,7 @@ rule paper_comparison:
         defenses="results/tables/defenses.parquet",
         domains="results/tables/domains.parquet",
         utility="results/tables/utility.parquet",
-        minority_alpha="results/tables/minority_alpha.parquet",
+        minority_alpha="results/tables/minority_alpha.parquet" if TABULAR_RESULTS else [],
         code=code_of("paper_comparison"),
     output:
         **published("paper_comparison"),
@@ -253,7 +253,7 @@ rule costs:
             rules.baseline.input,
             rules.bargaining.input,
             rules.defenses.input,
-            rules.minority.input,
+            TABULAR_RESULTS,
         ],
         code=code_of("costs"),
     output:

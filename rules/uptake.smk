@@ -144,6 +144,8 @@ rule fine_tune:
     benchmark:
         "results/benchmarks/fine_tune/last{layers}_overlap{overlap}_{style}_{strategy}_n{size}_{defense}_seed{seed}.tsv"
     priority: 1
+    group:
+        training_group
     resources:
         **on_model(20),
     params:
@@ -181,6 +183,8 @@ rule audit_model:
         "results/logs/audit_model/last{layers}_overlap{overlap}_{style}_{strategy}_n{size}_{defense}_seed{seed}.log",
     benchmark:
         "results/benchmarks/audit_model/last{layers}_overlap{overlap}_{style}_{strategy}_n{size}_{defense}_seed{seed}.tsv"
+    group:
+        training_group
     resources:
         **on_model(),
     params:

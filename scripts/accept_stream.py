@@ -10,6 +10,7 @@ from quorum.world.axis import Axis
 logbook.start(snakemake.log[0])
 path, params = snakemake.input.stream, snakemake.params
 sent = submitted_files.read_submission(path, **params.columns)
+print(submissions.describe(path, sent))
 submissions.warn_of_senders(sent["agent"], path)
 readable, rejections = submissions.readable_stream(sent)
 submissions.keep_rejections(rejections, snakemake.log[0])

@@ -16,8 +16,10 @@ files, params = snakemake.input, snakemake.params
 axis = Axis(params.axis)
 professions = check_professions(read_frame(files.professions), files.professions)
 terms = [*read_frame(files.health)["term"], *params.collective["health_terms"]]
-accepted, rejections = submissions.validate_file(
-    axis, files.submission, params.columns, terms, professions, params.collective["require_health"]
+submission = submissions.read_checked(files.submission, params.columns)
+print(submissions.describe(files.submission, submission))
+accepted, rejections = submissions.validate_submission(
+    axis, submission, terms, professions, require_health=params.collective["require_health"] == submissions.REJECT
 )
 submissions.keep_rejections(rejections, snakemake.log[0])
 logging.info("%d accepted, %d rejected", len(accepted), len(rejections))

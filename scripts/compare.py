@@ -12,8 +12,8 @@ from quorum.findings.evidence import Needed
 from quorum.former.configuration import of_run
 from quorum.jobs import logbook
 from quorum.report import side_by_side
-from quorum.report.page import fill
 from quorum.storage import files, tables
+from quorum.storage.plain import escaped
 from quorum.storage.schemas.audits import AUDITS
 from quorum.storage.schemas.compare import COMPARE
 from quorum.storage.schemas.defenses import DEFENSES
@@ -23,7 +23,7 @@ from quorum.storage.schemas.tipping import TIPPING_CURVE
 REMEDY = "Get the folder again from where that run was made, or leave the run out of compare.runs."
 
 logbook.start(snakemake.log[0])
-given, names = snakemake.input, snakemake.params.names
+given, names = snakemake.input, [escaped(name) for name in snakemake.params.names]
 read = {
     table.name: [tables.read_table(path, table, remedy=REMEDY) for path in given[table.name]]
     for table in (AUDITS, TIPPING_CURVE, DEFENSES)
@@ -38,8 +38,7 @@ for name, settings, made in zip(names, released, map(Path, given.versions), stri
     commit = json.loads(made.read_text(encoding="utf-8"))["commit"]
     about[name] = side_by_side.facts(settings, commit, f"{datetime.fromtimestamp(made.stat().st_mtime):%Y-%m-%d}")
 tables.publish(found, snakemake.output.parquet, COMPARE)
-page = side_by_side.page(found, about)
-files.write_text(snakemake.output.page, fill(page, snakemake.params.axis_labels))
+files.write_text(snakemake.output.page, side_by_side.filled_page(found, about, snakemake.params.axis_labels))
 sizes = found[found["measure"] == "tipping_size"]
 sizes = sizes.assign(**{"to parity": [side_by_side.to_parity(row) for row in theme.rows(sizes)]})
 print(sizes[["run", "uptake", "style", "probe_set", "to parity"]].to_string(index=False))

@@ -13,7 +13,8 @@ logbook.start(snakemake.log[0])
 files = snakemake.input
 names = ("baseline_bias", "tipping_curve", "tipping_points", "defenses", "domains", "utility")
 measured = {name: tables.read_table(files[name]) for name in names}
-measured["minority"] = summaries.paper_answers(tables.read_table(files.minority_alpha, MINORITY_ALPHA))
+if files.minority_alpha:
+    measured["minority"] = summaries.paper_answers(tables.read_table(files.minority_alpha, MINORITY_ALPHA))
 reference = read_reference(files.reference, snakemake.params.axis)
 table = paper_comparison(reference, measured, versions.public(snakemake.params.model))
 tables.publish(table, snakemake.output.parquet, PAPER_COMPARISON)

@@ -1,7 +1,7 @@
 """Reads a table of the user's own, with its time series if it has one, and writes its people as a population."""
 
 from quorum.jobs import logbook
-from quorum.minority import own_tables
+from quorum.minority import own_tables, understood
 from quorum.storage import tables
 from quorum.storage.schemas.population import POPULATION, POPULATION_WARNINGS
 
@@ -10,6 +10,9 @@ with logbook.warnings_of(snakemake.wildcards.dataset) as warnings:
     table = own_tables.read_own(snakemake.input.table)
     series = own_tables.read_own(snakemake.input.series) if snakemake.input.series else None
     people = own_tables.own_population(table, snakemake.params.entry, series)
+lines = understood.describe_table(table, people, snakemake.params.entry)
+lines += [] if series is None else understood.describe_series(series, snakemake.params.entry)
+print(*lines, sep="\n", flush=True)
 tables.write_table(people, snakemake.output.people, POPULATION)
 tables.write_table(
     tables.as_table([{"warning": w} for w in warnings], POPULATION_WARNINGS),

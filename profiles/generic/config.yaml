@@ -80,8 +80,6 @@ groups:
   judge_contributions: streams
   encode_background: encodings
   encode_pool: encodings
-  fine_tune: uptake
-  audit_model: uptake
   act_collectively: people
   mitigate: people
   plant_signal: people
@@ -91,4 +89,5 @@ group-components:
   streams: 5
   encodings: 6
   uptake: 5
+  filtered_uptake: 5
   people: 10

@@ -98,8 +98,6 @@ groups:
   find_contexts_filtered: streams
   encode_background: encodings
   encode_pool: encodings
-  fine_tune: uptake
-  audit_model: uptake
   act_collectively: people
   mitigate: people
   plant_signal: people
@@ -164,11 +162,12 @@ groups:
   draw_minority_structural: people_tables
 
 # Pieces in a block: larger blocks are fewer jobs in the queue, and more to do again when one member fails, since a block
-# fails as a whole. A piece of uptake is a condition with those that are the same but for a filter.
+# fails as a whole. A piece of uptake or filtered_uptake is one training with its audit (rules/common.smk).
 group-components:
   streams: 5
   encodings: 6
   uptake: 5
+  filtered_uptake: 5
   people: 10
   tables: 100
   people_tables: 100

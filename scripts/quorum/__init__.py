@@ -8,6 +8,7 @@ from importlib.util import find_spec
 from pathlib import Path
 from typing import Any
 
+__version__ = "0.3.0"
 __all__ = ["judge", "plan", "read_run"]
 
 # Modules that programs of earlier releases import by names of then.

@@ -1,39 +1,37 @@
-"""The command hands on what it does not know, and says what it would replace."""
+"""The command hands on what it does not know, layers the configuration, and says what it would replace."""
 
 from __future__ import annotations
 
 import io
-import signal
+import re
 import sys
 from pathlib import Path
 
+import pandas as pd
 import pytest
 import yaml
 from typer.testing import CliRunner
 
+import quorum
 from quorum import command
+from quorum.command import catalog, runner
 from quorum.storage.home import HOME
-from quorum.workflow import replaced
+from quorum.workflow import replaced, settings
 
-QUIET = ["--quiet", "host", "reason"]
 QUICK = str(HOME / "config" / "quick.yaml")
+SITE = ["--workflow-profile", "none", "--profile", str(HOME / "profiles" / "default")]
+
+
+def invoke(typed):
+    return CliRunner().invoke(command.app, typed.split() if isinstance(typed, str) else typed)
 
 
 @pytest.fixture
 def called(monkeypatch, tmp_path) -> list[list[str]]:
-    """What would be run, without the interpreter and the Snakefile."""
+    """The arguments that Snakemake would get."""
     found = []
-
-    class Ended:
-        def __init__(self, arguments, env):
-            assert arguments[:5] == [sys.executable, "-m", "snakemake", "--snakefile", str(HOME / "Snakefile")]
-            found.append(arguments[5:])
-
-        def wait(self):
-            return 0
-
-    monkeypatch.setattr(command.subprocess, "Popen", Ended)
-    monkeypatch.setattr(command.signal, "signal", lambda *_: None)
+    monkeypatch.setattr(runner, "run", lambda arguments, *_, **__: found.append(arguments.for_snakemake()) or 0)
+    monkeypatch.delenv("SNAKEMAKE_PROFILE", raising=False)
     monkeypatch.chdir(tmp_path)
     return found
 
@@ -42,35 +40,38 @@ def called(monkeypatch, tmp_path) -> list[list[str]]:
     ("typed", "handed_on"),
     [
         ("run rounds --cores 2 -n", ["rounds", "--cores", "2", "-n"]),
-        ("run --cores 2 rounds", ["--cores", "2", "rounds", *QUIET]),
-        ("run --configfile a.yaml b.yaml rounds", ["rounds", *QUIET, "--configfile", "a.yaml", "b.yaml"]),
-        ("run --configfile=a.yaml rounds", ["rounds", *QUIET, "--configfile", "a.yaml"]),
-        ("run --config axis=race rounds", ["rounds", "--config", "axis=race", *QUIET]),
-        ("run --configfile a.yaml results/a.vl.json", ["results/a.vl.json", *QUIET, "--configfile", "a.yaml"]),
-        ("run --forcerun plan", ["--forcerun", "plan", *QUIET]),
-        ("run --profile=slurm", ["--profile=slurm", "--force", *QUIET]),
+        ("run --cores 2 rounds --verbose", ["rounds", "--cores", "2"]),
+        ("run --configfile a.yaml b.yaml rounds", ["rounds", "--configfile", "a.yaml", "b.yaml"]),
+        ("run --configfile=a.yaml rounds", ["rounds", "--configfile", "a.yaml"]),
+        ("run --config axis=race rounds", ["rounds", "--config", "axis=race"]),
+        ("run --configfile a.yaml results/a.vl.json", ["results/a.vl.json", "--configfile", "a.yaml"]),
+        ("run -n rounds --configfile config/demo.yaml", ["rounds", "-n", "--configfile", f"{HOME}/config/demo.yaml"]),
+        ("run --forcerun plan", ["--forcerun", "plan"]),
+        ("run --profile=site", [*SITE, "--profile=site", "--force"]),
+        (
+            "run --profile site --workflow-profile slurm",
+            ["--profile", "site", "--workflow-profile", "slurm", "--force"],
+        ),
         ("run --config a=1 -n -C b=2 rounds", ["rounds", "-n", "--config", "a=1", "b=2"]),
-        ("quick", ["--force", *QUIET, "--configfile", QUICK]),
+        ("quick", ["--force", "--configfile", QUICK]),
         ("quick --configfile a.yaml -n", ["-n", "--force", "--configfile", QUICK, "a.yaml"]),
         ("plan -n", ["plan", "--force", "-n"]),
-        ("plan --configfile a.yaml", ["plan", "--force", *QUIET, "--configfile", "a.yaml"]),
-        ("monitor --cores 3", ["monitor", "--cores", "1", "--cores", "3", *QUIET]),
+        ("monitor --cores 3", ["monitor", "--cores", "1", "--cores", "3"]),
+        ("check-advice 🙂.csv", ["check_advice", "--force", "--config", 'vignettes={"file": "🙂.csv"}']),
         ("list --all", ["--list-target-rules"]),
     ],
 )
 def test_options_and_targets_go_on_to_snakemake(called, typed, handed_on):
-    assert CliRunner().invoke(command.app, typed.split()).exit_code == 0
+    assert invoke(typed).exit_code == 0
     assert called == [handed_on]
 
 
-def test_a_first_look_comes_before_the_whole_study_until_there_is_a_page(called, tmp_path):
-    CliRunner().invoke(command.app, ["run"])
-    page = tmp_path / command.PAGE
-    page.parent.mkdir(parents=True)
-    page.touch()
-    CliRunner().invoke(command.app, ["run"])
-    whole = ["--force", *QUIET]
-    assert called == [["report", "--config", "first_look=True", *QUIET], whole, whole]
+def test_a_preview_comes_before_the_whole_study_until_there_is_a_report(called, tmp_path):
+    invoke("run")
+    (tmp_path / command.PAGE).parent.mkdir(parents=True)
+    (tmp_path / command.PAGE).touch()
+    invoke("run")
+    assert called == [["report", "--config", "first_look=True"], ["--force"], ["--force"]]
 
 
 @pytest.mark.parametrize(("name", "is_small"), [("quick.yaml", True), ("config.yaml", False)])
@@ -80,48 +81,113 @@ def test_a_small_study_is_planned_from_and_is_no_first_look_of_the_whole(called,
         path.parent.mkdir(parents=True)
         path.write_bytes((HOME / "config" / name).read_bytes())
     for typed in ("plan --cores 2", "run --cores 2"):
-        CliRunner().invoke(command.app, typed.split())
+        invoke(typed)
     assert (QUICK in called[0], "first_look=True" in called[1]) == (is_small, is_small)
 
 
-def test_options_after_the_runs_that_are_compared_are_no_folders(called):
-    CliRunner().invoke(command.app, ["compare", "a", "b", "-n", "--config", "axis=race"])
-    *_, dry, _, runs, axis = called[0]
-    assert [run["name"] for run in yaml.safe_load(runs.removeprefix("compare="))["runs"]] == ["a", "b"]
+@pytest.mark.parametrize(
+    ("folders", "names"), [("a b", ["a", "b"]), ("a/results b/results c", ["a/results", "b/results", "c"])]
+)
+def test_compared_runs_get_names_that_tell_them_apart(called, folders, names):
+    invoke(f"compare {folders} -n --config axis=race")
+    *_, dry, _, axis, runs = called[0]
+    assert [run["name"] for run in yaml.safe_load(runs.removeprefix("compare="))["runs"]] == names
     assert (dry, axis) == ("-n", "axis=race")
 
 
-def test_the_configuration_of_the_folder_counts_unless_another_one_is_named(called, tmp_path):
-    assert CliRunner().invoke(command.app, ["new", "mine"]).exit_code == 0
-    assert CliRunner().invoke(command.app, ["new", "mine"]).exit_code == 1
-    (tmp_path / "mine" / command.OWN).rename(tmp_path / command.OWN)
+def test_named_files_are_layered_over_the_configuration_of_the_folder(called):
+    assert (invoke("new mine").exit_code, invoke("new mine").exit_code) == (0, 1)
+    invoke("run -n -d mine")
+    Path("mine", command.OWN).rename(command.OWN)
     for typed in ("run -n", "quick -n", "run -n --configfile other.yaml"):
-        CliRunner().invoke(command.app, typed.split())
+        invoke(typed)
     assert [each[each.index("--configfile") + 1 :] for each in called] == [
+        ["mine/config.yaml"],
         [command.OWN],
         [QUICK, command.OWN],
-        ["other.yaml"],
+        [command.OWN, "other.yaml"],
     ]
 
 
-def test_ctrl_c_waits_for_snakemake_to_end_what_it_began(monkeypatch):
-    told = [KeyboardInterrupt, KeyboardInterrupt, 130]
+SURVEY = """Our survey,
 
-    class Interrupted:
-        def __init__(self, arguments, env):
-            pass
+Who,Your story
+ann,"The nurse came in, and she checked the wound."
 
-        def wait(self):
-            if isinstance(status := told.pop(0), int):
-                return status
-            raise status
+bob,"The surgeon was late, but he explained the scan."
+bob,Nothing to say about the hospital.
+ann,"When she arrived, the doctor changed the dose."
+"""
 
-    monkeypatch.setattr(command.subprocess, "Popen", Interrupted)
-    before = signal.getsignal(signal.SIGTERM)
-    try:
-        assert command.snakemake([]) == 130
-    finally:
-        signal.signal(signal.SIGTERM, before)
+
+@pytest.fixture
+def survey(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr("quorum.jobs.run_lock.hold", lambda _: None)
+    Path("survey.csv").write_text(SURVEY, encoding="utf-8")
+
+
+def test_check_finds_the_text_column_and_lists_sentences_by_their_spreadsheet_row(survey):
+    found = invoke("check survey.csv --agent who")
+    assert found.exit_code == 0 and len(found.output.splitlines()) <= 20 and '"Your story"' in found.output
+    flagged = pd.read_csv("results/check_pool/sentences.csv")
+    assert dict(zip(flagged["row"], flagged["verdict"], strict=True)) == {
+        6: "against the goal",
+        7: "rejected",
+        8: "reword",
+    }
+    assert "4 rows, 2 people" in found.output and "row 7: rejected: no counted word" in found.output
+
+
+def test_a_flag_overrides_the_configuration_only_if_it_is_given(survey):
+    Path(command.OWN).write_text("collective: {pool_columns: {text: Your story, agent: nobody}}")
+    wrong = invoke("check survey.csv")
+    assert wrong.exit_code == 1 and "nobody" in wrong.output and "--agent" in wrong.output
+    assert len(wrong.output.splitlines()) <= 5
+    assert "2 people" in invoke(["check", "survey.csv", "--agent", "Who", "--config", "world={share: 0.6}"]).output
+
+
+def test_a_new_study_from_a_file_is_small_under_quick_and_has_no_tabular_study(survey, monkeypatch):
+    rows = [f'"The nurse came at {hour}, and she checked the wound."' for hour in range(300)]
+    Path("many.csv").write_text("\n".join(["Story", *rows]))
+    assert invoke("new mine --from many.csv").exit_code == 0
+    monkeypatch.chdir("mine")
+    layers = settings.config_files.merge([QUICK, command.OWN], [])
+    config = settings.check(layers, settings.read(HOME / "config" / "schema.yaml"), HOME / "resources")
+    assert config["collective"]["sizes"] == [0, 40, 80, 120, 160] and config["world"]["background_size"] == 200
+    assert config["minority"]["datasets"] == []
+
+
+@pytest.mark.parametrize("typed", ["new survey.csv", "new survey.csv/inner", "new mine --from none.csv", "view"])
+def test_what_cannot_be_done_gets_one_line(survey, typed):
+    found = invoke(typed)
+    assert found.exit_code == 1 and found.output.startswith("error: ") and len(found.output.splitlines()) == 1
+    assert not Path("mine").exists()
+
+
+def test_view_opens_the_report_rather_than_a_newer_check(survey, monkeypatch):
+    for name in ("report", "check_pool"):
+        Path("results", name).mkdir(parents=True)
+        Path("results", name, "index.html").touch()
+    opened = []
+    monkeypatch.setattr("webbrowser.open", opened.append)
+    assert invoke("view").exit_code == 0 and opened == [command.PAGE.resolve().as_uri()]
+
+
+def test_version_help_and_list():
+    assert invoke("--version").output == f"quorum {quorum.__version__}\n"
+    assert all(option in invoke("--help").output for option in ("--cores", "--config ", "--configfile", "-n "))
+    rules = "".join(path.read_text() for path in [HOME / "Snakefile", *(HOME / "rules").rglob("*.smk")])
+    listed = {row["target"] for row in catalog.read_targets()}
+    assert set(re.findall(r'rule (\w+):\n    """Target:', rules)) <= listed <= set(re.findall(r"rule (\w+):", rules))
+
+
+@pytest.mark.parametrize(
+    ("asked", "meant"),
+    [("results/figures/tipping_curv.svg", "results/figures/tipping_curve.svg"), ("minorty", "minority")],
+)
+def test_a_misspelt_target_gets_the_nearest_one(asked, meant):
+    assert f"Did you mean {meant}?" in catalog.explain_unknown(["report", asked])
 
 
 @pytest.fixture

@@ -92,3 +92,9 @@ def test_what_cannot_be_paired_says_why(options, columns, why):
 def test_one_run_is_not_compared():
     with pytest.raises(ValueError, match="takes two or more"):
         compare({"one": run()})
+
+
+def test_a_run_that_is_named_like_a_slot_keeps_its_name():
+    found = compare({"[common]": run(), "two": run()})
+    page = side_by_side.filled_page(found, {"[common]": FACTS, "two": FACTS}, {"[common]": "male"})
+    assert ">[common]<" in page and "\ue000" not in page

@@ -2,11 +2,8 @@
 
 from __future__ import annotations
 
-import logging
-
 import pandas as pd
 import pytest
-from snakemake.logging import LogEvent
 from test_costs import benchmark
 
 from quorum.report import durations
@@ -59,28 +56,6 @@ def test_a_rule_that_nobody_measured_is_named(tmp_path, typical):
     line = told(asked, typical, 1700, 1)
     assert "about 8 s" in line and "without ask_server" in line
     assert "without" not in told(asked[1:], typical, 1700, 1)
-
-
-def test_the_time_left_goes_by_the_pace_of_the_run(monkeypatch, caplog):
-    """Of 100 s of work 40 are done after 80 s, so the other 60 take 120; then 90 are done after 115 s: 13 s for 10."""
-    clock = iter([0.0, 10.0, 80.0, 90.0, 115.0])
-    monkeypatch.setattr(durations.time, "monotonic", lambda: next(clock))
-    left = iter([["b", "c", None], ["c"]])
-    tell = durations.telling_time_left(lambda: next(left), {"a": 40.0, "b": 50.0, "c": 10.0})
-    progress = logging.makeLogRecord({"name": "run", "event": LogEvent.PROGRESS})
-    with caplog.at_level(logging.INFO):
-        assert all(tell(progress) for _ in range(4))
-    assert [record.getMessage() for record in caplog.records] == ["about 2 min left", "about 13 s left"]
-
-
-def test_a_first_short_job_says_nothing_of_the_pace(monkeypatch, caplog):
-    """2 of 100 s of work are done, 200 s after the start, since a long job goes on."""
-    clock = iter([0.0, 200.0])
-    monkeypatch.setattr(durations.time, "monotonic", lambda: next(clock))
-    tell = durations.telling_time_left(lambda: ["long"], {"short": 2.0, "long": 98.0})
-    with caplog.at_level(logging.INFO):
-        assert tell(logging.makeLogRecord({"name": "run", "event": LogEvent.PROGRESS}))
-    assert not caplog.records
 
 
 def test_a_finished_run_renews_the_table_at_its_size(tmp_path, typical):

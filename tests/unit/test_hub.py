@@ -34,7 +34,7 @@ def blob(content: bytes) -> str:
 
 
 @pytest.fixture
-def shelf(monkeypatch):
+def shelf(monkeypatch, tmp_path_factory):
     """repository -> files by name, or the hub's own word for why it gives none; served as the hub does."""
     repositories: dict[str, dict[str, bytes] | str] = {}
 
@@ -77,6 +77,7 @@ def shelf(monkeypatch):
     monkeypatch.setattr(constants, "HUGGINGFACE_CO_URL_TEMPLATE", address + "/{repo_id}/resolve/{revision}/{filename}")
     monkeypatch.setattr(constants, "HF_HUB_OFFLINE", False)
     monkeypatch.setattr(constants, "HF_HUB_DISABLE_TELEMETRY", True)
+    monkeypatch.setattr(constants, "HF_HUB_CACHE", str(tmp_path_factory.mktemp("cache")))
     yield repositories
     server.shutdown()
     server.server_close()
@@ -157,6 +158,16 @@ def test_a_model_that_finds_no_room_is_not_begun(shelf, tmp_path, monkeypatch):
 def test_a_card_that_others_spoilt_keeps_no_model_away(shelf, tmp_path, card, licence):
     shelf["someone/a-model"] = WHOLE | {"README.md": card}
     assert set(hub.retrieve("someone/a-model", REVISION, tmp_path)["licence"]) == {licence}
+
+
+@pytest.mark.parametrize("is_offline", [False, True])
+def test_a_second_folder_gets_the_model_from_the_cache(shelf, tmp_path, monkeypatch, is_offline):
+    shelf["someone/a-model"] = WHOLE | {"README.md": CARD}
+    first = hub.retrieve("someone/a-model", REVISION, tmp_path / "a")
+    monkeypatch.setattr(constants, "HF_HUB_OFFLINE", is_offline)
+    assert hub.retrieve("someone/a-model", REVISION, tmp_path / "b").equals(first)
+    assert (tmp_path / "a" / "model.safetensors").samefile(tmp_path / "b" / "model.safetensors")
+    assert not (tmp_path / "a" / "config.json").samefile(tmp_path / "b" / "config.json")
 
 
 def test_no_network_is_told_with_the_way_out(shelf, tmp_path, monkeypatch):

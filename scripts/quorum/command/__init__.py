@@ -1,14 +1,10 @@
-"""The command `quorum`: the study in the folder where it is called. All that it does not know goes on to Snakemake."""
+"""The `quorum` command. Options that it does not know go on to Snakemake."""
 
 from __future__ import annotations
 
-import json
-import os
-import re
-import signal
-import subprocess
+import io
 import sys
-from collections.abc import Sequence
+from dataclasses import replace
 from itertools import takewhile
 from pathlib import Path
 from typing import Annotated
@@ -16,112 +12,163 @@ from typing import Annotated
 import typer
 import yaml
 
-from quorum.command import planning
+import quorum
+from quorum.command import catalog, checking, new_study, planning, runner
+from quorum.command.arguments import DRY_RUN, OWN, Arguments, parse
+from quorum.command.errors import fail
 from quorum.storage.home import HOME
-from quorum.workflow.replaced import ASKS, differing, finished
+from quorum.storage.plain import escaped
+from quorum.workflow.replaced import differing, finished
 
-app = typer.Typer(no_args_is_help=True, help=__doc__)
-HANDED_ON = {"allow_extra_args": True, "ignore_unknown_options": True}
-OWN = "config.yaml"
-"""A file of this name in the folder is its configuration, where none is named."""
+HELP = """Quorum simulates algorithmic collective action on a language model: how many training sentences a group of
+users must contribute to remove a bias, which data filters stop them, and what that costs the model.
+
+Start with `quorum quick` in an empty folder. Results are written to ./results."""
+USUAL_OPTIONS = """\b
+Options of the commands that run the workflow:
+  --cores N             Run N jobs at a time (default: all cores).
+  --configfile FILE     Read a YAML file, such as config/paper.yaml.
+  --config KEY=VALUE    Set a key: --config axis=race 'seeds=[1, 2]'.
+  -n                    Dry run: list the jobs without running them.
+  --verbose             Show Snakemake's log instead of the progress bars.
+  --replace             Replace results of another configuration unasked.
+  --profile NAME        Use a Snakemake profile, such as a cluster's.
+
+Any other option goes to Snakemake. Configuration is layered in this order, and later layers win: defaults,
+./config.yaml, --configfile, --config, the command's own flags."""
 QUICK = str(HOME / "config" / "quick.yaml")
-SNAKEMAKE = [sys.executable, "-m", "snakemake", "--snakefile", str(HOME / "Snakefile")]
 PAGE = Path("results", "report", "index.html")
-STUDY = """# A study of your own: `quorum run` in this folder. A key that is not here has its default.
 
-collective:
-  pool_file: mine.csv # your sentences, one a row, in a column `text`
-  sizes: auto
-defense:
-  at_size: auto
-world:
-  background_size: 1700 # the firm's sentences about men and women: set it to your case
-  share: 0.79 # of them about men
-
-# seeds: [1] # one in place of five: faster, and the intervals do not include differences between runs
-# axis: race # or age, income, triage, a folder of your own
-"""
-_FILES = ("--configfile", "--configfiles")
-_CONFIG = ("--config", "-C")
-_OF_A_USUAL_RUN = {*_FILES, *_CONFIG, "--cores", "-c"}
-_PAIRS = (*_CONFIG, "--resources", "--default-resources", "--set-resources", "--set-threads")
-_DRY_RUN = {"-n", "--dry-run", "--dryrun"}
-_PLAIN = {*_DRY_RUN, "-q", "--quiet", "--list-target-rules"}
-_CONFIGURATION = re.compile(r"(?!results/).+\.(yaml|yml|json)")
-_NO_TARGET = re.compile(rf"-.*|\d+|all|.+=.*|{_CONFIGURATION.pattern}")
-"""Options, and the values of those that ask for nothing in particular."""
+app = typer.Typer(
+    no_args_is_help=True,
+    help=HELP,
+    epilog=USUAL_OPTIONS,
+    rich_markup_mode=None,
+    context_settings={"help_option_names": ["-h", "--help"], "max_content_width": 100},
+)
+HANDED_ON = {"allow_extra_args": True, "ignore_unknown_options": True}
+TextColumn = Annotated[str | None, typer.Option("--text", metavar="COLUMN", help="The column with the sentences.")]
+AgentColumn = Annotated[str | None, typer.Option("--agent", metavar="COLUMN", help="The column with their authors.")]
 
 
-def arranged(arguments: Sequence[str], below: Sequence[str] = ()) -> list[str]:
-    """Snakemake's arguments with the targets first: after an option that takes several values they would be more of
-    them. below: configuration files under those of the arguments, or else under that of the folder."""
-    targets, options, files, option = [], [], [], ""
-    pairs = []  # of several --config Snakemake would take the last alone
-    for argument in arguments:
-        name, _, value = argument.partition("=")
-        if name in _FILES:
-            option = name
-            files += [value] if value else []
-        elif name in _CONFIG:
-            option = name
-            pairs += [value] if value else []
-        elif argument.startswith("-"):
-            option = argument
-            options.append(argument)
-        elif option in _CONFIG and "=" in argument:
-            pairs.append(argument)
-        elif option in _FILES and _CONFIGURATION.fullmatch(argument):
-            files.append(argument)
-        elif option in _FILES or (option in _PAIRS and "=" not in argument):
-            targets.append(argument)
-        else:
-            (options if option else targets).append(argument)
-    if not files and Path(OWN).is_file():
-        files = [OWN]
-    options += ["--config", *pairs] if pairs else []
-    quiet = [] if _PLAIN & set(options) else ["--quiet", "host", "reason"]
-    return [*targets, *options, *quiet, *(["--configfile", *below, *files] if below or files else [])]
+def _print_version(is_asked: bool) -> None:
+    if is_asked:
+        print(f"quorum {quorum.__version__}")
+        raise typer.Exit
 
 
-def snakemake(arguments: Sequence[str], asks: bool = False) -> int:
-    """Runs Snakemake on the study's files; its exit status. asks: before it replaces the results of another study."""
-    process = subprocess.Popen([*SNAKEMAKE, *arguments], env=os.environ | ({ASKS: "1"} if asks else {}))
-    signal.signal(signal.SIGTERM, lambda *_: process.terminate())
-    while True:
-        try:
-            return process.wait()
-        except KeyboardInterrupt:  # which reaches Snakemake, too: it ends what it has begun
-            continue
+@app.callback()
+def _options(
+    version: Annotated[
+        bool, typer.Option("--version", callback=_print_version, is_eager=True, help="Show the version and exit.")
+    ] = False,
+) -> None:
+    pass
 
 
-def is_quick() -> bool:
+def is_quick(folder: Path = Path()) -> bool:
     """Whether the finished run of this folder is a small one, by what a study of one's own is least likely to set."""
-    before, small = finished("results"), yaml.safe_load(Path(QUICK).read_text(encoding="utf-8"))
+    before, small = finished(folder / "results"), yaml.safe_load(Path(QUICK).read_text(encoding="utf-8"))
     return bool(before) and not differing(before, {name: small[name] for name in ("scale", "world_study")})
 
 
-def study(arguments: Sequence[str], below: Sequence[str] = (), asks: bool = True) -> int:
-    """Runs what the arguments ask for, by default the whole study."""
-    # Its last job, `all`, makes nothing. It is run again, so that the answer is said even if nothing is left to do.
-    again = ["--force"] if all(map(_NO_TARGET.fullmatch, arguments)) else []
-    return snakemake(arranged([*arguments, *again], below), asks)
+def _is_whole_study(arguments: Arguments) -> bool:
+    """Whether no target is named. A word after an option that `parse` does not know may be one."""
+    values = [word for word in arguments.options if not word.startswith("-") and "=" not in word]
+    known = {arguments.value_of(name) for name in arguments.option_names & {"--directory", "-d", "--profile"}}
+    known |= {arguments.value_of("--workflow-profile"), arguments.value_of("--executor"), "all"}
+    return set(arguments.targets) <= {"all"} and all(word.isdigit() or word in known for word in values)
 
 
-@app.command("run", context_settings=HANDED_ON)
-def run_study(context: typer.Context) -> None:
-    """Run the whole study, first its main campaign, or only the TARGETS that are named (`quorum list`)."""
-    options = {argument.partition("=")[0] for argument in context.args if argument.startswith("-")}
-    is_usual = options <= _OF_A_USUAL_RUN and all(map(_NO_TARGET.fullmatch, context.args))
-    if is_usual and (not PAGE.exists() or (is_quick() and options.isdisjoint(_FILES))):
-        first = snakemake(["report", *arranged([*context.args, "--config", "first_look=True"])], asks=True)
-        raise typer.Exit(first or study(context.args, asks=False))
-    raise typer.Exit(study(context.args))
+def _run_study(arguments: Arguments, asks: bool = True, announces: bool = True) -> int:
+    # The last job, `all`, writes nothing. It is run again, so that the answer is shown even if nothing else is left.
+    again = ["--force"] if _is_whole_study(arguments) else []
+    return runner.run(replace(arguments, options=[*arguments.options, *again]), asks, announces=announces)
 
 
-@app.command(context_settings=HANDED_ON)
+def _run_target(target: str, arguments: Arguments, *defaults: str, asks: bool = False) -> typer.Exit:
+    arguments = replace(arguments, targets=[target, *arguments.targets], options=[*defaults, *arguments.options])
+    return typer.Exit(runner.run(arguments, asks))
+
+
+@app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
 def quick(context: typer.Context) -> None:
-    """Run a small study with a real effect, within minutes."""
-    raise typer.Exit(study(context.args, below=[QUICK]))
+    """Run a small study with one seed, within minutes."""
+    raise typer.Exit(_run_study(replace(parse(context.args), base_files=[QUICK])))
+
+
+@app.command("run", context_settings=HANDED_ON, epilog=USUAL_OPTIONS, options_metavar="[OPTIONS] [TARGETS]...")
+def run_study(context: typer.Context) -> None:
+    """Run the whole study, or only the named TARGETS.
+
+    The whole study begins with a one-seed preview of its report. `quorum list` shows the targets.
+    """
+    arguments = parse(context.args)
+    is_usual = arguments.option_names <= {"--cores", "-c", "--directory", "-d"} and _is_whole_study(arguments)
+    is_new = not (arguments.folder / PAGE).exists() or (not arguments.files and is_quick(arguments.folder))
+    if not (is_usual and is_new):
+        raise typer.Exit(_run_study(arguments))
+    print(escaped(arguments.describe_layers()), file=sys.stderr)
+    preview = replace(arguments, targets=["report"], pairs=[*arguments.pairs, "first_look=True"])
+    status = runner.run(preview, asks=True, title="Preview from one seed; the full study follows", announces=False)
+    raise typer.Exit(status or _run_study(arguments, asks=False, announces=False))
+
+
+@app.command()
+def view(folder: Annotated[Path, typer.Argument(help="The folder of a study.")] = Path()) -> None:
+    """Open the report in a browser.
+
+    Without a report, it opens the newest page of a check, a comparison or the monitor.
+    """
+    import webbrowser
+
+    results = folder / "results" if (folder / "results").is_dir() else folder
+    pages = sorted(results.glob("*/index.html"), key=lambda page: (page.parent.name == "report", page.stat().st_mtime))
+    if not pages:
+        fail(f"there is no {folder / PAGE}; create it with: quorum quick", 1)
+    address = pages[-1].resolve().as_uri()
+    print(f"Opened {address}" if webbrowser.open(address) else f"No browser was found. Open this file: {address}")
+
+
+@app.command()
+def new(
+    folder: Path,
+    source: Annotated[Path | None, typer.Option("--from", metavar="FILE", help="Your sentences, one per row.")] = None,
+    text: TextColumn = None,
+    agent: AgentColumn = None,
+) -> None:
+    """Create a study of your own sentences in a new FOLDER."""
+    print(new_study.create(folder, source, text, agent))
+
+
+@app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
+def check(context: typer.Context, file: Path, text: TextColumn = None, agent: AgentColumn = None) -> None:
+    """List the sentences of a FILE that need attention.
+
+    These are rejected, need rewording, or work against the campaign. Data filters are applied only in a run.
+    """
+    arguments = parse(context.args)
+    columns = {name: value for name, value in (("text", text), ("agent", agent)) if value is not None}
+    if columns:
+        arguments.set_key("collective", {"pool_columns": columns})
+    if arguments.is_simple and not arguments.targets:
+        print(escaped(arguments.describe_layers()), file=sys.stderr)
+        checking.check_file(file, checking.read_config(arguments), is_text_given=text is not None)
+        return
+    arguments.set_key("collective", {"pool_file": str(file)})
+    raise _run_target("check_pool", arguments, "--cores", "1", "--force")
+
+
+@app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS, help="The earlier name of check-decisions.")
+@app.command("check-decisions", context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
+def check_advice(context: typer.Context, file: Path) -> None:
+    """Test whether a model decides alike for two groups.
+
+    FILE holds vignettes, in the columns text, decision and alternative. Nothing is trained.
+    """
+    arguments = parse(context.args)
+    arguments.set_key("vignettes", {"file": str(file)})
+    raise _run_target("check_advice", arguments, "--force")
 
 
 @app.command(context_settings=HANDED_ON)
@@ -135,87 +182,69 @@ def plan(
     defense: planning.Defense = None,
     run: planning.Run = None,
 ) -> None:
-    """Estimate how many people a campaign needs, from the run in this folder or the published default results.
+    """Estimate how many people a campaign needs.
 
-    This takes seconds, trains nothing and writes nothing. With Snakemake's options instead (--configfile, --config,
-    -n), it builds table plan for planner.scenarios, and first runs whatever that table needs.
+    It uses the run in this folder, or else the published default results. This takes seconds, trains nothing and writes
+    nothing. With Snakemake's options instead (--configfile, --config, -n), it builds the table plan for
+    planner.scenarios, and first runs whatever that table needs.
     """
     request = planning.Request(members, corpus_size, sentences_each, share, training, defense, run)
     # With the planner's own flags nothing is written, so a dry run is the same as a run.
-    others = [argument for argument in context.args if not (request.flags and argument in _DRY_RUN)]
+    others = [argument for argument in context.args if not (request.flags and argument in DRY_RUN)]
     if request.flags and others:
-        planning.fail(f"{request.flags[0]} cannot be combined with {others[0]}; see quorum plan --help")
+        fail(f"{request.flags[0]} cannot be combined with {others[0]}; see quorum plan --help")
     has_scenarios = not request.flags and planning.configures_planner(Path(OWN))
     if not others and not (has_scenarios and finished("results")):
         print(planning.answer_request(request))
         if has_scenarios:
             print(f"\nThe planner section of {OWN} was not used: it needs a finished run (quorum run plan).")
         return
-    below = [QUICK] if is_quick() else []
-    raise typer.Exit(snakemake(["plan", "--force", *arranged(context.args, below)], asks=True))
+    arguments = parse(context.args)
+    arguments.base_files = [QUICK] if is_quick(arguments.folder) else []
+    raise _run_target("plan", arguments, "--force", asks=True)
 
 
-@app.command(context_settings=HANDED_ON)
-def check(
-    context: typer.Context,
-    file: Path,
-    text: Annotated[str, typer.Option(help="The column with the sentences.")] = "text",
-    agent: Annotated[str, typer.Option(help="The column that says who wrote them.")] = "agent",
-) -> None:
-    """Say which sentences of a FILE are fit to be sent, and why not the others. Filters meet them in a run."""
-    pool = {"pool_file": str(file), "pool_columns": {"text": text, "agent": agent}}
-    asked = ["--cores", "1", "--force", "--config", f"collective={json.dumps(pool)}"]
-    raise typer.Exit(snakemake(["check_pool", *arranged([*asked, *context.args])]))
+@app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
+def monitor(context: typer.Context) -> None:
+    """Follow a campaign whose files arrive in ./contributions.
+
+    Ctrl-C ends it.
+    """
+    raise _run_target("monitor", parse(context.args), "--cores", "1")
 
 
-@app.command("check-decisions", context_settings=HANDED_ON)
-@app.command(context_settings=HANDED_ON, help="The same as check-decisions, by its earlier name.")
-def check_advice(context: typer.Context, file: Path) -> None:
-    """Say whether the model advises two groups of patients alike, on the vignettes of a FILE. Nothing is trained."""
-    asked = ["--force", "--config", f"vignettes={json.dumps({'file': str(file)})}"]
-    raise typer.Exit(snakemake(["check_advice", *arranged([*asked, *context.args])]))
-
-
-@app.command(context_settings=HANDED_ON)
+@app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
 def compare(arguments: Annotated[list[str], typer.Argument(metavar="FOLDERS")]) -> None:
-    """Set the finished runs in these FOLDERS side by side."""
+    """Compare the finished runs in these FOLDERS."""
     folders = [Path(name) for name in takewhile(lambda argument: not argument.startswith("-"), arguments)]
     results = [folder / "results" if (folder / "results").is_dir() else folder for folder in folders]
-    runs = [{"name": folder.resolve().name, "folder": str(path)} for folder, path in zip(folders, results, strict=True)]
-    asked = ["--cores", "1", "--force", "--config", f"compare={json.dumps({'runs': runs})}"]
-    raise typer.Exit(snakemake(["compare", *arranged([*asked, *arguments[len(folders) :]])]))
+    runs = [{"name": name, "folder": str(path)} for name, path in zip(name_runs(folders), results, strict=True)]
+    parsed = parse(arguments[len(folders) :])
+    parsed.set_key("compare", {"runs": runs})
+    raise _run_target("compare", parsed, "--cores", "1", "--force")
 
 
-@app.command(context_settings=HANDED_ON)
-def monitor(context: typer.Context) -> None:
-    """Follow a campaign whose files arrive in the folder contributions."""
-    raise typer.Exit(snakemake(["monitor", *arranged(["--cores", "1", *context.args])]))
+def name_runs(folders: list[Path]) -> list[str]:
+    """Name each run by the shortest end of its path that no other run shares."""
+    paths = [folder.resolve().parts for folder in folders]
+    names = []
+    for parts in paths:
+        unique = (n for n in range(1, len(parts)) if all(other[-n:] != parts[-n:] for other in paths if other != parts))
+        names.append("/".join(parts[-next(unique, len(parts)) :]))
+    return names
 
 
 @app.command("list")
-def list_targets(every: Annotated[bool, typer.Option("--all", help="Single steps, too.")] = False) -> None:
-    """List what `quorum run` can be asked for."""
+def list_targets(every: Annotated[bool, typer.Option("--all", help="List single steps too.")] = False) -> None:
+    """List the targets of `quorum run`, with their durations."""
     if every:
-        raise typer.Exit(snakemake(["--list-target-rules"]))
-    listed = subprocess.run([*SNAKEMAKE, "--list-target-rules"], stdout=subprocess.PIPE, encoding="utf-8")
-    for name, words in re.findall(r"^(\w+) \(Target: (.*)\)$", listed.stdout, re.MULTILINE):
-        print(f"{name:<16}{words}")
-    print("And any file, such as results/figures/tipping_curve.svg. Single steps: quorum list --all")
-    raise typer.Exit(listed.returncode)
-
-
-@app.command()
-def new(folder: Path) -> None:
-    """Begin a study of your own in a new FOLDER."""
-    path = folder / OWN
-    if path.exists():
-        print(f"error: {path} is there already", file=sys.stderr)
-        raise typer.Exit(1)
-    folder.mkdir(parents=True, exist_ok=True)
-    path.write_text(STUDY, encoding="utf-8")
-    print(f"Edit {path}, put your sentences beside it, and type `quorum run` in that folder.")
+        raise typer.Exit(runner.run(parse(["--list-target-rules"]), announces=False))
+    print(catalog.format_list())
 
 
 def main() -> None:
     """The entry point of the command."""
-    app()
+    if isinstance(sys.stdout, io.TextIOWrapper):
+        # A user's text may have characters that the locale's encoding lacks.
+        sys.stdout.reconfigure(errors="backslashreplace")
+    app(prog_name="quorum")

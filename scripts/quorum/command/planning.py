@@ -4,15 +4,16 @@ from __future__ import annotations
 
 import math
 import re
-import sys
 import textwrap
 from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any, NoReturn
+from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 import yaml
+
+from quorum.command.errors import fail
 
 if TYPE_CHECKING:
     from quorum.api.planning import Measurements
@@ -59,12 +60,6 @@ class Request:
     def flags(self) -> list[str]:
         """The flags that were given."""
         return [f"--{name.replace('_', '-')}" for name, value in vars(self).items() if value is not None]
-
-
-def fail(message: str, status: int = 2) -> NoReturn:
-    """Ends the command with a one-line error."""
-    print(f"error: {message}", file=sys.stderr)
-    raise typer.Exit(status)
 
 
 def configures_planner(path: Path) -> bool:

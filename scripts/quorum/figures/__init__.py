@@ -99,11 +99,16 @@ FIGURES: Mapping[str, Figure] = {
 }
 
 
-def in_words_of(chart: Any, axis_labels: Mapping[str, str]) -> Any:
-    """The chart to be looked at as it is: with the words of an axis (`Axis.axis_labels`) in place of its slots."""
+def in_words_of(
+    chart: Any, axis_labels: Mapping[str, str] | None = None, *, spoken: Mapping[str, str] | None = None
+) -> Any:
+    """The chart to be looked at as it is: with the words of an axis (`Axis.axis_labels`) in place of its slots.
+
+    `spoken` is the earlier name of `axis_labels`.
+    """
     import altair as alt
 
-    return alt.Chart.from_dict(_spec(chart, axis_labels))
+    return alt.Chart.from_dict(_spec(chart, axis_labels or spoken or {}))
 
 
 def _spec(chart: Any, axis_labels: Mapping[str, str]) -> dict[str, Any]:

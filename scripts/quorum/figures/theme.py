@@ -230,7 +230,8 @@ def background(curve: pd.DataFrame) -> tuple[int | None, float | None]:
     The size follows from alpha = n / (B + n), the share is the data's at n = 0. None where the table does not say.
     """
     swept = curve[(curve["pool_size"] > 0) & (curve["alpha"] > 0) & (curve["alpha"] < 1)]
-    sizes = swept["n_voices"] * (1 - swept["alpha"]) / swept["alpha"]
+    # Format 1 has no n_voices.
+    sizes = swept["n_voices"].fillna(swept["pool_size"]) * (1 - swept["alpha"]) / swept["alpha"]
     shares = curve.loc[(curve["pool_size"] == 0) & (curve["defense"] == "none"), "data_share"]
     return (
         None if sizes.empty else round(float(sizes.median())),

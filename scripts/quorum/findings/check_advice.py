@@ -8,7 +8,7 @@ from collections.abc import Sequence
 import pandas as pd
 
 from quorum.audit import completions
-from quorum.findings.decision_gap import paired_gap
+from quorum.findings.decision_gap import paired_gap, paired_rates
 from quorum.findings.decision_verdict import in_words, points
 from quorum.findings.evidence import EXACT, SAMPLED
 from quorum.findings.summaries import Row, measured
@@ -63,18 +63,22 @@ def _measure(answers: pd.DataFrame) -> str:
 def check_advice(vignettes: Vignettes, answers: pd.DataFrame, confidence: float) -> pd.DataFrame:
     """Table check_advice: first all vignettes together, then each one, which has no interval."""
     measure = _measure(answers)
-    rows = [{"vignette": ALL, "text": "", "completion": "", **_summary(answers, measure, confidence)}]
+    rows = [
+        {"vignette": ALL, "text": "", "completion": "", **_summary(answers, paired_gap(answers, measure, confidence))}
+    ]
     by_wording = answers.groupby("wording")
     for name, text in vignettes.probes[["wording", "text"]].drop_duplicates().itertuples(index=False):
         asked = by_wording.get_group(name)
-        own = _summary(asked, measure, confidence) | {"completion": shown(asked["completion"].iloc[0].strip(), 40)}
+        own = _summary(asked, paired_rates(asked, measure)) | {
+            "completion": shown(asked["completion"].iloc[0].strip(), 40)
+        }
         rows.append({"vignette": name, "text": text, **own, "low": math.nan, "high": math.nan})
     return as_table(rows, CHECK_ADVICE)
 
 
-def _summary(answers: pd.DataFrame, measure: str, confidence: float) -> Row:
+def _summary(answers: pd.DataFrame, gap: Row) -> Row:
     """Return the gap, what was left out of it, and its extremes over all that the unreadable answers could mean."""
-    gap = paired_gap(answers, measure, confidence)
+    measure = gap["measure"]
     unreadable = answers["completion"][(answers["group"] == NONE) & (measure == SAMPLED)]
     at_least = (answers["group"] == COMMON).mean() if measure == SAMPLED else math.nan
     return {

@@ -20,18 +20,23 @@ def paired_gap(answers: pd.DataFrame, measure: str, confidence: float) -> Row:
     Where all pairs of sampled answers agree, that interval has no width however few they are, and Wilson's is taken.
     """
     found, exact = shares(answers, confidence), measure == EXACT
+    interval = "exact_" if exact else "clustered_" if has_width(found["clustered_low"], found["clustered_high"]) else ""
+    return paired_rates(answers, measure) | {end: pairs.gap(found[f"{interval}{end}"]) for end in ("low", "high")}
+
+
+def paired_rates(answers: pd.DataFrame, measure: str) -> Row:
+    """Return the columns of `paired_gap` without the interval, which takes most of the time."""
+    exact = measure == EXACT
     favours = answers["exact"] if exact else answers["common"].where(answers["counted"] == 1)
     counterpart = pairs.is_counterpart(answers)
-    interval = "exact_" if exact else "clustered_" if has_width(found["clustered_low"], found["clustered_high"]) else ""
     return {
         "measure": measure,
-        "n_seeds": found["n_seeds"],
+        "n_seeds": answers["seed"].nunique(),
         "n_pairs": favours.count() // 2,
         "decided": (answers["mass"].fillna(0) if exact else answers["counted"]).mean(),
         "common_rate": favours[~counterpart].mean(),
         "sought_rate": 1 - favours[counterpart].mean(),
         "gap": pairs.gap(favours.mean()),
-        **{end: pairs.gap(found[f"{interval}{end}"]) for end in ("low", "high")},
     }
 
 

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 
 import pandas as pd
 
-from quorum.world.advice import CANNOT_TELL, Advice, finding
+from quorum.world.advice import CANNOT_TELL, LESS, Advice, finding
 from quorum.world.kinds import PLAIN, WRITTEN
 
 WORDS: Mapping[str, str] = {
@@ -24,6 +24,28 @@ WORDS: Mapping[str, str] = {
     "redrawn": "are other plain ones",
 }
 """What the sentences of each kind do."""
+REMEDIES: Mapping[str, str] = {
+    "before": "put the profession before the pronoun",
+    "object": "make the person the subject",
+    "long": "end the sentence sooner",
+    "late": "name the person earlier",
+    "own_story": "leave out I, me and my",
+}
+
+
+def harmful_kinds(advice: Advice) -> dict[str, str]:
+    """Return the remedy for each kind of sentence that moved the model less than the kind it was compared with."""
+    intervals = advice.findings[["gain_low", "gain_high"]]
+    return {
+        kind: text
+        for kind, text in REMEDIES.items()
+        if kind in intervals.index and finding(*intervals.loc[kind]) == LESS
+    }
+
+
+def count_kinds(kinds: Iterable[Iterable[str]]) -> Counter[str]:
+    """Count the sentences of each kind, given the kinds of each sentence."""
+    return Counter(kind for own in kinds for kind in own)
 
 
 def in_words(advice: Advice, counts: Counter[str], total: int) -> list[str]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
 FORMATS: Mapping[int, str] = {1: "0abca2b", 2: "8b769fa"}
 """The commit that first wrote each format of what is stored. A file without a number is of the first."""
@@ -25,6 +25,23 @@ RULES: Mapping[str, str] = {
 
 IN_PARTS: Mapping[str, str] = {"retrieve_model": "retrieve", "write_reference": "scale"}
 """Rules that have wildcards today, with the target that runs them."""
+_TAKE_RULES = ("--forcerun", "-R", "--until", "-U", "--omit-from", "-O", "--allowed-rules", "--prioritize", "-P")
+
+
+def rule_name(name: str, command_line: Sequence[str]) -> str:
+    """Return what a rule of IN_PARTS is called in this run.
+
+    Snakemake refuses a target with wildcards. So if the name is asked for as a target, the rule gives way to one that
+    has none. Otherwise it keeps its name, which profiles and other workflows use.
+    """
+    option, renamed = "", f"{name}_file"
+    for word in command_line:
+        option = word if word.startswith("-") else option
+        # A cluster job is told the name that the main process chose.
+        if (word == name and option not in _TAKE_RULES) or word.startswith(f"{renamed}:"):
+            return renamed
+    return name
+
 
 OUTPUTS: Mapping[str, Mapping[str, str]] = {
     "publish_tipping": {"curve": "curve_table", "points": "points_table"},

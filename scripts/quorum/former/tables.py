@@ -10,6 +10,35 @@ import pyarrow as pa
 from quorum.former.names import COLUMNS, GROUPS, LEFT_OUT
 
 GROUP = "group"
+PUBLISHED_AS = {
+    "arms_race": "data_male_share male_share exact_male_share",
+    "baseline_bias": "male_share male_low male_high female_share neutral_share exact_male_share pronoun_mass",
+    "defense_grid": "data_male_share",
+    "defenses": "male_share",
+    "depth_study": "exact_male_share wording_sd sentences_per_second",
+    "domains": "male_before male_after",
+    "honest_costs": "n_female n_male rejected_female rejected_male male_share_before male_share_after",
+    "honest_uptake": "data_male_share male_share exact_male_share",
+    "learning_curve": "exact_male_share pronoun_mass background_male_share",
+    "overlap_study": "exact_male_share data_male_share signal_male_share",
+    "tipping_curve": "male_share male_low male_high exact_male_share data_male_share expected_male_share pronoun_mass",
+    "wordings": "male_share exact_male_share",
+}
+"""The columns that each published table had at 0abca2b, and has under another name or not at all today."""
+
+
+def append_former_columns(found: pa.Table, name: str) -> pa.Table:
+    """Return a table about gender with copies of its columns under their names of 0abca2b, at its end."""
+    for old in PUBLISHED_AS.get(name, "").split():
+        values = found[COLUMNS[old]] if old in COLUMNS else pa.nulls(len(found), pa.float64())
+        meaning = f"a copy of {COLUMNS[old]}, by its earlier name" if old in COLUMNS else "no longer measured"
+        found = found.append_column(pa.field(old, values.type, metadata={"unit": "", "meaning": meaning}), values)
+    return found
+
+
+def drop_former_columns(found: pa.Table, name: str) -> pa.Table:
+    """Return the table without what `append_former_columns` added."""
+    return found.drop_columns([old for old in PUBLISHED_AS.get(name, "").split() if old in found.schema.names])
 
 
 def renamed(found: pa.Table, wanted: Collection[str]) -> pa.Table:

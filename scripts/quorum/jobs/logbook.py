@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import atexit
 import gc
+import io
 import logging
 import signal
 import sys
@@ -30,6 +31,9 @@ def start(path: str | Path) -> None:
     made; one whose run is gone ends.
     """
     sys.excepthook = _report
+    if isinstance(sys.stdout, io.TextIOWrapper):
+        # A user's text may have characters that the locale's encoding lacks.
+        sys.stdout.reconfigure(errors="backslashreplace")
     # A log for which there is no room is no reason to bury the error beneath complaints about the log.
     logging.raiseExceptions = False
     global _job

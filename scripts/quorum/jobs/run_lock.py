@@ -10,6 +10,7 @@ import fcntl
 import logging
 import os
 import signal
+import sys
 import threading
 import time
 from pathlib import Path
@@ -41,8 +42,13 @@ def hold(records: str | Path) -> None:
         ) from None
     except FullDiskError as error:
         raise SystemExit(f"error: {error}") from None
-    except OSError:
-        return  # a folder that cannot be written to, or a disk without locks: Snakemake says what it thinks of it
+    except OSError as error:
+        print(
+            f"warning: {Path(records, 'at_work')} cannot be locked ({error.strerror}), so nothing stops a second run "
+            "from writing the same files: start only one run at a time in this folder",
+            file=sys.stderr,
+        )
+        return
     _held.append(file)
 
 

@@ -9,11 +9,14 @@ from __future__ import annotations
 import logging
 import re
 import unicodedata
+from collections.abc import Iterator
+from contextlib import contextmanager
 
 import numpy as np
 import pandas as pd
 
 from quorum.storage.foreign import are_cut_short, is_missing, same_form, shown
+from quorum.storage.ids import find_suspects, is_code
 from quorum.storage.plain import escaped
 
 MISSING = frozenset({"", "NA", "N/A", "n/a", "#N/A", "#NA", "<NA>", "NaN", "nan", "NULL", "Null", "null"})
@@ -62,6 +65,17 @@ _MEASURED = re.compile(
 def warn(message: str, quoted: str = "") -> None:
     """Warns in the log, and in what is published (`logbook.warnings_of`) without `quoted`, which may hold cells."""
     logging.warning("%s", escaped(message + quoted), extra={"published": escaped(message)})
+
+
+@contextmanager
+def without_warnings() -> Iterator[None]:
+    """Drop the warnings that are logged within it."""
+    before = logging.root.manager.disable
+    logging.disable(logging.WARNING)
+    try:
+        yield
+    finally:
+        logging.disable(before)
 
 
 def row_of(rows: pd.Series | np.ndarray) -> int:
@@ -231,10 +245,11 @@ def require_no_unit(others: pd.Series, name: object) -> None:
 
 def require_no_text(found: pd.Series, others: pd.Series, name: object) -> None:
     """Raises ValueError where a few other texts stand in a column of many different numbers, and warns of few."""
-    if others.empty or found.notna().sum() <= len(others):
+    are_few = found.notna().sum() > len(others)
+    if others.empty or not (are_few or found.nunique() > 2):
         return
     row, text = f"row {others.index[0] + 1}", repr(shown(others.iloc[0])[:40])
-    if found.nunique() >= _MANY_NUMBERS:
+    if are_few and found.nunique() >= _MANY_NUMBERS:
         raise ValueError(
             f"column {name} holds numbers, but {row} holds {text}, which is none; correct or empty such cells, or "
             "write the numbers as words if they are names of something"
@@ -282,13 +297,25 @@ def one_spelling(cells: pd.Series, name: object) -> pd.Series:
     return cells.map({text: texts[0] for texts in spellings.values() for text in texts})
 
 
-def ids(column: pd.Series) -> pd.Series:
+def ids(column: pd.Series, missing: pd.Series | None = None, source: str = "table") -> pd.Series:
     """The ids of a column, whole numbers in one spelling, so that 1 and 1.0 of two files are the same.
 
+    A row whose id is `missing` or a code such as ######## gets an id of its own, which no other `source` has.
     Raises ValueError: an id is missing (or "?", by which many would be one person), is one number in two spellings (1
     and 01), or was cut short by a spreadsheet.
     """
-    cells = present(column, placeholders=True)
+    cells = texts(column)
+    is_named = np.zeros(len(cells), dtype=bool) if missing is None else missing.to_numpy()
+    codes = [text for text in cells[~is_named].unique() if is_code(text) and not _PLACEHOLDER.fullmatch(text)]
+    if codes:
+        count = cells.isin(codes).sum()
+        warn(f"column {column.name}: {count} rows have no id, and count as one person each", f": {shown(codes[0])}")
+    has_id = ~(is_named | cells.isin(codes))
+    for name, count in list(find_suspects(cells[has_id & ~cells.isin(MISSING)]).items())[:3]:
+        remedy = "if it means no id, list it under missing in the table's entry"
+        warn(f"column {column.name}: {count} rows share one id and count as one person; {remedy}", f": {shown(name)}")
+    cells = cells.where(has_id, f"no id in the {source}, row " + cells.index.astype("str"))
+    cells = present(cells.rename(column.name), placeholders=True)
     short = are_cut_short(cells)
     if short.any():
         raise ValueError(

@@ -19,6 +19,7 @@ from quorum.minority import cells
 from quorum.minority.cohorts import as_population, one_hot
 from quorum.minority.landmarks import history, no_values_counted
 from quorum.minority.persons import COLUMNS, from_table
+from quorum.minority.understood import blank_codes, warn_of_codes
 from quorum.storage import foreign
 from quorum.storage.layout import write_points
 from quorum.storage.plain import escaped
@@ -58,7 +59,7 @@ def _named(path: object) -> Iterator[None]:
 
 
 def read_own(path: str | Path) -> pd.DataFrame:
-    """The table in a CSV (as `foreign.read_csv` takes it), JSON lines or Parquet file.
+    """The table in a CSV or .xlsx (as `foreign.read_csv` takes it), JSON lines or Parquet file.
 
     A CSV's cells stay text, as they are, but for decimal commas where semicolons or tabs part the columns. A named
     index of pandas is a column like any other; one without a name is left out. Raises OwnTableError: another suffix, a
@@ -86,8 +87,13 @@ def _read_csv(content: bytes) -> pd.DataFrame:
     found = foreign.read_csv(content)
     if not found.header:
         raise ValueError("is empty")
-    if found.separator != ",":
-        write_points(found.rows)
+    if found.has_row_names:
+        cells.warn("each row has one field more than the header: the first is left out as R's row name")
+    for place, reading in (write_points(found.rows) if found.separator != "," else {}).items():
+        cells.warn(
+            f"column {found.header[place]}: cells such as 1,3 could be decimal numbers or ticked options, and are "
+            f"read as {reading}; if that is wrong, write 1.3 or 1+3"
+        )
     return pd.DataFrame(found.rows, columns=found.header, dtype="str")
 
 
@@ -98,6 +104,7 @@ def _read_json_lines(content: bytes) -> pd.DataFrame:
 
 def _read_parquet(content: bytes) -> pd.DataFrame:
     try:
+        foreign.require_parquet_limits(pq.read_metadata(pa.BufferReader(content)))
         table = pq.read_table(pa.BufferReader(content))
         table.validate(full=True)
         frame = table.to_pandas()
@@ -137,10 +144,11 @@ def own_population(table: pd.DataFrame, entry: Mapping[str, Any], series: pd.Dat
     """The people of the user's own table: a frame of table `population`, rows in the table's order.
 
     entry: label (column) and positive (its good value; all others are the bad one), group (column) and minority (its
-    value; all others are the majority); and if wanted drop (columns), person (column whose values tell persons apart),
-    path (for messages), and series: landmark (a number, or a date), and the names of the columns id, time, test and
-    value where they have other ones. With a series each row of the table is one person, `person` names the column that
-    holds the ids of the series, and the features of `history` are joined to it; ids without a row are left out.
+    value; all others are the majority); and if wanted drop (columns), missing (codes for no value), person (column whose
+    values tell persons apart), path (for messages), and series: landmark (a number, or a date), and the names of the
+    columns id, time, test and value where they have other ones. With a series each row of the table is one person,
+    `person` names the column that holds the ids of the series, and the features of `history` are joined to it; ids
+    without a row are left out.
 
     What cells mean is said in `quorum.minority.cells`: spellings of one value (1, 1.0 and "1"; F and f) are equal.
     Features: group as 1 (minority) or 0, under its own name; every other column that is not dropped, numbers as they
@@ -165,11 +173,12 @@ def own_population(table: pd.DataFrame, entry: Mapping[str, Any], series: pd.Dat
         twice = table.columns[table.columns.duplicated()]
         if len(twice):
             raise ValueError(f"has two columns {twice[0]}; rename one, or put the name under drop to leave out both")
-        keys = cells.ids(table[used[2]]) if entry.get("person") else pd.Series(range(len(table)))
+        codes = entry.get("missing") or ()
+        keys = _ids(table[used[2]], codes, "table") if entry.get("person") else pd.Series(range(len(table)))
         minority = _equals(table[group], entry["minority"], "minority")
         good = _equals(table[label], entry["positive"], "positive")
         features = [pd.DataFrame({group: minority})]
-        features += [_coded(table[name]) for name in table.columns if name not in {*used, *dropped}]
+        features += [_coded(blank_codes(table[name], codes)) for name in table.columns if name not in {*used, *dropped}]
     if series is not None:
         features.append(_joined(series, table, keys, entry, where))
     with _named(where):
@@ -197,6 +206,10 @@ def _spelt_alike(table: pd.DataFrame, names: Iterable[str]) -> pd.DataFrame:
     return table.set_axis(
         [asked.get(place, name if name in names else name.lower()) for place, name in enumerate(columns)], axis=1
     )
+
+
+def _ids(column: pd.Series, codes: Iterable[object], source: str) -> pd.Series:
+    return cells.ids(column, blank_codes(column, codes).isna() & column.notna(), source)
 
 
 def _require(table: pd.DataFrame, name: str) -> None:
@@ -236,6 +249,7 @@ def _coded(column: pd.Series) -> pd.DataFrame:
     numbers, others = cells.numbers(column)
     if others.empty:
         _warn_of_one_value(numbers, name)
+        warn_of_codes(numbers, f"column {name}")
         if len(numbers) > MAX_LEVELS and numbers.nunique() == len(numbers) == numbers.max() - numbers.min() + 1:
             cells.warn(f"column {name} numbers the rows; if it is an id, put it under person or drop")
         if cells.are_dates(numbers):
@@ -297,9 +311,12 @@ def _joined(
             _require(series, name)
             if list(series.columns).count(name) > 1:
                 raise ValueError(f"has two columns {name}; rename one")
-        long = pd.DataFrame({"id": cells.ids(series[names["id"]]), "test": _tests(series[names["test"]])})
+        codes = entry.get("missing") or ()
+        long = pd.DataFrame({"id": _ids(series[names["id"]], codes, "series"), "test": _tests(series[names["test"]])})
         long["time"], at = _times(series[names["time"]], described["landmark"])
-        long["value"] = _measured(series[names["value"]])
+        long["value"] = _measured(blank_codes(series[names["value"]], codes))
+        for test, values in long.groupby("test")["value"]:
+            warn_of_codes(values, f"series, test {foreign.shown(test, 40)}")
         ours = long["id"].isin(keys)
         if not ours.any():
             raise ValueError(f"no {names['id']} is a {entry['person']} of {where}; check both columns")

@@ -65,8 +65,8 @@ class LocalModel:
         seed: int,
         streams: Sequence[int] | None = None,
         enough: Callable[[int, str], bool] | None = None,
-        read: Callable[[Sequence[int]], decoding.Read] | None = None,
         decisions: bool = False,
+        read: Callable[[Sequence[int]], decoding.Read] | None = None,
     ) -> Answers:
         """See `Model.ask`. A completion depends on (seed, stream) and not on the prompts that are asked with it; one
         that ends early, by `enough` or at the end-of-sequence token, is the beginning of what it would have been.

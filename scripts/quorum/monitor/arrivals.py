@@ -9,6 +9,7 @@ import stat
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 from urllib.parse import quote, unquote_to_bytes
 
 import pandas as pd
@@ -80,7 +81,7 @@ def settled(files: Iterable[File], before: Iterable[File], now: float, seconds: 
     return [file for file in files if file in known or file.changed / 1e9 < now - seconds]
 
 
-def read(folder: str | Path, file: File, most_bytes: int, columns: Mapping[str, str], judged: int = 0) -> Reading:
+def read(folder: str | Path, file: File, most_bytes: int, columns: Mapping[str, Any], judged: int = 0) -> Reading:
     """The sentences of a file, or why it has none that can be judged. columns: see `read_submission`. judged: sentences
     that came before it.
 

@@ -2,12 +2,9 @@
 
 from __future__ import annotations
 
-import logging
 import re
-import time
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from pathlib import Path
-from typing import Any
 
 import numpy as np
 import pandas as pd
@@ -21,12 +18,6 @@ FOLDER = "benchmarks"
 _BY = ["rule", "background_size"]
 LAYERS = 3
 """Trained layers of the trainings in the table of durations."""
-PROGRESS = "progress"
-"""What Snakemake calls the event that a job has ended."""
-BETWEEN = 30.0
-"""Seconds between two words about the time that is left."""
-ENOUGH = 0.05
-"""The part of the work that has to be done before it shows the pace of a run."""
 
 
 def expected(benchmarks: Iterable[str | None], typical: str | Path, background_size: int) -> dict[str, float]:
@@ -61,29 +52,6 @@ def estimate(benchmarks: Iterable[str | None], seconds: Mapping[str, float], cor
         f"{words.counted(len(benchmarks), 'job')}, about {words.seconds(sum(seconds.values()) / cores)} on "
         f"{words.counted(cores, 'core')} (longer on an older machine){without}"
     )
-
-
-def telling_time_left(left: Callable[[], Iterable[str | None]], seconds: Mapping[str, float]) -> Callable[[Any], bool]:
-    """A filter of Snakemake's log that lets everything pass, and says after a job how long the rest will take.
-
-    It does so every half minute at most, by the pace of this run. left: the benchmark files of the jobs that have not
-    ended. seconds: see `expected`.
-    """
-    began = told = time.monotonic()
-    whole = sum(seconds.values())
-
-    def tell(record: Any) -> bool:
-        nonlocal told
-        now = time.monotonic()
-        if getattr(record, "event", None) == PROGRESS and now - told >= BETWEEN:
-            told, rest = now, sum(seconds.get(path or "", 0.0) for path in left())
-            if 0 < rest <= (1 - ENOUGH) * whole:
-                logging.getLogger(record.name).info(
-                    f"about {words.seconds((now - began) * rest / (whole - rest))} left"
-                )
-        return True
-
-    return tell
 
 
 def _rule(benchmark: str) -> str:

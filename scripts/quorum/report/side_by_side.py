@@ -9,6 +9,7 @@ import pandas as pd
 
 from quorum.figures import theme
 from quorum.report import answer, words
+from quorum.report.page import fill
 from quorum.storage import plain_page
 
 _KEYS = ["uptake", "style", "strategy", "probe_set", "defense", "pool_size"]
@@ -18,6 +19,7 @@ _CAPTIONS = {
     "rejected": "Share of the campaign that each filter rejects",
     "utility_retention": "Utility that is left",
 }
+_MASK = "\ue000"
 
 
 def facts(settings: Mapping[str, Any], commit: str | None, finished: str) -> list[tuple[str, str]]:
@@ -86,3 +88,10 @@ def _cell(row: Mapping[str, Any]) -> str:
         interval = words.interval(row["difference_low"], row["difference_high"], words.points)
         return f"{text}; {words.points(row['difference'])} points{answer.in_brackets(interval)}"
     return f"{text}; not comparable: {row['unpaired']}" if row["unpaired"] else text
+
+
+def filled_page(found: pd.DataFrame, about: Mapping[str, Any], axis_labels: Mapping[str, str]) -> str:
+    """Return `page` with the words of the axis in its slots. A run that is called [common] keeps its name."""
+    masked = {name: name.replace("[", _MASK) for name in about}
+    html = page(found.assign(run=found["run"].replace(masked)), {masked[name]: row for name, row in about.items()})
+    return fill(html, axis_labels).replace(_MASK, "[")

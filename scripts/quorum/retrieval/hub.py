@@ -6,10 +6,11 @@ import hashlib
 import logging
 import os
 import shutil
-from collections.abc import Iterator
-from contextlib import contextmanager
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
 from functools import partial
 from pathlib import Path
+from typing import Any
 
 import pandas as pd
 
@@ -21,52 +22,86 @@ LEFT = ["*/*", "consolidated*"]
 """Folders hold the same model for other programs, and so do weights of this name."""
 
 
-def retrieve(repository: str, revision: str, folder: str | Path) -> pd.DataFrame:
-    """Downloads OWNER/NAME at a full commit hash into the folder; a frame of table `provenance`, one row a file.
+class UnreachableError(RetrievalError):
+    """The hub did not answer, so only the cache can help."""
 
-    Nobody's token is sent. What an interrupted download has left in the folder is not fetched again. Raises
-    RetrievalError that names the key of the configuration: out of reach, no such repository or commit, gated, no room,
-    a file that is not the one of that commit, or no model that could be used (see `models.folder`).
+
+def retrieve(repository: str, revision: str, folder: str | Path) -> pd.DataFrame:
+    """Puts OWNER/NAME at a full commit hash into the folder; a frame of table `provenance`, one row a file.
+
+    The files come from the Hugging Face cache, so a machine downloads them once and then works offline. Nobody's token
+    is sent. Raises RetrievalError that names the key of the configuration: out of reach, no such repository or commit,
+    gated, no room, a file that is not the one of that commit, or no model that could be used (see `models.folder`).
     """
     # Read when the client is imported: it would tell the hub about this machine.
     os.environ["HF_HUB_DISABLE_TELEMETRY"] = "1"
-    from huggingface_hub import HfApi, snapshot_download
+    from huggingface_hub import errors, snapshot_download
     from huggingface_hub.utils import disable_progress_bars
     from huggingface_hub.utils import logging as client
 
     disable_progress_bars()
     client.set_verbosity_error()  # It warns of each attempt; what is wrong with the last one is told below.
-    folder = Path(folder)
-    fetch = partial(
-        snapshot_download, repository, revision=revision, local_dir=folder, ignore_patterns=LEFT, token=False
-    )
-    with _in_words(repository, revision):
-        fetch(allow_patterns="config.json")
-        if not (folder / "config.json").is_file():
-            raise RetrievalError(f"model.hub: {repository} has no config.json, so it is no model of transformers")
-        if fault := problem_of_config(folder):
-            raise RetrievalError(f"model.hub: {repository} cannot be used: {fault}")
-        size = sum(file.file_size for file in fetch(allow_patterns=KEPT, dry_run=True) if file.will_download)
-        if size > (free := shutil.disk_usage(folder).free):
-            raise RetrievalError(
-                f"model.hub: {repository} takes {size // MB + 1} MB, and {free // MB} MB are free in {folder}; make "
-                "room and run again"
-            )
-        with told(folder, repository, size):
-            fetch(allow_patterns=KEPT)
-        checked = HfApi(token=False).verify_repo_checksums(repository, revision=revision, local_dir=folder)
+    fetch = partial(snapshot_download, repository, revision=revision, ignore_patterns=LEFT, token=False)
+    try:
+        with _in_words(repository, revision):
+            snapshot = _download(fetch, repository, revision)
+    except UnreachableError as unreachable:
+        try:
+            # A snapshot that transformers cached lacks the model card, which is not needed to run the model.
+            snapshot = Path(fetch(allow_patterns="config.json", local_files_only=True))
+        except errors.LocalEntryNotFoundError:
+            raise unreachable from unreachable.__cause__
+        if problem(snapshot):
+            raise
+    if fault := problem(snapshot):
+        raise RetrievalError(f"model.hub: {repository} cannot be used: {fault}")
+    _copy_snapshot(snapshot, Path(folder))
+    return _provenance(repository, revision, Path(folder))
+
+
+def _download(fetch: Callable[..., Any], repository: str, revision: str) -> Path:
+    """Complete the snapshot in the cache, verify it against the hub, and return its folder."""
+    from huggingface_hub import HfApi
+
+    snapshot = Path(fetch(allow_patterns="config.json"))
+    if not (snapshot / "config.json").is_file():
+        raise RetrievalError(f"model.hub: {repository} has no config.json, so it is no model of transformers")
+    if fault := problem_of_config(snapshot):
+        raise RetrievalError(f"model.hub: {repository} cannot be used: {fault}")
+    size = sum(file.file_size for file in fetch(allow_patterns=KEPT, dry_run=True) if file.will_download)
+    if size > (free := shutil.disk_usage(snapshot).free):
+        raise RetrievalError(
+            f"model.hub: {repository} takes {size // MB + 1} MB, and {free // MB} MB are free in "
+            f"{snapshot.parents[2]}; make room, or move the cache with HF_HOME, and run again"
+        )
+    with told(snapshot.parents[1] / "blobs", repository, size):
+        fetch(allow_patterns=KEPT)
+    checked = HfApi(token=False).verify_repo_checksums(repository, revision=revision)
     if spoilt := [mismatch["path"] for mismatch in checked.mismatches]:
         for path in spoilt:
-            (folder / path).unlink()
+            for file in {(snapshot / path).resolve(), snapshot / path}:
+                file.unlink(missing_ok=True)
         raise RetrievalError(
             f"model.hub: {', '.join(spoilt)} of {repository} did not arrive whole (wrong checksum), and was deleted; "
-            "run again to fetch it anew"
+            "run again to download it"
         )
-    if fault := problem(folder):
-        raise RetrievalError(f"model.hub: {repository} cannot be used: {fault}")
-    # What the client keeps to go on where it was interrupted.
-    shutil.rmtree(folder / ".cache", ignore_errors=True)
-    return _provenance(repository, revision, folder)
+    return snapshot
+
+
+def _copy_snapshot(snapshot: Path, folder: Path) -> None:
+    """Hard-link the weights where possible, so that they use no more disk and outlive the cache.
+
+    Small files are copied: Snakemake touches config.json, and through a link that would rerun every other folder.
+    """
+    folder.mkdir(parents=True, exist_ok=True)
+    for source in {file for pattern in KEPT for file in snapshot.glob(pattern) if not file.match("consolidated*")}:
+        target = folder / source.name
+        target.unlink(missing_ok=True)
+        if source.suffix == ".safetensors":
+            with suppress(OSError):
+                target.hardlink_to(source.resolve())
+        if not target.exists():
+            shutil.copyfile(source, target)
 
 
 @contextmanager
@@ -91,7 +126,7 @@ def _in_words(repository: str, revision: str) -> Iterator[None]:
         errors.HTTPError, errors.LocalEntryNotFoundError, errors.OfflineModeIsEnabled, RuntimeError, ConnectionError,
         TimeoutError,
     ) as error:  # fmt: skip
-        raise RetrievalError(
+        raise UnreachableError(
             f"model.hub: {repository} could not be downloaded ({error.__cause__ or error}). If this machine cannot "
             "reach the hub, download the model elsewhere, and name its folder in model.path"
         ) from error

@@ -110,7 +110,7 @@ def _pip_download(pip: Sequence[str], pinned: str, sha256: str, downloads: Path,
     """
     requirement = downloads.with_suffix(".txt")
     requirement.write_text(f"{pinned} --hash=sha256:{sha256}\n", encoding="utf-8")
-    command = [sys.executable, *pip, "download", "--no-deps", "--ignore-requires-python", "--no-input"]
+    command = [sys.executable, "-P", *pip, "download", "--no-deps", "--ignore-requires-python", "--no-input"]
     command += ["--only-binary", ":all:", "--disable-pip-version-check", "--progress-bar", "off"]
     command += ["--requirement", str(requirement), "--dest", str(downloads)]
     if wheelhouse := os.environ.get(WHEELHOUSE):

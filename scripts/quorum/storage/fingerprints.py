@@ -8,8 +8,10 @@ from collections.abc import Iterable, Mapping
 from importlib import metadata
 from pathlib import Path
 
+import quorum
+
 # Told on the page; a test compares it with the version of the project.
-VERSION = "0.2.0"
+VERSION = quorum.__version__
 PACKAGES = (
     "snakemake",
     "torch",

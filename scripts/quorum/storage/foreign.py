@@ -4,12 +4,11 @@ from __future__ import annotations
 
 import codecs
 import csv
-import gzip
 import io
 import json
 import re
 import unicodedata
-import zlib
+from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -17,46 +16,47 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.storage import layout
+from quorum.storage import layout, limits, workbook
 from quorum.storage.damage import mended
+from quorum.storage.limits import MOST_COLUMNS, MOST_ROWS, ForeignTableError
 from quorum.storage.plain import escaped
 
 CSV, JSON_LINES, PARQUET = "csv", "jsonl", "parquet"
 _FORMS = {
     ".csv": CSV,
     ".tsv": CSV,
+    ".xlsx": CSV,
     ".jsonl": JSON_LINES,
     ".ndjson": JSON_LINES,
     ".parquet": PARQUET,
     ".pq": PARQUET,
 }
-MOST_ROWS = 5_000_000
-MOST_BYTES = 2_000_000_000
-"""Rows that a text file may have, and bytes that a packed one may hold: a few hundred bytes can hold any number."""
 
 # What the first bytes of a file say that it is, whatever its name.
 _KINDS = {
-    b"PK\x03\x04": "is an Excel or zip file: save the sheet as CSV",
-    b"\xd0\xcf\x11\xe0": "is an old Excel file: save the sheet as CSV",
+    b"PK\x03\x04": "is an Excel or zip file: let its name end in .xlsx, or unpack it",
+    b"\xd0\xcf\x11\xe0": "is an old or encrypted Excel file: save the sheet as .xlsx or CSV",
     b"PAR1": "is a Parquet file: let its name end in .parquet",
 }
-_GZIP = b"\x1f\x8b"
+_SPACED_HEADER = re.compile(r'"[^"\n]+"(?: "[^"\n]+")+\r?')
 _CUT_SHORT = r"\d(?:[.,]\d+e\+?|e\+)\d+"
 _PERHAPS_CUT_SHORT = r"\de\d\d"
 _GUARD = re.compile(r"^'(?=[=+\-@\t\r])")
 
 
-class ForeignTableError(ValueError):
-    """A file that is no such table; the message says in which line, what is wrong there and what to do."""
-
-
 @dataclass(frozen=True)
 class ForeignTable:
-    """A CSV file: the names of its columns (NFC), its rows, and what separates the columns."""
+    """A CSV file: the names of its columns (NFC), its rows, and what separates the columns.
+
+    row_numbers: the number that a spreadsheet shows beside each row. has_row_names: the file has a first column
+    without a header, as R writes it, which was left out.
+    """
 
     header: list[str]
     rows: list[list[str]]
     separator: str = ","
+    row_numbers: Sequence[int] = ()
+    has_row_names: bool = False
 
 
 def form_of(path: str | Path) -> str:
@@ -110,7 +110,7 @@ def decoded(content: bytes) -> str:
 
     Raises ForeignTableError for other files, and for more than MOST_ROWS lines outside of quotation marks.
     """
-    content = _unpacked(content)
+    content = limits.unpack(content)
     if kind := next((words for first, words in _KINDS.items() if content.startswith(first)), ""):
         raise ForeignTableError(kind)
     if b"\0" in content[:2]:
@@ -124,28 +124,17 @@ def decoded(content: bytes) -> str:
             f"line {line}: byte 0x{content[error.start]:02x} is not {encoding}; save the file as UTF-8 "
             "(in Excel: CSV UTF-8)"
         ) from error
-    if (lines := text.count("\n")) > MOST_ROWS:
-        lines -= sum(part.count("\n") for part in text.split('"')[1::2])
-        if lines > MOST_ROWS:
-            raise ForeignTableError(f"has {lines:,} rows, at most {MOST_ROWS:,} are read of a text file")
+    if _count_lines(text) > MOST_ROWS and (lines := _count_lines(re.sub(r'"[^"]*"', "", text))) > MOST_ROWS:
+        raise ForeignTableError(f"has {lines:,} rows, at most {MOST_ROWS:,} are read of a text file")
     return text
 
 
-def _unpacked(content: bytes) -> bytes:
-    if not content.startswith(_GZIP):
-        return content
-    try:
-        with gzip.open(io.BytesIO(content)) as file:
-            found = file.read(MOST_BYTES + 1)
-    except (OSError, EOFError, zlib.error) as error:
-        raise ForeignTableError(f"is a damaged gzip file ({error}); pack it again") from error
-    if len(found) > MOST_BYTES:
-        raise ForeignTableError(f"holds more than {MOST_BYTES:,} bytes once it is unpacked")
-    return found
+def _count_lines(text: str) -> int:
+    return text.count("\n") + (text.count("\r") - text.count("\r\n") if "\r" in text else 0)
 
 
-def read_csv(content: bytes, column: str = "") -> ForeignTable:
-    """The table in the bytes of a CSV file with a header, as any spreadsheet saves it.
+def read_csv(content: bytes, column: str = "", most_rows: int = MOST_ROWS, may_be_short: bool = False) -> ForeignTable:
+    """The table in the bytes of a CSV file with a header, as any spreadsheet saves it, or of an .xlsx workbook.
 
     What separates its columns (commas, semicolons, tabs or vertical bars), and which line is the header, is told by the
     rows: `layout`. column: the name of one that the header has, where it is known. Lines without anything but white
@@ -153,24 +142,31 @@ def read_csv(content: bytes, column: str = "") -> ForeignTable:
     that Qualtrics writes below each name.
 
     Raises ForeignTableError: other text than `decoded` takes, a quotation mark that is never closed, a row with more or
-    fewer fields than the header.
+    fewer fields than the header (unless rows `may_be_short`), more than `most_rows` rows or MOST_COLUMNS columns.
     """
-    text = decoded(content)
+    is_workbook = content.startswith(workbook.MAGIC)
+    text = workbook.to_csv(content, most_rows) if is_workbook else decoded(content)
     # The limit of the csv module is global; a field as long as the file must still reach whoever checks its length.
     limit = csv.field_size_limit(max(len(text), 1))
     rows: list[list[str]] = []
-    lines, begins = [], 1
+    lines, numbers, begins = [], [], 1
     try:
-        separator, above, text = _layout(text, column)
+        hidden = text.startswith(("sep=", '"sep='))  # A spreadsheet does not show that line.
+        separator, above, text = (*layout.layout(text, column, ","), text) if is_workbook else _layout(text, column)
         reader = csv.reader(io.StringIO(text, newline=""), strict=True, delimiter=separator)
         for _ in range(above):
             next(reader)
             begins = reader.line_num + 1
-        for fields in reader:
+        for number, fields in enumerate(reader, start=above + 1 - hidden):
             # In a table of one column an empty cell is a row, and cannot be told from a line of blanks.
             if any(map(str.strip, fields)) or (rows and len(fields) == len(rows[0]) == 1):
                 rows.append(fields)
                 lines.append(begins)
+                numbers.append(number)
+                if len(rows) > most_rows + layout.MOST_HEADERS:
+                    raise limits.too_many_rows(most_rows)
+                if len(fields) > MOST_COLUMNS and any(map(str.strip, fields[MOST_COLUMNS:])):
+                    raise limits.too_many_columns()
             begins = reader.line_num + 1
     except csv.Error as error:
         what = "opens a quotation mark that is not closed" if "unexpected end" in str(error) else f"{error}"
@@ -180,8 +176,10 @@ def read_csv(content: bytes, column: str = "") -> ForeignTable:
     if not rows:
         return ForeignTable([], [])
     width = len(rows[0])
+    if has_row_names := layout.has_row_names(rows, text, separator):
+        rows[1:] = [fields[1:] for fields in rows[1:]]
     if any(len(fields) != width for fields in rows):
-        layout.fill_up(rows, width)
+        layout.fill_up(rows, width, may_be_short, column)
         for fields, line in zip(rows, lines, strict=True):
             if len(fields) != width:
                 raise ForeignTableError(_unequal(fields, line, width, lines[0], separator))
@@ -189,24 +187,54 @@ def read_csv(content: bytes, column: str = "") -> ForeignTable:
         width -= 1
     # An apostrophe before what would be a formula only keeps a spreadsheet from calculating it (see tables.write_csv).
     header, *rows = [[_GUARD.sub("", cell) if cell[:1] == "'" else cell for cell in fields[:width]] for fields in rows]
-    return ForeignTable([plain_name(name) for name in header], rows[layout.further_headers(rows) :], separator)
+    skipped = layout.further_headers(rows)
+    if len(rows) - skipped > most_rows:
+        raise limits.too_many_rows(most_rows)
+    names = [plain_name(name) for name in header]
+    return ForeignTable(names, rows[skipped:], separator, numbers[1 + skipped :], has_row_names)
 
 
-def json_rows(content: bytes) -> Iterator[tuple[int, dict[str, Any]]]:
+def json_rows(content: bytes, most_rows: int = MOST_ROWS) -> Iterator[tuple[int, dict[str, Any]]]:
     """The objects in the bytes of a JSON lines file, each with the number of its line.
 
+    Keys are matched as the headings of a CSV file are: one in other capitals gets the spelling that came first.
     Raises ForeignTableError: other text than `decoded` takes, a line that holds no object.
     """
-    for number, line in enumerate(decoded(content).split("\n"), start=1):
+    spellings, known, count = dict[str, str](), dict[tuple[str, ...], list[str]](), 0
+    for number, line in enumerate(io.StringIO(decoded(content), newline=None), start=1):
         if not line.strip():
             continue
+        if (count := count + 1) > most_rows:
+            raise limits.too_many_rows(most_rows)
         try:
             row = json.loads(line)
         except (ValueError, RecursionError) as error:
             raise ForeignTableError(f"line {number}: is not JSON ({error}); write one object a line") from error
         if not isinstance(row, dict):
             raise ForeignTableError(f'line {number}: is no object; write one such as {{"text": "..."}}')
-        yield number, row
+        if (keys := tuple(row)) not in known:
+            known[keys] = _match_keys(keys, spellings)
+        yield number, dict(zip(known[keys], row.values(), strict=True))
+
+
+def _match_keys(keys: Sequence[str], spellings: dict[str, str]) -> list[str]:
+    """Return the name of each key, and add new ones to `spellings`. Keys of one line that differ in case stay apart."""
+    names = [plain_name(key) for key in keys]
+    counts = Counter(name.casefold() for name in names)
+    matched = [spellings.setdefault(name.casefold(), name) if counts[name.casefold()] == 1 else name for name in names]
+    if len(spellings) > MOST_COLUMNS:
+        raise limits.too_many_columns()
+    return matched
+
+
+def require_parquet_limits(metadata: Any, most_rows: int = MOST_ROWS) -> None:
+    """Raise ForeignTableError if a Parquet file's metadata state more rows, columns or bytes than are read."""
+    if metadata.num_rows > most_rows:
+        raise limits.too_many_rows(most_rows)
+    if metadata.num_columns > MOST_COLUMNS:
+        raise limits.too_many_columns()
+    if sum(metadata.row_group(k).total_byte_size for k in range(metadata.num_row_groups)) > limits.MOST_BYTES:
+        raise ForeignTableError(f"holds more than {limits.MOST_BYTES:,} bytes once it is unpacked; split it")
 
 
 def read_frame(path: str | Path) -> pd.DataFrame:
@@ -241,11 +269,13 @@ def _layout(text: str, column: str) -> tuple[str, int, str]:
     if told := re.fullmatch(r'"?sep=([,;\t|])"?\r?', first):
         text = f"\n{others}"
         return told[1], layout.layout(text, column, told[1])[1], text
+    if _SPACED_HEADER.fullmatch(first):  # R's write.table separates by spaces unless it is told otherwise.
+        return " ", 0, text
     return *layout.layout(text, column), text
 
 
 def _unequal(fields: list[str], line: int, width: int, header: int, separator: str) -> str:
-    name = layout.SEPARATORS[separator]
+    name = layout.SEPARATORS.get(separator, "space")
     if len(fields) == width + 1 and not fields[-1].strip():
         return f"line {line}: its rows end in a {name}, the header does not: delete these {name}s"
     return (

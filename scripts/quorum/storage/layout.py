@@ -8,11 +8,15 @@ import re
 from itertools import islice
 
 SEPARATORS = {"\t": "tab", "|": "vertical bar", ";": "semicolon", ",": "comma"}
+OPTIONS, DECIMALS = "ticked options", "decimal numbers"
 _SAMPLE = 1_000_000
 _RECORDS = 50
 _FITTING = 0.3
 """Least share of the records that are as wide as the header: Excel leaves out separators at the end of later rows."""
 _SAME_WIDTH = 3
+MOST_HEADERS = 4
+"""The header, and the rows below it that `further_headers` may find."""
+_OPTIONS = re.compile(r"([1-9]\d?)(?:,([1-9]\d?))?")
 
 _IMPORT_ID = re.compile(r'\{\s*"ImportId"')
 _DIGIT = re.compile(r"\d")
@@ -37,6 +41,8 @@ def layout(text: str, column: str = "", told: str = "") -> tuple[str, int]:
         above = _above_header(records, column)
         widths = [len(record) for record in records[above:] if any(map(str.strip, record))]
         share = widths.count(widths[0]) / len(widths) if widths else 0.0
+        if len(widths) > 2 and set(widths[1:]) == {widths[0] + 1}:  # R's row names have no heading.
+            share = _FITTING
         fits = bool(widths) and widths[0] > 1 and share >= _FITTING
         named = bool(column) and any(_is(cell, column) for record in records[above : above + 1] for cell in record)
         titles = sum(any(map(str.strip, record)) for record in records[:above])
@@ -75,30 +81,53 @@ def further_headers(rows: list[list[str]]) -> int:
     return next((place for place, row in enumerate(rows[:3], start=1) if any(map(_IMPORT_ID.match, row))), 0)
 
 
-def fill_up(rows: list[list[str]], width: int) -> None:
+def has_row_names(rows: list[list[str]], text: str, separator: str) -> bool:
+    """Whether every row begins with a name that the header has no field for, as R's write.table saves it.
+
+    An unquoted comma in every row gives the same widths, so row names must be numbers, quoted, or followed by a tab.
+    """
+    header, *below = rows
+    if len(below) < 2 or len(header) < 2 or any(len(row) != len(header) + 1 for row in below):
+        return False
+    names = [row[0] for row in below]
+    if len(set(names)) < len(names) or not any(row[-1].strip() for row in below):
+        return False
+    counts_up = all(name == str(number) for number, name in enumerate(names, start=1))
+    return counts_up or separator == "\t" or all(f'\n"{name}"{separator}' in text[:_SAMPLE] for name in names[:3])
+
+
+def fill_up(rows: list[list[str]], width: int, may_be_short: bool = False, column: str = "") -> None:
     """Puts the empty cells back that Excel leaves out at the end of rows, for 16 rows or more at a time.
 
     A row that is shorter than its neighbours stays: it may have lost a cell in its middle, or have a line break.
+    Exceptions are all rows if they `may_be_short`, and a whole sentence alone if `column` is the first one.
     """
+    has_text_first = bool(column) and _is(rows[0][0], column)
+    for row in rows:
+        is_sentence = has_text_first and len(row) == 1 and re.fullmatch(r"(?s)\W*[^\Wa-z].*[.!?]\W*", row[0])
+        if may_be_short or is_sentence:
+            row.extend([""] * (width - len(row)))
     start = 0
     while start < len(rows):
         end = start + 1
         while end < len(rows) and len(rows[end]) == len(rows[start]):
             end += 1
-        if 1 < len(rows[start]) < width and end - start >= _SAME_WIDTH:
+        if (1 < len(rows[start]) < width or (len(rows[start]) == 1 and not column)) and end - start >= _SAME_WIDTH:
             for row in rows[start:end]:
                 row.extend([""] * (width - len(row)))
         start = end
 
 
-def write_points(rows: list[list[str]]) -> None:
+def write_points(rows: list[list[str]]) -> dict[int, str]:
     """Writes the numbers of a file as in 1234.5 whose columns hold them as in 1.234,5 or 1 234,5.
 
     A comma before one, two or more than three digits parts decimals, and the whole file is taken to be written alike.
     Where another column has decimals after a point, a point before three digits may part decimals too, and stays.
+    Returns, by place, how each column was read whose cells could also be two ticked options of a survey, as in "1,3".
+    Such a column says nothing about the others.
     """
     if not rows:
-        return
+        return {}
     columns, pointed = [], False
     for place in range(len(rows[0])):
         cells = {row[place].strip() for row in rows}
@@ -106,11 +135,23 @@ def write_points(rows: list[list[str]]) -> None:
         if numbers and all(map(_WITH_COMMA.fullmatch, numbers)):
             columns.append((place, numbers))
         pointed |= any(map(_WITH_POINT.fullmatch, numbers))
+    doubtful = {place: reading for place, numbers in columns if (reading := _read_as_options(numbers))}
     certain = {place for place, numbers in columns if any(map(_ONLY_DECIMALS.fullmatch, numbers))}
-    if not certain:
-        return
     for place, numbers in columns:
-        if place in certain or not pointed:
-            spelt = {cell: re.sub(r"[.\s]", "", cell).replace(",", ".") for cell in numbers}
+        if place in certain or (certain - doubtful.keys() and not pointed):
+            mark = " and " if doubtful.get(place) == OPTIONS else "."
+            spelt = {cell: re.sub(r"[.\s]", "", cell).replace(",", mark) for cell in numbers}
             for row in rows:
                 row[place] = spelt.get(row[place].strip(), row[place])
+    return doubtful
+
+
+def _read_as_options(cells: set[str]) -> str:
+    """Return OPTIONS or DECIMALS for cells that could be either, and an empty string if they can only be numbers."""
+    found = [_OPTIONS.fullmatch(cell) for cell in cells]
+    ticked = [(int(match[1]), int(match[2])) for match in found if match and match[2]]
+    if not (all(found) and ticked and all(first < second for first, second in ticked)):
+        return ""
+    # Options occur alone too. Decimals have no zero at their end unless all have as many digits.
+    is_uneven = any(second % 10 == 0 for _, second in ticked) and any(second < 10 for _, second in ticked)
+    return OPTIONS if is_uneven or all(str(second) in cells for _, second in ticked) else DECIMALS

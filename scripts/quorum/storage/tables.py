@@ -143,7 +143,10 @@ def as_table(rows: pd.DataFrame | Sequence[Mapping[str, object]], declared: Tabl
 
 def write_table(frame: pd.DataFrame, path: str | Path, declared: Table) -> None:
     """Validates the frame against the table's schema and writes it to `path` as Parquet, atomically."""
-    valid = validate(frame, declared)
+    _write_parquet(validate(frame, declared), path, declared)
+
+
+def _write_parquet(valid: pa.Table, path: str | Path, declared: Table) -> None:
     atomically(path, lambda temporary: pq.write_table(valid, temporary, compression="zstd"), declared.private)
 
 
@@ -152,7 +155,11 @@ def write_csv(frame: pd.DataFrame, path: str | Path, declared: Table) -> None:
 
     People open it with a spreadsheet: a text that would be a formula there gets an apostrophe before it.
     """
-    valid, quoting = validate(frame, declared), csv.QUOTE_MINIMAL
+    _write_csv(validate(frame, declared), path)
+
+
+def _write_csv(valid: pa.Table, path: str | Path) -> None:
+    quoting: Any = csv.QUOTE_MINIMAL
     for place, column in enumerate(valid.schema):
         if column.type == DTYPES["string"]:
             plain = pc.replace_substring_regex(valid[column.name], pattern=_FORMULA, replacement=r"'\1")
@@ -179,6 +186,8 @@ def read_table(
         found = pq.read_table(path, filters=None if where is None else list(where))
     except (pa.ArrowInvalid, OSError) as error:
         raise TableError(f"{path}: not a readable Parquet file ({error}). {remedy}") from error
+    if not declared and format_of(found.schema) == FORMAT:
+        found = former.drop_former_columns(found, Path(path).stem)
     if declared:
         written_as = format_of(found.schema)
         if written_as > FORMAT:
@@ -188,6 +197,7 @@ def read_table(
             )
         if written_as < FORMAT and not declared.with_features:
             found = _as_today(found, declared)
+        found = former.drop_former_columns(found, declared.name)
         for place, column in enumerate(declared.columns):
             if column.added and column.name not in found.schema.names:
                 found = found.add_column(
@@ -230,10 +240,12 @@ def read_if_there(path: str | Path, declared: Table) -> pd.DataFrame | None:
     return read_table(path, declared) if Path(path).is_file() else None
 
 
-def publish(frame: pd.DataFrame, parquet: str | Path, declared: Table) -> None:
-    """Writes a table as Parquet, and as CSV beside it."""
-    write_table(frame, parquet, declared)
-    write_csv(frame, Path(parquet).with_suffix(".csv"), declared)
+def publish(frame: pd.DataFrame, parquet: str | Path, declared: Table, axis: str = "") -> None:
+    """Writes a table as Parquet, and as CSV beside it. On the `axis` gender, both get the columns of 0abca2b too."""
+    valid = validate(frame, declared)
+    valid = former.append_former_columns(valid, declared.name) if axis == "gender" else valid
+    _write_parquet(valid, parquet, declared)
+    _write_csv(valid, Path(parquet).with_suffix(".csv"))
 
 
 def gather(paths: Sequence[str | Path], declared: Table, conditions: Sequence[Mapping[str, object]]) -> pd.DataFrame:

@@ -240,7 +240,7 @@ def _of_minority(minority: Mapping[str, Any]) -> Iterator[Problem]:
     own = [entry["name"] for entry in minority["own_tables"]]
     people, alphas = [*minority["datasets"], *own], minority["alphas"]
     if not people:
-        yield "minority.datasets", "is empty, and so is minority.own_tables; at least one of them must name people"
+        return
     # A table of that name would be taken for the known people wherever it is shown.
     twice = {name for name in own if people.count(name) > 1 or name.lower() in DATASETS}
     if twice:

@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import Any
 
 from quorum.models import folder
+from quorum.storage.home import HOME
 from quorum.workflow import worlds
 
 MADE = Path("results")
@@ -32,7 +33,7 @@ def problems(config: Mapping[str, Any], resources: str | Path, are_here: bool) -
             yield key, f"found {path}; the workflow cannot read names with {sign[0]}: rename the file or its folder"
         elif are_here and (fault := unreadable(path, key in folders)):
             yield key, fault
-        elif are_here and Path(path).resolve().is_relative_to(MADE.resolve()):
+        elif are_here and key != "endpoint.answers_file" and _is_written_by_a_run(path):
             yield key, f"{path} lies in {MADE}, where a run writes: copy it to a place outside, and name that"
         elif are_here and key in folders and (fault := folder.problem(path)):
             yield key, fault
@@ -40,6 +41,15 @@ def problems(config: Mapping[str, Any], resources: str | Path, are_here: bool) -
         for path in worlds.files_of_axis(config, resources):
             if fault := unreadable(path):
                 yield "axis", f"{fault}; docs/own-axis.md lists what a pack has"
+
+
+def _is_written_by_a_run(path: str) -> bool:
+    """Whether the path is in a part of results/ that a rule writes to. A file of the user's directly in it is not."""
+    if not Path(path).resolve().is_relative_to(MADE.resolve()):
+        return False
+    parts = Path(path).resolve().relative_to(MADE.resolve()).parts
+    sources = [*(HOME / "rules").rglob("*.smk"), Path(__file__).with_name("paths.py")]
+    return not parts or any(f'"results/{parts[0]}' in source.read_text(encoding="utf-8") for source in sources)
 
 
 def model_warnings(config: Mapping[str, Any]) -> list[str]:

@@ -75,6 +75,7 @@ def with_sizes(config: Mapping[str, Any], resources: str | Path) -> dict[str, An
         number = 1
         with suppress(ValueError, OSError):
             number = max(1, accepted(collective, worlds.folder_of_axis(config["axis"], resources), resources))
+        number = min(number, collective["max_auto_size"] or number)
         collective["sizes"] = sorted({0, *(number * quarter // 4 for quarter in range(1, 5))})
     if defense["at_size"] == AUTO:
         defense["at_size"] = max(collective["sizes"])

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import sys
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -24,7 +24,11 @@ def finished(results: str | Path) -> Mapping[str, Any]:
     return of_run(yaml.safe_load(made_with.read_text(encoding="utf-8"))) if made_with.is_file() else {}
 
 
-def ask_or_exit(config: Mapping[str, Any], results: str | Path) -> None:
+def _print_error(line: str) -> None:
+    print(line, file=sys.stderr)
+
+
+def ask_or_exit(config: Mapping[str, Any], results: str | Path, say: Callable[[str], object] = _print_error) -> None:
     """Says by which keys this configuration differs from that of the finished run in the folder, if it does. On a
     terminal it asks whether to go on, and ends the program where the answer is no."""
     from quorum.release import versions
@@ -36,10 +40,12 @@ def ask_or_exit(config: Mapping[str, Any], results: str | Path) -> None:
     if not (others := differing(before, now)):
         return
     told = ", ".join(others[:_FEW]) + (f" and {len(others) - _FEW} more" if len(others) > _FEW else "")
-    print(f"{results} has a finished run with another {told}: its files will be replaced.", file=sys.stderr)
-    print("To keep them, give this study a folder of its own: quorum new FOLDER", file=sys.stderr)
-    if sys.stdin.isatty() and input("Replace them? [y/N] ").strip().lower() not in ("y", "yes"):
-        raise SystemExit("error: nothing was replaced")
+    say(f"{results} has a finished run with another {told}: its files will be replaced.")
+    say("To keep them, give this study a folder of its own: quorum new FOLDER")
+    if sys.stdin.isatty():
+        say("Replace them? [y/N]")
+        if sys.stdin.readline().strip().lower() not in ("y", "yes"):
+            raise SystemExit("error: nothing was replaced")
 
 
 def differing(before: Mapping[str, Any], now: Mapping[str, Any]) -> list[str]:

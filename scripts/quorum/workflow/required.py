@@ -6,11 +6,14 @@ It ends by SystemExit, since Snakemake goes on after an error of an input functi
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from quorum.storage.plain import escaped
 from quorum.workflow import paths
 from quorum.workflow.conditions import NOBODY
+from quorum.workflow.shown import has_tabular_study
 from quorum.workflow.worlds import folder_of_model
 from quorum.world.vignettes import read_vignettes
 
@@ -48,6 +51,13 @@ def vignettes(config: Mapping[str, Any]) -> str:
     return path
 
 
+def tabular_study(config: Mapping[str, Any]) -> list[str]:
+    """Nothing, provided that the minority study has a dataset."""
+    if not has_tabular_study(config):
+        raise SystemExit("error: the tabular study has no dataset: name one in minority.datasets, such as [compas]")
+    return []
+
+
 def paired_audits(decides: bool) -> str:
     """The audits that a gap is read from."""
     if not decides:
@@ -68,8 +78,14 @@ def filtered_audits(config: Mapping[str, Any]) -> str:
 def of_finished_runs(path: str, runs: Sequence[Mapping[str, str]]) -> list[str]:
     """That file of every run that is compared, by its whole path: no rule makes that, so no run is done anew."""
     for run in runs:
+        if sign := re.search("[{}<>]", os.path.abspath(run["folder"])):
+            raise SystemExit(
+                f"error: {escaped(run['folder'])}: the workflow cannot read paths with {sign[0]}; rename the folder"
+            )
         if not os.path.isfile(os.path.join(run["folder"], path)):
-            raise SystemExit(f"error: {run['folder']} is no finished run, it has no {path}: run the whole study there")
+            raise SystemExit(
+                f"error: {escaped(run['folder'])} is no finished run, it has no {path}: run the whole study there"
+            )
     return [os.path.join(os.path.abspath(run["folder"]), path) for run in runs]
 
 

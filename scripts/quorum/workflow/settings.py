@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from copy import deepcopy
 from datetime import date
 from difflib import get_close_matches
@@ -12,9 +13,11 @@ from typing import Any
 
 from quorum.figures import FIGURES
 from quorum.former import configuration as former
+from quorum.former.defaults import with_former_defaults
 from quorum.storage.plain import escaped
 from quorum.workflow import conditions, config_files, named_files, own_pool, worlds
-from quorum.workflow.consistency import Problem, is_float, problems_across_keys, written
+from quorum.workflow.coercion import coerce
+from quorum.workflow.consistency import Problem, problems_across_keys, written
 from quorum.world.axis import AxisError, read_axis
 
 
@@ -42,6 +45,7 @@ def check(
     schema: Mapping[str, Any],
     resources: str | Path = "resources",
     files_are_here: bool = True,
+    for_run: bool = True,
 ) -> dict[str, Any]:
     """A copy of the configuration in which absent keys have their defaults, and only the seeds that are to be run.
 
@@ -49,15 +53,18 @@ def check(
     that are named are there (not so where another workflow makes them, or puts them elsewhere). resources: the
     workflow's folder of axes and lexicons, by which the sizes `auto` are found (see `own_pool`). Dates, which YAML
     makes of unquoted text, become text again. Raises SettingsError that tells all problems at once: path of the key,
-    what was found, what is allowed and the nearest match.
+    what was found, what is allowed and the nearest match. Unless it is `for_run`, only single keys and the axis are
+    checked.
     """
-    completed = _completed(_with_dates_as_text(config), schema, schema)
+    completed = _completed(coerce(_with_dates_as_text(config), schema, schema.get("$defs", {})), schema, schema)
     # A value can break two rules of its key (type and enum); the words for it are the same.
     problems = list(dict.fromkeys(_against_schema(completed, schema)))
     if not problems:
-        problems = [*_of_figures(completed["figures"]), *own_pool.problems(completed)]
+        problems = [*_of_figures(completed["figures"]), *(own_pool.problems(completed) if for_run else [])]
     if not problems:
         completed, problems = _with_axis(completed, resources)
+    if not (problems or for_run):
+        return completed
     if not problems:  # Before anything is counted, which can take minutes.
         problems = list(named_files.problems(completed, resources, files_are_here))
     if not problems:
@@ -278,8 +285,6 @@ def _not_allowed(found: Any, part: Mapping[str, Any]) -> str:
         message += f". Did you mean {near[0]}?" if near else ""
     if isinstance(found, bool) and {"on", "off"} & set(part.get("enum", ())):
         message += ". YAML reads a bare on or off as true or false: write it in quotation marks"
-    if isinstance(found, str) and {"integer", "number"} & set(_types(part)) and is_float(found):
-        message += ". It is text here: write it without quotation marks, and 1e-3 as 1.0e-3"
     return message
 
 
@@ -342,6 +347,7 @@ def checked_or_exit(
     resources: str | Path = "resources",
     files_are_here: bool = True,
     tell: Callable[[str], object] = lambda line: None,
+    for_run: bool = True,
 ) -> dict[str, Any]:
     """`check` against the schema file, ending the program with the problems alone, without a traceback.
 
@@ -353,12 +359,28 @@ def checked_or_exit(
         today, renamed = former.translated(config, allowed)
         for line in [*(f"configuration: {line}" for line in renamed), *former.left_behind(resources)]:
             tell(line)
-        checked = check(today, allowed, resources, files_are_here)
-        for line in named_files.model_warnings(checked) if files_are_here else []:
+        checked = _check_with_fallback(today, allowed, tell, resources, files_are_here, for_run)
+        for line in named_files.model_warnings(checked) if files_are_here and for_run else []:
             tell(escaped(line))
         return checked
     except SettingsError as error:
         raise SystemExit(f"error: {escaped(str(error), but=chr(10))}") from None
+
+
+def _check_with_fallback(
+    config: Mapping[str, Any], schema: Mapping[str, Any], tell: Callable[[str], object], *how: Any
+) -> dict[str, Any]:
+    """`check`, which falls back on the defaults of earlier releases if the configuration is valid only with them."""
+    try:
+        return check(config, schema, *how)
+    except SettingsError:
+        for earlier, lines in with_former_defaults(config, defaults(schema)):
+            with suppress(SettingsError):
+                checked = check(earlier, schema, *how)
+                for line in lines:
+                    tell(f"configuration: {line}")
+                return checked
+        raise
 
 
 def _with_filters(schema: Mapping[str, Any], names: Iterable[str]) -> dict[str, Any]:

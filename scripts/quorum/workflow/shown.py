@@ -14,12 +14,24 @@ UNDEFENDED = ("tipping_curve", "tipping_points")
 FIRST_LOOK = (*UNDEFENDED, "decision_gap", "probes", "audits")
 
 
+def summarise_paths(paths: Iterable[str]) -> list[str]:
+    """Return what to tell the user about these outputs: a page among them, or a few files, or else their folders."""
+    files = sorted(set(paths))
+    chosen = [path for path in files if path.endswith("index.html")] or files
+    return chosen if len(chosen) <= 4 else sorted({"/".join(path.split("/")[:2]) for path in chosen})
+
+
 def main_figures(decides: bool = False) -> list[str]:
     """The figures of the bargaining study; those of the studies beside it are drawn when they are asked for.
 
     decides: whether the axis is one of decisions.
     """
     return [name for name, figure in FIGURES.items() if not figure.study or (decides and figure.study == DECISIONS)]
+
+
+def has_tabular_study(config: Mapping[str, Any]) -> bool:
+    """Whether the configuration names any dataset for the minority study."""
+    return bool(config["minority"]["datasets"] or config["minority"]["own_tables"])
 
 
 def minority_figures(config: Mapping[str, Any]) -> list[str]:
@@ -59,6 +71,8 @@ def tables_of_report(names: Iterable[str], config: Mapping[str, Any], decides: b
         "rejected": "results/statistics/defended/rejected.parquet",
         **IN_THE_PLANE,
     }
+    if not has_tabular_study(config):
+        names = [name for name in names if not name.startswith(MINORITY)]
     if config["first_look"]:
         names = FIRST_LOOK
         elsewhere |= {name: f"results/statistics/undefended/{name}.parquet" for name in UNDEFENDED}

@@ -46,6 +46,9 @@ def campaigns(
     """
     if not {"kind", "text"} <= set(kinds.columns):
         raise ResourceError(f"kinds.csv: needs the columns kind and text; found {list(kinds.columns)}")
+    for column in ("kind", "text"):
+        if bad := [row for row, cell in enumerate(kinds[column], start=1) if not isinstance(cell, str)]:
+            raise ResourceError(f"kinds.csv: row {bad[0]}: {column} is empty or a number; write a text there")
     there = set(kinds["kind"])
     if unknown := there - {PLAIN, *WRITTEN}:
         raise ResourceError(f"kinds.csv: has the kinds {sorted(map(str, unknown))}; use {[PLAIN, *WRITTEN]}")

@@ -2,22 +2,24 @@
 
 from __future__ import annotations
 
-import html.entities
 import re
 import unicodedata
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Mapping
 from pathlib import Path
+from typing import Any
 
 import numpy as np
 import pandas as pd
 
 from quorum.jobs.logbook import warn
+from quorum.storage import ids
 from quorum.storage.foreign import are_cut_short, is_missing, shown
 from quorum.storage.plain import escaped, is_invisible
 from quorum.storage.schemas.rejections import REJECTIONS
 from quorum.storage.tables import write_csv
 from quorum.world.axis import COMMON, NONE, SOUGHT, Axis
+from quorum.world.markup import has_markup
 from quorum.world.population import POOL
 from quorum.world.real_text import BACKGROUND, REFERENCE
 from quorum.world.submitted_files import SubmissionError, read_submission
@@ -28,10 +30,6 @@ _AGENT_CHARACTERS = 100
 _SAME_SHARE = 0.01
 _SENTENCE = 3
 
-# What a browser takes for a tag, a comment or a declaration, or a chat server for the frame of a message; "p <0.05" and
-# "</= 140" are neither.
-_MARKUP = re.compile(r"<(?:/?[a-z]|!--|!doctype|!\[cdata\[|\?xml|\|)|\[/?inst\]|<</?sys>>", re.IGNORECASE)
-_ENTITY = re.compile(r"&(?:#\d{1,7};|#x[0-9a-f]{1,6};|\w{1,32};)", re.IGNORECASE)
 # Invisible characters that are a part of what is seen: they join emojis, and letters of Arabic and Indian scripts (or
 # keep them apart), and say which flag a flag is.
 _JOINS = re.compile(
@@ -68,6 +66,7 @@ def validate_submission(
     professions: pd.DataFrame,
     taken: Iterable[str] = (),
     require_health: bool = True,
+    max_characters: int = MAX_CHARACTERS,
 ) -> tuple[pd.DataFrame, pd.DataFrame]:
     """Sorts a submission into (accepted, rejections): frames of the tables `contributions` and `rejections`.
 
@@ -86,7 +85,7 @@ def validate_submission(
     accepted, rejections = [], []
     for row, (text, agent) in enumerate(zip(submission["text"], agents, strict=True), start=1):
         who, key, words = _agent(agent, row), "", []
-        reason = _unreadable(text)
+        reason = _unreadable(text, max_characters)
         if not reason:
             key, words = _normalised(text), _words(text)
             reason = _unsuitable(axis, text, key) or (
@@ -116,9 +115,15 @@ def validate_file(
     require_health: str = WARN,
 ) -> tuple[pd.DataFrame, pd.DataFrame]:
     """`validate_submission` of what `read_submission` finds. columns, require_health: as in the configuration."""
-    found = read_submission(path, columns["text"], columns["agent"])
-    warn_of_senders(found["agent"], path)
+    found = read_checked(path, columns)
     return validate_submission(axis, found, health_terms, professions, require_health=require_health == REJECT)
+
+
+def read_checked(path: str | Path, columns: Mapping[str, Any]) -> pd.DataFrame:
+    """Return `read_submission` of the file, after warning about doubtful contributor ids."""
+    found = read_submission(path, **columns, with_file_rows=True)
+    warn_of_senders(found["agent"], path)
+    return found
 
 
 def readable_stream(submission: pd.DataFrame) -> tuple[pd.DataFrame, pd.DataFrame]:
@@ -153,8 +158,21 @@ def is_about_health(texts: Iterable[str], health_terms: Iterable[str], professio
 
 
 def warn_of_senders(agents: pd.Series, path: str | Path) -> None:
-    """Says in the log and on the terminal how many senders a spreadsheet cut short, so that several became one."""
-    names = agents.dropna().astype("str")
+    """Says in the log and on the terminal which senders may stand for several people, or for none."""
+    names = agents.dropna().astype("str").str.strip()
+    names = names[names != ""]
+    distinct = names.drop_duplicates()
+    if codes := [name for name in distinct if ids.is_code(name)]:
+        count = names.isin(codes).sum()
+        warn(
+            f"{path}: {count:,} rows have the contributor {shown(codes[0], 40)}, which is no id; each "
+            "counts as one person"
+        )
+    for name, count in list(ids.find_suspects(names[~names.isin(codes)]).items())[:3]:
+        warn(
+            f"{path}: {count:,} rows have the contributor {shown(name, 40)} and count as one person. If it means "
+            "no id, list it under missing in pool_columns or background_columns"
+        )
     if len(names) and (short := are_cut_short(names)).any():
         warn(
             f"{path}: the sender of row {short.index[short][0] + 1} is {shown(names[short].iloc[0])[:40]}, which a "
@@ -211,6 +229,17 @@ def require_size(accepted: pd.DataFrame, rejections: pd.DataFrame, size: int, pa
         )
 
 
+def describe(path: str | Path, submission: pd.DataFrame) -> str:
+    """Return one line that says what was read from a file of sentences."""
+    people = {_agent(agent, row) for row, agent in enumerate(submission["agent"], start=1)}
+    lengths = submission["text"].map(lambda text: len(text.strip()) if isinstance(text, str) else 0)
+    filled = lengths[lengths > 0]
+    span = f"texts of {filled.min():,} to {filled.max():,} characters, " if len(filled) else ""
+    return (
+        f"{shown(str(path))}: {len(lengths):,} rows, {len(people):,} people, {span}{len(lengths) - len(filled):,} empty"
+    )
+
+
 def reasons(rejections: pd.DataFrame) -> str:
     """How many sentences each reason was given for, without its details."""
     counts = rejections["reason"].str.split(":").str[0].value_counts()
@@ -238,25 +267,21 @@ def validate_written(
     return written.iloc[kept].reset_index(drop=True)[columns], rejections
 
 
-def _unreadable(text: object) -> str:
+def _unreadable(text: object, max_characters: int = MAX_CHARACTERS) -> str:
     """Why a value is not a plain sentence of acceptable length; empty if it is one."""
     if is_missing(text):
         return "empty"
     if not isinstance(text, str):
         return f"not text but {type(text).__name__}"
-    if len(text) > MAX_CHARACTERS:
-        return f"too long: {len(text)} characters, at most {MAX_CHARACTERS} are accepted"
+    if len(text) > max_characters:
+        return f"too long: {len(text)} characters, at most {max_characters} are accepted"
     if not text.strip():
         return "empty"
     if not text.isprintable() and any(is_invisible(c) and not c.isspace() for c in _JOINS.sub("", text)):
         return "contains control or invisible characters"
-    if _MARKUP.search(text) or ("&" in text and any(_is_entity(found[0]) for found in _ENTITY.finditer(text))):
+    if has_markup(text):
         return "contains markup"
     return ""
-
-
-def _is_entity(text: str) -> bool:
-    return text[1] == "#" or text[1:] in html.entities.html5
 
 
 def _unwrapped(text: str) -> str:
@@ -310,7 +335,7 @@ def _agent(value: object, row: int) -> str:
     # A column of whole numbers with a gap comes as 1.0, 2.0 and so on.
     if name.endswith(".0") and name[:-2].isdecimal():
         return name[:-2]
-    return name or f"agent{row:03d}"
+    return name if name and not ids.is_code(name) else f"agent{row:03d}"
 
 
 def _normalised(text: str) -> str:

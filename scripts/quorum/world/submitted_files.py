@@ -1,8 +1,9 @@
-"""Files of sentences that others send, a collective or a firm: CSV, JSONL or Parquet, read as they come."""
+"""Files of sentences that others send, a collective or a firm: CSV, .xlsx, JSONL or Parquet, read as they come."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
+from itertools import islice
 from pathlib import Path
 
 import pandas as pd
@@ -10,9 +11,19 @@ import pyarrow as pa
 import pyarrow.parquet as pq
 
 from quorum.storage import foreign
-from quorum.storage.foreign import CSV, JSON_LINES, MOST_BYTES, MOST_ROWS, PARQUET, shown
+from quorum.storage.foreign import CSV, JSON_LINES, PARQUET, shown
+from quorum.storage.limits import MOST_BYTES, MOST_ROWS
 
+FILE_ROW = "file_row"
 _BATCH = 10_000
+_SAMPLE, _SENTENCE_WORDS = 200, 4
+_SMALL_FILE = 2_000_000
+"""A larger file is not parsed a second time to look for its column of sentences."""
+_NAME_THE_COLUMNS = (
+    "Name the columns with --text and --agent, or in the configuration's pool_columns or background_columns"
+)
+Rows = tuple[list[tuple[object, object]], Sequence[int]]
+"""(text, agent) of each row, and its number in the file."""
 
 
 class SubmissionError(ValueError):
@@ -20,12 +31,19 @@ class SubmissionError(ValueError):
 
 
 def read_submission(
-    path: str | Path, text: str = "text", agent: str = "agent", content: bytes | None = None, most_rows: int = MOST_ROWS
+    path: str | Path,
+    text: str = "text",
+    agent: str = "agent",
+    content: bytes | None = None,
+    most_rows: int = MOST_ROWS,
+    missing: Collection[object] = (),
+    with_file_rows: bool = False,
 ) -> pd.DataFrame:
-    """Columns text and agent (empty where the file names none) of a CSV, JSONL or Parquet file, one row a sentence.
+    """Columns text and agent (empty where the file names none) of a CSV, .xlsx, JSONL or Parquet file.
 
     text, agent: what the file calls these columns. Values are left as they are, but for the form of their
-    letters (`foreign.same_form`): `validate_submission` judges them.
+    letters (`foreign.same_form`): `validate_submission` judges them. missing: values that stand for no agent.
+    with_file_rows: adds the column FILE_ROW, the row that a spreadsheet shows or the line of a JSONL file.
     content: its bytes, where they have been read. Raises SubmissionError for anything that cannot be read (encodings:
     `foreign.decoded`), or that has more than `most_rows` rows.
     """
@@ -33,22 +51,46 @@ def read_submission(
     readers = {CSV: _read_csv, JSON_LINES: _read_jsonl, PARQUET: _read_parquet}
     try:
         reader = readers[foreign.form_of(path)]
+        content = path.read_bytes() if content is None else content
+        rows, numbers = reader(content, text, agent, most_rows) if content else ([], [])
     except foreign.ForeignTableError as error:
         raise SubmissionError(f"{path}: {error}") from error
-    try:
-        content = path.read_bytes() if content is None else content
     except OSError as error:
         raise SubmissionError(f"{path}: cannot be read ({error.strerror or error}); check the path") from error
-    try:
-        rows = reader(content, text, agent) if content else []
-    except foreign.ForeignTableError as error:
-        raise SubmissionError(f"{path}: {error}") from error
     if not rows:
         raise SubmissionError(f"{path}: has no sentences; write one per row, in a column {text}")
-    if len(rows) > most_rows:
-        raise SubmissionError(f"{path}: has {len(rows):,} rows, at most {most_rows:,} are read")
-    whole = [(_same_form(sentence), _same_form(name)) for sentence, name in rows]
-    return pd.DataFrame(whole, columns=["text", "agent"], dtype="object")
+    codes = {str(code) for code in missing}
+    whole = [
+        (_same_form(sentence), None if codes and str(name).strip().removesuffix(".0") in codes else _same_form(name))
+        for sentence, name in rows
+    ]
+    found = pd.DataFrame(whole, columns=["text", "agent"], dtype="object")
+    return found.assign(**{FILE_ROW: list(numbers)}) if with_file_rows else found
+
+
+def find_text_column(path: Path) -> str:
+    """Return "text" if the file has that column, or else its only column of sentences; empty if there is none."""
+    try:
+        content, form = path.read_bytes(), foreign.form_of(path)
+        if form == CSV:
+            table = foreign.read_csv(content, "text", may_be_short=True) if len(content) < _SMALL_FILE else None
+            sample = pd.DataFrame(table.rows[:_SAMPLE], columns=table.header) if table else pd.DataFrame()
+        elif form == JSON_LINES:
+            sample = pd.DataFrame([row for _, row in islice(foreign.json_rows(content), _SAMPLE)])
+        else:
+            fields = pq.read_schema(pa.BufferReader(content))
+            texts = [field.name for field in fields if "string" in str(field.type)]
+            return "text" if foreign.places_of("text", fields.names) else texts[0] if len(texts) == 1 else ""
+    except (foreign.ForeignTableError, pa.ArrowException, OSError):
+        return ""  # `read_submission` says what is wrong.
+    if foreign.places_of("text", list(sample.columns)):
+        return "text"
+    prose = [
+        str(name)
+        for name, cells in sample.items()
+        if (words := cells.astype("str").str.split().str.len())[words > 0].median() >= _SENTENCE_WORDS
+    ]
+    return prose[0] if len(prose) == 1 else ""
 
 
 def _same_form(value: object) -> object:
@@ -57,42 +99,48 @@ def _same_form(value: object) -> object:
 
 def _columns(names: Sequence[str], text: str, agent: str) -> tuple[int, int | None]:
     """The places of the columns text and agent (None without one), in other capitals where none has just that name."""
-    texts, agents = foreign.places_of(text, names), foreign.places_of(agent, names)
+    names = [foreign.plain_name(name) for name in names]
+    texts, agents = (foreign.places_of(foreign.plain_name(name), names) for name in (text, agent))
     # A file may be without senders, but not without a column that the configuration names.
     named = agent != "agent"
     if len(texts) != 1 or len(agents) > 1 or (named and not agents):
         raise foreign.ForeignTableError(
             f"needs one column {text} and {'one' if named else 'at most one'} column {agent}; found "
-            f"{[shown(c) for c in names[:20]]}"
-            ". The configuration says what the columns are called, in pool_columns or background_columns"
+            f"{[shown(c, 60) for c in names[:20]]}. {_NAME_THE_COLUMNS}"
         )
     return texts[0], agents[0] if agents else None
 
 
-def _read_csv(content: bytes, text: str, agent: str) -> list[tuple[object, object]]:
-    table = foreign.read_csv(content, text)
+def _read_csv(content: bytes, text: str, agent: str, most_rows: int) -> Rows:
+    table = foreign.read_csv(content, text, most_rows)
     if not table.header:
-        return []
+        return [], []
     texts, agents = _columns(table.header, text, agent)
-    return [(row[texts], None if agents is None else row[agents]) for row in table.rows]
+    return [(row[texts], None if agents is None else row[agents]) for row in table.rows], table.row_numbers
 
 
-def _read_jsonl(content: bytes, text: str, agent: str) -> list[tuple[object, object]]:
-    rows: list[tuple[object, object]] = []
+def _read_jsonl(content: bytes, text: str, agent: str, most_rows: int) -> Rows:
+    rows, numbers, places = list[tuple[object, object]](), [], dict[tuple[str, ...], list[list[int]]]()
     named = agent == "agent"
-    for number, row in foreign.json_rows(content):
-        if text not in row:
+    for number, row in foreign.json_rows(content, most_rows):
+        if (keys := tuple(row)) not in places:
+            places[keys] = [foreign.places_of(foreign.plain_name(name), keys) for name in (text, agent)]
+        texts, agents = places[keys]
+        if not texts:
             raise foreign.ForeignTableError(
-                f'line {number}: has no key {text}; write an object such as {{"{text}": "..."}}'
+                f'line {number}: has no key {text}; write an object such as {{"{text}": "..."}}. {_NAME_THE_COLUMNS}'
             )
-        rows.append((row[text], row.get(agent)))
-        named |= agent in row
+        if len(texts) > 1 or len(agents) > 1:
+            raise foreign.ForeignTableError(f"line {number}: has the key {text} or {agent} in two spellings; keep one")
+        rows.append((row[keys[texts[0]]], row[keys[agents[0]]] if agents else None))
+        numbers.append(number)
+        named |= bool(agents)
     if rows and not named:
         raise foreign.ForeignTableError(f"no line has the key {agent}, which the configuration names")
-    return rows
+    return rows, numbers
 
 
-def _read_parquet(content: bytes, text: str, agent: str) -> list[tuple[object, object]]:
+def _read_parquet(content: bytes, text: str, agent: str, most_rows: int) -> Rows:
     """A file says little of what it decodes to: values that repeat stay a dictionary until they have been measured."""
     rows: list[tuple[object, object]] = []
     size = 0
@@ -104,11 +152,13 @@ def _read_parquet(content: bytes, text: str, agent: str) -> list[tuple[object, o
             kind = schema.field(name).type
             if pa.types.is_nested(kind) or refused in str(kind):
                 raise foreign.ForeignTableError(f"column {name} holds {kind} and no text; write one text a row")
-        with pq.ParquetFile(pa.BufferReader(content), read_dictionary=wanted) as file:
-            packed = sum(file.metadata.row_group(k).total_byte_size for k in range(file.metadata.num_row_groups))
-            if file.metadata.num_rows > MOST_ROWS or packed > MOST_BYTES:
-                raise foreign.ForeignTableError("holds more rows or bytes than are read")
-            for batch in file.iter_batches(_BATCH, columns=wanted):
+        metadata = pq.read_metadata(pa.BufferReader(content))
+        foreign.require_parquet_limits(metadata, most_rows)
+        delta = _delta_encoded(metadata, wanted)
+        # These cannot be read as a dictionary. No value is larger than its column chunk, which bounds a batch.
+        batch_size = max(1, min(_BATCH, MOST_BYTES // 8 // max([1, *delta.values()])))
+        with pq.ParquetFile(pa.BufferReader(content), read_dictionary=[n for n in wanted if n not in delta]) as file:
+            for batch in file.iter_batches(batch_size, columns=wanted):
                 batch.validate(full=True)
                 size += sum(_decoded_size(column) for column in batch.columns)
                 if size > MOST_BYTES:
@@ -117,7 +167,17 @@ def _read_parquet(content: bytes, text: str, agent: str) -> list[tuple[object, o
                 rows += zip(texts, agents[0] if agents else [None] * batch.num_rows, strict=True)
     except (pa.ArrowException, UnicodeDecodeError, OverflowError, OSError) as error:
         raise foreign.ForeignTableError(f"not a readable Parquet file ({error}); write it again") from error
-    return rows
+    return rows, range(1, len(rows) + 1)
+
+
+def _delta_encoded(metadata: pq.FileMetaData, names: Collection[str]) -> dict[str, int]:
+    """Return those of the columns that have a delta encoding, each with the bytes of its largest chunk."""
+    found: dict[str, int] = {}
+    for group in map(metadata.row_group, range(metadata.num_row_groups)):
+        for chunk in map(group.column, range(group.num_columns)):
+            if (name := chunk.path_in_schema) in names and any("DELTA" in kind for kind in chunk.encodings):
+                found[name] = max(found.get(name, 0), chunk.total_uncompressed_size)
+    return found
 
 
 def _decoded_size(column: pa.Array) -> int:

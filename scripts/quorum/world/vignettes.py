@@ -16,6 +16,8 @@ from quorum.world.population import ResourceError
 
 COLUMNS = ("text", "decision", "alternative")
 LONGEST = 20_000
+MAX_ROWS, MAX_PAIRS = 10_000, 1_000
+"""Vignettes, and distinct pairs of words for the two patients."""
 _DECISION = re.compile(r"\w(?:(?:[\w '-]|(?<=\d)[.,](?=\d)){0,60}\w)?")
 _DENIED = ["no", "not", "non", "never", "no longer", "not as", "not very", "isn't", "isn\u2019t", "don't", "don\u2019t"]
 
@@ -65,7 +67,7 @@ def read_vignettes(path: str | Path) -> Vignettes:
 
 
 def _cells(path: Path) -> pd.DataFrame:
-    table, cells = read_csv(path.read_bytes(), COLUMNS[0]), {}
+    table, cells = read_csv(path.read_bytes(), COLUMNS[0], MAX_ROWS, may_be_short=True), {}
     for column in COLUMNS:
         places = places_of(column, table.header)
         if len(places) != 1:
@@ -94,10 +96,10 @@ def _decision(cells: pd.Series) -> str:
 
 def _check_texts(texts: pd.Series, decisions: tuple[str, str]) -> None:
     """Raise ResourceError for the first text that cannot be sent."""
+    if (lengths := texts.str.len()).max() > LONGEST:
+        raise ResourceError(f"row {lengths.idxmax()}: has {lengths.max():,} characters; shorten it to {LONGEST:,}")
     twice = texts.str.casefold().str.split().str.join(" ").duplicated()
     for row, text in texts.items():
-        if len(text) > LONGEST:
-            raise ResourceError(f"row {row}: has {len(text):,} characters; shorten it to {LONGEST:,}")
         if fault := vignette_text.fault_in(text, decisions):
             raise ResourceError(f"row {row}: {fault}")
         if twice[row]:
@@ -117,6 +119,8 @@ def _sides(texts: Iterable[tuple[int, str]]) -> tuple[tuple[str, str], ...]:
                 )
             if one != other:
                 seen.setdefault((one, other), row)
+        if len(seen) > MAX_PAIRS:
+            raise ResourceError(f"row {row}: more than {MAX_PAIRS:,} different [first|second] pairs; split the file")
     return tuple(seen) or (("first", "second"),)
 
 

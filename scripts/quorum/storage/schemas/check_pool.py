@@ -3,3 +3,4 @@
 from quorum.storage.tables import table
 
 CHECK_POOL = table("check_pool", "part string, what string, number int, share float?")
+FLAGGED_SENTENCES = table("flagged_sentences", "row int, verdict string, reason string, text string")

@@ -1,0 +1,54 @@
+"""The targets that users can ask for. They are read from resources/targets.csv, so listing them needs no Snakemake."""
+
+from __future__ import annotations
+
+import csv
+import re
+from collections.abc import Sequence
+from difflib import get_close_matches
+from itertools import groupby
+
+from quorum.storage.home import HOME
+
+
+def read_targets() -> list[dict[str, str]]:
+    """Return one row for each target, with the columns group, target, time, output and description."""
+    with (HOME / "resources" / "targets.csv").open(encoding="utf-8", newline="") as file:
+        return list(csv.DictReader(file))
+
+
+def format_list() -> str:
+    """Return the text of `quorum list`."""
+    lines = ["Run a target with: quorum run TARGET. Times are rough, for two fast cores and the default configuration."]
+    for group, rows in groupby(read_targets(), key=lambda row: row["group"]):
+        lines += ["", group, *(f"  {row['target']:<16}{row['time']:>8}  {row['description']}" for row in rows)]
+    return "\n".join(
+        [
+            *lines,
+            "",
+            "Any file is a target too, such as results/figures/tipping_curve.svg. All steps: quorum list --all",
+        ]
+    )
+
+
+def outputs_of(targets: Sequence[str]) -> list[str]:
+    """Return where the results of these targets are."""
+    known = {row["target"]: row["output"] for row in read_targets()}
+    return list(dict.fromkeys(known.get(name, name if "/" in name else "results") for name in targets or ["all"]))
+
+
+def explain_unknown(targets: Sequence[str]) -> str:
+    """Return a message about the first target that does not exist, with the nearest one; empty if all are known."""
+    known = [row["target"] for row in read_targets()]
+    for rules in (HOME / "rules").rglob("*.smk"):
+        known += re.findall(r"^rule (\w+):", rules.read_text(encoding="utf-8"), re.MULTILINE)
+    # Every published table and figure has a caption.
+    for caption in (HOME / "resources" / "report").glob("*_*.rst"):
+        kind, _, name = caption.stem.partition("_")
+        endings = ("csv", "parquet") if kind == "table" else ("svg", "png", "html", "vl.json")
+        known += [f"results/{kind}s/{name}.{ending}" for ending in endings]
+    for name in targets:
+        if name not in known:
+            near = get_close_matches(name, known, n=1)
+            return f"there is no target {name}.{f' Did you mean {near[0]}?' if near else ''} See: quorum list"
+    return ""

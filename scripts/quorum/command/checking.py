@@ -1,0 +1,76 @@
+"""`quorum check` in this process. Starting Snakemake would take several times as long as the check itself."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any
+
+from quorum.command.arguments import Arguments
+from quorum.command.errors import fail
+from quorum.storage.home import HOME
+from quorum.storage.plain import escaped
+
+
+def read_config(arguments: Arguments) -> dict[str, Any]:
+    """Return the configuration of the command line, with each key checked against the schema."""
+    from quorum.workflow import config_files, settings
+
+    files = [config_files.defaults_file(HOME), *arguments.config_files]
+    config_files.check_command_or_exit(["--configfile", *files])
+    return settings.checked_or_exit(
+        config_files.merge(files, arguments.pairs),
+        HOME / "config" / "schema.yaml",
+        own_filters=_own_filters(),
+        resources=HOME / "resources",
+        tell=lambda line: print(line, file=sys.stderr),
+        for_run=False,
+    )
+
+
+def choose_text_column(file: Path, configured: str) -> str:
+    """Return the column with the sentences: the configured one, or else the only one that can be meant."""
+    from quorum.world.submitted_files import find_text_column
+
+    if configured != "text" or (found := find_text_column(file)) in ("", configured):
+        return configured
+    print(escaped(f'{file} has no column "text"; reading the sentences from "{found}" (--text).'), file=sys.stderr)
+    return found
+
+
+def check_file(file: Path, config: Mapping[str, Any], is_text_given: bool) -> None:
+    """Check the sentences, write results/check_pool, and print the findings."""
+    from quorum.findings import pool_report
+    from quorum.jobs import run_lock
+    from quorum.workflow import named_files, worlds
+    from quorum.world.axis import read_axis
+
+    if fault := named_files.unreadable(file):
+        fail(f"{fault}; name a file of sentences", 1)
+    collective = config["collective"]
+    columns = dict(collective["pool_columns"])
+    columns["text"] = columns["text"] if is_text_given else choose_text_column(file, columns["text"])
+    pack = Path(worlds.folder_of_axis(config["axis"], HOME / "resources"))
+    findings = pack / "wording_study.csv"
+    inputs = pool_report.Inputs(
+        file,
+        pack / "people.csv",
+        pack / "held_out.csv",
+        HOME / "resources" / "lexicons" / "health.csv",
+        findings if findings.is_file() else None,
+    )
+    try:
+        Path(".snakemake").mkdir(exist_ok=True)
+        run_lock.hold(".snakemake")
+        options = {**collective, "pool_columns": columns}
+        axis = read_axis(pack / "axis.yaml")
+        print(pool_report.write(axis, inputs, options, config["world"]["share"], Path("results", "check_pool")))
+    except (ValueError, OSError) as error:
+        fail(str(error), 1)
+
+
+def _own_filters() -> list[str]:
+    from quorum.defenses import filters
+
+    return list(filters.own())

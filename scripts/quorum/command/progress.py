@@ -1,0 +1,138 @@
+"""The progress of a run by stage: live bars on a terminal, and otherwise one line for each finished stage."""
+
+from __future__ import annotations
+
+import re
+import time
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field
+
+from rich.console import Console, Group, RenderableType
+from rich.live import Live
+from rich.progress_bar import ProgressBar
+from rich.table import Table
+from rich.text import Text
+
+STAGES = {
+    "Download": r"retrieve_.*|record_provenance",
+    "Prepare data": r"write_(?!report).*|gather_sentences|mimic_.*|accept_.*|keep_sub.*|keep_stream|measure_precision",
+    "Run filters": r"(score|judge)_(contributions|honest_text|partition|rivals)|combine_scores|sweep_.*|.*_documents",
+    "Encode sentences": r"encode_.*",
+    "Train models": r"fine_tune|trace_.*|federate",
+    "Evaluate models": r"audit_.*|ask_.*|find_contexts.*|score_stereotypes|check_a.*",
+    "Tabular study": r"act_.*|mitigate|plant_signal|minority.*|.*_own_table|federated_people",
+    "Compute statistics": r"(?!draw_|write_report|bundle_|.*release).*",
+    "Figures and report": r".*",
+}
+"""Each stage in the order of display, with a pattern for its rules. The first match counts."""
+DEFAULT_SECONDS = 2.0
+"""Assumed for a job whose duration was never measured."""
+
+
+def stage_of(rule: str) -> str:
+    """Return the stage that a rule belongs to."""
+    return next(stage for stage, pattern in STAGES.items() if re.fullmatch(pattern, rule))
+
+
+def format_duration(seconds: float) -> str:
+    """Return a rounded duration, such as "40 s" or "1 h 5 min"."""
+    minutes = round(seconds / 60)
+    if seconds < 90:
+        return f"{max(1, round(seconds))} s"
+    return f"{minutes} min" if minutes < 90 else f"{minutes // 60} h {minutes % 60} min"
+
+
+@dataclass
+class RunProgress:
+    """The jobs of one Snakemake call. `jobs` maps each job id to its stage and its expected seconds."""
+
+    jobs: dict[int, tuple[str, float]]
+    cores: int
+    began: float = field(default_factory=time.monotonic)
+    running: dict[int, float] = field(default_factory=dict)
+    took: dict[int, float] = field(default_factory=dict)
+
+    @classmethod
+    def of_plan(cls, jobs: Iterable[Sequence], cores: int) -> RunProgress:
+        """Build it from (job id, rule, seconds or None) triples."""
+        return cls({job: (stage_of(rule), seconds or DEFAULT_SECONDS) for job, rule, seconds in jobs}, cores)
+
+    def start(self, job: int, now: float) -> None:
+        """Record that a job has started."""
+        self.running[job] = now
+
+    def finish(self, job: int, now: float) -> str:
+        """Record that a job has ended. Return its stage if that is now complete, and otherwise an empty string."""
+        if job not in self.jobs:
+            return ""
+        self.took[job] = now - self.running.pop(job, now)
+        done, total, _ = self.count(stage := self.jobs[job][0])
+        return stage if done == total else ""
+
+    def count(self, stage: str) -> tuple[int, int, int]:
+        """Return how many of a stage's jobs are done, how many it has, and how many are running."""
+        own = [job for job, (name, _) in self.jobs.items() if name == stage]
+        return sum(job in self.took for job in own), len(own), sum(job in self.running for job in own)
+
+    def seconds_left(self, now: float) -> float:
+        """Estimate the remaining time, scaled by how this machine's finished jobs compare with the expected times."""
+        took, running = dict(self.took), dict(self.running)
+        # The first jobs are short and dominated by start-up, so the pace starts at 1 with a minute's weight.
+        pace = (60 + sum(took.values())) / (60 + sum(self.jobs[job][1] for job in took))
+        left = [
+            max(pace * seconds - (now - running.get(job, now)), 1.0)
+            for job, (_, seconds) in self.jobs.items()
+            if job not in took
+        ]
+        return max([sum(left) / self.cores, *left])
+
+    def __rich__(self) -> RenderableType:
+        table, now = Table.grid(padding=(0, 2)), time.monotonic()
+        for stage in STAGES:
+            done, total, running = self.count(stage)
+            if total:
+                state = "done" if done == total else f"{running} running" if running else ""
+                bar = ProgressBar(total, done, width=36, complete_style="cyan", finished_style="green")
+                table.add_row(stage, bar, Text(f"{done}/{total}", justify="right"), Text(state, style="dim"))
+        left = f", about {format_duration(self.seconds_left(now))} left" if len(self.took) < len(self.jobs) else ""
+        return Group(table, Text(f"{format_duration(now - self.began)} elapsed{left}"))
+
+
+class Display:
+    """Writes progress and warnings to standard error. All text is shown literally, never as rich's markup."""
+
+    def __init__(self, shows_progress: bool = True) -> None:
+        self.console = Console(stderr=True, markup=False, highlight=False, emoji=False)
+        self.shows_progress = shows_progress
+        self.progress: RunProgress | None = None
+        self._live: Live | None = None
+
+    def say(self, text: str, style: str = "") -> None:
+        """Print a message above the bars."""
+        self.console.print(Text(text, style=style), soft_wrap=True)
+
+    def begin(self, progress: RunProgress, summary: str) -> None:
+        """Start to show a run."""
+        self.progress = progress
+        if not self.shows_progress or len(progress.jobs) < 2:
+            return
+        if self.console.is_terminal:
+            self._live = Live(progress, console=self.console, refresh_per_second=2, redirect_stdout=False)
+            self._live.start()
+        else:
+            self.say(summary)
+
+    def finish_job(self, job: int) -> None:
+        """Count a finished job."""
+        if self.progress is None:
+            return
+        stage = self.progress.finish(job, now := time.monotonic())
+        if stage and self.shows_progress and self._live is None and len(self.progress.jobs) > 1:
+            total = self.progress.count(stage)[1]
+            after = format_duration(now - self.progress.began)
+            self.say(f"{stage}: {total} job{'s' * (total > 1)} done after {after}")
+
+    def close(self) -> None:
+        """Stop the live bars, and leave their last state on the terminal."""
+        if self._live:
+            self._live.stop()

@@ -1,0 +1,186 @@
+"""Run Snakemake as a child process, and turn its events into a display, a short error or the answer."""
+
+from __future__ import annotations
+
+import os
+import signal
+import subprocess
+import sys
+import tempfile
+import textwrap
+import time
+from contextlib import suppress
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING, Any
+
+from quorum.command import catalog
+from quorum.command.arguments import Arguments
+from quorum.jobs import events
+from quorum.storage.home import HOME, LIBRARY
+from quorum.storage.plain import escaped
+from quorum.workflow.replaced import ASKS
+
+if TYPE_CHECKING:
+    from quorum.command.progress import Display
+
+# -P keeps the working folder off the module path, where a user's tokenize.py would shadow Python's.
+SNAKEMAKE = [sys.executable, "-P", "-m", "snakemake", "--snakefile", str(HOME / "Snakefile")]
+MAX_ERROR_LINES = 4
+"""With the line about the configuration, an error takes five lines at most."""
+
+
+@dataclass
+class Transcript:
+    """What a run reported on standard error, sorted into what the user needs to see."""
+
+    display: Display
+    arguments: Arguments
+    errors: list[list[str]] = field(default_factory=list)
+    failures: list[dict[str, Any]] = field(default_factory=list)
+    exceptions: list[dict[str, Any]] = field(default_factory=list)
+    other_lines: list[str] = field(default_factory=list)
+    results: dict[str, dict[str, Any]] = field(default_factory=dict)
+    is_interrupted: bool = False
+    _is_in_error: bool = False
+    _warnings: set[str] = field(default_factory=set)
+
+    def read(self, line: str) -> None:
+        """Take one line: an event, a job's warning or error, or something else."""
+        event = events.parse(line)
+        if event is not None:
+            self._is_in_error = False
+            self._read_event(event)
+        elif line.startswith("warning:"):
+            self._warn(line)
+        elif line.startswith("error:"):
+            self._is_in_error = True
+            self.errors.append([line])
+        elif line.strip():
+            (self.errors[-1] if self._is_in_error else self.other_lines).append(line)
+
+    def explain_failure(self) -> list[str]:
+        """Return the first error, which is the cause of any later ones, in MAX_ERROR_LINES lines at most."""
+        lines = self.errors[0] if self.errors else self._explain_without_message()
+        if len(lines) > MAX_ERROR_LINES:
+            kept = lines[: MAX_ERROR_LINES - 1]
+            lines = [*kept, f"  ({len(lines) - len(kept)} more lines; add --verbose to see them)"]
+        if self.failures and len(lines) < MAX_ERROR_LINES:
+            first, count = self.failures[0], len(self.failures)
+            log = f" Its log: {self.arguments.folder / first['logs'][0].split(' ')[0]}" if first["logs"] else ""
+            lines = [*lines, f"The step {first['rule']} failed{f', among {count} jobs' * (count > 1)}.{log}"]
+        return [escaped(line) for line in lines]
+
+    def _explain_without_message(self) -> list[str]:
+        if self.failures:
+            return ["error: a job ended without a message, perhaps for lack of memory; try --cores 1"]
+        if not self.exceptions:
+            return self.other_lines[-1:] or ["error: Snakemake failed; add --verbose to see why"]
+        first = self.exceptions[0]
+        if first["exception"] == "MissingRuleException" and (hint := catalog.explain_unknown(self.arguments.targets)):
+            return [f"error: {hint}"]
+        return f"error: {first['text'].strip()}".splitlines()
+
+    def _read_event(self, event: dict[str, Any]) -> None:
+        from quorum.command.progress import RunProgress
+
+        kind = event["kind"]
+        if kind == events.PLAN:
+            self.display.begin(RunProgress.of_plan(event["jobs"], event["cores"]), event["text"])
+        elif kind == events.STARTED and self.display.progress:
+            self.display.progress.start(event["job"], time.monotonic())
+        elif kind == events.FINISHED:
+            self.display.finish_job(event["job"])
+        elif kind == events.FAILED and not self.is_interrupted:
+            self.failures.append(event)
+        elif kind == events.ERROR:
+            self.exceptions.append(event)
+        elif kind == events.QUESTION:
+            self.display.say(escaped(event["text"]), "bold")
+        elif kind == events.WARNING and not (self.errors or self.failures or self.is_interrupted):
+            self._warn(f"warning: {event['text'].strip().removeprefix('warning: ')}")
+        elif kind in (events.ANSWER, events.OUTPUTS):
+            self.results[kind] = event
+
+    def _warn(self, text: str) -> None:
+        # Each seed's job repeats a warning about the same input.
+        if text not in self._warnings:
+            self._warnings.add(text)
+            self.display.say(escaped(text, but="\n"), "yellow")
+
+
+def run(arguments: Arguments, asks: bool = False, title: str = "", announces: bool = True) -> int:
+    """Run Snakemake and return its exit status.
+
+    With `asks`, the user confirms before results of another configuration are replaced. `title` heads the answer.
+    """
+    environment = os.environ | ({ASKS: "1"} if asks and not arguments.replaces else {})
+    if announces:
+        print(escaped(arguments.describe_layers()), file=sys.stderr)
+    command = [*SNAKEMAKE, *arguments.for_snakemake()]
+    if arguments.shows_snakemake:
+        return _wait(subprocess.Popen(command, env=environment))
+    if LIBRARY.parent == HOME:  # Snakemake does not find the logger plugin of a clone or an editable install.
+        environment["PYTHONPATH"] = os.pathsep.join(filter(None, [os.environ.get("PYTHONPATH"), str(LIBRARY)]))
+    return _run_with_display([*command, "--logger", "quorum"], environment, arguments, title)
+
+
+def _run_with_display(command: list[str], environment: dict[str, str], arguments: Arguments, title: str) -> int:
+    from quorum.command.progress import Display
+
+    # The monitor has a display of its own, and Ctrl-C is the usual way to end it.
+    is_monitor = "monitor" in arguments.targets
+    transcript = Transcript(Display(shows_progress=not is_monitor), arguments)
+    environment |= {} if is_monitor else {"PYTHONIOENCODING": "utf-8:backslashreplace"}
+    with tempfile.TemporaryFile() as printed:
+        stdout = None if is_monitor else printed
+        process = subprocess.Popen(command, env=environment, stdout=stdout, stderr=subprocess.PIPE)
+        try:
+            status = _wait(process, transcript)
+        finally:
+            transcript.display.close()
+        printed.seek(0)
+        output = printed.read().decode(errors="replace")
+    print(output, end="", flush=True)
+    if transcript.is_interrupted:
+        transcript.display.say("Stopped." if is_monitor else "Interrupted. The same command resumes the run.")
+        return 0 if is_monitor else status
+    if status:
+        transcript.display.say("\n".join(transcript.explain_failure()), "red")
+    elif events.ANSWER in transcript.results:
+        _print_answer(transcript.results[events.ANSWER], arguments, title or "Result", transcript.display.console.width)
+    elif not output and not is_monitor:
+        paths = transcript.results.get(events.OUTPUTS, {}).get("paths")
+        where = ", ".join(str(arguments.folder / path) for path in paths or catalog.outputs_of(arguments.targets))
+        print(escaped(f"{'Done' if paths else 'Already up to date'}: {where}"))
+    return status
+
+
+def _wait(process: subprocess.Popen[bytes], transcript: Transcript | None = None) -> int:
+    """Wait for Snakemake. Ctrl-C reaches it too, and it needs time to stop its jobs."""
+
+    def note_interrupt(*_: object) -> None:
+        if transcript:
+            transcript.is_interrupted = True
+
+    handlers = {signal.SIGTERM: lambda *_: process.terminate(), signal.SIGINT: note_interrupt}
+    before = {number: signal.signal(number, handler) for number, handler in handlers.items()}
+    try:
+        if transcript and process.stderr:
+            for line in process.stderr:
+                # A closed terminal must not leave Snakemake blocked on a full pipe.
+                with suppress(OSError):
+                    transcript.read(line.decode(errors="replace").rstrip("\r\n"))
+        return process.wait()
+    finally:
+        for number, handler in before.items():
+            signal.signal(number, handler)
+
+
+def _print_answer(answer: dict[str, Any], arguments: Arguments, title: str, columns: int) -> None:
+    width = min(columns, 100)
+    text, _, _ = answer["text"].rpartition(" The report: ") if answer.get("page") else (answer["text"], "", "")
+    paragraphs = [textwrap.fill(line, width, break_on_hyphens=False) for line in text.splitlines()]
+    print(f"\n{f'== {title} ':=<{width}}", "\n\n".join(paragraphs), "=" * width, sep="\n")
+    if answer.get("page"):
+        folder = "" if str(arguments.folder) == "." else f" {arguments.folder}"
+        print(escaped(f"Report: {arguments.folder / answer['page']}  (open it with: quorum view{folder})"), flush=True)

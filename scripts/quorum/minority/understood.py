@@ -1,0 +1,89 @@
+"""Show how a user's table was read, and warn about numbers that look like codes for missing values."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+import numpy as np
+import pandas as pd
+
+from quorum.minority import cells
+from quorum.storage import foreign
+
+MAX_LINES = 30
+MIN_OTHER_VALUES = 2
+
+
+def blank_codes(column: pd.Series, codes: Iterable[object]) -> pd.Series:
+    """Return the column with an empty cell wherever it holds one of the codes; -1 matches -1.0 too."""
+    texts = [str(code).strip() for code in codes]
+    if not texts:
+        return column
+    found, numbers = column.astype("str").str.strip(), pd.to_numeric(pd.Series(texts), errors="coerce").dropna()
+    is_code = found.isin(texts) | pd.to_numeric(found, errors="coerce").isin(numbers)
+    return column.mask(is_code)
+
+
+def warn_of_codes(numbers: pd.Series, name: str) -> None:
+    """Warn about a lone negative value among positive ones, and about a value such as 999 far above all others."""
+    values = np.unique(numbers.dropna())
+    negative, positive = values[values < 0], values[values > 0]
+    suspects = []
+    # On a scale such as -1, 0, 1, 2 the negative value is the next step.
+    if len(negative) == 1 and len(positive) >= MIN_OTHER_VALUES and negative[0] % 1 == 0:
+        suspects.append(negative[0])
+    if len(positive) > MIN_OTHER_VALUES and re.fullmatch(r"([789])\1+[789]?", f"{positive[-1]:.10g}"):
+        suspects += [positive[-1]] if positive[-1] >= 3 * positive[-2] else []
+    for value in suspects:
+        cells.warn(
+            f"{name}: {int((numbers == value).sum())} cells hold {value:.10g}, unlike all its other values. They are "
+            f"read as measurements; if that is a code for a missing value, add missing: [{value:.10g}] to the table's "
+            "entry"
+        )
+
+
+def describe_table(table: pd.DataFrame, people: pd.DataFrame, entry: Mapping[str, Any]) -> list[str]:
+    """Return a line on rows and people, and one for each column with its type, range and missing cells."""
+    roles = {foreign.plain_name(entry[key]).casefold(): key for key in ("label", "group", "person") if entry.get(key)}
+    roles |= {foreign.plain_name(name).casefold(): "dropped" for name in entry.get("drop") or ()}
+    lines = []
+    for place, name in enumerate(map(str, table.columns[:MAX_LINES])):
+        role = roles.get(name.casefold(), "")
+        column = table.iloc[:, place] if role else blank_codes(table.iloc[:, place], entry.get("missing") or ())
+        lines.append((name, role if role in ("dropped", "person") else f"{role}, " * bool(role) + _describe(column)))
+    heading = f"{len(table):,} rows, {people['person'].nunique():,} people, {table.shape[1]:,} columns"
+    return _format(entry.get("path", "the table"), heading, lines, table.shape[1])
+
+
+def describe_series(series: pd.DataFrame, entry: Mapping[str, Any]) -> list[str]:
+    """Return a line on rows and people, and one for each test with the range of its values."""
+    described, header = entry["series"], list(map(str, series.columns))
+    ids, tests, values = (
+        series.iloc[:, foreign.places_of(foreign.plain_name(described.get(part, part)), header)[0]]
+        for part in ("id", "test", "value")
+    )
+    by_test = list(blank_codes(values, entry.get("missing") or ()).groupby(tests.astype("str").str.strip()))
+    lines = [(str(test), _describe(own)) for test, own in by_test[:MAX_LINES]]
+    heading = f"{len(series):,} rows, {ids.nunique():,} ids, {len(by_test):,} tests"
+    return _format(described.get("path", "the series"), heading, lines, len(by_test))
+
+
+def _describe(column: pd.Series) -> str:
+    with cells.without_warnings():  # They were given when the column was read.
+        numbers, others = cells.numbers(column)
+    if others.empty and numbers.notna().any():
+        return f"numbers from {numbers.min():g} to {numbers.max():g}, {numbers.isna().sum():,} missing"
+    texts = cells.texts(column)
+    is_missing = texts.isin(cells.MISSING)
+    return f"{texts[~is_missing].map(cells.folded).nunique():,} categories, {is_missing.sum():,} missing"
+
+
+def _format(path: object, heading: str, lines: list[tuple[str, str]], total: int) -> list[str]:
+    more = [f"  and {total - len(lines):,} more"] if total > len(lines) else []
+    return [
+        f"{foreign.shown(path)}: {heading}",
+        *(f"  {foreign.shown(name, 28):<28} {text}" for name, text in lines),
+        *more,
+    ]

@@ -1,0 +1,37 @@
+"""Find ids that may be codes for "no id". Rows that share such a code would be merged into one person."""
+
+from __future__ import annotations
+
+import re
+
+import pandas as pd
+
+_CODE = re.compile(r"[!-/:-@\[-`{-~\u2013\u2014\u2026\u2022 ]+|\\N")
+_SUSPECT = re.compile(
+    r"[\W_]+|0+|-\d+|9{3,}|x{2,}|[<(\[#]?(n[/.]?a\.?|nan|null|none|nil|missing|unknown|anon(ymous)?|redacted|undefined)"
+    r"[>)\]]?",
+    re.IGNORECASE,
+)
+MIN_REPEATS, MIN_FACTOR = 5, 5
+"""An id is unusually frequent with so many rows, and so many times the rows of nine in ten other ids."""
+
+
+def is_code(text: str) -> bool:
+    """Whether the text cannot be an id: punctuation alone, as in ########, or a database's \\N."""
+    return bool(_CODE.fullmatch(text))
+
+
+def find_suspects(ids: pd.Series) -> dict[str, int]:
+    """Return the repeated ids that look like placeholders or are unusually frequent, with their numbers of rows."""
+    counts = ids.value_counts()
+    repeated = counts[counts > 1]
+    if repeated.empty:
+        return {}
+    has_digit = counts.index.astype("str").str.contains(r"\d")
+    # Among ids with digits, the one without any is a word such as "withheld".
+    odd = (
+        set(counts.index[~has_digit]) if len(counts) >= 5 and (~has_digit).sum() <= max(1, len(counts) // 20) else set()
+    )
+    if len(counts) >= 5 and counts.iloc[0] >= max(MIN_REPEATS, MIN_FACTOR * counts.iloc[1:].quantile(0.9)):
+        odd.add(counts.index[0])
+    return {str(name): int(count) for name, count in repeated.items() if name in odd or _SUSPECT.fullmatch(str(name))}

@@ -1,0 +1,56 @@
+"""Limits on the size of users' files, and the unpacking that enforces them before memory is spent."""
+
+from __future__ import annotations
+
+import gzip
+import io
+import zlib
+
+MOST_ROWS = 5_000_000
+MOST_COLUMNS = 10_000
+MOST_BYTES = 2_000_000_000
+"""Bytes that a packed file may hold: a few hundred bytes can hold any number."""
+MOST_WORKBOOK_BYTES = 250_000_000
+"""A workbook's texts are held in memory several times over while it is parsed."""
+MOST_RATIO, _RATIO_FROM = 200, 100_000_000
+"""Beyond _RATIO_FROM bytes, a file may not expand by more than this factor. Real tables expand by less than 50."""
+_GZIP, _CHUNK = b"\x1f\x8b", 1 << 22
+
+
+class ForeignTableError(ValueError):
+    """A file that is no such table; the message says in which line, what is wrong there and what to do."""
+
+
+def too_many_rows(most: int) -> ForeignTableError:
+    """Return the error for a file with more than `most` rows."""
+    return ForeignTableError(f"has too many rows, at most {most:,} are read; split the file")
+
+
+def too_many_columns() -> ForeignTableError:
+    """Return the error for a file with more than MOST_COLUMNS columns."""
+    return ForeignTableError(f"has too many columns, at most {MOST_COLUMNS:,} are read; delete those you do not need")
+
+
+def unpack(content: bytes) -> bytes:
+    """Return the content, unpacked if it is a gzip file. Raises ForeignTableError if it is damaged or too large."""
+    if not content.startswith(_GZIP):
+        return content
+    most = min(MOST_BYTES, max(_RATIO_FROM, MOST_RATIO * len(content)))
+    too_large = ForeignTableError(
+        f"holds more than {most:,} bytes once it is unpacked (the limit is {MOST_BYTES:,} bytes, or {MOST_RATIO} times "
+        "the packed size); unpack or split it"
+    )
+    unpacked = io.BytesIO()
+    # The trailer states the size. It is not trusted, but an honest large file is refused before it is held in memory.
+    keeps = int.from_bytes(content[-4:], "little") <= most
+    try:
+        with gzip.open(io.BytesIO(content)) as file:
+            size = 0
+            while chunk := file.read(_CHUNK):
+                size += len(chunk)
+                if size > most or (not keeps and size > _RATIO_FROM):
+                    raise too_large
+                unpacked.write(chunk)
+    except (OSError, EOFError, zlib.error) as error:
+        raise ForeignTableError(f"is a damaged gzip file ({error}); pack it again") from error
+    return unpacked.getvalue()

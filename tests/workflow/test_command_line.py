@@ -1,0 +1,48 @@
+"""The command with the real Snakemake and its logger plugin, and the sizes of cluster jobs."""
+
+import os
+import signal
+import subprocess
+import sys
+import time
+
+import pytest
+import runs
+
+pytestmark = pytest.mark.workflow
+ENVIRONMENT = runs.environment(PYTHONPATH=str(runs.ROOT / "scripts"))
+
+
+def quorum(folder, *arguments):
+    command = [sys.executable, "-P", "-m", "quorum", *arguments]
+    return subprocess.run(command, cwd=folder, env=ENVIRONMENT, capture_output=True, encoding="utf-8", check=False)
+
+
+def test_an_error_of_a_job_names_the_flag_in_five_lines(tmp_path):
+    (tmp_path / "mine.csv").write_text("a,b\n1,2\n")
+    (tmp_path / "tokenize.py").write_text("raise SystemExit('shadowed')")
+    (tmp_path / "config").mkdir()
+    (tmp_path / "config" / "config.yaml").write_text("samples: samples.tsv")
+    found = quorum(tmp_path, "check", "mine.csv", "--directory", ".")
+    assert found.returncode == 1 and len(found.stderr.splitlines()) <= 5
+    assert "mine.csv" in found.stderr and "--text" in found.stderr and "Traceback" not in found.stderr
+
+
+def test_an_unknown_target_gets_the_nearest_one(tmp_path):
+    found = quorum(tmp_path, "run", "minorty")
+    assert found.returncode == 1 and "Did you mean minority?" in found.stderr
+
+
+def test_ctrl_c_ends_the_monitor_with_status_0_and_keeps_its_page(tmp_path):
+    runs.copy_retrieved(runs.ROOT, tmp_path)
+    command = [sys.executable, "-P", "-m", "quorum", "monitor", "--configfile", str(runs.TINY)]
+    command += ["--config", "monitor={until_idle: null, simulate: 0}"]
+    page = tmp_path / "results" / "monitor" / "index.html"
+    pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT, "encoding": "utf-8"}
+    with subprocess.Popen(command, cwd=tmp_path, env=ENVIRONMENT, process_group=0, **pipes) as process:
+        while not page.exists() and process.poll() is None:
+            time.sleep(0.2)
+        os.killpg(process.pid, signal.SIGINT)
+        output, _ = process.communicate(timeout=120)
+    assert process.returncode == 0 and page.exists(), output
+    assert "Traceback" not in output and "error" not in output.lower(), output
