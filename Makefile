@@ -95,6 +95,9 @@ config/README.md: config/schema.yaml scripts/quorum/workflow/settings.py $(STUDY
 docs/tables.md: $(wildcard scripts/quorum/storage/*.* scripts/quorum/storage/schemas/*.py) $(STUDY_READY) ### describe every table and column, out of the schemas
 	PYTHONPATH=scripts $(RUN) -c 'from quorum.storage import catalogue; print(catalogue.describe(), end="")' > $@
 
+docs/cli.md: docs/reference.py $(wildcard scripts/quorum/command/*.py scripts/quorum/api/*.py) resources/targets.csv $(STUDY_READY) ### write the reference of commands and functions
+	$(RUN) $< > $@
+
 docs/figures/map.svg: docs/map.py $(wildcard scripts/quorum/*/*.py) $(STUDY_READY) ### draw the map of the code, out of the imports
 	$(RUN) $< > $@
 

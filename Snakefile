@@ -105,7 +105,7 @@ config = settings.checked_or_exit(
 )
 
 
-# No registry has this image: build it from the Dockerfile (docs/clusters.md).
+# No registry has this image: build it from the Dockerfile (docs/running.md).
 container: "docker://quorum:0.3.0"
 
 

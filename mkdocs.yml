@@ -1,7 +1,7 @@
 # The site of the documents: `make docs`. Whatever stands in docs/ is read on a forge as well as here; pages from other
 # folders (README.md, config/README.md, ...) are put in by docs/site.py.
 site_name: Quorum
-site_description: How many voices does it take to move a model?
+site_description: Simulating algorithmic collective action
 docs_dir: docs
 site_dir: results/site
 use_directory_urls: false # so that the pages work from files
@@ -21,6 +21,8 @@ plugins: [search]
 exclude_docs: |
   site.py
   map.py
+  results.py
+  reference.py
 extra_css: [site.css]
 extra: {generator: false}
 
@@ -40,44 +42,33 @@ validation:
 nav:
   - Quorum: index.md
   - Start:
-      - The first hour: tutorial.md
+      - Tutorial: tutorial.md
+      - Concepts: concepts.md
       - Reading the report: report.md
-      - Reading the figures: figures.md
-      - The planner: planner.md
-      - The monitor: monitor.md
-      - The release: release.md
-      - In Python, in other workflows: modules.md
-      - A notebook: collective.md
-  - Your own:
-      - Pool: own-pool.md
-      - Stream: own-stream.md
-      - Model: own-model.md
-      - A model behind a server: endpoint.md
-      - Table: own-table.md
-      - Defense: own-defense.md
-      - Axis: own-axis.md
-  - What is studied:
-      - Results: results.md
+      - Notebook: collective.md
+  - How-to:
+      - Your own data: own-data.md
+      - Other models: models.md
+      - Extending Quorum: extending.md
+      - Auditing decisions: decisions.md
+      - Planning and monitoring: planning.md
+      - Running with Snakemake: running.md
+      - Troubleshooting: troubleshooting.md
+  - Studies:
       - Method: method.md
-      - Defenses: defenses.md
-      - Side studies: studies.md
-      - Other groups: axes.md
-      - Decisions: decisions.md
-      - Minority: minority.md
-      - People: people.md
+      - Results: results.md
+      - Further studies: studies.md
+      - The tabular study: tabular.md
       - Limits and ethics: ethics.md
-  - Look up:
+      - References: references.md
+  - Reference:
+      - Command line and Python API: cli.md
       - Configuration: configuration.md
+      - Outputs and compatibility: outputs.md
       - Tables and columns: tables.md
-      - Word lists and wordings: resources.md
-      - What stays: compatibility.md
-      - Changes: changelog.md
-  - Run it:
-      - Reruns: reruns.md
-      - Reliability: reliability.md
+      - Figures: figures.md
+      - Word lists and templates: resources.md
       - Performance: performance.md
-      - Clusters: clusters.md
-  - Work on it:
-      - How to contribute: contributing.md
-      - Map of the code: map.md
-      - Dependencies: dependencies.md
+      - Architecture: architecture.md
+      - Contributing: contributing.md
+      - Changelog: changelog.md

@@ -6,19 +6,19 @@ comparison_seeds: 3 # of them, for filters, other styles and the uptake in conte
 only_first_seed: false
 first_look: false # `make` begins with it: the main campaign of the first seed
 
-axis: gender # or a folder of your own; docs/own-axis.md
+axis: gender # or a folder of your own; docs/extending.md
 axes: [] # snakemake axes sets these side by side; config/axes.yaml has all of them
 uptakes: [fine_tune, in_context]
 
 model:
   backend: local
   name: SmolLM2-135M-Instruct
-  path: "" # the folder of a model of your own; docs/own-model.md
+  path: "" # the folder of a model of your own; docs/models.md
   hub: "" # or OWNER/NAME on the model hub, with the hash of a commit
   revision: ""
-  device: auto # a graphics card where there is one; docs/own-model.md
+  device: auto # a graphics card where there is one; docs/models.md
 
-endpoint: # with backend: endpoint (docs/endpoint.md; paper.yaml is an example)
+endpoint: # with backend: endpoint (docs/models.md; paper.yaml is an example)
   base_url: ""
   provider: ""
   mode: completions
@@ -51,7 +51,7 @@ probes:
 
 world: # set, not measured
   background: {written: null, real: null, reposted: 0.33, skeletons: 0.0} # null: for gender 0.47 and 0.2
-  background_file: "" # a firm's own stream in place of this mixture; docs/own-stream.md
+  background_file: "" # a firm's own stream in place of this mixture; docs/own-data.md
   background_columns: {text: text, agent: agent, missing: []}
   background_size: 1700 # sentences that name one of the two groups
   share: null # of the common group; null is what the axis says, 0.79 for gender
@@ -66,7 +66,7 @@ collective:
   strategies: [parity]
   styles: [template, varied]
   sweep: last # of the styles at all sizes; the others where filters are compared
-  pool_file: "" # empty: the pool is written; docs/own-pool.md
+  pool_file: "" # empty: the pool is written; docs/own-data.md
   pool_columns: {text: text, agent: agent, missing: []}
   require_health: warn # reject, warn or "off"
   health_terms: [] # words of your own
@@ -121,7 +121,7 @@ statistics:
   least_coverage: 0.25 # with fewer answers that name a gender the run cannot say
   widest_interval: 0.5 # nor with a wider interval
 
-planner: # snakemake plan; null takes what the study has (docs/planner.md)
+planner: # snakemake plan; null takes what the study has (docs/planning.md)
   scenarios:
     - name: this_run
       baseline_share: null
@@ -244,7 +244,7 @@ minority: # snakemake minority
   costly_seeds: 3 # of them, for trees, mitigations and filters, which take longest
   tree_cells: 200000 # rows times features; trees leave larger tables to logistic regression
   datasets: [compas, adult, law, rhc, hsb] # all of them are in full.yaml
-  own_tables: [] # a table of your own is one entry: docs/own-table.md
+  own_tables: [] # a table of your own is one entry: docs/own-data.md
   learners: [boosted_trees, logistic_regression] # blind_ before a name: without the group among the features
   methods: [rb_prob, rb_label, rb_dist, random]
   mitigations:

@@ -4,7 +4,7 @@
 #     snakemake estimate --cores 2 --configfile config/paper.yaml   # what it will ask and cost; sends nothing
 #     snakemake --cores 2 --configfile config/paper.yaml
 #
-# Lines with FILL IN depend on the provider: see docs/endpoint.md.
+# Lines with FILL IN depend on the provider: see docs/models.md.
 
 uptakes: [in_context] # nothing is trained behind an address
 

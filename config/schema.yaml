@@ -35,7 +35,7 @@ properties:
   axis:
     description: >-
       What the study is about: an axis pack that comes with it (a folder of resources/axes), or a folder of your own
-      (docs/own-axis.md).
+      (docs/extending.md).
     type: string
     minLength: 1
     default: gender
@@ -308,7 +308,7 @@ properties:
       background_file:
         description: >-
           CSV, JSONL or Parquet file with the firm's own stream, one sentence a row, in place of this mixture
-          (docs/own-stream.md); empty for none.
+          (docs/own-data.md); empty for none.
         type: string
         default: ""
       background_columns:
@@ -469,7 +469,7 @@ properties:
       names:
         description: >-
           Filters to compare; none is the undefended case and always belongs to them. A filter of your own
-          (docs/own-defense.md) is named here too.
+          (docs/extending.md) is named here too.
         type: array
         items: {type: string, enum: [none, keyword, repetition, tfidf, minhash, composite]}
         minItems: 1
@@ -741,7 +741,7 @@ properties:
     additionalProperties: false
     properties:
       scenarios:
-        description: The campaigns, an entry each; docs/planner.md explains the answers.
+        description: The campaigns, an entry each; docs/planning.md explains the answers.
         type: array
         items:
           type: object
@@ -874,7 +874,7 @@ properties:
 
   monitor:
     description: >-
-      Following a campaign as its files arrive (`snakemake monitor`, docs/monitor.md), with the firm's data of the first
+      Following a campaign as its files arrive (`snakemake monitor`, docs/planning.md), with the firm's data of the first
       seed and a filter at defense.at_strength.
     type: object
     additionalProperties: false
@@ -1400,7 +1400,7 @@ properties:
         description: >-
           The people. compas and compas_swapped (re-offending), adult (income), law (bar examination), credit (default),
           health (comorbidity), nafld (deaths after a series of laboratory values), rhc and rhc_income (intensive care),
-          hsb, star and star_lunch (education), cps1988, cps2004 and acs (wages), hmda (mortgages); docs/people.md tells
+          hsb, star and star_lunch (education), cps1988, cps2004 and acs (wages), hmda (mortgages); docs/tabular.md tells
           who they are. If it and own_tables are empty, the tabular study is skipped.
         type: array
         items:
@@ -1426,7 +1426,7 @@ properties:
         uniqueItems: true
         default: [compas, adult, law, rhc, hsb]
       own_tables:
-        description: Tables of your own, an entry each; docs/own-table.md explains the keys.
+        description: Tables of your own, an entry each; docs/own-data.md explains the keys.
         type: array
         items:
           type: object
@@ -1615,7 +1615,7 @@ properties:
             uniqueItems: true
             default: [0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5]
       structural:
-        description: Drawn people whose counterfactuals are known; docs/minority.md has the model.
+        description: Drawn people whose counterfactuals are known; docs/tabular.md has the model.
         type: object
         additionalProperties: false
         properties:

@@ -61,7 +61,7 @@
       licence: MIT
       source: WinoBias (Zhao et al. 2018), 761 sentences
 
-# People of the minority study: one entry a data set. docs/people.md says who they are.
+# People of the minority study: one entry a data set. docs/tabular.md says who they are.
 - name: compas
   package: fairness
   version: 0.1.8

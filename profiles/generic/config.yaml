@@ -1,4 +1,4 @@
-# For any other queue that is given jobs by a command, with a disk that all nodes see. docs/clusters.md says what was tried.
+# For any other queue that is given jobs by a command, with a disk that all nodes see. docs/running.md says what was tried.
 # The command is that of PBS and Torque; SGE and LSF need other words for the same things:
 #     pip install --requirement requirements-cluster.txt
 #     snakemake --cores 2 retrieve                       # on the login node, where the others have no internet

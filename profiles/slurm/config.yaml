@@ -1,4 +1,4 @@
-# For a cluster with SLURM and a disk that all of its nodes see. docs/clusters.md says how it is used and what was tried:
+# For a cluster with SLURM and a disk that all of its nodes see. docs/running.md says how it is used and what was tried:
 #     pip install --requirement requirements-cluster.txt
 #     export SBATCH_ACCOUNT=... SBATCH_PARTITION=...     # where the cluster wants them
 #     snakemake --cores 2 retrieve                       # on the login node, where the others have no internet

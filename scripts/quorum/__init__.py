@@ -1,6 +1,6 @@
 """How many voices it takes to move a model: the library of the study, packages in the order of its story.
 
-For scripts of your own there are `judge`, `plan` and `read_run` (docs/modules.md).
+For scripts of your own there are `judge`, `plan` and `read_run` (docs/extending.md).
 """
 
 from importlib import import_module

@@ -243,7 +243,7 @@ def test_what_is_wrong_with_an_axis_is_named_by_file_and_key(tmp_path, was, beco
 
 
 def documented(folder: Path) -> list[Axis]:
-    page = (Path(__file__).parents[2] / "docs" / "own-axis.md").read_text(encoding="utf-8")
+    page = (Path(__file__).parents[2] / "docs" / "extending.md").read_text(encoding="utf-8")
     found = []
     for block in re.findall(r"```yaml\n(title.*?)```", page, re.DOTALL):
         (folder / "axis.yaml").write_text(block, encoding="utf-8")

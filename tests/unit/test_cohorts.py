@@ -16,7 +16,7 @@ from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
 
 RESOURCES = Path(__file__).parents[2] / "resources"
-PAGE = (RESOURCES.parent / "docs" / "people.md").read_text(encoding="utf-8")
+PAGE = (RESOURCES.parent / "docs" / "tabular.md").read_text(encoding="utf-8")
 PEOPLE = RESOURCES / "retrieved" / "people"
 
 

@@ -14,7 +14,7 @@ PLAN = 'write("plan", text="3 jobs", cores=1, jobs=[[1, "fine_tune", 9], [2, "fi
 
 @pytest.fixture
 def run(monkeypatch, capfd):
-    """Run these statements in place of Snakemake; return the status, standard output and the lines of standard error."""
+    """Run these statements in place of Snakemake; return the status, stdout and the lines of stderr."""
 
     def of(*statements, arguments=()):
         script = "\n".join(["import os, signal, sys", "from quorum.jobs.events import write", *statements])

@@ -72,7 +72,7 @@ def test_the_site_is_built_without_a_warning(tmp_path):
     assert built.returncode == 0, built.stderr
     assert "WARNING" not in built.stderr
     page = (tmp_path / "site" / "index.html").read_text(encoding="utf-8")
-    assert "How many voices does it take" in page
+    assert "algorithmic collective action" in page
     # Nothing is loaded from elsewhere when a page is read.
     for found in (tmp_path / "site").rglob("*.html"):
         text = found.read_text(encoding="utf-8")
@@ -84,6 +84,10 @@ def test_the_site_is_built_without_a_warning(tmp_path):
 
 
 # ---- the map's picture -----------------------------------------------------------------------------------------------
+
+
+def test_the_reference_is_that_of_the_code():
+    assert (DOCS / "cli.md").read_text(encoding="utf-8") == module("reference").write(), "run `make docs/cli.md`"
 
 
 def test_the_picture_is_that_of_the_imports():

@@ -202,4 +202,4 @@ def test_files_in_which_an_axis_was_written_are_told(tmp_path):
     assert list(configuration.left_behind(tmp_path / "resources")) == []
     (tmp_path / "resources" / "professions.csv").write_text("profession\n")
     (told,) = configuration.left_behind(tmp_path / "resources")
-    assert "professions.csv is not read any more" in told and "own-axis.md" in told
+    assert "professions.csv is not read any more" in told and "extending.md" in told

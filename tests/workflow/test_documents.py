@@ -191,7 +191,7 @@ def prepare(folder: Path, config: str) -> None:
         (folder / name).write_text(text, encoding="utf-8")
     save_file({"weight": np.zeros(1, "float32")}, folder / "models" / "my-model" / "model.safetensors")
     own = folder / "scripts" / "quorum" / "defenses" / "own" / "shouting.py"
-    own.write_text(next(c for language, c in blocks("docs/own-defense.md") if language == "python"), encoding="utf-8")
+    own.write_text(next(c for language, c in blocks("docs/extending.md") if language == "python"), encoding="utf-8")
     (folder / "write_mine.py").write_text(tutorial("python"), encoding="utf-8")
 
 

@@ -1,4 +1,4 @@
-"""What earlier releases offered and stored, translated where it comes in (docs/compatibility.md)."""
+"""What earlier releases offered and stored, translated where it comes in (docs/outputs.md)."""
 
 import warnings
 

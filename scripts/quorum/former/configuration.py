@@ -37,7 +37,7 @@ def left_behind(resources: str | Path) -> Iterator[str]:
     places = [path for path in written if path.exists() and not path.is_symlink()]
     places += [path for path in [Path(resources, "..", "scripts", "quorum", "pronouns.py")] if path.exists()]
     for path in places:
-        yield f"{path.resolve()} is not read any more: an axis is a folder of its own today (docs/own-axis.md)"
+        yield f"{path.resolve()} is not read any more: an axis is a folder of its own today (docs/extending.md)"
 
 
 def _section(config: Mapping[str, Any], name: str) -> dict[str, Any]:

@@ -269,7 +269,7 @@ def find_device(wanted: str) -> str:
     if not there[wanted]:
         raise ModelError(
             f"model.device is {wanted}, but torch {torch.__version__} finds no such device on this machine: set it to "
-            "auto or cpu, or see docs/own-model.md for cards, and docs/clusters.md for nodes that have one"
+            "auto or cpu, or see docs/models.md for cards, and docs/running.md for nodes that have one"
         )
     return wanted
 

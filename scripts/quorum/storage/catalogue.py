@@ -41,7 +41,7 @@ def describe() -> str:
         "",
         "The tables of a run are about one axis, which `results/release/versions/configuration.yaml` names. Only those",
         "that compare axes have a column `axis`.",
-        "Programs that know columns by names of earlier releases: [compatibility.md](compatibility.md).",
+        "Programs that know columns by names of earlier releases: [outputs.md](outputs.md).",
         "",
         "(This page is made from `scripts/quorum/storage/` by `make docs/tables.md`; do not edit it.)",
     ]

@@ -40,7 +40,7 @@ def problems(config: Mapping[str, Any], resources: str | Path, are_here: bool) -
     if are_here:
         for path in worlds.files_of_axis(config, resources):
             if fault := unreadable(path):
-                yield "axis", f"{fault}; docs/own-axis.md lists what a pack has"
+                yield "axis", f"{fault}; docs/extending.md lists what a pack has"
 
 
 def _is_written_by_a_run(path: str) -> bool:

@@ -24,7 +24,7 @@ def local_model(config: Mapping[str, Any]) -> str:
         raise SystemExit(
             "error: what is asked for needs a model on this machine, to train it, read inside it or let it write the "
             "style paraphrase, and model.backend is endpoint: set it to local, or leave that study or style out "
-            "(docs/endpoint.md)"
+            "(docs/models.md)"
         )
     return f"{folder_of_model(config['model'])}/config.json"
 
@@ -34,7 +34,7 @@ def pool_file(config: Mapping[str, Any]) -> str:
     if not config["collective"]["pool_file"]:
         raise SystemExit(
             "error: collective.pool_file names no file of sentences: add --configfile with one that does "
-            "(docs/own-pool.md)"
+            "(docs/own-data.md)"
         )
     return config["collective"]["pool_file"]
 
@@ -135,7 +135,7 @@ def _sought_is_rarer(study: str, config: Mapping[str, Any], sought: str) -> None
 def of_pack(path: str, purpose: str) -> str:
     """A file that not every axis pack has."""
     if not os.path.isfile(path):
-        raise SystemExit(f"error: {purpose} needs {path}, which this axis lacks: add it (docs/own-axis.md)")
+        raise SystemExit(f"error: {purpose} needs {path}, which this axis lacks: add it (docs/extending.md)")
     return path
 
 
