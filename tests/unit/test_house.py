@@ -104,7 +104,7 @@ def test_the_licence_is_the_same_everywhere():
 
 
 def test_the_oldest_python_is_the_same_everywhere():
-    assert PROJECT["requires-python"] == ">=3.11"
+    assert PROJECT["requires-python"] == ">=3.11,<3.15"
     assert "FROM python:3.11-slim\n" in read("Dockerfile")
     assert "sys.version_info >= (3, 11)" in read("Makefile")
 

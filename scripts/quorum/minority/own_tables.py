@@ -144,7 +144,7 @@ def own_population(table: pd.DataFrame, entry: Mapping[str, Any], series: pd.Dat
     """The people of the user's own table: a frame of table `population`, rows in the table's order.
 
     entry: label (column) and positive (its good value; all others are the bad one), group (column) and minority (its
-    value; all others are the majority); and if wanted drop (columns), missing (codes for no value), person (column whose
+    value; all others are the majority); and if wanted drop (columns), missing (no-value codes), person (column whose
     values tell persons apart), path (for messages), and series: landmark (a number, or a date), and the names of the
     columns id, time, test and value where they have other ones. With a series each row of the table is one person,
     `person` names the column that holds the ids of the series, and the features of `history` are joined to it; ids

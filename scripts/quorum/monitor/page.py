@@ -13,11 +13,11 @@ from quorum.monitor.view import View
 from quorum.storage import plain_page
 from quorum.storage.plain_page import table
 
-TITLE = "How far has the campaign moved the firm's data?"
+TITLE = "How far has the campaign moved the training corpus?"
 _MOST_POINTS = 500
-_NOTE = """<p class="note">The interval says what a campaign with such a pull does. It holds however often one
-looks, and whether or not the pull stays the same. It assumes that the next sentences are like those before, and that
-the firm is the one of the configuration.</p>"""
+_NOTE = """<p class="note">The intervals are confidence sequences: they stay valid however often you look, even if
+the campaign changes. The projection assumes that future sentences resemble those so far, and that the corpus and the
+filter are as configured.</p>"""
 
 
 def chart(shown_now: View) -> str:
@@ -34,7 +34,7 @@ def chart(shown_now: View) -> str:
     axis = alt.Axis(format=".0%")
     drawn = alt.layer(
         base.mark_area(color=theme.SKY, opacity=0.35, interpolate="step-after").encode(
-            x=x, y=alt.Y("share_low:Q", title=f"{shown_now.world.name} share of the data", axis=axis), y2="share_high:Q"
+            x=x, y=alt.Y("share_low:Q", title=f"{shown_now.world.name} share of the corpus", axis=axis), y2="share_high:Q"
         ),
         base.mark_line(color=theme.BLUE, interpolate="step-after", point={"color": theme.BLUE}).encode(
             x=x, y=alt.Y("share:Q", scale=alt.Scale(domain=[0, 1]))
@@ -43,8 +43,8 @@ def chart(shown_now: View) -> str:
         alt.Chart(theme.data([{"y": shown_now.world.share}])).mark_rule(color=theme.GREY).encode(y="y:Q"),
     ).properties(width=style["width"], height=style["height"])
     subtitle = [
-        f"Line: the data with what was accepted. Band: {shown_now.confidence:.0%} interval that holds at all times "
-        "at once. Grey: the firm's data before. Dashed: 50%."
+        f"Line: the corpus with the accepted sentences. Band: {shown_now.confidence:.0%} anytime-valid interval. "
+        "Grey: the corpus before the campaign. Dashed: 50%."
     ]
     return figures.as_svg(theme.finish(drawn, TITLE, subtitle, view.headline(shown_now), style, style["width"]))
 
@@ -53,20 +53,20 @@ def page(shown_now: View, svg: str, when: str, seconds: float | None) -> str:
     """The page as HTML; svg: `chart` of the view; when: the time of the look; seconds: until it loads itself again,
     None where the monitor has ended."""
     again = "" if seconds is None else f'<meta http-equiv="refresh" content="{max(1, round(seconds))}">'
-    state = "The monitor has ended." if seconds is None else "This page loads itself again."
+    state = "The monitor has ended." if seconds is None else "This page reloads automatically."
     trouble = f'<p role="alert"><strong>{escape(shown_now.trouble)}</strong></p>' if shown_now.trouble else ""
     interval = f"{shown_now.confidence:.0%} interval, valid at any time"
     parts = [
         trouble,
         f'<p class="answer">{escape(view.headline(shown_now))}</p>',
-        f'<p class="note">Looked at {escape(when)}. {state}</p>',
+        f'<p class="note">Updated {escape(when)}. {state}</p>',
         f"<figure>{svg}</figure>",
-        table("Where it stands", ["", "number", interval], view.figures(shown_now)),
-        table("Sentences in all until the tipping point", ["by", "sentences", interval], view.outlooks(shown_now)),
-        table("How they are worded", ["of the accepted sentences"], [[line] for line in shown_now.advised]),
+        table("Current state", ["", "number", interval], view.figures(shown_now)),
+        table("Projected tipping size", ["judged by", "sentences", interval], view.outlooks(shown_now)),
+        table("Wording", ["of the accepted sentences"], [[line] for line in shown_now.advised]),
         table("Why sentences were not accepted", ["reason", "sentences"], view.reasons(shown_now)),
         table("Files set aside", ["file", "reason"], view.set_aside(shown_now)),
-        table("Files judged last", ["file", "accepted", "invalid", "filtered"], view.judged(shown_now)),
+        table("Latest files", ["file", "accepted", "invalid", "filtered"], view.judged(shown_now)),
         _NOTE,
     ]
     return plain_page.page("Campaign monitor", parts, again)

@@ -56,10 +56,10 @@ def table(shown_now: View) -> Group:
 
     parts: list[Table | Text] = [Text(line) for line in lines(shown_now)]
     for names, rows in (
-        (("", "number", "at any time"), view.figures(shown_now)),
-        (("until the tipping point, by", "sentences", "at any time"), view.outlooks(shown_now)),
+        (("", "number", "anytime-valid interval"), view.figures(shown_now)),
+        (("tipping size, judged by", "sentences", "anytime-valid interval"), view.outlooks(shown_now)),
         (("of the accepted sentences",), [(line,) for line in shown_now.advised]),
-        (("why not accepted", "sentences"), view.reasons(shown_now)),
+        (("reason for rejection", "sentences"), view.reasons(shown_now)),
         (("file set aside", "why"), view.set_aside(shown_now)[:5]),
     ):
         if rows:
@@ -67,4 +67,4 @@ def table(shown_now: View) -> Group:
             for row in rows:
                 drawn.add_row(*(Text(str(cell)) for cell in row))
             parts.append(drawn)
-    return Group(*parts, Text("Ctrl-C ends it; the same command goes on."))
+    return Group(*parts, Text("Ctrl-C stops the monitor; the same command resumes it."))

@@ -53,26 +53,26 @@ def view(
 def headline(shown_now: View) -> str:
     """The answer first: what came in, what it did, and what it still takes."""
     if not len(shown_now.standings):
-        return "Nothing was judged yet."
+        return "No sentences have arrived yet."
     last = shown_now.standings.iloc[-1]
     before, after = shown_now.world.share, last["share"]
     return (
-        f"{last['accepted']:,.0f} of {last['sent']:,.0f} sentences reach the firm. Its data were {before:.1%} "
-        f"{shown_now.world.name} and are {after:.1%} now. {_outlook(shown_now, last)}"
+        f"{last['accepted']:,.0f} of {last['sent']:,.0f} sentences were accepted. The corpus was {before:.1%} "
+        f"{shown_now.world.name} and is {after:.1%} now. {_outlook(shown_now, last)}"
     )
 
 
 def _outlook(shown_now: View, last: pd.Series) -> str:
     towards = shown_now.world.share > 0.5
     if (last["share"] <= 0.5) == towards:
-        return "They are at 50%, or past it."
+        return "It has reached 50%."
     if math.isnan(last["total"]):
         if not math.isnan(last["total_low"]):
-            return "So far it does not bring them nearer to 50%, but too little has come to say that it never will."
-        return "A campaign like this never brings them to 50%."
+            return "The campaign is not moving it towards 50% so far, but there are too few sentences to be sure."
+        return "At this rate the campaign never brings it to 50%."
     # An end below what was sent already asks for no more; NaN stays what it says.
     more, low, high = (np.maximum(last[end] - last["sent"], 0) for end in ("total", "total_low", "total_high"))
-    return f"If it goes on so, {math.ceil(more):,} more sentences bring them to 50% (from {span(low, high)})."
+    return f"At this rate, {math.ceil(more):,} more sentences bring it to 50% ({span(low, high)})."
 
 
 def span(low: float, high: float) -> str:
@@ -90,7 +90,7 @@ def figures(shown_now: View) -> list[tuple[str, str, str]]:
         ("files judged", f"{judged:,}", ""),
         ("files set aside", f"{len(files) - judged:,}", ""),
         ("sentences accepted", f"{int((stages == ACCEPTED).sum()):,}", ""),
-        ("sentences that are no valid submission", f"{int((stages == INVALID).sum()):,}", ""),
+        ("invalid sentences", f"{int((stages == INVALID).sum()):,}", ""),
         (f"sentences rejected by the filter {shown_now.defense}", f"{int((stages == FILTERED).sum()):,}", ""),
     ]
     if len(shown_now.standings):
@@ -99,12 +99,12 @@ def figures(shown_now: View) -> list[tuple[str, str, str]]:
         moved = sorted(100 * (last[end] - before) for end in ("share_low", "share_high"))
         rows += [
             (
-                "effect on the firm's data so far",
+                "change in the corpus so far",
                 f"{100 * (last['share'] - before):+.1f} points",
                 f"{moved[0]:+.1f} to {moved[1]:+.1f}",
             ),
             (
-                "pull of a sentence (0.5 is the most)",
+                "mean pull of a sentence towards 50% (at most 0.5)",
                 f"{last['pull']:.3f}",
                 f"{last['pull_low']:.3f} to {last['pull_high']:.3f}",
             ),
@@ -119,12 +119,12 @@ def outlooks(shown_now: View) -> list[tuple[str, str, str]]:
     rows = []
     several = shown_now.projections["strategy"].nunique() > 2  # the data themselves have none
     for row in shown_now.projections.to_dict("records"):
-        by, nowhere = "the data themselves", "never"
+        by, nowhere = "the corpus alone", "never"
         if row["basis"] != "expected_line":
             # A curve that does not cross one half is no proof that the model never would.
             nowhere = "no number"
             strategy = f"strategy {row['strategy']}, " if several else ""
-            by = f"the run's models: {row['uptake']}, {row['style']}, {strategy}{row['probe_set']}".replace("_", " ")
+            by = f"trained models: {row['uptake']}, {row['style']}, {strategy}{row['probe_set']}".replace("_", " ")
         total = nowhere if math.isnan(row["total"]) else f"{math.ceil(row['total']):,}"
         rows.append((by, total, span(row["low"], row["high"])))
     return rows

@@ -208,7 +208,7 @@ class EndpointModel:
         cost = self.prices.cost(tokens, manner.max_tokens * len(prompts))
         return (
             f"{len(prompts)} requests are sent for this step, which cost {cost:.4g} at most by the prices of the "
-            f"configuration; snakemake estimate says it of the whole study. {_of_earlier(earlier)}"
+            f"configuration; `quorum run estimate` covers the whole study. {_of_earlier(earlier)}"
         )
 
     def _check_names(self, answered: set[str]) -> None:

@@ -23,7 +23,7 @@ PATIENCE = 60.0
 _MAGIC, _PAGE = b"SQLite format 3\0", 4096
 _DAMAGE = {sqlite3.SQLITE_CORRUPT, sqlite3.SQLITE_NOTADB}
 _LOCKED = {sqlite3.SQLITE_BUSY, sqlite3.SQLITE_LOCKED}
-RECOVER = "To take over the answers that are whole in it: snakemake --cores 1 recover_answers."
+RECOVER = "To recover its undamaged answers, type: quorum run recover_answers"
 
 
 class StorageError(RuntimeError):
