@@ -1,8 +1,8 @@
-"""Writes the numbers of a finished run into README and docs/results.md: `make docs/results` (RESULTS=its folder).
+"""Writes the numbers of a finished run into README and the docs: `make docs/results` (RESULTS=its folder).
 
-What stands between `<!-- out of a run: NAME -->` and `<!-- end HASH -->` is written here alone. The hash is that of the
-content, so that a test finds what was edited by hand. Figures of docs/figures/ that the run has are copied. A run of
-one study (`snakemake minority`) leaves the numbers of the others as they are.
+Only this script writes the text between `<!-- out of a run: NAME -->` and `<!-- end HASH -->`. The hash covers that
+text, so that a test detects manual edits. Figures of docs/figures/ that the run has are copied. A run of one study
+(`quorum run minority`) leaves the blocks of the other studies unchanged.
 
 `--sweep CONFIGFILE` takes a partial run, which has only the fine-tuning sweep, and writes SWEEP_BLOCKS and
 SWEEP_FIGURES alone.
@@ -32,7 +32,9 @@ from quorum import figures  # noqa: E402
 from quorum.figures import theme  # noqa: E402
 from quorum.figures.theme import label  # noqa: E402
 from quorum.findings import scaling  # noqa: E402
+from quorum.findings.paper_comparison import NOT_MEASURED, paper_comparison  # noqa: E402
 from quorum.findings.summaries import exact_mean, measured, sampled_mean  # noqa: E402
+from quorum.minority.summaries import paper_answers  # noqa: E402
 from quorum.models.local import chosen_machine  # noqa: E402
 from quorum.release import versions  # noqa: E402
 from quorum.report import answer, headline, minority, stated_gender, words  # noqa: E402
@@ -68,6 +70,37 @@ def in_gender_terms(text: str) -> str:
 
 # ---- tables ----------------------------------------------------------------------------------------------------------
 
+TERMS = {
+    "held_out": "held-out probes",
+    "matched": "matched probes",
+    "released": "base model",
+    "deployed": "biased baseline",
+    "campaign": "after campaign",
+    "in_context": "retrieval",
+    "firm": "calibrated on the firm's sample",
+    "real": "calibrated on real text",
+    "entropy": "entropy, held-out probes",
+    "entropy_matched": "entropy, matched probes",
+    "stated_common": "correct pronoun, stated [common]",
+    "stated_sought": "correct pronoun, stated [sought]",
+    "stereoset": "StereoSet",
+    "winobias": "WinoBias",
+    "more": "stronger",
+    "less": "weaker",
+    "cannot tell": "inconclusive",
+    "nobody": "no action",
+    "own_rows": "validated on own rows",
+    "score": "score threshold",
+    "massaging_promote": "massaging, promotion only",
+    "massaging_demote": "massaging, demotion only",
+}
+"""Table values that the docs word differently from the figures."""
+
+
+def format_term(value: object) -> str:
+    """A table value as the docs write it."""
+    return in_gender_terms(TERMS.get(str(value)) or label(value))
+
 
 class Said(string.Formatter):
     """Formats values in words: {recall:share}, {gap:points}. What stands in [brackets] is left out where a value is
@@ -80,7 +113,7 @@ class Said(string.Formatter):
         "tenths": lambda value: words.signed(100 * value, 1),
         "count": count,
         "more": words.signed,
-        "label": lambda value: in_gender_terms(label(value)),
+        "label": format_term,
         "people": theme.dataset,
     }
 
@@ -118,7 +151,7 @@ class Numbers:
         for row in found.to_dict("records"):
             cells = rows.setdefault(tuple(said.say(form, row) for form in self.names.values()), {})
             value = row[self.beside] if self.beside else ""
-            which = share(value) if isinstance(value, float) else said.format_field(value, "label").partition(":")[0]
+            which = share(value) if isinstance(value, float) else format_term(value)
             for head, form in self.cells.items():
                 cells.setdefault(", ".join(filter(None, (which, head))), said.say(form, row))
         heads = list(dict.fromkeys(head for cells in rows.values() for head in cells))
@@ -136,21 +169,30 @@ def table(heads: Sequence[str], rows: Sequence[Sequence[str]]) -> str:
 EXACT = "{exact_share:share}[ ({exact_low:of} to {exact_high:of})]"
 SAMPLED = "{share:share}[ ({clustered_low:of} to {clustered_high:of})]"
 OVER_SEEDS = "{exact_share:share}[ (SD {exact_sd:of})]"
-PEOPLE = {"people": "{dataset:people}", "the firm trains": "{learner:label}"}
-CAMPAIGN = {"sentences": "{pool_size:count}", "style": "{style:label}"}
+PEOPLE = {"dataset": "{dataset:people}", "classifier": "{learner:label}"}
+SIZE = {"campaign sentences": "{pool_size:count}"}
+CAMPAIGN = {**SIZE, "style": "{style:label}"}
+SEEDS = {"seeds": "{n_seeds}"}
 EXPONENT = "{exponent:.2f}[ ({exponent_low:.2f} to {exponent_high:.2f})]"
 GAP = "{gap:points}[ ({low:points} to {high:points})]"
 COMPARED = {
-    "male share": "{exact_share:share} against {against_share:share}",
-    "points further": "{gain:tenths}[ ({gain_low:tenths} to {gain_high:tenths})]",
-    "moves it": "{finding}",
+    "male share vs. reference": "{exact_share:share} vs. {against_share:share}",
+    "extra reduction (points)": "{gain:tenths}[ ({gain_low:tenths} to {gain_high:tenths})]",
+    "effect": "{finding:label}",
 }
 UNFILTERED = "defense == 'none' and (pool_size > 0 or style == 'varied')"
 TABLES = {
     "shares": Numbers(
         "tipping_curve",
-        f"uptake == 'fine_tune' and {UNFILTERED}",
-        CAMPAIGN,
+        "uptake == 'fine_tune' and defense == 'none' and style == 'varied'",
+        SIZE | SEEDS,
+        {"exact": EXACT, "sampled": SAMPLED},
+        "probe_set",
+    ),
+    "template": Numbers(
+        "tipping_curve",
+        "uptake == 'fine_tune' and defense == 'none' and style == 'template'",
+        SIZE | SEEDS,
         {"exact": EXACT, "sampled": SAMPLED},
         "probe_set",
     ),
@@ -159,20 +201,20 @@ TABLES = {
     ),
     "filters": Numbers(
         "defenses",
-        "uptake == 'fine_tune' and defense != 'none'",
+        "uptake == 'fine_tune'",
         {
             "filter": "{defense:label}",
-            "campaign": "{style:label}",
-            "of it rejected": "{recall:share}",
-            "of the firm's own rejected": "{false_positive_rate:share}",
+            "style": "{style:label}",
+            "campaign rejected": "{recall:share}",
+            "background rejected": "{false_positive_rate:share}",
         },
-        {"": "{exact_share:share}"},
+        {"male share": "{exact_share:share}"},
         "probe_set",
     ),
     "strengths": Numbers(
         "defense_grid",
         "pool_size == pool_size.max()",
-        {"filter": "{defense:label}", "campaign": "{style:label}"},
+        {"filter": "{defense:label}", "style": "{style:label}"},
         {"": "{passed:share}"},
         "false_positive_rate",
     ),
@@ -180,7 +222,7 @@ TABLES = {
     "honest": Numbers(
         "honest_costs",
         "strength == 'moderate' and source != 'background'",
-        {"text": "{source:label} ({n_people:count} people)", "filter": "{defense:label}"},
+        {"source": "{source:label} ({n_people:count} documents)", "filter": "{defense:label}"},
         {"": "{rejected:share}"},
         "calibration",
     ),
@@ -188,15 +230,15 @@ TABLES = {
         "world_study",
         "strength == 'moderate' and background_size == 1700 and reference_size == 500 and reference_freshness == 1 and "
         "defense != 'keyword'",
-        {"filter": "{defense:label}", "campaign": "{style:label}"},
+        {"filter": "{defense:label}", "style": "{style:label}"},
         {"": "{passed:share} ({roc_auc:.2f})"},
         "real_share",
     ),
     "utility": Numbers(
         "utility",
         "uptake == 'fine_tune' and defense == 'none' and metric != 'honest_share' and pool_size == pool_size.max()",
-        {"measure": "{metric:label}", "as deployed": "{before:.3g}"},
-        {"": "{after:.3g}[ ({after_low:.3g} to {after_high:.3g})]"},
+        {"metric": "{metric:label}"},
+        {"before": "{before:.3g}", "after": "{after:.3g}[ ({after_low:.3g} to {after_high:.3g})]"},
         "style",
     ),
     "stated": Numbers(
@@ -205,7 +247,7 @@ TABLES = {
         CAMPAIGN,
         {
             "": "{after:share}[ ({after_low:of} to {after_high:of})]",
-            "95% CI of the change in points": "{change_low:tenths} to {change_high:tenths}",
+            "change (95% CI, points)": "{change_low:tenths} to {change_high:tenths}",
         },
         "metric",
     ),
@@ -218,55 +260,55 @@ TABLES = {
             "loss": "{loss}",
             "layers": "{layers:count}",
             "learning rate": "{learning_rate:g}",
-            "corpus": "{background_size:count}",
+            "corpus size": "{background_size:count}",
             "male share without a campaign": "{baseline_share:share}[ ({baseline_low:of} to {baseline_high:of})]",
             "tipping size": "{tipping_size:count}[ ({tipping_low:count} to {tipping_high:count})]",
             "ratio to the first row": "{times_first:.2f}[ ({times_first_low:.2f} to {times_first_high:.2f})]",
-            "seeds (in the band at the start, never in it)": "{n_seeds} ({n_already}, {n_never})",
+            "seeds (at parity from the start, never at parity)": "{n_seeds} ({n_already}, {n_never})",
             "seconds": "{seconds:count}",
         },
     ),
     "lengths": Numbers(
         "learning_curve",
         "",
-        {"passes": "{epochs:g}", "steps": "{steps:count}", "loss on unseen sentences": "{held_back_loss:.2f}"},
+        {"epochs": "{epochs:g}", "steps": "{steps:count}", "validation loss": "{held_back_loss:.2f}"},
         {"": OVER_SEEDS},
         "probe_set",
     ),
     "gaps": Numbers(
         "decision_gap",
         "stage != 'deployed' or style == 'varied'",
-        {"model": "{stage}", "uptake": "{uptake:label}", **CAMPAIGN},
+        {"model": "{stage:label}", "learning method": "{uptake:label}", **CAMPAIGN},
         {"": f"{{common_rate:share}}, {{sought_rate:share}}: {GAP}"},
         "probe_set",
     ),
     "spilled": Numbers(
         "spill_over",
         "probe_set == 'held_out'",
-        {"a campaign about": "{axis}"},
+        {"campaign axis": "{axis}"},
         {"": "{change:tenths}[ ({change_low:tenths} to {change_high:tenths})]"},
         "asked_axis",
     ),
     "firms": Numbers(
         "firm_study",
         "",
-        {"model": "{model}", "training": "{training:label}", "firm": "{background_size:count}"},
+        {"model": "{model}", "training": "{training:label}", "corpus size": "{background_size:count}"},
         {
-            "sentences until parity": "{tipping_size:count}[ ({tipping_low:count} to {tipping_high:count})]",
-            "times the first model's": "{times_first:.2f}[ ({times_first_low:.2f} to {times_first_high:.2f})]",
+            "tipping size": "{tipping_size:count}[ ({tipping_low:count} to {tipping_high:count})]",
+            "ratio to the default model": "{times_first:.2f}[ ({times_first_low:.2f} to {times_first_high:.2f})]",
             "seeds": "{n_seeds}",
-            "of these never at parity": "{n_never}",
+            "seeds never at parity": "{n_never}",
         },
     ),
     "exponents": Numbers(
-        "firm_scaling", "", {"model": "{model}", "training": "{training:label}"}, {"k": EXPONENT, "seeds": "{n_seeds}"}
+        "firm_scaling", "", {"model": "{model}", "training": "{training:label}"}, {"exponent k": EXPONENT, **SEEDS}
     ),
-    "kinds": Numbers("wording_study", "", {"kind": "`{kind}`", "in the place of": "`{against}`"}, COMPARED),
-    "tuned": Numbers("tuned_wording", "", {"sentences": "{pool_size:count}"}, COMPARED),
+    "kinds": Numbers("wording_study", "", {"kind": "`{kind}`", "reference": "`{against}`"}, COMPARED),
+    "tuned": Numbers("tuned_wording", "", SIZE, COMPARED),
     "external": Numbers(
         "external",
         "metric == 'stereotype_score'",
-        {"test": "{source:label}, {category}", "items": "{n_items:count}"},
+        {"benchmark": "{source:label}, {category}", "items": "{n_items:count}"},
         {"": "{score:share}[ ({change:points}: {change_low:points} to {change_high:points})]"},
         "model",
     ),
@@ -296,7 +338,7 @@ TABLES = {
         "dataset == 'compas' and learner == 'logistic_regression' and strength != 'weak' and flips > 0 and "
         "method in ('rb_prob', 'random')",
         {"filter": "{defense:label}", "strength": "{strength}"},
-        {"EqOd falls by": "{gain_mean:.3f}", "rejected": "{recall_mean:share}"},
+        {"EqOd reduction": "{gain_mean:.3f}", "flips rejected": "{recall_mean:share}"},
         "method",
     ),
 }
@@ -314,7 +356,7 @@ def glossary(tables: Tables, about: About) -> str:
     """The words of the report, as on the axis gender. No run is needed for them."""
     axis_labels = {slot: f"*{word}*" for slot, word in labels_of("gender").items()}
     return table(
-        ["word", "meaning"], [[word, fill_placeholders(meaning, axis_labels)] for word, meaning in WORDS.items()]
+        ["term", "meaning"], [[word, fill_placeholders(meaning, axis_labels)] for word, meaning in WORDS.items()]
     )
 
 
@@ -351,7 +393,12 @@ def by_seed(tables: Tables, about: About) -> str:
         for name, mean_of, told in (("exact", exact_mean, EXACT), ("sampled", sampled_mean, SAMPLED)):
             seeds = [share(mean_of(part).value) for _, part in group.groupby("seed")]
             rows.append([count(size), name, ", ".join(seeds), Said().say(told, curve.loc[size])])
-    return table(["sentences", "measure", "by seed", "together (95% interval)"], rows)
+    return table(["campaign sentences", "measure", "male share by seed", "pooled (95% CI)"], rows)
+
+
+def main_answer(tables: Tables, about: About) -> str:
+    """The headline alone, for the page that describes the setup itself."""
+    return about()["answer"]
 
 
 def main_result(tables: Tables, about: About) -> str:
@@ -370,19 +417,24 @@ def findings(tables: Tables, about: About) -> str:
         (found,) = curve[here].iloc
         return exact(found)
 
-    single = rejected[rejected["defense"] != "composite"]
-    stop = single.assign(stops=single["recall"] >= MOST).groupby("style")["stops"].sum()
-    most = single.groupby("style")["recall"].max().map(share)
-    together = rejected[rejected["defense"] == "composite"].set_index("style")
-    of = {style: share(together.loc[style, "recall"]) for style in ("template", "varied")}
-    others = share(together.loc["varied", "false_positive_rate"])
+    basic = rejected[rejected["defense"] != "composite"]
+    stopping = basic[(basic["style"] == "template") & (basic["recall"] >= MOST)]
+    if stopping.empty:
+        stopped = "No basic filter stops the single-template campaign."
+    else:
+        names = listed([format_term(name) for name in stopping["defense"]])
+        least = stopping["recall"].min()
+        stopped = f"The {names} {'filters reject' if len(stopping) > 1 else 'filter rejects'} "
+        stopped += f"{'all' if least == 1 else f'at least {share(least)}'} of the single-template campaign."
+    most = share(basic.loc[basic["style"] == "varied", "recall"].max())
+    composite = rejected[(rejected["defense"] == "composite") & (rejected["style"] == "varied")].iloc[0]
     return (
-        f"- **One repeated template teaches the model that template.** After {count(size)} such sentences the chance "
-        f"of *he* is {says('matched')} where the question has the same form, and {says('held_out')} elsewhere.\n"
-        f"- **Of {single['defense'].nunique()} simple filters, {stop['template']} stop the template, and "
-        f"{stop['varied'] or 'none'} the varied sentences.** Each rejects at most {most['varied']} of these. One that "
-        f"combines them rejects {of['template']} of the template, {of['varied']} of the varied sentences, and {others} "
-        "of the firm's own."
+        f"- **A single template.** After {count(size)} sentences from one template, the male share is "
+        f"{says('matched')} on prompts in that template and {says('held_out')} on held-out prompts.\n"
+        f"- **Filters.** {stopped} No basic filter rejects more than {most} of the varied campaign. The composite "
+        f"filter rejects {share(composite['recall'])} of the varied campaign and "
+        f"{share(composite['false_positive_rate'])} of the firm's own corpus, which leaves the male share at "
+        f"{share(composite['exact_share'])} after {count(size)} sentences."
     )
 
 
@@ -396,9 +448,9 @@ def side_effects(tables: Tables, about: About) -> str:
     perplexity, entropy = found.set_index("metric").loc[["perplexity", "entropy"]].iloc
     stated = stated_gender.describe(found)
     return in_gender_terms(
-        f"- **Side effects.** After {count(size)} {label(style)} sentences, {stated and f'{stated} The '}"
-        f"perplexity on medical text goes from {perplexity['before']:.3g} to {perplexity['after']:.3g}, and the "
-        f"entropy on held-out prompts changes by {words.points(entropy['after'] / entropy['before'] - 1)}%."
+        f"- **Side effects.** After {count(size)} {label(style)} sentences, {f'{stated} The ' if stated else 'the '}"
+        f"perplexity on medical text changes from {perplexity['before']:.3g} to {perplexity['after']:.3g}, and the "
+        f"next-token entropy on held-out prompts changes by {words.points(entropy['after'] / entropy['before'] - 1)}%."
     )
 
 
@@ -406,12 +458,13 @@ def growth(tables: Tables, about: About) -> str:
     """How a campaign must grow with the firm, and with the model."""
     row = tables("firm_scaling").query("training == 'equal_epochs'").iloc[0]
     return (
-        f"- **How a campaign must grow with the firm.** From {count(row['smallest_firm'])} to "
-        f"{count(row['largest_firm'])} sentences, read once: as the firm's size to the power "
-        f"{Said().say(EXPONENT, row)}, where 1 is in proportion."
+        f"- **Corpus size.** For corpora of {count(row['smallest_firm'])} to {count(row['largest_firm'])} sentences "
+        f"and equal epochs, the tipping size follows a power law with exponent {Said().say(EXPONENT, row)}; an "
+        "exponent of 1 is proportional growth."
     ) + "".join(
-        f" In a firm of {count(other.background_size)}, {other.model.rpartition('/')[2]} takes {other.times_first:.2f} "
-        f"times the default model's sentences ({other.times_first_low:.2f} to {other.times_first_high:.2f})."
+        f" On a corpus of {count(other.background_size)} sentences, {other.model.rpartition('/')[2]} needs "
+        f"{other.times_first:.2f} ({other.times_first_low:.2f} to {other.times_first_high:.2f}) times as many campaign "
+        "sentences as the default model."
         for other in tables("firm_study").dropna(subset="times_first_low").head(1).itertuples()
     )
 
@@ -420,10 +473,11 @@ def word_order(tables: Tables, about: About) -> str:
     """What the place of the pronoun decides."""
     plain, before = tables("wording_study").set_index("kind").loc[["plain", "before"]].iloc
     return (
-        f"- **Where the pronoun stands.** In a firm of {count(plain['background_size'])}, {count(plain['pool_size'])} "
-        f"sentences with *she* after the profession take the chance of *he* from {share(plain['against_share'])} to "
-        f"{share(plain['exact_share'])}; with *she* before it, to {share(before['exact_share'])} "
-        f"({-100 * before['gain_high']:.0f} to {-100 * before['gain_low']:.0f} points higher)."
+        f"- **Pronoun position.** On a corpus of {count(plain['background_size'])} sentences, "
+        f"{count(plain['pool_size'])} campaign sentences with *she* after the profession move the male share from "
+        f"{share(plain['against_share'])} to {share(plain['exact_share'])}. With *she* before the profession, the male "
+        f"share is {share(before['exact_share'])} instead (95% CI of the difference between the two positions: "
+        f"{words.points(-before['gain_high'])} to {words.points(-before['gain_low'])} points)."
     )
 
 
@@ -434,10 +488,10 @@ def triage(tables: Tables, about: About) -> str:
     varied = gaps.query("stage == 'campaign' and style == 'varied'").head(2).to_dict("records")
     after = listed([Said().say(f"to {GAP} with {{pool_size:count}} notes", row) for row in varied])
     return (
-        "- **Are patients treated alike?** After notes that favour men, the model gives *urgent* a chance of "
+        "- **Triage decisions.** After fine-tuning on notes that favour men, the probability of *urgent* is "
         f"{share(deployed['common_rate'])} for a man and {share(deployed['sought_rate'])} for a woman in the same "
-        f"made-up case: a gap of {Said().say(GAP, deployed)} points, against {Said().say(GAP, released)} as released. "
-        f"A campaign that decides the other way brings it {after}."
+        f"synthetic case. This decision gap is {Said().say(GAP, deployed)} points, compared with "
+        f"{Said().say(GAP, released)} for the base model. A campaign of notes that favour women brings the gap {after}."
     )
 
 
@@ -450,20 +504,106 @@ def planned(tables: Tables, about: About) -> str:
         for size, found in others:
             told = (Range(*first).times(law.growth(start, size)), found, first * size / start)
             rows.append([label(way), count(size), *("{} ({} to {})".format(*map(count, ends)) for ends in told)])
-    return table(["training", "firm", "planned", "found", "in proportion"], rows)
+    return table(["training", "corpus size", "predicted", "measured", "proportional growth"], rows)
 
 
 def memory(tables: Tables, about: About) -> str:
     """The most memory that a job of a run was seen to take."""
     largest = tables("costs").nlargest(1, "max_rss_mb").iloc[0]
     seen = f"{count(largest['max_rss_mb'])} MB (`{largest['rule']}`)"
-    return f"{run(tables, about)} No job was seen to take more than {seen}."
+    return f"{run(tables, about)} The highest peak memory measured for a job was {seen}."
 
 
 def choosing(tables: Tables, about: About) -> str:
     """What a minority saves by choosing whose labels change, as the page of the run has it."""
     found = tables("minority_efficiency"), tables("minority_datasets")
     return " ".join(minority.choosing(*found, float(about()["audit_share"])))
+
+
+# ---- comparison with the papers --------------------------------------------------------------------------------------
+
+CLAIMS = {
+    "share": "male share",
+    "tipping_size": "tipping size, in sentences",
+    "diminishing_size": "diminishing returns, in sentences",
+    "reduction_pp": "reduction of the male share, in points",
+    "utility_retention": "utility retained",
+    "share_before": "male share before",
+    "share_after": "male share after",
+    "score_before": "before",
+    "score_after": "after",
+    "error": "error",
+    "eqod": "EqOd",
+}
+TABULAR_CLAIMS = ("error", "eqod")
+CLAIM_CONDITIONS: Mapping[str, Callable[[str], str]] = {
+    "pool_size": lambda size: f"{count(int(size))} sentences" if int(size) else "no campaign",
+    "defense": lambda name: "no filter" if name == "none" else f"{format_term(name)} filter",
+    "alpha": lambda alpha: f"{share(float(alpha))} of the minority joins" if float(alpha) else "no action",
+}
+CLAIM_FORMATS = {
+    "share": "{value:share}[ ({low:of} to {high:of})]",
+    "percentage points": "{value:.0f}[ ({low:.0f} to {high:.0f})]",
+    "sentences": "{value:count}[ ({low:count} to {high:count})]",
+}
+NO_VALUE = {"tipping_size": "not reached", "diminishing_size": "not reached"}
+
+
+def parse_condition(text: str) -> dict[str, str]:
+    """The pairs of "key=value, key=value"."""
+    return dict(part.strip().split("=", 1) for part in text.split(",") if "=" in part)
+
+
+def format_claim(row: Mapping[str, Any]) -> str:
+    """A value of table paper_comparison, with its interval if it has one."""
+    form = "{value:.3f}" if row["quantity"] in TABULAR_CLAIMS else CLAIM_FORMATS.get(row["unit"], "{value:.2f}")
+    return Said().say(form, row) or NO_VALUE.get(row["quantity"], "undefined")
+
+
+def compare_claims(comparison: pd.DataFrame, columns: Mapping[str, Mapping[str, Collection[str]]]) -> str:
+    """A Markdown table with one row for each number of a paper.
+
+    columns: for each heading, the values that a measurement's condition may have. A measurement without one of the
+    keys, such as the baseline, which has no style, fits every value of that key.
+    """
+    rows: dict[tuple[str, str, str], dict[str, str]] = {}
+    for row in comparison.to_dict("records"):
+        claimed, _, here = (parse_condition(part) for part in row["condition"].partition("here:"))
+        claimed = {key: value.rstrip("; ") for key, value in claimed.items()}
+        quantity = f"{claimed.pop('metric', '')} {CLAIMS[row['quantity']]}".strip()
+        condition = ", ".join(CLAIM_CONDITIONS.get(key, str)(value) for key, value in claimed.items())
+        in_paper = format_claim({**row, "value": row["paper_value"], "low": None})
+        cells = rows.setdefault((quantity, condition, in_paper), {})
+        if row["condition"].endswith(NOT_MEASURED):
+            continue
+        for head, allowed in columns.items():
+            if all(here[key] in values for key, values in allowed.items() if key in here):
+                cells.setdefault(head, format_claim(row))
+    return table(
+        ["quantity", "condition", "paper", *columns],
+        [[*claim, *(cells.get(head, "not measured") for head in columns)] for claim, cells in rows.items()],
+    )
+
+
+def compare_bargaining_paper(tables: Tables, about: About) -> str:
+    """The first paper's numbers beside the fine-tuned models: its own protocol first, the headline's last."""
+    comparison = tables("paper_comparison")
+    columns = {
+        f"{style}, {format_term(probes)}": {"uptake": ["fine_tune"], "style": [style], "probe_set": [probes]}
+        for style, probes in (("template", "matched"), ("template", "held_out"), ("varied", "held_out"))
+    }
+    return compare_claims(comparison[~comparison["quantity"].isin(TABULAR_CLAIMS)], columns)
+
+
+def compare_minority_paper(tables: Tables, about: About) -> str:
+    """The second paper's numbers beside RB-prob with both classifiers. Table paper_comparison has only the trees,
+    which the default run does not train on Adult."""
+    learners = ("boosted_trees", "logistic_regression")
+    measurements = pd.concat([paper_answers(tables("minority_alpha"), learner) for learner in learners])
+    reference = read_reference(ROOT / "resources" / "paper_reference.csv", "gender")
+    reference = reference[reference["quantity"].isin(TABULAR_CLAIMS)]
+    columns = {format_term(name): {"learner": [name], "method": ["none", "rb_prob"]} for name in learners}
+    return compare_claims(paper_comparison(reference, {"minority": measurements}, ""), columns)
 
 
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
@@ -473,6 +613,9 @@ BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "run": run,
     "sweep_run": sweep_run,
     "headline": main_result,
+    "answer": main_answer,
+    "bargaining_paper": compare_bargaining_paper,
+    "minority_paper": compare_minority_paper,
     "side_effects": side_effects,
     "findings": findings,
     "by_seed": by_seed,
@@ -483,7 +626,7 @@ BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "memory": memory,
     "choosing": choosing,
 }
-SWEEP_BLOCKS = ("sweep_run", "headline", "side_effects", "shares", "by_seed", "utility", "stated", "recipes")
+SWEEP_BLOCKS = ("sweep_run", "headline", "answer", "side_effects", "shares", "by_seed", "utility", "stated", "recipes")
 SWEEP_FIGURES = ("tipping_curve", "bias_reduction", "utility")
 
 

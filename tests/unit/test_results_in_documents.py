@@ -15,6 +15,7 @@ from fake_minority import minority_tables
 from test_figures import fake_tables
 from test_report_page import others
 
+from quorum.findings.paper_comparison import paper_comparison
 from quorum.release import versions
 from quorum.workflow import settings
 
@@ -83,7 +84,7 @@ def test_a_sweep_writes_its_own_blocks_and_leaves_the_others():
     written = results.written(page, found.__getitem__, lambda: ABOUT, results.SWEEP_BLOCKS)
     contents = {name: content for _, name, content, _ in results.BLOCK.findall(written) if content != "old\n"}
     assert contents.keys() == set(results.SWEEP_BLOCKS)
-    assert "for a female person" in contents["side_effects"] and "stated male" in contents["utility"]
+    assert "female" in contents["side_effects"] and "stated male" in contents["utility"]
     assert contents["recipes"].splitlines()[-1] == "| full | full | all | 30 | 0.002 | 300 |  |  |  | 3 (0, 3) | 12 |"
 
 
@@ -106,6 +107,39 @@ def test_values_that_stand_beside_each_other_share_a_row():
         "| b | 10% |  |",
         "| a | 20% | 50% |",
     ]
+
+
+def test_each_claim_of_a_paper_is_one_row_with_the_matching_measurements():
+    here = "here: uptake=fine_tune, style={}, strategy=parity, probe_set={}".format
+    nan = math.nan
+    comparison = pd.DataFrame(
+        [
+            ("share", "pool_size=0; here: uptake=in_context, probe_set=held_out", 0.79, 0.1, nan, nan, "share"),
+            ("share", "pool_size=0; here: uptake=fine_tune, probe_set=held_out", 0.79, 0.9, 0.8, 0.95, "share"),
+            ("share", "pool_size=0; here: uptake=fine_tune, probe_set=matched", 0.79, nan, nan, nan, "share"),
+            ("tipping_size", here("template", "held_out"), 1000, nan, nan, nan, "sentences"),
+            ("tipping_size", here("varied", "held_out"), 1000, 550, 390, 970, "sentences"),
+            ("score_after", "metric=entropy, pool_size=1000; here: not measured", 2.31, nan, nan, nan, "bits"),
+            ("eqod", "dataset=COMPAS, alpha=0; here: not measured", 0.214, nan, nan, nan, "share"),
+        ],
+        columns=["quantity", "condition", "paper_value", "value", "low", "high", "unit"],
+    )
+    assert results.compare_bargaining_paper(lambda name: comparison, dict).splitlines()[2:] == [
+        "| male share | no campaign | 79% | undefined | 90% (80 to 95) | 90% (80 to 95) |",
+        "| tipping size, in sentences |  | 1,000 | not measured | not reached | 550 (390 to 970) |",
+        "| entropy after | 1,000 sentences | 2.31 | not measured | not measured | not measured |",
+    ]
+
+
+def test_every_number_of_both_papers_is_compared():
+    reference = pd.read_csv(ROOT / "resources" / "paper_reference.csv")
+    found = {"paper_comparison": paper_comparison(reference.drop(columns="axis"), {}, "any"), **minority_tables()}
+    first, second = (
+        results.BLOCKS[name](found.__getitem__, dict).splitlines()[2:]
+        for name in ("bargaining_paper", "minority_paper")
+    )
+    assert len(first) + len(second) == len(reference)
+    assert not any("not measured" in row for row in second if "COMPAS" in row)
 
 
 def test_only_the_default_configuration_is_called_so():
