@@ -133,7 +133,8 @@ def test_each_claim_of_a_paper_is_one_row_with_the_matching_measurements():
 
 def test_every_number_of_both_papers_is_compared():
     reference = pd.read_csv(ROOT / "resources" / "paper_reference.csv")
-    found = {"paper_comparison": paper_comparison(reference.drop(columns="axis"), {}, "any"), **minority_tables()}
+    found = minority_tables(learners=("boosted_trees", "logistic_regression"))
+    found["paper_comparison"] = paper_comparison(reference.drop(columns="axis"), {}, "any")
     first, second = (
         results.BLOCKS[name](found.__getitem__, dict).splitlines()[2:]
         for name in ("bargaining_paper", "minority_paper")
