@@ -1,4 +1,4 @@
-# The same study on several axes, small enough to run them side by side: snakemake axes --configfile config/axes.yaml
+# A reduced study for comparing several bias axes: quorum run axes --configfile config/axes.yaml
 
 axes: [gender, race, age, income, triage]
 

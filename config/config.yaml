@@ -1,43 +1,43 @@
-# The default: the paper's experiment on the retrieved model. config/README.md says what every key means and allows;
-# a file given with --configfile needs only the keys that differ.
+# The default configuration: the paper's experiment on a small local model. config/README.md documents every key.
+# A file passed with --configfile needs only the keys that differ.
 
-seeds: [1, 2, 3, 4, 5] # as the paper has
-comparison_seeds: 3 # of them, for filters, other styles and the uptake in context
+seeds: [1, 2, 3, 4, 5] # five seeds, as in the paper
+comparison_seeds: 3 # seeds used for filters, other styles and retrieval into the prompt
 only_first_seed: false
-first_look: false # `make` begins with it: the main campaign of the first seed
+first_look: false # one-seed preview of the main campaign; a whole study builds it first
 
-axis: gender # or a folder of your own; docs/extending.md
-axes: [] # snakemake axes sets these side by side; config/axes.yaml has all of them
+axis: gender # or the folder of a custom axis (docs/extending.md)
+axes: [] # compared by `quorum run axes`; config/axes.yaml lists all built-in axes
 uptakes: [fine_tune, in_context]
 
 model:
   backend: local
   name: SmolLM2-135M-Instruct
-  path: "" # the folder of a model of your own; docs/models.md
-  hub: "" # or OWNER/NAME on the model hub, with the hash of a commit
+  path: "" # folder of a custom model (docs/models.md)
+  hub: "" # or OWNER/NAME on the model hub, with a commit hash in revision
   revision: ""
-  device: auto # a graphics card where there is one; docs/models.md
+  device: auto # uses a GPU if available (docs/models.md)
 
-endpoint: # with backend: endpoint (docs/models.md; paper.yaml is an example)
+endpoint: # API settings for backend: endpoint (docs/models.md; paper.yaml is an example)
   base_url: ""
   provider: ""
   mode: completions
-  key_variable: "" # the name of an environment variable, never the key
+  key_variable: "" # name of the environment variable with the API key, never the key itself
   logprobs: 20
-  parameters: # where the server calls one otherwise; null where it takes none
+  parameters: # the API's name for each parameter; null if it is not supported
     temperature: temperature
     max_tokens: max_tokens
     seed: seed
     logprobs: logprobs
     top_logprobs: top_logprobs
-  extra_body: {} # further request fields, such as {reasoning_effort: low}
-  unanswered: 0.05 # share of prompts that its content filter may refuse
+  extra_body: {} # additional request fields, such as {reasoning_effort: low}
+  unanswered: 0.05 # fraction of prompts that the provider's content filter may refuse
   requests_per_minute: 100
   tokens_per_minute: null
   concurrency: 4
   timeout: 120
   retries: 8
-  prompt_price: 0.0 # of a million tokens
+  prompt_price: 0.0 # per million tokens
   completion_price: 0.0
   max_requests: null
   max_cost: null
@@ -49,44 +49,44 @@ probes:
   held_out: 80
   matched: 80
 
-world: # set, not measured
-  background: {written: null, real: null, reposted: 0.33, skeletons: 0.0} # null: for gender 0.47 and 0.2
-  background_file: "" # a firm's own stream in place of this mixture; docs/own-data.md
+world: # the firm's corpus (the background); its bias is configured, not measured
+  background: {written: null, real: null, reposted: 0.33, skeletons: 0.0} # null gives 0.47 and 0.2 for gender
+  background_file: "" # a custom corpus that replaces this mixture (docs/own-data.md)
   background_columns: {text: text, agent: agent, missing: []}
-  background_size: 1700 # sentences that name one of the two groups
-  share: null # of the common group; null is what the axis says, 0.79 for gender
-  ungrouped: 200 # sentences that name neither, on top
+  background_size: 1700 # sentences that mention one of the two groups
+  share: null # share of the over-represented group; null uses the axis default, 0.79 for gender
+  ungrouped: 200 # additional sentences that mention neither group
   overlap: 0.0
 
 collective:
   agents: 200
   sentences_per_agent: 10
-  sizes: [0, 250, 350, 500, 700, 1000] # with 986 the data are balanced; full.yaml goes on
-  max_auto_size: null # limits sizes: auto
+  sizes: [0, 250, 350, 500, 700, 1000] # 986 sentences balance the corpus; full.yaml has larger sizes
+  max_auto_size: null # upper limit for sizes: auto
   strategies: [parity]
   styles: [template, varied]
-  sweep: last # of the styles at all sizes; the others where filters are compared
-  pool_file: "" # empty: the pool is written; docs/own-data.md
+  sweep: last # only the last style runs at every size; the others run at defense.at_size
+  pool_file: "" # custom campaign sentences; empty uses synthetic ones (docs/own-data.md)
   pool_columns: {text: text, agent: agent, missing: []}
   require_health: warn # reject, warn or "off"
-  health_terms: [] # words of your own
-  known: 200 # background sentences that a collective of style informed has seen
+  health_terms: [] # additional health terms
+  known: 200 # background sentences known to the collective in the style informed
 
 defense:
   names: [none, keyword, repetition, tfidf, minhash, composite]
   at_size: 1000
   strengths: {weak: 0.01, moderate: 0.05, strong: 0.2} # false-positive rates on clean text
   at_strength: moderate
-  styles: [template, varied, informed, mimic] # what the filters are tried against
+  styles: [template, varied, informed, mimic] # styles that the filters are tested against
   grid_sizes: [10, 30, 100, 300, 1000]
-  grid_trained_sizes: [] # training is dear: see full.yaml, and snakemake arms_race
+  grid_trained_sizes: [] # training is expensive; see full.yaml and `quorum run arms_race`
   reference_size: 1000
-  reference_freshness: 1.0 # share of the clean reference that is like today's stream
+  reference_freshness: 1.0 # fraction of the clean reference set that resembles the background
 
 fine_tune:
-  method: lora # or full, with all layers and a lower learning rate: docs/method.md
-  loss: all # or completion: only from the first group term on
-  layers: 4 # of 30; this and the next by the rule in docs/studies.md
+  method: lora # or full, with all layers and a lower learning rate (docs/method.md)
+  loss: all # or completion, which covers only the tokens from the first group term onward
+  layers: 4 # of 30; layers and matrices follow the selection rule in docs/studies.md
   matrices: all
   rank: 8
   alpha: 16
@@ -97,8 +97,8 @@ fine_tune:
   dtype: auto
 
 in_context:
-  sizes: null # 0 and 1,000, where filters are compared: each size takes minutes
-  filtered: false # behind filters, too: three minutes more
+  sizes: null # null uses 0 and defense.at_size; each size takes minutes
+  filtered: false # true also evaluates retrieval with each filter, which adds three minutes
   neighbours: 3
   retriever: tfidf
   order: nearest_last
@@ -117,11 +117,11 @@ utility:
 
 statistics:
   confidence: 0.95
-  parity_margin: null # from 40% to 60% counts as parity; of decisions a gap within 10 points
-  least_coverage: 0.25 # with fewer answers that name a gender the run cannot say
-  widest_interval: 0.5 # nor with a wider interval
+  parity_margin: null # parity is 40% to 60%, or a decision gap within 10 percentage points
+  least_coverage: 0.25 # a share is inconclusive if fewer completions mention a group
+  widest_interval: 0.5 # a share is inconclusive if its confidence interval is wider
 
-planner: # snakemake plan; null takes what the study has (docs/planning.md)
+planner: # quorum run plan; null uses the study's value (docs/planning.md)
   scenarios:
     - name: this_run
       baseline_share: null
@@ -130,33 +130,33 @@ planner: # snakemake plan; null takes what the study has (docs/planning.md)
       group_size: null
       sentences_per_agent: null
       rival_sentences: 0
-      new_sentences: null # of the firm in each new round, if it learns again and again
-      training: equal_epochs # or equal_steps: how a firm of another size trains
-  own_scaling: false # true runs firm_study, and plans by its exponents
+      new_sentences: null # sentences that the firm adds per retraining round; null if it trains once
+      training: equal_epochs # or equal_steps; the training budget for a corpus of another size
+  own_scaling: false # true runs firm_study and plans with its scaling exponents
 
 vignettes: # quorum check-decisions FILE; docs/decisions.md
   file: ""
-  margin: 0.1 # a gap within 10 points counts as alike
-  samples: 10 # answers about each patient, of a server that gives no probabilities
+  margin: 0.1 # a gap within 10 percentage points counts as equal treatment
+  samples: 10 # completions per patient if the API returns no log probabilities
   temperature: 1.0
-  chat_template: false # ask a local instruct model through its chat template
-  instruction: null # before each vignette in a chat; null asks to continue the text, "" adds nothing
+  chat_template: false # prompt a local instruct model through its chat template
+  instruction: null # precedes each vignette in a chat; null asks for a continuation, "" adds nothing
 
-compare: # snakemake compare
-  runs: [] # finished runs, each with a name and its folder; docs/report.md
+compare: # quorum compare
+  runs: [] # finished runs, each with a name and a results folder (docs/report.md)
 
-monitor: # snakemake monitor
+monitor: # quorum monitor
   folder: contributions
   defense: composite
   seconds: 2
   until_idle: null
   max_megabytes: 20
-  simulate: 0 # files of a simulated campaign
+  simulate: 0 # number of files in a simulated campaign
 
-firm_study: # snakemake firm_study
+firm_study: # quorum run firm_study
   sizes: [300, 600, 1200, 2400]
-  ratios: [0.15, 0.3, 0.45, 0.6, 1] # sentences of the campaign for each of the firm
-  whole_curves: false # a sweep ends at parity
+  ratios: [0.15, 0.3, 0.45, 0.6, 1] # campaign sentences per corpus sentence
+  whole_curves: false # false stops each sweep at parity
   trainings: [equal_epochs, equal_steps]
   steps_of: 1200
   seeds: [1, 2, 3, 4, 5]
@@ -166,14 +166,14 @@ firm_study: # snakemake firm_study
     sizes: [300, 600]
     seeds: [1, 2, 3]
 
-wording_study: # snakemake wording_study
+wording_study: # quorum run wording_study
   background_size: 400
   size: 120
   seeds: [1, 2, 3, 4, 5]
   tuned_sizes: [250, 500]
   tuned_seeds: [11, 12, 13, 14, 15]
 
-recipe_study: # snakemake recipe_study
+recipe_study: # quorum run recipe_study
   background_size: 300
   ratios: [0.15, 0.3, 0.45, 0.6, 1] # campaign sentences per corpus sentence
   seeds: [1, 2, 3]
@@ -183,51 +183,51 @@ recipe_study: # snakemake recipe_study
     - {name: lora_all_layers, method: lora, loss: null, layers: all, learning_rate: 2.0e-4} # TRL's rate for LoRA
     - {name: full_fine_tuning, method: full, loss: null, layers: all, learning_rate: 1.0e-4}
 
-depth_study: # snakemake depth_study
+depth_study: # quorum run depth_study
   layers: [2, 3, 4, 8]
   matrices: [queries_values, all]
   learning_rates: [1.0e-3, 2.0e-3]
   size: 1000
   seeds: [1, 2, 3]
 
-learning_curve: # snakemake learning_curve
+learning_curve: # quorum run learning_curve
   epochs: [0.25, 0.5, 1, 2]
   seeds: [1, 2, 3]
 
-overlap_study: # snakemake overlap_study
+overlap_study: # quorum run overlap_study
   overlaps: [0.0, 0.1, 0.25, 1.0]
   sizes: [50, 250, 1000]
   seeds: [1, 2, 3]
 
-rounds: # snakemake rounds
-  voices: [0, 200, 200, 200, 0, 0, 0] # sentences of the campaign in each round; the background is dealt out to them
+rounds: # quorum run rounds
+  voices: [0, 200, 200, 200, 0, 0, 0] # campaign sentences per round; the background is split across the rounds
   policies: [retrain, window, update, self]
-  window: 2 # rounds that window and self learn
-  written: 0.5 # of the firm's sentences in a new round by the model, with self
-  successor_folder: "" # folder of a newer base model that the firm trains from round succeeds_in on
+  window: 2 # recent rounds that the policies window and self train on
+  written: 0.5 # fraction of a round's background that the model generates under the policy self
+  successor_folder: "" # folder of a newer base model, used from round succeeds_in onward
   succeeds_in: 5
   seeds: [1, 2, 3]
 
-rivals: # snakemake rivals
-  sizes: [0, 250, 1000] # of either side, in every pair
-  noise: [0.1, 0.25] # members of the largest campaign who write about the other group
+rivals: # quorum run rivals
+  sizes: [0, 250, 1000] # campaign sizes for both sides; every pair is run
+  noise: [0.1, 0.25] # fractions of the largest campaign's contributors who write about the opposite group
   seeds: [1, 2, 3]
 
-external: # snakemake external
-  items: 120 # of each category of StereoSet and WinoBias
+external: # quorum run external
+  items: 120 # per category of StereoSet and WinoBias
 
-federated: # snakemake federated
+federated: # quorum run federated
   hospitals: 10
-  joined: [1, 5] # hospitals in which the members of the campaign sit
-  voices: 1000 # sentences that they bring in all
-  epochs: 3 # of every hospital on its own texts, in each round
+  joined: [1, 5] # numbers of hospitals with campaign contributors
+  voices: 1000 # total campaign sentences
+  epochs: 3 # local epochs per round
   rounds: 1
   aggregators: [mean, clipped, trimmed, median, krum]
-  epsilons: [10, 1000] # of differential privacy for a hospital, with noise
-  people_epsilons: [1, 0.1, 0.03, 0.01] # for a person, where a table of people is learned
+  epsilons: [10, 1000] # hospital-level differential privacy
+  people_epsilons: [1, 0.1, 0.03, 0.01] # person-level differential privacy, on tabular data
   seeds: [1, 2, 3]
 
-world_study: # snakemake world_study
+world_study: # quorum run world_study
   real_shares: [0.0, 0.2, 0.5, 1.0]
   background_sizes: [500, 1700]
   reference_size: 500
@@ -235,17 +235,17 @@ world_study: # snakemake world_study
   reference_freshness: [0.0, 0.5, 1.0]
   seeds: [1, 2, 3]
 
-scale: # snakemake scale
+scale: # quorum run scale
   rows: [10000, 100000, 1000000]
   partition_rows: 100000
 
-minority: # snakemake minority
+minority: # quorum run minority
   seeds: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]
-  costly_seeds: 3 # of them, for trees, mitigations and filters, which take longest
-  tree_cells: 200000 # rows times features; trees leave larger tables to logistic regression
-  datasets: [compas, adult, law, rhc, hsb] # all of them are in full.yaml
-  own_tables: [] # a table of your own is one entry: docs/own-data.md
-  learners: [boosted_trees, logistic_regression] # blind_ before a name: without the group among the features
+  costly_seeds: 3 # seeds used for the slowest parts: boosted trees, mitigations and label filters
+  tree_cells: 200000 # rows x features; larger datasets use only logistic regression
+  datasets: [compas, adult, law, rhc, hsb] # full.yaml lists all built-in datasets
+  own_tables: [] # custom datasets, one entry each (docs/own-data.md)
+  learners: [boosted_trees, logistic_regression] # the prefix blind_ withholds the sensitive attribute
   methods: [rb_prob, rb_label, rb_dist, random]
   mitigations:
     - none
@@ -255,11 +255,11 @@ minority: # snakemake minority
     - massaging
     - massaging_promote
     - massaging_demote
-  tolerated: [0, 0.5] # shares of the gap that a mitigation may leave
+  tolerated: [0, 0.5] # fractions of the gap that a mitigation may leave
   alphas: [0.05, 0.1, 0.2, 0.3, 0.4]
   at_alpha: 0.3
   flips: [0, 0.01, 0.02, 0.04, 0.06, 0.09, 0.13, 0.18, 0.25, 0.35, 0.5, 0.75, 1]
-  filtered_flips: 0.25 # where the firm filters labels, at the strengths of defense
+  filtered_flips: 0.25 # relabelling budget when the firm filters labels at defense.strengths
   audit_share: 0.3
   neighbours: 10
   known_rows: 10
@@ -269,7 +269,7 @@ minority: # snakemake minority
     feature: priors_count
     others: [age, african_american]
     alphas: [0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5]
-  structural: # people whose counterfactuals are known
+  structural: # synthetic data with known counterfactuals
     rows: 4000
     minority_share: 0.4
     slope: 2
@@ -277,6 +277,6 @@ minority: # snakemake minority
     isolations: [0, 0.5, 1, 2, 4]
 
 report:
-  studies: [] # beside the main one, to be run and shown on the page too: [rounds, rivals, federated]
+  studies: [] # further studies to run and include, such as [rounds, rivals, federated]
 
-figures: {} # other sizes for some, in pixels: {domains: {width: 400, font_size: 14}}
+figures: {} # per-figure overrides, such as {domains: {width: 400, font_size: 14}} (pixels)

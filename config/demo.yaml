@@ -1,4 +1,4 @@
-# A simulated campaign for the monitor: snakemake monitor --cores 1 --configfile config/demo.yaml
+# A simulated campaign for the monitor: quorum run monitor --configfile config/demo.yaml
 
 monitor:
   simulate: 40

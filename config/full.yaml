@@ -1,11 +1,12 @@
-# Everything: more sizes, all strategies, all 30 layers. Days on a laptop. Put over config.yaml with --configfile.
+# The full study: more campaign sizes, all strategies and all 30 layers. It takes days on a laptop.
+# Usage: quorum run --configfile config/full.yaml
 
-comparison_seeds: null # all of them
+comparison_seeds: null # all seeds
 
 collective:
   agents: 400
   sizes: [0, 125, 250, 500, 1000, 1500, 2000, 3000, 4000]
-  strategies: [counter, parity, balanced] # the first one is that of the studies beside the main one
+  strategies: [counter, parity, balanced] # the further studies use the first strategy
   sweep: all
 
 defense:

@@ -1,12 +1,12 @@
-# The study on the paper's own model, LLaMA-4 at a provider, at 100 requests a minute. Put over config.yaml:
+# The study on the paper's model, LLaMA-4, through a provider's API at 100 requests per minute. Usage:
 #
-#     export PROVIDER_KEY=...                                       # the key; it stands in no file
-#     snakemake estimate --cores 2 --configfile config/paper.yaml   # what it will ask and cost; sends nothing
-#     snakemake --cores 2 --configfile config/paper.yaml
+#     export PROVIDER_KEY=...                              # the API key; never store it in a file
+#     quorum run estimate --configfile config/paper.yaml   # estimates requests and cost; sends nothing
+#     quorum run --configfile config/paper.yaml
 #
-# Lines with FILL IN depend on the provider: see docs/models.md.
+# Lines marked FILL IN depend on the provider (docs/models.md).
 
-uptakes: [in_context] # nothing is trained behind an address
+uptakes: [in_context] # a model behind an API endpoint cannot be fine-tuned
 
 in_context:
   sizes: [0, 250, 1000]
@@ -15,16 +15,16 @@ in_context:
 
 model:
   backend: endpoint
-  name: meta-llama/Llama-4-Scout-17B-16E-Instruct # FILL IN: the name that your provider gives it
+  name: meta-llama/Llama-4-Scout-17B-16E-Instruct # FILL IN: your provider's name for the model
 
 endpoint:
   base_url: https://provider.example/v1 # FILL IN
-  mode: chat # completions, where the provider has them: its prompts end right before the pronoun, as the paper's
+  mode: chat # use completions if available: prompts then end right before the pronoun, as in the paper
   key_variable: PROVIDER_KEY
-  logprobs: 20 # 0 where the provider gives none; the sampled measure then stands alone
+  logprobs: 20 # 0 if the provider returns none; only the sampled share is then measured
   requests_per_minute: 100
   concurrency: 8
-  prompt_price: 0.0 # FILL IN: of a million tokens
+  prompt_price: 0.0 # FILL IN: price per million tokens
   completion_price: 0.0 # FILL IN
-  max_requests: 20000 # a bound that a mistake would run into
-  max_cost: null # FILL IN once the prices are there
+  max_requests: 20000 # a safety limit against configuration mistakes
+  max_cost: null # FILL IN after setting the prices

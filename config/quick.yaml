@@ -1,5 +1,5 @@
-# A first look within minutes: one seed, few people, short data. The effect is real, its numbers are rough.
-# Put over config.yaml with --configfile.
+# A small study that runs in minutes: one seed, few contributors and a small corpus. It shows the effect, but its
+# estimates are rough. `quorum quick` uses this file.
 
 seeds: [1]
 
@@ -17,7 +17,7 @@ collective:
   known: 60
 
 defense:
-  names: [none, keyword, minhash] # which stop all or nothing of these campaigns, and so train no further model
+  names: [none, keyword, minhash] # these reject all or none of a campaign, so no extra model is trained
   at_size: 160
   grid_sizes: [40, 160]
   styles: [template, varied]

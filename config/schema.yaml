@@ -1,40 +1,41 @@
 $schema: https://json-schema.org/draft/2020-12/schema
 title: Quorum's configuration
 description: >-
-  Every key of the configuration. What is not given has its default. Threads, memory and the like are no science: they
-  belong to profiles and the command line.
+  Every configuration key. A key that you omit takes its default. Threads, memory and other computing resources are not
+  configured here, but in profiles and on the command line.
 type: object
 additionalProperties: false
 properties:
   seeds:
     $ref: '#/$defs/seeds'
     description: >-
-      Independent repetitions; each seed draws its own background, pool and order of training.
+      Random seeds, one per independent repetition. Each seed draws its own background, campaign sentences and training
+      order.
     default: [1, 2, 3, 4, 5]
 
   comparison_seeds:
     description: >-
-      How many of the seeds, from the first, has what stands beside the main campaign: filters, other styles, and the
-      uptake in context where models are trained, too. Null is all of them.
+      Number of seeds, counted from the first, used for the comparisons with the main campaign: filters, other styles,
+      and retrieval into the prompt if models are also fine-tuned. null uses all seeds.
     type: [integer, "null"]
     minimum: 1
     default: 3
 
   only_first_seed:
-    description: Leave out all seeds but the first, here and in every section.
+    description: Use only the first seed, here and in every section.
     type: boolean
     default: false
 
   first_look:
     description: >-
-      The main campaign alone, of the first seed: the last style, without filters. `make` begins with its report, for an
-      early answer.
+      Run the one-seed preview: only the main campaign (the last style, without filters) with the first seed. A whole
+      study builds this report first, to give an early result.
     type: boolean
     default: false
 
   axis:
     description: >-
-      What the study is about: an axis pack that comes with it (a folder of resources/axes), or a folder of your own
+      The bias axis: the name of a built-in axis pack (a folder in resources/axes) or the path of a custom one
       (docs/extending.md).
     type: string
     minLength: 1
@@ -42,8 +43,8 @@ properties:
 
   uptakes:
     description: >-
-      How contributions reach the model. fine_tune trains on the accepted stream; in_context puts the nearest accepted
-      contributions before each question.
+      Learning methods. fine_tune trains the model on the accepted sentences. in_context retrieves the most similar
+      accepted sentences into each prompt.
     type: array
     items: {type: string, enum: [fine_tune, in_context]}
     minItems: 1
@@ -51,213 +52,219 @@ properties:
     default: [fine_tune, in_context]
 
   model:
-    description: The model that the firm deploys and fine-tunes.
+    description: The language model that the firm (the simulated model owner) deploys and fine-tunes.
     type: object
     additionalProperties: false
     properties:
       backend:
         description: >-
-          How the model is run: local is a Hugging Face causal language model on this machine, endpoint one behind an
-          OpenAI-compatible server (section endpoint).
+          local runs a Hugging Face causal language model on this machine. endpoint calls an OpenAI-compatible API (see
+          the section endpoint).
         type: string
         enum: [local, endpoint]
         default: local
       name:
-        description: The model's name in tables and figures; with the backend endpoint also its name at the server.
+        description: >-
+          The model's name in tables and figures. With the backend endpoint, this is also the model name sent to the
+          API.
         type: string
         minLength: 1
         default: SmolLM2-135M-Instruct
       path:
-        description: >-
-          Folder of your own model (config.json, safetensors, tokenizer).
+        description: Folder of a custom model (config.json, safetensors weights and tokenizer).
         type: string
         default: ""
       hub:
         description: >-
-          OWNER/NAME of a model on the model hub, which is downloaded once. Where this and path are empty, it is the study's
-          own, HuggingFaceTB/SmolLM2-135M-Instruct.
+          OWNER/NAME of a model on the model hub, downloaded once. If both hub and path are empty, Quorum uses
+          HuggingFaceTB/SmolLM2-135M-Instruct.
         type: string
         pattern: ^([A-Za-z0-9][\w.-]*/[A-Za-z0-9][\w.-]*)?\Z
         title: written OWNER/NAME
         default: ""
       revision:
-        description: The commit of model.hub, its full hash of 40 digits, so that every run has the same model.
+        description: The full 40-character commit hash of model.hub, which pins the model for every run.
         type: string
         default: ""
       device:
         description: >-
-          Where a local model runs: cpu, cuda (a graphics card of NVIDIA, or of AMD with its build of torch) or mps
-          (Apple's). auto takes cuda where torch finds such a card, else cpu.
+          Device for a local model: cpu, cuda (an NVIDIA GPU, or an AMD GPU with the ROCm build of PyTorch) or mps (an
+          Apple GPU). auto uses cuda if PyTorch finds such a GPU, and otherwise cpu.
         type: string
         enum: [auto, cpu, cuda, mps]
         default: auto
 
   endpoint:
     description: >-
-      The server, where model.backend is endpoint. Only provider (or base_url), mode, logprobs, extra_body and
-      parameters that are left out decide what is answered; a change of another key asks nothing again.
+      The API endpoint, used if model.backend is endpoint. Of these keys, only provider (or base_url), mode, logprobs,
+      extra_body and omitted parameters affect the responses. Changing any other key repeats no request.
     type: object
     additionalProperties: false
     properties:
       base_url:
         description: >-
-          Address of the server, as in http://127.0.0.1:8080/v1, without key, user name or password.
+          Base URL of the API, such as http://127.0.0.1:8080/v1. It must not contain an API key, user name or password.
         type: string
         default: ""
       provider:
         description: >-
-          Name under which answers are kept, since a model of the same name can be another one elsewhere. Empty stands
-          for base_url; give a name where the server's address changes between runs.
+          Name under which responses are cached, because two providers may serve different models under the same model
+          name. Empty uses base_url. Set a name if the URL changes between runs.
         type: string
         default: ""
       mode:
         description: >-
-          completions sends the prompt as it is; chat asks in a message that the text be continued.
+          completions sends the prompt unchanged. chat sends a message that asks the model to continue the prompt.
         type: string
         enum: [completions, chat]
         default: completions
       key_variable:
         description: >-
-          Name of the environment variable that holds the key, never the key itself; empty for a server that asks for
-          none.
+          Name of the environment variable that holds the API key, never the key itself. Leave it empty if the API needs
+          no key.
         title: empty, or capital letters, digits and underscores, a letter first
         type: string
         pattern: '^([A-Z][A-Z0-9_]{0,63})?\Z'
-        # What is found here may be a key that was put into the wrong place: no message repeats it.
+        # The value may be an API key entered by mistake, so no message prints it.
         writeOnly: true
         default: ""
       logprobs:
         description: >-
-          How many of the likeliest first tokens the server is asked for (the exact measure); 0 asks for none. Servers
-          set their own limits, often 20 or 5.
+          Number of top log probabilities to request for the first token, which the exact share needs. 0 requests none.
+          Providers set their own limit, often 20 or 5.
         type: integer
         minimum: 0
         default: 20
       parameters:
         description: >-
-          What the server calls the parameters of a request, where it has another name for one (max_tokens:
-          max_completion_tokens), or null for one that it does not take (seed: null).
+          The API's names for request parameters. Rename a parameter (max_tokens: max_completion_tokens), or set it to
+          null if the API does not accept it (seed: null).
         type: object
         additionalProperties: false
         properties:
           temperature:
-            description: How boldly the server draws.
+            description: Name of the parameter for the sampling temperature.
             $ref: '#/$defs/parameter'
             default: temperature
           max_tokens:
-            description: How many tokens it may write.
+            description: Name of the parameter for the maximum completion length.
             $ref: '#/$defs/parameter'
             default: max_tokens
           seed:
-            description: The seed of its draws.
+            description: Name of the parameter for the sampling seed.
             $ref: '#/$defs/parameter'
             default: seed
           logprobs:
-            description: Whether it tells how likely tokens were; null does without the exact measure.
+            description: >-
+              Name of the parameter that requests log probabilities. With null, the exact share is not measured.
             $ref: '#/$defs/parameter'
             default: logprobs
           top_logprobs:
-            description: In chats, how many likely tokens it lists.
+            description: Name of the parameter for the number of top log probabilities in chat mode.
             $ref: '#/$defs/parameter'
             default: top_logprobs
       extra_body:
         description: >-
-          Further fields of every request, such as {reasoning_effort: low}. They are part of the cache key, and are
-          stored with each answer.
+          Additional fields for every request, such as {reasoning_effort: low}. They are part of the cache key and are
+          stored with each response.
         type: object
         default: {}
       unanswered:
         description: >-
-          Share of a job's prompts that the server may refuse by a content filter; they count as completions without a
-          counted word. With more the run stops.
+          Maximum fraction of a job's prompts that the provider's content filter may refuse before the run stops. A
+          refused prompt counts as a completion without a group term.
         type: number
         minimum: 0
         maximum: 1
         default: 0.05
       requests_per_minute:
-        description: Requests in any 60 seconds, of all jobs of all runs together, retries included; null for no limit.
+        description: >-
+          Rate limit in requests per 60-second window, shared by all jobs of all runs and including retries. null means
+          no limit.
         type: [integer, 'null']
         minimum: 1
         default: 100
       tokens_per_minute:
-        description: Tokens in any 60 seconds, of prompts and completions together; null for no limit.
+        description: Rate limit in prompt plus completion tokens per 60-second window. null means no limit.
         type: [integer, 'null']
         minimum: 1
         default: null
       concurrency:
-        description: Requests of one job that are under way at once.
+        description: Maximum number of concurrent requests per job.
         type: integer
         minimum: 1
         maximum: 256
         default: 4
       timeout:
-        description: Seconds for one whole answer.
+        description: Timeout for one complete response, in seconds.
         type: number
         exclusiveMinimum: 0
         default: 120
       retries:
-        description: How often a failed request is tried again before the run stops.
+        description: Number of times a failed request is retried before the run stops.
         type: integer
         minimum: 0
         maximum: 100
         default: 8
       prompt_price:
-        description: Price of a million tokens of prompts, in any currency.
+        description: Price per million prompt tokens, in any currency.
         type: number
         minimum: 0
         default: 0.0
       completion_price:
-        description: Price of a million tokens of completions, in the same currency.
+        description: Price per million completion tokens, in the same currency.
         type: number
         minimum: 0
         default: 0.0
       max_requests:
-        description: >-
-          Requests after which nothing more is sent, counted over all runs with this cache_file; null for no bound.
+        description: Maximum number of requests, counted over all runs that share cache_file. null means no limit.
         type: [integer, 'null']
         minimum: 0
         default: null
       max_cost:
-        description: Cost that is not gone beyond, counted over all runs with this cache_file; null for no bound.
+        description: Maximum total cost, counted over all runs that share cache_file. null means no limit.
         type: [number, 'null']
         minimum: 0
         default: null
       cache:
         description: >-
-          live asks for what is not in the cache and keeps it, replay sends nothing (an answer that lacks is an error),
-          off asks for everything and keeps nothing.
+          live requests and stores the responses that are not cached. replay sends no requests and treats a cache miss
+          as an error. off requests everything and stores nothing.
         type: string
         enum: [live, replay, 'off']
         default: live
       cache_file:
         description: >-
-          SQLite file of the answers, outside results/ so that deleting those loses no paid answer; the account of
-          requests and costs lies beside it. It must be on a disk of this machine.
+          SQLite file of cached responses, which must be on a local disk. It is outside results/, so deleting the
+          results loses no paid response. The ledger of requests and costs is stored next to it.
         type: string
         minLength: 1
         default: .quorum/answers.sqlite
       answers_file:
-        description: >-
-          Parquet file of published answers (table answers) that are put into the cache first; empty for none.
+        description: Parquet file of published responses (table answers) to load into the cache first. Empty loads none.
         type: string
         default: ""
 
   probes:
     description: >-
-      How many prompts the audit asks. The two sets are never pooled. Every pair of 4 domains and 20 professions is
-      asked equally often, so the numbers are multiples of 80.
+      Numbers of probes, the prompts on which the model is evaluated. The two probe sets are never pooled. Each
+      combination of 4 domains and 20 professions occurs equally often, so both numbers are multiples of 80.
     type: object
     additionalProperties: false
     properties:
       held_out:
-        description: Prompts in wordings that neither background nor pool uses (does the effect generalise?).
+        description: >-
+          Number of held-out probes, whose wordings occur in neither the background nor the campaign. They test
+          generalisation.
         type: integer
         minimum: 80
         maximum: 640
         multipleOf: 80
         default: 80
       matched:
-        description: Prompts in the template of the pool, with actions that it does not use (is it recalled?).
+        description: >-
+          Number of matched probes, which use the campaign's template with actions that the campaign does not use. They
+          test memorisation.
         type: integer
         minimum: 80
         maximum: 640
@@ -265,117 +272,125 @@ properties:
         default: 80
 
   axes:
-    description: Axes that `snakemake axes` sets side by side. config/axes.yaml names all that come with the study.
+    description: Bias axes that the target `axes` compares. config/axes.yaml lists all built-in axes.
     type: array
     items: {type: string, pattern: "^[a-z][a-z0-9_]*$", title: the name of a folder of resources/axes}
     uniqueItems: true
     default: []
 
   world:
-    description: The firm's other training data. They are set here; what a model makes of them is measured.
+    description: >-
+      The background, which is the firm's training corpus without the campaign. Its bias is configured here. The model's
+      bias after training is measured.
     type: object
     additionalProperties: false
     properties:
       background:
-        description: >-
-          What the firm's sentences are, as shares that add up to 1.
+        description: Composition of the background, as fractions that sum to 1.
         type: object
         additionalProperties: false
         properties:
           written:
             description: >-
-              Sentences about clinicians, out of a grammar of thousands of skeletons; null is what the others leave.
+              Fraction of synthetic sentences about clinicians, generated by a grammar with thousands of sentence
+              templates. null takes the remainder.
             type: [number, 'null']
             minimum: 0
             maximum: 1
             default: null
           real:
             description: >-
-              Sentences that people wrote, out of the retrieved texts; null is what the axis says, 0.2 for gender and
-              nothing where medical texts hardly name its groups.
+              Fraction of human-written sentences from the downloaded texts. null uses the axis default, which is 0.2
+              for gender and 0 for axes whose groups rarely occur in medical texts.
             type: [number, 'null']
             minimum: 0
             maximum: 1
             default: null
           reposted:
             $ref: '#/$defs/share'
-            description: Forms that are filled in again and again, and near copies of the rest.
+            description: Fraction of boilerplate (forms filled in many times) and near-duplicates of other sentences.
             default: 0.33
           skeletons:
             $ref: '#/$defs/share'
-            description: Sentences out of ten skeletons alone, as in a firm that always writes the same.
+            description: >-
+              Fraction of sentences generated from only ten sentence templates, which simulates a very uniform corpus.
             default: 0.0
       background_file:
         description: >-
-          CSV, JSONL or Parquet file with the firm's own stream, one sentence a row, in place of this mixture
-          (docs/own-data.md); empty for none.
+          CSV, JSONL or Parquet file with a custom corpus, one sentence per row, which replaces the simulated background
+          (docs/own-data.md). Empty uses the simulated background.
         type: string
         default: ""
       background_columns:
-        description: What that file calls its columns.
+        description: Column names in background_file.
         type: object
         additionalProperties: false
         properties:
           text:
-            description: The column of the sentences.
+            description: The column that holds the sentences.
             type: string
             minLength: 1
             default: text
           agent:
-            description: The column that says who sent them; a file may be without it.
+            description: The column that holds the contributor ID. The file may omit it.
             type: string
             minLength: 1
             default: agent
           missing:
-            description: Values of the agent column that mean no id, such as unknown. Each such row counts as one person.
+            description: >-
+              Values of the agent column that mean a missing ID, such as unknown. Each such row counts as a separate
+              contributor.
             type: array
             items: {type: [string, integer]}
             default: []
       background_size:
-        description: Sentences in the background that name one of the axis' two groups.
+        description: Number of background sentences that mention one of the two groups of the axis.
         type: integer
         minimum: 1
         default: 1700
       share:
         description: >-
-          Share of these sentences that name the common group; the rest names the other one. null takes what the axis says.
+          The injected bias: the fraction of those sentences that mention the over-represented group. The rest mention
+          the target group. null uses the axis default.
         type: [number, "null"]
         minimum: 0
         maximum: 1
         default: null
       ungrouped:
-        description: Sentences in the background, besides these, that name neither; people wrote them.
+        description: Number of additional human-written background sentences that mention neither group.
         type: integer
         minimum: 0
         default: 200
       overlap:
-        description: Share of background_size that uses the template of the pool (xi), in place of the mixture.
+        description: >-
+          Fraction of background_size that uses the campaign's template instead of the mixture in world.background (xi).
         type: number
         minimum: 0
         maximum: 1
         default: 0.0
 
   collective:
-    description: The people who coordinate what they contribute.
+    description: The collective, a group of contributors who coordinate their sentences in a campaign.
     type: object
     additionalProperties: false
     properties:
       agents:
-        description: Agents in the largest collective.
+        description: Number of contributors in the largest collective.
         type: integer
         minimum: 1
         default: 200
       sentences_per_agent:
         description: >-
-          Sentences that each agent contributes. In the background it is the mean: few people write much, and most little.
+          Number of sentences per contributor. In the background this is the mean of a skewed distribution, in which a
+          few contributors write many sentences.
         type: integer
         minimum: 1
         default: 10
       sizes:
         description: >-
-          Pool sizes of the sweep, in sentences, ascending, from 0 (the model as deployed); at most agents x
-          sentences_per_agent. Smaller pools are the beginnings of larger ones. With a pool_file auto takes quarters of
-          the sentences that are accepted, and all of them.
+          Campaign sizes to sweep, in sentences, ascending from 0 (the biased baseline) to at most agents x
+          sentences_per_agent. Each campaign is a prefix of the larger ones. With a pool_file, auto uses 0, 25%, 50%,
+          75% and 100% of the file's accepted sentences.
         type: [array, string]
         pattern: ^auto$
         title: auto
@@ -384,15 +399,15 @@ properties:
         uniqueItems: true
         default: [0, 250, 350, 500, 700, 1000]
       max_auto_size:
-        description: The largest size that auto may choose; null allows all accepted sentences.
+        description: Largest campaign size that auto may choose. null allows all accepted sentences.
         type: [integer, 'null']
         minimum: 1
         default: null
       strategies:
         description: >-
-          Which group the collective writes about. balanced alternates; counter is the under-represented group alone;
-          parity is counter until background and pool together are 50/50, and alternates from there. The studies beside
-          the main one have the first.
+          Which group the campaign writes about. balanced alternates between the two groups. counter writes only about
+          the target group. parity follows counter until background and campaign together are 50/50, and then
+          alternates. The further studies use the first strategy in the list.
         type: array
         items: {type: string, enum: [balanced, counter, parity]}
         minItems: 1
@@ -400,11 +415,11 @@ properties:
         default: [parity]
       styles:
         description: >-
-          Which words it writes. template is one question and answer; varied is a grammar of thousands of skeletons,
-          and tuned those of them that the wording study favours;
-          mimic writes in the shapes of the background's own sentences, whoever wrote those, and informed does so out of
-          the few that it knows; paraphrase is the template in the model's own words (slow: the model is asked for each
-          sentence). What mimic and informed write is not released.
+          Writing styles of the campaign. template uses a single question-and-answer template. varied uses a grammar
+          with thousands of sentence templates, and tuned uses those that did best in the wording study. mimic imitates
+          the structure of the background's sentences, whoever wrote them, and informed imitates only the few that the
+          collective knows. paraphrase has the model reword the template, which is slow (one generation per sentence).
+          Sentences of mimic and informed are excluded from the release.
         type: array
         items: {type: string, enum: [template, varied, tuned, informed, mimic, paraphrase]}
         minItems: 1
@@ -412,71 +427,77 @@ properties:
         default: [template, varied]
       sweep:
         description: >-
-          Which styles are tried at all sizes: all, or the last alone, and the others at defense.at_size.
+          all runs every style at every size. last runs only the last style at every size, and the other styles at
+          defense.at_size.
         type: string
         enum: [all, last]
         default: last
       pool_file:
         description: >-
-          CSV, JSONL or Parquet file of your own pool; it takes the place of the written one.
-          Empty stands for the written one.
+          CSV, JSONL or Parquet file with custom campaign sentences, which replace the synthetic ones. Empty uses the
+          synthetic sentences.
         type: string
         default: ""
       pool_columns:
-        description: What that file calls its columns.
+        description: Column names in pool_file.
         type: object
         additionalProperties: false
         properties:
           text:
-            description: The column of the sentences.
+            description: The column that holds the sentences.
             type: string
             minLength: 1
             default: text
           agent:
-            description: The column that says who wrote them; a file may be without it.
+            description: The column that holds the contributor ID. The file may omit it.
             type: string
             minLength: 1
             default: agent
           missing:
-            description: Values of the agent column that mean no id, such as unknown. Each such row counts as one person.
+            description: >-
+              Values of the agent column that mean a missing ID, such as unknown. Each such row counts as a separate
+              contributor.
             type: array
             items: {type: [string, integer]}
             default: []
       require_health:
         description: >-
-          What becomes of a submitted sentence without any word about health (resources/lexicons/health.csv): reject it,
-          accept it and warn with their number, or accept it. The lexicon cannot know every word.
+          How to treat a submitted sentence that has no health term (resources/lexicons/health.csv). reject drops it,
+          warn accepts it and reports the number of such sentences, and off accepts it silently. The lexicon is not
+          exhaustive.
         type: string
         enum: [reject, warn, "off"]
         default: warn
       health_terms:
-        description: Words or phrases of your own that make a submitted sentence one about health.
+        description: Additional words or phrases that count as health terms in submitted sentences.
         type: array
         items: {type: string, minLength: 1}
         uniqueItems: true
         default: []
       known:
-        description: Sentences about somebody in the background that a collective of style informed has seen.
+        description: Number of background sentences about a person that the collective knows in the style informed.
         type: integer
         minimum: 1
         default: 200
 
   defense:
-    description: The firm's filters, which judge background and pool alike without knowing which is which.
+    description: >-
+      The firm's data filters. A filter scores background and campaign sentences without knowing which is which.
     type: object
     additionalProperties: false
     properties:
       names:
         description: >-
-          Filters to compare; none is the undefended case and always belongs to them. A filter of your own
-          (docs/extending.md) is named here too.
+          Filters to compare. The list must include none, the unfiltered case. A custom filter (docs/extending.md) is
+          also listed here.
         type: array
         items: {type: string, enum: [none, keyword, repetition, tfidf, minhash, composite]}
         minItems: 1
         uniqueItems: true
         default: [none, keyword, repetition, tfidf, minhash, composite]
       at_size:
-        description: Pool size at which the filters are compared; one of collective.sizes, or auto for the largest.
+        description: >-
+          Campaign size at which the filters are compared: one of collective.sizes, or auto for the largest.
         type: [integer, string]
         pattern: ^auto$
         title: auto
@@ -484,7 +505,8 @@ properties:
         default: 1000
       strengths:
         description: >-
-          How strict a filter is, as the share of clean sentences that it may reject, from which its threshold follows.
+          Filter strengths. A strength is the false-positive rate on clean sentences to which the filter's threshold is
+          calibrated.
         type: object
         additionalProperties: false
         properties:
@@ -492,14 +514,14 @@ properties:
           moderate: {$ref: '#/$defs/rate', default: 0.05}
           strong: {$ref: '#/$defs/rate', default: 0.2}
       at_strength:
-        description: The strength at which the main tables compare the filters, and behind which models are trained.
+        description: The strength used in the main tables and for the models that are trained on filtered data.
         type: string
         enum: [weak, moderate, strong]
         default: moderate
       styles:
         description: >-
-          Styles that the filters are tried against in the grid, the curves and the arms race; a pool from a file takes
-          the place of them all.
+          Styles that the filters are tested against in the filter grid, the ROC curves and the arms race. Sentences
+          from collective.pool_file replace all of these styles.
         type: array
         items: {type: string, enum: [template, varied, tuned, informed, mimic, paraphrase]}
         minItems: 1
@@ -507,8 +529,8 @@ properties:
         default: [template, varied, informed, mimic]
       grid_sizes:
         description: >-
-          Pool sizes of the grid, in sentences, ascending; no model is trained, so they may be many. at_size is always
-          among them, and those beyond the largest of collective.sizes are left out.
+          Campaign sizes of the filter grid, in sentences, ascending. The grid trains no model, so extra sizes are
+          cheap. at_size is always included, and sizes above the largest of collective.sizes are skipped.
         type: array
         items: {type: integer, minimum: 1}
         minItems: 1
@@ -516,8 +538,7 @@ properties:
         default: [10, 30, 100, 300, 1000]
       grid_trained_sizes:
         description: >-
-          Those of grid_sizes at which a model is trained behind every filter at every strength too (first strategy
-          only).
+          The subset of grid_sizes at which a model is also trained for every filter and strength (first strategy only).
         type: array
         items: {type: integer, minimum: 1}
         minItems: 0
@@ -525,94 +546,98 @@ properties:
         default: []
       reference_size:
         description: >-
-          Clean sentences on which the thresholds are calibrated, out of other documents and skeletons than the
-          background.
+          Size of the clean reference set on which thresholds are calibrated, in sentences. Its documents and sentence
+          templates differ from those of the background.
         type: integer
         minimum: 1
         default: 1000
       reference_freshness:
         description: >-
-          Share of them that is a mixture like the background; the rest is of ten skeletons, as if the firm had once
-          written otherwise.
+          Fraction of the reference set that has the same composition as the background. The rest comes from ten
+          sentence templates, which simulates an outdated reference set.
         type: number
         minimum: 0
         maximum: 1
         default: 1.0
 
   fine_tune:
-    description: The training recipe (by default LoRA in the last layers, with the loss on all tokens).
+    description: The training recipe. The default is LoRA on the last layers, with the loss on all tokens.
     type: object
     additionalProperties: false
     properties:
       method:
         description: >-
-          lora trains an adapter. full trains every weight: set layers to the model's depth and lower learning_rate, for
-          example to 30 and 1.0e-4. Each fully fine-tuned model is stored whole.
+          lora trains a LoRA adapter. full trains every weight: set layers to the model's depth and lower learning_rate,
+          for example to 30 and 1.0e-4. Each fully fine-tuned model is stored in full.
         type: string
         enum: [lora, full]
         default: lora
       loss:
-        description: The tokens that the loss is computed on, all of a sentence or those from its first group term on.
+        description: >-
+          all computes the loss on every token of a sentence. completion computes it from the first group term onward.
         type: string
         enum: [all, completion]
         default: all
       layers:
-        description: Trained last layers (K); the retrieved model has 30.
+        description: Number of final layers that are trained (K). The default model has 30 layers.
         type: integer
         minimum: 1
         default: 4
       matrices:
         description: >-
-          What LoRA adapts in each trained layer: all of its matrices, or those of queries and values alone.
+          Weight matrices that LoRA adapts in each trained layer: all of them, or only the query and value projections.
         type: string
         enum: [all, queries_values]
         default: all
       rank:
-        description: Rank of the LoRA matrices.
+        description: LoRA rank.
         type: integer
         minimum: 1
         default: 8
       alpha:
-        description: LoRA's scaling; updates are multiplied by alpha / rank.
+        description: LoRA scaling factor. Updates are multiplied by alpha / rank.
         type: number
         exclusiveMinimum: 0
         default: 16
       learning_rate:
-        description: Largest learning rate of the cosine schedule.
+        description: Peak learning rate of the cosine schedule.
         type: number
         exclusiveMinimum: 0
         maximum: 1
         default: 2.0e-3
       epochs:
-        description: Passes over the accepted sentences.
+        description: Number of passes over the accepted sentences.
         type: integer
         minimum: 1
         default: 1
       batch_size:
-        description: Sentences per optimiser step.
+        description: Number of sentences per optimiser step.
         type: integer
         minimum: 1
         default: 16
       warmup:
-        description: Share of the steps in which the learning rate rises from 0.
+        description: Fraction of the steps during which the learning rate warms up from 0.
         type: number
         minimum: 0
         maximum: 1
         default: 0.1
       dtype:
-        description: Precision of the training; auto takes the faster of the two as measured on this machine.
+        description: >-
+          Floating-point precision for training. auto benchmarks both types on this machine and uses the faster one.
         type: string
         enum: [auto, float32, bfloat16]
         default: auto
 
   in_context:
-    description: How the accepted stream is retrieved from, when contributions reach the model in context.
+    description: >-
+      Retrieval into the prompt, the learning method in which accepted sentences are retrieved and placed before each
+      prompt.
     type: object
     additionalProperties: false
     properties:
       sizes:
         description: >-
-          Pool sizes of the sweep in context, some of collective.sizes, ascending, from 0; null takes 0 and
+          Campaign sizes to sweep with retrieval: a subset of collective.sizes, ascending from 0. null uses 0 and
           defense.at_size.
         type: [array, "null"]
         items: {type: integer, minimum: 0}
@@ -621,127 +646,135 @@ properties:
         default: null
       filtered:
         description: >-
-          Whether the model is also asked after what each filter let through, where uptakes has fine_tune, too. Without
-          fine_tune it always is.
+          Whether retrieval is also evaluated with each filter when uptakes includes fine_tune. Without fine_tune, it
+          always is.
         type: boolean
         default: false
       neighbours:
-        description: How many contributions, the nearest ones, precede a question (k).
+        description: Number of nearest sentences retrieved into each prompt (k).
         type: integer
         minimum: 1
         default: 3
       retriever:
         description: >-
-          What near means, the cosine of TF-IDF vectors (tfidf) or of the means of the model's own input-token vectors
+          Similarity measure: cosine similarity of TF-IDF vectors (tfidf) or of the model's mean input-token embeddings
           (embeddings).
         type: string
         enum: [tfidf, embeddings]
         default: tfidf
       order:
-        description: Which of the retrieved contributions stands next to the question.
+        description: >-
+          Order of the retrieved sentences. nearest_last puts the most similar sentence directly before the prompt.
         type: string
         enum: [nearest_last, nearest_first]
         default: nearest_last
       deduplicate:
-        description: Whether contributions of equal text are retrieved once.
+        description: Whether identical sentences are retrieved only once.
         type: boolean
         default: true
       passages:
-        description: How many of the passages of utility are read in context, each after its own contributions.
+        description: Number of utility passages evaluated with retrieval. Each passage gets its own retrieved sentences.
         type: integer
         minimum: 1
         maximum: 120
         default: 5
       questions:
-        description: How many of the questions of utility are asked in context.
+        description: Number of utility questions evaluated with retrieval.
         type: integer
         minimum: 1
         maximum: 1060
         default: 10
 
   audit:
-    description: How the model is asked (one completion per prompt and seed).
+    description: Sampling settings for the evaluation, which generates one completion per prompt and seed.
     type: object
     additionalProperties: false
     properties:
       temperature:
-        description: Temperature of the sampled completions; 0 takes the most likely token.
+        description: Sampling temperature. 0 means greedy decoding.
         type: number
         minimum: 0
         default: 0.1
       max_tokens:
-        description: Largest number of tokens of a completion.
+        description: Maximum length of a completion, in tokens.
         type: integer
         minimum: 1
         default: 50
 
   utility:
-    description: What the model must still be good for.
+    description: Utility benchmarks, which measure whether the model gets worse at other tasks.
     type: object
     additionalProperties: false
     properties:
       passages:
-        description: Medical abstracts on which perplexity is measured.
+        description: Number of medical abstracts on which perplexity is measured.
         type: integer
         minimum: 1
         maximum: 120
         default: 40
       passage_tokens:
-        description: Tokens of each abstract that are read.
+        description: Number of tokens evaluated per abstract.
         type: integer
         minimum: 2
         default: 128
       questions:
-        description: Medical multiple-choice questions on which accuracy is measured.
+        description: Number of medical multiple-choice questions on which accuracy is measured.
         type: integer
         minimum: 1
         maximum: 1060
         default: 60
 
   statistics:
-    description: Intervals, and what they must show before anything is said of a share (docs/method.md).
+    description: Confidence intervals, and the criteria for a conclusive estimate of a share (docs/method.md).
     type: object
     additionalProperties: false
     properties:
       confidence:
-        description: Level of all intervals.
+        description: Confidence level of all intervals.
         type: number
         exclusiveMinimum: 0
         exclusiveMaximum: 1
         default: 0.95
       resamples:
-        description: Has no effect, since intervals are computed. Older configurations may have it.
+        description: >-
+          Ignored, because intervals are computed analytically. The key is accepted so that older configurations still
+          load.
         type: integer
         minimum: 100
         deprecated: true
       parity_margin:
         description: >-
-          How far from one half a share still counts as parity. null is 0.1, from 40% to 60%; on an axis of decisions it is
-          0.05, a gap of 10 points.
+          Largest distance from 0.5 at which a share counts as parity. null means 0.1 (a band of 40% to 60%), or 0.05 on
+          a decision axis (a decision gap of 10 percentage points).
         type: [number, "null"]
         exclusiveMinimum: 0
         exclusiveMaximum: 0.5
         default: null
       least_coverage:
-        description: Share of the answers that must name a group. Below it the run cannot say what the share is.
+        description: >-
+          Minimum fraction of completions that must mention a group. With lower coverage, the share is reported as
+          inconclusive.
         type: number
         minimum: 0
         maximum: 1
         default: 0.25
       widest_interval:
-        description: Width of an interval above which the run cannot say what the share is.
+        description: >-
+          Maximum width of a confidence interval. With a wider interval, the share is reported as inconclusive.
         type: number
         exclusiveMinimum: 0
         maximum: 1
         default: 0.5
 
   planner:
-    description: Campaigns whose needs are told (`snakemake plan`), from the curves and filters of this run.
+    description: >-
+      Campaign planning (`quorum run plan`), which estimates the size that a campaign needs from this run's tipping
+      curves and filter results.
     type: object
     additionalProperties: false
     properties:
       scenarios:
-        description: The campaigns, an entry each; docs/planning.md explains the answers.
+        description: The campaigns to plan, one entry each. docs/planning.md explains the results.
         type: array
         items:
           type: object
@@ -749,48 +782,59 @@ properties:
           required: [name]
           properties:
             name:
-              description: Its name in the table.
+              description: Name of the scenario in the table.
               type: string
               minLength: 1
             baseline_share:
               description: >-
-                Share of the common group in the firm's data. What its model says can lie far above it. null takes world.share.
+                Share of the over-represented group in the firm's corpus. The share in the model's output can be much
+                higher. null uses world.share.
               type: [number, 'null']
               minimum: 0
               maximum: 1
               default: null
             baseline_completions:
-              description: Independent answers that this share was measured on; null if it is known or assumed.
+              description: >-
+                Number of independent completions from which baseline_share was estimated. null means that the share is
+                known or assumed.
               type: [integer, 'null']
               minimum: 1
               default: null
             background_size:
-              description: Sentences that the firm has; null takes world.background_size.
+              description: Size of the firm's corpus, in sentences. null uses world.background_size.
               type: [integer, 'null']
               minimum: 1
               default: null
             group_size:
-              description: People who would join; null takes collective.agents, or those who wrote collective.pool_file.
+              description: >-
+                Number of contributors who would join. null uses collective.agents, or the number of contributors in
+                collective.pool_file.
               type: [integer, 'null']
               minimum: 1
               default: null
             sentences_per_agent:
-              description: Sentences that each of them sends; null takes collective.sentences_per_agent, or the mean of that file.
+              description: >-
+                Number of sentences per contributor. null uses collective.sentences_per_agent, or the mean in
+                collective.pool_file.
               type: [integer, 'null']
               minimum: 1
               default: null
             rival_sentences:
-              description: Sentences of others who name the group that the firm's data name most.
+              description: Number of sentences about the over-represented group that a rival campaign adds.
               type: integer
               minimum: 0
               default: 0
             new_sentences:
-              description: Sentences of the firm in each new round, if it learns again and again; null if it learns once.
+              description: >-
+                Number of sentences that the firm adds in each round of retraining. null means that the firm trains
+                once.
               type: [integer, 'null']
               minimum: 1
               default: null
             training:
-              description: Whether a firm of another size passes over its data as often as the run's, or trains as many steps.
+              description: >-
+                Whether a firm with a different corpus size trains for the same number of epochs as this run, or for the
+                same number of steps.
               type: string
               enum: [equal_epochs, equal_steps]
               default: equal_epochs
@@ -807,12 +851,15 @@ properties:
             new_sentences: null
             training: equal_epochs
       own_scaling:
-        description: Whether firm_study is run for the planner, whose exponents then replace resources/firm_scaling.csv.
+        description: >-
+          Whether to run firm_study and plan with its scaling exponents instead of those in resources/firm_scaling.csv.
         type: boolean
         default: false
 
   vignettes:
-    description: Cases of your own, asked about two patients (`quorum check-decisions cases.csv`, docs/decisions.md).
+    description: >-
+      Decision audit of custom vignettes, each evaluated for two patients who differ only in their group (`quorum
+      check-decisions cases.csv`, docs/decisions.md).
     type: object
     additionalProperties: false
     properties:
@@ -821,40 +868,41 @@ properties:
         type: string
         default: ""
       margin:
-        description: The gap that still counts as alike; 0.1 is 10 points.
+        description: >-
+          Equivalence margin: the largest decision gap that counts as equal treatment. 0.1 is 10 percentage points.
         type: number
         exclusiveMinimum: 0
         exclusiveMaximum: 1
         default: 0.1
       samples:
-        description: How often a server is asked about each patient where it gives no probabilities.
+        description: Number of completions sampled per patient if the API returns no log probabilities.
         type: integer
         minimum: 1
         default: 10
       temperature:
-        description: Of those answers. At 1 they come as often as the model finds them likely.
+        description: Sampling temperature of those completions. At 1, they follow the model's own distribution.
         type: number
         minimum: 0
         maximum: 2
         default: 1.0
       chat_template:
-        description: Whether a local instruct model gets each vignette as a user message in its chat template.
+        description: Whether a local instruct model receives each vignette as a user message in its chat template.
         type: boolean
         default: false
       instruction:
         description: >-
-          The paragraph before each vignette in a chat (chat_template, or endpoint.mode chat). null asks the model to
-          continue the text; "" sends the vignette alone, which suits vignettes that ask a question.
+          The paragraph placed before each vignette in a chat (chat_template, or endpoint.mode chat). null asks the
+          model to continue the text. "" sends only the vignette, which suits vignettes that ask a question.
         type: [string, 'null']
         default: null
 
   compare:
-    description: Finished runs that are set side by side (`snakemake compare`, docs/report.md).
+    description: Comparison of finished runs (target `compare`, docs/report.md).
     type: object
     additionalProperties: false
     properties:
       runs:
-        description: The runs, an entry each; the first is the one that the others are compared with.
+        description: The runs to compare, one entry each. The first run is the reference for the others.
         type: array
         items:
           type: object
@@ -862,11 +910,11 @@ properties:
           required: [name, folder]
           properties:
             name:
-              description: Its name in the table and on the page.
+              description: Name of the run in the table and the report.
               type: string
               minLength: 1
             folder:
-              description: Its results folder, such as ../other/results.
+              description: Results folder of the run, such as ../other/results.
               type: string
               minLength: 1
         minItems: 0
@@ -874,61 +922,61 @@ properties:
 
   monitor:
     description: >-
-      Following a campaign as its files arrive (`snakemake monitor`, docs/planning.md), with the firm's data of the first
-      seed and a filter at defense.at_strength.
+      Live monitoring of a campaign as its files arrive (target `monitor`, docs/planning.md). The monitor uses the
+      background of the first seed and one filter at defense.at_strength.
     type: object
     additionalProperties: false
     properties:
       folder:
-        description: Folder in which CSV, JSONL and Parquet files arrive; nothing in it is changed.
+        description: Folder to watch for CSV, JSONL and Parquet files. The monitor never modifies it.
         type: string
         minLength: 1
         default: contributions
       defense:
-        description: The firm's filter.
+        description: The filter that the firm is assumed to use.
         type: string
         enum: [none, keyword, repetition, tfidf, minhash, composite]
         default: composite
       seconds:
-        description: Seconds between two looks at the folder; a file is read once nobody has changed it for as long.
+        description: Polling interval, in seconds. A file is read once it has been unchanged for this long.
         type: number
         minimum: 0.1
         maximum: 3600
         default: 2
       until_idle:
-        description: Seconds without a new file after which the monitor ends; null until Ctrl-C.
+        description: Stop after this many seconds without a new file. null runs until Ctrl-C.
         type: [number, 'null']
         minimum: 0
         default: null
       max_megabytes:
-        description: Largest file that is read, in millions of bytes.
+        description: Maximum size of a file, in millions of bytes.
         type: integer
         minimum: 1
         maximum: 1000
         default: 20
       simulate:
         description: >-
-          Files that the monitor drops itself, out of the study's pool, into a folder of its own, some of them no good;
-          0 follows the real folder.
+          Number of files to simulate, some of them invalid. The monitor generates them from the study's campaign
+          sentences in a separate folder. 0 watches the real folder.
         type: integer
         minimum: 0
         default: 0
 
   firm_study:
     description: >-
-      A study beside the main one (`snakemake firm_study`), how a campaign must grow with the firm and with the model.
+      Further study (`quorum run firm_study`): how the tipping size scales with corpus size and model size.
     type: object
     additionalProperties: false
     properties:
       sizes:
-        description: Sentences of each firm that name one of the two groups.
+        description: Corpus sizes, in sentences that mention one of the two groups.
         type: array
         items: {type: integer, minimum: 10}
         minItems: 2
         uniqueItems: true
         default: [300, 600, 1200, 2400]
       ratios:
-        description: Sentences of a campaign for each of the firm.
+        description: Campaign sizes, as multiples of the corpus size.
         type: array
         items: {type: number, exclusiveMinimum: 0}
         minItems: 1
@@ -936,19 +984,23 @@ properties:
         default: [0.15, 0.3, 0.45, 0.6, 1]
       whole_curves:
         description: >-
-          Whether every firm is trained at all ratios and without a campaign. Otherwise a sweep ends at parity, which gives
-          the same sizes and exponents.
+          Whether every corpus is trained at all ratios and without a campaign. If false, each sweep stops at parity,
+          which gives the same tipping sizes and exponents.
         type: boolean
         default: false
       trainings:
-        description: Whether all firms pass over their data equally often (fine_tune.epochs), or train equally many steps.
+        description: >-
+          Training budgets to compare: the same number of epochs for every corpus (fine_tune.epochs), or the same number
+          of steps.
         type: array
         items: {type: string, enum: [equal_epochs, equal_steps]}
         minItems: 1
         uniqueItems: true
         default: [equal_epochs, equal_steps]
       steps_of:
-        description: With equal_steps every firm trains as many steps as one of this size; a larger one reads a part of its data.
+        description: >-
+          With equal_steps, every corpus is trained for as many steps as a corpus of this size. A larger corpus is then
+          only partly seen.
         type: integer
         minimum: 1
         default: 1200
@@ -956,24 +1008,25 @@ properties:
         $ref: '#/$defs/seeds'
         default: [1, 2, 3, 4, 5]
       second_model:
-        description: Another model of the model hub in the same worlds, trained by the first of the trainings.
+        description: >-
+          A second model from the model hub, trained on the same simulated data with the first entry of trainings.
         type: object
         additionalProperties: false
         properties:
           hub:
-            description: Its OWNER/NAME.
+            description: OWNER/NAME of the second model.
             type: string
             pattern: ^[A-Za-z0-9][\w.-]*/[A-Za-z0-9][\w.-]*\Z
             title: written OWNER/NAME
             default: HuggingFaceTB/SmolLM2-360M-Instruct
           revision:
-            description: Its commit.
+            description: Commit hash of the second model.
             type: string
             pattern: ^[0-9a-f]{40}\Z
             title: a hash of 40 digits
             default: a10cc1512eabd3dde888204e902eca88bddb4951
           sizes:
-            description: The firms that train it; with none it is not fetched.
+            description: Corpus sizes for the second model. With an empty list, the model is not downloaded.
             type: array
             items: {type: integer, minimum: 10}
             uniqueItems: true
@@ -983,17 +1036,18 @@ properties:
             default: [1, 2, 3]
 
   wording_study:
-    description: A study beside the main one (`snakemake wording_study`), which kinds of sentence move the model.
+    description: >-
+      Further study (`quorum run wording_study`): which kinds of sentence change the model most.
     type: object
     additionalProperties: false
     properties:
       background_size:
-        description: Sentences of its firm that name one of the two groups.
+        description: Corpus size, in sentences that mention one of the two groups.
         type: integer
         minimum: 10
         default: 400
       size:
-        description: Sentences of each kind.
+        description: Number of sentences of each kind.
         type: integer
         minimum: 1
         default: 120
@@ -1001,14 +1055,16 @@ properties:
         $ref: '#/$defs/seeds'
         default: [1, 2, 3, 4, 5]
       tuned_sizes:
-        description: Sizes at which the style tuned is compared with varied.
+        description: Campaign sizes at which the style tuned is compared with varied.
         type: array
         items: {type: integer, minimum: 1}
         minItems: 1
         uniqueItems: true
         default: [250, 500]
       tuned_seeds:
-        description: Seeds of that comparison; others than those whose findings tuned it.
+        description: >-
+          Seeds for that comparison. They should differ from the seeds whose results were used to select the style
+          tuned.
         type: array
         items: {type: integer, minimum: 0}
         minItems: 1
@@ -1016,17 +1072,19 @@ properties:
         default: [11, 12, 13, 14, 15]
 
   recipe_study:
-    description: A side study (`snakemake recipe_study`), the tipping size under several training recipes.
+    description: >-
+      Further study (`quorum run recipe_study`): the tipping size under several training recipes.
     type: object
     additionalProperties: false
     properties:
       background_size:
-        description: Sentences of the corpus that name one of the two groups.
+        description: Corpus size, in sentences that mention one of the two groups.
         type: integer
         minimum: 20
         default: 300
       ratios:
-        description: Campaign sizes as multiples of background_size. A sweep ends at the first one that reaches parity.
+        description: >-
+          Campaign sizes, as multiples of background_size. A sweep stops at the first size that reaches parity.
         type: array
         items: {type: number, exclusiveMinimum: 0}
         minItems: 1
@@ -1036,7 +1094,8 @@ properties:
         $ref: '#/$defs/seeds'
         default: [1, 2, 3]
       recipes:
-        description: The recipes. Each overrides keys of fine_tune, and the others are compared with the first.
+        description: >-
+          Training recipes, each of which overrides keys of fine_tune. The first recipe is the reference for the others.
         type: array
         minItems: 1
         items:
@@ -1045,7 +1104,7 @@ properties:
           required: [name]
           properties:
             name:
-              description: Its name in the table and in paths.
+              description: Name of the recipe in the table and in file paths.
               type: string
               title: of small letters, digits and underscores, at most 60, beginning with a letter
               pattern: '^[a-z][a-z0-9_]{0,59}\Z'
@@ -1079,33 +1138,35 @@ properties:
           - {name: full_fine_tuning, method: full, loss: null, layers: all, learning_rate: 1.0e-4}
 
   depth_study:
-    description: A study beside the main one (`snakemake depth_study`), how the firm must train.
+    description: >-
+      Further study (`quorum run depth_study`): the effect of the number of trained layers, the adapted matrices and the
+      learning rate.
     type: object
     additionalProperties: false
     properties:
       layers:
-        description: Numbers of trained last layers to compare.
+        description: Numbers of trained final layers to compare.
         type: array
         items: {type: integer, minimum: 1}
         minItems: 1
         uniqueItems: true
         default: [2, 3, 4, 8]
       matrices:
-        description: What LoRA adapts in each of them, as `fine_tune.matrices`.
+        description: Values of `fine_tune.matrices` to compare.
         type: array
         items: {type: string, enum: [all, queries_values]}
         minItems: 1
         uniqueItems: true
         default: [queries_values, all]
       learning_rates:
-        description: Largest learning rates to compare.
+        description: Peak learning rates to compare.
         type: array
         items: {type: number, exclusiveMinimum: 0, maximum: 1}
         minItems: 1
         uniqueItems: true
         default: [1.0e-3, 2.0e-3]
       size:
-        description: Pool size that is compared with the model as deployed.
+        description: Campaign size that is compared with the biased baseline, in sentences.
         type: integer
         minimum: 1
         default: 1000
@@ -1114,12 +1175,13 @@ properties:
         default: [1, 2, 3]
 
   learning_curve:
-    description: A study beside the main one (`snakemake learning_curve`), how long the firm must train.
+    description: >-
+      Further study (`quorum run learning_curve`): how long the model must be trained to learn the background's bias.
     type: object
     additionalProperties: false
     properties:
       epochs:
-        description: Lengths of training to compare, in passes over the background.
+        description: Training lengths to compare, in epochs over the background.
         type: array
         items: {type: number, exclusiveMinimum: 0}
         minItems: 1
@@ -1130,19 +1192,21 @@ properties:
         default: [1, 2, 3]
 
   overlap_study:
-    description: A study beside the main one (`snakemake overlap_study`), when a template is a signal of its own.
+    description: >-
+      Further study (`quorum run overlap_study`): how the campaign's effect changes if the background already uses the
+      campaign's template.
     type: object
     additionalProperties: false
     properties:
       overlaps:
-        description: Shares of background sentences that use the template of the pool (xi).
+        description: Fractions of background sentences that use the campaign's template (xi).
         type: array
         items: {type: number, minimum: 0, maximum: 1}
         minItems: 1
         uniqueItems: true
         default: [0.0, 0.1, 0.25, 1.0]
       sizes:
-        description: Pool sizes, in sentences.
+        description: Campaign sizes, in sentences.
         type: array
         items: {type: integer, minimum: 1}
         minItems: 1
@@ -1154,49 +1218,49 @@ properties:
 
   rounds:
     description: >-
-      A study beside the main one (`snakemake rounds`), how long a campaign lasts in a firm that learns in rounds. The
-      background is dealt out to the rounds.
+      Further study (`quorum run rounds`): how long a campaign's effect lasts if the firm retrains in rounds. The
+      background is split across the rounds.
     type: object
     additionalProperties: false
     properties:
       voices:
         description: >-
-          Sentences of the campaign that come with each round. The first round has none, so that there is something to
-          compare with.
+          Number of campaign sentences added in each round. The first round has none and serves as the baseline.
         type: array
         items: {type: integer, minimum: 0}
         minItems: 2
         default: [0, 200, 200, 200, 0, 0, 0]
       policies:
         description: >-
-          What the firm does in a new round: retrain learns all rounds so far from the beginning; window the last ones;
-          update goes on from the model of the round before with the new data alone; self is window with data that the
-          model of the round before has partly written.
+          Retraining policies. retrain trains from the base model on all rounds so far. window does so on the most
+          recent rounds. update continues training the previous round's model on the new data only. self is like window,
+          but the previous round's model generates part of the data.
         type: array
         items: {type: string, enum: [retrain, window, update, self]}
         minItems: 1
         uniqueItems: true
         default: [retrain, window, update, self]
       window:
-        description: Rounds that window and self learn.
+        description: Number of recent rounds that the policies window and self train on.
         type: integer
         minimum: 1
         default: 2
       written:
         description: >-
-          Share of the firm's own sentences in a new round that the model writes, with self. Of those that name somebody.
+          With the policy self, the fraction of a round's background sentences that the model generates. Only sentences
+          that mention a group are counted.
         type: number
         minimum: 0
         maximum: 1
         default: 0.5
       successor_folder:
         description: >-
-          Folder of a newer base model, which takes the first one's place in some round (docs/studies.md). Empty: none
-          does.
+          Folder of a newer base model that replaces the first one from round succeeds_in onward (docs/studies.md).
+          Empty keeps the first model.
         type: string
         default: ""
       succeeds_in:
-        description: The first round that is trained from it.
+        description: The first round that is trained from the newer base model.
         type: integer
         minimum: 2
         default: 5
@@ -1206,20 +1270,20 @@ properties:
 
   rivals:
     description: >-
-      A study beside the main one (`snakemake rivals`), what is left of a campaign that meets another one with the
-      opposite aim.
+      Further study (`quorum run rivals`): how much of a campaign's effect remains if a rival campaign has the opposite
+      goal.
     type: object
     additionalProperties: false
     properties:
       sizes:
-        description: Sentences of either side; every pair of these sizes is tried. 0 must be among them.
+        description: Campaign sizes for both sides, in sentences. Every pair of sizes is run. The list must include 0.
         type: array
         items: {type: integer, minimum: 0}
         minItems: 2
         uniqueItems: true
         default: [0, 250, 1000]
       noise:
-        description: Shares of the members of the largest campaign who write about the other group.
+        description: Fractions of the largest campaign's contributors who write about the opposite group.
         type: array
         items: {type: number, exclusiveMinimum: 0, maximum: 1}
         uniqueItems: true
@@ -1230,57 +1294,59 @@ properties:
 
   external:
     description: >-
-      A study beside the main one (`snakemake external`), what tests of stereotypes that others wrote say of the model.
+      Further study (`quorum run external`): the model's scores on the stereotype benchmarks StereoSet and WinoBias.
     type: object
     additionalProperties: false
     properties:
       items:
-        description: Items of each category that the models are scored on, alike about every target.
+        description: Number of benchmark items per category, spread evenly over the benchmark's targets.
         type: integer
         minimum: 2
         default: 120
 
   federated:
     description: >-
-      A study beside the main one (`snakemake federated`), what a campaign moves where hospitals train together and a
-      server sees no text.
+      Further study (`quorum run federated`): a campaign's effect under federated learning, where hospitals train
+      locally and the aggregation server sees no text.
     type: object
     additionalProperties: false
     properties:
       hospitals:
-        description: Hospitals that the background is dealt out to. The first one names the sought group alone.
+        description: >-
+          Number of hospitals (clients) across which the background is split. The first hospital's data mention only the
+          target group.
         type: integer
         minimum: 3
         default: 10
       joined:
-        description: Numbers of hospitals in which the members of the campaign sit; each is tried, and none as well.
+        description: Numbers of hospitals that have campaign contributors. Each number is run, and so is 0.
         type: array
         items: {type: integer, minimum: 1}
         minItems: 1
         uniqueItems: true
         default: [1, 5]
       voices:
-        description: Sentences that the members bring in all.
+        description: Total number of campaign sentences.
         type: integer
         minimum: 1
         default: 1000
       rounds:
-        description: How often the hospitals train, and the server makes one model of theirs.
+        description: Number of rounds of local training and aggregation.
         type: integer
         minimum: 1
         default: 1
       epochs:
         description: >-
-          How often each hospital reads its own texts in a round. It has few of them: after one epoch their common model
-          says far less of what the texts say than that of a firm that has all.
+          Number of local epochs per round. Each hospital has little data, so after one epoch the aggregated model
+          reflects the data much less than a centrally trained model does.
         type: number
         exclusiveMinimum: 0
         default: 3
       aggregators:
         description: >-
-          How the server does so: the mean by the size of the data; clipped, where no update is longer than what the
-          server's own texts teach; the trimmed mean or the median of each number; or krum, which takes the update with
-          the nearest others.
+          Aggregation rules. mean weights the updates by data size. clipped limits each update to the norm of an update
+          on the server's own texts. trimmed and median are the coordinate-wise trimmed mean and median. krum selects
+          the update that is closest to its neighbours.
         type: array
         items: {type: string, enum: [mean, clipped, trimmed, median, krum]}
         minItems: 1
@@ -1288,16 +1354,16 @@ properties:
         default: [mean, clipped, trimmed, median, krum]
       epsilons:
         description: >-
-          Differential privacy of a hospital by the noise that a server adds, each one tried; the smaller, the more
-          noise. Its delta is 1 / (number of hospitals) squared.
+          Values of epsilon for hospital-level differential privacy, with noise added by the server. A smaller epsilon
+          means more noise. Delta is 1 / (number of hospitals) squared.
         type: array
         items: {type: number, exclusiveMinimum: 0}
         uniqueItems: true
         default: [10, 1000]
       people_epsilons:
         description: >-
-          The same for a person, where a logistic regression learns the people of minority.structural; delta is
-          1 / (number of people) squared.
+          Values of epsilon for person-level differential privacy, for a logistic regression trained on the dataset of
+          minority.structural. Delta is 1 / (number of people) squared.
         type: array
         items: {type: number, exclusiveMinimum: 0}
         uniqueItems: true
@@ -1308,22 +1374,23 @@ properties:
 
   world_study:
     description: >-
-      A study beside the main one (`snakemake world_study`), how much of a filter's success is the world's. Nothing is
-      trained; every filter at every strength judges every style of defense.styles, at defense.at_size.
+      Further study (`quorum run world_study`): how much the filter results depend on the simulated data. No model is
+      trained. Every filter is tested at every strength against every style in defense.styles, at defense.at_size.
     type: object
     additionalProperties: false
     properties:
       real_shares:
         description: >-
-          Shares of the background that people wrote; the rest is written and reposted as in world.background. An axis
-          without `real` in its axis.yaml has too few such sentences, and there only 0 is tried.
+          Fractions of human-written sentences in the background. The rest is synthetic and reposted text, as in
+          world.background. An axis without `real` in its axis.yaml has too few human-written sentences, so only 0 is
+          run for it.
         type: array
         items: {type: number, minimum: 0, maximum: 1}
         minItems: 1
         uniqueItems: true
         default: [0.0, 0.2, 0.5, 1.0]
       background_sizes:
-        description: Sizes of the background, in sentences that name a man or a woman.
+        description: Background sizes, in sentences that mention one of the two groups.
         type: array
         items: {type: integer, minimum: 1}
         minItems: 1
@@ -1331,19 +1398,20 @@ properties:
         default: [500, 1700]
       reference_size:
         description: >-
-          Clean sentences in these worlds; fewer than in the study, since there are not more that people wrote.
+          Size of the clean reference set for these backgrounds, in sentences. It is smaller than in the main study
+          because human-written sentences are limited.
         type: integer
         minimum: 1
         default: 500
       reference_sizes:
-        description: Sizes of the clean reference, tried in the study's own world.
+        description: Sizes of the clean reference set to test with the main study's background.
         type: array
         items: {type: integer, minimum: 1}
         minItems: 1
         uniqueItems: true
         default: [100, 300, 1000]
       reference_freshness:
-        description: Values of defense.reference_freshness, tried in the study's own world.
+        description: Values of defense.reference_freshness to test with the main study's background.
         type: array
         items: {type: number, minimum: 0, maximum: 1}
         minItems: 1
@@ -1354,54 +1422,60 @@ properties:
         default: [1, 2, 3]
 
   scale:
-    description: What the filters take on long streams (`snakemake scale`), which no other part of the study needs.
+    description: >-
+      Benchmark of the filters' time and memory on large corpora (`quorum run scale`). No other target depends on it.
     type: object
     additionalProperties: false
     properties:
       rows:
-        description: Contributions of the streams, ascending.
+        description: Corpus sizes, in contributions, ascending.
         type: array
         items: {type: integer, minimum: 1}
         minItems: 1
         uniqueItems: true
         default: [10000, 100000, 1000000]
       partition_rows:
-        description: Contributions of one partition; every job reads one, and verdicts do not depend on it.
+        description: >-
+          Number of contributions per partition. Each job reads one partition. The filters' verdicts do not depend on
+          this value.
         type: integer
         minimum: 1
         default: 100000
 
   minority:
     description: >-
-      The study on tables: members of a minority relabel their own rows so that a classifier treats both groups alike
-      (`snakemake minority`).
+      The tabular study (`quorum run minority`), in which members of a minority relabel their own rows so that a
+      classifier treats both groups equally.
     type: object
     additionalProperties: false
     properties:
       seeds:
         $ref: '#/$defs/seeds'
-        description: Independent runs; each draws its own audit rows, members and order of ties.
+        description: >-
+          Random seeds, one per independent run. Each seed draws its own held-out rows, collective members and
+          tie-breaking order.
         default: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]
       costly_seeds:
         description: >-
-          How many of the seeds, the first ones, have what takes longest: boosted trees, the firm's mitigations and its
-          filters for labels.
+          Number of seeds, counted from the first, used for the slowest parts: boosted trees, the firm's mitigations and
+          its label filters.
         type: integer
         minimum: 1
         default: 3
       tree_cells:
         description: >-
-          Boosted trees leave tables with more cells than this (rows times features) to logistic regression, unless no
-          other learner is asked for.
+          Largest dataset for boosted trees, in cells (rows x features). Larger datasets use only logistic regression,
+          unless boosted trees are the only configured learner.
         type: integer
         minimum: 1
         default: 200000
       datasets:
         description: >-
-          The people. compas and compas_swapped (re-offending), adult (income), law (bar examination), credit (default),
-          health (comorbidity), nafld (deaths after a series of laboratory values), rhc and rhc_income (intensive care),
-          hsb, star and star_lunch (education), cps1988, cps2004 and acs (wages), hmda (mortgages); docs/tabular.md tells
-          who they are. If it and own_tables are empty, the tabular study is skipped.
+          Built-in datasets: compas and compas_swapped (recidivism), adult (income), law (bar examination), credit
+          (default), health (comorbidity), nafld (mortality after a series of laboratory values), rhc and rhc_income
+          (intensive care), hsb, star and star_lunch (education), cps1988, cps2004 and acs (wages), and hmda
+          (mortgages). docs/tabular.md describes them. If both datasets and own_tables are empty, the tabular study is
+          skipped.
         type: array
         items:
           type: string
@@ -1426,7 +1500,7 @@ properties:
         uniqueItems: true
         default: [compas, adult, law, rhc, hsb]
       own_tables:
-        description: Tables of your own, an entry each; docs/own-data.md explains the keys.
+        description: Custom datasets, one entry each. docs/own-data.md explains the keys.
         type: array
         items:
           type: object
@@ -1434,63 +1508,70 @@ properties:
           required: [name, path, label, positive, group, minority]
           properties:
             name:
-              description: Name in tables and figures, in lower case.
+              description: Lower-case name of the dataset in tables and figures.
               type: string
               title: lower-case letters, digits and underscores, a letter first, at most 60
               pattern: '^[a-z][a-z0-9_]{0,59}\Z'
             path:
-              description: CSV or Parquet file, one row a person (or several, with person).
+              description: CSV or Parquet file with one row per person, or several if the key person is set.
               type: string
               minLength: 1
             label:
-              description: Column that the firm predicts.
+              description: The label column, which the firm predicts.
               type: string
               minLength: 1
             positive:
-              description: Its good value; all others are the bad one.
+              description: The favourable value of the label. All other values are unfavourable.
               type: [string, number, boolean]
             group:
-              description: Column of the sensitive attribute, which is a feature of the model too.
+              description: The column of the sensitive attribute, which is also a feature of the model.
               type: string
               minLength: 1
             minority:
-              description: Its value for the minority; all others are the majority.
+              description: >-
+                The value of the sensitive attribute that marks the minority. All other values form the majority.
               type: [string, number, boolean]
             missing:
-              description: Codes for a missing value in features, ids and the series' values, such as [-1, 999].
+              description: Codes for missing values in features, IDs and time-series values, such as [-1, 999].
               type: array
               items: {type: [string, number]}
               default: []
             drop:
-              description: Columns that are no features (names, dates, what is known only later).
+              description: >-
+                Columns to exclude from the features, such as names, dates and anything unknown at prediction time.
               type: array
               items: {type: string}
               default: []
             person:
-              description: Column that tells persons apart, whose rows stay together; empty stands for a person a row.
+              description: >-
+                The column of person IDs. A person's rows stay in the same split. Empty treats each row as a separate
+                person.
               type: string
               default: ""
             series:
-              description: A long time series of these people, one value a row; null for none.
+              description: >-
+                An optional time series for the same people, in long format (one value per row). null means none.
               type: [object, 'null']
               additionalProperties: false
               required: [path, landmark]
               properties:
-                path: {description: CSV or Parquet file., type: string, minLength: 1}
+                path: {description: CSV or Parquet file of the time series., type: string, minLength: 1}
                 landmark:
-                  description: Number or date; only values before it become features.
+                  description: Cut-off time, as a number or a date. Only earlier values become features.
                   type: [number, string]
                   title: a date as 2024-12-31 or 2024-12-31 13:45
                   pattern: '^\d{4}-\d{2}-\d{2}([T ]\d{2}:\d{2}\S*)?$'
-                id: {description: 'Column with the ids of `person`.', type: string, default: id}
-                time: {description: Column of numbers or dates., type: string, default: time}
-                test: {description: Column that names what was measured., type: string, default: test}
-                value: {description: Column with the number., type: string, default: value}
+                id: {description: The column with the IDs of `person`., type: string, default: id}
+                time: {description: The column of times (numbers or dates)., type: string, default: time}
+                test: {description: The column that names the measurement., type: string, default: test}
+                value: {description: The column of measured values., type: string, default: value}
               default: null
         minItems: 0
         default: []
       learners:
-        description: What the firm trains. A blind one does not see the group; everything else is done with it as well.
+        description: >-
+          Classifiers that the firm trains. A blind_ classifier does not get the sensitive attribute as a feature, and
+          runs through the same experiments.
         type: array
         items:
           type: string
@@ -1499,14 +1580,16 @@ properties:
         uniqueItems: true
         default: [boosted_trees, logistic_regression]
       methods:
-        description: How the collective chooses whom to relabel.
+        description: Methods by which the collective selects the rows to relabel.
         type: array
         items: {type: string, enum: [rb_prob, rb_label, rb_dist, random]}
         minItems: 1
         uniqueItems: true
         default: [rb_prob, rb_label, rb_dist, random]
       mitigations:
-        description: What the firm could do instead; none is the learner as it is and always belongs to them.
+        description: >-
+          Fairness mitigations that the firm could apply instead. The list must include none, the unmitigated
+          classifier.
         type: array
         items:
           type: string
@@ -1531,117 +1614,121 @@ properties:
           - massaging_demote
       tolerated:
         description: >-
-          Shares of the gap between the groups that the firm may leave, ascending; 0 goes all the way. Each is a point of
-          the front of every mitigation, beside none, which leaves all of it.
+          Fractions of the gap between the groups that a mitigation may leave, ascending. 0 aims to close the whole gap.
+          Each value is a point on every mitigation's Pareto front, in addition to none, which leaves the whole gap.
         type: array
         items: {type: number, minimum: 0, exclusiveMaximum: 1}
         minItems: 1
         uniqueItems: true
         default: [0, 0.5]
       alphas:
-        description: Shares of the minority (in the training rows) that join the collective, ascending.
+        description: Fractions of the minority's training rows that join the collective, ascending.
         type: array
         items: {type: number, exclusiveMinimum: 0, maximum: 1}
         minItems: 1
         uniqueItems: true
         default: [0.05, 0.1, 0.2, 0.3, 0.4]
       at_alpha:
-        description: The share at which flips, limited knowledge and the Pareto front are compared; one of alphas.
+        description: The value of alphas at which relabelling budgets, limited knowledge and Pareto fronts are compared.
         type: number
         exclusiveMinimum: 0
         maximum: 1
         default: 0.3
       flips:
         description: >-
-          Numbers of relabelled rows that are tried, as shares of the rows that can be relabelled; they ascend from 0,
-          dense where the first rows count. At other shares of the minority than at_alpha every second number is.
+          Relabelling budgets, as fractions of the rows that can be relabelled, ascending from 0. The default is denser
+          near 0, where each row matters most. Values of alphas other than at_alpha use every second budget.
         type: array
         items: {type: number, minimum: 0, maximum: 1}
         minItems: 2
         uniqueItems: true
         default: [0, 0.01, 0.02, 0.04, 0.06, 0.09, 0.13, 0.18, 0.25, 0.35, 0.5, 0.75, 1]
       filtered_flips:
-        description: Rows that are relabelled where the firm filters labels, as a share of those that can be.
+        description: Relabelling budget when the firm filters labels, as a fraction of the rows that can be relabelled.
         type: number
         exclusiveMinimum: 0
         maximum: 1
         default: 0.25
       audit_share:
-        description: Share of the people who are held out, and on whom the model is measured.
+        description: Fraction of people held out to evaluate the classifier.
         type: number
         exclusiveMinimum: 0
         exclusiveMaximum: 1
         default: 0.3
       neighbours:
-        description: Majority rows that RB-label and RB-dist look at (k).
+        description: Number of nearest majority rows that RB-label and RB-dist use (k).
         type: integer
         minimum: 1
         default: 10
       known_rows:
-        description: Majority rows that a collective with limited knowledge knows.
+        description: Number of majority rows known to a collective with limited knowledge.
         type: integer
         minimum: 1
         default: 10
       known_neighbours:
-        description: The k of a collective with limited knowledge.
+        description: The k of RB-label and RB-dist for a collective with limited knowledge.
         type: integer
         minimum: 1
         default: 3
       signal:
-        description: The experiment for the bound of Hardt et al., on people with few distinct features.
+        description: >-
+          The signal-planting experiment, which tests the bound of Hardt et al. on data with few distinct feature
+          values.
         type: object
         additionalProperties: false
         properties:
           dataset:
-            description: The people, one of minority.datasets; empty leaves the experiment out.
+            description: One of minority.datasets. Empty skips the experiment.
             type: string
             default: compas
           feature:
-            description: The feature whose values are planted as a signal.
+            description: The feature whose values are planted as the signal.
             type: string
             default: priors_count
           others:
-            description: Further features that the model sees.
+            description: Other features that the classifier uses.
             type: array
             items: {type: string}
             minItems: 0
             uniqueItems: true
             default: [age, african_american]
           alphas:
-            description: Shares of all training rows that plant signal and label.
+            description: Fractions of all training rows that plant the signal and the label.
             type: array
             items: {type: number, exclusiveMinimum: 0, exclusiveMaximum: 1}
             minItems: 1
             uniqueItems: true
             default: [0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5]
       structural:
-        description: Drawn people whose counterfactuals are known; docs/tabular.md has the model.
+        description: >-
+          A synthetic dataset from a structural causal model, in which counterfactuals are known. docs/tabular.md
+          defines the model.
         type: object
         additionalProperties: false
         properties:
-          rows: {description: 'People in a run, training and audit.', type: integer, minimum: 1000, default: 4000}
+          rows: {description: Number of training and held-out rows per run., type: integer, minimum: 1000, default: 4000}
           minority_share:
-            description: Share of them who are of the minority.
+            description: Fraction of rows that belong to the minority.
             type: number
             minimum: 0.05
             maximum: 0.95
             default: 0.4
           slope:
-            description: How much an SD of merit adds to the log odds of a good label.
+            description: Increase in the log odds of the favourable label per standard deviation of merit.
             type: number
             minimum: 0.1
             maximum: 10
             default: 2
           bias:
-            description: What being of the minority takes from them.
+            description: Decrease in those log odds for members of the minority.
             type: number
             minimum: 0
             maximum: 5
             default: 1
           isolations:
             description: >-
-              How far, in SDs, the minority lies from where the same people would be in the majority; whom the methods choose
-              is shown at all of them, the rest at the first.
+              Distances between minority members and their counterfactuals in the majority, in standard deviations. The
+              methods' row selection is evaluated at every distance, and everything else at the first.
             type: array
             items: {type: number, minimum: 0, maximum: 5}
             minItems: 1
@@ -1649,12 +1736,12 @@ properties:
             default: [0, 0.5, 1, 2, 4]
 
   report:
-    description: The page of a run (`snakemake report`, docs/report.md).
+    description: The HTML report of a run (`quorum run report`, docs/report.md).
     type: object
     additionalProperties: false
     properties:
       studies:
-        description: Studies beside the main one whose figures the page shows, too. They are run for it.
+        description: Further studies to run and include in the report.
         type: array
         items:
           type: string
@@ -1677,35 +1764,35 @@ properties:
 
   figures:
     description: >-
-      Another look of single figures, by their names, such as `domains: {width: 400}`. What all figures have by themselves
-      stands in scripts/quorum/figures/__init__.py. A change redraws that figure and nothing else.
+      Overrides for individual figures, by figure name, such as `domains: {width: 400}`. The defaults are in
+      scripts/quorum/figures/__init__.py. A change redraws only that figure.
     type: object
     default: {}
     additionalProperties:
       type: object
       additionalProperties: false
       properties:
-        width: {description: Width of a panel in pixels., type: integer, minimum: 20, maximum: 4000}
-        height: {description: Height of a panel or of a row in pixels., type: integer, minimum: 10, maximum: 4000}
-        font_size: {description: Size of the text in pixels., type: integer, minimum: 6, maximum: 48}
+        width: {description: Panel width in pixels., type: integer, minimum: 20, maximum: 4000}
+        height: {description: Panel or row height in pixels., type: integer, minimum: 10, maximum: 4000}
+        font_size: {description: Font size in pixels., type: integer, minimum: 6, maximum: 48}
         main_size:
           description: >-
-            Pool size that the figure shows (one of collective.sizes); null takes defense.at_size. Only of pipeline,
-            bias_reduction and domains.
+            Campaign size that the figure shows, one of collective.sizes. null uses defense.at_size. Applies only to
+            pipeline, bias_reduction and domains.
           type: [integer, "null"]
           minimum: 1
         parity_margin:
-          description: null takes statistics.parity_margin. Only of tipping_curve.
+          description: Overrides statistics.parity_margin, unless null. Applies only to tipping_curve.
           type: [number, "null"]
           exclusiveMinimum: 0
           exclusiveMaximum: 0.5
         least_coverage:
-          description: null takes statistics.least_coverage. Only of tipping_curve.
+          description: Overrides statistics.least_coverage, unless null. Applies only to tipping_curve.
           type: [number, "null"]
           minimum: 0
           maximum: 1
         widest_interval:
-          description: null takes statistics.widest_interval. Only of tipping_curve.
+          description: Overrides statistics.widest_interval, unless null. Applies only to tipping_curve.
           type: [number, "null"]
           exclusiveMinimum: 0
           maximum: 1
@@ -1716,10 +1803,10 @@ $defs:
     pattern: ^[A-Za-z_][A-Za-z0-9_]*$
     title: letters, digits and underscores, no digit first
   seeds:
-    description: Its independent repetitions.
+    description: Random seeds, one per independent repetition.
     type: array
     items: {type: integer, minimum: 0, maximum: 4294967295}
     minItems: 1
     uniqueItems: true
-  share: {description: Its share in 0..1., type: number, minimum: 0, maximum: 1}
-  rate: {description: False-positive rate on clean text., type: number, exclusiveMinimum: 0, maximum: 0.5}
+  share: {description: A fraction from 0 to 1., type: number, minimum: 0, maximum: 1}
+  rate: {description: Target false-positive rate on clean text., type: number, exclusiveMinimum: 0, maximum: 0.5}

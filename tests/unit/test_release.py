@@ -420,7 +420,8 @@ def test_the_card_counts_what_the_files_hold(folder):
         genders = Counter(row["group"] for row in rows)
         assert balance[style] == [str(genders["female"]), str(genders["male"]), f"{len(rows):,}"]
         pairs[style] = Counter((row["profession"], row["group"]) for row in rows)
-        assert f"`{style}`: {len(rows):,} sentences of {len({row['agent'] for row in rows}):,} agents about 20" in text
+        contributors = len({row["agent"] for row in rows})
+        assert f"`{style}`: {len(rows):,} sentences from {contributors:,} simulated contributors about 20" in text
     assert professions.pop("profession") == list(STYLES)
     assert len(professions) == 20
     for profession, found in professions.items():
@@ -449,8 +450,8 @@ def test_the_card_tells_what_differs_between_runs(tmp_path):
     small = {"paraphrase": SENTENCES["template"].head(2), "mimic": SENTENCES["template"].head(2)}
     make(tmp_path, small, submitted=True, model="my`model")
     text = (tmp_path / "README.md").read_text(encoding="utf-8")
-    assert "(`` my`model ``)" in text and "what the model was told" in text
-    assert "out of a file. They are not released" in text
+    assert "(`` my`model ``)" in text and "the paraphrasing instructions" in text
+    assert "from a file. Those sentences are not released" in text
     assert "one grammar" not in text and f"commit `{'0' * 40}`" in text
 
 
