@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import textwrap
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -65,9 +66,11 @@ def write(axis: Axis, inputs: Inputs, collective: Mapping[str, Any], corpus_shar
     tables.publish(counts, folder / "check_pool.parquet", CHECK_POOL)
     tables.write_csv(flagged, folder / "sentences.csv", FLAGGED_SENTENCES)
     files.write_text(folder / "index.html", _format_page(inputs.submission, counts, flagged, advised, leaked))
-    lines = [check_pool.in_words(counts[(counts["part"] != check_pool.MIND) | (counts["number"] > 0)]), *advised]
+    lines = [check_pool.in_words(counts[(counts["part"] != check_pool.MIND) | (counts["number"] > 0)])]
+    lines += [textwrap.fill(line, 100) for line in advised]
     lines.insert(0, submissions.describe(inputs.submission, submission))
-    return "\n".join([*lines, *_format_flagged(flagged), f"Details: {folder / 'index.html'} and sentences.csv"])
+    details = f"Details: {folder / 'index.html'}, {folder / 'sentences.csv'}"
+    return "\n".join([*lines, *_format_flagged(flagged), details])
 
 
 def _flag(
