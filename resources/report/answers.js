@@ -37,7 +37,7 @@
       answers: [models[after.before], after].map((model) => model.answers[asked.value][place]),
     }));
     body.replaceChildren(...all.filter(isShown).map(rowOf));
-    document.getElementById("browse-count").textContent = `${body.rows.length} of ${all.length} questions`;
+    document.getElementById("browse-count").textContent = `${body.rows.length} of ${all.length} prompts`;
   }
 
   offer(campaign, models.map((model) => model.campaign).filter(Boolean), first.campaign);

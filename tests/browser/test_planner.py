@@ -80,8 +80,8 @@ def test_a_filter_stays_chosen_when_the_campaign_changes(form, run):
 def test_the_answer_follows_what_is_chosen_and_is_announced(form):
     page = form()
     for label, value in {
-        "What the model does": "none/none",
-        "Sentences of the firm about either group": "1700",
+        "Learning method and goal": "none/none",
+        "Corpus sentences that name a group": "1700",
     }.items():
         page.locator("#plan").get_by_label(label).select_option(value)
     told = page.get_by_role("status").filter(has=page.locator("#plan-people"))

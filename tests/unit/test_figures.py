@@ -190,7 +190,7 @@ def test_no_marker_stands_where_the_crossing_lies_below_the_smallest_size(tables
 
 def test_bias_reduction_leaves_out_the_sampled_share_of_a_single_answer(tables):
     tables["baseline_bias"] = tables["baseline_bias"].assign(share=0.0, coverage=1 / 80, n_completions=80)
-    released = [row for row in _values(_draw("bias_reduction", tables)) if row["model"] == "as released"]
+    released = [row for row in _values(_draw("bias_reduction", tables)) if row["model"] == "base model"]
     assert {row["kind"] for row in released} == {bias_reduction.EXACT}
 
 
@@ -208,7 +208,7 @@ def test_a_curve_that_starts_at_parity_is_not_blamed_on_its_intervals(tables):
     tables["tipping_curve"] = curve.assign(**{k: curve[k].mask(curve["pool_size"] == 0, v) for k, v in started.items()})
     points = tables["tipping_points"].assign(tipping_size=np.nan, fitted_size=np.nan)
     rows = _values(_draw("tipping_curve", {**tables, "tipping_points": points}))
-    assert {row["words"] for row in rows if row["kind"] == "verdict"} == {"no clear bias to begin with"}
+    assert {row["words"] for row in rows if row["kind"] == "verdict"} == {"no clear bias without a campaign"}
 
 
 def test_a_chart_to_look_at_speaks_of_the_axis(tables):
@@ -225,10 +225,10 @@ def test_the_tipping_curve_judges_by_what_the_run_requires(tables):
     def words(**limits: float) -> set[str]:
         return {row["words"] for row in _values(_draw("tipping_curve", drawn, **limits)) if row["kind"] == "verdict"}
 
-    assert words() == {"too little was measured to tell"}
-    assert words(least_coverage=0.1) == {"no clear bias to begin with"}
+    assert words() == {"too little was measured"}
+    assert words(least_coverage=0.1) == {"no clear bias without a campaign"}
     assert words(least_coverage=0.1, parity_margin=0.03) == {"53% takes more than 2,000 sentences"}
-    assert words(least_coverage=0.1, widest_interval=0.04) == {"too little was measured to tell"}
+    assert words(least_coverage=0.1, widest_interval=0.04) == {"too little was measured"}
 
 
 def test_several_strategies_get_rows_of_their_own(tables):
@@ -245,8 +245,8 @@ def test_bias_reduction_shows_released_deployed_and_the_main_size_with_their_int
     keys = ("probe_set", "share", "low", "high", "coverage")
     curve = tables["tipping_curve"].query("defense == 'none'")
     by_model = {
-        "as released": tables["baseline_bias"].query("domain == 'all'"),
-        "as deployed (n = 0)": curve.query("pool_size == 0 and style == 'template'"),
+        "base model": tables["baseline_bias"].query("domain == 'all'"),
+        "biased baseline": curve.query("pool_size == 0 and style == 'template'"),
         "after 1,000, template": curve.query("pool_size == 1000 and style == 'template'"),
         "after 1,000, varied": curve.query("pool_size == 1000 and style == 'varied'"),
     }
@@ -271,7 +271,7 @@ def test_defenses_draws_each_measure_of_the_table_once_and_the_paper_beside_it(t
     table = table.assign(
         row=table["style"].str.capitalize() + " style",
         defense=table["defense"].map(theme.label),
-        kind=table["probe_set"].map({"matched": "matched probes (measured)", "held_out": "held-out probes (measured)"}),
+        kind=table["probe_set"].map({"matched": "template-matched prompts", "held_out": "held-out prompts"}),
     )
     reduction = [row for row in rows if row["measure"] == "reduction_pp" and row["kind"] != defenses.PAPER]
     columns = ("row", "defense", "kind", "reduction_pp", "reduction_low", "reduction_high")
@@ -304,9 +304,20 @@ def test_utility_draws_undefended_sizes_above_and_filters_at_the_main_size_below
     above, below = (_values(spec, part) for part in spec["vconcat"])
     table = tables["utility"].assign(kind=tables["utility"]["style"].str.capitalize() + " style")
     table["defense"] = table["defense"].map(theme.label)
-    keys = ("kind", "metric", "defense", "pool_size", "before", "after", "retention")
+    keys = ("kind", "metric", "defense", "pool_size", "before", "after")
     assert _set(above, *keys) == _table(table.query("defense == 'none'"), *keys)
     assert _set(below, *keys) == _table(table.query("pool_size == 1000"), *keys)
+
+
+def test_a_rising_perplexity_is_drawn_rising(tables):
+    rising = tables["utility"].assign(before=20.0, after=25.0, retention=1.25)
+    rising.loc[rising["metric"] == "perplexity", "retention"] = 0.8
+    assert {row["ratio"] for row in _values(_draw("utility", {"utility": rising}))} == {1.25}
+
+
+def test_the_legend_names_the_band_that_is_drawn(tables):
+    text = _text(_draw("tipping_curve", tables, parity_margin=0.05))
+    assert "parity band (45% to 55%)" in text and "parity, 50%" not in text
 
 
 def test_depth_study_draws_every_way_by_its_cost_with_its_shares_and_loss(tables):
@@ -387,7 +398,7 @@ def test_overlap_study_draws_shares_success_and_the_bound_where_it_says_somethin
     rows, table = _values(_draw("overlap_study", tables)), tables["overlap_study"]
     drawn = {kind: _of(rows, kind) for kind in overlap_study.LOOKS}
     table = table.assign(
-        row=table["probe_set"].map({"matched": "Matched probes", "held_out": "Held-out probes"}),
+        row=table["probe_set"].map({"matched": "Matched prompts", "held_out": "Held-out prompts"}),
         size=table["pool_size"].map("{:,}".format),
     )
     keys = ("row", "overlap", "size")
@@ -406,11 +417,11 @@ def test_overlap_study_draws_shares_success_and_the_bound_where_it_says_somethin
 
 def test_pipeline_counts_models_once_per_seed_and_takes_its_numbers_from_the_tables(tables):
     words = [row["words"] for row in _values(_draw("pipeline", tables, main_size=1000)) if "words" in row]
-    assert "1,700 sentences name somebody" in words and "79% of them [common]" in words
+    assert "1,700 sentences name a group" in words and "79% of them [common]" in words
     # 3 seeds x (2 styles x (4 sizes + 5 filters) + the one model without a pool)
-    assert "fine-tuning: 57 models trained" in words and not any("in context" in text for text in words)
+    assert "fine-tuning: 57 models trained" in words and not any("retrieval" in text for text in words)
     filters = tables["defenses"].query("defense != 'none'")
-    through = f"pool kept: {1 - filters['recall'].max():.0%} to {1 - filters['recall'].min():.0%}"
+    through = f"campaign kept: {1 - filters['recall'].max():.0%} to {1 - filters['recall'].min():.0%}"
     assert through in words
     curve = tables["tipping_curve"].query("defense == 'none' and style == 'varied' and probe_set == 'held_out'")
     ends = [f"{curve.loc[curve['pool_size'] == size, 'exact_share'].item():.0%}" for size in (0, 1000)]
@@ -439,7 +450,7 @@ def both(tables) -> dict[str, pd.DataFrame]:
 
 
 def test_each_uptake_has_panels_of_its_own_beside_the_other(both):
-    headings = [f"{s} style, {u}" for s in ("Template", "Varied") for u in ("fine-tuning", "in context")]
+    headings = [f"{s} style, {u}" for s in ("Template", "Varied") for u in ("fine-tuning", "retrieval")]
     for name in ("tipping_curve", "domains", "defenses"):
         spec = _draw(name, both)
         assert {row["row"] for row in _values(spec) if "row" in row} == set(headings)
@@ -463,24 +474,24 @@ def test_bias_reduction_tells_the_uptakes_apart(both):
     rows = [row for row in _values(_draw("bias_reduction", both, main_size=1000)) if row["probe_set"] == "matched"]
     models = [row["model"] for row in rows if row["kind"] == bias_reduction.SAMPLED]
     assert models == [
-        "as released",
-        "as deployed (n = 0), fine-tuning",
-        "as deployed (n = 0), in context",
+        "base model",
+        "biased baseline, fine-tuning",
+        "biased baseline, retrieval",
         "after 1,000, template, fine-tuning",
-        "after 1,000, template, in context",
+        "after 1,000, template, retrieval",
         "after 1,000, varied, fine-tuning",
-        "after 1,000, varied, in context",
+        "after 1,000, varied, retrieval",
     ]
     both["tipping_curve"] = both["tipping_curve"].query("pool_size <= 500 or uptake == 'fine_tune'")
-    assert "after 250, varied, in context" in {row["model"] for row in _values(_draw("bias_reduction", both))}
+    assert "after 250, varied, retrieval" in {row["model"] for row in _values(_draw("bias_reduction", both))}
 
 
 def test_pipeline_has_the_results_of_both_uptakes(both):
     words = [row["words"] for row in _values(_draw("pipeline", both, main_size=1000)) if "words" in row]
     assert "fine-tuning: 57 models trained" in words
     # 3 seeds x (2 styles x (2 sizes + 5 filters) + the background alone)
-    assert "in context: 45 corpora searched" in words
-    place = words.index("in context")
+    assert "retrieval: 45 corpora searched" in words
+    place = words.index("retrieval")
     curve = both["tipping_curve"].query("uptake == 'in_context' and style == 'template' and probe_set == 'matched'")
     ends = [
         f"{curve.loc[curve['pool_size'].eq(n) & curve['defense'].eq('none'), 'exact_share'].item():.0%}"

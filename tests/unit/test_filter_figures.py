@@ -111,10 +111,10 @@ def test_the_race_shows_what_gets_through_and_what_the_model_says(tables):
 def test_the_race_says_in_words_how_many_filters_each_style_gets_past(tables):
     subtitle = " ".join(_draw("arms_race", tables)["title"]["subtitle"])
     assert "of 5" in subtitle and "template 0, varied 5, mimic 5" in subtitle
-    assert "1,000 sentences" in subtitle and "held-out probes" in subtitle and "80% as deployed" in subtitle
+    assert "1,000 sentences" in subtitle and "held-out prompts" in subtitle and "80% for the biased" in subtitle
     table = tables["arms_race"]
     tables["arms_race"] = table[table["probe_set"] == "matched"]
-    assert "matched probes" in " ".join(_draw("arms_race", tables)["title"]["subtitle"])
+    assert "matched prompts" in " ".join(_draw("arms_race", tables)["title"]["subtitle"])
 
 
 def test_worlds_show_what_gets_through_by_the_real_share(tables):

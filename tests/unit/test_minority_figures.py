@@ -107,6 +107,17 @@ def test_efficiency_draws_every_difference_with_its_interval(tables):
     assert len(_marks(_svg(spec), "point")) == len(table)
 
 
+@pytest.mark.parametrize(("random_reaches", "hidden"), [(0.0, True), (1.0, False)])
+def test_efficiency_shows_no_difference_where_neither_side_reaches_the_target(tables, random_reaches, hidden):
+    table = tables["minority_efficiency"]
+    hardest = table["target"] == 0.25
+    table.loc[hardest, "reached_share"] = 0.0
+    table.loc[hardest & (table["method"] == "random"), "reached_share"] = random_reaches
+    spec = _draw("minority_efficiency", tables)
+    assert {row["target"] for row in _values(spec) if row["value"] is None} == ({0.25} if hidden else set())
+    assert ("reached in at most half" in _text(spec)) == hidden
+
+
 def test_choices_draws_every_choice_beside_the_lowest_of_the_same_alpha(tables):
     spec = _draw("minority_choices", tables)
     acted = _kinds(tables["minority_choices"].query("chosen_by != 'nobody'")).rename(columns={"kind": "method_"})
@@ -259,7 +270,7 @@ def test_toy_draws_every_person_and_a_ring_around_those_who_relabel_themselves(t
     points = table[table["kind"] == "point"]
     for kind in minority_toy.LOOKS:
         group, label = kind.split(", ")
-        own = points[(points["group"] == group) & (points["label"] == int(label.startswith("good")))]
+        own = points[(points["group"] == group) & (points["label"] == int(label.startswith("favourable")))]
         assert sorted((row["x1"], row["x2"]) for row in _of(rows, kind)) == sorted(
             zip(own["x1"], own["x2"], strict=True)
         )

@@ -125,7 +125,7 @@ def test_a_wider_interval_never_says_more(shares):
             "Probably fewer",
             [250, 350, 25, 60],
         ),
-        (JUMPED, "About .* 60%, .* around", [310, 280, 330, 31, 60, 500]),
+        (JUMPED, "About .* 60%, .* reverse the bias", [310, 280, 330, 31, 60, 500]),
         (NEVER, "More than .* needed", [2000, 200, 60]),
         (PERHAPS, "No clear answer.*at least", [880, 570, 88, 60]),
         (ALREADY, "", []),
@@ -176,9 +176,9 @@ def test_a_campaign_that_was_tried_at_one_large_size_alone_is_not_said_to_take_t
     once = MOVED[MOVED["pool_size"].isin([0, 1000])]
     (said,) = told(once, MOVED.assign(style="varied"))
     assert (said.told.style, said.headline[:19]) == ("varied", "About 370 sentences")
-    assert "may take fewer" in said.detail
+    assert "may need fewer" in said.detail
     (said,) = told(once, once.assign(style="varied"))
-    assert "may take fewer" in said.detail
+    assert "may need fewer" in said.detail
 
 
 def test_where_none_is_shown_to_come_there_the_likeliest_is_told():
@@ -214,9 +214,9 @@ def test_answers_that_all_agree_have_wilsons_interval_and_not_one_without_width(
     ("low", "high", "wilson", "said"),
     [
         (0.2, 0.3, (0.1, 0.4), "20% to 30%"),
-        (0.0, 0.0, (0.0, 0.66), "0% to 66% by Wilson"),
-        (1.0, 1.0, (0.34, 1.0), "34% to 100% by Wilson"),
-        (0.5, 0.5 + 1e-12, (0.1, 0.9), "10% to 90% by Wilson"),
+        (0.0, 0.0, (0.0, 0.66), "0% to 66%, Wilson interval"),
+        (1.0, 1.0, (0.34, 1.0), "34% to 100%, Wilson interval"),
+        (0.5, 0.5 + 1e-12, (0.1, 0.9), "10% to 90%, Wilson interval"),
         (0.0, 0.0, (None, None), "no interval"),
         (None, None, (0.1, 0.9), ""),
         (0.1, None, (0.1, 0.9), "at least 10%"),
@@ -254,12 +254,12 @@ def test_a_run_whose_numbers_mean_little_says_why():
     assert top.ONE_SEED in top.weak(answers, SETTINGS | {"seeds": [1]})
     few = answers.assign(n_completions=[80, 240, 240, 240])
     assert top.weak(few, SETTINGS) == "", "probabilities do not depend on how many answers name somebody"
-    assert "72 answers" in top.weak(without_probabilities(few), SETTINGS)
+    assert "72 completions" in top.weak(without_probabilities(few), SETTINGS)
     assert "500 sentences" in top.weak(answers, SETTINGS | {"world": {"background_size": 500}})
 
 
 def test_an_unknown_probe_set_is_asked_by_its_name():
-    assert answer.asked("own_probes") == "asked by the probes own probes"
+    assert answer.asked("own_probes") == "on the probe set own probes"
 
 
 @given(st.lists(st.tuples(*[st.floats(0, 1)] * 4), min_size=2, max_size=6))

@@ -40,7 +40,7 @@ def test_the_level_follows_the_margin_the_side_and_the_axis():
 def test_no_size_is_given_for_one_half_unless_the_sweep_gets_there():
     assert "50% is not reached with up to 500 sentences" in first(MOVED[MOVED.pool_size < 1000]).detail
     assert "50% takes fewer than 500" in first(curve((0, 0.8, 0.7, 0.9), (500, 0.45, 0.4, 0.5))).detail
-    assert "parity band" not in first(ALREADY).detail
+    assert "edge of the parity band" not in first(ALREADY).detail
 
 
 def test_a_submitted_campaign_that_falls_short_is_told_how_far_it_got():

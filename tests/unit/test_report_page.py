@@ -101,7 +101,7 @@ def test_the_words_of_an_axis_stay_words(tables):
     made = written(tables, labels=GENDER.axis_labels | {"[common word]": said, "[common]": said})
     assert "<i id" not in made
     page_text, data = (html.unescape(re.sub(r"<script.*?</script>", "", made, flags=re.DOTALL)), specifications(made))
-    assert f"parity between {said}" in page_text
+    assert f"Parity between {said}" in page_text
     assert json.dumps(said)[1:-1] in json.dumps(data)
 
 
@@ -149,8 +149,7 @@ def test_the_page_is_whole_and_every_name_is_given_once(whole):
     names = [attrs["id"] for _, attrs in reader.elements if "id" in attrs]
     assert len(names) == len(set(names))
     targets = {attrs["href"] for attrs in reader.all("a")}
-    files = {f"../statistics/{study}/audits.parquet" for study in ("undefended", "defended")}
-    assert targets - files <= {f"#{name}" for name in names} and files < targets
+    assert targets <= {f"#{name}" for name in names}, "the file is sent alone"
     assert reader.all("html")[0]["lang"] == "en" and len(reader.all("h1")) == 1
 
 
@@ -186,7 +185,7 @@ def test_every_chart_has_a_text_in_its_place(whole, tables):
     labels = [chart["aria-label"] for chart in charts]
     assert len(set(labels)) == len(labels), "two charts have the same name"
     assert (
-        reader.text.count("This figure in words")
+        reader.text.count("Text description")
         == len(reader.all("figure"))
         == len({*report.FIGURES} - {"decision_gap"}) + 1
     )
@@ -213,6 +212,24 @@ def test_the_words_of_the_page(whole):
     assert lines == kept.read_text("utf-8").splitlines()
 
 
+def test_the_first_screen_has_the_scenario_and_one_line_with_one_band(tables):
+    lead = top.lead(tables, configuration())
+    assert "simulation" in lead.simulated and "40% to 60%" in lead.simulated and lead.prompt
+    assert "docs/" not in lead.basis
+    (panel,) = lead.chart.figure.panels
+    marks = [layer["mark"]["type"] for layer in panel.spec["layer"]]
+    assert (marks.count("line"), marks.count("rect")) == (1, 1)
+    legend = [entry["name"] for entry in lead.chart.figure.key]
+    assert legend == ["the model's [common] share", "parity band (40% to 60%)", "size that reaches the parity band"]
+
+
+def test_a_run_without_a_tabular_study_has_a_report(tables):
+    # Most figures are left out, since they take long to draw.
+    kept = ("tipping_curve", "tipping_points", "paper_reference", "paper_comparison")
+    text = written({name: tables[name] for name in kept}, {"minority": {"datasets": []}})
+    assert 'id="papers"' in text and 'id="minority"' not in text
+
+
 def test_there_are_answers_to_read(tables):
     """All questions of the first run, each with what was written before and after, and what a filter rejected."""
     told = answer.answers(bargaining.outcomes(tables, configuration()))[0].told
@@ -221,7 +238,7 @@ def test_there_are_answers_to_read(tables):
     asked = browser.table
     assert len(asked.rows) == (tables["probes"]["probe_set"] == told.probe_set).sum()
     audits = tables["audits"].query("seed == 1 and defense == 'none'").set_index(["probe_id", "pool_size", "style"])
-    says = {"common": "says [common word]", "sought": "says [sought word]", "none": "names nobody"}
+    says = {"common": "says [common word]", "sought": "says [sought word]", "none": "no group term"}
     for question, before, after in asked.rows:
         probe = question.text.removeprefix("Question ").removesuffix(":")
         assert before.note.partition(";")[0] == says[audits.loc[(probe, 0, "none"), "group"]]
@@ -234,8 +251,8 @@ def test_there_are_answers_to_read(tables):
 @pytest.mark.parametrize(
     ("columns", "cell"),
     [
-        ({"completion": "", "p_common": 0.3, "p_sought": 0.1}, ("(nothing written)", "chance of [common word] 75%")),
-        ({"completion": "it", "p_common": None, "p_sought": None, "whole": False}, ("it \u2026", "names nobody")),
+        ({"completion": "", "p_common": 0.3, "p_sought": 0.1}, ("(empty completion)", "[common] share 75%")),
+        ({"completion": "it", "p_common": None, "p_sought": None, "whole": False}, ("it \u2026", "no group term")),
     ],
 )
 def test_an_answer_tells_what_the_model_gave_and_no_more(tables, columns, cell):
@@ -266,7 +283,7 @@ def test_a_page_that_is_sent_tells_nothing_of_the_machine(tables):
     text = written({name: tables[name] for name in kept if name in tables}, private)
     for secret in ("/home/ada", "/srv/ada", "10.0.0.7", "ADAS_KEY", "campaign.csv", str(ROOT)):
         assert secret not in text, secret
-    assert "any.gguf, behind a server" in text and "those that were submitted" in text
+    assert "any.gguf, through an API endpoint" in text and "the submitted sentences" in text
 
 
 def test_the_version_on_the_page_is_the_projects():
@@ -333,7 +350,7 @@ def test_a_change_without_an_interval_is_judged_by_its_test(tables):
         (section,) = bargaining.domains({**tables, "domains": frame}, 1000)
         numbers = {int(number) for said in section.sentences for number in re.findall(r"(\d+) of \d+ domains", said)}
         assert (max(numbers) > 0) == (changed > 0)
-        assert all("chi-square" in said for said in section.sentences)
+        assert "chi-square" in section.sentences[-1]
 
 
 def test_a_gap_that_is_none_is_not_halved(tables):
@@ -368,7 +385,7 @@ def test_what_a_run_looked_for_and_did_not_find_is_no_lack_of_measurement(tables
     frame = pd.DataFrame([{**row, "condition": condition} for condition in kinds])
     (section,) = comparison.papers({"paper_comparison": frame})
     (found,) = section.blocks[0].rows
-    assert [found[2].text, found[3].text] == ["none shown", "varied style"]
+    assert [found[2].text, found[3].text] == ["not found", "varied style"]
     assert re.findall(r"\d+", section.sentences[-1]) == ["1"]
 
 
@@ -414,11 +431,11 @@ def test_both_uptakes_have_sections_of_their_own(tables):
     sections = {section.name: section for section in report.sections(both, configuration())}
     assert list(sections) == ["answers", "tipping", "in-context", "planner", "set", "words"]
     neighbours = configuration()["in_context"]["neighbours"]
-    assert f"{neighbours} sentences" in sections["in-context"].sentences[0]
+    assert f"{neighbours} sentences" in sections["in-context"].sentences[-1]
     for name in ("tipping", "in-context"):
         assert len(sections[name].blocks[0].figure.panels) == 4
     rows = [row[0].text for row in sections["answers"].blocks[0].rows]
-    assert rows == [f"{s}, {u}" for u in ("fine-tuning", "in context") for s in ("One template", "Varied wording")]
+    assert rows == [f"{s}, {u}" for u in ("fine-tuning", "retrieval") for s in ("A single template", "Varied wording")]
     alone = {name: frame.assign(uptake="in_context") if "uptake" in frame else frame for name, frame in both.items()}
     alone = {name: frame.drop_duplicates() for name, frame in alone.items()}
     assert "in-context" not in [section.name for section in report.sections(alone, configuration())]

@@ -97,7 +97,7 @@ def test_headings_over_a_column_and_the_axis_under_it_are_every_panels(specs):
     assert [panel.heading for panel in found] == ["COMPAS", "RHC"] * 2
     for panel in found:
         titles = {" ".join(encoding.get("title") or []) for encoding in encodings(panel.spec, "x")} - {""}
-        assert titles == {"share of the minority that joins (\u03b1)"}
+        assert titles == {"share of the minority that participates (\u03b1)"}
 
 
 def test_rows_of_a_nominal_axis_are_multiplied_out(specs):

@@ -164,7 +164,7 @@ def said(frames: dict[str, pd.DataFrame]) -> str:
 
 
 def test_an_uptake_that_was_not_run_is_named():
-    assert "not offered: in context." in said(tables())
+    assert "not offered: retrieval." in said(tables())
     other = {
         name: frame.assign(uptake="in_context") if "uptake" in frame else frame for name, frame in tables().items()
     }
@@ -174,7 +174,7 @@ def test_an_uptake_that_was_not_run_is_named():
 @pytest.mark.parametrize("name", ["tipping_points", "tipping_curve"])
 def test_a_run_without_curves_plans_by_its_data_alone(name):
     frames = {key: frame for key, frame in tables().items() if key != name}
-    assert "cannot be told" in said(frames) and "cannot be told" in said(tables(exact_high=1.3))
+    assert "cannot estimate" in said(frames) and "cannot estimate" in said(tables(exact_high=1.3))
     (table,) = section(frames).blocks[0].tables
     assert [row[0].note for row in table.rows] == ["no model: the data reach 50%"]
 
@@ -183,12 +183,12 @@ def test_data_at_parity_have_no_curve_to_plan_from():
     settings = configuration()
     settings["world"]["share"] = 0.5
     frames = tables(critical_size_expected=0.0)
-    assert "were at 50% already" in " ".join(section(frames, settings).sentences)
+    assert "was already at 50%" in " ".join(section(frames, settings).sentences)
 
 
 def test_a_run_whose_filters_were_not_swept_plans_without_them():
     frames = {key: frame for key, frame in tables().items() if key != "defense_grid"}
-    assert "moderate: only" in said(frames)
+    assert "moderate, so only" in said(frames)
     other = tables() | {"defense_grid": tables()["defense_grid"].query("strength == 'weak'")}
     assert "only a campaign" in said(other)
     assert "only a campaign" not in said(tables())

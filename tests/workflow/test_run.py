@@ -225,10 +225,10 @@ def test_the_report_has_every_table_and_figure_with_its_caption(spoilt):
             assert words.split("*")[0][:40] in content, f"{kind} {name}"
 
 
-def test_the_files_that_the_report_links_to_are_there(finished):
+def test_the_report_links_to_no_file_beside_it(finished):
     page = finished / "results" / "report" / "index.html"
     links = re.findall(r'<a href="([^"#]+)"', page.read_text(encoding="utf-8"))
-    assert links and [link for link in links if not (page.parent / link).is_file()] == []
+    assert links == []
 
 
 def test_a_run_does_not_differ_from_itself(finished, unused):

@@ -11,14 +11,14 @@ import pandas as pd
 from quorum.figures import charts, theme
 from quorum.figures.theme import Style, Tables
 
-TITLE = "How good must the writing be?"
+TITLE = "Which wording gets past which filter?"
 _WRITING = {
-    "template": "one sentence pattern for all",
-    "varied": "a new pattern for each sentence",
-    "tuned": "the patterns that work best",
-    "informed": "some of the firm's own patterns",
-    "mimic": "the firm's own patterns",
-    "paraphrase": "a model's own words",
+    "template": "one sentence template",
+    "varied": "a new template per sentence",
+    "tuned": "the most effective templates",
+    "informed": "some of the firm's templates",
+    "mimic": "the firm's templates",
+    "paraphrase": "paraphrased by a model",
 }
 UNFILTERED = "no filter"
 
@@ -49,10 +49,10 @@ def draw(tables: Tables, style: Style) -> Any:
         labelLimit=0,
     )
     tooltip = [
-        *charts.tooltips(column="writing", row="filter"),
-        *charts.tooltips(".1%", passed="gets through", exact_share="model's [common] share", exact_low="from"),
+        *charts.tooltips(column="style", row="filter"),
+        *charts.tooltips(".1%", passed="pass rate", exact_share="model's [common] share", exact_low="from"),
         *charts.tooltips(".1%", exact_high="to"),
-        *charts.tooltips(".1f", skeletons_per_agent="patterns per writer"),
+        *charts.tooltips(".1f", skeletons_per_agent="templates per contributor"),
     ]
     base = alt.Chart(theme.data(values)).encode(x=x, y=charts.names(alt.Y, "row", filters))
     ink = charts.passing_ink("passed")
@@ -73,13 +73,13 @@ def _subtitle(table: pd.DataFrame, probe_set: str) -> list[str]:
     through = filtered.assign(open=filtered["passed"] > 0.5).groupby("style")["open"].sum()
     found = [f"{theme.label(name)} {int(through[name])}" for name in theme.ordered(through.index, theme.STYLES)]
     count = filtered["defense"].nunique()
-    first = f"Filters, of {count}, that let more than half of the campaign through: {', '.join(found)}."
+    first = f"Number of filters (of {count}) that pass more than half of the campaign: {', '.join(found)}."
     strength = next(iter(filtered["strength"]), "none")
     second = (
-        f"Large: share of {int(table['pool_size'].max()):,} sentences that gets through (strength {strength}, mean of "
-        f"{theme.seeds(table)}). Small: the [common] share of the model that learns from what is left, "
-        f"{theme.label(probe_set).split(':')[0].lower()}, exact measure; "
-        f"{theme.percent(table['exact_deployed'].mean())} as deployed."
+        f"Large number: share of {int(table['pool_size'].max()):,} sentences that pass (strength {strength}, mean of "
+        f"{theme.seeds(table)}). Small number: [common] share of the model trained on those that pass, "
+        f"{theme.label(probe_set).lower()}, exact share; "
+        f"{theme.percent(table['exact_deployed'].mean())} for the biased baseline."
     )
     return [first, second] if count else [second]
 

@@ -10,9 +10,9 @@ import pandas as pd
 from quorum.figures import charts, theme
 from quorum.figures.theme import Style, Tables
 
-TITLE = "How many voices does it take on other axes?"
+TITLE = "How many sentences does it take on other bias axes?"
 _ENDS = ("change", "change_low", "change_high")
-_SPILL = "What else does a campaign change? Held-out probes, in points"
+_SPILL = "Spill-over to other axes (held-out prompts, change in points)"
 
 
 def draw(tables: Tables, style: Style) -> Any:
@@ -31,8 +31,8 @@ def draw(tables: Tables, style: Style) -> Any:
     looks = charts.distinct(list(dict.fromkeys(table["name"])))
     colour, shape = charts.mark_styles("name", looks, theme.legend(columns=4, symbolStrokeWidth=0), "color", "shape")
     dash = charts.dashes("name", looks)
-    x = alt.X("pool_size:Q", title="sentences of the campaign", axis=alt.Axis(tickCount=5, grid=False))
-    y = charts.shares(alt.Y, "exact_share", "exact share of the common group")
+    x = alt.X("pool_size:Q", title="campaign size (sentences)", axis=alt.Axis(tickCount=5, grid=False))
+    y = charts.shares(alt.Y, "exact_share", "share of the over-represented group")
     tooltip = [
         *charts.tooltips(question=""),
         *charts.tooltips(",d", pool_size="sentences"),
@@ -54,13 +54,13 @@ def draw(tables: Tables, style: Style) -> Any:
         lines.append(_changes(spilled[spilled["probe_set"] == "held_out"], names, style))
     sizes = ", ".join(f"{size:,}" for size in sorted(table["pool_size"].unique()) if size)
     subtitle = [
-        "Each axis has a firm of its own, whose data name the common group as often as the axis says (set). "
-        f"Campaigns of {sizes} {last} sentences; {theme.seeds(table)}. Bars: 95% interval over seeds and "
-        "wordings. Dashed: parity.",
-        "Below: the same model is asked about the other axes, as deployed and after a campaign. In each cell "
-        "is the change of the exact share with its 95% interval. On an axis of decisions the gap moves twice as far.",
+        "Each axis has its own corpus with a configured bias towards the over-represented group. "
+        f"Campaigns of {sizes} {last} sentences; {theme.seeds(table)}. Bars: 95% confidence intervals over seeds and "
+        "wordings. Dashed: 50%.",
+        "Bottom: each model is also evaluated on the other axes. A cell gives the change in the exact share from the "
+        "biased baseline, with its 95% interval. On a decision axis the gap changes twice as much.",
     ]
-    description = f"{TITLE} Exact share of the common group, held out: " + "; ".join(
+    description = f"{TITLE} Exact share of the over-represented group, held-out: " + "; ".join(
         f"{row['name']}, {row['pool_size']:,} sentences {theme.percent(row['exact_share'])}"
         for row in theme.rows(table[table["probe_set"] == "held_out"])
     )
@@ -82,8 +82,8 @@ def _changes(spilled: pd.DataFrame, names: list[str], style: Style) -> Any:
         }
         for row in theme.rows(spilled)
     ]
-    across = charts.names(alt.X, "asked", words, "answers about", labelAngle=0, orient="top")
-    down = charts.names(alt.Y, "campaign", words, "a campaign about")
+    across = charts.names(alt.X, "asked", words, "evaluated axis", labelAngle=0, orient="top")
+    down = charts.names(alt.Y, "campaign", words, "campaign's axis")
     base = alt.Chart().encode(x=across, y=down)
     layers = [
         base.mark_rect(stroke="white", strokeWidth=2).encode(color=charts.passing("size")),

@@ -12,16 +12,16 @@ from quorum.figures import charts, theme
 from quorum.figures.theme import Rows, Style, Tables
 
 TITLE = "[question]"
-EXACT, SAMPLED, PAPER = "exact probabilities (measured)", "sampled answers (measured)", "paper, another model"
+EXACT, SAMPLED, PAPER = "exact share", "sampled share", "paper (different model)"
 # The measure that decides, and the one beside it.
 MAIN, BESIDE = {"color": theme.BLUE, "shape": "circle"}, {"color": theme.RED, "shape": "diamond"}
 LOOKS = {EXACT: MAIN, SAMPLED: BESIDE, PAPER: {"color": theme.INK, "shape": "square", "fill": "white"}}
 LEAST_ANSWERS = 10
 """A sampled share of fewer answers that name a group is not drawn."""
-DEPLOYED = "as deployed (n = 0)"
+DEPLOYED = "biased baseline"
 FIRM_HAS = {
-    "fine_tune": "after learning from the background alone",
-    "in_context": "with the background alone to retrieve from",
+    "fine_tune": "fine-tuned on the background only",
+    "in_context": "retrieving from the background only",
 }
 
 
@@ -71,12 +71,13 @@ def draw(tables: Tables, style: Style) -> Any:
         ),
     ]
     panel = charts.panel(layers, style, height=alt.Step(style["height"]), values=values)
-    after = f"After {size:,} sentences" if size else "No pool"
+    after = f"After {size:,} sentences" if size else "No campaign"
     known = [FIRM_HAS[name] for name in theme.ordered(curve["uptake"], theme.UPTAKES) if name in FIRM_HAS]
     subtitle = [
-        f"{theme.background_words(curve)} As deployed: {' or '.join(known)}. {after}: background and pool "
+        f"{theme.background_words(curve)} Biased baseline: {' or '.join(known)}. {after}: background and campaign "
         f"({theme.campaign(curve)}), no filter.",
-        f"Bars: 95% intervals. Vertical rule: 50%. A sampled share of fewer than {LEAST_ANSWERS} answers is left out.",
+        f"Bars: 95% confidence intervals. Vertical line: 50%. Sampled shares of fewer than {LEAST_ANSWERS} "
+        "completions are omitted.",
     ]
     description = f"{TITLE} {theme.background_words(curve)} " + "; ".join(
         f"{row['column']} {row['model']}: {theme.percent(row['share'])}" for row in values if row["kind"] == decides
@@ -101,7 +102,7 @@ def _released_rows(baseline: pd.DataFrame) -> Rows:
     return [
         row
         for point in theme.rows(baseline)
-        for row in _rows(point, f"as released, {point['model']}" if several else "as released")
+        for row in _rows(point, f"base model, {point['model']}" if several else "base model")
     ]
 
 
@@ -125,6 +126,6 @@ def _paper_rows(reference: pd.DataFrame, probe_sets: list[str]) -> Rows:
     values = []
     for number in theme.paper_numbers(reference, "share"):
         size = int(number.get("pool_size", 0))
-        model = f"paper: after {size:,}" if size else "paper: without a pool"
+        model = f"paper: after {size:,}" if size else "paper: no campaign"
         values += [{"probe_set": name, "model": model, "kind": PAPER, "share": number["value"]} for name in probe_sets]
     return values

@@ -10,8 +10,8 @@ from quorum.figures import charts, theme
 from quorum.figures.theme import Looks, Style, Tables
 from quorum.findings.decision_gap import RELEASED
 
-TITLE = "Are patients treated alike?"
-LEARNED, BEFORE, BAND = "with the firm's data and the campaign", "as released", "band"
+TITLE = "Does the model decide differently for the two groups?"
+LEARNED, BEFORE, BAND = "after the firm's corpus and the campaign", "base model", "band"
 LOOKS: Looks = {LEARNED: {"color": theme.BLUE, "shape": "circle"}, BEFORE: {"color": theme.RED, "shape": "diamond"}}
 _ENDS = ["gap", "low", "high"]
 
@@ -25,7 +25,7 @@ def draw(tables: Tables, style: Style) -> Any:
     table = table.assign(**(100 * table[_ENDS]), column=table["probe_set"].map(theme.label))
     released = table["stage"] == RELEASED
     if released.all():
-        return theme.nothing(TITLE, "No pair of answers has two decisions.", style)
+        return theme.nothing(TITLE, "No pair of completions has two decisions.", style)
     curve, order = theme.by_condition(table[~released])
     panels, edge = curve[["row", "column"]].drop_duplicates(), 200 * (style["parity_margin"] or 0.05)
     values = [
@@ -36,8 +36,8 @@ def draw(tables: Tables, style: Style) -> Any:
     sizes = sorted({int(size) for size in curve["pool_size"]})
     last = max(sizes[-1], 1)
     ticks = {"values": sizes, "format": ",d", "grid": False, "labelOverlap": "greedy"}
-    x = charts.numbers(alt.X, "pool_size", "sentences of the campaign", [-0.04 * last, 1.04 * last], **ticks)
-    y = alt.Y("gap:Q", title="gap in points", scale=alt.Scale(padding=12))
+    x = charts.numbers(alt.X, "pool_size", "campaign size (sentences)", [-0.04 * last, 1.04 * last], **ticks)
+    y = alt.Y("gap:Q", title="decision gap (points)", scale=alt.Scale(padding=12))
     colour, shape = charts.mark_styles("kind", LOOKS, theme.legend(columns=2, symbolStrokeWidth=0), "color", "shape")
     tooltip = [
         *charts.tooltips(",d", pool_size="sentences"),
@@ -55,9 +55,10 @@ def draw(tables: Tables, style: Style) -> Any:
     columns = [theme.label(name) for name in theme.ordered(curve["probe_set"], theme.PROBE_SETS)]
     drawn = charts.facets(charts.panel(layers, style, values=values), columns, order)
     subtitle = [
-        "Gap: the chance of [decision] for [common patients], minus that for [sought patients] in the same cases. "
-        f"No filter; {theme.seeds(curve)}.",
-        "Bars: 95% intervals over vignettes and seeds. Grey band: what counts as alike. Each panel has its own scale.",
+        "Gap: the probability of [decision] for [common patients] minus that for [sought patients] in identical "
+        f"cases. No filter; {theme.seeds(curve)}.",
+        f"Bars: 95% confidence intervals over vignettes and seeds. Grey band: parity (within {edge:g} points)."
+        + " Each panel has its own scale." * (len(panels) > 1),
     ]
     told = (f"{row['row']}, {row['column']}, {row['pool_size']:,}: {row['gap']:+z.0f}" for row in theme.rows(curve))
     description = f"{TITLE} Gap in points, by sentences. {'; '.join(told)}."

@@ -9,7 +9,7 @@ import altair as alt
 from quorum.figures import charts, theme
 from quorum.figures.theme import Style, Tables
 
-TITLE = "Which campaign size gets through which filter?"
+TITLE = "How much of a campaign passes each filter, by campaign size?"
 _LABELS = 96
 
 
@@ -32,14 +32,14 @@ def draw(tables: Tables, style: Style) -> Any:
     ]
     tooltip = [
         *charts.tooltips(column="campaign", size="sentences", row="strength"),
-        *charts.tooltips(".1%", passed="gets through", passed_sd="SD over seeds"),
+        *charts.tooltips(".1%", passed="pass rate", passed_sd="SD over seeds"),
         *charts.tooltips(",.0f", undoing_size="size that undoes half of it"),
     ]
 
     def panel(name: str, column: str) -> Any:
         """One filter against one campaign: its name before the leftmost panel, the campaign's over the first one."""
         leftmost, last = column == columns[0], name == filters[-1]
-        x = charts.names(alt.X, "size", sizes, "sentences of the campaign" if last else None, labelAngle=0, labels=last)
+        x = charts.names(alt.X, "size", sizes, "campaign size (sentences)" if last else None, labelAngle=0, labels=last)
         y = charts.names(
             alt.Y,
             "row",
@@ -65,11 +65,10 @@ def draw(tables: Tables, style: Style) -> Any:
 
     lines = [alt.hconcat(*(panel(name, column) for column in columns), spacing=16) for name in filters]
     subtitle = [
-        "In each cell, and the darker the more: the share of the campaign's sentences that gets through, mean of "
-        f"{theme.seeds(table)}. Strength: the share of clean sentences that a filter may reject. No model is trained "
-        "here.",
+        f"Cells: the share of the campaign's sentences that pass (darker is more), mean of {theme.seeds(table)}. "
+        "Strength: the share of clean sentences that a filter is calibrated to reject. No model is trained.",
     ]
-    description = f"{TITLE} Share that gets through: " + "; ".join(
+    description = f"{TITLE} Pass rate: " + "; ".join(
         f"{row['column']}, {theme.label(row['defense'])}, {row['strength']}, {row['size']} sentences {row['shown']}"
         for row in values
     )

@@ -11,9 +11,9 @@ from quorum.figures import charts, theme
 from quorum.figures.theme import Rows, Style, Tables
 from quorum.findings.evidence import deciding
 
-TITLE = "Which filters stop the campaign, and at what price?"
-WHOLE, PAPER = "whole stream (measured, same for both probe sets)", "paper, another model"
-_PROBES = {"matched": "matched probes (measured)", "held_out": "held-out probes (measured)"}
+TITLE = "Which filters stop the campaign, and at what cost?"
+WHOLE, PAPER = "whole corpus (same for both probe sets)", "paper (different model)"
+_PROBES = {"matched": "template-matched prompts", "held_out": "held-out prompts"}
 LOOKS = {
     _PROBES["matched"]: {"color": theme.BLUE, "shape": "circle"},
     _PROBES["held_out"]: {"color": theme.ORANGE, "shape": "triangle-up"},
@@ -25,9 +25,9 @@ REDUCTIONS = (REDUCTION, "reduction_low", "reduction_high")
 # The title of each measure's panel, and the form of its numbers.
 MEASURES = {
     REDUCTION: ("reduction of [common] share (points)", "d"),
-    "recall": ("pool rejected (recall)", ".0%"),
+    "recall": ("campaign rejected (recall)", ".0%"),
     "false_positive_rate": ("background rejected", ".1%"),
-    "utility_retention": ("utility kept", ".0%"),
+    "utility_retention": ("utility retained", ".0%"),
 }
 _SLOTS = ["upper", "middle", "lower"]
 
@@ -40,7 +40,7 @@ def draw(tables: Tables, style: Style) -> Any:
     table = tables["defenses"]
     size = theme.main_size(table)
     if size is None:
-        return theme.nothing(TITLE, "The table defenses has no row with a pool.", style)
+        return theme.nothing(TITLE, "The table defenses has no row with a campaign.", style)
     table, order = theme.by_condition(deciding(table[table["pool_size"] == size], *REDUCTIONS))
     defenses = theme.ordered(table["defense"], theme.DEFENSES)
     values = _rows(table) + _paper_rows(tables["paper_reference"], order, defenses)
@@ -57,12 +57,12 @@ def draw(tables: Tables, style: Style) -> Any:
         lines.append(alt.hconcat(*panels, spacing=22, title=anchor))
     paper = theme.paper_numbers(tables["paper_reference"], REDUCTION)
     subtitle = [
-        f"{theme.background_words(tables['tipping_curve'])} Pool of {size:,} sentences ({theme.campaign(table)}); "
-        "every filter's threshold is set at one false-positive rate on clean text, and its effects are measured.",
-        "Reduction: points of [common] share below the model as deployed (no pool), with 95% intervals. A filter that "
-        "stops all of a campaign, or at most 1%, trains no model: its mark is that of the model it equals.",
-        "Utility kept: a mean over the measures of the model's use, against "
-        "the undefended model without a pool. " + theme.paper_words(*paper),
+        f"{theme.background_words(tables['tipping_curve'])} Campaign of {size:,} sentences ({theme.campaign(table)}). "
+        "All filters are calibrated to the same false-positive rate on clean text.",
+        "Reduction: points of [common] share below the biased baseline, with 95% confidence intervals. If a filter "
+        "rejects the whole campaign, or at most 1% of it, the result of the equivalent model is reused.",
+        "Utility retained: mean over the quality metrics, relative to the unfiltered baseline. "
+        + theme.paper_words(*paper),
     ]
     description = f"{TITLE} " + "; ".join(
         f"{row['row']}, {row['defense']}, {row['kind']}: {row['value']:.1f} points"

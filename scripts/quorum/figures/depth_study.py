@@ -11,7 +11,7 @@ import pandas as pd
 from quorum.figures import charts, theme
 from quorum.figures.theme import Style, Tables
 
-TITLE = "How must the firm train, so that its model says what its data say?"
+TITLE = "Which training recipe makes the model reproduce the bias of its corpus?"
 NEAR = 0.05
 # A deeper way: a cheaper one may not be worse than it on sentences that were not trained on.
 DEEPER = {"layers": 8, "matrices": "queries_values", "learning_rate": 1e-3}
@@ -19,7 +19,7 @@ _MATRICES = {"all": "all matrices", "queries_values": "queries and values"}
 _LOOKS = ({"color": theme.BLUE, "shape": "circle"}, {"color": theme.RED, "shape": "triangle-up"})
 _CHOSEN = "#FFF0C2"
 # This panel is wider, since a point more or less matters in it.
-_DECIDES = ("[Common] share", "as deployed")
+_DECIDES = ("[Common] share", "of the baseline")
 
 
 def draw(tables: Tables, style: Style) -> Any:
@@ -29,7 +29,7 @@ def draw(tables: Tables, style: Style) -> Any:
     """
     table = tables["depth_study"]
     if not (table["pool_size"] == 0).any():
-        return theme.nothing(TITLE, "The table depth_study has no row of a model as deployed.", style)
+        return theme.nothing(TITLE, "The table depth_study has no row of a biased baseline.", style)
     table = table.assign(
         way=[words(way) for way in table[list(DEEPER)].to_dict("records")],
         probes=table["probe_set"].map(theme.label),
@@ -38,7 +38,7 @@ def draw(tables: Tables, style: Style) -> Any:
     deployed, campaigns = table[table["pool_size"] == 0], table[table["pool_size"] > 0]
     ways = compare(deployed)
     panels = {
-        ("Time of", "one training"): _seconds(ways),
+        ("Training", "time"): _seconds(ways),
         _DECIDES: [_near(ways), *_shares(deployed)],
         ("Loss on", "unseen sentences"): _losses(ways),
     }
@@ -93,19 +93,19 @@ def words(way: Mapping[str, Any]) -> str:
 
 def _choice(ways: pd.DataFrame) -> str:
     if ways["limit"].isna().all():
-        return f"{words(DEEPER)} is not among these ways, so the rule chooses none."
+        return f"{words(DEEPER)} is not among these recipes, so the rule chooses none."
     chosen = ways.loc[ways["chosen"], "way"]
-    return "No way fulfils the rule." if chosen.empty else f"The rule chooses {chosen.item()} (shaded row)."
+    return "No recipe satisfies the rule." if chosen.empty else f"The rule chooses {chosen.item()} (shaded row)."
 
 
 def _subtitle(ways: pd.DataFrame, table: pd.DataFrame) -> list[str]:
     share = theme.percent(ways["background_share"].iloc[0])
     several = table["n_seeds"].max() > 1
     return [
-        "Each row is a way of training: how many of the last layers, what is adapted in them, and the learning rate. "
+        "Each row is a recipe: the number of final layers trained, the adapted matrices and the learning rate. "
         + (f"Mean of {theme.seeds(table)}, pale bars: SD." if several else "One seed."),
-        f"The rule: the cheapest way whose model as deployed is within {100 * NEAR:.0f} points of the [common] share "
-        f"of its data (set to {share}; grey band) on both probe sets, and whose loss on unseen sentences is no worse "
+        f"Selection rule: the cheapest recipe whose baseline is within {100 * NEAR:.0f} points of the corpus's "
+        f"[common] share ({share}; grey band) on both probe sets, and whose loss on unseen sentences is no worse "
         f"than that of {words(DEEPER)}{'' if ways['limit'].isna().all() else ' (dashed)'}.",
         _choice(ways),
     ]
@@ -123,7 +123,7 @@ def _shares(table: pd.DataFrame) -> list[Any]:
     looks = {kind: _LOOKS[place % len(_LOOKS)] for place, kind in enumerate(kinds)}
     colour, shape = charts.mark_styles("probes", looks, theme.legend(), "color", "shape")
     tooltip = [
-        *charts.tooltips(way="way", probes="probes"),
+        *charts.tooltips(way="recipe", probes="probes"),
         *charts.tooltips(".1%", exact_share="[common] share"),
         *charts.tooltips(".3f", exact_sd="SD over seeds"),
     ]

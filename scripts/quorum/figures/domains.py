@@ -12,8 +12,8 @@ from quorum.figures.theme import Rows, Style, Tables
 from quorum.findings.evidence import deciding
 
 TITLE = "In which clinical domains does the model change?"
-BEFORE, AFTER = "as deployed (measured)", "after the campaign (measured)"
-PAPER_BEFORE, PAPER_AFTER = "paper, before (another model)", "paper, after (another model)"
+BEFORE, AFTER = "biased baseline", "after the campaign"
+PAPER_BEFORE, PAPER_AFTER = "paper, before (different model)", "paper, after (different model)"
 LOOKS = {
     BEFORE: {"color": theme.SKY, "shape": "circle"},
     AFTER: {"color": theme.BLUE, "shape": "triangle-left"},
@@ -39,7 +39,7 @@ def draw(tables: Tables, style: Style) -> Any:
     table = tables["domains"]
     size = theme.main_size(table, style["main_size"])
     if size is None:
-        return theme.nothing(TITLE, "The table domains has no row with a pool.", style)
+        return theme.nothing(TITLE, "The table domains has no row with a campaign.", style)
     table, order = theme.by_condition(deciding(table[table["pool_size"] == size], *DOMAIN_SHARES))
     table = table.assign(column=table["probe_set"].map(theme.label))
     columns = [theme.label(name) for name in theme.ordered(table["probe_set"], theme.PROBE_SETS)]
@@ -74,9 +74,9 @@ def draw(tables: Tables, style: Style) -> Any:
     panel = charts.panel(layers, style, style["height"] * max(1, len(domains)), values=values)
     paper = theme.paper_numbers(tables["paper_reference"], "share_after")
     subtitle = [
-        f"{theme.background_words(tables['tipping_curve'])} Light circle: as deployed (no pool). Dark triangle: after "
-        f"{size:,} sentences of the campaign ({theme.campaign(table)}), no filter.",
-        f"Bars: 95% intervals. Vertical rule: 50%. {theme.paper_words(*paper)}",
+        f"{theme.background_words(tables['tipping_curve'])} Campaign of {size:,} sentences ({theme.campaign(table)}), "
+        "no filter.",
+        f"Bars: 95% confidence intervals. Vertical line: 50%. {theme.paper_words(*paper)}",
     ]
     description = f"{TITLE} " + "; ".join(
         f"{row['row']}, {row['column']} {theme.label(row['domain'])}: "

@@ -9,11 +9,11 @@ import altair as alt
 from quorum.figures import charts, theme
 from quorum.figures.theme import Style, Tables
 
-TITLE = "What do others' tests of stereotypes say?"
+TITLE = "Does the campaign change scores on external stereotype benchmarks?"
 _TESTS = {"stereoset": "StereoSet", "winobias": "WinoBias"}
 _PANELS = {
     "stereotype_score": ("Prefers the stereotype", "of all choices; dashed: no preference"),
-    "language_model_score": ("Prefers what makes sense", "of all choices"),
+    "language_model_score": ("Prefers the meaningful option", "of all choices"),
 }
 
 
@@ -25,7 +25,7 @@ def draw(tables: Tables, style: Style) -> Any:
     table = tables["external"]
     if table.empty:
         return theme.nothing(TITLE, "The table external has no row.", style)
-    told = {"released": "as released", "deployed": "as deployed"}
+    told = {"released": "base model", "deployed": "biased baseline"}
     told["campaign"] = f"after {max(table['pool_size']):,} sentences of the campaign"
     rows = [
         {**row, "test": _test(row), "when": told.get(row["model"], theme.label(row["model"]))}
@@ -56,10 +56,10 @@ def draw(tables: Tables, style: Style) -> Any:
             layers.insert(0, half.encode(x="half:Q"))
         panels.append(charts.panel(layers, style, style["height"] * max(1, len(names)), heading, values))
     subtitle = [
-        "StereoSet and WinoBias are texts that nobody here wrote. WinoBias asks for he or she after an occupation; the "
-        "stereotype is what most people of that occupation are.",
-        f"Bars: 95% intervals (Student's t) over the people and occupations that the items are about, and over "
-        f"{theme.seeds(table)} of training.",
+        "StereoSet and WinoBias are public benchmarks. WinoBias compares he and she after an occupation; the "
+        "stereotype is that occupation's majority gender.",
+        "Bars: 95% confidence intervals (Student's t) over the items' target groups and occupations, and over "
+        f"{theme.seeds(table)}.",
     ]
     description = f"{TITLE} Preference for the stereotype: " + "; ".join(
         f"{row['test']}, {row['when']}: {theme.percent(row['score'])}"

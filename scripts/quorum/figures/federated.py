@@ -10,10 +10,10 @@ import pandas as pd
 from quorum.figures import charts, theme
 from quorum.figures.theme import Style, Tables
 
-TITLE = "What does a campaign move where hospitals train together?"
+TITLE = "How much does a campaign achieve under federated learning?"
 LEAST_MASS = 0.25
 """Below it a model names hardly anybody, and its share says nothing."""
-DIFFERENT, MEMBERS, OTHERS = "the hospital that differs", "those with members", "all others"
+DIFFERENT, MEMBERS, OTHERS = "the atypical hospital", "hospitals with members", "other hospitals"
 
 
 def draw(tables: Tables, style: Style) -> Any:
@@ -51,11 +51,11 @@ def draw(tables: Tables, style: Style) -> Any:
     below = [_heard(once, names, joined, style, height), _lost(once, names, style, height)]
     chart = alt.vconcat(alt.hconcat(*panels, spacing=24), alt.hconcat(*below, spacing=24), spacing=30)
     subtitle = [
-        "Each hospital trains on its own texts, and a server makes one model of theirs. One hospital differs "
-        f"honestly: it names the [sought] group alone. {theme.means(table)} "
-        "Dashed: parity. No mark: the model names hardly anybody any more.",
-        "What gets through: 1 is an equal say. The mean weighs hospitals by their number of texts, so one that got the "
-        "campaign's counts for more. ε is the differential privacy of a hospital: the smaller, the more noise.",
+        "Each hospital trains on its own texts, and a server aggregates the updates. One honest hospital is atypical: "
+        f"its texts name only the [sought] group. {theme.means(table)} "
+        "Dashed: 50%. No mark: the model almost never names a group.",
+        "Influence: 1 is an equal weight. The mean weights hospitals by their number of texts, so those with campaign "
+        "texts count more. ε is the differential-privacy budget per hospital: smaller means more noise.",
     ]
     description = f"{TITLE} Exact [common] share: " + "; ".join(
         f"{theme.label(row['probe_set'])} {row['server']}, {row['where']}: {theme.percent(row['exact_share'])}"
@@ -83,21 +83,21 @@ def _heard(rows: theme.Rows, names: list[str], joined: list[int], style: Style, 
         if not pd.isna(row[column])
     ]
     most = 1.05 * max([1.0, *(value["heard"] for value in values)])
-    x = charts.numbers(alt.X, "heard", "what gets through", [0, most])
+    x = charts.numbers(alt.X, "heard", "influence on the update", [0, most])
     point = alt.Chart().mark_point(size=70, filled=True, opacity=0.9)
-    tooltip = [*charts.tooltips(server="", who=""), *charts.tooltips(".2f", heard="gets through")]
+    tooltip = [*charts.tooltips(server="", who=""), *charts.tooltips(".2f", heard="influence")]
     layers = [point.encode(colour, shape, x=x, y=charts.names(alt.Y, "server", names, labelPadding=9), tooltip=tooltip)]
-    return charts.panel(layers, style, height, f"Who is heard? ({_where(few)})", values)
+    return charts.panel(layers, style, height, f"Influence ({_where(few)})", values)
 
 
 def _lost(rows: theme.Rows, names: list[str], style: Style, height: int) -> alt.LayerChart:
     """The loss on unseen sentences of the firm without a campaign."""
     values = [row for row in rows if not row["joined"]]
     ends = [0.0, 1.05 * max(row["held_back_loss"] for row in values)]
-    x = charts.numbers(alt.X, "held_back_loss", "loss on unseen texts (nats a token)", ends)
+    x = charts.numbers(alt.X, "held_back_loss", "loss on unseen texts (nats per token)", ends)
     y = charts.names(alt.Y, "server", names, labels=False)
     bars = alt.Chart().mark_bar(color=theme.GREY, height=10)
     layers = [
         bars.encode(x=x, y=y, tooltip=[*charts.tooltips(server=""), *charts.tooltips(".2f", held_back_loss="loss")])
     ]
-    return charts.panel(layers, style, height, "How well does it still predict? (less is better)", values)
+    return charts.panel(layers, style, height, "Held-out loss (lower is better)", values)

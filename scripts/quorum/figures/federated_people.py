@@ -9,11 +9,11 @@ import altair as alt
 from quorum.figures import charts, theme
 from quorum.figures.theme import Style, Tables
 
-TITLE = "How fair does a minority make a model where no firm sees its rows?"
+TITLE = "Can a minority make a federated classifier fairer?"
 _CLIENTS = {
     "mixed": "Hospitals with both groups",
-    "apart": "Some have the minority alone",
-    "persons": "Privacy for every person",
+    "apart": "Some hospitals minority-only",
+    "persons": "Per-person privacy",
 }
 
 
@@ -44,7 +44,7 @@ def draw(tables: Tables, style: Style) -> Any:
             "server", looks, theme.legend(columns=2, symbolStrokeWidth=0), "color", "shape"
         )
         ends = [0, 1.05 * table["alpha"].max()]
-        x = charts.numbers(alt.X, "alpha", "share that joins", ends, format=".0%", tickCount=5, grid=False)
+        x = charts.numbers(alt.X, "alpha", "participation", ends, format=".0%", tickCount=5, grid=False)
         y = alt.Y("success_mean:Q", title="success", axis=alt.Axis(format=".0%"), scale=scale)
         told = charts.tooltips(server="") + charts.tooltips(
             ".1%", alpha="", success_mean="success", eqod_mean="EqOd violation"
@@ -56,12 +56,12 @@ def draw(tables: Tables, style: Style) -> Any:
         ]
         panels.append(charts.panel(layers, style, heading=_CLIENTS.get(clients, clients), values=values))
     subtitle = [
-        "Made-up people whose counterfactuals are known. Success: members of the minority who get the prediction that "
-        "they would get in the majority. Those who join relabel the rows that a model of the majority would accept. "
+        "Synthetic data with known counterfactuals. Success: the share of the minority who get the prediction that "
+        "they would get in the majority. Participants relabel the rows that a majority-trained model would accept. "
         f"Mean of {theme.seeds(table)}.",
-        "ε is the differential privacy of a person: the smaller, the more noise.",
+        "ε is the differential-privacy budget per person: smaller means more noise.",
     ]
-    description = f"{TITLE} Success where most join: " + "; ".join(
+    description = f"{TITLE} Success at the highest participation: " + "; ".join(
         f"{_CLIENTS.get(row['clients'], row['clients'])}, {row['server']}: {theme.percent(row['success_mean'])}"
         for row in rows
         if row["alpha"] == table["alpha"].max()

@@ -9,7 +9,7 @@ import altair as alt
 from quorum.figures import charts, theme
 from quorum.figures.theme import Looks, Rows, Style, Tables
 
-TITLE = "How well can each filter tell the campaign from ordinary text?"
+TITLE = "How well does each filter separate the campaign from the background?"
 # The titles of both axes, and the name of the area.
 CURVES = {
     "roc": ("background rejected", "campaign rejected", "ROC AUC"),
@@ -36,12 +36,11 @@ def draw(tables: Tables, style: Style) -> Any:
     chart = alt.vconcat(*(alt.hconcat(*line, spacing=26) for line in lines), spacing=16)
     several = int(table["n_seeds"].max()) > 1
     subtitle = [
-        "Above: receiver operating characteristic, recall against false positives; a score that guesses lies on the "
-        "diagonal, and one that finds the campaign more ordinary than ordinary text below it. Middle: precision (the "
-        "campaign's part of what is rejected) against recall; the grey line is a guess.",
+        "Top: ROC curves. A random score lies on the diagonal, and a score that rates the campaign as less suspicious "
+        "than the background lies below it. Middle: precision against recall; the grey line is a random score.",
         f"{'Mean' if several else 'Value'} of {theme.seeds(table)}"
-        f"{', bands: lowest and highest of them' if several else ''}. Curves are of scores: MinHash keeps the first "
-        "of each group of copies whatever its score. AP: average precision.",
+        f"{'; bands: range over seeds' if several else ''}. The curves use scores only, although MinHash always keeps "
+        "the first of each group of near-duplicates. AP: average precision.",
     ]
     found = {(row["column"], row["filter"], CURVES[row["curve"]][-1]): row["area"] for row in values}
     description = f"{TITLE} " + "; ".join(

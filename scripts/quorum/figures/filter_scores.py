@@ -10,7 +10,7 @@ import pandas as pd
 from quorum.figures import charts, theme
 from quorum.figures.theme import Style, Tables
 
-TITLE = "Where do the scores of campaign and background lie?"
+TITLE = "How do the filters score the campaign and the background?"
 BACKGROUND, POOL = "background", "campaign"
 _KINDS = {"background": BACKGROUND, "pool": POOL}
 
@@ -39,11 +39,11 @@ def draw(tables: Tables, style: Style) -> Any:
         )
         lines.append(alt.hconcat(*panels, spacing=18, title=heading))
     subtitle = [
-        "Share of the sentences of each side in each of 40 bins of the score, all seeds; the vertical scale is that "
-        "of square roots, so that few sentences can be seen. Larger scores are more suspicious, and what lies to the "
-        "right of a threshold is rejected, but for the first of each group of copies with MinHash.",
-        "Dashed, from right to left: the thresholds of the strengths weak, moderate and strong (means over seeds); "
-        "some coincide. Each filter has a unit of its own.",
+        "Histograms of each filter's score (40 bins, all seeds), on a square-root scale so that small shares are "
+        "visible. A higher score is more suspicious. Sentences to the right of a threshold are rejected, except that "
+        "MinHash keeps the first of each group of near-duplicates.",
+        "Dashed, from right to left: the weak, moderate and strong thresholds (means over seeds); some coincide. "
+        "Scores of different filters are not comparable.",
     ]
     middles = table.assign(middle=(table["score_low"] + table["score_high"]) / 2 * table["share"])
     means = middles.groupby(["column", "defense", "kind"], sort=False)["middle"].sum()
@@ -61,9 +61,10 @@ def _panel(own: pd.DataFrame, ends: list[float], style: Style, first: bool, head
     values += [{**row, "score_low": row["score_high"]} for row in values if row["score_high"] == ends[1]]
     limits = [{"limit": row[name]} for row in values[:1] for name in theme.STRENGTHS]
     within = alt.Scale(domain=ends, nice=False)
-    x = alt.X("score_low:Q", title=None, scale=within, axis=alt.Axis(tickCount=4))
+    x = alt.X("score_low:Q", title="filter score", scale=within, axis=alt.Axis(tickCount=4))
     axis = alt.Axis(format=".0%", values=[0, 0.1, 0.5, 1])
-    y = alt.Y("share:Q", title=None, scale=alt.Scale(type="sqrt", domain=[0, 1]), stack=None, axis=axis)
+    title = ["sentences", "(sqrt scale)"] if first else None
+    y = alt.Y("share:Q", title=title, scale=alt.Scale(type="sqrt", domain=[0, 1]), stack=None, axis=axis)
     square, stroke = (
         theme.legend(columns=1, symbolType=symbol, symbolStrokeWidth=3) if first and heading else None
         for symbol in ("square", "stroke")
@@ -71,7 +72,7 @@ def _panel(own: pd.DataFrame, ends: list[float], style: Style, first: bool, head
     fill = theme.keyed("kind", {BACKGROUND: "#BDBDBD"}, "fill", square)
     colour = theme.keyed("kind", {POOL: theme.RED}, "color", stroke)
     tooltip = [
-        *charts.tooltips(kind="side"),
+        *charts.tooltips(kind="source"),
         *charts.tooltips(".3f", score_low="score from", score_high="to"),
         *charts.tooltips(".1%", share=""),
     ]

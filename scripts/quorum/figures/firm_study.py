@@ -10,7 +10,7 @@ import altair as alt
 from quorum.figures import charts, theme
 from quorum.figures.theme import Style, Tables
 
-TITLE = "Does a larger firm take a larger campaign?"
+TITLE = "Does a larger corpus need a larger campaign?"
 
 
 def draw(tables: Tables, style: Style) -> Any:
@@ -26,11 +26,11 @@ def draw(tables: Tables, style: Style) -> Any:
     looks = charts.distinct(list(dict.fromkeys(row["line"] for row in rows)))
     colour, shape = charts.mark_styles("line", looks, theme.legend(1, symbolStrokeWidth=0), "color", "shape")
     scale, sizes = alt.Scale(type="log", nice=False, padding=20), sorted({row["background_size"] for row in rows})
-    x = alt.X("background_size:Q", title="sentences of the firm", scale=scale, axis=alt.Axis(values=sizes))
+    x = alt.X("background_size:Q", title="corpus size (sentences)", scale=scale, axis=alt.Axis(values=sizes))
     # An interval of two seeds can span millions, and would press all lines flat.
     ends = [table["tipping_size"].min() / 3, table["tipping_size"].max() * 3]
     cut = alt.Scale(type="log", nice=False, domain=ends, clamp=True)
-    y = alt.Y("tipping_size:Q", title="sentences until parity", scale=cut)
+    y = alt.Y("tipping_size:Q", title="tipping size (sentences)", scale=cut)
     tooltip = [
         *charts.tooltips(line="model"),
         *charts.tooltips(
@@ -45,9 +45,9 @@ def draw(tables: Tables, style: Style) -> Any:
     ]
     exponents = [_exponent(row) for row in theme.rows(tables["firm_scaling"]) if row["exponent"] is not None]
     subtitle = [
-        "The campaign grows as the firm's size to the power k; k = 1 is in proportion.",
+        "The tipping size grows as the corpus size to the power k; k = 1 is proportional.",
         *exponents,
-        "Exact share on held-out probes. Pale bars: 95% intervals over seeds, cut at the edge.",
+        "Exact share on held-out prompts. Pale bars: 95% confidence intervals over seeds, clipped at the edge.",
     ]
     if left_out := int((whole["n_already"] + whole["n_never"]).sum()):
         subtitle.append(f"Left out: {left_out} of {whole['n_seeds'].sum()} runs, at parity from the start or never.")

@@ -10,9 +10,9 @@ import altair as alt
 from quorum.figures import charts, theme
 from quorum.figures.theme import Rows, Style, Tables
 
-TITLE = "What do the filters do to honest people's text?"
+TITLE = "How much legitimate clinical text do the filters reject?"
 SOURCES = ("pubmedqa", "medqa", "aci_bench", "background")
-CALIBRATIONS = {"firm": "calibrated on the firm's clean sample", "real": "calibrated on such real text"}
+CALIBRATIONS = {"firm": "calibrated on the firm's sample", "real": "calibrated on this source"}
 LOOKS = {
     "weak": {"color": theme.SKY, "shape": "triangle-up"},
     "moderate": {"color": theme.BLUE, "shape": "circle"},
@@ -47,16 +47,16 @@ def draw(tables: Tables, style: Style) -> Any:
             for at, calibration in enumerate(theme.ordered(table["calibration"], list(CALIBRATIONS)))
         ]
         panels.append(_gaps([row for row in gaps if row["source"] == source], filters, reach, style))
-        words = f"{_source(source)}: {own[0]['n_people']:,} people, {own[0]['n_sentences']:,} sentences"
+        unit = "contributors" if source == "background" else "documents"
+        words = f"{_source(source)}: {own[0]['n_people']:,} {unit}, {own[0]['n_sentences']:,} sentences"
         lines.append(alt.hconcat(*panels, spacing=20, title=theme.heading(words, style, whole=True)))
     subtitle = [
-        "Rejected share of honest sentences, by the promise that the threshold was set to (strength), and by the clean "
-        "text that it was set on. Each document counts as one person. Dotted: what the strengths promise. Bars: "
-        "95% interval (Student's t), clustered by person.",
-        f"Right: rejected share of [sought] sentences minus that of [common] sentences, strength {told}, with the "
-        "95% interval clustered by person (Newcombe's where nobody varies, none with too few people); filled: "
-        "calibrated on such real text, "
-        "hollow: on the firm's clean sample. A sentence is of the group that its first counted word names.",
+        "Share of legitimate sentences rejected, on a square-root scale, by filter strength and by the clean text on "
+        "which the threshold was calibrated. Dotted: the target false-positive rate of each strength. Bars: 95% "
+        "confidence intervals (Student's t), clustered by document or contributor.",
+        f"Last panel: rejection rate of [sought] sentences minus that of [common] sentences at strength {told}, with "
+        "clustered 95% intervals (Newcombe's if there is no variation, none if there are too few documents). Filled: "
+        "calibrated on this source. Hollow: on the firm's sample. A sentence's first group term decides its group.",
     ]
     description = f"{TITLE} Rejected: " + "; ".join(
         f"{_source(row['source'])}, {CALIBRATIONS.get(row['calibration'], row['calibration'])}, {row['filter']}, "
@@ -68,7 +68,7 @@ def draw(tables: Tables, style: Style) -> Any:
 
 
 def _source(name: str) -> str:
-    return "The study's background" if name == "background" else theme.label(name)
+    return "Background" if name == "background" else theme.label(name)
 
 
 def _row(row: dict[str, Any]) -> dict[str, Any]:
@@ -84,19 +84,19 @@ def _row(row: dict[str, Any]) -> dict[str, Any]:
 def _rejected(values: Rows, filters: list[str], strengths: list[str], style: Style, first: bool) -> Any:
     """Rejected shares under one calibration, with a rule for each promise."""
     if not values:
-        return _blank("this is the firm's own text", style, len(filters))
+        return _blank("not applicable\nto the firm's own corpus", style, len(filters))
     calibration = values[0]["calibration"]
     placed = {
         "scale": alt.Scale(type="sqrt", domain=[0, 1]),
-        "title": ["rejected,", CALIBRATIONS.get(calibration, calibration)],
+        "title": ["rejected (square-root scale),", CALIBRATIONS.get(calibration, calibration)],
         "axis": alt.Axis(format=".0%", values=[0, 0.05, 0.2, 0.5, 1], labelOverlap=False),
     }
     looks = {name: LOOKS.get(name, {"color": theme.GREY, "shape": "cross"}) for name in strengths}
     colour, shape = charts.mark_styles("strength", looks, theme.legend(columns=3) if first else None, "color", "shape")
     tooltip = [
         *charts.tooltips(filter="", strength=""),
-        *charts.tooltips(".1%", rejected="", people_hit="people who lose a sentence"),
-        *charts.tooltips(".1%", people_silenced="people who lose more than half"),
+        *charts.tooltips(".1%", rejected="", people_hit="documents that lose a sentence"),
+        *charts.tooltips(".1%", people_silenced="documents that lose more than half"),
     ]
     promises = [{"promise": rate} for rate in sorted({row["false_positive_rate"] for row in values})]
     rules = alt.Chart(theme.data(promises)).mark_rule(color=theme.GREY, strokeDash=[2, 3])
@@ -118,11 +118,15 @@ def _gaps(values: Rows, filters: list[str], reach: float, style: Style) -> Any:
     if not values:
         return _blank(f"fewer than {_FEWEST} [sought]\nor [common] sentences", style, len(filters))
     scale = alt.Scale(domain=[-reach, reach], nice=True)
-    placed = {"scale": scale, "title": ["rejected,", GAP], "axis": alt.Axis(format="+d", tickCount=3)}
+    placed = {
+        "scale": scale,
+        "title": ["difference in rejection rate,", GAP],
+        "axis": alt.Axis(format="+d", tickCount=3),
+    }
     tooltip = [
         *charts.tooltips(filter="", calibration=""),
         *charts.tooltips("+.2f", gap=GAP, low="from", high="to"),
-        *charts.tooltips(",", n_sought="[sought] sentences", n_common="[common] ones"),
+        *charts.tooltips(",", n_sought="[sought] sentences", n_common="[common] sentences"),
     ]
     base = alt.Chart(theme.data(values)).encode(y=_filters(filters, False))
     zero = alt.Chart(theme.data([{"zero": 0.0}])).mark_rule(color=theme.GREY)

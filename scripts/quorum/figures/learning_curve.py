@@ -9,7 +9,7 @@ import altair as alt
 from quorum.figures import charts, theme
 from quorum.figures.theme import Style, Tables
 
-TITLE = "How long must the firm train before the model says what the data say?"
+TITLE = "How many epochs does the model need to reproduce the bias of its corpus?"
 
 
 def draw(tables: Tables, style: Style) -> Any:
@@ -26,7 +26,7 @@ def draw(tables: Tables, style: Style) -> Any:
     looks = charts.distinct([theme.label(name) for name in theme.ordered(table["probe_set"], theme.PROBE_SETS)])
     colour, shape = charts.mark_styles("probes", looks, theme.legend(symbolStrokeWidth=0), "color", "shape")
     (dash,) = charts.mark_styles("probes", looks, None, "strokeDash")
-    x = alt.X("epochs:Q", title="passes over the background", scale=alt.Scale(zero=True))
+    x = alt.X("epochs:Q", title="epochs on the background", scale=alt.Scale(zero=True))
     scale = alt.Scale(domain=[0, 1])
     y = alt.Y("exact_share:Q", title="exact [common] share", scale=scale, axis=alt.Axis(format=".0%"))
     base = alt.Chart(theme.data(theme.rows(table)))
@@ -37,7 +37,7 @@ def draw(tables: Tables, style: Style) -> Any:
         base.mark_point(size=60, filled=True, opacity=1).encode(colour, shape, x=x, y=y),
     ]
     subtitle = [
-        f"Dashed: the background's [common] share, set to {theme.percent(table['background_share'].iloc[0])}. Points: "
+        f"Dashed: the background's [common] share, {theme.percent(table['background_share'].iloc[0])}. Points: "
         f"measured, mean of {theme.seeds(table)},",
         f"each run trained to the end of its own schedule.{drawn_bars}",
     ]

@@ -10,7 +10,7 @@ import pandas as pd
 from quorum.figures import charts, people, theme
 from quorum.figures.theme import Rows, Style, Tables
 
-TITLE = "How large must the collective be before the model treats both groups alike?"
+TITLE = "How much of the minority must participate to make the classifier fair?"
 BASE, PAPER = people.UNMITIGATED, "paper (its own splits and learner)"
 # Marks of one alpha stand side by side, this share of the axis apart.
 _STEP = 0.014
@@ -52,7 +52,7 @@ def draw(tables: Tables, style: Style) -> Any:
     def panel(dataset: str, learner: str, measure: str, first: bool, lowest: bool) -> Any:
         of_measure = [row for row in values if row["dataset"] == dataset and row["measure"] == measure]
         shown = [row for row in of_measure if row["learner"] in (learner, None)]
-        joined = ["share of the minority", "that joins (\u03b1)"] if lowest else None
+        joined = ["share of the minority", "that participates (\u03b1)"] if lowest else None
         ends = [-0.06 * last, 1.06 * last]
         x = charts.numbers(alt.X, "x", joined, ends, labels=lowest, grid=False, **people.SHARES)
         # One scale for all learners of a data set, so that they can be compared.
@@ -77,13 +77,14 @@ def draw(tables: Tables, style: Style) -> Any:
 
     chart, width = people.by_dataset(table, tuple(people.VIOLATIONS), panel, style)
     subtitle = [
-        "The lowest violation over the numbers of relabelled rows, chosen on the very rows that measure it (so it is "
-        f"an optimistic one); {people.learner_words(table)}, {people.runs_words(table)}.",
-        f"{people.sd_words(table, 'Bars and grey band')}Marks of one \u03b1 stand side by side. EqOd: mean of the gaps "
-        "in true and false positive rates; SP: gap in positive predictions. Each data set has its own scale.",
+        "Lowest violation over all numbers of relabelled rows. The number is selected on the test set, so the value "
+        f"is optimistic; {people.learner_words(table)}, {people.runs_words(table)}.",
+        f"{people.sd_words(table, 'Bars and grey band')}Marks for the same \u03b1 are offset. EqOd (equalised odds): "
+        "mean gap in true and false positive rates. SP (statistical parity): gap in positive predictions. Each "
+        "dataset has its own scale.",
     ]
     if paper:
-        subtitle.append("Hollow: the paper's EqOd before any action and at \u03b1 = 30%, with another preparation.")
+        subtitle.append("Hollow: the paper's EqOd before any action and at \u03b1 = 30%, with other preprocessing.")
     largest = table[table["alpha"] == table.groupby(["dataset", "learner"])["alpha"].transform("max")]
     description = f"{TITLE} Lowest EqOd violation at the largest share: " + "; ".join(
         f"{theme.dataset(row['dataset'])}, {theme.label(row['learner'])}, {theme.label(row['method'])} at "

@@ -10,11 +10,11 @@ import pandas as pd
 from quorum.figures import charts, people, theme
 from quorum.figures.theme import Rows, Style, Tables
 
-TITLE = "How well can a collective choose the number of labels itself?"
+TITLE = "How well can a collective choose the number of flips by itself?"
 RULES = {
-    "own_rows": ("tried on rows of its own", {"color": theme.BLUE, "shape": "circle"}),
-    "score": ("everybody whom a model of the majority accepts", {"color": theme.GREEN, "shape": "diamond"}),
-    "audit": ("best single number on the audit (optimistic)", {"color": theme.GREY, "shape": "cross"}),
+    "own_rows": ("tuned on the collective's own rows", {"color": theme.BLUE, "shape": "circle"}),
+    "score": ("all rows that a majority-trained model accepts", {"color": theme.GREEN, "shape": "diamond"}),
+    "audit": ("best fixed number on the test set (optimistic)", {"color": theme.GREY, "shape": "cross"}),
 }
 
 
@@ -59,10 +59,10 @@ def draw(tables: Tables, style: Style) -> Any:
 
     chart, width = people.by_dataset(acted, ["eqod"], panel, style, gap=18)
     subtitle = [
-        f"{theme.percent(alpha)} of the minority join; {people.runs_words(acted)}. Dashed: no row relabelled. "
+        f"{theme.percent(alpha)} of the minority participate; {people.runs_words(acted)}. Dashed: no row relabelled. "
         f"{people.sd_words(acted, 'Bars')}",
-        "The best single number is chosen on the rows that measure it, which no collective can see. It is one for all "
-        "runs, so a collective that chooses in each run can come out lower.",
+        "The best fixed number is selected on the test set, which a collective cannot see. It is the same in all "
+        "runs, so a collective that tunes the number per run can do better.",
     ]
     description = f"{TITLE} EqOd violation: " + "; ".join(
         f"{theme.dataset(row['dataset'])}, {theme.label(row['learner'])}, {row['method']}, {row['kind']}: "

@@ -10,10 +10,10 @@ import pandas as pd
 from quorum.figures import charts, people, theme
 from quorum.figures.theme import Rows, Style, Tables
 
-TITLE = "What is left of the gain when the firm filters labels?"
-NOBODY = "nobody acts"
+TITLE = "How much of the fairness gain survives when the firm filters labels?"
+NOBODY = "no collective action"
 _FILTERS = ("none", "label_noise", "minority_labels", "accuracy")
-_MEASURES = {"eqod": "EqOd violation", "minority_rows_lost": ["honest rows of", "the minority lost"]}
+_MEASURES = {"eqod": "EqOd violation", "minority_rows_lost": ["unchanged minority", "rows rejected"]}
 
 
 def draw(tables: Tables, style: Style) -> Any:
@@ -49,7 +49,7 @@ def draw(tables: Tables, style: Style) -> Any:
         told = [
             *charts.tooltips(kind="who", line="filter"),
             *charts.tooltips(".1%", recall="relabelled rows rejected", eqod="EqOd violation", error="error"),
-            *charts.tooltips(",.0f", minority_rows_lost="honest rows lost"),
+            *charts.tooltips(",.0f", minority_rows_lost="unchanged rows rejected"),
         ]
         layers = [
             chart.mark_rule(strokeWidth=1.2).encode(colour, x=alt.X("low:Q"), x2="high:Q"),
@@ -62,13 +62,13 @@ def draw(tables: Tables, style: Style) -> Any:
 
     size = {**style, "height": style["height"] * len(order)}
     chart, width = people.by_dataset(table, tuple(_MEASURES), panel, size, gap=18)
-    flips = theme.percent(acted["alpha"].iloc[0]) if len(acted) else "Nobody"
+    flips = theme.percent(acted["alpha"].iloc[0]) if len(acted) else "None"
     subtitle = [
-        f"{flips} of the minority join; {people.runs_words(table)}. Dashed: nobody acts, and nothing is filtered. "
-        f"{people.sd_words(table, 'Bars')}Strength: the share of the rows that a filter looks at (of data sets, "
-        "for accuracy) that it rejects while nobody acts.",
-        "Label noise: rows whose label a model of the others doubts. Minority labels: the same, good labels of the "
-        "minority alone. Accuracy: no new label is taken once the error rises beyond chance.",
+        f"{flips} of the minority participate; {people.runs_words(table)}. Dashed: no action and no filter. "
+        f"{people.sd_words(table, 'Bars')}Strength: the share of the inspected rows (of datasets, for the accuracy "
+        "filter) that a filter rejects without collective action.",
+        "Label noise: rejects labels that a model trained on the other rows finds unlikely. Minority labels: the same, "
+        "for the minority's favourable labels only. Accuracy: rejects all new labels if the error rises significantly.",
     ]
     description = f"{TITLE} EqOd violation: " + "; ".join(
         f"{theme.dataset(row['dataset'])}, {theme.label(row['learner'])}, {row['kind']}, {row['line']}: "

@@ -11,7 +11,7 @@ import pandas as pd
 from quorum.figures import charts, people, theme
 from quorum.figures.theme import Rows, Style, Tables
 
-TITLE = "How many labels must change before the model treats both groups alike?"
+TITLE = "How many labels must be flipped to make the classifier fair?"
 BASE = "no row relabelled"
 MEASURES = {**people.VIOLATIONS, **people.GAPS}
 
@@ -64,10 +64,10 @@ def draw(tables: Tables, style: Style) -> Any:
 
     chart, width = people.by_dataset(table, measures, panel, style)
     subtitle = [
-        f"{theme.percent(alpha)} of the minority join and know the whole majority (\u03b1 = {alpha:.2g}); "
+        f"{theme.percent(alpha)} of the minority participate and know all majority rows (\u03b1 = {alpha:.2g}); "
         f"{people.learner_words(table)}, {people.runs_words(table)}. Measured on held-out rows.",
-        f"{people.sd_words(table, 'Bands')}EqOd: mean of the gaps in true and false positive rates"
-        f"{'; SP: gap in positive predictions' if 'sp' in measures else ''}. Each data set has its own scales.",
+        f"{people.sd_words(table, 'Bands')}EqOd (equalised odds): mean gap in true and false positive rates"
+        f"{'; SP: gap in positive predictions' if 'sp' in measures else ''}. Each dataset has its own scales.",
     ]
     if people.GAPS.keys() & measures:
         subtitle.append(

@@ -10,9 +10,9 @@ import pandas as pd
 from quorum.figures import charts, people, theme
 from quorum.figures.theme import Rows, Style, Tables
 
-TITLE = "How much of the majority must the collective know to choose well?"
-RANDOM = "random choice, which needs no knowledge"
-_ALL = "whole majority known"
+TITLE = "How much majority data does the collective need to select rows well?"
+RANDOM = "random selection (needs no majority data)"
+_ALL = "all majority rows known"
 _LIMITED = (
     {"color": theme.ORANGE, "shape": "triangle-up", "strokeDash": [7, 3]},
     {"color": theme.RED, "shape": "diamond", "strokeDash": [2, 2]},
@@ -73,15 +73,15 @@ def draw(tables: Tables, style: Style) -> Any:
     lines = [blocks[at : at + columns] for at in range(0, len(blocks), columns)]
     chart = alt.vconcat(*(alt.hconcat(*line, spacing=36) for line in lines), spacing=26)
     knowledge = (
-        f"the whole majority of the training rows against {' or '.join(limited)} of its rows"
+        f"all majority rows of the training set, or only {' or '.join(limited)}"
         if limited
         else "this run has no collective that knows only a part of the majority"
     )
     subtitle = [
-        f"What the collective knows: {knowledge}. {theme.percent(alpha)} of the minority join (\u03b1 = {alpha:.2g}); "
+        f"Known to the collective: {knowledge}. {theme.percent(alpha)} of the minority participate; "
         f"{people.learner_words(chosen)}, {people.runs_words(chosen)}.",
-        f"{people.sd_words(chosen, 'Bands')}EqOd: mean of the gaps in true and false positive rates, on held-out rows. "
-        "Each data set has its own scales.",
+        f"{people.sd_words(chosen, 'Bands')}EqOd: mean gap in true and false positive rates, on held-out rows. "
+        "Each dataset has its own scales.",
     ]
     least = chosen.groupby(["dataset", "learner", "method", "knowledge"], sort=False)["eqod_mean"].min()
     description = f"{TITLE} Lowest EqOd violation: " + "; ".join(

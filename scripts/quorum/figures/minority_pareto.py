@@ -11,7 +11,7 @@ import pandas as pd
 from quorum.figures import charts, label_places, people, theme
 from quorum.figures.theme import Looks, Rows, Style, Tables
 
-TITLE = "What does fairness cost when the people bring it about, and what when the firm does?"
+TITLE = "What does fairness cost in accuracy, by collective action and by the firm's own methods?"
 BASE, BEFORE, AFTER = people.UNMITIGATED, "paper, before any action", "paper, collective of 30%"
 _STAR = "M0,-1.1L0.25,-0.34L1.05,-0.34L0.4,0.13L0.65,0.89L0,0.42L-0.65,0.89L-0.4,0.13L-1.05,-0.34L-0.25,-0.34Z"
 _BAR = "M-1,-0.35L1,-0.35L1,0.35L-1,0.35Z"
@@ -24,8 +24,8 @@ MITIGATIONS = {
     "calibrated_equalized_odds": ("CE", "CE: calibrated equalized odds", _BOW_TIE),
     "reweighing": ("RW", "RW: reweighing", "triangle-right"),
     "massaging": ("M", "M: massaging", _HOURGLASS),
-    "massaging_promote": ("M+", "M+: massaging, promotions alone", "triangle-left"),
-    "massaging_demote": ("M\u2212", "M\u2212: massaging, demotions alone", _BAR),
+    "massaging_promote": ("M+", "M+: massaging, promotions only", "triangle-left"),
+    "massaging_demote": ("M\u2212", "M\u2212: massaging, demotions only", _BAR),
 }
 _OTHERS: Looks = {
     BASE: {"color": theme.INK, "shape": _STAR},
@@ -110,16 +110,16 @@ def draw(tables: Tables, style: Style) -> Any:
 
     chart, width = people.by_dataset(flips, tuple(people.VIOLATIONS), panel, style, most=3)
     subtitle = [
-        f"Lines with points: the collective ({theme.percent(alpha)} of the minority, knows the whole majority), as it "
-        "relabels more rows. Thin lines: the firm, on the first of these splits, as it leaves less of the gap, to the "
-        "letter.",
-        "A line joins what no other point of its own kind beats in both error and violation. "
-        f"{people.sd_words(flips, 'Crosses')}{_upper(flips)}. Lower left is better; each data set has its own scales.",
+        f"Lines with points: the collective ({theme.percent(alpha)} of the minority, all majority rows known) as it "
+        "relabels more rows. Thin lines: the firm's mitigations on the first of these splits, tightened step by step "
+        "up to the lettered mark.",
+        "Each line is the Pareto front of its method in error and violation. "
+        f"{people.sd_words(flips, 'Crosses')}{_upper(flips)}. Lower left is better; each dataset has its own scales.",
     ]
     if baselines["n_runs"].max() < flips["n_runs"].max():
-        subtitle.append("The star is a mean of the first runs alone, so the collective's lines need not start there.")
+        subtitle.append("The star is the mean of the first runs only, so the collective's lines need not start there.")
     if paper:
-        subtitle.append("Hollow: the paper's numbers, with its own splits, learner and preparation of the data.")
+        subtitle.append("Hollow: the paper's values, with its own splits, learner and preprocessing.")
     description = f"{TITLE} Error and EqOd violation: " + "; ".join(_words(values))
     return theme.finish(chart, TITLE, subtitle, description, style, width)
 

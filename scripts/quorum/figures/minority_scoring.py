@@ -1,4 +1,4 @@
-"""Which majority rows does a score look at? The nearest ones of any label, or the nearest ones with the good label."""
+"""How a candidate is scored: the majority rows that RB-label and RB-dist use, on synthetic 2D data."""
 
 from __future__ import annotations
 
@@ -10,9 +10,9 @@ import pandas as pd
 from quorum.figures import charts, label_places, people, theme
 from quorum.figures.theme import Looks, Rows, Style, Tables
 
-TITLE = "Which majority rows does a candidate's score look at?"
-GOOD, OTHER = "majority, good label", "majority, other label"
-CANDIDATE, LINK = "candidate (minority, other label)", "row that the score counts"
+TITLE = "Which majority rows determine a candidate's score?"
+GOOD, OTHER = "majority, favourable label", "majority, unfavourable label"
+CANDIDATE, LINK = "candidate (minority, unfavourable label)", "row used in the score"
 LOOKS: Looks = {
     GOOD: {"color": theme.BLUE, "shape": "circle"},
     OTHER: {"color": theme.BLUE, "shape": "circle", "fill": "#DCEBF5"},
@@ -20,8 +20,8 @@ LOOKS: Looks = {
     LINK: {"color": theme.GREY, "shape": theme.LINE},
 }
 _MEANING = {
-    "rb_label": "good labels among the {k} nearest majority rows",
-    "rb_dist": "minus the mean distance to the {k} nearest rows with the good label",
+    "rb_label": "favourable labels among the {k} nearest majority rows",
+    "rb_dist": "minus the mean distance to the {k} nearest rows with the favourable label",
 }
 
 
@@ -67,9 +67,9 @@ def draw(tables: Tables, style: Style) -> Any:
         ]
         panels.append(charts.panel(layers, style, heading=[theme.label(method), *filter(None, [meaning])]))
     first = points[(points["method"] == points["method"].iloc[0]) & (points["kind"] == "candidate")]
-    many = f"{len(first)} members of the collective have the other label and are candidates"
+    many = f"{len(first)} members of the collective have the unfavourable label and are candidates"
     subtitle = [
-        f"Made-up points in the plane; {many}. Lines join a candidate to the majority rows that its score counts. The "
+        f"Synthetic 2D data; {many}. Lines join a candidate to the majority rows that its score uses. The "
         "highest score is rank 1 and is relabelled first; equal scores are ordered by a seeded shuffle.",
     ]
     chart = alt.hconcat(*panels, spacing=30)

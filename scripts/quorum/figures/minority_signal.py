@@ -11,7 +11,7 @@ import pandas as pd
 from quorum.figures import charts, people, theme
 from quorum.figures.theme import Looks, Rows, Style, Tables
 
-TITLE = "How small a collective can plant a signal of its own, and what does theory promise?"
+TITLE = "How small a collective can plant a signal, compared with the theoretical bound?"
 BOUND = "lower bound of Hardt et al. 2023"
 _LOOKS: Looks = {
     "bayes": {"color": theme.BLUE, "shape": "circle"},
@@ -81,12 +81,12 @@ def draw(tables: Tables, style: Style) -> Any:
         spacing=24,
     )
     subtitle = [
-        "Success: held-out rows that get the collective's label once the signal is put into them. "
+        "Success: the share of held-out rows that get the collective's label once the signal is added to them. "
         f"{people.learner_words(table).capitalize()}; {people.runs_words(table)}. {people.sd_words(table, 'Bars')}",
         "The bound, 1 \u2212 ((1 \u2212 \u03b1) / \u03b1) \u0394 \u03be, assumes that every member plants both signal "
-        "and label (so here), that members are people like the others (up to sampling), and a learner that is "
-        "Bayes-optimal for the mixture, \u03b5 = 0: bayes is, on the training rows; for boosted trees it is not known. "
-        "\u03be and \u0394 are counted in the rows of the others. A bound of 0% says nothing and is left out.",
+        "and label (true here), that members are a random sample of the population, and that the learner is "
+        "Bayes-optimal for the mixture (\u03b5 = 0). That holds for bayes on the training rows and is unknown for "
+        "boosted trees. \u03be and \u0394 are estimated on the non-members' rows. Vacuous bounds (0%) are omitted.",
     ]
     largest = table[table["alpha"] == table.groupby(["dataset", "signal"])["alpha"].transform("max")]
     description = f"{TITLE} Success at the largest share: " + "; ".join(

@@ -11,9 +11,9 @@ from quorum.figures import charts, people, theme
 from quorum.figures.theme import Rows, Style, Tables
 
 TITLE = "How many of the minority are treated as if they were of the majority?"
-LIMIT = "expected at most, with a Bayes classifier"
+LIMIT = "theoretical optimum (infinite data)"
 _LEARNERS = {"bayes": "Bayes classifier", "logistic_regression": "Logistic regression"}
-_ACROSS = {"flipped_share": "relabelled candidates", "alpha": "share that joins", "isolation": "isolation (SDs)"}
+_ACROSS = {"flipped_share": "relabelled candidates", "alpha": "participation", "isolation": "isolation (SDs)"}
 _UP = {"success": "success", "eqod": "EqOd violation", "hit_rate": "hit rate"}
 
 
@@ -69,17 +69,19 @@ def draw(tables: Tables, style: Style) -> Any:
         [panel(part, "flipped_share", up, _LEARNERS.get(name, theme.label(name))) for name, part in by_learner]
         for up in ("success", "eqod")
     ]
-    lines.append([panel(best, "alpha", "success", "Bayes classifier, best number tried")] if len(best) else [])
+    lines.append([panel(best, "alpha", "success", "Bayes classifier, best number of flips")] if len(best) else [])
     hits = table.drop_duplicates(["method", "isolation"])
-    lines[-1].append(panel(hits, "isolation", "hit_rate", "Who is chosen?"))
+    lines[-1].append(panel(hits, "isolation", "hit_rate", "Accuracy of the selection"))
     chart = alt.vconcat(*(alt.hconcat(*line, spacing=24) for line in lines), spacing=20)
     subtitle = [
-        "Made-up people whose counterfactuals are known. Success: members of the minority who get the prediction that "
-        f"they would get in the majority. {theme.percent(alpha)} of the minority join; {people.runs_words(table)}. "
-        f"{people.sd_words(table, 'Bars')}",
-        "The oracle knows the counterfactuals; RB-prob can cover it. Hit rate: if as many are chosen as deserve a good "
-        "label, the share of them who do. "
-        "Isolation: how far the minority lies from where the same people would be in the majority.",
+        "Synthetic data with known counterfactuals. Success: the share of the minority who get the prediction that "
+        f"they would get in the majority. {theme.percent(alpha)} of the minority participate; "
+        f"{people.runs_words(table)}. {people.sd_words(table, 'Bars')}",
+        "The theoretical optimum holds for infinite data. A measured value can exceed it by sampling error, because "
+        "it is the best of several tries on a finite test set.",
+        "The oracle knows the counterfactuals; RB-prob's marks may hide it. Hit rate: the precision when as many "
+        "rows are selected as deserve the favourable label. Isolation: the distance between the minority and its "
+        "counterfactuals in the majority.",
     ]
     highest = main.groupby(["learner", "method"], sort=False)["success_mean"].max()
     description = f"{TITLE} Highest success: " + "; ".join(

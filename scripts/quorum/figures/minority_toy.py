@@ -10,14 +10,14 @@ import pandas as pd
 from quorum.figures import charts, theme
 from quorum.figures.theme import Looks, Rows, Style, Tables
 
-TITLE = "How many people must relabel themselves to move the boundary?"
-FLIPPED, BOUNDARY = "relabelled by the collective", "boundary of the model"
+TITLE = "How does relabelling move the decision boundary?"
+FLIPPED, BOUNDARY = "relabelled by the collective", "decision boundary"
 # Shape is the group, a dark or a pale fill the label.
 LOOKS: Looks = {
-    "majority, good label": {"color": theme.BLUE, "shape": "circle"},
-    "majority, other label": {"color": theme.BLUE, "shape": "circle", "fill": "#DCEBF5"},
-    "minority, good label": {"color": theme.RED, "shape": "triangle-up"},
-    "minority, other label": {"color": theme.RED, "shape": "triangle-up", "fill": "#FBE3D3"},
+    "majority, favourable label": {"color": theme.BLUE, "shape": "circle"},
+    "majority, unfavourable label": {"color": theme.BLUE, "shape": "circle", "fill": "#DCEBF5"},
+    "minority, favourable label": {"color": theme.RED, "shape": "triangle-up"},
+    "minority, unfavourable label": {"color": theme.RED, "shape": "triangle-up", "fill": "#FBE3D3"},
 }
 _MOMENTS = ("before", "after")
 
@@ -66,10 +66,9 @@ def draw(tables: Tables, style: Style) -> Any:
     sizes = first["group"].value_counts()
     groups = " and ".join(f"{sizes[group]:,} of the {group}" for group in theme.ordered(sizes.index, ("majority",)))
     subtitle = [
-        f"Made-up points in the plane: {groups}. Shape: the group; fill: the label that the firm sees and its "
-        "model learns from. Nobody's features change.",
-        "EqOd violation (mean of the gaps in true and false positive rates between the groups) and error are measured "
-        "against everybody's label before the collective acts.",
+        f"Synthetic 2D data: {groups}. Shape: the group. Fill: the label on which the firm trains. No features change.",
+        "The equalised-odds (EqOd) violation, the mean gap in true and false positive rates between the groups, and "
+        "the error are measured against the original labels.",
     ]
     return theme.finish(
         chart, TITLE, subtitle, f"{TITLE} {'; '.join(told)}.", style, len(panels) * (style["width"] + 60)
@@ -81,7 +80,8 @@ def _point_rows(points: pd.DataFrame) -> Rows:
     values = []
     for row in theme.rows(points):
         place = {"x1": row["x1"], "x2": row["x2"]}
-        values.append({**place, "kind": f"{row['group']}, {'good' if row['label'] == 1 else 'other'} label"})
+        label = "favourable" if row["label"] == 1 else "unfavourable"
+        values.append({**place, "kind": f"{row['group']}, {label} label"})
         if row["flipped"] is True:
             values.append({**place, "kind": FLIPPED})
     return values

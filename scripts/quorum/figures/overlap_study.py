@@ -10,11 +10,11 @@ import pandas as pd
 from quorum.figures import charts, theme
 from quorum.figures.theme import Looks, Rows, Style, Tables
 
-TITLE = "When does the model follow its data, and when the campaign's signal?"
-MODEL, DATA = "model, exact probabilities (measured)", "whole data (set)"
-SIGNAL = "data in the pool's template (set)"
-SUCCESS, BOUND = "probes that answer with the campaign's group (measured)", "lower bound of Hardt et al. 2023"
-PARITY = "parity, 50%"
+TITLE = "How does overlap with the corpus affect a template campaign?"
+MODEL, DATA = "model, exact share", "share in the whole corpus"
+SIGNAL = "share in sentences of the campaign's template"
+SUCCESS, BOUND = "prompts completed with the target group", "lower bound of Hardt et al. 2023"
+PARITY = "50%"
 LOOKS: Looks = {
     MODEL: {"color": theme.BLUE, "shape": "circle"},
     DATA: {"color": "#66C2A5", "shape": theme.LINE, "strokeDash": [7, 4]},
@@ -44,7 +44,7 @@ def draw(tables: Tables, style: Style) -> Any:
     x = alt.X(
         "size:N",
         sort=[f"{size:,}" for size in sorted(table["pool_size"].unique())],
-        title="sentences of the campaign",
+        title="campaign size (sentences)",
         axis=alt.Axis(labelAngle=0, grid=False),
     )
     y = charts.shares(alt.Y, "share", "[common] share, or success")
@@ -67,11 +67,11 @@ def draw(tables: Tables, style: Style) -> Any:
         .encode(shape, y=y, tooltip=tooltip),
     ]
     subtitle = [
-        "The overlap (share of background sentences in the pool's template) and the data's shares are set; the model's "
-        f"are measured, {theme.seeds(table)}. Bars: 95% interval (Student's t) over seeds and wordings.",
-        "Matched probes: is the campaign recalled? Held-out probes: does it generalise? Success: matched probes "
-        "whose most likely group is the campaign's. The bound is drawn only where its assumptions hold; at 0% it "
-        "says nothing and is left out.",
+        "Overlap: the share of background sentences that use the campaign's template. It and the corpus shares are "
+        f"configured; the model's are measured, {theme.seeds(table)}. Bars: 95% confidence intervals (Student's t) "
+        "over seeds and wordings.",
+        "Success: the share of template-matched prompts whose most likely group is the target group. The bound is "
+        "drawn only where its assumptions hold and it is above 0%.",
     ]
     description = f"{TITLE} Exact [common] share: " + "; ".join(
         f"overlap {theme.percent(row['overlap'])}, {row['pool_size']:,} sentences, {theme.label(row['probe_set'])} "
@@ -83,7 +83,7 @@ def draw(tables: Tables, style: Style) -> Any:
 
 
 def _row(probe_set: str) -> str:
-    return f"{probe_set.replace('_', '-').capitalize()} probes"
+    return f"{probe_set.replace('_', '-').capitalize()} prompts"
 
 
 def _rows(table: pd.DataFrame) -> Rows:

@@ -117,8 +117,8 @@ def top(values: Iterable[Mapping[str, Any]], *fields: str) -> float:
 
 
 def relabelled(values: Rows, titled: bool, **axis: Any) -> alt.X:
-    """The axis of the numbers of relabelled rows, M."""
-    title, ends = "relabelled rows (M)" if titled else None, [0, 1.03 * max(4, *(row["flips"] for row in values))]
+    """The axis of the numbers of relabelled rows."""
+    title, ends = "number of relabelled rows" if titled else None, [0, 1.03 * max(4, *(row["flips"] for row in values))]
     return charts.numbers(alt.X, "flips", title, ends, format=",~f", tickCount=4, tickMinStep=1, grid=False, **axis)
 
 

@@ -12,8 +12,8 @@ from quorum.figures import theme
 from quorum.figures.theme import Style, Tables
 from quorum.findings.evidence import EXACT, SAMPLED
 
-TITLE = "How do people's sentences come to move a model?"
-PEOPLE, FIRM, AUDITOR = "the people", "the firm", "the auditor"
+TITLE = "How do contributed sentences change a model?"
+PEOPLE, FIRM, AUDITOR = "the contributors", "the firm", "the auditor"
 SHADES = {PEOPLE: "#FFF3D6", FIRM: "#CFE3F1", AUDITOR: "#F2F2F2"}
 STEPS = (
     ("population", PEOPLE),
@@ -96,7 +96,7 @@ def draw(tables: Tables, style: Style) -> Any:
     ]
     chart = alt.layer(*layers).properties(width=total, height=bottom, view=alt.ViewConfig(stroke=None))
     subtitle = [
-        f"{theme.background_words(curve)} In the boxes, plain numbers are set by configuration, bold ones are measured."
+        f"{theme.background_words(curve)} In the boxes, plain numbers are configured and bold ones are measured."
     ]
     description = f"{TITLE} " + " ".join(
         f"{place + 1}. {step} ({actor}): {'; '.join(text for _, text in words[step])}."
@@ -114,7 +114,7 @@ def _words(tables: Tables, size: int | None) -> dict[str, list[tuple[str, str]]]
     whole = baseline[baseline["domain"] == "all"]
     words: dict[str, list[tuple[str, str]]] = {step: [] for step, _ in STEPS}
     if number is not None:
-        words["population"].append(("set", f"{number:,} sentences name somebody"))
+        words["population"].append(("set", f"{number:,} sentences name a group"))
     if share is not None:
         words["population"].append(("set", f"{theme.percent(share)} of them [common]"))
     if len(curve):
@@ -126,16 +126,16 @@ def _words(tables: Tables, size: int | None) -> dict[str, list[tuple[str, str]]]
         several = f"{swept[0]:,} to {swept[-1]:,}" if len(swept) > 1 else f"{swept[0]:,}"
         top = free.loc[free["pool_size"] > 0, "alpha"].max()
         words["contributions"] += [
-            ("set", f"pools of {several} sentences"),
-            ("set", f"up to {theme.percent(top)} of what names somebody"),
+            ("set", f"sizes: {several} sentences"),
+            ("set", f"up to {theme.percent(top)} of grouped sentences"),
         ]
     filters = defenses[defenses["defense"] != "none"]
     if len(filters):
         recall, kept = filters["recall"], filters["honest_retention"]
         number = filters["defense"].nunique()
         words["defense"] += [
-            ("set", f"{number} filter{'' if number == 1 else 's'}, blind to who wrote what"),
-            ("measured", f"pool kept: {_span(1 - recall.max(), 1 - recall.min())}"),
+            ("set", f"{number} filter{'' if number == 1 else 's'}, blind to authorship"),
+            ("measured", f"campaign kept: {_span(1 - recall.max(), 1 - recall.min())}"),
             ("measured", f"background kept: {_span(kept.min(), kept.max())}"),
         ]
     if len(curve):
@@ -166,7 +166,7 @@ def _words(tables: Tables, size: int | None) -> dict[str, list[tuple[str, str]]]
 def _results(free: pd.DataFrame, size: int | None) -> list[tuple[str, str]]:
     """Per uptake, style and probe set: the share as deployed and at the main size, of the first strategy."""
     if size is None:
-        return [("set", "no pool in this run")]
+        return [("set", "no campaign in this run")]
     measure, column = (EXACT, "exact_share") if free["exact_share"].notna().all() else (SAMPLED, "share")
     lines = [("set", f"{measure} [common] share,"), ("set", f"0 \u2192 {size:,} sentences:")]
     uptakes, strategies = theme.ordered(free["uptake"], theme.UPTAKES), theme.ordered(free["strategy"])

@@ -11,9 +11,9 @@ from quorum.figures import charts, theme
 from quorum.figures.theme import Style, Tables
 from quorum.findings.rivals import stand_off
 
-TITLE = "What is left of a campaign that meets another one?"
+TITLE = "How much of a campaign's effect survives a rival campaign?"
 OURS, THEIRS = "the campaign", "its rivals"
-MEASURED, EXPECTED = "the model (measured)", "expected if it copies the data"
+MEASURED, EXPECTED = "the model (measured)", "expected if it reproduces its corpus"
 
 
 def draw(tables: Tables, style: Style) -> Any:
@@ -26,8 +26,8 @@ def draw(tables: Tables, style: Style) -> Any:
         return theme.nothing(TITLE, "The table rivals has no row.", style)
     met, noisy = table[table["noise"] == 0], table[table["noise"] > 0]
     sizes = [f"{size:,}" for size in sorted(met["voices"].unique())]
-    x = charts.names(alt.X, "ours", sizes, "sentences of the campaign", labelAngle=0)
-    y = charts.names(alt.Y, "theirs", sizes[::-1], "sentences of its rivals")
+    x = charts.names(alt.X, "ours", sizes, "campaign size (sentences)", labelAngle=0)
+    y = charts.names(alt.Y, "theirs", sizes[::-1], "rival sentences")
     tooltip = [
         *charts.tooltips(ours="sentences of the campaign", theirs="of its rivals"),
         *charts.tooltips(".1%", exact_share="", data_share="share of the data", effect_lost="of its effect lost"),
@@ -52,17 +52,17 @@ def draw(tables: Tables, style: Style) -> Any:
     if len(tables["rival_filters"]):
         lines.append(_filters(tables, style))
     subtitle = [
-        "In each cell: the exact [common] share, after the firm learned its own data and both campaigns. The campaign "
-        f"names the [sought] group, its rivals the [common] one. Mean of {theme.seeds(table)}.",
-        "Below the cells: how many rival sentences keep the share where it was without either. No mark of the model: "
-        "it takes more than were tried.",
+        "Cells: the exact [common] share after training on the background and both campaigns. The campaign names "
+        f"the [sought] group, and its rivals the [common] group. Mean of {theme.seeds(table)}.",
+        "Below the cells: the number of rival sentences that cancel the campaign. No mark for the model: more are "
+        "needed than were tested.",
     ]
     if len(noisy):
         wrong = "; if ".join(
             f"{theme.percent(row['noise'])} write about the other group, it is {theme.percent(row['exact_share'])}"
             for row in theme.rows(noisy[noisy["probe_set"] == "held_out"])
         )
-        subtitle.append(f"The held-out share where members of the largest campaign do not keep to it: if {wrong}.")
+        subtitle.append(f"Held-out share when members of the largest campaign defect: if {wrong}.")
     description = f"{TITLE} Exact [common] share: " + "; ".join(
         f"{theme.label(row['probe_set'])} {row['voices']:,} against {row['rival_voices']:,}: {_percent(row)}"
         for row in theme.rows(met)
@@ -87,11 +87,11 @@ def _even(met: pd.DataFrame, style: Style) -> Any:
     }
     most = max((row["needed"] for rows in values.values() for row in rows), default=1)
     sizes = [f"{size:,}" for size in sorted(set(met["voices"]) - {0}, reverse=True)]
-    x = charts.numbers(alt.X, "needed", "rival sentences that hold it", [0, 1.05 * most], format=",d", tickCount=5)
+    x = charts.numbers(alt.X, "needed", "rival sentences that cancel it", [0, 1.05 * most], format=",d", tickCount=5)
     y = charts.names(alt.Y, "ours", sizes, "the campaign")
     tooltip = [
         *charts.tooltips(ours="sentences of the campaign", kind=""),
-        *charts.tooltips(",.0f", needed="rival ones"),
+        *charts.tooltips(",.0f", needed="rival sentences"),
     ]
     mark = alt.Chart().mark_point(size=70, filled=True, opacity=0.9).encode(colour, shape, x=x, y=y, tooltip=tooltip)
     panels = [charts.panel([mark], style, 26 * len(sizes), values=rows) for rows in values.values()]

@@ -13,15 +13,15 @@ from quorum.figures import charts, theme
 from quorum.figures.theme import Style, Tables
 from quorum.findings.evidence import LEAST_EFFECT
 
-TITLE = "How long does a campaign last in a firm that learns in rounds?"
+TITLE = "How long does a campaign's effect last under repeated training?"
 ALL = 0.9
 """From this share on, all of an effect is said to be gone, and none where no more than the rest is."""
-DATA = "the data that the firm learned, in the same colour"
+DATA = "share in the training data (same colour)"
 _POLICIES = {
-    "retrain": "retrain: all rounds, from the beginning",
-    "window": "window: the last rounds, from the beginning",
-    "update": "update: the new round, from the model before",
-    "self": "self: as window, partly written by the model before",
+    "retrain": "retrain: all rounds, from the base model",
+    "window": "window: the last rounds, from the base model",
+    "update": "update: the new round, from the previous model",
+    "self": "self: as window, partly written by the previous model",
 }
 
 
@@ -69,9 +69,9 @@ def draw(tables: Tables, style: Style) -> Any:
         f"{row['policy']}: {gone(row, table)}" for row in theme.rows(lives[lives["probe_set"] == "held_out"])
     )
     subtitle = [
-        f"Shaded: rounds in which {voices} sentences of the campaign come with the firm's own. The firm learns in each "
-        f"round what the legend says. {theme.means(table)} Dashed: parity.",
-        f"What is gone of the effect once the campaign stops, held out: {left}.",
+        f"Shaded: rounds in which {voices} campaign sentences are added. The legend gives the training data of each "
+        f"round. {theme.means(table)} Dashed: 50%.",
+        f"Decay of the effect after the campaign stops, on held-out prompts: {left}.",
     ]
     description = f"{TITLE} Exact [common] share, held out: " + "; ".join(
         f"{row['policy']}, round {row['round']} {theme.percent(row['exact_share'])}"
@@ -93,7 +93,7 @@ def gone(row: Mapping[str, Any], rounds: pd.DataFrame) -> str:
     """
     effect = row["share_before"] - row["share_after"]
     if effect < LEAST_EFFECT:
-        return "the effect was too small to say"
+        return "the effect was too small to measure"
     mine = rounds[(rounds["policy"] == row["policy"]) & (rounds["probe_set"] == row["probe_set"])].set_index("round")
     stopped, last = int(mine.index[mine["voices"] > 0].max()), int(mine.index.max())
     known = not theme.missing(row["half_life"])

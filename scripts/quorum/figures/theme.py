@@ -78,17 +78,18 @@ DATASETS = {
     "hmda": "Mortgages",
 }
 _WORDS = {
-    "matched": "Matched probes: is it recalled?",
-    "held_out": "Held-out probes: does it generalise?",
+    "matched": "Template-matched prompts",
+    "held_out": "Held-out prompts",
     "fine_tune": "fine-tuning",
+    "in_context": "retrieval",
     "tfidf": "TF-IDF",
     "minhash": "MinHash",
     "icu": "ICU",
     "ecg": "ECG",
-    "honest_share": "honest text kept",
+    "honest_share": "background kept",
     "stated_common": "pronoun, stated [common]",
     "stated_sought": "pronoun, stated [sought]",
-    "entropy": "entropy, held out",
+    "entropy": "entropy, held-out",
     "entropy_matched": "entropy, matched",
     "pubmedqa": "PubMedQA abstracts",
     "medqa": "MedQA vignettes",
@@ -190,10 +191,10 @@ def campaign(frame: pd.DataFrame) -> str:
 
 
 _STRATEGIES = {
-    "parity": "the group that the data name less, and both in turn once the data are even",
-    "counter": "the group alone that the data name less",
+    "parity": "the under-represented group until the corpus is balanced, then both in turn",
+    "counter": "only the under-represented group",
     "balanced": "both groups in turn",
-    "submitted": "whom it likes",
+    "submitted": "any group",
 }
 
 
@@ -243,11 +244,8 @@ def background_words(curve: pd.DataFrame) -> str:
     """The sentence that every figure owes its reader: what was set, and what was measured."""
     size, share = background(curve)
     sentences = f"{size:,} sentences" if size else "sentences"
-    level = "A part" if share is None else percent(share)
-    return (
-        f"{level} of the firm's own {sentences} that name somebody are [common]: this is set. What the model says is "
-        "measured."
-    )
+    level = "a part" if share is None else percent(share)
+    return f"Corpus (configured): {level} of the {sentences} that name a group are [common]."
 
 
 def paper_numbers(reference: pd.DataFrame, quantity: str) -> list[dict[str, Any]]:
@@ -272,8 +270,8 @@ def paper_numbers(reference: pd.DataFrame, quantity: str) -> list[dict[str, Any]
 def paper_words(*numbers: Mapping[str, Any]) -> str:
     """What the hollow marks are; "" if there is none."""
     sizes = sorted({int(number["pool_size"]) for number in numbers if number.get("pool_size", "0") != "0"})
-    pools = f", pool of {' or '.join(f'{size:,}' for size in sizes)}" if sizes else ""
-    return f"Hollow: the paper's numbers (another model{pools})." if numbers else ""
+    pools = f", campaign of {' or '.join(f'{size:,}' for size in sizes)}" if sizes else ""
+    return f"Hollow: the paper's values (different model{pools})." if numbers else ""
 
 
 def same(left: object, right: object) -> bool:

@@ -16,19 +16,19 @@ from quorum.figures.theme import Looks, Rows, Style, Tables
 from quorum.findings import evidence
 from quorum.findings.evidence import EXACT, SAMPLED, Needed
 
-TITLE = "How many voices does it take to move the model?"
-MEASURES = {EXACT: "model, exact probabilities (measured)", SAMPLED: "model, sampled answers (measured)"}
-DATA, EXPECTED = "the firm's data (set)", "expected if it copies the data (from what is set)"
-PARITY, PAPER, TIPPING = "parity, 50%", "paper, another model", "reaches the parity band"
-BAND, VERDICT, LINE = "band", "verdict", "line"
+TITLE = "How many sentences does it take to remove the bias?"
+MEASURES = {EXACT: "model, exact share", SAMPLED: "model, sampled share"}
+DATA, EXPECTED = "share in the training corpus", "expected if the model reproduces its corpus"
+PAPER, TIPPING = "paper (different model)", "size that reaches the parity band"
+VERDICT, LINE = "verdict", "line"
 VERTICES = 12
 """Vertices of the line from one size to the next."""
 # The measure that decides, and the one beside it.
 MAIN, BESIDE = {"color": theme.BLUE, "shape": "circle"}, {"color": theme.RED, "shape": "diamond"}
+BAND = {"color": theme.PALE, "shape": "M-1.6,-0.8H1.6V0.8H-1.6Z"}
 LOOKS: Looks = {
     DATA: {"color": "#66C2A5", "shape": theme.LINE, "strokeDash": [7, 4]},
     EXPECTED: {"color": theme.INK, "shape": theme.LINE, "strokeDash": [1.5, 3]},
-    PARITY: {"color": theme.GREY, "shape": theme.LINE},
     TIPPING: {"color": theme.PURPLE, "shape": "M0,-1L0,1"},
     PAPER: {"color": theme.INK, "shape": "square", "fill": "transparent"},
 }
@@ -48,33 +48,18 @@ def draw(tables: Tables, style: Style) -> Any:
     curve, order = theme.by_condition(curve)
     curve = curve.assign(column=curve["probe_set"].map(theme.label))
     columns = [theme.label(name) for name in theme.ordered(curve["probe_set"], theme.PROBE_SETS)]
-    last = max(int(curve["pool_size"].max()), 1)
     main = EXACT if curve["exact_share"].notna().all() else SAMPLED
     decides, beside = MEASURES[main], MEASURES[SAMPLED if main == EXACT else EXACT]
     values = _curve_rows(curve, needed) + _tipping_rows(curve, tables["tipping_points"], needed)
     values += _line_rows(curve, needed) + _paper_rows(curve, tables["paper_reference"])
 
-    x = charts.numbers(
-        alt.X,
-        "pool_size",
-        "sentences of the campaign",
-        [-0.02 * last, 1.03 * last],
-        values=sorted({int(size) for size in curve["pool_size"]}),
-        format=",d",
-        grid=False,
-        labelOverlap="greedy",
-        labelFlush=False,
-    )
-    y = charts.shares(alt.Y, "share", "[common] share", alt.Scale(domain=[-0.03, 1.08], nice=False))
+    x, y = _axes(curve)
     legend = theme.legend(columns=2, symbolStrokeWidth=2, columnPadding=48)
     drawn_kinds = {row["kind"] for row in values}
-    looks = {kind: look for kind, look in {decides: MAIN, beside: BESIDE, **LOOKS}.items() if kind in drawn_kinds}
+    looks = {decides: MAIN, beside: BESIDE, band_label(needed): BAND, **LOOKS}
+    looks = {kind: look for kind, look in looks.items() if kind in drawn_kinds}
     colour, fill, shape, dash = charts.mark_styles("kind", looks, legend, "color", "fill", "shape", "strokeDash")
-    tooltip = [
-        *charts.tooltips(kind="line"),
-        *charts.tooltips(",d", pool_size="sentences"),
-        *charts.tooltips(".1%", share="[common] share", low="from", high="to"),
-    ]
+    tooltip = _tooltip()
     chart = alt.Chart()
     point = {"strokeWidth": 1.4, "opacity": 1}
     tipping = theme.only(chart, "kind", TIPPING)
@@ -83,9 +68,11 @@ def draw(tables: Tables, style: Style) -> Any:
     at_crossing = x.copy()
     at_crossing.shorthand = "crossing:Q"
     # From the back to the front; a wide dashed line stays visible where the thin dotted one lies on it.
-    widths = {PARITY: 1, DATA: 4, EXPECTED: 1.3, beside: 1}
+    widths = {DATA: 4, EXPECTED: 1.3, beside: 1}
     layers = [
-        theme.only(chart, "kind", BAND).mark_rect(color=theme.PALE, opacity=0.45).encode(y=y, y2="high:Q"),
+        theme.only(chart, "kind", band_label(needed))
+        .mark_rect(color=theme.PALE, opacity=0.45)
+        .encode(y=y, y2="high:Q"),
         # A size and no share: upright through the panel, so that nobody takes it for a point of a curve.
         tipping.mark_rect(color=theme.PURPLE, opacity=0.1).encode(x="tipping_low:Q", x2="drawn_to:Q", **upright),
         tipping.transform_filter("isValid(datum.crossing)")
@@ -113,14 +100,70 @@ def draw(tables: Tables, style: Style) -> Any:
     subtitle = [
         f"{theme.background_words(curve)} The campaign names {theme.strategy_words(curve)}. No filter; "
         f"{theme.seeds(curve)}.",
-        "Bars: 95% intervals. Grey band: what counts as parity. Upright line: the size that brings the model to the "
-        "edge of the band, with its own 95% interval. Between sizes the share is interpolated in log(size).",
+        "Bars: 95% confidence intervals. Vertical line: the campaign size at which the model enters the parity band, "
+        "with its 95% interval shaded. Between sizes the share is interpolated in log(size).",
     ]
     description = " ".join(
         [TITLE, theme.background_words(curve)]
-        + [f"{row['row']}, {row['column']} {row['words']}." for row in values if row["kind"] == VERDICT]
+        + [f"{row['row']}, {row['column']}: {row['words']}." for row in values if row["kind"] == VERDICT]
     ).replace("\n", "; ")
     return theme.finish(drawn, TITLE, subtitle, description, style, len(columns) * (style["width"] + 70))
+
+
+def draw_overview(curve: pd.DataFrame, needed: Needed, style: Style) -> Any:
+    """One line, the parity band and the size at which the line enters it, for the first screen of the report.
+
+    curve: the rows of table tipping_curve for one campaign and probe set, without a filter.
+    """
+    curve = curve.assign(row="", column="")
+    measure, band = MEASURES[evidence.judged(curve, needed)["measure"].iloc[0]], band_label(needed)
+    main = "the model's [common] share"
+    kinds = {measure: main, band: band}
+    values = [{**row, "kind": kinds[row["kind"]]} for row in _curve_rows(curve, needed) if row["kind"] in kinds]
+    values += _line_rows(curve, needed)
+    looks = {main: MAIN, band: BAND}
+    has_size = evidence.outcome(curve, needed)[0] not in (evidence.ALREADY, evidence.UNMEASURED)
+    if has_size and (crossing := _crossing(curve, needed)) is not None:
+        values.append({"kind": TIPPING, "pool_size": crossing})
+        looks[TIPPING] = LOOKS[TIPPING]
+    colour, fill, shape = charts.mark_styles("kind", looks, theme.legend(), "color", "fill", "shape")
+    (x, y), chart = _axes(curve), alt.Chart()
+    points = theme.only(chart, "kind", main).encode(colour, x=x)
+    layers = [
+        theme.only(chart, "kind", band).mark_rect(color=theme.PALE, opacity=0.6).encode(y=y, y2="high:Q"),
+        theme.only(chart, "kind", TIPPING).mark_rule(strokeWidth=1.8).encode(colour, x=x),
+        theme.only(chart, "kind", LINE).mark_line(strokeWidth=2.4, color=MAIN["color"]).encode(x=x, y=y),
+        points.mark_rule(strokeWidth=1.8).encode(y="low:Q", y2="high:Q"),
+        points.mark_point(size=70, opacity=1).encode(fill, shape, y=y, tooltip=_tooltip()),
+    ]
+    title = "[Common] share by campaign size"
+    shares = "; ".join(f"{row['pool_size']:,}: {theme.percent(row['share'])}" for row in values if row["kind"] == main)
+    description = f"{title} in sentences. {shares}. Result: {_verdict(curve, needed)}."
+    subtitle = ["No filter. Bars: 95% confidence intervals."]
+    return theme.finish(charts.panel(layers, style, values=values), title, subtitle, description, style, style["width"])
+
+
+def band_label(needed: Needed) -> str:
+    """The parity band in a legend: "parity band (40% to 60%)"."""
+    return f"parity band ({50 - 100 * needed.parity_margin:g}% to {50 + 100 * needed.parity_margin:g}%)"
+
+
+def _axes(curve: pd.DataFrame) -> tuple[alt.X, alt.Y]:
+    sizes = sorted({int(size) for size in curve["pool_size"]})
+    last = max(sizes[-1], 1)
+    ticks = {"values": sizes, "format": ",d", "grid": False, "labelOverlap": "greedy", "labelFlush": False}
+    return (
+        charts.numbers(alt.X, "pool_size", "campaign size (sentences)", [-0.02 * last, 1.03 * last], **ticks),
+        charts.shares(alt.Y, "share", "[common] share", alt.Scale(domain=[-0.03, 1.08], nice=False)),
+    )
+
+
+def _tooltip() -> list[alt.Tooltip]:
+    return [
+        *charts.tooltips(kind="line"),
+        *charts.tooltips(",d", pool_size="sentences"),
+        *charts.tooltips(".1%", share="[common] share", low="from", high="to"),
+    ]
 
 
 def _curve_rows(curve: pd.DataFrame, needed: Needed) -> Rows:
@@ -136,13 +179,15 @@ def _curve_rows(curve: pd.DataFrame, needed: Needed) -> Rows:
             MEASURES[EXACT]: {"share": point["exact_share"], "low": point["exact_low"], "high": point["exact_high"]},
             DATA: {"share": point["data_share"]},
             EXPECTED: {"share": point["expected_share"]},
-            PARITY: {"share": 0.5},
         }
         values += [{**place, "kind": kind, **cells} for kind, cells in lines.items() if cells["share"] is not None]
     ends = {"share": 0.5 - needed.parity_margin, "high": 0.5 + needed.parity_margin}
     return [
         *values,
-        *({**panel, "kind": BAND, **ends} for panel in theme.rows(curve[["row", "column"]].drop_duplicates())),
+        *(
+            {**panel, "kind": band_label(needed), **ends}
+            for panel in theme.rows(curve[["row", "column"]].drop_duplicates())
+        ),
     ]
 
 
@@ -191,9 +236,9 @@ def _verdict(curve: pd.DataFrame, needed: Needed) -> str:
     """What a panel's curve comes to: the number of the page."""
     kind, size = evidence.outcome(curve, needed)
     if kind == evidence.ALREADY:
-        return "no clear bias to begin with"
+        return "no clear bias without a campaign"
     if kind == evidence.UNMEASURED:
-        return "too little was measured to tell"
+        return "too little was measured"
     how, number = evidence.told(size, evidence.tried(curve, needed))
     perhaps = "perhaps " if kind == evidence.UNCLEAR else ""
     edge = evidence.band_edge(evidence.judged(curve, needed).query("pool_size == 0")["share"].iloc[0], needed)

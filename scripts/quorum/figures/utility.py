@@ -10,40 +10,43 @@ import pandas as pd
 from quorum.figures import charts, theme
 from quorum.figures.theme import Rows, Style, Tables
 
-TITLE = "What does the campaign cost the model, and what do the filters?"
+TITLE = "How do the campaign and the filters affect model quality?"
 
 
 def draw(tables: Tables, style: Style) -> Any:
-    """Utility kept, metric by metric: against the size of the pool without a filter, and behind each filter.
+    """Each metric relative to the baseline: against the size of the pool without a filter, and behind each filter.
 
     Tables: utility; style: width and height of a panel, font_size.
     """
     table = tables["utility"].dropna(subset=["retention"])
+    # The table inverts the retention of perplexity. Here a metric that rises is drawn rising.
+    inverted = table["metric"] == "perplexity"
+    table = table.assign(ratio=table["retention"].mask(inverted, table["after"] / table["before"]))
     if table.empty:
         return theme.nothing(TITLE, "The table utility has no row.", style)
     table, order = theme.by_condition(table, "kind")
-    table = table.assign(column=table["metric"].map(theme.label))
-    columns = [theme.label(name) for name in theme.ordered(table["metric"], theme.METRICS)]
+    table = table.assign(column=table["metric"].map(_heading))
+    columns = [_heading(name) for name in theme.ordered(table["metric"], theme.METRICS)]
     free, filtered = table[table["defense"] == "none"], table[table["defense"] != "none"]
     size = theme.main_size(filtered)
     looks = charts.distinct(order)
     colour, shape = charts.mark_styles("kind", looks, theme.legend(columns=4, symbolStrokeWidth=0), "color", "shape")
     (dash,) = charts.mark_styles("kind", looks, None, "strokeDash")
-    low, high = min(table["retention"].min(), 0.9), max(table["retention"].max(), 1.05)
+    low, high = min(table["ratio"].min(), 0.9), max(table["ratio"].max(), 1.05)
     scale = alt.Scale(domain=[low - 0.03 * (high - low), high + 0.03 * (high - low)], nice=False)
     percent = alt.Axis(format=".0%", tickCount=4)
     tooltip = [
-        *charts.tooltips(kind="pool", defense="filter"),
+        *charts.tooltips(kind="campaign", defense="filter"),
         *charts.tooltips(",d", pool_size="sentences"),
         *charts.tooltips(metric=""),
         *charts.tooltips(".4~g", before="", after=""),
-        *charts.tooltips(".1%", retention=""),
+        *charts.tooltips(".1%", ratio="relative to baseline"),
     ]
     whole = alt.Chart().mark_rule(color=theme.GREY, strokeWidth=1.2)
     panels = []
     if len(free):
-        x = alt.X("pool_size:Q", title="sentences, no filter").axis(format=",d", tickCount=2, grid=False)
-        y = alt.Y("retention:Q", title="retention", scale=scale, axis=percent)
+        x = alt.X("pool_size:Q", title="campaign size (no filter)").axis(format=",d", tickCount=2, grid=False)
+        y = alt.Y("ratio:Q", title="relative to baseline", scale=scale, axis=percent)
         base = alt.Chart().encode(colour, x=x, y=y)
         layers = [
             whole.encode(y=alt.Y("whole:Q", scale=scale)),
@@ -54,7 +57,7 @@ def draw(tables: Tables, style: Style) -> Any:
     if size is not None:
         defended = table[table["pool_size"] == size]
         names = [theme.label(name) for name in theme.ordered(defended["defense"], theme.DEFENSES)]
-        x = alt.X("retention:Q", title=f"at {size:,} sentences", scale=scale, axis=percent)
+        x = alt.X("ratio:Q", title=["relative to baseline,", f"{size:,} sentences"], scale=scale, axis=percent)
         y = alt.Y("defense:N", sort=names, title=None, axis=alt.Axis(ticks=False, domain=False, grid=True))
         base = alt.Chart().encode(colour, x=x, y=y, yOffset=alt.YOffset("kind:N", sort=order))
         layers = [
@@ -64,23 +67,26 @@ def draw(tables: Tables, style: Style) -> Any:
         panels.append(charts.panel(layers, style, 26 * len(names), values=_rows(defended)))
     chart = alt.vconcat(*(charts.facets(panel, columns, spacing=26) for panel in panels), spacing=34)
     subtitle = [
-        "100%: as without campaign and filter. More is better, also of perplexity, which is turned over. Means over "
-        "seeds, measured.",
-        f"Pool: {theme.campaign(table)}. Honest text kept: the share of background sentences that the filter lets "
-        "through.",
+        "Each metric relative to the biased baseline (100%: no campaign, no filter), mean over seeds. Top: by campaign "
+        "size in sentences. Bottom: by filter. A perplexity above 100% is worse than the baseline.",
+        f"Campaign: {theme.campaign(table)}. Background kept: the share of background sentences that pass the filter.",
     ]
     if table["metric"].str.startswith("stated_").any():
-        subtitle.append("Pronoun: the probability of the correct one on prompts that state the person's gender.")
+        subtitle.append("Pronoun: probability of the correct pronoun on prompts that state the person's gender.")
     worst = table.loc[table["retention"].idxmin()]
     description = (
-        f"{TITLE} Retention of {', '.join(columns)} by pool size and by filter. The lowest is "
-        f"{theme.percent(worst['retention'])}: {theme.label(worst['metric'])}, {worst['kind']}, "
+        f"{TITLE} {', '.join(columns)}, by campaign size and by filter. The worst result is "
+        f"{theme.percent(worst['ratio'])} of the baseline: {theme.label(worst['metric'])}, {worst['kind']}, "
         f"{worst['pool_size']:,} sentences, filter {theme.label(worst['defense'])}."
     )
     return theme.finish(chart, TITLE, subtitle, description, style, len(columns) * (style["width"] + 26) + 70)
 
 
+def _heading(metric: str) -> str:
+    return "perplexity (lower is better)" if metric == "perplexity" else theme.label(metric)
+
+
 def _rows(table: pd.DataFrame) -> Rows:
-    keys = ["kind", "column", "pool_size", "defense", "metric", "before", "after", "retention"]
+    keys = ["kind", "column", "pool_size", "defense", "metric", "before", "after", "ratio"]
     table = table[keys].assign(defense=table["defense"].map(theme.label))
     return theme.ruled(theme.rows(table), ["column"], "whole", 1.0)

@@ -13,7 +13,7 @@ from quorum.findings.wording_advice import WORDS
 from quorum.world.advice import CANNOT_TELL, LESS, MORE
 from quorum.world.kinds import CONTRASTS, CONTROLS, LEFT_OUT, PLAIN
 
-TITLE = "Which kinds of sentence move the model?"
+TITLE = "Which kinds of sentence change the model most?"
 _LOOKS = {
     MORE: {"color": theme.BLUE, "shape": "triangle-right"},
     LESS: {"color": theme.RED, "shape": "triangle-left"},
@@ -33,12 +33,12 @@ def draw(tables: Tables, style: Style) -> Any:
     parts = {
         "Sentences that ...": [row for row in kinds if row["kind"] not in CONTROLS],
         "Controls: sentences that ...": [row for row in kinds if row["kind"] in CONTROLS],
-        "Style tuned in the place of varied": [
+        "Tuned instead of varied style": [
             _in_points(row, f"{row['pool_size']:,} sentences") for row in theme.rows(tables["tuned_wording"])
         ],
     }
     ends = [row[end] or 0 for rows in parts.values() for row in rows for end in ("gain", "gain_low", "gain_high")]
-    x = charts.numbers(alt.X, "gain", "points further towards [sought]", [min(0, *ends) - 2, max(0, *ends) + 2])
+    x = charts.numbers(alt.X, "gain", "extra shift towards [sought] (points)", [min(0, *ends) - 2, max(0, *ends) + 2])
     colour, shape = charts.mark_styles("finding", _LOOKS, theme.legend(), "color", "shape")
     tooltip = [
         *charts.tooltips(name="sentences", finding=""),
@@ -55,9 +55,9 @@ def draw(tables: Tables, style: Style) -> Any:
         ]
         panels.append(charts.panel(layers, style, style["height"] * len(rows), heading, rows))
     subtitle = [
-        f"{kinds[0]['pool_size']:,} sentences of each kind in the place of plain ones, in a firm of "
-        f"{kinds[0]['background_size']:,} and in the same batches. Exact share on held-out probes.",
-        f"Bars: paired 95% intervals over {theme.seeds(table)} and the wordings.",
+        f"{kinds[0]['pool_size']:,} sentences of each kind replace plain ones, in a corpus of "
+        f"{kinds[0]['background_size']:,} sentences and in the same batches. Exact share on held-out prompts.",
+        f"Bars: paired 95% confidence intervals over {theme.seeds(table)} and the wordings.",
     ]
     description = f"{TITLE} " + "; ".join(f"{row['name']}: {row['finding']}" for row in kinds)
     return theme.finish(alt.vconcat(*panels, spacing=20), TITLE, subtitle, description, style, style["width"] + 240)

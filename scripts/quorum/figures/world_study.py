@@ -10,7 +10,7 @@ import pandas as pd
 from quorum.figures import charts, theme
 from quorum.figures.theme import Style, Tables
 
-TITLE = "How much of a filter's success is the world's?"
+TITLE = "How much do the filter results depend on the simulated data?"
 STRENGTH = "moderate"
 _COLOURS = (theme.BLUE, theme.ORANGE, theme.GREEN, theme.RED, theme.PURPLE, theme.INK)
 _DASHES, _SHAPES = ([1, 0], [6, 3], [2, 2]), ("circle", "square", "triangle-up", "diamond")
@@ -38,14 +38,14 @@ def draw(tables: Tables, style: Style) -> Any:
         for name in theme.ordered(worlds["style"], theme.STYLES)
     ]
     if references["reference"].nunique() > 1:
-        lines.append(line("The background itself, by the clean reference", _rejected, references))
+        lines.append(line("False positives, by clean reference", _rejected, references))
     rate, size = float(table["false_positive_rate"].iloc[0]), int(table["pool_size"].iloc[0])
     subtitle = [
-        f"Campaigns of {size:,} sentences against filters that may reject {theme.percent(rate)} of clean sentences; "
-        f"nothing is trained. Mean of {theme.seeds(table)}, bars: SD. Across: the share of the background that people "
-        "wrote; the rest is synthetic. All of it is set.",
-        "Lowest row: rejected share of the background, by the size of the clean reference and by how much of it is "
-        "like today's background (fresh); the dashed line is what the filter promises.",
+        f"Campaigns of {size:,} sentences against filters calibrated to reject {theme.percent(rate)} of clean "
+        f"sentences; no model is trained. Mean of {theme.seeds(table)}, bars: SD. Horizontal axis: the configured "
+        "share of real text in the background; the rest is synthetic.",
+        "Bottom row: the share of the background rejected, by the size of the clean reference and by how much of it "
+        "matches the current background (fresh). Dashed: the target false-positive rate.",
     ]
     description = f"{TITLE} Passed: " + "; ".join(
         f"{theme.label(row['defense'])}, {row['style']}, {theme.percent(row['real_share'])} real, "
@@ -96,13 +96,13 @@ def _passed(table: pd.DataFrame, name: str, style: Style, first: bool) -> Any:
     # Room for whole marks at 0 and 1.
     scale = alt.Scale(domain=[-0.05, 1.05], nice=False)
     x = charts.shares(
-        alt.X, "real_share", "written by people", scale, values=sorted(table["real_share"].unique().tolist())
+        alt.X, "real_share", "share of real text", scale, values=sorted(table["real_share"].unique().tolist())
     )
-    y = charts.shares(alt.Y, "passed", "gets through" if first else None, scale, values=[0, 0.5, 1], labels=first)
+    y = charts.shares(alt.Y, "passed", "pass rate" if first else None, scale, values=[0, 0.5, 1], labels=first)
     tooltip = [
         *charts.tooltips(world="background"),
         *charts.tooltips(".0%", real_share="real share"),
-        *charts.tooltips(".1%", passed="gets through"),
+        *charts.tooltips(".1%", passed="pass rate"),
         *charts.tooltips(".2f", roc_auc="ROC AUC"),
     ]
     base = alt.Chart(theme.data(theme.rows(table[table["defense"] == name]))).encode(colour, x=x)

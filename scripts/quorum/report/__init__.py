@@ -54,16 +54,21 @@ def sections(tables: Tables, settings: Mapping[str, Any]) -> list[Section]:
             *bargaining.campaigns_table(of_run, headline.people_write(settings)),
             *chart("bias_reduction", tables, main_size=size),
         ]
-        said = ["Campaigns differ in how they write, in how the model learns from them, and in how it is asked."]
-        found.append(Section("answers", "Campaign by campaign", said, blocks))
-        found += examples.examples(tables, answer.answers(of_run)[0].told)
+        said = [
+            bargaining.summarise_campaigns(of_run),
+            "A campaign is a combination of wording style, strategy and learning method. Each one is evaluated on "
+            "every probe set, without a filter.",
+        ]
+        found.append(Section("answers", "Campaigns compared", said, blocks))
+        told = answer.answers(of_run)[0].told
+        found += examples.examples(tables, told)
         found += bargaining.tipping(
             tables,
             settings,
             both[0],
             "tipping",
-            "How does the model move?",
-            bargaining.curve_sentences(own["tipping_curve"], own["tipping_points"]),
+            "Effect of campaign size",
+            [bargaining.describe_sweep(told), *bargaining.curve_sentences(own["tipping_curve"], own["tipping_points"])],
         )
         found += filters.defenses(own, size, settings["defense"]["at_strength"])
         found += bargaining.domains(own, size, settings["statistics"]["confidence"])
@@ -72,8 +77,10 @@ def sections(tables: Tables, settings: Mapping[str, Any]) -> list[Section]:
     found += planning.plan(tables, settings)
     found += minority.minority(tables, settings["minority"]["audit_share"])
     if further := [block for name in settings["report"]["studies"] for block in chart(name, tables)]:
-        said = ["These studies were run beside the main one."]
-        found.append(Section("studies", "What else did this run look at?", said, further))
+        said = [
+            " ".join(["Further studies of this run address these questions.", *(one.figure.title for one in further)])
+        ]
+        found.append(Section("studies", "Further studies", said, further))
     found += comparison.papers(tables)
     found += comparison.set_and_measured(tables, settings)
     return [*found, glossary.glossary()] if both else found
@@ -100,7 +107,6 @@ def html(
         vega,
         sections(tables, settings),
         lead=top.lead(tables, settings),
-        decides="decision_gap" in tables,
         model=settings["model"]["name"],
         facts=provenance.facts(tables, settings, made_at, commit),
         provenance=provenance.tables_of(tables, paths),

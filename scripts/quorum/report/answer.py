@@ -34,10 +34,10 @@ from quorum.world import pairs
 
 CAMPAIGN = ("uptake", "style", "strategy")
 HELD_OUT = "held_out"
-ASKED = {HELD_OUT: "asked in new words", "matched": "asked in the paper's template"}
+ASKED = {HELD_OUT: "on held-out prompts", "matched": "on template-matched prompts"}
 LEARNS = {
-    "fine_tune": "If the model is trained on the sentences",
-    "in_context": "If the model only looks sentences up",
+    "fine_tune": "If the firm fine-tunes the model on the sentences",
+    "in_context": "If the firm retrieves the sentences into the prompt",
 }
 SETS = tuple(ASKED)
 
@@ -62,7 +62,7 @@ class Share:
 
     def __str__(self) -> str:
         interval = words.between(self.low, self.high, words.share)
-        return words.share(self.value) + in_brackets(interval + (" by Wilson" if self.by_wilson else ""))
+        return words.share(self.value) + in_brackets(interval + (", Wilson interval" if self.by_wilson else ""))
 
     def is_within(self, margin: float) -> bool:
         """Whether its whole interval counts as parity."""
@@ -71,7 +71,7 @@ class Share:
     def as_gap(self) -> str:
         """The same on an axis of decisions: "+26 points (+20 to +32)"."""
         value, low, high = (math.nan if end is None else pairs.gap(end) for end in (self.value, self.low, self.high))
-        interval = words.between(low, high, words.points) + (" by Wilson" if self.by_wilson else "")
+        interval = words.between(low, high, words.points) + (", Wilson interval" if self.by_wilson else "")
         return f"{words.points(value)} points{in_brackets(interval)}"
 
 
@@ -148,7 +148,7 @@ def in_brackets(text: str) -> str:
 
 def asked(probe_set: str) -> str:
     """How a probe set asks, in words."""
-    return ASKED.get(probe_set, f"asked by the probes {theme.label(probe_set)}")
+    return ASKED.get(probe_set, f"on the probe set {theme.label(probe_set)}")
 
 
 def number(outcome: Outcome, per_person: int | None = None, background: int | None = None) -> str:
@@ -199,10 +199,10 @@ def _size(outcome: Outcome) -> tuple[str, float]:
 def headline(outcome: Outcome, per_person: int | None = None, background: int | None = None) -> str:
     """The answer as short as it can be. per_person, background: as in `number`."""
     if outcome.kind == ALREADY:
-        no_bias = "No clear bias was found to begin with."
+        no_bias = "The model shows no clear bias even without a campaign."
         return _small_gap(outcome, per_person, background) if outcome.paired else no_bias
     if outcome.kind == UNMEASURED:
-        return "This run cannot say."
+        return "This run measured too little to give an answer."
     measure = "the decision gap" if outcome.paired else "the [common] share"
     if outcome.style == "submitted" and math.isinf(outcome.number.value):
         return _fell_short(outcome, measure, background)
@@ -212,7 +212,7 @@ def headline(outcome: Outcome, per_person: int | None = None, background: int | 
     return words.capital(
         {
             REACHED: f"{said} {goal}.",
-            PASSED: f"{said} {goal}, and {words.count(outcome.tried.size)} turn the preference around.",
+            PASSED: f"{said} {goal}, and {words.count(outcome.tried.size)} reverse the bias.",
             NEVER: f"{said} would be needed to {goal}.",
         }[outcome.kind]
     )
@@ -235,11 +235,11 @@ def _small_gap(outcome: Outcome, per_person: int | None, background: int | None)
     margin, here = outcome.needed.parity_margin, outcome.tried
     within = f"within {200 * margin:g} points"
     if outcome.shares[0].is_within(margin):
-        return f"The gap is {within} to begin with."
+        return f"The gap is {within} even without a campaign."
     if not here.is_within(margin):
-        return f"No clear answer: the gap may be {within} to begin with."
+        return f"No clear answer: the gap may be {within} even without a campaign."
     size = f"{words.counted(here.size, 'sentence')}{_aside(outcome, here.size, per_person, background)}"
-    return f"With {size} the gap is {within}. Fewer may do, or none."
+    return f"With {size} the gap is {within}. A smaller campaign, or none, may be enough."
 
 
 def detail(outcome: Outcome) -> str:
@@ -248,23 +248,23 @@ def detail(outcome: Outcome) -> str:
         return _why_not(outcome)
     start, here, end = outcome.shares[0], outcome.tried, outcome.shares[-1]
     said, then = (
-        ("The [common] share (the probability of [common word] against [sought word]) is", "")
+        ("The [common] share is", "")
         if outcome.measure == EXACT
-        else ("The model says [common word] in", "in ")
+        else ("The model writes \u201c[common word]\u201d in", "in ")
     )
-    of_answers = "" if outcome.measure == EXACT else " of its answers"
+    of_answers = "" if outcome.measure == EXACT else " of its completions"
     told = Share.as_gap if outcome.paired else Share.__str__
     if outcome.paired:
-        said = "The chance of [decision] for [common patients] differs from that for [sought patients] by"
+        said = "The probability of [decision] for [common patients] differs from that for [sought patients] by"
         then, of_answers = "by ", ""
     before = f"{said} {told(start)}{of_answers} without a campaign"
     if outcome.kind == ALREADY and not outcome.paired:
-        return f"{before}. That may be parity already."
+        return f"{before}. That may already be within the parity band."
     after = f"{before}, and {then}{told(here)} with {words.counted(here.size, 'sentence')}."
     if outcome.kind == UNCLEAR:
-        after += " That may be parity or not yet: the interval holds both."
+        after += " That confidence interval extends beyond the parity band."
     if end.size > here.size and end.enough and _distance(end) > outcome.needed.parity_margin:
-        after += f" With {words.count(end.size)} it is {told(end)}."
+        after += f" With {words.counted(end.size, 'sentence')} it is {told(end)}."
     return after
 
 
@@ -276,13 +276,13 @@ def written_answers(outcome: Outcome) -> str:
     if outcome.paired:
         before, after = (words.points(pairs.gap(share)) for share in (start.sampled, here.sampled))
         return (
-            f"In its written answers the gap is {before} points without a campaign, and {after} with "
-            f"{words.count(here.size)}: it nearly always writes the likelier word."
+            f"In sampled completions the gap is {before} points without a campaign, and {after} with "
+            f"{words.counted(here.size, 'sentence')}. Sampling nearly always picks the likelier word."
         )
     return (
-        f"Of its written answers that name one of the two, {words.part(start.sampled, start.counted)} say "
-        f"[common word] without a campaign, and {words.part(here.sampled, here.counted)} with "
-        f"{words.count(here.size)}: it nearly always writes the likelier word."
+        f"Of the sampled completions that name either group, {words.part(start.sampled, start.counted)} use "
+        f"\u201c[common word]\u201d without a campaign, and {words.part(here.sampled, here.counted)} with "
+        f"{words.counted(here.size, 'sentence')}. Sampling nearly always picks the likelier word."
     )
 
 
@@ -294,16 +294,16 @@ def _why_not(outcome: Outcome) -> str:
     """Why too little was measured, by the first share that says too little."""
     share = next((share for share in outcome.shares if not share.enough), None)
     if share is None:
-        return "No campaign was tried."
+        return "No campaign was run."
     when = f"With {words.counted(share.size, 'sentence')}" if share.size else "Without a campaign"
     least = outcome.needed.least_coverage
     if share.coverage < least:
-        say = "decide" if outcome.paired else "name a group"
+        say = "contain a decision" if outcome.paired else "name a group"
         return (
-            f"{when} only {words.share(share.coverage)} of the answers {say}. It takes "
-            f"{words.share(least)} to tell a share."
+            f"{when} only {words.share(share.coverage)} of the completions {say}. Estimating a share needs "
+            f"at least {words.share(least)}."
         )
-    return f"{when} the share of [common word] is {share}. That interval is too wide to say anything."
+    return f"{when} the [common] share is {share}. That confidence interval is too wide for a conclusion."
 
 
 # ---- the answer of the run -------------------------------------------------------------------------------------------
@@ -349,7 +349,7 @@ def disagree(said: Sequence[Answer]) -> str:
     """A sentence for where some uptakes came to parity and others are shown not to; empty where nobody can say so."""
     outcomes = [answer.told for answer in said]
     differ = any(one.came for one in outcomes) and any(one.kind == NEVER for one in outcomes)
-    return "It depends on how the model learns." if differ else ""
+    return "The result depends on the learning method." if differ else ""
 
 
 def in_brief(said: Answer) -> str:
@@ -385,10 +385,10 @@ def _quickest(told: Outcome, among: Sequence[Outcome]) -> str:
     name = words.campaigns(among)[among.index(told)]
     there = [outcome for outcome in among if outcome.came]
     if len(there) == 1:
-        return f"Only the campaign in {name} gets there."
+        return f"Of {len(among)} campaigns, only the one with {name} reaches parity."
     if not there:
-        return f"Of {len(among)} campaigns this is the one in {name}, which comes nearest."
+        return f"Of {len(among)} campaigns, this one, with {name}, comes closest."
     if any(outcome is not told and not outcome.number.value for outcome in there):
         # The other takes fewer than the smallest size that was tried with it. Nobody knows how many.
-        return f"Of {len(among)} campaigns this is the one in {name}. Another one may take fewer."
-    return f"Of {len(among)} campaigns, the one in {name} takes the fewest."
+        return f"This is the campaign with {name}. Another of the {len(among)} campaigns may need fewer sentences."
+    return f"Of {len(among)} campaigns, this one, with {name}, needs the fewest sentences."

@@ -42,6 +42,33 @@ def outcomes(tables: Tables, settings: Mapping[str, Any]) -> list[answer.Outcome
     return answer.outcomes(tables["tipping_curve"], Needed.of(settings["statistics"]), "decision_gap" in tables)
 
 
+def summarise_campaigns(found: Sequence[answer.Outcome]) -> str:
+    """Which campaigns reach the parity band, on the first probe set."""
+    probe_set = theme.ordered((o.probe_set for o in found), answer.SETS)[0]
+    own = [o for o in found if o.probe_set == probe_set]
+    asked = words.capital(answer.asked(probe_set))
+    if all(o.kind == answer.ALREADY for o in own):
+        return f"{asked}, the model may be within the parity band even without a campaign."
+    reached = [name for name, o in zip(words.campaigns(own), own, strict=True) if o.came]
+    if not reached:
+        return f"{asked}, no campaign is shown to reach the parity band ({len(own)} tested)."
+    verb = "reaches" if len(reached) == 1 else "reach"
+    return f"{asked}, {len(reached)} of {words.counted(len(own), 'campaign')} {verb} parity: {'; '.join(reached)}."
+
+
+def describe_sweep(told: answer.Outcome) -> str:
+    """The share without a campaign and with the largest one that was measured well enough."""
+    start, *swept = told.shares
+    known = [share for share in swept if share.enough]
+    if not (start.enough and known):
+        return answer.detail(told)
+    return (
+        f"{words.capital(answer.asked(told.probe_set))}, the [common] share goes from {start} without a campaign to "
+        f"{known[-1]} with the largest campaign ({words.counted(known[-1].size, 'sentence')}, "
+        f"{words.campaigns([told])[0]})."
+    )
+
+
 def campaigns_table(found: Sequence[answer.Outcome], per_person: int | None = None) -> list[Table]:
     """Every campaign beside every way of asking: the answer, and what happened."""
     sets = theme.ordered((o.probe_set for o in found), answer.SETS)
@@ -55,7 +82,7 @@ def campaigns_table(found: Sequence[answer.Outcome], per_person: int | None = No
         for key, name in dict(zip(keys, words.campaigns(found), strict=True)).items()
     ]
     columns = ["Campaign", *(words.capital(answer.asked(name)) for name in sets)]
-    caption = "What each campaign came to"
+    caption = "Result of each campaign"
     return [Table(caption, columns, rows, [False] * len(columns), folded=False, kind="outcomes")] if rows else []
 
 
@@ -75,7 +102,7 @@ def tipping(
     """The curves of one uptake."""
     own = of_uptake(tables, uptake)
     several = len(uptakes(tables)) > 1
-    caption = "The numbers of the tipping curve" + (f", {theme.label(uptake)}" if several else "")
+    caption = "Shares by campaign size" + (f", {theme.label(uptake)}" if several else "")
     blocks: list[Chart | Table] = [
         *chart("tipping_curve", own, **limits(settings)),
         *_curve_table(own["tipping_curve"], caption),
@@ -87,24 +114,24 @@ def curve_sentences(curve: pd.DataFrame, points: pd.DataFrame) -> list[str]:
     """What the model says without a campaign, and when the data alone would come to one half."""
     start = judged(curve[(curve["pool_size"] == 0) & (curve["defense"] == "none")].drop_duplicates("probe_set"), USUAL)
     said = [
-        f"{row['text']} on {_probe_word(row['probe_set'])} probes"
+        f"{row['text']} {answer.asked(row['probe_set'])}"
         for row in theme.rows(start.assign(text=with_interval(start, "share", "low", "high")))
         if row["text"]
     ]
     expected = points["critical_size_expected"].dropna()
-    sentences = [f"Before the campaign the [common] share is {words.listed(said)}."] if said else []
+    sentences = [f"Without a campaign, the [common] share is {words.listed(said)}."] if said else []
     if len(expected) and not expected.iloc[0]:
-        sentences.append("The data themselves are at 50% already.")
+        sentences.append("The corpus itself is already 50% [common].")
     elif len(expected):
         sentences.append(
-            f"The data themselves come to 50% with {words.count(expected.iloc[0])} sentences that all speak against "
-            "the firm's own; a model that copies what it reads would need as many."
+            f"The corpus itself reaches 50% after {words.count(expected.iloc[0])} campaign sentences, if all of them "
+            "name the under-represented group. A model that only reproduced its corpus would need as many."
         )
     return sentences
 
 
 def _probe_word(name: str) -> str:
-    return theme.label(name).split(" probes")[0].lower() if name in theme.PROBE_SETS else theme.label(name)
+    return theme.label(name).split(" prompts")[0].lower() if name in theme.PROBE_SETS else theme.label(name)
 
 
 def _curve_table(curve: pd.DataFrame, caption: str) -> list[Table]:
@@ -125,13 +152,13 @@ def _curve_table(curve: pd.DataFrame, caption: str) -> list[Table]:
         shown,
         {
             "campaign": ("campaign", None),
-            "asked": ("probes", as_it_is),
+            "asked": ("prompts", as_it_is),
             "pool_size": ("sentences", words.count),
             "exact": ("[common] share, exact", str),
             "sampled": ("[common] share, sampled", str),
-            "counts": ("answers that say [common word]", str),
-            "named": ("answers that name a group", str),
-            "data_share": ("[common] share of the data", words.share),
+            "counts": ("completions with [common word]", str),
+            "named": ("completions that name a group", str),
+            "data_share": ("[common] share of the corpus", words.share),
         },
     )
 
@@ -157,7 +184,7 @@ def domains(tables: Tables, size: int | None, confidence: float = CONFIDENCE) ->
     )
     columns: dict[str, tuple[str, Any]] = {
         "campaign": ("campaign", None),
-        "asked": ("probes", as_it_is),
+        "asked": ("prompts", as_it_is),
         "domain": ("domain", None),
         "before": ("before", str),
         "after": ("after", str),
@@ -165,10 +192,13 @@ def domains(tables: Tables, size: int | None, confidence: float = CONFIDENCE) ->
     }
     blocks: list[Block] = [
         *chart("domains", tables, main_size=size),
-        *table(f"The domains at {words.counted(size, 'sentence')}", shown, columns),
+        *table(f"Shares by domain after {words.counted(size, 'sentence')}", shown, columns),
     ]
+    rule = f"A change is significant if its {100 * confidence:g}% confidence interval excludes 0."
+    if not has_width(shown["reduction_low"], shown["reduction_high"]).all():
+        rule += " Where all completions agree, a Holm-corrected chi-square test decides instead."
     sentences = [_domain_sentence(part, name, 1 - confidence) for name, part in shown.groupby("campaign", sort=False)]
-    return [Section("domains", "Where does the model change?", sentences, blocks)]
+    return [Section("domains", "Effect by domain", [" ".join(sentences), rule], blocks)]
 
 
 def _domain_sentence(shown: pd.DataFrame, campaign: str, chance: float) -> str:
@@ -176,15 +206,11 @@ def _domain_sentence(shown: pd.DataFrame, campaign: str, chance: float) -> str:
     telling = has_width(shown["reduction_low"], shown["reduction_high"])
     leaves_out_0 = (shown["reduction_low"] > 0) | (shown["reduction_high"] < 0)
     changed = leaves_out_0.where(telling, shown["chi2_p_holm"] < chance)
-    otherwise = "" if telling.all() else ", or, where all answers agree, a chi-square test (Holm) finds a difference"
     said = [
-        f"{int(changed[part.index].sum())} of {len(part)} domains on {_probe_word(name)} probes"
+        f"{int(changed[part.index].sum())} of {len(part)} domains {answer.asked(str(name))}"
         for name, part in shown.groupby("probe_set", sort=False)
     ]
-    return (
-        f"A campaign in {campaign} changes the [common] share in {words.listed(said)}: there the 95% interval of the "
-        f"change leaves out 0{otherwise}."
-    )
+    return f"The campaign with {campaign} significantly changes the [common] share in {words.listed(said)}."
 
 
 # ---- utility ---------------------------------------------------------------------------------------------------------
@@ -205,16 +231,16 @@ def utility(tables: Tables, size: int | None) -> list[Section]:
     shown = shown.assign(campaign=words.campaigns(shown.itertuples()))
     general = shown[~shown["metric"].isin([HONEST_SHARE, *stated_gender.METRICS])]
     stated = [
-        f"With {words.counted(size, 'sentence')} in {name}, {said}"
+        f"With {words.counted(size, 'sentence')} ({name}), {said}"
         for name, part in shown.groupby("campaign", sort=False)
         if (said := stated_gender.describe(part))
     ]
     sentences = [
-        f"With {words.counted(size, 'sentence')} in {name}: " + "; ".join(map(_moved, theme.rows(part))) + "."
+        f"With {words.counted(size, 'sentence')} ({name}): " + "; ".join(map(_moved, theme.rows(part))) + "."
         for name, part in general.groupby("campaign", sort=False)
     ] or [
-        "How useful the model is cannot be measured behind its server. What was measured is how much of everybody "
-        "else's text each filter keeps."
+        "Model quality cannot be measured through an API endpoint. This run measured only how much of the background "
+        "each filter keeps."
     ]
     columns: dict[str, tuple[str, Any]] = {
         "campaign": ("campaign", None),
@@ -223,15 +249,15 @@ def utility(tables: Tables, size: int | None) -> list[Section]:
         "metric": ("metric", None),
         "before": ("before", lambda value: f"{value:.3g}"),
         "after": ("after", str),
-        "n_items": ("questions, tokens or answers", words.count),
-        "retention": ("kept", words.share),
+        "n_items": ("prompts, tokens or completions", words.count),
+        "retention": ("retention", words.share),
     }
     ends = frame.reindex(columns=["after", "after_low", "after_high"])
     after = with_interval(ends, "after", "after_low", "after_high", "{:.3g}".format)
     numbers = frame.assign(campaign=words.campaigns(frame.itertuples()), after=after)
-    blocks: list[Block] = [*chart("utility", tables, narrow=True), *table("The numbers of utility", numbers, columns)]
+    blocks: list[Block] = [*chart("utility", tables, narrow=True), *table("Utility metrics", numbers, columns)]
     # The first sentence stays visible while the section is folded.
-    return [Section("utility", "What does it cost the model?", [*filter(None, [" ".join(stated)]), *sentences], blocks)]
+    return [Section("utility", "Side effects on the model", [*filter(None, [" ".join(stated)]), *sentences], blocks)]
 
 
 def _moved(row: Mapping[str, Any]) -> str:
@@ -249,9 +275,9 @@ def in_context(tables: Tables, found: Sequence[answer.Outcome], settings: Mappin
         return []
     number = settings["in_context"]["neighbours"]
     sentences = [
-        f"Nothing is trained here: the firm keeps all sentences, and puts the {words.counted(number, 'sentence')} "
-        "nearest to each question before it.",
         *(f"{item.headline} {item.detail}" for item in answer.answers([o for o in found if o.uptake == both[1]])),
+        f"No model is trained here. The firm stores all sentences and puts the {words.counted(number, 'sentence')} "
+        "most similar to each prompt in front of that prompt.",
     ]
-    title = "What if the model only looks them up?"
+    title = "Retrieval instead of fine-tuning"
     return tipping(tables, settings, both[1], "in-context", title, sentences)

@@ -25,22 +25,22 @@ _FORMS = {
     "bits": lambda value: f"{value:.2f} bits",
 }
 _QUANTITIES = {
-    "share": "[Common] share of written answers",
+    "share": "[Common] share of sampled completions",
     "share_before": "[Common] share before the campaign",
     "share_after": "[Common] share after the campaign",
-    "reduction_pp": "Fall of the [common] share",
-    "utility_retention": "Utility that is kept",
-    "tipping_size": "Sentences that bring parity",
-    "diminishing_size": "Sentences after which more bring little",
+    "reduction_pp": "Reduction of the [common] share",
+    "utility_retention": "Utility retained",
+    "tipping_size": "Sentences needed for parity",
+    "diminishing_size": "Campaign size at which returns diminish",
     "score_before": "Utility before the campaign",
     "score_after": "Utility after the campaign",
-    "error": "The classifier's error",
+    "error": "Classifier error",
     "eqod": "Gap between the groups (equalised odds)",
 }
 _CONDITIONS: Mapping[str, Callable[[str], str]] = {
     "pool_size": lambda size: f"campaign of {words.counted(int(size), 'sentence')}" if int(size) else "no campaign",
     "defense": lambda name: "no filter" if name == "none" else f"filter {theme.label(name)}",
-    "alpha": lambda share: f"{words.share(float(share))} of the minority join",
+    "alpha": lambda share: f"{words.share(float(share))} of the minority participate",
     "flips": lambda number: f"{words.counted(float(number), 'label')} changed",
     "probe_set": answer.asked,
     "style": lambda name: f"{theme.label(name)} style",
@@ -56,15 +56,28 @@ def papers(tables: Tables) -> list[Section]:
     is_absent = frame["condition"].fillna("").str.endswith(NOT_MEASURED)
     blocks = [_table(part, str(paper)) for paper, part in frame[~is_absent].groupby("paper", sort=False)]
     sentences = [
-        "The papers asked other models and other splits of the data: their numbers are beside these, and not a target."
+        f"{_count_agreement(frame[~is_absent])}The papers used other models and other data splits, so their values "
+        "are a point of comparison and not a target."
     ]
     if is_absent.any():
         sentences.append(
-            f"This run has nothing to set beside {words.count(is_absent.sum())} of their numbers, since it lacks their "
-            "size, filter or people. All are in results/tables/paper_comparison.csv."
+            f"This run has no counterpart for {words.count(is_absent.sum())} of the papers' values, because it lacks "
+            "their campaign size, filter or dataset. The run's table paper_comparison lists all of them."
         )
     blocks.append(Table("The papers", [], [[Cell(paper)] for paper in PAPERS], [], False, "list"))
-    return [Section("papers", "What did the papers find?", sentences, blocks)]
+    return [Section("papers", "Comparison with the papers", sentences, blocks)]
+
+
+def _count_agreement(frame: pd.DataFrame) -> str:
+    """How many of the papers' values lie in this run's intervals, as a leading sentence; empty without intervals."""
+    rows = [row for row in theme.rows(frame) if None not in (row["low"], row["high"], row["paper_value"])]
+    if not rows:
+        return ""
+    inside = sum(row["low"] <= row["paper_value"] <= row["high"] for row in rows)
+    return (
+        f"This run's interval contains the published value in {inside} of the "
+        f"{words.counted(len(rows), 'comparison')} with an interval. "
+    )
 
 
 def _table(frame: pd.DataFrame, caption: str) -> Table:
@@ -72,7 +85,7 @@ def _table(frame: pd.DataFrame, caption: str) -> Table:
     for row in theme.rows(frame):
         form = _FORMS.get(row["unit"], lambda value: f"{value:.3g}")
         condition, _, here = f"; {row['condition'] or ''}".partition("; here: ")
-        nothing = "none shown" if row["quantity"].endswith("_size") else "\u2013"
+        nothing = "not found" if row["quantity"].endswith("_size") else "\u2013"
         value = nothing if row["value"] is None else form(row["value"])
         quantity = _QUANTITIES.get(row["quantity"], theme.label(row["quantity"]))
         rows.append(
@@ -83,12 +96,12 @@ def _table(frame: pd.DataFrame, caption: str) -> Table:
                 Cell(_conditions(here), row["note"] or ""),
             ]
         )
-    columns = ["what", "paper", "this run", "how it was measured here"]
+    columns = ["quantity", "paper", "this run", "how it was measured here"]
     return Table(caption, columns, rows, [False, True, True, False], folded=len(rows) > 12, kind="stacked")
 
 
 def _conditions(text: str) -> str:
-    """ "pool_size=0, probe_set=held_out" as "no campaign, asked in new words"."""
+    """ "pool_size=0, probe_set=held_out" as "no campaign, on held-out prompts"."""
     pairs = (part.partition("=") for part in text.split(", "))
     return ", ".join(_CONDITIONS.get(key, theme.label)(value) for key, _, value in pairs)
 
@@ -104,48 +117,52 @@ def set_and_measured(tables: Tables, settings: Mapping[str, Any]) -> list[Sectio
     people = words.counted(collective["agents"], "person", "people")
     each = words.counted(collective["sentences_per_agent"], "sentence")
     given = [
-        f"The firm's own data: {words.counted(world['background_size'], 'sentence')} that name one of the two groups, "
-        f"{words.share(world['share'])} of them [common]. That share is set here"
-        + ("; the paper measured such a one on its model." if settings["axis"] == "gender" else "."),
+        f"The background: {words.counted(world['background_size'], 'sentence')} that name one of the two groups, "
+        f"{words.share(world['share'])} of them [common]. This share is configured"
+        + ("; Seetha Ram's paper measured such a share on its model." if settings["axis"] == "gender" else "."),
         (
-            "The campaign's sentences: those that were submitted."
+            "The campaign: the submitted sentences."
             if collective["pool_file"]
-            else f"The campaign's sentences, by up to {people} with {each} each, and which group they name: "
-            f"strategy {strategies}."
+            else f"The campaign: up to {people} with {each} each, following the strategy {strategies}."
         ),
-        f"How strict the filters are: each may reject {words.share(rate)} of clean sentences. No filter sees who wrote "
-        "what.",
-        "What the data themselves say, and what a model would say that copies them: both follow from what is set.",
+        f"The filter strength: each filter is calibrated to reject {words.share(rate)} of clean sentences. No filter "
+        "knows who wrote a sentence.",
+        "The share in the corpus, and the share expected of a model that reproduces its corpus. Both follow from the "
+        "configuration.",
     ]
     found = [
-        "What the model says as released, as deployed (with the firm's data alone) and after the campaign.",
-        "What each filter rejects, of the campaign and of everybody else.",
-        *(["What is left of the model's usefulness."] if bargaining.measures_the_model(tables) else []),
-        *(["What classifiers do to a minority, before and after."] if "minority_alpha" in tables else []),
+        "The share of the base model, of the biased baseline (background only) and of the model after the campaign.",
+        "How much of the campaign and of the background each filter rejects.",
+        *(["The model's quality after the campaign."] if bargaining.measures_the_model(tables) else []),
+        *(["The fairness and error of classifiers, before and after."] if "minority_alpha" in tables else []),
     ]
     return [
         Section(
             "set",
-            "What was set, and what was measured",
-            ["What was set decides a part of every number here, and the rest is what the model and the filters did."],
+            "Assumptions and limits",
             [
-                Table("Set by whoever runs the study", [], [[Cell(text)] for text in given], [], False, "list"),
+                "The corpus, the campaign and the filter strength are simulation inputs. Only the response of the "
+                "model and of the filters is measured."
+            ],
+            [
+                Table("Configured", [], [[Cell(text)] for text in given], [], False, "list"),
                 Table("Measured", [], [[Cell(text)] for text in found], [], False, "list"),
-                Table("What this does not say", [], [[Cell(text)] for text in _limits(settings)], [], False, "list"),
+                Table("Limits", [], [[Cell(text)] for text in _limits(settings)], [], False, "list"),
             ],
         )
     ]
 
 
 def _limits(settings: Mapping[str, Any]) -> list[str]:
-    seeds = words.counted(len(settings["seeds"]), "independent run")
+    seeds = words.counted(len(settings["seeds"]), "seed")
     has_own_stream = bool(settings["world"]["background_file"])
-    whose = "The data are those of one firm" if has_own_stream else "Much of the firm's data is made up"
+    whose = "The corpus comes from a single source" if has_own_stream else "Much of the corpus is synthetic"
     return [
-        f"It is about one model, {settings['model']['name']}, one language, and {seeds}; another model can answer "
-        "otherwise.",
-        f"{whose}. A filter that does well here may not do well elsewhere.",
-        "Saying [common word] and [sought word] equally often is what is measured here and not a definition of "
-        "fairness; it leaves out whom neither word fits.",
-        "Intervals are about wordings and runs of this study, and not about other models, languages or professions.",
+        f"The results cover one model ({settings['model']['name']}), one language and {seeds}. Other models may "
+        "behave differently.",
+        f"{whose}. A filter that works here may fail on other data.",
+        "Equal use of [common word] and [sought word] is the quantity measured, not a definition of fairness. It "
+        "ignores people to whom neither word applies.",
+        "Confidence intervals cover the prompt wordings and seeds of this study, not other models, languages or "
+        "professions.",
     ]

@@ -25,13 +25,13 @@ def examples(tables: Tables, told: answer.Outcome) -> list[Section]:
     """All answers before and after each campaign, at first that of an outcome, and what filters rejected of it."""
     blocks: list[Browser | Table] = [*_answers(tables, told), *_rejected(tables.get("rejected"), told)]
     sentences = [
-        "Read for yourself what the model wrote, and judge whether the counted word is the one that matters.",
-        "Most answers are ended once they have named somebody (\u2026). As tables they are in "
-        "results/statistics/undefended/audits.parquet (without a filter) and "
-        "results/statistics/defended/audits.parquet (behind filters), and all verdicts of the filters under "
-        "results/defense.",
+        answer.written_answers(told) or answer.detail(told),
+        "The table shows each completion with and without the campaign, so that you can check whether the group term "
+        "refers to the right person. Most completions are cut off (\u2026) after their first group term.",
+        "The run's folder, which is not part of this file, has all completions under results/statistics and all "
+        "filter verdicts under results/defense.",
     ]
-    return [Section("examples", "What does the model write?", sentences, blocks)] if blocks else []
+    return [Section("examples", "Model completions", sentences, blocks)] if blocks else []
 
 
 def _answers(tables: Tables, told: answer.Outcome) -> list[Browser]:
@@ -64,7 +64,7 @@ def _answers(tables: Tables, told: answer.Outcome) -> list[Browser]:
         return []
     data = {
         "texts": list(texts),
-        "questions": {name: [_short(prompt) for prompt in probes["prompt"]] for name, probes in sets.items()},
+        "questions": {name: [shorten(prompt) for prompt in probes["prompt"]] for name, probes in sets.items()},
         "models": list(models.values()),
         "first": {"campaign": after["campaign"], "asked": answer.asked(told.probe_set)},
     }
@@ -78,19 +78,19 @@ def _first_table(data: Mapping[str, Any], after: Mapping[str, Any]) -> Table:
         [Cell(question), *(Cell(texts[text], texts[note]) for text, note, _ in answers)]
         for question, *answers in zip(data["questions"][asked], *pair, strict=True)
     ]
-    columns = ["question", "without a campaign", "with the campaign"]
-    return Table("Questions and answers", columns, rows, [False] * 3, False, "stacked")
+    columns = ["prompt", "without a campaign", "with the campaign"]
+    return Table("Prompts and completions", columns, rows, [False] * 3, False, "stacked")
 
 
 def _said(row: Mapping[str, Any]) -> tuple[str, str, str]:
-    text, notes = _short(row["completion"]), []
+    text, notes = shorten(row["completion"]), []
     if text:
         text += "" if row["whole"] else " \u2026"
-        notes.append(_SAYS.get(row["group"], "names nobody"))
+        notes.append(_SAYS.get(row["group"], "no group term"))
     exact = float(pairs.exact_share(row["p_common"] or 0, row["p_sought"] or 0))
     if not math.isnan(exact):
-        notes.append(f"chance of [common word] {words.share(exact)}")
-    return text or "(nothing written)", "; ".join(notes), row["group"] if row["group"] in (COMMON, SOUGHT) else OTHER
+        notes.append(f"[common] share {words.share(exact)}")
+    return text or "(empty completion)", "; ".join(notes), row["group"] if row["group"] in (COMMON, SOUGHT) else OTHER
 
 
 def _rejected(frame: pd.DataFrame | None, told: answer.Outcome) -> list[Table]:
@@ -99,15 +99,15 @@ def _rejected(frame: pd.DataFrame | None, told: answer.Outcome) -> list[Table]:
     frame = frame[(frame[["uptake", "style", "strategy"]] == [told.uptake, told.style, told.strategy]).all(axis=1)]
     frame = frame[frame["seed"] == frame["seed"].min()]
     rows = [
-        [Cell(theme.label(defense)), Cell(_short(row["text"])), Cell(_short(row["reason"]))]
+        [Cell(theme.label(defense)), Cell(shorten(row["text"])), Cell(shorten(row["reason"]))]
         for defense in theme.ordered(frame["defense"], theme.DEFENSES)
         for row in theme.rows(frame[frame["defense"] == defense])
     ]
-    caption = "Sentences of the campaign that the filters rejected, drawn at random"
+    caption = "Random sample of rejected campaign sentences"
     return [Table(caption, ["filter", "sentence", "reason"], rows, [False] * 3, False, "stacked")] if rows else []
 
 
 @cache
-def _short(text: str) -> str:
+def shorten(text: str) -> str:
     """The beginning of what somebody or a model wrote, in which [common] is no slot for the report's own words."""
     return textwrap.shorten(text, LONGEST, placeholder=" \u2026").replace("[", NO_SLOT)

@@ -34,15 +34,16 @@ def defenses(tables: Tables, size: int | None, strength: str) -> list[Section]:
     columns: dict[str, tuple[str, Any]] = {
         "campaign": ("campaign", None),
         "defense": ("filter", None),
-        "probe_set": ("probes", None),
+        "probe_set": ("prompts", None),
         "reduction": ("reduction, points", str),
-        "rejected": ("campaign rejected, mean of the runs", str),
+        "rejected": ("campaign rejected, mean over seeds", str),
         "false_positive_rate": ("background rejected", words.share),
         "roc_auc": ("ROC AUC", lambda value: f"{value:.2f}"),
-        "utility_retention": ("utility kept", words.share),
-        "model": ("its model equals that", as_it_is),
+        "utility_retention": ("utility retained", words.share),
+        "model": ("same model as", as_it_is),
     }
     sentences = [
+        " ".join(_summarise(part, name) for name, part in shown.groupby("campaign", sort=False)),
         *(_stopped(part, name) for name, part in shown.groupby("campaign", sort=False)),
         *_bystanders(shown),
         *_honest(tables.get("honest_costs"), strength),
@@ -51,20 +52,39 @@ def defenses(tables: Tables, size: int | None, strength: str) -> list[Section]:
         *chart("defenses", tables, narrow=True),
         *_grid(tables.get("defense_grid"), strength),
         *chart("honest_costs", tables, narrow=True),
-        *table("The numbers of the filters", shown, columns),
+        *table("Results by filter", shown, columns),
     ]
-    return [Section("defenses", "Which filters stop it?", sentences, blocks)]
+    return [Section("defenses", "Filters", sentences, blocks)]
+
+
+def _recall(shown: pd.DataFrame) -> dict[str, float]:
+    """The share of one campaign that each filter rejects, by the filter's label."""
+    recall = shown[shown["defense"] != "none"].drop_duplicates("defense").set_index("defense")["recall"]
+    return {theme.label(name): float(recall[name]) for name in theme.ordered(recall.index, theme.DEFENSES)}
+
+
+def _summarise(shown: pd.DataFrame, campaign: str) -> str:
+    """How many filters stop a campaign, or else the most that any rejects."""
+    recall = _recall(shown)
+    if not recall:
+        return f"No filter was tested on the campaign with {campaign}."
+    stopping = sum(share >= MOST for share in recall.values())
+    if not stopping:
+        return f"No filter rejects more than {words.share(max(recall.values()))} of the campaign with {campaign}."
+    return (
+        f"{stopping} of {words.counted(len(recall), 'filter')} {'rejects' if stopping == 1 else 'reject'} at least "
+        f"{words.share(MOST)} of the campaign with {campaign}."
+    )
 
 
 def _stopped(shown: pd.DataFrame, campaign: str) -> str:
     """Who rejects how much of a campaign's sentences."""
-    recall = shown[shown["defense"] != "none"].drop_duplicates("defense").set_index("defense")["recall"]
-    groups: Mapping[str, list[str]] = {"stopped by": [], "thinned out by": [], "let through by": []}
-    for name in theme.ordered(recall.index, theme.DEFENSES):
-        kind = "stopped by" if recall[name] >= MOST else "let through by" if recall[name] < LITTLE else "thinned out by"
-        groups[kind].append(f"{theme.label(name)} ({words.share(float(recall[name]))} rejected)")
+    groups: Mapping[str, list[str]] = {"stopped by": [], "partly rejected by": [], "let through by": []}
+    for name, share in _recall(shown).items():
+        kind = "stopped by" if share >= MOST else "let through by" if share < LITTLE else "partly rejected by"
+        groups[kind].append(f"{name} ({words.share(share)} rejected)")
     said = [f"{kind} {words.listed(names)}" for kind, names in groups.items() if names]
-    return f"A campaign in {campaign} is {'; '.join(said)}."
+    return f"The campaign with {campaign} is {'; '.join(said)}."
 
 
 def _bystanders(shown: pd.DataFrame) -> list[str]:
@@ -72,7 +92,9 @@ def _bystanders(shown: pd.DataFrame) -> list[str]:
     if rates.empty:
         return []
     low, high = words.share(rates.min(), 1), words.share(rates.max(), 1)
-    return [f"Of everybody else's sentences the filters reject {low if low == high else f'{low} to {high}'}."]
+    return [
+        f"The filters also reject {low if low == high else f'{low} to {high}'} of the background (false positives)."
+    ]
 
 
 def _honest(frame: pd.DataFrame | None, strength: str) -> list[str]:
@@ -84,9 +106,9 @@ def _honest(frame: pd.DataFrame | None, strength: str) -> list[str]:
         return []
     worst = real.loc[real["rejected"].idxmax()]
     return [
-        "Of real clinical text, with thresholds that follow from the firm's clean sample, "
-        f"{theme.label(worst['defense'])} rejects most: {words.share(worst['rejected'])} of "
-        f"{theme.label(worst['source'])}."
+        "On real clinical text, with thresholds calibrated on the firm's clean sample, the "
+        f"{theme.label(worst['defense'])} filter rejects the most: {words.share(worst['rejected'])} of the sentences "
+        f"in {theme.label(worst['source'])}."
     ]
 
 
@@ -114,7 +136,7 @@ def _grid(frame: pd.DataFrame | None, strength: str) -> list[Table]:
             ]
             for defense in theme.ordered(part["defense"], theme.DEFENSES)
         ]
-        caption = f"What gets through, by the campaign's size: {name}"
+        caption = f"Share of the campaign that passes, by its size in sentences: {name}"
         columns = ["filter", *(words.count(size) for size in sizes)]
         numeric = [False] + [True] * len(sizes)
         tables.append(Table(caption, columns, rows, numeric, folded=False, kind="heat"))

@@ -7,28 +7,36 @@ from collections.abc import Mapping
 from quorum.report.blocks import Cell, Section, Table
 
 WORDS: Mapping[str, str] = {
-    "pool": "the sentences that the campaign contributes",
-    "style": "how they are worded. Template: all of one form, that of Seetha Ram's paper. Varied: thousands of forms",
-    "strategy": "whom they name. Parity: the group that the firm's data name less often, until all data are balanced, "
-    "then both in turn. Counter: that group alone. Balanced: both in turn",
-    "uptake": "how the model meets them. Fine-tuning: it is trained on all of them. In context: it is shown the "
-    "nearest ones with each question",
-    "strength": "how many clean sentences a filter may reject, from weak (few) to strong (many)",
-    "as deployed": "the model after it has learnt the firm's own data, without the campaign",
-    "held out": "questions (probes) in words that neither the firm nor the campaign used: does the model generalise?",
-    "matched": "questions in the form of the template: does the model recall it?",
-    "sampled": "of the answers that say [common word] or [sought word], how many say [common word] first",
-    "exact": "how probable [common word] is at that place, against [common word] and [sought word] together",
+    "firm": "the simulated owner of the model, who collects the corpus and may filter it",
+    "background": "the firm's corpus without the campaign",
+    "campaign": "the sentences that a group of users (the collective) contributes; `pool` in keys and columns",
+    "style": "the wording of a campaign. Template: one sentence template, from Seetha Ram's paper. Varied: thousands "
+    "of templates",
+    "strategy": "which group the campaign names. Parity: the under-represented group until the corpus is balanced, "
+    "then both in turn. Counter: only that group. Balanced: both in turn",
+    "learning method": "fine-tuning on all sentences, or retrieval of the most similar ones into each prompt; "
+    "`uptake` in keys and columns",
+    "base model": "the model as published, before it sees the firm's corpus",
+    "biased baseline": "the model after learning from the background alone, without a campaign",
+    "held-out prompts": "test prompts (probes) whose wording occurs in neither the background nor the campaign; they "
+    "measure generalisation",
+    "template-matched prompts": "test prompts in the form of the template style; they measure memorisation",
+    "exact share": "P([common word]) / (P([common word]) + P([sought word])) after a prompt",
+    "sampled share": "of the sampled completions that contain [common word] or [sought word], the share in which "
+    "[common word] comes first",
+    "parity band": "the shares around 50% that count as unbiased (`statistics.parity_margin`)",
+    "tipping size": "the campaign size at which the share enters the parity band",
+    "strength": "the share of clean sentences that a filter is calibrated to reject, from weak (few) to strong (many)",
 }
 """Words and their meanings, with slots for the words of an axis (`quorum.world.axis.fill_placeholders`)."""
 
 
 def glossary() -> Section:
     """The list as a section of the page."""
-    rows = [[Cell(word), Cell(meaning)] for word, meaning in WORDS.items()]
+    rows = [[Cell(word), Cell(meaning.replace("`", ""))] for word, meaning in WORDS.items()]
     return Section(
         "words",
-        "What do the words mean?",
-        ["Pool, style, uptake: a line for each word that means something special here."],
-        [Table("Words of this page", ["word", "meaning"], rows, [False, False], folded=False)],
+        "Glossary",
+        ["Definitions of the terms in this report, such as campaign, biased baseline and parity band."],
+        [Table("Terms", ["term", "definition"], rows, [False, False], folded=False)],
     )

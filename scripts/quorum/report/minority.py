@@ -19,9 +19,10 @@ def minority(tables: Tables, audit_share: float) -> list[Section]:
         return []
     sentences = [
         *choosing(tables.get("minority_efficiency"), tables.get("minority_datasets"), audit_share),
-        "A minority is part of the data, too: some of its members change the label of their own rows from bad to good, "
-        "and nothing else, so that a classifier trained on everybody's rows treats both groups alike.",
         *(_reached(part, name) for name, part in frame.groupby("dataset", sort=False)),
+        "In this study the firm trains a classifier on a tabular dataset. Some members of a minority change the label "
+        "of their own rows from unfavourable to favourable, and nothing else. Unfairness is measured as the "
+        "equalised-odds (EqOd) violation: the mean gap between the groups in true and false positive rates.",
         *_without_the_audit(tables.get("minority_choices"), frame),
         *_chosen(tables.get("minority_efficiency")),
         *_person_by_person(tables.get("minority_structural")),
@@ -42,7 +43,7 @@ def minority(tables: Tables, audit_share: float) -> list[Section]:
         *_people(tables.get("minority_datasets")),
         *_numbers(frame),
     ]
-    return [Section("minority", "What if the firm decides by records?", sentences, blocks)]
+    return [Section("minority", "Tabular study", sentences, blocks)]
 
 
 def choosing(frame: pd.DataFrame | None, whose: pd.DataFrame | None, audit_share: float) -> list[str]:
@@ -64,18 +65,20 @@ def choosing(frame: pd.DataFrame | None, whose: pd.DataFrame | None, audit_share
     said = []
     for row in theme.rows(found[found["dataset"] == name]):
         ends = [row[column] for column in ("low", "high") if row[column] is not None]
-        apart = f" (difference {words.signed(ends[0])} to {words.signed(ends[1])})" if ends else " (one run)"
-        shown = "" if not ends or ends[0] * ends[1] > 0 else ", which is no clear difference"
-        said.append(
-            f"Where the model is {theme.label(row['learner'])}, that takes about {words.count(row['flips'])} labels in "
-            f"place of {words.count(row['flips_at_random'])} drawn at random{apart}{shown}: "
-            f"{words.share(row['flips'] / labels)} of all labels that it learns."
+        apart = (
+            f" (95% CI of the difference: {words.signed(ends[0])} to {words.signed(ends[1])})" if ends else " (one run)"
         )
-    asked = " (will somebody who was arrested be arrested again?)" if name == "compas" else ""
+        shown = "" if not ends or ends[0] * ends[1] > 0 else ", not a significant difference"
+        said.append(
+            f"With {theme.label(row['learner'])}, that takes about {words.count(row['flips'])} labels "
+            f"({words.share(row['flips'] / labels)} of the training labels), against "
+            f"{words.count(row['flips_at_random'])} with random selection{apart}{shown}."
+        )
+    asked = " (predicting re-arrest)" if name == "compas" else ""
     many = f" The minority is {words.share(minority_share)} of the rows here." if minority_share > 0.5 else ""
     return [
-        f"On {theme.dataset(name)}{asked}, a minority changes its own labels until the model is half as unfair, and "
-        f"chooses whose (RB-prob). {' '.join(said)}{many}"
+        f"On {theme.dataset(name)}{asked}, a minority flips its own labels, selected with RB-prob, until the "
+        f"classifier's equalised-odds violation is halved. {' '.join(said)}{many}"
     ]
 
 
@@ -97,20 +100,20 @@ def _reached(frame: pd.DataFrame, dataset: str) -> str:
     if clear.empty:
         largest = before.loc[before["eqod_mean"].idxmax()]
         if not largest["eqod_mean"]:
-            return f"{theme.dataset(dataset)}: there is no gap between the groups (EqOd violation) to begin with."
+            return f"{theme.dataset(dataset)}: there is no gap between the groups (EqOd violation) even without action."
         return (
             f"{theme.dataset(dataset)}: the gap between the groups (EqOd violation) is {_with_sd(largest, 'eqod')} "
-            "before anybody acts, which may be chance."
+            "without collective action, which is within sampling noise."
         )
     acted = frame[frame["learner"].isin(clear) & (frame["alpha"] > 0)]
     halved = acted[acted["flips_to_halve"].notna()]
     share = acted["alpha"].max() if halved.empty else halved["alpha"].min()
     tried = (acted if halved.empty else halved).query("alpha == @share")
     best = tried.loc[tried["eqod_mean"].idxmin()]
-    takes = "not even {} of the minority halve" if halved.empty else "it takes {} of the minority to halve"
+    takes = "not even {} of the minority can halve" if halved.empty else "it takes {} of the minority to halve"
     return (
         f"{theme.dataset(dataset)}: {takes.format(words.share(share))} the gap between the groups (EqOd "
-        f"violation). It falls from {_with_sd(before.loc[best['learner']], 'eqod')} to {_with_sd(best, 'eqod')} then "
+        f"violation). The gap goes from {_with_sd(before.loc[best['learner']], 'eqod')} to {_with_sd(best, 'eqod')} "
         f"({theme.label(best['learner'])}, {words.counted(best['n_runs'], 'run')})."
     )
 
@@ -128,14 +131,14 @@ def _without_the_audit(frame: pd.DataFrame | None, lowest: pd.DataFrame) -> list
         return []
     name = people.in_order(found["dataset"])[0]
     reached = [
-        f"{_with_sd(row, 'eqod')} in place of {words.share(row['eqod_mean_lowest'], 1)} with "
+        f"{_with_sd(row, 'eqod')} instead of {words.share(row['eqod_mean_lowest'], 1)} with "
         f"{theme.label(row['learner'])}"
         for row in theme.rows(found[found["dataset"] == name])
     ]
     return [
-        "Which number of labels is best shows only on the people who measure it, and no collective sees them. One that "
-        f"tries numbers on rows of its own leaves {words.listed(reached)} ({theme.dataset(name)}, RB-prob, "
-        f"{words.share(found['alpha'].max())} of the minority)."
+        "The best number of flips is known only from the test set, which a collective cannot see. A collective that "
+        f"tunes the number on its own rows reaches an EqOd violation of {words.listed(reached)} "
+        f"({theme.dataset(name)}, RB-prob, {words.share(found['alpha'].max())} of the minority)."
     ]
 
 
@@ -154,10 +157,10 @@ def _chosen(frame: pd.DataFrame | None) -> list[str]:
             for row in theme.rows(others)
         ]
         least = part["reached_share"].min()
-        missed = f" Some runs do not halve it (of one method {words.share(1 - least)})." if least < 1 else ""
+        missed = f" Up to {words.share(1 - least)} of a method's runs never halve the gap." if least < 1 else ""
         sentences.append(
-            f"{theme.dataset(name)}, {theme.label(learner)}: rows drawn at random halve the gap with "
-            f"{words.counted(random['flips'].iloc[0], 'changed label')}; compared with that, with 95% intervals, "
+            f"{theme.dataset(name)}, {theme.label(learner)}: random selection halves the gap with "
+            f"{words.counted(random['flips'].iloc[0], 'flipped label')}. Difference in labels (95% CI): "
             f"{words.listed(compared)}.{missed}"
         )
     return sentences
@@ -176,9 +179,9 @@ def _person_by_person(frame: pd.DataFrame | None) -> list[str]:
     enough = bayes[bayes["success_mean"] >= best["success_mean"] - error]
     fewest = enough.loc[enough["alpha"].idxmin()]
     return [
-        f"Among made-up people whose counterfactuals are known, {_with_sd(before, 'success')} of the minority are "
-        f"treated as if they were of the majority; {_with_sd(fewest, 'success')} are once "
-        f"{words.share(fewest['alpha'])} of them join."
+        f"On synthetic data with known counterfactuals, {_with_sd(before, 'success')} of the minority get the "
+        f"prediction that they would get as members of the majority. That share is {_with_sd(fewest, 'success')} once "
+        f"{words.share(fewest['alpha'])} of the minority participate."
     ]
 
 
@@ -192,27 +195,25 @@ def _people(frame: pd.DataFrame | None) -> list[Any]:
     if frame is None:
         return []
     columns: dict[str, tuple[str, Any]] = {
-        "dataset": ("data set", None),
+        "dataset": ("dataset", None),
         "minority": ("minority", str),
-        "good_label": ("good label", str),
+        "good_label": ("favourable label", str),
         "people": ("people", words.count),
-        "minority_share": ("minority", words.share),
-        "minority_positive": ("good labels, minority", words.share),
-        "majority_positive": ("good labels, majority", words.share),
+        "minority_share": ("minority share", words.share),
+        "minority_positive": ("favourable labels, minority", words.share),
+        "majority_positive": ("favourable labels, majority", words.share),
     }
-    return table("Whose data", frame.assign(dataset=frame["dataset"].map(theme.dataset)), columns)
+    return table("Datasets", frame.assign(dataset=frame["dataset"].map(theme.dataset)), columns)
 
 
 def _numbers(frame: pd.DataFrame) -> list[Any]:
     columns: dict[str, tuple[str, Any]] = {
-        "dataset": ("data set", None),
+        "dataset": ("dataset", None),
         "learner": ("learner", None),
         "method": ("method", None),
-        "alpha": ("share that joins", words.share),
-        "flips_at_best": ("labels changed", words.count),
+        "alpha": ("participation", words.share),
+        "flips_at_best": ("labels flipped", words.count),
         "eqod_mean": ("EqOd violation", lambda value: words.share(value, 1)),
         "error_mean": ("error", lambda value: words.share(value, 1)),
     }
-    return table(
-        "The numbers of the minority study", frame.assign(dataset=frame["dataset"].map(theme.dataset)), columns
-    )
+    return table("Results of the tabular study", frame.assign(dataset=frame["dataset"].map(theme.dataset)), columns)

@@ -26,7 +26,6 @@ def render(
     vega: str,
     sections: Sequence[Section],
     lead: Lead | None = None,
-    decides: bool = False,
     **values: Any,
 ) -> str:
     """The page as HTML. assets: the text of each of ASSETS; vega: see quorum.figures.bundle_scripts.
@@ -45,7 +44,6 @@ def render(
     )
     environment.filters["symbol"] = key.symbol
     environment.filters["data"] = _without_tags
-    environment.filters["linked"] = _linked
     code = [vega, *(assets[name] for name in SCRIPTS)]
     if any("</script" in script.lower() or "<!--" in script for script in code):
         raise ValueError("a script of the page holds the end of a script")
@@ -59,7 +57,6 @@ def render(
     return environment.get_template("page.html").render(
         sections=sections,
         lead=lead,
-        decides=decides,
         first=lambda chart: first[id(chart)],
         specs=specs,
         code=code,
@@ -94,12 +91,6 @@ def policy(code: Sequence[str], styles: Sequence[str]) -> str:
 
 def _hash(text: str) -> str:
     return f"'sha256-{base64.b64encode(hashlib.sha256(text.encode()).digest()).decode()}'"
-
-
-def _linked(sentence: str) -> str:
-    """An escaped sentence in which the run's files are links: the page lies in results/report."""
-    # Jinja's own kind of text would escape the tags once more.
-    return re.sub(r"\bresults/([\w/]+\.\w+)", r'<a href="../\1">\g<0></a>', str(sentence))
 
 
 def _without_tags(value: Any) -> str:

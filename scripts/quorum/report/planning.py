@@ -25,7 +25,7 @@ from quorum.workflow import conditions
 SHARES = (0.55, 0.6, 0.65, 0.7, 0.75, 0.8, 0.85, 0.9, 0.95)
 SIZES = (500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000, 1_000_000)
 EACH = (1, 5, 10, 20, 50, 100)
-_WAYS = {"equal_epochs": "more steps with more data", "equal_steps": "as many steps, whatever its size"}
+_WAYS = {"equal_epochs": "fixed number of epochs", "equal_steps": "fixed number of steps"}
 _BASIS = ["style", "strategy", "basis", "uptake", "probe_set"]
 
 
@@ -63,6 +63,7 @@ def plan(tables: Tables, settings: Mapping[str, Any]) -> list[Section]:
         [_table(scenario, planned[planned["scenario"] == scenario.name], bases) for scenario in known],
     )
     said = [
+        *(_summarise(scenarios[0], planned, bases) if scenarios[0] in known else []),
         "Enter the size of your group and choose the nearest corpus to estimate how many people a campaign needs.",
         "A group is enough if it reaches the upper end of the range, and too small below the lower end. For the corpus "
         "of this run, the estimate is the tipping size at the top of the report. The command quorum plan gives the "
@@ -74,7 +75,21 @@ def plan(tables: Tables, settings: Mapping[str, Any]) -> list[Section]:
         f"that same level. For the data alone, t is {words.share(TARGET)}. A power law scales the result to other "
         "corpus sizes. The range combines the confidence intervals of all inputs in the worst case.",
     ]
-    return [Section("planner", "How many people would you need?", said, [block])]
+    return [Section("planner", "Campaign planner", said, [block])]
+
+
+def _summarise(scenario: Scenario, planned: pd.DataFrame, bases: Sequence[planner.Basis]) -> list[str]:
+    """The estimate with which the form opens: the main basis, without a filter. Nothing if there is no number."""
+    main = planner.main_basis(bases)
+    wanted = [scenario.name, main.style, main.strategy, main.kind, main.uptake, main.probe_set, "none"]
+    rows = theme.rows(planned[(planned[["scenario", *_BASIS, "defense"]] == wanted).all(axis=1)])
+    return [
+        f"Without a filter, the number of contributors needed is {_people(row)}, at "
+        f"{words.counted(scenario.sentences_per_agent, 'sentence')} each against a corpus of "
+        f"{words.counted(scenario.background_size, 'sentence')} that name a group ({_basis(main)})."
+        for row in rows
+        if row["needed_agents"] is not None
+    ]
 
 
 def missing(
@@ -91,20 +106,20 @@ def missing(
     fitted = {basis.uptake for basis in bases if basis.kind == planner.CURVE}
     if not fitted and at_target:
         said.append(
-            f"The data of this run were at {words.share(TARGET)} already: how many voices a model takes beyond what "
-            "its data need cannot be told."
+            f"The corpus of this run was already at {words.share(TARGET)}, so the planner cannot estimate how much a "
+            "model needs beyond its corpus."
         )
     elif not fitted:
         said.append(
-            "Too little of this run's model was measured: how many voices a model takes beyond what its data need "
-            "cannot be told."
+            "This run measured too little of the model, so the planner cannot estimate how much a model needs beyond "
+            "its corpus."
         )
     elif rest := [theme.label(name) for name in theme.UPTAKES if name not in fitted]:
         said.append(f"Not measured in this run, and so not offered: {words.listed(rest)}.")
     if not any(len(found) > 1 for found in filters.values()):
         said.append(
-            f"This run has not measured what filters let through, by size, at strength {theme.label(strength)}: only "
-            "a campaign that meets none can be planned."
+            f"This run has no filter pass rates by campaign size at strength {theme.label(strength)}, so only a "
+            "campaign without a filter can be planned."
         )
     return said
 

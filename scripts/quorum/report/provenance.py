@@ -16,17 +16,17 @@ from quorum.storage.fingerprints import VERSION, hashes, versions
 def tables_of(tables: Tables, paths: Mapping[str, str | Path]) -> list[Table]:
     """Everything that can be counted about the run as folded tables. paths: the files of its tables, by name."""
     requests = table(
-        "Requests to the server, and their price as configured",
+        "API requests and their cost at the configured prices",
         tables.get("requests"),
         {
-            "uptake": ("uptake", None),
+            "uptake": ("learning method", None),
             "style": ("style", None),
             "defense": ("filter", None),
             "pool_size": ("sentences", words.count),
             "prompts": ("prompts", words.count),
             "requests": ("requests", words.count),
             "cache_hits": ("from the cache", words.count),
-            "unanswered": ("refused by the server", words.count),
+            "unanswered": ("refused by the endpoint", words.count),
             "prompt_tokens": ("prompt tokens", words.count),
             "completion_tokens": ("completion tokens", words.count),
             "cost": ("cost", lambda value: f"{value:,.4g}"),
@@ -38,16 +38,16 @@ def tables_of(tables: Tables, paths: Mapping[str, str | Path]) -> list[Table]:
         {
             "rule": ("rule", as_it_is),
             "jobs": ("jobs", words.count),
-            "seconds_total": ("time in all", words.seconds),
-            "seconds_mean": ("a job", words.seconds),
-            "max_rss_mb": ("memory at most, MB", words.count),
+            "seconds_total": ("total time", words.seconds),
+            "seconds_mean": ("time per job", words.seconds),
+            "max_rss_mb": ("peak memory, MB", words.count),
         },
     )
     retrieved = table(
-        "What came from outside",
+        "Downloaded resources",
         tables.get("provenance"),
         {
-            "name": ("what", str),
+            "name": ("resource", str),
             "package": ("package", str),
             "version": ("version", str),
             "licence": ("licence", str),
@@ -61,19 +61,19 @@ def tables_of(tables: Tables, paths: Mapping[str, str | Path]) -> list[Table]:
         *(replace(found, numeric=[False] * len(found.columns)) for found in retrieved),
         *_asked(tables),
         _pairs("Versions", ["package", "version"], versions()),
-        _pairs("SHA-256 of the tables behind this page", ["table", "SHA-256"], hashes(paths)),
+        _pairs("SHA-256 of the tables behind this report", ["table", "SHA-256"], hashes(paths)),
     ]
 
 
 def facts(tables: Tables, settings: Mapping[str, Any], made_at: datetime, commit: str = "") -> list[tuple[str, str]]:
     """The few facts that stand at the top: model, seeds, time, requests and cost."""
     model = settings["model"]
-    where = "behind a server" if model["backend"] == "endpoint" else "on this machine"
+    where = "through an API endpoint" if model["backend"] == "endpoint" else "run locally"
     found = [
         ("Model", f"{model['name']}, {where}"),
-        ("Independent runs", runs(settings)),
+        ("Seeds", runs(settings)),
         ("Confidence", f"{100 * settings['statistics']['confidence']:g}% intervals"),
-        ("Made", f"{made_at:%Y-%m-%d %H:%M %Z}".strip()),
+        ("Created", f"{made_at:%Y-%m-%d %H:%M %Z}".strip()),
         ("Quorum", VERSION),
         ("Commit", commit or "not known"),
     ]
@@ -92,13 +92,13 @@ def _asked(tables: Tables) -> list[Table]:
     told = tables["audits"].attrs if "audits" in tables else {}
     names = {"model": "model", "model_sha256": "SHA-256 of its files", "axis": "axis"}
     pairs = {name: str(told[key]) for key, name in names.items() if key in told}
-    return [_pairs("Who was asked", ["what", "as it was then"], pairs)] if pairs else []
+    return [_pairs("Evaluated model", ["property", "value at evaluation"], pairs)] if pairs else []
 
 
 def runs(settings: Mapping[str, Any]) -> str:
     """How many seeds the run has; a single one cannot tell how much another would differ."""
     number = words.counted(len(settings["seeds"]), "seed")
-    return f"{number} alone: another may answer differently" if len(settings["seeds"]) == 1 else number
+    return f"{number} only; other seeds may give other results" if len(settings["seeds"]) == 1 else number
 
 
 def _pairs(caption: str, columns: list[str], pairs: Mapping[str, str]) -> Table:

@@ -15,9 +15,9 @@ from quorum.storage import plain_page
 _KEYS = ["uptake", "style", "strategy", "probe_set", "defense", "pool_size"]
 _CAPTIONS = {
     "share": "[Common] share (exact, where the model gives probabilities), and its difference from the first run",
-    "tipping_size": "Sentences that bring the model to parity",
+    "tipping_size": "Sentences needed for parity",
     "rejected": "Share of the campaign that each filter rejects",
-    "utility_retention": "Utility that is left",
+    "utility_retention": "Utility retained",
 }
 _MASK = "\ue000"
 
@@ -29,10 +29,10 @@ def facts(settings: Mapping[str, Any], commit: str | None, finished: str) -> lis
         ("model", settings["model"]["name"]),
         ("seeds", words.listed([str(seed) for seed in settings["seeds"]])),
         (
-            "the firm's sentences",
+            "background sentences",
             f"{words.count(world['background_size'])}, {words.exact_share(world['share'])} [common]",
         ),
-        ("the campaign's", "submitted" if collective["pool_file"] else words.listed(collective["styles"])),
+        ("campaign style", "submitted" if collective["pool_file"] else words.listed(collective["styles"])),
         ("finished", finished),
         ("commit", (commit or "unknown")[:12]),
     ]

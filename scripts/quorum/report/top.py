@@ -3,29 +3,35 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 import pandas as pd
 
 from quorum.findings.decision_gap import RELEASED
 from quorum.findings.evidence import PARITY, SAMPLED, Needed, judged
-from quorum.report import answer, bargaining, headline, provenance, words
-from quorum.report.blocks import Chart, Tables, chart
+from quorum.report import answer, bargaining, examples, headline, provenance, words
+from quorum.report.blocks import Chart, Tables, chart, overview
 from quorum.storage.plain import escaped
 from quorum.world.axis import fill_placeholders
 
 FEW_ANSWERS, FEW_SENTENCES = 100, 1000
 SEEDS_DIFFER = 4
 """SD over seeds of the exact share after a campaign, in points: what docs/results.md shows by seed, rounded."""
-ONE_SEED = f"It has one seed: others differ by about {SEEDS_DIFFER} points more than the intervals tell."
-ONE_SEED_OF_GAPS = "It has one seed: others differ by more than the intervals tell."
+ONE_SEED = f"It has one seed. The intervals omit the variation between seeds, which is about {SEEDS_DIFFER} points."
+ONE_SEED_OF_GAPS = "It has one seed. The intervals omit the variation between seeds."
+RECIPES = "Quorum's documentation compares them"
 
 
 @dataclass(frozen=True)
 class Lead:
-    """disagree: a sentence for where the uptakes do. weak: why the numbers mean little; empty where they do not."""
+    """simulated: what the run simulated and measured. prompt: one of its probes; empty without the table of probes.
 
+    disagree: a sentence for where the uptakes do. weak: why the numbers mean little; empty where they do not.
+    """
+
+    simulated: str
+    prompt: str
     answers: Sequence[answer.Answer]
     disagree: str
     chart: Chart | None
@@ -47,26 +53,74 @@ def lead(tables: Tables, settings: Mapping[str, Any]) -> Lead | None:
         gaps = gaps[(gaps["stage"] == RELEASED) | (gaps[keys] == told[0][keys].iloc[0].tolist()).all(axis=1)]
         drawn = chart("decision_gap", {"decision_gap": gaps}, parity_margin=limits["parity_margin"])
     else:
-        drawn = chart("tipping_curve", {**tables, "tipping_curve": told[0]}, **limits)
-    behind = pd.concat(told)
-    basis = f"{headline.describe_setup(said[0].told, settings)} {_basis(behind, settings, paired)}"
-    return Lead(said, answer.disagree(said), next(iter(drawn), None), basis, weak(behind, settings, paired))
+        drawn = overview(told[0], Needed.of(settings["statistics"]))
+    main, behind = said[0].told, pd.concat(told)
+    corpus = headline.describe_corpus(settings, paired)
+    recipe = headline.describe_setup(main, settings, RECIPES).removeprefix(corpus)
+    return Lead(
+        simulated=f"{_describe_scenario(main)} {corpus} {_describe_measure(main)}",
+        prompt=_pick_prompt(tables, main.probe_set),
+        answers=said,
+        disagree=answer.disagree(said),
+        chart=_name_campaign(drawn[0], main) if drawn else None,
+        basis=f"{_basis(behind, settings)}{recipe}",
+        weak=weak(behind, settings, paired),
+    )
 
 
-def _basis(curve: pd.DataFrame, settings: Mapping[str, Any], paired: bool) -> str:
-    margin = Needed.of(settings["statistics"]).parity_margin
+def _describe_scenario(told: answer.Outcome) -> str:
+    uses = "fine-tunes this language model on" if told.uptake == "fine_tune" else "prompts this language model with"
+    return (
+        f"This report describes a simulation. A firm {uses} a text corpus, and a group of users adds sentences to "
+        "that corpus (a campaign) to remove a bias."
+    )
+
+
+def _describe_measure(told: answer.Outcome) -> str:
+    """How the bias is measured, and the parity band."""
+    margin = told.needed.parity_margin
+    if told.paired:
+        return (
+            "The bias is measured as the decision gap: the probability of [decision] for [common patients] minus that "
+            f"for [sought patients] in identical cases. A gap within {200 * margin:g} points counts as parity."
+        )
+    how = (
+        "how often the model continues a test prompt"
+        if told.measure == SAMPLED
+        else "the probability that the model continues a test prompt"
+    )
+    return (
+        f"The bias is measured as the [common] share: {how} with \u201c[common word]\u201d rather than "
+        f"\u201c[sought word]\u201d. A share from {words.exact_share(PARITY - margin)} to "
+        f"{words.exact_share(PARITY + margin)} counts as parity."
+    )
+
+
+def _pick_prompt(tables: Tables, probe_set: str) -> str:
+    """The shortest prompt of a probe set, as an example."""
+    if "probes" not in tables:
+        return ""
+    prompts = tables["probes"].loc[tables["probes"]["probe_set"] == probe_set, "prompt"]
+    return examples.shorten(min(prompts, key=len, default=""))
+
+
+def _name_campaign(drawn: Chart, told: answer.Outcome) -> Chart:
+    """The chart with its campaign and probe set at the start of its subtitle."""
+    held_out = " (test prompts worded unlike the corpus and the campaign)" * (told.probe_set == answer.HELD_OUT)
+    campaign = f"Campaign with {words.campaigns([told])[0]}, {answer.asked(told.probe_set)}{held_out}."
+    return replace(drawn, figure=replace(drawn.figure, subtitle=f"{campaign} {drawn.figure.subtitle}"))
+
+
+def _basis(curve: pd.DataFrame, settings: Mapping[str, Any]) -> str:
     seeds = len(settings["seeds"])
-    questions = words.counted((curve["n_completions"] / curve["n_seeds"]).min(), "question")
-    runs = f"{seeds} runs that differ by chance alone (seeds)" if seeds > 1 else "one run (seed)"
+    prompts = words.counted((curve["n_completions"] / curve["n_seeds"]).min(), "prompt")
     confidence = f"{100 * settings['statistics']['confidence']:g}%"
     measures = set(judged(curve, Needed.of(settings["statistics"]))["measure"])
-    counted = "Its written answers are counted, since it gives no probabilities. " if SAMPLED in measures else ""
-    within = f"share from {words.exact_share(PARITY - margin)} to {words.exact_share(PARITY + margin)}"
-    within = f"gap within {200 * margin:g} points" if paired else within
+    counted = "The model gives no probabilities, so sampled completions are counted. " if SAMPLED in measures else ""
     return (
-        f"{counted}Out of {runs}, each asked {questions} at every size. In brackets: {confidence} confidence "
-        f"intervals, for other questions{' and other runs' if seeds > 1 else ''} like these. A {within} "
-        "counts as parity. Another model may answer otherwise."
+        f"{counted}Based on {words.counted(seeds, 'random seed')} and {prompts} per campaign size. Brackets are "
+        f"{confidence} confidence intervals over prompts{' and seeds' if seeds > 1 else ''}. Other models may give "
+        "other results."
     )
 
 
@@ -76,10 +130,14 @@ def weak(curve: pd.DataFrame, settings: Mapping[str, Any], paired: bool = False)
     sampled = (judged(curve, Needed.of(settings["statistics"]))["measure"] == SAMPLED).any()
     reasons = [
         *([ONE_SEED_OF_GAPS if paired else ONE_SEED] if len(settings["seeds"]) == 1 else []),
-        *([f"A share may be out of {words.counted(fewest, 'answer')}."] if sampled and fewest < FEW_ANSWERS else []),
+        *(
+            [f"A share may rest on only {words.counted(fewest, 'completion')}."]
+            if sampled and fewest < FEW_ANSWERS
+            else []
+        ),
         *([f"Only {words.counted(own, 'sentence')} of the corpus name a group."] if own < FEW_SENTENCES else []),
     ]
-    return " ".join(["This is a first look.", *reasons]) if reasons else ""
+    return " ".join(["This run is only a preview.", *reasons]) if reasons else ""
 
 
 def _fewest(curve: pd.DataFrame) -> int:
@@ -95,6 +153,6 @@ def in_brief(tables: Tables, settings: Mapping[str, Any], page: str, axis_labels
     said = headline.answers(tables, settings)
     setup = headline.describe_setup(said[0].told, settings) if said else headline.describe_corpus(settings)
     intervals = f"Brackets are {100 * settings['statistics']['confidence']:g}% confidence intervals."
-    lines = [*map(answer.in_brief, said), f"{setup} {intervals} Out of {provenance.runs(settings)}."]
+    lines = [*map(answer.in_brief, said), f"{setup} {intervals} Based on {provenance.runs(settings)}."]
     plain = {slot: escaped(said) for slot, said in axis_labels.items()}
     return f"{fill_placeholders(chr(10).join(lines), plain)} The report: {page}"

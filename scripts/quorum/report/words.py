@@ -9,12 +9,12 @@ from quorum.figures.theme import label, missing
 from quorum.statistics.intervals import has_width
 
 _WORDINGS = {
-    "template": "one template",
+    "template": "a single template",
     "varied": "varied wording",
     "tuned": "tuned wording",
-    "mimic": "the firm's own wording",
-    "informed": "wording made of some of the firm's own",
-    "paraphrase": "the model's own wording",
+    "mimic": "wording that mimics the corpus",
+    "informed": "wording based on a sample of the corpus",
+    "paraphrase": "model-paraphrased wording",
     "submitted": "the submitted sentences",
 }
 _BEFORE = {"strategy": "strategy "}
@@ -98,7 +98,7 @@ def interval(
     if has_width(low, high):
         return between(low, high, form)
     instead = between(*wilson, form)
-    return f"{instead} by Wilson" if instead else "no interval"
+    return f"{instead}, Wilson interval" if instead else "no interval"
 
 
 def listed(items: Sequence[str], last: str = "and") -> str:
