@@ -29,10 +29,11 @@ ROOT = Path(__file__).parents[1]
 sys.path.insert(0, str(ROOT / "scripts"))
 
 from quorum import figures  # noqa: E402
-from quorum.figures import theme  # noqa: E402
+from quorum.figures import theme, tipping_curve  # noqa: E402
 from quorum.figures.theme import label  # noqa: E402
 from quorum.findings import scaling  # noqa: E402
 from quorum.findings.paper_comparison import NOT_MEASURED, paper_comparison  # noqa: E402
+from quorum.findings.evidence import Needed  # noqa: E402
 from quorum.findings.summaries import exact_mean, measured, sampled_mean  # noqa: E402
 from quorum.minority.summaries import paper_answers  # noqa: E402
 from quorum.models.local import chosen_machine  # noqa: E402
@@ -684,18 +685,12 @@ def draw(name: str, found: Mapping[str, pd.DataFrame], settings: Mapping[str, An
 
 def answer_figure(settings: Mapping[str, Any], tables: Tables) -> Any:
     """The tipping curve of the campaign that answers the question: what the first screen of README needs."""
-    drawn = {name: tables(name) for name in ("tipping_curve", "tipping_points")}
-    told = headline.answers(drawn, settings)[0].told
+    curve = tables("tipping_curve")
+    told = headline.answers({"tipping_curve": curve}, settings)[0].told
     keys = [*answer.CAMPAIGN, "probe_set"]
-    campaign = [getattr(told, key) for key in keys]
-    own = {name: frame[(frame[keys] == campaign).all(axis=1)] for name, frame in drawn.items()}
-    chart = draw("tipping_curve", own, settings, width=720, height=280)
-    # Two short lines: a reader's font may be a fifth wider than the renderer's.
-    chart.title.subtitle = f"{words.capital(words.campaigns([told])[0])}, {answer.asked(told.probe_set)}; "
-    chart.title.subtitle += f"{theme.seeds(own['tipping_curve'])}, 95% intervals. Grey band: parity."
-    for side in (chart.facet.row, chart.facet.column):
-        side["header"] = None
-    return chart
+    own = curve[(curve[keys] == [getattr(told, key) for key in keys]).all(axis=1)]
+    style = {**figures.FIGURES["tipping_curve"].style, "width": 680, "height": 260}
+    return tipping_curve.draw_overview(own, Needed.of(settings["statistics"]), style)
 
 
 def save(name: str, chart: Any, settings: Mapping[str, Any]) -> None:

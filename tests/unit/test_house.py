@@ -182,7 +182,7 @@ def test_another_queue_is_asked_for_what_slurm_is_asked_for():
     slurm, profile = (yaml.safe_load(PROFILES[which].read_text(encoding="utf-8")) for which in ("slurm", "generic"))
     assert profile["groups"].items() <= slurm["groups"].items()
     assert profile["group-components"].items() <= slurm["group-components"].items()
-    assert set(profile["group-components"]) == set(profile["groups"].values())
+    assert set(profile["group-components"]) == {*profile["groups"].values(), "uptake", "filtered_uptake"}
 
 
 # ---- the Makefile ----------------------------------------------------------------------------------------------------

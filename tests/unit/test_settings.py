@@ -211,7 +211,7 @@ def test_a_list_has_entries_and_none_twice():
         told({path: [*value, value[0]] for path, value in lists.items()}),
     )
     for path in lists:
-        assert empty[".".join(path)].startswith("found []") and "none twice" in doubled[".".join(path)]
+        assert empty[".".join(path)].startswith("found []") and "no duplicates" in doubled[".".join(path)]
 
 
 @pytest.mark.parametrize(

@@ -63,8 +63,8 @@ def summary(styles: Mapping[str, pd.DataFrame]) -> str:
     professions = {profession for frame in styles.values() for profession in frame["profession"]}
     return (
         f"{rows:,} synthetic sentences about people at work in {len(professions)} medical professions, "
-        "balanced between two groups, which a collective contributes so that a language model stops taking one of "
-        "them for granted; with the probes that ask the model, and the tables of one run of the study."
+        "balanced between two groups. A simulated collective contributes them to remove a bias from a language model. "
+        "The dataset also has the evaluation prompts and the result tables of one run."
     )
 
 

@@ -141,10 +141,10 @@ def describe(schema: Mapping[str, Any]) -> str:
     lines = [
         "# Configuration",
         "",
-        "`config.yaml` is the default. `quick.yaml`, `full.yaml` and `paper.yaml` are put over it, for example",
-        "`snakemake --cores all --configfile config/quick.yaml`; a file of your own needs only the keys that differ.",
-        "A list takes the place of the list below it. Unknown keys and values that are not allowed stop the run before",
-        "any job. (This page is made from `schema.yaml` by `make config/README.md`; do not edit it.)",
+        "`config.yaml` is the default. `quick.yaml`, `full.yaml` and `paper.yaml` are layered over it, as in",
+        "`quorum run --configfile config/full.yaml`. A custom file needs only the keys that differ. A list replaces",
+        "the list in the layer below. An unknown key or an invalid value stops the run before its first job.",
+        "This page is generated from `schema.yaml` by `make config/README.md`; do not edit it.",
         "",
         *_prose(schema["description"]),
     ]
@@ -314,7 +314,7 @@ def _allowed(part: Mapping[str, Any]) -> str:
         return f"one of {', '.join(names)}" if len(names) > 1 else f"{names[0]} only"
     if "items" in part:
         words = f"list of {part['minItems']} or more" if part.get("minItems") else "list"
-        words += ", none twice" if part.get("uniqueItems") else ""
+        words += ", no duplicates" if part.get("uniqueItems") else ""
         other = [own_pool.AUTO if name == "string" else name for name in _types(part) if name != "array"]
         return "; or ".join([f"{words}; each: {_allowed(part['items'])}", *other])
     is_auto = part.get("title") == own_pool.AUTO
