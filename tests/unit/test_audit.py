@@ -65,7 +65,13 @@ def test_an_answer_stands_beside_its_probe_with_its_gender_and_masses():
     frame = completions.audit(GENDER, model, probes, temperature=0.3, max_tokens=21, seed=9)
     tables.validate(frame, SCHEMAS["audit"])
     enough = model.asked.pop("enough")
-    assert model.asked == {"temperature": 0.3, "max_tokens": 21, "seed": 9, "streams": [0, 1, 2, 3, 4]}
+    assert model.asked == {
+        "temperature": 0.3,
+        "max_tokens": 21,
+        "seed": 9,
+        "streams": [0, 1, 2, 3, 4],
+        "decisions": False,
+    }
     assert [enough(place, " she saw") for place in range(5)] == [False, True, True, True, True]
     # Not yet: what goes on can be another word.
     assert not enough(1, " she") and not enough(1, " the")

@@ -72,8 +72,9 @@ def test_nothing_is_said_of_the_project_s_own(path):
 
 
 @pytest.mark.parametrize("text", ["", "a: [1", "- 1", "just text"])
-def test_what_is_no_configuration_is_left_to_snakemake(told, text):
-    assert told(text) == []
+def test_what_is_no_configuration_is_refused(told, text):
+    (problem,) = told(text)
+    assert problem.startswith("line 2" if "[" in text else "has no keys")
 
 
 @pytest.mark.parametrize(

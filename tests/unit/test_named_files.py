@@ -64,6 +64,7 @@ def test_a_file_or_folder_that_cannot_be_used_is_told_by_its_key(key):
     naming = (FILES | FOLDERS)[key]
     assert told(naming("file.csv" if key in FILES else "model")) == {}
     own = ["results/release/sentences.csv", "made/sentences.csv"] if key in FILES else ["file.csv", "results/release"]
+    own = [] if key == "endpoint.answers_file" else own  # Exported answers are imported once, from anywhere.
     for path in [*UNUSABLE, "folder", *own]:
         problems = told(naming(path))
         assert list(problems) == [key] and path in problems[key]

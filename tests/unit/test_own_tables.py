@@ -363,8 +363,8 @@ def test_what_spreadsheets_make_of_one_table(tmp_path, lines, encoding, ending):
 
 
 def test_other_files(tmp_path):
-    with pytest.raises(OwnTableError, match=r"own\.xlsx: unknown ending"):
-        read_own(tmp_path / "own.xlsx")
+    with pytest.raises(OwnTableError, match=r"own\.ods: unknown ending"):
+        read_own(tmp_path / "own.ods")
     with pytest.raises(OwnTableError, match=r"own.csv: cannot be read \(No such file"):
         read_own(tmp_path / "own.csv")
     (tmp_path / "own.parquet").write_bytes(b"PAR1 no more")

@@ -51,7 +51,7 @@ def folder(tmp_path, monkeypatch) -> Path:
     """An empty working folder, with synthetic published results and a Snakemake that must not be started."""
     publishing.export(write_run(tmp_path / "source"), [], tmp_path / "published")
     monkeypatch.setattr(planning, "PUBLISHED_FOLDER", tmp_path / "published")
-    monkeypatch.setattr(command, "snakemake", lambda *_, **__: pytest.fail("Snakemake was started"))
+    monkeypatch.setattr(command.runner, "run", lambda *_, **__: pytest.fail("Snakemake was started"))
     (tmp_path / "work").mkdir()
     monkeypatch.chdir(tmp_path / "work")
     return tmp_path / "work"
@@ -117,7 +117,7 @@ def test_configured_scenarios_go_to_snakemake_only_where_there_is_a_run(folder, 
     write_run(folder / "results")
     assert "Source: the run in results" in plan("--members 5")
     calls = []
-    monkeypatch.setattr(command, "snakemake", lambda arguments, asks: calls.append(arguments[0]) or 0)
+    monkeypatch.setattr(command.runner, "run", lambda arguments, asks: calls.append(arguments.targets[0]) or 0)
     assert plan() == "" and calls == ["plan"]
 
 

@@ -147,7 +147,7 @@ def strict_pip(registry, monkeypatch) -> Path:
 
     def refuse(command, **options):
         wanted = Path(command[command.index("--requirement") + 1]).read_text(encoding="utf-8")
-        if command[1] == "-m" and wanted.startswith("carrier"):
+        if "-m" in command and wanted.startswith("carrier"):
             return subprocess.CompletedProcess(command, 1, "", REFUSAL)
         return run(command, **options)
 

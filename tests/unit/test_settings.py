@@ -183,7 +183,7 @@ def test_every_mistyped_key_is_named_with_the_nearest(typo):
 def test_no_key_takes_a_value_of_another_kind(wrong):
     fits = wrong is True
     problems = told(
-        {path: "true" if fits and part.get("type") == "boolean" else wrong for path, part in LEAVES.items()}
+        {path: "maybe" if fits and part.get("type") == "boolean" else wrong for path, part in LEAVES.items()}
     )
     for path in LEAVES:
         if path == ("endpoint", "extra_body") and isinstance(wrong, dict):
@@ -221,7 +221,7 @@ def test_a_list_has_entries_and_none_twice():
         (("fine_tune", "dtype"), "fp32", ["fine_tune.dtype: found fp32", "one of auto, float32, bfloat16"]),
         (("model", "backend"), "remote", ["model.backend: found remote", "allowed: one of local, endpoint"]),
         (("world", "share"), 79, ["world.share: found 79", "at least 0, at most 1"]),
-        (("fine_tune", "learning_rate"), "1e-3", ['found "1e-3"', "1.0e-3"]),
+        (("fine_tune", "learning_rate"), "fast", ["found fast", "number"]),
         (("audit", "max_tokens"), 50.0, ["audit.max_tokens: found 50.0", "whole number"]),
         (("probes", "held_out"), 100, ["probes.held_out: found 100", "a multiple of 80"]),
         (("figures",), {"domains": {"width": 0}}, ["figures.domains.width: found 0", "at least 20"]),
@@ -260,7 +260,7 @@ def test_an_entry_of_a_list_gets_its_defaults():
     entries = [OWN, OWN | {"name": "long", "person": "id", "series": series}]
     given_config = with_value(TABLES, entries)
     plain, long = checked(given_config)["minority"]["own_tables"]
-    assert plain == OWN | {"drop": [], "person": "", "series": None}
+    assert plain == OWN | {"missing": [], "drop": [], "person": "", "series": None}
     assert long["series"] == series | {"id": "id", "test": "test", "value": "value"}
 
 
@@ -338,7 +338,6 @@ PAID = {"base_url": "http://h/v1", "max_cost": 1.5, "completion_price": 2, "key_
         (ENDPOINT | {("in_context", "retriever"): "embeddings"}, "in_context.retriever", "must be tfidf"),
         (ENDPOINT | {("defense", "grid_trained_sizes"): [1000]}, "defense.grid_trained_sizes", "must be empty"),
         (ENDPOINT | {("endpoint", "max_cost"): 5.0}, "endpoint.max_cost", "endpoint.prompt_price"),
-        ({("minority", "datasets"): [], ("minority", "signal", "dataset"): ""}, "minority.datasets", "is empty"),
         ({("minority", "alphas"): [0.3, 0.1]}, "minority.alphas", "must ascend"),
         ({("minority", "flips"): [0.1, 1]}, "minority.flips", "must ascend from 0"),
         ({("minority", "at_alpha"): 0.25}, "minority.at_alpha", "one of minority.alphas"),
@@ -401,7 +400,15 @@ def test_a_landmark_is_a_number_or_a_date_with_or_without_quotes(written):
     assert found == (24 if written == "24" else written.strip("'").replace(" ", "T"))
 
 
-@pytest.mark.parametrize("landmark", ["02.03.2150", "today", "now", "24"])
+def test_values_that_snakemake_reads_as_text_get_the_types_of_the_schema():
+    typed = {"seeds": ["1", "2"], "fine_tune": {"learning_rate": "1e-3"}, "only_first_seed": "false"}
+    typed |= {"endpoint": {"parameters": {"seed": "null"}, "provider": "7"}}
+    found = settings.check(typed, SCHEMA)
+    assert (found["seeds"], found["fine_tune"]["learning_rate"]) == ([1, 2], 0.001)
+    assert (found["endpoint"]["parameters"]["seed"], found["endpoint"]["provider"]) == (None, "7")
+
+
+@pytest.mark.parametrize("landmark", ["02.03.2150", "today", "now"])
 def test_another_landmark_is_refused(landmark):
     entry = OWN | {"person": "id", "series": {"path": "long.csv", "landmark": landmark}}
     text = message(with_value(TABLES, [entry]))

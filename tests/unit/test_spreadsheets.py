@@ -51,7 +51,7 @@ PEOPLE = [["id", "seen", "sex", "height", "dose", "home"]] + [
 ENTRY = {"label": "home", "positive": "yes", "group": "sex", "minority": "f", "person": "id", "drop": ["seen"]}
 
 
-def people_of(path, **entry):
+def people_of(path, /, **entry):
     return own_tables.own_population(own_tables.read_own(path), ENTRY | entry)
 
 

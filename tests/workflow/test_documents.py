@@ -9,7 +9,7 @@ import subprocess
 import sys
 from collections import defaultdict
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 import numpy as np
@@ -51,8 +51,7 @@ PROGRAMS += (
 SHELL = "changes the shell that it is typed in, and nothing else"
 RUNS_THIS = "is what runs this test, or more of the same"
 UNTRIED = {
-    r"git clone ": "the address of the repository is the reader's; so is the network",
-    r"cd (quorum$|mine && )": SHELL,
+    r"cd ": SHELL,
     r"source \.venv/": SHELL,
     r"export (PROVIDER_KEY|SBATCH_ACCOUNT|QUORUM_VOLUME)=": SHELL,
     r"pytest tests/": RUNS_THIS,
@@ -65,14 +64,13 @@ UNTRIED = {
     r"ollama ": "needs Ollama",
     r"llama-server ": "needs llama.cpp; `make test-service` asks such a server",
     r"python3 -m venv ": "makes an environment; tests/workflow/test_installed.py does the same",
-    r"pip install (git\+ADDRESS|FOLDER)$": "the address of the repository is the reader's",
+    r"pip install (git\+ADDRESS|\.)$": "tests/workflow/test_installed.py installs from a folder and from git",
+    r"quorum view$": "opens a browser; tests/unit/test_command.py replaces that",
     r"pip install --requirement requirements-cluster.txt": "needs a package registry",
     r"python tests/benchmarks/intervals\.py": "needs the benchmarks, which tests leave out",
-    r"make docs/figures/map\.svg": "draws the checkout, of which tests have no documents",
+    r"make docs/(figures/map\.svg|cli\.md)": "describes the checkout, of which tests have no documents",
     r"(\(cd results/release|mlcroissant )": "needs a finished run; tests/unit/test_release.py does the same",
     r"python \.snakemake/scripts/": "runs what the command before it has kept",
-    r"python -c .*rejections": "comes after a run: the test of the first hour does both",
-    r"python (curve|verdicts)\.py$": "reads the tables of a run with trained models",
     r".*--(touch|cleanup-metadata|list-changes|report)": "needs a finished run; reruns are tested in test_run.py",
 }
 """What is not tried, by how it begins, and why."""
@@ -142,7 +140,9 @@ def plans(commands: Iterable[Command]) -> list[Command]:
     Planning takes seconds, however little is asked for.
     """
     others, asked = [], defaultdict(list)
-    for command in commands:
+    for typed in commands:
+        # `quorum run` hands its arguments on, which tests/unit/test_command.py checks.
+        command = replace(typed, text=re.sub(r"^quorum run\b", "snakemake", typed.text))
         words = re.sub(r" (-n|--dry-run|--quiet rules|--cores \w+)(?= |$)", "", command.text)
         targets, _, files = words.removeprefix("snakemake").partition(" --configfile")
         if words.startswith("snakemake") and not re.search(r"(^| )-", targets + files):
@@ -167,7 +167,7 @@ def tried(command: Command, folder: Path) -> str:
     if words[0] in ("make", "snakemake") and not QUICK & set(words):
         words.insert(1, "--dry-run")
     if words[0] == "quorum":
-        plain = [] if words[1] in ("new", "list") else ["--dry-run"]
+        plain = [] if words[1] in ("new", "list", "check") else ["--dry-run"]
         words = [sys.executable, "-c", "from quorum.command import main; main()", *words[1:], *plain]
     shell = {"PROVIDER_KEY": "none", "PYTHONPATH": str(folder / "scripts")}
     if words[0] == "snakemake":
@@ -182,7 +182,8 @@ def prepare(folder: Path, config: str) -> None:
     """What the reader of the page has in the folder: the configuration, and files of its names."""
     (folder / "mine.yaml").write_text(config or "collective: {pool_file: mine.csv}\n", encoding="utf-8")
     for name, text in {
-        **dict.fromkeys(("mine.csv", "cohort.csv", "labs.csv", "my/cohort.csv", "my/labs.parquet"), "text\n"),
+        **dict.fromkeys(("mine.csv", "sentences.csv"), "text\nThe nurse said that she was late.\n"),
+        **dict.fromkeys(("cohort.csv", "labs.csv", "my/cohort.csv", "my/labs.parquet"), "text\n"),
         "cases.csv": next(content for language, content in blocks("docs/decisions.md") if language == "csv"),
         "models/my-model/config.json": '{"model_type": "llama", "num_hidden_layers": 30}',
         "models/my-model/tokenizer.json": "{}",
@@ -217,18 +218,19 @@ def test_a_command_of_the_documents_works(tmp_path, command):
     assert tried(command, tmp_path) == ""
 
 
-def test_the_first_hour_comes_to_a_pool_of_ones_own(unused):
-    """Its script and its configuration as they stand there, run as far as no model is needed."""
-    (unused / "write_mine.py").write_text(tutorial("python"), encoding="utf-8")
-    (unused / "mine.yaml").write_text(tutorial("yaml"), encoding="utf-8")
-    typed = [c.text for c in COMMANDS if c.page == "docs/tutorial.md"]
-    own = typed[typed.index("python write_mine.py") :]
-    assert own[1].startswith("snakemake results/pool/submitted/") and own[2].startswith("python -c")
-    for text in own[:3]:
-        done = subprocess.run(
-            shlex.split(text), cwd=unused, env=runs.environment(), capture_output=True, encoding="utf-8", check=False
-        )
-        assert done.returncode == 0, done.stdout + done.stderr
-    assert "43" in done.stdout and "no counted word" in done.stdout
-    pool = pd.read_parquet(unused / "results" / "pool" / "submitted" / "submitted" / "seed1.parquet")
-    assert len(pool) == 42 and set(pool["group"]) == {"sought"} and pool["agent"].nunique() == 5
+def test_the_tutorial_shows_what_its_commands_print(tmp_path):
+    """Its script, `quorum check` and `quorum new`, which need no model."""
+    (tmp_path / "write_mine.py").write_text(tutorial("python"), encoding="utf-8")
+    shown = "\n".join(content for language, content in blocks("docs/tutorial.md") if language == "output")
+    typed = [content for language, content in blocks("docs/tutorial.md") if language == "bash"]
+    for text in re.findall(r"^(?:python write|quorum check|quorum new).*", "\n".join(typed), re.MULTILINE):
+        words = [
+            sys.executable,
+            *(["-m"] if text.startswith("quorum") else []),
+            *shlex.split(text.removeprefix("python")),
+        ]
+        environment = runs.environment(PYTHONPATH=str(runs.ROOT / "scripts"))
+        done = subprocess.run(words, cwd=tmp_path, env=environment, capture_output=True, encoding="utf-8", check=True)
+        assert done.stdout.strip() in shown
+    assert pd.read_csv(tmp_path / "results" / "check_pool" / "sentences.csv")["row"].tolist() == [44, 45]
+    assert (tmp_path / "mine" / "mine.csv").is_file()

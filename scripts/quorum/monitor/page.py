@@ -34,7 +34,9 @@ def chart(shown_now: View) -> str:
     axis = alt.Axis(format=".0%")
     drawn = alt.layer(
         base.mark_area(color=theme.SKY, opacity=0.35, interpolate="step-after").encode(
-            x=x, y=alt.Y("share_low:Q", title=f"{shown_now.world.name} share of the corpus", axis=axis), y2="share_high:Q"
+            x=x,
+            y=alt.Y("share_low:Q", title=f"{shown_now.world.name} share of the corpus", axis=axis),
+            y2="share_high:Q",
         ),
         base.mark_line(color=theme.BLUE, interpolate="step-after", point={"color": theme.BLUE}).encode(
             x=x, y=alt.Y("share:Q", scale=alt.Scale(domain=[0, 1]))
