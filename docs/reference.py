@@ -40,7 +40,7 @@ def write() -> str:
         parameters = (
             str(each.replace(annotation=each.empty)) for each in inspect.signature(function).parameters.values()
         )
-        parts += [f"### quorum.{name}", f"```python\nquorum.{name}({', '.join(parameters)})\n```"]
+        parts += [f"### quorum.{name}", f"```output\nquorum.{name}({', '.join(parameters)})\n```"]
         parts.append(inspect.getdoc(function) or "")
     return "\n\n".join(parts) + "\n"
 

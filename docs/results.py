@@ -32,8 +32,8 @@ from quorum import figures  # noqa: E402
 from quorum.figures import theme, tipping_curve  # noqa: E402
 from quorum.figures.theme import label  # noqa: E402
 from quorum.findings import scaling  # noqa: E402
-from quorum.findings.paper_comparison import NOT_MEASURED, paper_comparison  # noqa: E402
 from quorum.findings.evidence import Needed  # noqa: E402
+from quorum.findings.paper_comparison import NOT_MEASURED, paper_comparison  # noqa: E402
 from quorum.findings.summaries import exact_mean, measured, sampled_mean  # noqa: E402
 from quorum.minority.summaries import paper_answers  # noqa: E402
 from quorum.models.local import chosen_machine  # noqa: E402

@@ -121,7 +121,7 @@ def draw_overview(curve: pd.DataFrame, needed: Needed, style: Style) -> Any:
     kinds = {measure: main, band: band}
     values = [{**row, "kind": kinds[row["kind"]]} for row in _curve_rows(curve, needed) if row["kind"] in kinds]
     values += _line_rows(curve, needed)
-    looks = {main: MAIN, band: BAND}
+    looks: dict[str, Mapping[str, Any]] = {main: MAIN, band: BAND}
     has_size = evidence.outcome(curve, needed)[0] not in (evidence.ALREADY, evidence.UNMEASURED)
     if has_size and (crossing := _crossing(curve, needed)) is not None:
         values.append({"kind": TIPPING, "pool_size": crossing})

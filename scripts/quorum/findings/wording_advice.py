@@ -62,7 +62,7 @@ def in_words(advice: Advice, counts: Counter[str], total: int) -> list[str]:
     plain = advice.findings.loc[PLAIN]
     scale = (
         f"In the wording study, {plain['pool_size']:,.0f} plain sentences added to a corpus of "
-        f"{plain['background_size']:,.0f} moved the model by {100 * plain['gain']:.1f} points. The advice is known only for "
-        "prompts that name the profession first. Another model or training recipe may differ."
+        f"{plain['background_size']:,.0f} moved the model by {100 * plain['gain']:.1f} points. The advice is known "
+        "only for prompts that name the profession first. Another model or training recipe may differ."
     )
     return [*said, scale] if said else []
