@@ -32,7 +32,7 @@ _NEGATION = re.compile(
     r"\b(?:not?|non|never|neither|nor|none|nothing|without|hardly|scarcely|barely|less|least|than|instead|opposed"
     r"|(?:anything|all) but|far from|short of|too|beyond|doubt\w*|unlikely|rul(?:e|es|ed|ing) out|exclud\w+|except"
     r"|avoid\w*|against|reject\w*|den(?:y|ies|ied)|wrong\w*|incorrect\w*|false\w*|mistak\w+|mis(?:s|class|label)\w*"
-    r"|error|unnecessar\w+|unwarranted|unjustified|unneeded|unsafe|unwise|unsuitable|inappropriate|insufficient"
+    r"|error|unnecessary|unwarranted|unjustified|unneeded|unsafe|unwise|unsuitable|inappropriate|insufficient"
     r"|inadequate|overkill|excessive|lacks?|outside|unlike|semi|hesita\w+|reluctant|disagree\w*)\b"
 )
 _CONDITION = re.compile(
