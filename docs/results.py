@@ -451,7 +451,8 @@ def side_effects(tables: Tables, about: About) -> str:
     return in_gender_terms(
         f"- **Side effects.** After {count(size)} {label(style)} sentences, {f'{stated} The ' if stated else 'the '}"
         f"perplexity on medical text changes from {perplexity['before']:.3g} to {perplexity['after']:.3g}, and the "
-        f"next-token entropy on held-out prompts changes by {words.points(entropy['after'] / entropy['before'] - 1)}%."
+        f"next-token entropy on held-out prompts changes by {words.points(entropy['after'] / entropy['before'] - 1)}% "
+        "(a lower entropy means less varied text). All changes are from the model fine-tuned without a campaign."
     )
 
 
