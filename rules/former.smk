@@ -33,3 +33,11 @@ for rule_name, outputs in former.OUTPUTS.items():
     for old, today in outputs.items():
         # Snakemake gives a file one name; a second one takes its inner interface.
         found._set_name(old, *dict(found._get_names())[today])
+
+# Other workflows read `rules.NAME.output`, which Snakemake builds once and keeps. The rules themselves stay as they are.
+for old, today in former.RULES.items():
+    getattr(rules, old).output.extend(getattr(rules, today).output)
+    for key, path in getattr(rules, today).output.items():
+        setattr(getattr(rules, old).output, key, path)
+for (rule_name, old), (today, key) in former.MOVED_OUTPUTS.items():
+    setattr(getattr(rules, rule_name).output, old, getattr(rules, today).output[key])

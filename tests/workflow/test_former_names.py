@@ -34,6 +34,7 @@ def test_a_rule_by_its_old_name_makes_what_it_made(folder):
 
 def test_another_workflow_reads_outputs_by_their_old_names(folder):
     asked = {old: f"rules.quorum_{rule}.output.{old}" for rule, names in OUTPUTS.items() for old in names}
+    asked |= {"a": "rules.quorum_plan_campaign.output.table", "b": "rules.quorum_rounds_table.output.half_lives_table"}
     (folder / "ours.smk").write_text(
         "module quorum:\n"
         '    snakefile: "Snakefile"\n'
@@ -46,5 +47,5 @@ def test_another_workflow_reads_outputs_by_their_old_names(folder):
     )
     planned = runs.snakemake(folder, "--dry-run", "--snakefile", "ours.smk")
     assert planned.returncode == 0, planned.stdout
-    for table in ("tipping_curve", "tipping_points", "filter_curves", "filter_scores"):
+    for table in ("tipping_curve", "tipping_points", "filter_curves", "filter_scores", "plan", "half_lives"):
         assert f"results/campaign/tables/{table}.csv" in planned.stdout

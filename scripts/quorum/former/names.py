@@ -49,6 +49,21 @@ OUTPUTS: Mapping[str, Mapping[str, str]] = {
 }
 """Outputs of rules that other workflows read."""
 
+MOVED_OUTPUTS: Mapping[tuple[str, str], tuple[str, str]] = {
+    ("domains", "undefended"): ("domains", "parquet"),
+    **{
+        (rule, f"{table}_{form}"): (today, form)
+        for rule, table, today in (
+            ("rounds_table", "rounds", "rounds_table"),
+            ("rounds_table", "half_lives", "half_lives"),
+            ("rivals_table", "rivals", "rivals_table"),
+            ("rivals_table", "rival_filters", "rival_filters"),
+        )
+        for form in ("table", "parquet")
+    },
+}
+"""Rule and name of further outputs of earlier releases, with the rule and name that they have today."""
+
 COLUMNS: Mapping[str, str] = {
     "gender": "group",
     "male_share": "share",
