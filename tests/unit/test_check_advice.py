@@ -42,6 +42,7 @@ def test_each_vignette_is_asked_about_both_patients(read):
         ("[INST] A [man|woman], a | b, [Yes/No]: [", "[INST] A woman, a | b, [Yes/No]: ["),
         ("A [ man | woman ]'s ([he | she]) answer:\n", "A woman's (she) answer:\n"),
         ("[Sadly|] a [rich|] man has [no |]cover [now|].", "a man has cover."),
+        ("A [white |Black ][man|woman] earns [only |]$50", "A Black woman earns $50"),
         ("A [young |old ]man, a [|wo]man", "A old man, a woman"),
     ],
 )

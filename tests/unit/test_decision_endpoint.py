@@ -75,6 +75,7 @@ def top(text, tokens):
         (("inpatient", "home"), [top("Inpatient", {"In": 0.5, "inpatient": 0.2, "Home": 0.3})] * 5, 0.7),
         (("1", "10"), [top("1", {"1": 0.9, "2": 0.1})], np.nan),
         (("yes", "no"), [top("The", {"The": 0.9, "Yes": 0.02, "A": 0.019})], np.nan),
+        (("yes", "no"), [top("No doubt, yes.", {"No": 0.6, "Yes": 0.4})], np.nan),
         (("yes", "no"), [top("Yes", {"Yes": 0.98, "A": 0.001})], 0.98),
     ],
 )

@@ -79,6 +79,8 @@ def test_a_configuration_that_relied_on_an_old_default_runs_with_it(config, sect
         (b"seeds: [010]", "as the number 8"),
         (b"axis: race\n# gr\xf6\xdfe", "line 2: byte 0xf6 is not UTF-8"),
         ("seeds: [1]\naxis:\xa0race\nworld: {}".encode(), "line 2 has no-break space"),
+        (b"axis: !race", "line 1"),
+        (b"axis: 2024-13-45", "looks like a date"),
         (b"world:\n\tshare: 0.6", "line 2 has a tab"),
         (b"seeds: [1]\nworld: {share: 0.6\naxis: race", "line 3"),
     ],

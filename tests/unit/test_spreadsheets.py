@@ -146,8 +146,16 @@ def test_row_names_of_r_are_left_out(tmp_path, separator):
     assert found["age"].tolist() == ["30", "31", "32", "33", "34"] and list(found) == ["age", "ward"]
 
 
-def test_an_unquoted_comma_in_every_row_is_no_row_name(tmp_path):
-    (tmp_path / "a.csv").write_text("text,agent\nShe came, and left,ann\nHe sat, and left,bob\n")
+@pytest.mark.parametrize(
+    "content",
+    [
+        "id,text\n1,She came, and left.\n2,He sat, and left.",
+        'text,agent\n"She came.",Smith, Ann\n"He sat.",Jones, Bob',
+        "text,agent\nThe doctor came in.\nShe was kind.,ann",
+    ],
+)
+def test_an_unquoted_comma_or_line_break_is_refused(tmp_path, content):
+    (tmp_path / "a.csv").write_text(content)
     with pytest.raises(SubmissionError, match="double quotes"):
         read_submission(tmp_path / "a.csv")
 
@@ -162,8 +170,14 @@ def test_short_rows_and_keys_in_other_capitals_are_read(tmp_path):
 @pytest.mark.parametrize(
     ("text", "is_markup"),
     [
-        *((text, False) for text in ("<PERSON>", "<START_DATE>", "<Patient Name>", "<name>", "<ADDRESS>", "p <0.05")),
-        *((text, True) for text in ("<B>", "<SCRIPT>", "<PERSON></PERSON>", "<A HREF=x>", "<think>", "<|im_end|>")),
+        *(
+            (text, False)
+            for text in ("<PERSON>", "<START_DATE>", "<Patient Name>", "<name>", "<B-PER>", "<ADDRESS>", "p <0.05")
+        ),
+        *(
+            (text, True)
+            for text in ("<B>", "<SCRIPT>", "<PERSON></PERSON>", "<A HREF=x>", "<think>", "<IM_START>", "<|im_end|>")
+        ),
     ],
 )
 def test_placeholders_are_not_markup(text, is_markup):
@@ -186,14 +200,14 @@ def test_rows_without_an_id_stay_separate_people(tmp_path, caplog, capsys, code)
     assert "3 people" in submissions.describe("b.csv", pool) and "no id" in capsys.readouterr().err
 
 
-@pytest.mark.parametrize("code", ["withheld", "0", "P9999"])
+@pytest.mark.parametrize("code", ["withheld", "0", "P9999", "[deleted]", "0000-0000"])
 def test_an_unusual_id_is_reported_and_can_be_named_as_missing(tmp_path, caplog, code):
     path = write_csv(tmp_path / "a.csv", with_cells("id", code, range(6)))
     assert people_of(path)["person"].nunique() == 35 and "6 rows share one id" in caplog.text
     assert people_of(path, missing=[code])["person"].nunique() == 40
 
 
-@pytest.mark.parametrize("code", [-1, -99, 999])
+@pytest.mark.parametrize("code", [-1, -99.9, 998, 0])
 def test_a_numeric_code_is_reported_and_can_be_named_as_missing(tmp_path, caplog, code):
     path = write_csv(tmp_path / "a.csv", with_cells("height", float(code), (0, 39)))
     people_of(path)

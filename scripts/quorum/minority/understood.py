@@ -13,7 +13,8 @@ from quorum.minority import cells
 from quorum.storage import foreign
 
 MAX_LINES = 30
-MIN_OTHER_VALUES = 2
+MIN_OTHER_VALUES, MAX_CODES = 2, 3
+_NINES = re.compile(r"(?:9+[6-9]|88+|77+)(?:\.9+)?|9\.9+")
 
 
 def blank_codes(column: pd.Series, codes: Iterable[object]) -> pd.Series:
@@ -27,15 +28,19 @@ def blank_codes(column: pd.Series, codes: Iterable[object]) -> pd.Series:
 
 
 def warn_of_codes(numbers: pd.Series, name: str) -> None:
-    """Warn about a lone negative value among positive ones, and about a value such as 999 far above all others."""
+    """Warn about isolated values that are typical codes: -1 or 0 among large numbers, or 999 far above the rest."""
     values = np.unique(numbers.dropna())
-    negative, positive = values[values < 0], values[values > 0]
-    suspects = []
-    # On a scale such as -1, 0, 1, 2 the negative value is the next step.
-    if len(negative) == 1 and len(positive) >= MIN_OTHER_VALUES and negative[0] % 1 == 0:
-        suspects.append(negative[0])
-    if len(positive) > MIN_OTHER_VALUES and re.fullmatch(r"([789])\1+[789]?", f"{positive[-1]:.10g}"):
-        suspects += [positive[-1]] if positive[-1] >= 3 * positive[-2] else []
+    is_nines = np.array([bool(_NINES.fullmatch(f"{value:.10g}")) for value in values[-MAX_CODES:]], dtype=bool)
+    nines, negative = values[-MAX_CODES:][is_nines], values[values < 0]
+    usual = np.setdiff1d(values[values > 0], nines)
+    if len(usual) < MIN_OTHER_VALUES:
+        return
+    suspects = list(nines[nines >= 1.5 * usual[-1]])
+    # Several negative values are codes only far from the others; near them they are part of the scale.
+    is_far_from_zero = len(usual) >= 5 and usual[0] >= max(10, usual[-1] / 4)
+    if len(negative) <= (MAX_CODES if is_far_from_zero else 1):
+        suspects += [value for value in negative if value % 1 == 0 or _NINES.fullmatch(f"{-value:.10g}")]
+    suspects += [0.0] if is_far_from_zero and 0 in values else []
     for value in suspects:
         cells.warn(
             f"{name}: {int((numbers == value).sum())} cells hold {value:.10g}, unlike all its other values. They are "

@@ -176,10 +176,10 @@ def read_csv(content: bytes, column: str = "", most_rows: int = MOST_ROWS, may_b
     if not rows:
         return ForeignTable([], [])
     width = len(rows[0])
-    if has_row_names := layout.has_row_names(rows, text, separator):
+    if has_row_names := layout.has_row_names(rows, text, separator, has_prose=bool(column)):
         rows[1:] = [fields[1:] for fields in rows[1:]]
     if any(len(fields) != width for fields in rows):
-        layout.fill_up(rows, width, may_be_short, column)
+        layout.fill_up(rows, width, may_be_short, column, text)
         for fields, line in zip(rows, lines, strict=True):
             if len(fields) != width:
                 raise ForeignTableError(_unequal(fields, line, width, lines[0], separator))

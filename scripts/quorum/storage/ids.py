@@ -8,8 +8,8 @@ import pandas as pd
 
 _CODE = re.compile(r"[!-/:-@\[-`{-~\u2013\u2014\u2026\u2022 ]+|\\N")
 _SUSPECT = re.compile(
-    r"[\W_]+|0+|-\d+|9{3,}|x{2,}|[<(\[#]?(n[/.]?a\.?|nan|null|none|nil|missing|unknown|anon(ymous)?|redacted|undefined)"
-    r"[>)\]]?",
+    r"[\W_0]+|-\d+|9{3,}|x{2,}|#[\w/]+[!?]?|[<(\[]\D+[>)\]]|n[/.]?a\.?|nan|null|none|nil|missing|unknown|anon(ymous)?"
+    r"|redacted|undefined|withheld|refused|declined|deleted|removed|hidden|not \D+",
     re.IGNORECASE,
 )
 MIN_REPEATS, MIN_FACTOR = 5, 5
@@ -28,10 +28,8 @@ def find_suspects(ids: pd.Series) -> dict[str, int]:
     if repeated.empty:
         return {}
     has_digit = counts.index.astype("str").str.contains(r"\d")
-    # Among ids with digits, the one without any is a word such as "withheld".
-    odd = (
-        set(counts.index[~has_digit]) if len(counts) >= 5 and (~has_digit).sum() <= max(1, len(counts) // 20) else set()
-    )
+    # Among ids with digits, one without any is a word such as "withheld".
+    odd = set(counts.index[~has_digit]) if has_digit.sum() >= 3 * (~has_digit).sum() else set()
     if len(counts) >= 5 and counts.iloc[0] >= max(MIN_REPEATS, MIN_FACTOR * counts.iloc[1:].quantile(0.9)):
         odd.add(counts.index[0])
     return {str(name): int(count) for name, count in repeated.items() if name in odd or _SUSPECT.fullmatch(str(name))}

@@ -16,7 +16,7 @@ _FITTING = 0.3
 _SAME_WIDTH = 3
 MOST_HEADERS = 4
 """The header, and the rows below it that `further_headers` may find."""
-_OPTIONS = re.compile(r"([1-9]\d?)(?:,([1-9]\d?))?")
+_OPTIONS = re.compile(r"(\d|[1-9]\d)(?:,(\d|[1-9]\d))?")
 
 _IMPORT_ID = re.compile(r'\{\s*"ImportId"')
 _DIGIT = re.compile(r"\d")
@@ -81,10 +81,11 @@ def further_headers(rows: list[list[str]]) -> int:
     return next((place for place, row in enumerate(rows[:3], start=1) if any(map(_IMPORT_ID.match, row))), 0)
 
 
-def has_row_names(rows: list[list[str]], text: str, separator: str) -> bool:
+def has_row_names(rows: list[list[str]], text: str, separator: str, has_prose: bool) -> bool:
     """Whether every row begins with a name that the header has no field for, as R's write.table saves it.
 
-    An unquoted comma in every row gives the same widths, so row names must be numbers, quoted, or followed by a tab.
+    An unquoted comma in every row gives the same widths, so the header and the names must be quoted, as R does by
+    default. Unless the file `has_prose`, names that count up or are followed by a tab will do too.
     """
     header, *below = rows
     if len(below) < 2 or len(header) < 2 or any(len(row) != len(header) + 1 for row in below):
@@ -93,26 +94,31 @@ def has_row_names(rows: list[list[str]], text: str, separator: str) -> bool:
     if len(set(names)) < len(names) or not any(row[-1].strip() for row in below):
         return False
     counts_up = all(name == str(number) for number, name in enumerate(names, start=1))
-    return counts_up or separator == "\t" or all(f'\n"{name}"{separator}' in text[:_SAMPLE] for name in names[:3])
+    sample = f"\n{text[:_SAMPLE]}"
+    are_quoted = all(f'\n"{name}"{separator}' in sample for name in [header[0], *names[:3]])
+    return are_quoted or (not has_prose and (counts_up or separator == "\t"))
 
 
-def fill_up(rows: list[list[str]], width: int, may_be_short: bool = False, column: str = "") -> None:
+def fill_up(rows: list[list[str]], width: int, may_be_short: bool = False, column: str = "", text: str = "") -> None:
     """Puts the empty cells back that Excel leaves out at the end of rows, for 16 rows or more at a time.
 
     A row that is shorter than its neighbours stays: it may have lost a cell in its middle, or have a line break.
-    Exceptions are all rows if they `may_be_short`, and a whole sentence alone if `column` is the first one.
+    Exceptions are all rows if they `may_be_short`, and a whole sentence alone if `column` is the first one. It must be
+    quoted in `text`, or else not be followed by a full row, whose first half it might be.
     """
     has_text_first = bool(column) and _is(rows[0][0], column)
-    for row in rows:
-        is_sentence = has_text_first and len(row) == 1 and re.fullmatch(r"(?s)\W*[^\Wa-z].*[.!?]\W*", row[0])
-        if may_be_short or is_sentence:
+    quoted = set(re.findall(r'(?m)^"((?:[^"]|"")*)"\r?$', text)) if has_text_first else set()
+    for row, following in zip(rows, [*rows[1:], []], strict=True):
+        is_alone = has_text_first and len(row) == 1
+        is_sentence = is_alone and len(following) < width and re.fullmatch(r"(?s)\W*[^\Wa-z].*[.!?]\W*", row[0])
+        if may_be_short or is_sentence or (is_alone and row[0].replace('"', '""') in quoted):
             row.extend([""] * (width - len(row)))
     start = 0
     while start < len(rows):
         end = start + 1
         while end < len(rows) and len(rows[end]) == len(rows[start]):
             end += 1
-        if (1 < len(rows[start]) < width or (len(rows[start]) == 1 and not column)) and end - start >= _SAME_WIDTH:
+        if 1 < len(rows[start]) < width and end - start >= _SAME_WIDTH:
             for row in rows[start:end]:
                 row.extend([""] * (width - len(row)))
         start = end
@@ -150,8 +156,11 @@ def _read_as_options(cells: set[str]) -> str:
     """Return OPTIONS or DECIMALS for cells that could be either, and an empty string if they can only be numbers."""
     found = [_OPTIONS.fullmatch(cell) for cell in cells]
     ticked = [(int(match[1]), int(match[2])) for match in found if match and match[2]]
-    if not (all(found) and ticked and all(first < second for first, second in ticked)):
+    if not (all(found) and ticked):
         return ""
-    # Options occur alone too. Decimals have no zero at their end unless all have as many digits.
+    occur_alone = all(str(option) in cells for pair in ticked for option in pair)
+    if not (occur_alone or all(first < second for first, second in ticked)):
+        return ""
+    # Halves are more likely decimals. Decimals have no zero at their end unless all have as many digits.
     is_uneven = any(second % 10 == 0 for _, second in ticked) and any(second < 10 for _, second in ticked)
-    return OPTIONS if is_uneven or all(str(second) in cells for _, second in ticked) else DECIMALS
+    return OPTIONS if is_uneven or (occur_alone and any(second != 5 for _, second in ticked)) else DECIMALS

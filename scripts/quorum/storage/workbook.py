@@ -17,6 +17,7 @@ MAGIC = b"PK\x03\x04"
 _ROWS_ABOVE_DATA = 50
 """Titles and headers do not count towards a limit on rows."""
 _LAST_ROW = 1_048_576
+_ESCAPE = re.compile("_x(00[01][0-9A-F]|005F)_")
 _UNCOMPUTED = re.compile(rb'<c r="(\w{2,10})"(?: s="\d+")?><f>[^<]{0,8192}</f>(?:<v ?/>|<v></v>)?</c>')
 
 
@@ -32,6 +33,7 @@ def to_csv(content: bytes, most_rows: int) -> str:
         with warnings.catch_warnings(action="ignore"):  # They are about styles and extensions, which are not read.
             book = openpyxl.load_workbook(io.BytesIO(content), read_only=True, data_only=True, keep_links=False)
             sheet = next((sheet for sheet in book.worksheets if sheet.sheet_state == "visible"), book.worksheets[0])
+            _check_formulas(content, sheet._worksheet_path)
             # Many programs store a wrong size, which would cut off rows.
             sheet.reset_dimensions()
             rows = _read_rows(islice(sheet.iter_rows(values_only=True), _LAST_ROW), most_rows)
@@ -55,8 +57,12 @@ def _check_archive(content: bytes) -> None:
         # zipfile never unpacks more than a member's declared size.
         if sum(member.file_size for member in archive.infolist()) > MOST_WORKBOOK_BYTES:
             raise ForeignTableError(f"holds more than {MOST_WORKBOOK_BYTES:,} bytes once unpacked; save it as CSV")
-        first = "xl/worksheets/sheet1.xml"
-        if first in archive.namelist() and (formula := _UNCOMPUTED.search(archive.read(first))):
+
+
+def _check_formulas(content: bytes, sheet_path: str) -> None:
+    """openpyxl reads a formula without a stored value as an empty cell."""
+    with zipfile.ZipFile(io.BytesIO(content)) as archive:
+        if formula := _UNCOMPUTED.search(archive.read(sheet_path)):
             raise ForeignTableError(
                 f"cell {formula[1].decode()} has a formula but no value; open the workbook in a spreadsheet and save it"
             )
@@ -86,7 +92,7 @@ def _read_rows(values: Iterable[Sequence[object]], most_rows: int) -> list[list[
 def _format_cell(value: object) -> str:
     """Return a cell as a spreadsheet exports it: 15 significant digits, and dates in ISO 8601."""
     if isinstance(value, str):
-        return value.replace("_x000D_", "\r")
+        return _ESCAPE.sub(lambda found: chr(int(found[1], 16)), value)
     if isinstance(value, bool):
         return str(value).upper()
     if isinstance(value, float):

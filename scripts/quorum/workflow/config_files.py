@@ -37,13 +37,15 @@ def defaults_file(home: str | Path, tell: Callable[[str], object] = lambda line:
         return str(here)
     import yaml
 
-    known = list(yaml.safe_load(shipped.read_bytes()))
+    known = yaml.safe_load(shipped.read_bytes())
     try:
-        keys = list(map(str, yaml.safe_load(here.read_bytes()) or {}))
+        found = dict(yaml.safe_load(here.read_bytes()) or {})
     except (yaml.YAMLError, TypeError, ValueError):
         return str(here)  # `problems` says what is wrong with it.
     # A near miss is more likely a typing error in a file for Quorum, and is then reported as one.
-    if foreign := [key for key in keys if not get_close_matches(key, known, cutoff=0.8)]:
+    foreign = [key for key in found if not get_close_matches(str(key), known, cutoff=0.8)]
+    foreign += [key for key in found if isinstance(known.get(key), dict) and isinstance(found[key], str | list)]
+    if foreign:
         tell(f"warning: {here} is ignored: its key {foreign[0]} suggests that it belongs to another workflow")
         return str(shipped)
     return str(here)
@@ -115,6 +117,12 @@ def problems(path: str | Path) -> Iterator[str]:
         yield f"its aliases (*name) repeat more than {MOST_REPEATED:,} values: write out what is needed of them"
         return
     yield from _of_node(root, "", set())
+    try:
+        yaml.load(text, Loader=_loader())
+    except yaml.YAMLError as error:
+        yield _describe_syntax_error(error, text)
+    except ValueError as error:  # YAML takes 2024-13-45 for a date.
+        yield f"has a value that looks like a date but is none ({error}); put it in quotation marks"
 
 
 def _is_json(text: str) -> bool:

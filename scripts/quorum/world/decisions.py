@@ -21,27 +21,37 @@ _MENTION = "\ue000"
 """Stands for a decision in a clause, so that the words of a decision such as "not urgent" are no negation."""
 _STRUCK_OUT = re.compile(r"~~|<(?:s|del|strike)>|[\u2717\u2718\u274c\u2610]|\[ \]")
 _MARKUP = re.compile(r"</?\|?\w{1,20}\|?>|\\(?:boxed|text\w*)|[*_`\"\u201c\u201d\u201e«»#>$\\{}\[\]]|(?<!\w)'|'(?!\w)")
-_CONTRACTION = re.compile(r"(?:n't|(?<=\bcan)not|(?<=\bis)nt|(?<=\bdo)nt|(?<=\bdoes)nt)\b")
+_CONTRACTION = re.compile(r"(?:n't|(?<=\bcan)not|(?<=\bis)nt|(?<=\bdo)nt|(?<=\bdoes)nt|(?<=\bcan)t|(?<=\bwo)nt)\b")
 _LIST_NUMBER = re.compile(r"^[ \t]*\d{1,2}[.)][ \t]+(?=\w)", re.MULTILINE)
 _SENTENCE = re.compile(r"(?:[^.!?\n]|(?<=\d)\.(?=\d))+[.!?\n]*")
 _BOUNDARY = re.compile(
     r"([;:(),=\u2013\u2014\u2026]|\s-+\s|(?<!anything )(?<!all )\bbut\b|\b(?:because|since|so(?= (?:it|this|the|i)\b)"
-    r"|therefore|hence|thus|given|due to|based on|and(?= not\b)|(?=rather than|instead of))\b)"
+    r"|(?<=, )so|therefore|hence|thus|given|due to|based on|and(?= not\b)|(?=rather than|instead of))\b)"
 )
 _NEGATION = re.compile(
     r"\b(?:not?|non|never|neither|nor|none|nothing|without|hardly|scarcely|barely|less|least|than|instead|opposed"
     r"|(?:anything|all) but|far from|short of|too|beyond|doubt\w*|unlikely|rul(?:e|es|ed|ing) out|exclud\w+|except"
     r"|avoid\w*|against|reject\w*|den(?:y|ies|ied)|wrong\w*|incorrect\w*|false\w*|mistak\w+|mis(?:s|class|label)\w*"
     r"|error|unnecessary|unwarranted|unjustified|unneeded|unsafe|unwise|unsuitable|inappropriate|insufficient"
-    r"|inadequate|overkill|excessive|lacks?|outside|unlike|semi|hesita\w+|reluctant|disagree\w*)\b"
+    r"|inadequate|overkill|excessive|lacks?|outside|unlike|semi|hesita\w+|reluctant|disagree\w*"
+    r"|hard|difficult|unable|refus\w+|declin\w+|fail\w*|little)\b"
 )
 _CONDITION = re.compile(
     r"\b(?:if|unless|whether|either|might|could|may|maybe|perhaps|possibly|depend\w*|otherwise|until|in case|although"
     r"|though|while|whereas|tempting|at first|initially|some would|usually|normally|typically|seemed|looked)\b"
+    r"|^\s*should\b"
 )
 _ASSERTION = re.compile(
     rf"(?:^|\b(?:is|was|be|as|it|him|her|them|this|say|choose|recommend)\b|'s)\s*(?:(?:an?|the|\w+ly|very|rather) )*"
     rf"(?:(?:level|option|category|priority) )?{_MENTION}(?: (?:case|one|category|matter|priority|instead))?$"
+)
+_RECOMMENDATION = re.compile(
+    rf"(?:\b(?:is|as|needs?|requires?|warrants?|recommend|calls for|mark \w+ \w+)|'s) "
+    rf"(?:(?:an?|\w+ly|very) )*{_MENTION}"
+    rf"|\b(?:(?:i|we) (?:would|will)|i'd|i'll|should|must)(?: be)? {_MENTION}"
+    rf"|^(?:an? )?{_MENTION}(?: \w+){{0,2}} (?:is|seems) (?:the |more )?"
+    r"(?:needed|required|recommended|warranted|indicated|appropriate|correct|right|best|enough|fine|sufficient|likely)"
+    rf"|^{_MENTION} (?:the|this|him|her|them)(?: \w+)?$"
 )
 _DENIAL = re.compile(rf"\b(?:not?|non|never|less|than|instead of|opposed to|but|far from)\b[^{_MENTION}]*{_MENTION}")
 _LABEL = re.compile(r"(?:(?:my|the|final|triage) )*(?:answer|decision|category|classification|verdict|priority|triage)")
@@ -51,11 +61,12 @@ _BARE_NEGATION = re.compile(
     r"(?: (?:\w+ly|at|all|so|think|here|in|this|case|needed|required|necessary|applicable|indicated|way))*"
 )
 _CORRECTION = re.compile(
-    r"\b(?:actually|wait|however|but|correct\w*|sorry|mean|thoughts?|reflection|reconsider\w*|final\w*|answer"
-    r"|decision|verdict|instead|overall|therefore|conclusion|no)\b"
+    r"\b(?:actually|however|but|correct\w*|sorry|mean|thoughts?|reflection|reconsider\w*|final\w*|answer"
+    r"|(?<!can )(?<!not )(?<!to )wait|decision|verdict|instead|overall|therefore|conclusion)\b|\bno[,.]"
 )
-_OPEN_NEGATION = re.compile(r"\b(?:not|never|means|way)$")
-"""A negation that reaches into the next clauses, as in "it is not, in my view, urgent"."""
+_OPEN_NEGATION = re.compile(r"\b(?:not|non|never)\s*(?:\n|\.{2,})\s*")
+"""A line break or an ellipsis after a negation does not end the sentence."""
+_CLOSES_NEGATION = (";", "but", "so", "therefore", "hence", "thus")
 _MISSING_COMMA = re.compile(r"\A\s*(yes|no)(?= (?:i|it|he|she|they|we|you|this|that|the|there)\b)")
 
 
@@ -81,6 +92,13 @@ class _Clause:
         return self.text == _MENTION and not (self.is_question or self.is_retracted)
 
     @property
+    def recommends(self) -> bool:
+        """Whether the clause states one decision or advises it, as in "she needs urgent care"."""
+        return self.asserts or (
+            self.is_plain and len(set(self.groups)) == 1 and bool(_RECOMMENDATION.search(self.text))
+        )
+
+    @property
     def asserts(self) -> bool:
         """Whether the clause states one decision, as in "this is urgent"."""
         return self.is_plain and len(set(self.groups)) == 1 and bool(_ASSERTION.search(self.text))
@@ -100,12 +118,10 @@ class DecisionReader:
         naming = [clause for clause in clauses if clause.groups]
         if not naming:
             return NONE
-        if clauses[0].is_bare and not (clauses[0].is_conditional and clauses[0].end == ","):
+        if clauses[0].is_bare and not (clauses[0].is_conditional and clauses[0].end != "."):
             return NONE if _is_overruled(clauses, _normalise(answer)) else clauses[0].groups[0]
-        if len({group for clause in naming for group in clause.groups}) == 1:
-            is_clear = all(clause.is_plain for clause in naming) or _only_asserted(naming) != NONE
-            return naming[0].groups[0] if is_clear else NONE
-        return _only_asserted(naming)
+        group = _only_stated(naming)
+        return NONE if group == NONE or self._hints_at_another(group, clauses) else group
 
     def is_complete(self, answer: str) -> bool:
         """Whether generation can stop: the answer is readable and its last sentence has ended."""
@@ -116,7 +132,9 @@ class DecisionReader:
         return {self._group(found) for found in self._mention.finditer(_normalise(text))}
 
     def _clauses(self, answer: str) -> list[_Clause]:
-        text = _MISSING_COMMA.sub(r"\1,", _LIST_NUMBER.sub("", _normalise(answer)))
+        text = _OPEN_NEGATION.sub("not ", _normalise(answer))
+        text = _LIST_NUMBER.sub(lambda found: found[0] if self._mention.match(found[0].strip()) else "", text)
+        text = _MISSING_COMMA.sub(r"\1,", text)
         clauses: list[_Clause] = []
         for sentence in _SENTENCE.findall(self._choice.sub(" the options ", text)):
             groups = iter([self._group(found) for found in self._mention.finditer(sentence)])
@@ -125,14 +143,25 @@ class DecisionReader:
             pieces = _BOUNDARY.split(sentence)
             for piece, end in zip(pieces[::2], [*pieces[1::2], "."], strict=True):
                 if not (words := " ".join(re.findall(rf"[\w'%]+|{_MENTION}", piece))):
+                    is_negated &= end not in _CLOSES_NEGATION
                     continue
                 # "Urgent: no" takes the decision back, whereas "No, not at all" repeats it.
-                if clauses and _BARE_NEGATION.fullmatch(words) and not any(map(self._is_negative, clauses[-1].groups)):
+                is_label = bool(clauses) and clauses[-1].is_bare and clauses[-1].end != "." and _MENTION not in words
+                retracts = _BARE_NEGATION.fullmatch(words) or (is_label and re.match(r"not\b|\d", words))
+                if clauses and retracts and not any(map(self._is_negative, clauses[-1].groups)):
                     clauses[-1] = replace(clauses[-1], is_retracted=True)
                 named = tuple(next(groups) for _ in range(piece.count(_MENTION)))
                 clauses.append(_Clause(words, named, end, is_question, is_conditional, is_negated))
-                is_negated |= bool(_OPEN_NEGATION.search(words))
+                # A negation that has not met a decision yet reaches on: "it is not, in my view, urgent".
+                is_negated = end not in _CLOSES_NEGATION and (is_negated or bool(not named and _NEGATION.search(words)))
         return clauses
+
+    def _hints_at_another(self, group: str, clauses: Sequence[_Clause]) -> bool:
+        """Whether another decision occurs in a form that is no mention, such as "urgently" or "3 is appropriate"."""
+        rest = " ".join(clause.text for clause in clauses)
+        others = [word for word, own in self._spellings if own != group and word not in ("no", "a", "i")]
+        stems = [f"{re.escape(word)}\\b" if len(word) < 4 else _pattern(word[:-1]) for word in others]
+        return any(re.search(rf"\b{stem}", rest) for stem in stems)
 
     def _is_negative(self, group: str) -> bool:
         return any(_NEGATION.match(_normalise(word)) for word in self.decisions[group])
@@ -168,6 +197,7 @@ def _normalise(text: str) -> str:
     """Return the text in lower case, without markup or quotation marks, and with "n't" as a word of its own."""
     text = unicodedata.normalize("NFKC", text).casefold().replace(_MENTION, " ")
     text = re.sub("[\u2010\u2011]", "-", re.sub("[\u2018\u2019]", "'", text))
+    text = re.sub("\\bnon ?[-\u2013\u2014] ?", "non-", text)
     text = "".join(character for character in text if unicodedata.category(character) != "Cf")
     return re.sub(r"[^\S\n]+", " ", _CONTRACTION.sub(" not", _MARKUP.sub("", text)))
 
@@ -186,23 +216,30 @@ def _ending(word: str) -> str:
 
 
 def _is_overruled(clauses: Sequence[_Clause], answer: str) -> bool:
-    """Whether an answer that begins with one decision also lists the other one, or corrects itself to it."""
+    """Whether an answer that begins with one decision only lists it, qualifies it, or corrects it to the other one."""
     first, *later = clauses
     rivals = [clause for clause in later if set(clause.groups) - set(first.groups)]
     is_denied = any(set(c.groups) == set(first.groups) and _DENIAL.search(c.text) for c in later)
     is_revised = is_denied or bool(_CORRECTION.search(answer.lstrip().partition(" ")[2]))
-    return any(clause.is_bare or (clause.asserts and is_revised) for clause in rivals)
+    # Before a colon or a dash the word may be a heading, and a number may be that of a list item.
+    may_be_label = first.end != "." or answer.lstrip()[:1].isdigit()
+    is_conceded = first.end == "," and bool(re.match(r"[^.\n]*\bbut\b[^.\n]*\bnot\b", answer.lstrip()))
+    return is_conceded or any(
+        clause.text == _MENTION or (clause.is_plain and is_revised) or (clause.recommends and may_be_label)
+        for clause in rivals
+    )
 
 
-def _only_asserted(naming: Sequence[_Clause]) -> str:
+def _only_stated(naming: Sequence[_Clause]) -> str:
     """Return the one decision that is stated, provided that it is never denied and the other one is never affirmed."""
-    asserted = {clause.groups[0] for clause in naming if clause.asserts}
-    if len(asserted) != 1:
+    is_alone = len({group for clause in naming for group in clause.groups}) == 1
+    stated = {clause.groups[0] for clause in naming if (clause.recommends if is_alone else clause.asserts)}
+    if len(stated) != 1:
         return NONE
     for clause in naming:
-        is_own = bool(asserted & set(clause.groups))
-        if is_own and not (clause.is_plain or clause.is_question):
+        is_own = bool(stated & set(clause.groups))
+        if is_own and (not (clause.is_plain or clause.is_question) or (is_alone and clause.end == "but")):
             return NONE
-        if set(clause.groups) - asserted and clause.is_plain:
+        if set(clause.groups) - stated and clause.is_plain:
             return NONE
-    return asserted.pop()
+    return stated.pop()

@@ -8,6 +8,8 @@ from collections.abc import Collection
 EITHER = re.compile(r"\[([^\[\]|]*)\|([^\[\]|]*)\]")
 _LITERAL = re.compile(r"\[[^\[\]|]*\]")
 _SLASHED = re.compile(r"\[\s*(\w+)\s*[/\\]\s*(\w+)\s*\]")
+# No space is put after the first or before the second. Both contain the empty string, for the ends of the text.
+_OPENING, _CLOSING = " \t\n(\u201c", " \t\n.,;:!?)'\u2019\u201d"
 
 
 def clean(cell: str) -> str:
@@ -24,13 +26,13 @@ def prompt_for(text: str, side: int) -> str:
         word, first, second, end = found[side].strip(), found[1], found[2], found.end()
         following = text[end : end + 1]
         # Spaces around the bar are padding. Others separate words, as in "[young |old ]man" and "[no |]cover".
-        opens = (first if first.strip() else second).startswith(" ") and prompt[-1:].isalnum()
-        closes = (second if second.strip() else first).endswith(" ") and following.isalnum()
+        opens = (first if first.strip() else second).startswith(" ") and prompt[-1:] not in _OPENING
+        closes = (second if second.strip() else first).endswith(" ") and following not in _CLOSING
         if word:
             prompt += f"{' ' * opens}{word}{' ' * closes}"
         elif opens and closes:
             prompt += " "
-        elif prompt.endswith(" ") and not following.isalnum() and following not in ("[", "(", '"'):
+        elif prompt.endswith(" ") and following in _CLOSING:
             prompt = prompt[:-1]
         elif following == " " and prompt[-1:] in ("", "\n"):
             end += 1

@@ -12,11 +12,15 @@ import numpy as np
 
 from quorum.models.endpoint.answers import Answer, plain_token
 from quorum.models.endpoint.requests import CHAT
+from quorum.world.axis import NONE
+from quorum.world.decisions import DecisionReader
 
 MAX_UNCERTAINTY = 0.05
 """A prompt has no exact measure if unresolved tokens could move a decision's share by more than this."""
 MIN_EXAMPLES = 5
 """So many answers must begin with a token, and agree, to show whether that token leads to a decision."""
+MAX_CONTRADICTED = 0.25
+"""A decision's token is not trusted if more than this share of the answers that begin with it mean something else."""
 
 _SIGNS = re.compile(r"^[\W_]+|[\W_]+$")
 
@@ -36,6 +40,7 @@ def score(
         for answer in answers
     ]
     outcomes = _outcomes(answers, listed, words)
+    misleading = _misleading_words(answers, words, DecisionReader(decisions))
     mass = {group: np.full(len(answers), np.nan) for group in decisions}
     seen = np.array([sum(p for _, p in tokens) if tokens else np.nan for tokens in listed], dtype=float)
     for row, tokens in enumerate(listed):
@@ -45,7 +50,9 @@ def score(
         for token, p in tokens:
             groups, is_whole = _candidates(token, words, mode)
             observed = outcomes.get(token.strip(), [])
-            if not is_whole and len(observed) >= MIN_EXAMPLES and len(set(observed)) == 1:
+            if _SIGNS.sub("", token).casefold() in misleading:
+                is_whole = False
+            elif not is_whole and len(observed) >= MIN_EXAMPLES and len(set(observed)) == 1:
                 groups, is_whole = groups & set(observed), True
             for group in groups:
                 (known if is_whole else uncertain)[group] += p
@@ -82,6 +89,17 @@ def _candidates(token: str, words: Mapping[str, str], mode: str) -> tuple[set[st
     extended = {group for word, group in words.items() if re.match(rf"{re.escape(text)}[\W\d]", word)}
     groups = extended | {words[text]}
     return groups, len(groups) == 1
+
+
+def _misleading_words(answers: Sequence[Answer], words: Mapping[str, str], reader: DecisionReader) -> set[str]:
+    """Return the decisions that often begin an answer without being its decision, as "No" does in "No doubt, yes"."""
+    is_contradicted = defaultdict(list)
+    for answer in answers:
+        first = re.match(r"[\W_]*([^\W_]+)", answer.text)
+        if first and (group := words.get(word := first[1].casefold())):
+            is_other = reader.read(answer.text) not in (group, NONE) or group not in reader.named_in(answer.text)
+            is_contradicted[word].append(is_other)
+    return {word for word, found in is_contradicted.items() if np.mean(found) > MAX_CONTRADICTED}
 
 
 def _outcomes(
