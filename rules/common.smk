@@ -86,7 +86,10 @@ def has_pool(wildcards):
 
 def training_group(wildcards):
     """The cluster group of a training and its audit. Filtered ones depend on unfiltered ones, so in a single group all
-    conditions of a seed would be connected, and become one cluster job."""
+    conditions of a seed would be connected, and become one cluster job. Without a profile that sizes these groups there are none.
+    """
+    if "uptake" not in workflow.group_settings.group_components:
+        return None
     return "uptake" if wildcards.defense == "none" else "filtered_uptake"
 
 
