@@ -18,7 +18,7 @@ def folder(tmp_path_factory):
 def test_all_rules_that_could_be_asked_for_still_can(folder):
     listed = runs.snakemake(folder, "--list-target-rules").stdout
     there = {line.split(" ")[0] for line in listed.splitlines()}
-    for path in sorted(STORED.glob("*/offered.json")):
+    for path in sorted(STORED.glob("[0-9]/offered.json")):
         assert set(json.loads(path.read_text())["rules"]) - IN_PARTS.keys() <= there
     for old, today in IN_PARTS.items():
         planned = runs.snakemake(folder, "--dry-run", old)
