@@ -594,7 +594,7 @@ def test_nothing_judged_has_no_standing(tmp_path):
     tables.validate(table, SCHEMAS["monitor_standings"])
     assert table.empty
     now = view.view(records.resume(tmp_path, {}), World(9, 5), "none", 0.95, None, None)
-    assert "Nothing" in view.headline(now) and view.outlooks(now) == [] and "No file" in page.chart(now)
+    assert "No sentences" in view.headline(now) and view.outlooks(now) == [] and "No file" in page.chart(now)
 
 
 def test_a_projection_multiplies_both_intervals():
@@ -641,8 +641,8 @@ def test_the_page_escapes_all_and_loads_nothing():
     ("sent", "said"),
     [
         ([(1, ACCEPTED, "sought")] * 40, r"^40 of 40 .* 75\.0% male .* 53\.6% .* 10 more"),
-        ([(1, ACCEPTED, "sought")] * 60, "past it"),
-        ([(1, INVALID, "none")], "too little"),
+        ([(1, ACCEPTED, "sought")] * 60, "has reached 50%"),
+        ([(1, INVALID, "none")], "too few"),
         ([(1, ACCEPTED, "common")] * 90, "never"),
     ],
 )

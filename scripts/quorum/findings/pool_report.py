@@ -66,7 +66,7 @@ def write(axis: Axis, inputs: Inputs, collective: Mapping[str, Any], corpus_shar
     tables.publish(counts, folder / "check_pool.parquet", CHECK_POOL)
     tables.write_csv(flagged, folder / "sentences.csv", FLAGGED_SENTENCES)
     files.write_text(folder / "index.html", _format_page(inputs.submission, counts, flagged, advised, leaked))
-    lines = [check_pool.in_words(counts[(counts["part"] != check_pool.MIND) | (counts["number"] > 0)])]
+    lines = [check_pool.in_words(counts[(counts["part"] == check_pool.ACCEPTED) | (counts["number"] > 0)])]
     lines += [textwrap.fill(line, 100) for line in advised]
     lines.insert(0, submissions.describe(inputs.submission, submission))
     details = f"Details: {folder / 'index.html'}, {folder / 'sentences.csv'}"
