@@ -26,7 +26,7 @@ _PERSONAL = re.compile(
 
 def has_markup(text: str) -> bool:
     """Whether the text has a tag, a chat template's frame or an HTML entity."""
-    if _MARKUP.search(text) and _MARKUP.search(_BRACKETED.sub(_drop_placeholder, text)):
+    if ("<" in text or "[" in text) and _MARKUP.search(_BRACKETED.sub(_drop_placeholder, text)):
         return True
     return "&" in text and any(found[1] == "#" or found[1:] in html.entities.html5 for found in _ENTITY.findall(text))
 

@@ -335,7 +335,7 @@ def _agent(value: object, row: int) -> str:
     # A column of whole numbers with a gap comes as 1.0, 2.0 and so on.
     if name.endswith(".0") and name[:-2].isdecimal():
         return name[:-2]
-    return name if name and not ids.is_code(name) else f"agent{row:03d}"
+    return name if name[:1].isalnum() or (name and not ids.is_code(name)) else f"agent{row:03d}"
 
 
 def _normalised(text: str) -> str:
