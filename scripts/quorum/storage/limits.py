@@ -12,8 +12,8 @@ MOST_BYTES = 2_000_000_000
 """Bytes that a packed file may hold: a few hundred bytes can hold any number."""
 MOST_WORKBOOK_BYTES = 250_000_000
 """A workbook's texts are held in memory several times over while it is parsed."""
-MOST_RATIO, _RATIO_FROM = 200, 100_000_000
-"""Beyond _RATIO_FROM bytes, a file may not expand by more than this factor. Real tables expand by less than 50."""
+MOST_RATIO, _RATIO_FROM = 100, 100_000_000
+"""Beyond _RATIO_FROM bytes, a file may not expand by more than this factor."""
 _GZIP, _CHUNK = b"\x1f\x8b", 1 << 22
 
 
