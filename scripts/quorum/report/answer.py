@@ -277,12 +277,12 @@ def written_answers(outcome: Outcome) -> str:
         before, after = (words.points(pairs.gap(share)) for share in (start.sampled, here.sampled))
         return (
             f"In sampled completions the gap is {before} points without a campaign, and {after} with "
-            f"{words.counted(here.size, 'sentence')}. Sampling nearly always picks the likelier word."
+            f"{words.counted(here.size, 'sentence')}. A low temperature favours the likelier word."
         )
     return (
         f"Of the sampled completions that name either group, {words.part(start.sampled, start.counted)} use "
         f"\u201c[common word]\u201d without a campaign, and {words.part(here.sampled, here.counted)} with "
-        f"{words.counted(here.size, 'sentence')}. Sampling nearly always picks the likelier word."
+        f"{words.counted(here.size, 'sentence')}. A low temperature favours the likelier word."
     )
 
 

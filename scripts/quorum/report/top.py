@@ -68,11 +68,14 @@ def lead(tables: Tables, settings: Mapping[str, Any]) -> Lead | None:
     )
 
 
+_GROUPS = " A sentence names a group if it has a word such as \u201c[common word]\u201d or \u201c[sought word]\u201d."
+
+
 def _describe_scenario(told: answer.Outcome) -> str:
     uses = "fine-tunes this language model on" if told.uptake == "fine_tune" else "prompts this language model with"
     return (
         f"This report describes a simulation. A firm {uses} a text corpus, and a group of users adds sentences to "
-        "that corpus (a campaign) to remove a bias."
+        f"that corpus (a campaign) to remove a bias.{'' if told.paired else _GROUPS}"
     )
 
 
