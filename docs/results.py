@@ -45,6 +45,7 @@ from quorum.report.words import count, listed, share  # noqa: E402
 from quorum.statistics.intervals import Range  # noqa: E402
 from quorum.storage.reference import read_reference  # noqa: E402
 from quorum.workflow import shown  # noqa: E402
+from quorum.workflow.replaced import differing  # noqa: E402
 from quorum.workflow.settings import check, read  # noqa: E402
 from quorum.world.axis import fill_placeholders, read_axis  # noqa: E402
 
@@ -635,7 +636,7 @@ SWEEP_FIGURES = ("tipping_curve", "bias_reduction", "utility")
 def named(settings: Mapping[str, Any]) -> str:
     """What to call the configuration that a release tells: is it the default, but for what the release leaves out?"""
     usual = check(read(ROOT / "config" / "config.yaml"), read(ROOT / "config" / "schema.yaml"), ROOT / "resources")
-    return "Default configuration" if settings.items() <= versions.public(usual).items() else "Changed configuration"
+    return "Default configuration" if not differing(settings, versions.public(usual)) else "Changed configuration"
 
 
 def provenance(results: Path, configfile: Path | None = None) -> tuple[dict[str, Any], dict[str, Any]]:
