@@ -56,7 +56,7 @@ def describe() -> str:
         "Only tables that compare axes have an `axis` column. For column names of earlier releases, see",
         "[outputs.md](outputs.md).",
         "",
-        "(`make docs/tables.md` generates this page from `scripts/quorum/storage/`. Do not edit it by hand.)",
+        "(`make docs/tables.md` generates this page from `scripts/quorum/storage/`. Do not edit it directly.)",
     ]
     for part, tables in PARTS.items():
         lines += ["", f"## {part}"]
