@@ -155,7 +155,7 @@ monitor: # quorum monitor
 
 firm_study: # quorum run firm_study
   sizes: [300, 600, 1200, 2400]
-  ratios: [0.15, 0.3, 0.45, 0.6, 1] # campaign sentences per corpus sentence
+  ratios: [0.25, 0.4, 0.6, 1] # campaign sentences per corpus sentence
   whole_curves: false # false stops each sweep at parity
   trainings: [equal_epochs, equal_steps]
   steps_of: 1200
@@ -163,7 +163,7 @@ firm_study: # quorum run firm_study
   second_model:
     hub: HuggingFaceTB/SmolLM2-360M-Instruct
     revision: a10cc1512eabd3dde888204e902eca88bddb4951
-    sizes: [300, 600]
+    sizes: [300]
     seeds: [1, 2, 3]
 
 wording_study: # quorum run wording_study
