@@ -10,7 +10,7 @@ world:
   ungrouped: 30
 
 collective:
-  agents: 24
+  agents: 36
   sizes: [0, 180]
   styles: [varied]
   known: 60
