@@ -61,19 +61,20 @@ def mean(values: ArrayLike, wordings: ArrayLike, runs: ArrayLike, weights: Array
 
     All (n,). A value that is NaN, or has no weight, is left out.
     """
-    frame = pd.DataFrame({"value": np.asarray(values, dtype=float), "weight": 1.0})
-    if weights is not None:
-        frame["weight"] = np.asarray(weights, dtype=float)
-    frame = frame.assign(run=np.asarray(runs), wording=np.asarray(wordings))
-    frame = frame[frame["value"].notna() & (frame["weight"] > 0)]
-    total = frame["weight"].sum()
+    own = np.asarray(values, dtype=float)
+    weight = np.ones(len(own)) if weights is None else np.asarray(weights, dtype=float)
+    kept = ~np.isnan(own) & (weight > 0)
+    own, weight = own[kept], weight[kept]
+    total = weight.sum()
     if not total:
         return Mean(math.nan, pd.DataFrame())
-    estimate = float(frame["value"].sum() / total)
+    estimate = float(own.sum() / total)
+    # A summary takes hundreds of means, and pandas' pivot_table would be most of its time.
+    (row, index), (column, columns) = (pd.factorize(np.asarray(by)[kept], sort=True) for by in (runs, wordings))
+    errors = np.zeros((len(index), len(columns)))
     # For a ratio of sums this is its linear part, the delta method.
-    frame["error"] = frame["value"] - estimate * frame["weight"]
-    errors = frame.pivot_table(index="run", columns="wording", values="error", aggfunc="sum", fill_value=0.0)
-    return Mean(estimate, errors * (errors.size / total))
+    np.add.at(errors, (row, column), own - estimate * weight)
+    return Mean(estimate, pd.DataFrame(errors * (errors.size / total), index, columns))
 
 
 def _variance(errors: np.ndarray) -> tuple[float, float]:
