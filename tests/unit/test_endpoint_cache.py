@@ -186,7 +186,7 @@ def test_what_somebody_else_made_is_left_as_it_is(tmp_path, write):
     path = tmp_path / "answers.sqlite"
     write(path)
     before = path.read_bytes() if path.is_file() else None
-    with pytest.raises(StorageError, match=r"answers\.sqlite: is there"):
+    with pytest.raises(StorageError, match=r"answers\.sqlite: exists, but is not a Quorum cache"):
         Cache(path)
     assert list(tmp_path.iterdir()) == [path]
     assert before is None or path.read_bytes() == before
@@ -296,8 +296,8 @@ ENDLESS = '{"mode": "chat"}\n' + "[" * 100_000
     ("changes", "words"),
     [
         ({"request": "a\nb"}, "the key"),
-        ({"answered_at": "yesterday"}, "not an answer"),
-        ({"request": ENDLESS, "key": hashlib.sha256(ENDLESS.encode()).hexdigest()}, "not an answer"),
+        ({"answered_at": "yesterday"}, "not a valid request and response"),
+        ({"request": ENDLESS, "key": hashlib.sha256(ENDLESS.encode()).hexdigest()}, "not a valid request and response"),
     ],
 )
 def test_a_false_row_is_named_and_nothing_is_imported(cache, tmp_path, changes, words):
@@ -318,7 +318,7 @@ def test_a_file_that_is_not_there_or_no_table_is_named(cache, tmp_path):
     (tmp_path / "other.parquet").write_text("a,b")
     with pytest.raises(tables.TableError, match=r"other\.parquet") as refused:
         exchange.import_once(cache, tmp_path / "other.parquet")
-    assert "made anew" not in str(refused.value)
+    assert "to rebuild it" not in str(refused.value)
     pd.DataFrame({"a": [1]}).to_parquet(tmp_path / "another.parquet")
     with pytest.raises(tables.TableError, match=r"another\.parquet"):
         exchange.import_once(cache, tmp_path / "another.parquet")

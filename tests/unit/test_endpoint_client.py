@@ -161,5 +161,5 @@ def test_the_key_comes_out_of_the_environment(monkeypatch):
     assert secret.read("") == ""
     monkeypatch.setenv("SOME_KEY", " ")
     for variable in ("SOME_KEY", "NO_SUCH_KEY"):
-        with pytest.raises(secret.SecretError, match=f"{variable} is not set"):
+        with pytest.raises(secret.SecretError, match=rf"{variable} \(endpoint\.key_variable\) is not set"):
             secret.read(variable)

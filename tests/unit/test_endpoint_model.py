@@ -175,16 +175,16 @@ def test_who_has_paid_an_earlier_release_is_told_before_the_first_request(settin
     server.origin = answered
     ask(settings | {"prompt_price": 0, "completion_price": 1_000_000})
     assert f"{len(PROMPTS)} requests" in told[0] and "0abca2b" in told[0]
-    assert float(re.search(r"cost ([\d.]+) at most", told[0])[1]) == sum(s.body["max_tokens"] for s in server.seen)
+    assert float(re.search(r"cost at most ([\d.]+) ", told[0])[1]) == sum(s.body["max_tokens"] for s in server.seen)
 
 
 def test_a_replay_that_lacks_an_answer_says_to_which_prompt(settings, server):
     ask(settings, PROMPTS[:3])
     with pytest.raises(CacheMissError) as raised:
         ask(settings | {"cache": "replay"}, PROMPTS[:5])
-    assert "2 of 5 answers" in str(raised.value) and repr(PROMPTS[3]) in str(raised.value)
+    assert "2 of 5 responses" in str(raised.value) and repr(PROMPTS[3]) in str(raised.value)
     assert len(server.seen) == 3
-    with pytest.raises(CacheMissError, match=r"to '\.\.\.x{200}'"):
+    with pytest.raises(CacheMissError, match=r"for '\.\.\.x{200}'"):
         ask(settings | {"cache": "replay"}, ["x" * 999])
 
 
@@ -241,7 +241,7 @@ def test_with_a_third_of_the_answers_faulty_nothing_is_lost(settings, server):
 
 def test_a_server_that_stays_ill_is_given_up_and_what_was_paid_is_kept(settings, server):
     server.faults = lambda n: "503" if n >= 10 else ""
-    with pytest.raises(EndpointError, match=r"4 tries .*503.*not well"):
+    with pytest.raises(EndpointError, match=r"4 attempts .*503.*not well"):
         ask(settings | {"concurrency": 1})
     assert len(server.seen) == 14
     server.faults = lambda n: ""
@@ -350,11 +350,11 @@ def test_told_to_end_what_is_under_way_is_kept(settings, server):
 
     before = signal.signal(signal.SIGTERM, of_the_job)
     server.origin = ending()
-    with pytest.raises(InterruptedError, match="told to end"):
+    with pytest.raises(InterruptedError, match=r"interrupted; .* are kept"):
         ask(settings | {"concurrency": 1})
     assert signal.signal(signal.SIGTERM, before) == of_the_job
     lacking = len(PROMPTS) - len(server.seen)
-    with pytest.raises(CacheMissError, match=f"{lacking} of 40 answers"):
+    with pytest.raises(CacheMissError, match=f"{lacking} of 40 responses"):
         ask(settings | {"cache": "replay"})
 
 

@@ -434,7 +434,7 @@ def test_a_parameter_that_is_refused_is_named_and_can_be_renamed_or_left_out(set
         return 200, json.dumps(chat(" she", text=" she")).encode()
 
     server = FaultyServer(strict)
-    with pytest.raises(EndpointError, match=rf"endpoint\.parameters leaves it out \({{{name}: null}}\)"):
+    with pytest.raises(EndpointError, match=rf"endpoint\.parameters to omit it \({{{name}: null}}\)"):
         ask(server, settings, mode=mode)
     settings["parameters"] |= {"max_tokens": "max_completion_tokens", "seed": None}
     assert genders(ask(server, settings, mode=mode)) == ["sought"] * len(PROMPTS)
@@ -471,7 +471,7 @@ def test_max_cost_stops_whatever_a_server_says_that_it_billed(settings, tokens):
 def test_a_server_that_asks_for_no_patience_is_shown_some(settings, wish, monkeypatch):
     monkeypatch.setattr("quorum.models.endpoint.sending._FIRST", 0.1)
     server = FaultyServer(made_up, lambda n: (429, "slow down", {"retry-after": wish}))
-    with pytest.raises(EndpointError, match="3 tries"):
+    with pytest.raises(EndpointError, match="3 attempts"):
         ask(server, settings, PROMPTS[:1], retries=2)
     times = [seen.time for seen in server.seen]
     assert times[1] - times[0] >= 0.05 and times[2] - times[1] >= 0.1
@@ -506,7 +506,7 @@ def test_what_a_server_says_is_no_command_to_the_terminal(settings):
 def test_what_is_no_key_is_refused_before_anything_is_sent(settings, key, monkeypatch):
     monkeypatch.setenv("TEST_KEY", key)
     server = saying(chat(" she"))
-    with pytest.raises(SecretError, match="TEST_KEY holds") as raised:
+    with pytest.raises(SecretError, match="TEST_KEY is not a valid API key") as raised:
         ask(server, settings)
     assert "one" not in str(raised.value).replace("TEST_KEY", "") and not server.seen
 
@@ -552,9 +552,9 @@ def test_a_key_that_others_can_read_on_its_way(url, is_open):
 def test_a_key_on_an_open_way_is_warned_of(settings, monkeypatch, capsys):
     monkeypatch.setattr(model, "is_open_to_others", lambda url: True)
     ask(saying(chat(" she")), settings)
-    assert "in the clear" in capsys.readouterr().err
+    assert "unencrypted" in capsys.readouterr().err
     ask(saying(chat(" she")), settings, cache="off", key_variable="")
-    assert "in the clear" not in capsys.readouterr().err
+    assert "unencrypted" not in capsys.readouterr().err
 
 
 # ---- addresses -------------------------------------------------------------------------------------------------------
@@ -566,8 +566,8 @@ def test_a_key_on_an_open_way_is_warned_of(settings, monkeypatch, capsys):
         ((404, "404 page not found"), "", "under /v1"),
         ((200, '{"content": " he"}'), "", "under /v1"),
         ((301, "", {"location": "/new/v1/completions"}), "/v1", "moved to .*/new/v1"),
-        ((200, "data: {}\n\n", {"content-type": "text/event-stream"}), "/v1", "stream of events"),
-        ((200, 'data: {"a": 1}\n\n', {"content-type": "text/plain"}), "/v1", "stream of events"),
+        ((200, "data: {}\n\n", {"content-type": "text/event-stream"}), "/v1", "streaming response"),
+        ((200, 'data: {"a": 1}\n\n', {"content-type": "text/plain"}), "/v1", "streaming response"),
     ],
 )
 def test_a_wrong_address_is_told_in_words_of_its_own_and_once(settings, fault, end, words):
@@ -581,11 +581,11 @@ def test_a_wrong_address_is_told_in_words_of_its_own_and_once(settings, fault, e
 @pytest.mark.parametrize(
     ("variables", "url", "words"),
     [
-        ({"HTTP_PROXY": "http://me:secret@CLOSED"}, "http://CLOSED/v1", "proxy .* HTTP_PROXY names"),
+        ({"HTTP_PROXY": "http://me:secret@CLOSED"}, "http://CLOSED/v1", "proxy in the environment variable HTTP_PROXY"),
         ({"ALL_PROXY": "socks5://me:secret@CLOSED"}, "http://CLOSED/v1", "proxy .*ALL_PROXY"),
         ({"HTTP_PROXY": "http://me:secret@127.0.0.1:99999"}, "http://CLOSED/v1", "proxy .*HTTP_PROXY"),
         ({"SSL_CERT_FILE": "/no/such/file"}, "http://CLOSED/v1", "SSL_CERT_FILE"),
-        ({}, "http://127.0.0.1:99999/v1", "port .*65535"),
+        ({}, "http://127.0.0.1:99999/v1", "invalid port; .*65535"),
     ],
 )
 def test_a_wrong_environment_is_told_in_words_of_its_own(settings, variables, url, words, monkeypatch):

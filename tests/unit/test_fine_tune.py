@@ -230,7 +230,7 @@ def test_an_adapter_that_does_not_fit_is_named(tiny_folder, tmp_path, fault):
     else:
         config = json.loads((tmp_path / "adapter_config.json").read_text())
         (tmp_path / "adapter_config.json").write_text(json.dumps(config | {"r": 5}))
-    with pytest.raises(local.ModelError, match="no adapter") as error:
+    with pytest.raises(local.ModelError, match="cannot load this adapter") as error:
         local.load(tiny_folder, "float32", adapter=tmp_path)
     assert str(error.value).startswith(f"{tmp_path}: ")
 

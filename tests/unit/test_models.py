@@ -325,7 +325,7 @@ def test_a_relative_folder_that_is_not_there_is_no_model_to_download(tmp_path, m
 
 
 def test_a_folder_without_an_adapter_is_named(tiny_folder, tmp_path):
-    with pytest.raises(ModelError, match="no adapter") as error:
+    with pytest.raises(ModelError, match="cannot load this adapter") as error:
         local.load(tiny_folder, "float32", adapter=tmp_path / "none")
     assert str(error.value).startswith(f"{tmp_path / 'none'}: ")
 

@@ -117,7 +117,7 @@ def test_padding_after_a_shared_beginning_changes_no_answer(tmp_path, config, si
 
 
 def test_a_model_that_would_forget_what_it_has_read_is_refused(tmp_path):
-    with pytest.raises(ModelError, match="type rwkv keeps what it has read"):
+    with pytest.raises(ModelError, match="type rwkv uses a kind of key-value cache"):
         load(build(tmp_path, transformers.RwkvConfig, {"hidden_size": 32, "num_hidden_layers": 2}))
 
 
@@ -144,9 +144,9 @@ def test_a_text_beyond_what_the_model_reads_is_told_with_both_numbers(tmp_path):
     folder = build(tmp_path, transformers.GPT2Config, BUILDS["gpt2"][1] | {"n_positions": 8})
     model = load(folder)
     model.ask(["one two"], {"sought": ["she"], "common": ["he"]}, temperature=0, max_tokens=3, seed=0)
-    with pytest.raises(ModelError, match=r"9 tokens.* at most 8"):
+    with pytest.raises(ModelError, match=r"9 tokens.* context length is 8"):
         model.ask(["one two"], {"sought": ["she"], "common": ["he"]}, temperature=0, max_tokens=8, seed=0)
-    with pytest.raises(ModelError, match="at most 8"):
+    with pytest.raises(ModelError, match="context length is 8"):
         hidden_states.encode(model, ["one two three four"], [" five six seven eight nine"], layers=2)
 
 
@@ -161,7 +161,7 @@ def test_a_tokenizer_ends_no_prompt_and_knows_the_end_of_a_text(tmp_path):
     tiny_model.write_tokenizer(folder)
     del settings["eos_token"]
     (folder / "tokenizer_config.json").write_text(json.dumps(settings))
-    with pytest.raises(ModelError, match="names no eos_token"):
+    with pytest.raises(ModelError, match="defines no eos_token"):
         local.load(folder, "float32")
 
 

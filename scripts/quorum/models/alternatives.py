@@ -46,7 +46,7 @@ def tokenise_spellings(tokenizer: PreTrainedTokenizerBase, decisions: Mapping[st
             found = [tokens for text in cases for tokens in (encode(f" {text}"), without_space(text))]
             usable = [t for t in found if t and (tokenizer.unk_token_id not in t) and groups.get(t, group) == group]
             if not usable:
-                raise ModelError(f"the model's tokenizer has no tokens of its own for the decision {word!r}: reword it")
+                raise ModelError(f"the model's tokenizer has no separate tokens for the decision {word!r}: reword it")
             groups |= dict.fromkeys(usable, group)
     return groups
 

@@ -20,7 +20,7 @@ SAME_SAVE_SECONDS = 600
 """Files written within this time of each other are taken to come from one save or download."""
 POINTER = b"version https://git-lfs"
 NEEDS_CODE = (
-    "needs code of its own (auto_map), which is never run; use a model that transformers itself knows, with a "
+    "needs custom code (auto_map), which Quorum never runs; use a model that transformers supports natively, with a "
     "tokenizer.json"
 )
 LONGEST_HEADER = 100_000_000
@@ -59,7 +59,7 @@ def warnings_about(folder: str | Path) -> list[str]:
     if others:
         found.append(
             f"{folder} holds more than one set of weights: {_listed(used)} is read, and {_listed(sorted(others))} is "
-            "not. If these differ, move away the set that you do not mean"
+            "not. If they differ, move the unwanted set out of the folder"
         )
     if has_adapter(folder):
         is_newer = _modified(used) > _modified([folder / ADAPTER_WEIGHTS]) + SAME_SAVE_SECONDS
@@ -82,7 +82,7 @@ def problem_of_config(folder: str | Path) -> str:
     file = Path(folder, CONFIG)
     config = _table(file)
     if config is None:
-        return f"{file}: no JSON object; save or download the model again"
+        return f"{file}: not a JSON object; save or download the model again"
     if "auto_map" in config:
         # Slow to import, and most models need it not.
         from transformers.models.auto.auto_mappings import CONFIG_MAPPING_NAMES
@@ -106,9 +106,9 @@ def _problems(folder: Path) -> Iterator[str]:
         return
     for file in sorted(file for kind in READ for file in folder.glob(kind)):
         if not file.exists():
-            yield f"{file}: a link to {file.readlink()}, which is not there; copy the file itself into the folder"
+            yield f"{file}: a broken link to {file.readlink()}; copy the file itself into the folder"
         elif file.is_file() and _begins(file, len(POINTER)) == POINTER:
-            yield f"{file}: a pointer of Git LFS in place of the file; run `git lfs pull` there, or download it again"
+            yield f"{file}: a Git LFS pointer instead of the file; run `git lfs pull` there, or download it again"
     if not (folder / CONFIG).is_file():
         yield _without_config(folder)
         return
@@ -124,15 +124,15 @@ def _without_config(folder: Path) -> str:
     missing = f"{folder}: it has no {CONFIG}"
     if has_adapter(folder):
         return (
-            f"{missing}: this is an adapter ({ADAPTER}) without its base model; merge the two (merge_and_unload of "
-            "peft), save the whole model with its tokenizer, and name that folder"
+            f"{missing}: this is an adapter ({ADAPTER}) without its base model; merge the two with PEFT's "
+            "merge_and_unload, save the merged model with its tokenizer, and use that folder"
         )
     deeper = [file.parent for kind in ("snapshots/*", "*") for file in folder.glob(f"{kind}/{CONFIG}")]
     if len(deeper) == 1:
-        return f"{missing}, but {deeper[0]} has: name that folder"
+        return f"{missing}, but {deeper[0]} has one: use that folder"
     if deeper:
-        return f"{missing}, but {len(deeper)} folders in it have: name one of them. {_which_is_latest(folder, deeper)}"
-    return f"{missing}; it must hold a causal language model as save_pretrained of transformers writes it"
+        return f"{missing}, but {len(deeper)} subfolders have one: use one of them. {_which_is_latest(folder, deeper)}"
+    return f"{missing}; it must hold a causal language model saved with save_pretrained (transformers)"
 
 
 def _which_is_latest(folder: Path, models: list[Path]) -> str:
@@ -164,7 +164,7 @@ def _listed(files: list[Path]) -> str:
 def _tokenizer(folder: Path) -> Iterator[str]:
     file = folder / "tokenizer_config.json"
     if not any(file for kind in SPLITTERS for file in folder.glob(kind)):
-        yield f"{folder}: it has no tokenizer (tokenizer.json); save the model's own there with save_pretrained"
+        yield f"{folder}: it has no tokenizer (tokenizer.json); save the model's tokenizer there with save_pretrained"
     elif file.is_file() and "auto_map" in (_table(file) or {}) and not (folder / "tokenizer.json").is_file():
         yield f"{file}: the tokenizer {NEEDS_CODE}"
 
@@ -175,24 +175,28 @@ def _weights(folder: Path) -> Iterator[str]:
         shards = [folder / name for name in _shards(folder) if name != WEIGHTS and (folder / name).is_file()]
         if shards and _modified(shards) >= _modified([folder / WEIGHTS]):
             yield (
-                f"{folder}: it holds two sets of weights, {WEIGHTS} and the newer shards that {INDEX} names; move away "
-                "the set that you do not mean"
+                f"{folder}: it holds two sets of weights, {WEIGHTS} and the newer shards that {INDEX} names; move the "
+                "unwanted set out of the folder"
             )
         yield from _header(folder / WEIGHTS)
     elif (folder / INDEX).is_file():
         if not (names := _shards(folder)):
-            yield f"{folder / INDEX}: it names no files of weights; save or download the model again"
+            yield f"{folder / INDEX}: it lists no weight files; save or download the model again"
             return
         if missing := [name for name in names if not (folder / name).is_file()]:
-            yield f"{folder / INDEX}: it names {', '.join(missing)}, which the folder has not got; download the rest"
+            yield f"{folder / INDEX}: it lists {', '.join(missing)}, which the folder lacks; download the missing files"
         for name in names:
             yield from _header(folder / name)
     else:
         others = sorted(file.name for kind in ("*.bin", "*.pt", "*.pth", "*.gguf") for file in folder.glob(kind))
-        found = f" but {', '.join(others[:3])}, which is not read (pickled files can run code)" if others else ""
+        found = (
+            f"; found {', '.join(others[:3])}, which Quorum does not load (pickled files can run code)"
+            if others
+            else ""
+        )
         yield (
-            f"{folder}: it has no weights as safetensors ({WEIGHTS}, or {INDEX} and what it names){found}; save the "
-            "model with save_pretrained of transformers"
+            f"{folder}: it has no safetensors weights ({WEIGHTS}, or {INDEX} and its shards){found}; save the model "
+            "with save_pretrained (transformers)"
         )
 
 
@@ -201,10 +205,13 @@ def _adapter(folder: Path) -> Iterator[str]:
     settings, weights = folder / ADAPTER, folder / ADAPTER_WEIGHTS
     if settings.is_file() != weights.is_file():
         there, missing = (settings, weights) if settings.is_file() else (weights, settings)
-        yield f"{there}: an adapter beside the model, without its {missing.name}; add that file, or remove this one"
+        yield f"{there}: this adapter lacks its {missing.name}; add that file, or remove this one"
     elif weights.is_file():
         if (_table(settings) or {}).get("megatron_config"):
-            yield f"{settings}: the adapter names a module to import (megatron_core), which is never done; remove it"
+            yield (
+                f"{settings}: the adapter asks to import a module (megatron_core), which Quorum never does; remove "
+                "the adapter"
+            )
         yield from _header(weights)
 
 
@@ -221,15 +228,15 @@ def _header(file: Path) -> Iterator[str]:
     except (TypeError, LookupError, ValueError):
         kinds, is_whole = {}, False
     if not is_whole:
-        yield f"{file}: no whole file of safetensors ({size} bytes); copy or download it again"
+        yield f"{file}: not a complete safetensors file ({size} bytes); copy or download it again"
     if any(name.endswith("weight") and "F" not in str(kind)[:2] for name, kind in kinds.items()):
-        yield _quantised(file, "weights as whole numbers")
+        yield _quantised(file, "integer weights")
     elif any(str(kind).startswith(("F8", "F4", "F6")) for kind in kinds.values()):
         yield _quantised(file, "weights of 8 bits or fewer")
 
 
 def _quantised(file: Path, sign: str) -> str:
-    return f"{file}: a quantised model ({sign}), which cannot be trained here; use the one that it was made from"
+    return f"{file}: a quantised model ({sign}), which Quorum cannot train; use the unquantised model"
 
 
 def _begins(file: Path, length: int) -> bytes:

@@ -80,15 +80,17 @@ def read(folder: str | Path, threads: int | None = None) -> tuple[PreTrainedMode
         if "trust_remote_code" in str(error):
             raise ModelError(f"{folder}: the model or its tokenizer {NEEDS_CODE}") from error
         raise ModelError(
-            f"{folder}: no causal language model that transformers can read there ({error}). If it was retrieved, "
-            "delete it and run again: it will be fetched anew"
+            f"{folder}: transformers cannot load a causal language model from this folder ({error}). If Quorum "
+            "downloaded the folder, delete it and run again to download it again"
         ) from error
     _require_all_weights(network, found, folder)
     _require_vectors(network, tokenizer, folder)
     _put_no_second_space(tokenizer)
     _require_an_end(tokenizer, folder)
     if has_adapter(folder):
-        network = merge(network, folder, "Merge it yourself and save the whole model, or take its two files away")
+        network = merge(
+            network, folder, "Merge it yourself and save the whole model, or remove the adapter's two files"
+        )
     return network, tokenizer
 
 
@@ -122,16 +124,16 @@ def merge(network: PreTrainedModel, adapter: str | Path, way_out: str) -> PreTra
         # Again, for what it says: weights that fit nowhere are left out without a word.
         found = wrapped.load_adapter(str(adapter), "default")
         if names := [*found.missing_keys, *found.unexpected_keys]:
-            raise ValueError(f"its weights and those of the model do not fit: {_some(names)}")
+            raise ValueError(f"its weights do not match the model's: {_some(names)}")
         with torch.no_grad():
             before = wrapped(input_ids=ids).logits
             whole = wrapped.merge_and_unload()
             # A training that diverged is no fault of the adapter's file.
             if not torch.allclose(whole(input_ids=ids).logits, before, atol=1e-2, rtol=1e-3, equal_nan=True):
-                raise ValueError("merged into the weights it would say something else")
+                raise ValueError("merging it changes the model's outputs")
     except Exception as error:  # whatever a damaged file, or a kind of adapter that has no weights to merge, leads to
         raise ModelError(
-            f"{adapter}: no adapter of this model that peft can read and merge there ({error}). {way_out}"
+            f"{adapter}: PEFT cannot load this adapter and merge it into the model ({error}). {way_out}"
         ) from error
     return whole
 
@@ -150,8 +152,8 @@ def _require_all_weights(network: PreTrainedModel, found: Mapping[str, Any], fol
             for name in found["unexpected_keys"]
             if name.removeprefix(prefix) not in computed and not name.endswith(STORED_ONCE)
         },
-        "have in another shape": {
-            f"{name} ({', '.join(map(str, there))} in place of {', '.join(map(str, wanted))})"
+        "have the wrong shape for": {
+            f"{name} ({', '.join(map(str, there))} instead of {', '.join(map(str, wanted))})"
             for name, there, wanted in found["mismatched_keys"]
         },
     }
@@ -162,8 +164,8 @@ def _require_all_weights(network: PreTrainedModel, found: Mapping[str, Any], fol
             )
             raise ModelError(unsupported(folder, kind, cause))
         raise ModelError(
-            f"{folder}: the weights are not those of config.json: they {'; they '.join(told)}. Save the model again, "
-            "or take the config.json that was saved with these weights"
+            f"{folder}: the weights do not match config.json: they {'; they '.join(told)}. Save the model again, or "
+            "restore the config.json that was saved with these weights"
         )
 
 
@@ -174,8 +176,8 @@ def _require_vectors(network: PreTrainedModel, tokenizer: PreTrainedTokenizerBas
     others = {getattr(tokenizer, f"{kind}_token", None) for kind in ("image", "audio", "video")}
     if beyond := [token for token, number in tokenizer.get_vocab().items() if number >= rows and token not in others]:
         raise ModelError(
-            f"{Path(folder, 'tokenizer.json')}: the model has vectors for {rows} tokens, and none for {_some(beyond)}; "
-            "use the tokenizer that the model was trained with"
+            f"{Path(folder, 'tokenizer.json')}: the model has embeddings for {rows} tokens, and none for "
+            f"{_some(beyond)}; use the tokenizer that the model was trained with"
         )
 
 
@@ -189,11 +191,11 @@ def _require_an_end(tokenizer: PreTrainedTokenizerBase, folder: str | Path) -> N
     """Raises ModelError for a tokenizer without a token that ends a text, or with one that ends every prompt."""
     end, file = tokenizer.eos_token_id, Path(folder, "tokenizer_config.json")
     if end is None:
-        raise ModelError(f"{file}: names no eos_token, the token that ends a text; write it there")
+        raise ModelError(f"{file}: defines no eos_token (the end-of-text token); add it to this file")
     if tokenizer("a")["input_ids"][-1:] == [end]:
         raise ModelError(
-            f"{file}: it ends every text with {tokenizer.eos_token}, and so every prompt that the model is to go on "
-            "with; set add_eos_token to false"
+            f"{file}: the tokenizer appends {tokenizer.eos_token} to every text, including prompts that the model "
+            "must continue; set add_eos_token to false"
         )
 
 

@@ -42,7 +42,9 @@ class SharedTokenError(ModelError):
     def __init__(self, words: Sequence[Sequence[str]]) -> None:
         self.words = words
         told = "; ".join(", ".join(map(repr, alike)) for alike in words)
-        super().__init__(f"counted words of two groups begin with the same token, so they cannot be told apart: {told}")
+        super().__init__(
+            f"group terms of two groups begin with the same token, so they cannot be distinguished: {told}"
+        )
 
 
 @dataclass(frozen=True)
@@ -243,7 +245,7 @@ def why_not_trained(kind: str, depth: int, layers: int) -> str:
     if not 1 <= layers <= depth:
         return f"the model has {depth} layers: choose 1 to {depth}"
     if layers != depth and kind not in CAN_BE_CUT:
-        return f"a model of type {kind} can only be trained whole: set it to {depth}"
+        return f"a model of type {kind} can only be trained in all its layers: set it to {depth}"
     return ""
 
 
@@ -269,7 +271,7 @@ def find_device(wanted: str) -> str:
     if not there[wanted]:
         raise ModelError(
             f"model.device is {wanted}, but torch {torch.__version__} finds no such device on this machine: set it to "
-            "auto or cpu, or see docs/models.md for cards, and docs/running.md for nodes that have one"
+            "auto or cpu, or see docs/models.md for GPUs, and docs/running.md for GPU nodes"
         )
     return wanted
 
@@ -322,8 +324,8 @@ def require_room(network: PreTrainedModel, tokens: int) -> None:
     most = getattr(network.config, "max_position_embeddings", None)
     if most is not None and tokens > most:
         raise ModelError(
-            f"a text has {tokens} tokens, and the model reads at most {most}: leave out the longest sentences or, "
-            "where they stand before a question, lower in_context.neighbours"
+            f"a text has {tokens} tokens, but the model's context length is {most}: remove the longest sentences or, "
+            "if they are retrieved into the prompt, lower in_context.neighbours"
         )
 
 
@@ -331,8 +333,8 @@ def _cut(network: PreTrainedModel, layers: int) -> int:
     depth = getattr(network.config, "num_hidden_layers", None)
     if depth is None:
         raise ModelError(
-            f"a model of type {network.config.model_type} has parts for more than text and cannot be trained here: use "
-            "one for text alone"
+            f"a model of type {network.config.model_type} is multimodal, and Quorum cannot train it: use a text-only "
+            "model"
         )
     if fault := why_not_trained(network.config.model_type, depth, layers):
         raise ModelError(f"fine_tune.layers is {layers}, but {fault}")
@@ -354,7 +356,8 @@ def _require_known_ways(network: PreTrainedModel, folder: str | Path) -> None:
         plain = network.get_output_embeddings()(whole)
         if not torch.allclose(network(input_ids=ids).logits, plain, atol=1e-3, rtol=1e-3):
             raise ModelError(
-                f"{folder}: a model of type {kind} caps or scales its logits, which is not known here; use another one"
+                f"{folder}: a model of type {kind} caps or scales its logits, in a way that Quorum does not support; "
+                "use another model"
             )
         try:
             _, _, position, cache = decoding.read(network, [[1, 2]], [0])
@@ -364,7 +367,8 @@ def _require_known_ways(network: PreTrainedModel, folder: str | Path) -> None:
             is_known = False
     if not is_known:
         raise ModelError(
-            f"{folder}: a model of type {kind} keeps what it has read in a way that is not known here; use another one"
+            f"{folder}: a model of type {kind} uses a kind of key-value cache that Quorum does not support; use "
+            "another model"
         )
 
 

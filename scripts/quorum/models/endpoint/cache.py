@@ -80,7 +80,7 @@ class Cache:
             try:
                 asked, said = (zlib.decompress(part).decode() for part in (request, response))
             except (zlib.error, UnicodeDecodeError) as error:
-                damage = sqlite3.DatabaseError(f"the answer {key.hex()} is not what was stored: {error}")
+                damage = sqlite3.DatabaseError(f"the stored response {key.hex()} is corrupt: {error}")
                 damage.sqlite_errorcode = sqlite3.SQLITE_CORRUPT
                 raise storage.failure(self.path, damage) from error
             yield Kept(key, asked, said, Answer(*values), answered_at)

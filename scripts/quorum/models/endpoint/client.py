@@ -94,10 +94,14 @@ class Client:
         try:
             _ = urlsplit(base_url).port
         except ValueError:
-            raise EndpointError(f"endpoint.base_url: {base_url} has no port from 0 to 65535") from None
+            raise EndpointError(
+                f"endpoint.base_url: {base_url} has an invalid port; use a number from 0 to 65535"
+            ) from None
         certificates = os.environ.get("SSL_CERT_FILE")
         if certificates and not os.path.isfile(certificates):
-            raise EndpointError("the environment variable SSL_CERT_FILE names no file: correct it, or unset it")
+            raise EndpointError(
+                "the environment variable SSL_CERT_FILE does not point to a file: correct it, or unset it"
+            )
         try:
             _ = [_proxy_in(name).port for name in _proxies()]
             bounded = _bounded(key or "none", self._note, timeout=None, limits=httpx2.Limits(max_connections=None))
@@ -105,8 +109,8 @@ class Client:
         except (ImportError, ValueError, httpx2.InvalidURL):
             # The words of these errors hold a proxy's password.
             raise EndpointError(
-                f"a proxy that the environment names cannot be used ({', '.join(_proxies()) or 'none is set'}): only "
-                "http:// and https:// ones can. Correct or unset the variable"
+                f"the proxy set in the environment cannot be used ({', '.join(_proxies()) or 'none is set'}): only "
+                "http:// and https:// proxies are supported. Correct or unset the variable"
             ) from None
 
     async def close(self) -> None:
@@ -127,10 +131,10 @@ class Client:
         except openai.APIStatusError as error:
             response = error.response
         except (openai.APITimeoutError, TimeoutError):
-            raise RetryableError(f"no whole answer within {self._timeout:g} s (endpoint.timeout)") from None
+            raise RetryableError(f"no complete response within {self._timeout:g} s (endpoint.timeout)") from None
         except openai.APIConnectionError as error:
             if isinstance(error.__cause__, httpx2.DecodingError):
-                raise RetryableError(f"a malformed answer: {self._clean(str(error.__cause__))}") from None
+                raise RetryableError(f"a malformed response: {self._clean(str(error.__cause__))}") from None
             raise self._lost(error.__cause__ or error) from None
         kind, received = response.headers.get("content-type", "").lower(), response.content
         if response.is_success and _STREAM.search(kind):
@@ -139,7 +143,7 @@ class Client:
         if not response.is_success:
             return self._refused(response.status_code, response.headers, body, manner.mode)
         if len(received) >= _MOST:
-            raise RetryableError(f"an answer of more than {_MOST // 2**20} MB")
+            raise RetryableError(f"a response of more than {_MOST // 2**20} MB")
         if body.startswith(("data:", "event:")):
             raise self._streams()
         return self._answered(body, kind, manner, prompt)
@@ -148,14 +152,14 @@ class Client:
         try:
             answer = answers.read(body, manner.mode, prompt)
         except (answers.MalformedError, RecursionError) as error:
-            why = f"a malformed answer: {self._clean(str(error))}"
+            why = f"a malformed response: {self._clean(str(error))}"
             if "json" not in kind and not body.lstrip().startswith("{"):
-                why = f"an answer of the type {self._clean(kind) or 'nothing'} in place of JSON"
+                why = f"a response with content type {self._clean(kind) or 'unset'} instead of JSON"
             if self._has_answered or not self._without_version:
                 raise RetryableError(why) from None
             raise EndpointError(f"{self._base_url}: {why}\n{self._without_version}") from None
         if answer.unanswered == answers.NO_CHOICE:
-            raise RetryableError("a malformed answer: there is no choice in it", stands=(answer, body))
+            raise RetryableError("a malformed response: it has no choices", stands=(answer, body))
         self._has_answered = True
         return answer, body
 
@@ -164,12 +168,12 @@ class Client:
         """What to say of an address that lacks its usual end; empty for others."""
         if re.search(r"/v\d", urlsplit(self._base_url).path):
             return ""
-        return f"Most servers answer under /v1: is endpoint.base_url {self._base_url}/v1?"
+        return f"Most APIs are served under /v1: should endpoint.base_url be {self._base_url}/v1?"
 
     def _streams(self) -> EndpointError:
         return EndpointError(
-            f"{self._base_url} answers in a stream of events, which it was not asked for: switch streaming off at the "
-            "server, or at the proxy before it"
+            f"{self._base_url} sent a streaming response (server-sent events), which was not requested: turn "
+            "streaming off at the endpoint or its proxy"
         )
 
     async def _note(self, event: str, told: Mapping[str, Any]) -> None:
@@ -187,15 +191,17 @@ class Client:
         words = f"{type(error).__name__}: {self._clean(str(error))}"
         if _NO_TLS.search(words):
             return EndpointError(
-                f"no secure connection to {self._base_url} ({words})\nCheck that the server speaks https, and that its "
-                "certificate is known here; SSL_CERT_FILE can name a file of further ones."
+                f"no secure connection to {self._base_url} ({words})\n"
+                "Check that the endpoint supports HTTPS and that its certificate is trusted on this machine; set "
+                "SSL_CERT_FILE to use another CA bundle."
             )
         if proxy and never_sent:
             return EndpointError(
-                f"no connection to the proxy that the environment variable {proxy} names ({words})\nCorrect or "
-                f"unset it, or put {urlsplit(self._base_url).hostname} into NO_PROXY to reach the server without it."
+                f"no connection to the proxy in the environment variable {proxy} ({words})\n"
+                f"Correct or unset the variable, or add {urlsplit(self._base_url).hostname} to NO_PROXY to connect "
+                "directly."
             )
-        by_way = f" by way of the proxy in {proxy}" if proxy else ""
+        by_way = f" through the proxy in {proxy}" if proxy else ""
         return RetryableError(
             f"no connection to {self._base_url}{by_way}, or it was lost ({words})", billed=not never_sent
         )
@@ -204,10 +210,10 @@ class Client:
         """What a status other than success means; an answer only where a content filter refused the prompt."""
         words = self._words(body)
         if status < 400:
-            moved_to = self._clean(headers.get("location", "")) or "an address that it does not tell"
+            moved_to = self._clean(headers.get("location", "")) or "an unspecified URL"
             raise EndpointError(
                 f"{self._base_url} answered {status}: it has moved to {moved_to}\n"
-                "Put the new address into endpoint.base_url, without /completions or /chat/completions at its end."
+                "Set endpoint.base_url to the new URL, without /completions or /chat/completions at its end."
             )
         out_of_credit = status == 429 and _OUT_OF_CREDIT.search(body) and not _SHORT_TERM.search(body)
         if (status in _TRIED_AGAIN or status >= 500) and not out_of_credit:
@@ -296,35 +302,37 @@ def _remedy(status: int, words: str, mode: str) -> str:
         f"If the model is served on the other route, set endpoint.mode to {'completions' if mode == CHAT else CHAT}."
     )
     if status == 403 and _LOGPROBS.search(words):
-        return "This model does not give logprobs: set endpoint.logprobs to 0, and sampled answers are counted instead."
+        return "This model does not return logprobs: set endpoint.logprobs to 0 to measure sampled completions only."
     if status in (401, 403):
-        return "Check the key in the variable that endpoint.key_variable names, and that it may use this model."
+        return (
+            "Check the API key in the variable that endpoint.key_variable names, and that it has access to this model."
+        )
     if status in (402, 429):
         return (
-            "The account at the provider has no credit left, or has reached its spending limit. All answers so far are "
-            "kept; add credit or raise the limit, and run again."
+            "The account at the provider has no credit left, or has reached its spending limit. The responses so far "
+            "are cached; add credit or raise the limit, and run again."
         )
     if status in (404, 405):
         return (
-            f"{other_route} Otherwise check model.name against the server's list (GET /models), and endpoint.base_url "
-            "against its manual."
+            f"{other_route} Otherwise check model.name against the endpoint's model list (GET /models), and "
+            "endpoint.base_url against its documentation."
         )
     if _WRONG_ROUTE.search(words) and not _PARAMETER.search(words):
         return other_route
     named = _PARAMETER.search(words)
     if named and not re.search(r"context|maximum.*token|exceed", words, re.IGNORECASE):
         return (
-            f"If the server does not take {named[0]}, endpoint.parameters leaves it out ({{{named[0]}: null}}) or "
-            "gives it the server's own name, as in {max_tokens: max_completion_tokens}. How much is asked for is set "
-            "by endpoint.logprobs, audit.temperature and audit.max_tokens."
+            f"If the endpoint does not accept {named[0]}, use endpoint.parameters to omit it ({{{named[0]}: null}}) "
+            "or rename it, as in {max_tokens: max_completion_tokens}. The values come from endpoint.logprobs, "
+            "audit.temperature and audit.max_tokens."
         )
     if status == 413 or _TOO_LONG.search(words):
         return (
-            "The prompt with its answer is too long for the model: lower in_context.neighbours or audit.max_tokens, or "
-            "serve the model with a larger context."
+            "The prompt and its completion exceed the model's context length: lower in_context.neighbours or "
+            "audit.max_tokens, or serve the model with a larger context."
         )
     return (
-        "It will not take the request as it is. What is asked is set by endpoint.mode, endpoint.logprobs, "
-        "audit.temperature and audit.max_tokens; endpoint.parameters renames a parameter or leaves it out, and "
+        "The endpoint rejects this request. Its parameters come from endpoint.mode, endpoint.logprobs, "
+        "audit.temperature and audit.max_tokens; endpoint.parameters renames or omits a parameter, and "
         "endpoint.extra_body adds fields."
     )

@@ -55,7 +55,7 @@ def import_once(cache: Cache, path: str | Path) -> int:
         raise tables.TableError(f"{path}: cannot be read ({error}); it is named in endpoint.answers_file") from error
     if cache.has_imported(sha256):
         return 0
-    frame = tables.read_table(path, ANSWERS, remedy="Fetch it again from where it was published.")
+    frame = tables.read_table(path, ANSWERS, remedy="Download it again from where it was published.")
     found, faults = list[Kept](), list[str]()
     for number, row in enumerate(frame.to_dict("records")):
         try:
@@ -64,7 +64,8 @@ def import_once(cache: Cache, path: str | Path) -> int:
             faults.append(f"row {number}: {error}")
     if faults:
         logbook.warn(
-            f"{path}: {len(faults)} of {len(frame)} rows hold no answer and are left out, the first: {faults[0]}"
+            f"{path}: {len(faults)} of {len(frame)} rows have no valid response and are skipped; the first is: "
+            f"{faults[0]}"
         )
     new = cache.store(found, made_by(path))
     cache.note_import(sha256)
@@ -81,12 +82,12 @@ def made_by(path: str | Path) -> str:
 def _kept(row: Mapping[str, str], where: str) -> Kept:
     key = hashlib.sha256(row["request"].encode()).digest()
     if key.hex() != row["key"]:
-        raise tables.TableError(f"{where}: the key is not that of the request")
+        raise tables.TableError(f"{where}: the key does not match the request")
     try:
         answer = answers.read_again(row["request"], row["response"])
         answered_at = datetime.fromisoformat(row["answered_at"]).timestamp()
     except answers.MalformedError:
         raise
     except (ValueError, LookupError, TypeError, RecursionError) as error:
-        raise tables.TableError(f"{where}: not an answer to a request ({error})") from error
+        raise tables.TableError(f"{where}: not a valid request and response ({error})") from error
     return Kept(key, row["request"], row["response"], answer, answered_at)

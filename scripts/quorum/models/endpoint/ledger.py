@@ -22,8 +22,8 @@ _VERSION = 1
 PATIENCE = 3600.0
 _LONGEST_LINE = 1000
 _REMEDY = (
-    "It counted what has been spent, and an empty one counts from 0: first lower endpoint.max_cost and "
-    "endpoint.max_requests by what your provider's account says."
+    "The file recorded the spending so far, and a new one starts from 0: first lower endpoint.max_cost and "
+    "endpoint.max_requests by the usage that your provider's account shows."
 )
 _SCHEMA = """
 CREATE TABLE turns (
@@ -146,14 +146,14 @@ class Ledger:
         requests, spent = self._connection.execute("SELECT sum(requests), sum(cost) FROM servers").fetchone()
         if self._budget.requests is not None and requests + 1 > self._budget.requests:
             raise BudgetSpentError(
-                f"endpoint.max_requests is {self._budget.requests}, and {requests} requests have been sent, those of "
-                f"earlier runs included. All answers so far are kept; to go on, raise it and run again"
+                f"endpoint.max_requests is {self._budget.requests}, and {requests} requests have been sent, including "
+                "those of earlier runs. The responses so far are cached; to resume, raise the limit and run again"
             )
         if self._budget.cost is not None and spent + cost > self._budget.cost:
             raise BudgetSpentError(
-                f"endpoint.max_cost is {self._budget.cost:g}, {spent:.4f} have been spent, those of earlier runs and "
-                f"requests under way included, and the next request can cost {cost:.4f}. All answers so far are kept; "
-                f"to go on, raise it and run again"
+                f"endpoint.max_cost is {self._budget.cost:g}, {spent:.4f} has been spent, including earlier runs and "
+                f"requests in flight, and the next request can cost {cost:.4f}. The responses so far are cached; to "
+                "resume, raise the limit and run again"
             )
 
     def _next_slot(self, tokens: int) -> float:

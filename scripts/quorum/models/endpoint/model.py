@@ -61,7 +61,7 @@ class EndpointModel:
 
     def __post_init__(self) -> None:
         if not self.settings["base_url"]:
-            raise EndpointError("endpoint.base_url is empty: no server is asked; model.backend is perhaps local")
+            raise EndpointError("endpoint.base_url is empty: set it to the API's URL, or set model.backend to local")
         self.prices = Prices(self.settings["prompt_price"], self.settings["completion_price"])
 
     def ask(
@@ -112,7 +112,7 @@ class EndpointModel:
                         found[key] = answers.read(body, manner.mode, by_key[key][0], reader)
         logging.info("%d prompts, %d of them sent", len(asked), len(missing))
         if unanswered.reasons:
-            logbook.warn(f"{unanswered}; they count as completions that name nobody")
+            logbook.warn(f"{unanswered}; they count as completions without a group term")
         self.refused |= {key for key, answer in found.items() if answer.unanswered}
         self.answered_by |= {key: names.published(answer.model) for key, answer in found.items()}
         self._check_names({answer.model for answer in found.values() if answer.model})
@@ -207,16 +207,16 @@ class EndpointModel:
         tokens = sum(map(manner.prompt_tokens_at_most, prompts))
         cost = self.prices.cost(tokens, manner.max_tokens * len(prompts))
         return (
-            f"{len(prompts)} requests are sent for this step, which cost {cost:.4g} at most by the prices of the "
-            f"configuration; `quorum run estimate` covers the whole study. {_of_earlier(earlier)}"
+            f"this step sends {len(prompts)} requests, which cost at most {cost:.4g} at the configured prices; "
+            f"`quorum run estimate` covers the whole study. {_of_earlier(earlier)}"
         )
 
     def _check_names(self, answered: set[str]) -> None:
         others = sorted(name for name in answered if not names.is_same(self.name, name))
         if others:
             logbook.warn(
-                f"model.name is {self.name}, but by the server's word {' and '.join(others)} answered, and these "
-                "numbers are of that model: check the name against the server's list (GET /models)"
+                f"model.name is {self.name}, but the endpoint reports that {' and '.join(others)} answered, so the "
+                "results describe that model: check the name against the endpoint's model list (GET /models)"
             )
 
     def _cache(self) -> Cache | None:
@@ -235,8 +235,8 @@ class EndpointModel:
         key = secret.read(settings["key_variable"])
         if key and is_open_to_others(settings["base_url"]):
             logbook.warn(
-                f"the key goes to {settings['base_url']} in the clear, and whoever is on the way can read it: let "
-                "endpoint.base_url begin with https:// where the server is not on this machine"
+                f"the API key is sent to {settings['base_url']} unencrypted, so it can be intercepted: use https:// "
+                "in endpoint.base_url unless the endpoint is on this machine"
             )
         file = Path(settings["cache_file"])
         limits = Limits(settings["requests_per_minute"], settings["tokens_per_minute"])
@@ -244,8 +244,8 @@ class EndpointModel:
         ledger = Ledger(file.with_suffix(".ledger.sqlite"), manner.server, limits, most)
         if most.cost is not None and (free := ledger.free()):
             logbook.warn(
-                f"{free} requests were sent while endpoint.prompt_price and completion_price were 0: they are not in "
-                "what endpoint.max_cost bounds"
+                f"{free} requests were sent while endpoint.prompt_price and completion_price were 0: they do not "
+                "count towards endpoint.max_cost"
             )
         claims = RequestLocks(file.with_suffix(".claims")) if cache else None
         client = Client(settings["base_url"], key, settings["timeout"])
@@ -295,8 +295,9 @@ def _check_prompts(answered: Sequence[tuple[str, Answer]], manner: RequestSettin
     ]
     if cut:
         logbook.warn(
-            f"the server seems to have cut {len(cut)} of {len(answered)} prompts: it billed {cut[0][0]} tokens for one "
-            f"that has {cut[0][1]} or more. Serve the model with a larger context, or lower in_context.neighbours"
+            f"the endpoint seems to have truncated {len(cut)} of {len(answered)} prompts: it billed {cut[0][0]} "
+            f"tokens for one that has {cut[0][1]} or more. Serve the model with a larger context, or lower "
+            "in_context.neighbours"
         )
 
 
@@ -331,8 +332,8 @@ def _measured(found: Sequence[Answer], words: Mapping[str, Sequence[str]], mode:
     ]
     if in_parts:
         logbook.warn(
-            f"the exact measure is left empty: this model writes {' and '.join(words[in_parts[0]])} in several tokens, "
-            "and a server tells of single ones"
+            f"the exact share is not measured: this model splits {' and '.join(words[in_parts[0]])} into several "
+            "tokens, and the API returns probabilities of single tokens only"
         )
         mass |= {group: np.full(len(found), np.nan) for group in mass}
     return Answers(
@@ -349,8 +350,8 @@ def _miss(
     prompt, sample = missing[0]
     text = prompt if len(prompt) <= _SHOWN else f"...{prompt[-_SHOWN:]}"
     return CacheMissError(
-        f"endpoint.cache is replay, and {len(missing)} of {total} answers are not in {file}. The first that lacks is "
-        f"to {text!r} (sample {sample}), asked as {manner.line}. With cache: live it would be asked for"
+        f"endpoint.cache is replay, and {len(missing)} of {total} responses are not in {file}. The first missing one "
+        f"is for {text!r} (sample {sample}), requested as {manner.line}. Set endpoint.cache to live to request them"
         + (f". {_of_earlier(earlier)}" if earlier else "")
     )
 
@@ -358,7 +359,7 @@ def _miss(
 def _of_earlier(earlier: Mapping[str, int]) -> str:
     """Where answers that were paid for, and fit no prompt of this version, can be used."""
     return " ".join(
-        f"{number} answers there were asked for by commit {commit}, whose sentences can differ: that version "
-        "repeats its study from them."
+        f"{number} cached responses were requested by commit {commit}, whose sentences can differ: check out that "
+        "commit to repeat its study from the cache."
         for commit, number in earlier.items()
     )

@@ -26,13 +26,13 @@ def read(variable: str) -> str:
     key = os.environ.get(variable, "").strip(" \t\r\n")
     if not key:
         raise SecretError(
-            f"the environment variable {variable} is not set, but endpoint.key_variable says that it holds the key: "
-            f"export {variable}=..., or make endpoint.key_variable empty for a server that asks for none"
+            f"the environment variable {variable} (endpoint.key_variable) is not set: provide the API key with export "
+            f"{variable}=..., or leave endpoint.key_variable empty if the endpoint needs no key"
         )
     if not re.fullmatch("[!-~]+", key):
         raise SecretError(
-            f"the environment variable {variable} holds something that is in no key: a blank, a second line, a curly "
-            "quotation mark, or a character that is not seen. Nothing was sent. Copy the key anew, and export it again"
+            f"the environment variable {variable} is not a valid API key: it contains a space, a line break, a curly "
+            "quotation mark or an invisible character. Nothing was sent. Copy the key and export it again"
         )
     return key
 

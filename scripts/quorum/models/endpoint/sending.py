@@ -46,12 +46,15 @@ class Unanswered:
         self.reasons += [answer.unanswered for answer in answers if answer.unanswered]
         if len(self.reasons) > self.share * self.total:
             raise EndpointError(
-                f"{self}\nThat is more than endpoint.unanswered allows ({self.share:g} of them): raise it, or ask "
-                "another model. All answers so far are kept."
+                f"{self}\n"
+                f"That is more than endpoint.unanswered allows (a share of {self.share:g}): raise it, or use another "
+                "model. The responses so far are cached."
             )
 
     def __str__(self) -> str:
-        return f"the server refused {len(self.reasons)} of {self.total} prompts, the last one with: {self.reasons[-1]}"
+        return (
+            f"the endpoint refused {len(self.reasons)} of {self.total} prompts, the last one with: {self.reasons[-1]}"
+        )
 
 
 @dataclass
@@ -94,7 +97,9 @@ class Sender:
             if isinstance(outcome, BaseException):
                 raise outcome
         if len(self._answers) < len(asked):
-            raise InterruptedError(f"told to end; the {len(self._answers)} answers of {len(asked)} so far are kept")
+            raise InterruptedError(
+                f"interrupted; {len(self._answers)} of {len(asked)} responses have arrived and are kept"
+            )
         # Not before: a server that refused too much may be set right, and must be asked again then.
         if self.cache:
             self.cache.store(self._refused)
@@ -165,7 +170,7 @@ class Sender:
                 why = fault.why
                 if not fault.billed:
                     self.ledger.settle(turn, 0, 0.0)
-                logging.warning("try %d of %d failed: %s", attempt + 1, self.retries + 1, fault)
+                logging.warning("attempt %d of %d failed: %s", attempt + 1, self.retries + 1, fault)
                 hollow += fault.stands is not None
                 if fault.stands and hollow >= min(_HOLLOW, self.retries + 1):
                     return *fault.stands, turn
@@ -175,14 +180,16 @@ class Sender:
                 self.ledger.settle(turn, 0, 0.0)
                 raise
         raise EndpointError(
-            f"no answer after {self.retries + 1} tries (endpoint.retries), the last one: {why}\n"
-            "All answers so far are kept; when the server is well again, run again."
+            f"no response after {self.retries + 1} attempts (endpoint.retries); the last error: {why}\n"
+            "The responses so far are cached; run again when the endpoint has recovered."
         )
 
     async def _back_off(self, attempt: int, fault: RetryableError) -> None:
         if fault.after and fault.after > PATIENCE:
             raise EndpointError(
-                f"{fault.why}\nThe server asks to wait {fault.after:.0f} s. All answers are kept; run again then."
+                f"{fault.why}\n"
+                f"The endpoint asks to wait {fault.after:.0f} s. The responses so far are cached; run again after "
+                "that."
             )
         if fault.after:
             # Everybody waits: the next turn comes after it.
@@ -226,7 +233,7 @@ def _told_to_end(stop: asyncio.Event) -> Iterator[None]:
     signals = {number: signal.getsignal(number) for number in (signal.SIGINT, signal.SIGTERM)}
 
     def end() -> None:
-        logging.warning("told to end: waiting for the answers under way")
+        logging.warning("interrupted: waiting for the requests in flight")
         stop.set()
         for number in signals:
             loop.remove_signal_handler(number)

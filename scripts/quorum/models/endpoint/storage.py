@@ -23,7 +23,7 @@ PATIENCE = 60.0
 _MAGIC, _PAGE = b"SQLite format 3\0", 4096
 _DAMAGE = {sqlite3.SQLITE_CORRUPT, sqlite3.SQLITE_NOTADB}
 _LOCKED = {sqlite3.SQLITE_BUSY, sqlite3.SQLITE_LOCKED}
-RECOVER = "To recover its undamaged answers, type: quorum run recover_answers"
+RECOVER = "To recover its undamaged responses, run: quorum run recover_answers"
 
 
 class StorageError(RuntimeError):
@@ -50,12 +50,12 @@ def open_database(
     """
     if path.exists() and not _is_ours(path, schema):
         raise StorageError(
-            f"{path}: is there, and no file of answers that Quorum made; nothing in it was changed. Name another file "
-            "in endpoint.cache_file, or move this one away"
+            f"{path}: exists, but is not a Quorum cache file; it was left unchanged. Set endpoint.cache_file to "
+            "another file, or move this one away"
         )
     aside = set_aside(path)
     if aside and not path.exists():
-        raise StorageError(_set_aside_words(path, aside[-1], "was found damaged before", remedy))
+        raise StorageError(_set_aside_words(path, aside[-1], "was found damaged by an earlier run", remedy))
     try:
         path.parent.mkdir(parents=True, exist_ok=True)
         connection = sqlite3.connect(path, timeout=PATIENCE, isolation_level=None)
@@ -77,13 +77,14 @@ def open_database(
             elif there in upgrades:
                 copy = _copied(path, there)
                 logbook.warn(
-                    f"{path}: is of an earlier version, and is brought to this one. As it was, it lies as {copy}"
+                    f"{path}: is in an earlier format and is being upgraded. A backup of the original is in {copy}"
                 )
                 upgrades[there](connection)
                 connection.execute(f"PRAGMA user_version = {version}")
             elif there != version:
                 raise StorageError(
-                    f"{path}: is of another version ({there}, not {version}); name another file in endpoint.cache_file"
+                    f"{path}: has format version {there}, but this Quorum needs {version}; set endpoint.cache_file to "
+                    "another file"
                 )
             connection.execute("COMMIT")
         except BaseException:
@@ -117,7 +118,9 @@ def set_aside(path: Path) -> list[Path]:
 def failure(path: Path, error: OSError | sqlite3.Error, remedy: str = RECOVER) -> StorageError:
     """What to say when the file at `path` could not be used; sets it aside if it is damaged."""
     if _code(error) not in _DAMAGE:
-        return StorageError(f"{path}: cannot be used ({error}); is its disk full, or the folder not yours to write?")
+        return StorageError(
+            f"{path}: cannot be used ({error}); check that the disk is not full and the folder is writable"
+        )
     aside = path.with_name(f"{path.name}.damaged-{datetime.now(UTC):%Y%m%dT%H%M%S%fZ}")
     for suffix in ("", "-wal", "-shm"):
         part = Path(f"{path}{suffix}")
@@ -128,8 +131,8 @@ def failure(path: Path, error: OSError | sqlite3.Error, remedy: str = RECOVER) -
 
 def _set_aside_words(path: Path, aside: Path, what: str, remedy: str) -> str:
     return (
-        f"{path}: {what}; it lies as {aside}, unchanged. {remedy} "
-        f"To begin with an empty file: move {aside.name} to another folder, and run again"
+        f"{path}: {what}; it was moved to {aside}, unchanged. {remedy} To start with an empty file, move {aside.name} "
+        "to another folder and run again"
     )
 
 
