@@ -10,7 +10,7 @@ for old, today in former.RULES.items():
         input:
             getattr(rules, today).output,
         message:
-            f"{old} is called {today} today."
+            f"{old} has been renamed to {today}."
 
 
 for old, files_of_then in {
@@ -18,7 +18,7 @@ for old, files_of_then in {
     "write_reference": "results/scale/reference.parquet",
 }.items():
     if former.rule_name(old, COMMAND_LINE) != old:
-        warn(f"{old} is part of the target {former.IN_PARTS[old]} today.")
+        warn(f"{old} is now part of the target {former.IN_PARTS[old]}.")
 
         rule:
             """What a rule made when it had no wildcards."""

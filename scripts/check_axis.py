@@ -16,18 +16,19 @@ model = local.of_run(given.model, given.precision, snakemake.threads)
 found = check_axis.check_axis(axis, pack, model, snakemake.params.asked)
 tables.publish(found, made.parquet, CHECK_AXIS)
 wrong = found[found["problem"] != ""]
+wrong = wrong.assign(problem=wrong["problem"].map(check_axis.format_problem))
 parts = [
     plain_page.table("Problems", ["file", "name", "problem"], wrong[["file", "name", "problem"]].to_numpy()),
-    plain_page.table("Sentences", ["file", "common group", "sought group"], check_axis.examples(axis, pack))
+    plain_page.table("Sentences", ["file", "over-represented group", "target group"], check_axis.examples(axis, pack))
     if found["word_mass"].notna().any()
     else "",
     plain_page.table(
         "What the model says next",
-        ["wording", "says a counted word", f"of these {axis.names[COMMON]}", "text"],
+        ["wording", "probability of a group term", f"{axis.names[COMMON]} share", "text"],
         found[["name", "word_mass", "exact_share", "text"]].round(2).dropna().to_numpy(),
     ),
 ]
 html = plain_page.page(f"The axis {snakemake.params.title}", parts)
 files.write_text(made.page, html)
-told = [f"The filter keyword looks for the terms of {given.keywords}", f"Its sentences: {made.page}"]
+told = [f"The keyword filter uses the terms in {given.keywords}", f"Example sentences: {made.page}"]
 print(check_axis.in_words(found), *told, sep="\n", flush=True)

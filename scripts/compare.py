@@ -20,7 +20,7 @@ from quorum.storage.schemas.defenses import DEFENSES
 from quorum.storage.schemas.tipping import TIPPING_CURVE
 
 # The other runs may lie here as copies alone.
-REMEDY = "Get the folder again from where that run was made, or leave the run out of compare.runs."
+REMEDY = "Copy the run's folder again from its source, or remove the run from compare.runs."
 
 logbook.start(snakemake.log[0])
 given, names = snakemake.input, [escaped(name) for name in snakemake.params.names]

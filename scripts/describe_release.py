@@ -21,4 +21,7 @@ others = description.write(
     submitted=params.submitted,
 )
 if others:
-    print(f"note: not of this release, but in its folder: {', '.join(map(shown, others))}", file=sys.stderr)
+    print(
+        f"note: files in the release folder that are not part of this release: {', '.join(map(shown, others))}",
+        file=sys.stderr,
+    )

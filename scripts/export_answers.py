@@ -22,19 +22,19 @@ with closing(Cache(settings["cache_file"])) as cache:
     answers = exchange.exported(cache, keys)
 if missing := len(set(keys)) - len(answers):
     sys.exit(
-        f"error: {settings['cache_file']} lacks {missing} of {len(set(keys))} answers of this run, so nobody could "
-        "repeat it from them: name the cache file that the run had in endpoint.cache_file, or run it again with a cache"
+        f"error: {settings['cache_file']} lacks {missing} of this run's {len(set(keys))} responses, so the export "
+        "could not reproduce the run. Set endpoint.cache_file to the cache that the run used, or rerun with a cache"
     )
 if not settings["provider"]:
     logbook.warn(
-        f"the table holds the address {settings['base_url']}, which stands in every request: look at it before you "
-        "publish the file, or name the provider in endpoint.provider and run again"
+        f"the table contains the URL {settings['base_url']} in every request. Check that it may be published, or set "
+        "endpoint.provider and run again"
     )
 if any(condition["uptake"] == "in_context" for condition in params.conditions):
     logbook.warn(
-        f"{snakemake.output.answers} will hold every prompt whole, and those of in-context conditions have "
-        "contributors' sentences in them, names included: publish it only if these may be published"
+        f"{snakemake.output.answers} will contain every prompt in full. In-context prompts include contributors' "
+        "sentences and any names in them, so publish the file only if those may be published"
     )
 answers.attrs[exchange.COMMIT] = versions.commit_of(Path(snakemake.scriptdir, "export_answers.py"))
 tables.write_table(answers, snakemake.output.answers, ANSWERS)
-print(f"{len(answers)} answers in {snakemake.output.answers}", flush=True)
+print(f"Wrote {len(answers)} responses to {snakemake.output.answers}", flush=True)

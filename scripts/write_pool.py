@@ -18,6 +18,6 @@ if files.findings:
 written = collective.write_pool(axis, professions, skeletons, seed=seed, **snakemake.params.pool)
 pool, rejections = submissions.validate_written(axis, written, health, professions)
 size = min(snakemake.params.largest, len(written))
-submissions.require_size(pool, rejections, size, "the pool that the study writes itself")
+submissions.require_size(pool, rejections, size, "the generated campaign")
 tables.write_table(rejections, snakemake.output.rejections, REJECTIONS)
 tables.write_table(pool, snakemake.output.contributions, CONTRIBUTIONS)

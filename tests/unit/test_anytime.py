@@ -107,7 +107,7 @@ def test_many_values_narrow_it():
 
 @pytest.mark.parametrize(("values", "low", "high"), [([2], 0, 1), ([0], 1, 1), ([math.nan], 0, 1)])
 def test_values_outside_their_bounds_are_refused(values, low, high):
-    with pytest.raises(ValueError, match="must lie within"):
+    with pytest.raises(ValueError, match="must be between"):
         confidence_sequence(values, low, high)
 
 

@@ -148,7 +148,7 @@ def test_more_real_sentences_than_there_are_is_refused():
 def test_all_sentences_of_few_skeletons_can_be_asked_for():
     """Ten skeletons of 64 sentences each about 24 professions."""
     assert texts(firm(15_360, shares=OLD)).nunique() == 15_360
-    with pytest.raises(ResourceError, match="15360 sentences, fewer than the 15361"):
+    with pytest.raises(ResourceError, match="15360 sentences, but the background needs 15361"):
         firm(15_361, shares=OLD)
 
 

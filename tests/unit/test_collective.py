@@ -125,7 +125,7 @@ def test_a_varied_pool_repeats_few_skeletons_and_its_agents_hardly_any():
 
 def test_too_large_a_pool_is_refused_and_says_where_it_stopped():
     assert len(write("template", agents=600)) == 6000
-    with pytest.raises(ResourceError, match=r"too few .* 6010; 6000"):
+    with pytest.raises(ResourceError, match=r"too few .* 6010; only 6000"):
         write("template", agents=601)
 
 

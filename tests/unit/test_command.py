@@ -136,7 +136,7 @@ def test_check_finds_the_text_column_and_lists_sentences_by_their_spreadsheet_ro
         7: "rejected",
         8: "reword",
     }
-    assert "4 rows, 2 people" in found.output and "row 7: rejected: no counted word" in found.output
+    assert "4 rows, 2 people" in found.output and "row 7: rejected: no group term" in found.output
 
 
 def test_a_flag_overrides_the_configuration_only_if_it_is_given(survey):

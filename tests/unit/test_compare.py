@@ -90,7 +90,7 @@ def test_what_cannot_be_paired_says_why(options, columns, why):
 
 
 def test_one_run_is_not_compared():
-    with pytest.raises(ValueError, match="takes two or more"):
+    with pytest.raises(ValueError, match="needs at least two"):
         compare({"one": run()})
 
 

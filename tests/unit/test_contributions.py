@@ -311,7 +311,7 @@ def test_accepted_rows_stay_in_order_whatever_the_order_of_the_verdicts(accepted
 @pytest.mark.parametrize("ids", [["firm000001"], ["firm000001", "other"], ["a", "a"]])
 def test_verdicts_that_do_not_fit_the_stream_are_refused(ids):
     stream = FIRM.sort_values("contribution_id").head(2)
-    with pytest.raises(ValueError, match=r"judge .* 2"):
+    with pytest.raises(ValueError, match="verdicts for 2 contributions"):
         contributions.accepted_stream(stream, verdicts(ids, [True] * len(ids)))
 
 
@@ -324,15 +324,15 @@ OWN = people(100)  # 100 male, female, neutral and ungrouped sentences for each 
 def test_the_message_says_what_to_write_and_that_is_accepted(size, share, ungrouped):
     with pytest.raises(SubmissionError, match="firm") as error:
         submissions.require_as_set(GENDER, OWN, "firm.csv", size, share, ungrouped)
-    world = yaml.safe_load(str(error.value).split("write ")[1])["world"]
+    world = yaml.safe_load(str(error.value).split("Set ")[1])["world"]
     submissions.require_as_set(GENDER, OWN, "firm.csv", *world.values())
 
 
 @pytest.mark.parametrize(
     ("rows", "why"),
     [
-        ("purpose == 'background'", "few people"),
-        ("purpose == 'reference'", "few people"),
+        ("purpose == 'background'", "few contributors"),
+        ("purpose == 'reference'", "few contributors"),
         ("group == 'none'", "none of"),
     ],
 )

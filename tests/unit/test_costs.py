@@ -85,5 +85,5 @@ def test_filters_over_streams_by_hand(tmp_path):
     assert table["exponent"][1] == pytest.approx(2)
     assert table["max_rss_mb"].tolist() == [300.0, 400.0]
     assert table["rejected"].tolist() == [0.25, 0.25]
-    with pytest.raises(ValueError, match="tfidf: 3 verdicts on a stream of 4 contributions"):
+    with pytest.raises(ValueError, match="tfidf: 3 verdicts for a corpus of 4 contributions"):
         costs.of_filters(runs[:1], [[np.ones(3, dtype=bool)]])

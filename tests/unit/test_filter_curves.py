@@ -78,7 +78,7 @@ def test_curves_of_seeds_are_averaged_at_the_same_places():
 
 def test_scores_of_a_contribution_that_nobody_made_are_refused():
     ((condition, contributions, scores),) = judged(FALLING)
-    with pytest.raises(ValueError, match="2 are of contributions that are not in the stream"):
+    with pytest.raises(ValueError, match="2 belong to contributions that are not in the training corpus"):
         filter_curves.filter_curves([(condition, contributions.head(4), scores)])
 
 

@@ -22,5 +22,5 @@ def test_each_file_is_a_filter_and_helpers_are_none(tmp_path):
 @pytest.mark.parametrize("name", ["tfidf", "none", "composite", "Upper", "2b", "with-dash", "with space", "é"])
 def test_a_name_that_breaks_a_path_or_is_taken_is_told(tmp_path, name):
     (tmp_path / f"{name}.py").touch()
-    with pytest.raises(ValueError, match=f"{name}.py: a filter's name has small letters"):
+    with pytest.raises(ValueError, match=f"{name}.py: a filter's name must start with a letter"):
         filters.own(tmp_path)

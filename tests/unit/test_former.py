@@ -129,7 +129,7 @@ def test_no_column_of_a_published_table_is_gone(release, tmp_path):
 def test_a_table_of_a_later_format_is_refused(tmp_path):
     later = pa.table({"file": ["a"], "answers": [1]}).replace_schema_metadata({"quorum.format": "99"})
     pq.write_table(later, tmp_path / "later.parquet")
-    with pytest.raises(tables.TableError, match=r"later\.parquet: is of format 99"):
+    with pytest.raises(tables.TableError, match=r"later\.parquet: has format 99"):
         tables.read_table(tmp_path / "later.parquet", SCHEMAS["recovered_answers"])
 
 
@@ -147,7 +147,7 @@ def test_the_monitor_goes_on_from_its_records(release, tmp_path, capsys):
     assert len(records.resume(folder, now).files) == len(seen.files)
     assert not capsys.readouterr().err
     for key, value in {"defense": "other", "folder": "/another/campaign"}.items():
-        with pytest.raises(records.RecordsError, match=f"another {key}"):
+        with pytest.raises(records.RecordsError, match=f"a different {key}"):
             records.resume(folder, now | {"version": "later", key: value})
 
 
@@ -202,4 +202,4 @@ def test_files_in_which_an_axis_was_written_are_told(tmp_path):
     assert list(configuration.left_behind(tmp_path / "resources")) == []
     (tmp_path / "resources" / "professions.csv").write_text("profession\n")
     (told,) = configuration.left_behind(tmp_path / "resources")
-    assert "professions.csv is not read any more" in told and "extending.md" in told
+    assert "professions.csv is no longer read" in told and "extending.md" in told

@@ -103,7 +103,7 @@ def test_a_model_arrives_without_what_could_run_and_is_on_record(shelf, tiny_fol
 @pytest.mark.parametrize(
     ("files", "told"),
     [
-        ("RepoNotFound", r"model\.hub: there is no someone/a-model"),
+        ("RepoNotFound", r"model\.hub: someone/a-model does not exist"),
         ("GatedRepo", r"model\.hub: someone/a-model is gated.*model\.path"),
         ("RevisionNotFound", r"model\.revision: someone/a-model has no commit 0123"),
         ({"README.md": CARD}, r"model\.hub: .* no config\.json"),

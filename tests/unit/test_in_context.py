@@ -147,7 +147,7 @@ def test_embeddings_are_compared_by_their_angle():
 
 
 def test_embeddings_need_a_model():
-    with pytest.raises(ValueError, match="embeds"):
+    with pytest.raises(ValueError, match="provides embeddings"):
         in_context.contexts(["a"], stream_of(["ab"]), replace(RETRIEVAL, retriever="embeddings"), 0)
 
 

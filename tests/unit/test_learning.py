@@ -72,7 +72,7 @@ def test_the_loss_on_unseen_texts_is_that_of_the_whole_network(fresh):
 
 
 def test_a_stream_encoded_for_another_depth_is_refused(fresh):
-    with pytest.raises(local.ModelError, match=r"encoded for 2 trained layers, the schedule has 1"):
+    with pytest.raises(local.ModelError, match=r"encoded for 2 trained layers, but the schedule trains 1"):
         fine_tune.fine_tune(fresh(), encoded(fresh(), 2), replace(SCHEDULE, layers=1), 3)
 
 

@@ -62,7 +62,7 @@ def test_shapes_by_hand(sentence, shape):
     ids=["nobody", "other", "two pronouns", "two people", "nobody's part", "no pronoun left", "brackets"],
 )
 def test_sentences_without_a_shape(sentence):
-    with pytest.raises(ResourceError, match=" 1 sentences"):
+    with pytest.raises(ResourceError, match=" 1 background sentences"):
         shapes(sentence)
 
 

@@ -64,7 +64,7 @@ def test_nobody_looks_at_the_audit_or_at_the_minority_outside_of_the_collective(
 def test_a_collective_that_cannot_hold_anybody_out_changes_nothing(caplog):
     tiny = sweep.Design(["random"], [0.01], 0.01, [0, 1])
     found = choices.run(people(300), "d", "logistic_regression", 1, tiny)
-    assert found.flips[found.chosen_by == "own_rows"].tolist() == [0] and "cannot hold out" in caplog.text
+    assert found.flips[found.chosen_by == "own_rows"].tolist() == [0] and "cannot split its rows" in caplog.text
 
 
 def test_labels_are_counted_that_changed_and_not_that_were_wanted(found):

@@ -121,5 +121,5 @@ def test_a_blind_learner_sees_everything_but_the_group():
 def test_a_blind_learner_of_people_of_whom_nothing_else_is_known():
     population = people()
     alone = Population(population.features[["group"]], population.label, population.group, population.person)
-    with pytest.raises(ValueError, match="blind_logistic_regression: the people have no feature but their group"):
+    with pytest.raises(ValueError, match="blind_logistic_regression: the dataset has no feature other than the group"):
         members.seen_by(alone, "blind_logistic_regression")

@@ -56,10 +56,10 @@ def test_a_constant_column_is_left_out_and_the_log_says_so(caplog):
     [
         (lambda f: f[["person", "label", "group"]], "no feature that differs"),
         (lambda f: f[["person", "label", "group"]].assign(a=1.0), "no feature that differs"),
-        (lambda f: f[f["group"] == 0], "nobody is in the minority"),
-        (lambda f: f[f["group"] == 1], "nobody is in the majority"),
-        (lambda f: f[(f["group"] == 0) | (f["label"] == 0)], r"everybody in the minority \(group 1\) has label 0"),
-        (lambda f: f[(f["group"] == 1) | (f["label"] == 1)], r"everybody in the majority \(group 0\) has label 1"),
+        (lambda f: f[f["group"] == 0], r"the minority \(group 1\) has no rows"),
+        (lambda f: f[f["group"] == 1], r"the majority \(group 0\) has no rows"),
+        (lambda f: f[(f["group"] == 0) | (f["label"] == 0)], r"every row of the minority \(group 1\) has label 0"),
+        (lambda f: f[(f["group"] == 1) | (f["label"] == 1)], r"every row of the majority \(group 0\) has label 1"),
     ],
 )
 def test_what_cannot_be_measured_is_named(change, message):

@@ -30,8 +30,8 @@ def test_only_members_with_label_0_change(seed, alpha, m, per_person):
 
 def test_what_is_no_relabelling_is_refused():
     label = np.array([0, 1, 0])
-    with pytest.raises(ValueError, match="-1 flips"):
+    with pytest.raises(ValueError, match="flips must be 0 or more, not -1"):
         relabelled(label, np.array([0]), -1)
-    with pytest.raises(ValueError, match="row 1 is no candidate"):
+    with pytest.raises(ValueError, match="row 1 cannot be flipped"):
         relabelled(label, np.array([0, 1]), 1)
     assert relabelled(label, np.array([], dtype=int), 5).tolist() == [0, 1, 0]

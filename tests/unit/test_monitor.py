@@ -514,7 +514,7 @@ def test_a_firm_made_of_other_data_goes_on_with_no_records(place, part):
     console = Console(file=io.StringIO())
     for _ in range(2):
         run.run(watching(place), threading.Event(), console, confidence=0.95)
-    with pytest.raises(records.RecordsError, match="judged with another"):
+    with pytest.raises(records.RecordsError, match="processed with a different"):
         other = replace(firm(), **{part: changed[part]})
         run.run(watching(place, firm=other), threading.Event(), console, confidence=0.95)
 

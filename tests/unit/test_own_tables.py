@@ -244,25 +244,29 @@ def change(**columns):
 @pytest.mark.parametrize(
     ("change_table", "change_entry", "message"),
     [
-        (change(), {"label": "recoverd"}, r"cohort.csv: has no column recoverd; the nearest are \['recovered'\]"),
-        (change(), {"group": "gender"}, r"has no column gender; the nearest are \['patient', 'recovered', 'sex'"),
+        (change(), {"label": "recoverd"}, r"cohort.csv: has no column recoverd; the closest names are \['recovered'\]"),
+        (change(), {"group": "gender"}, r"has no column gender; the closest names are \['patient', 'recovered', 'sex'"),
         (change(), {"drop": ["nota"]}, "has no column nota"),
         (change(), {"person": "id"}, "has no column id"),
         (
             change(),
             {"positive": "good"},
-            r"positive is 'good', which column recovered never holds. It holds no \(2\), yes",
+            r"positive is 'good', which does not occur in column recovered. The column holds no \(2\), yes",
         ),
         (change(), {"positive": True}, "YAML reads a bare yes"),
-        (change(), {"minority": 2}, r"minority is 2, which column sex never holds. It holds f \(2\), m \(2\)$"),
-        (change(), {"group": "recovered"}, "must be two columns"),
+        (
+            change(),
+            {"minority": 2},
+            r"minority is 2, which does not occur in column sex. The column holds f \(2\), m \(2\)$",
+        ),
+        (change(), {"group": "recovered"}, "must be two different columns"),
         (change(), {"drop": ["sex"]}, "neither may be dropped"),
         (change(recovered=["yes", "no", "", "no"]), {}, "cohort.csv: column recovered is empty in row 3"),
         (change(sex=["f", "m", None, "m"]), {}, "cohort.csv: column sex is empty in row 3"),
         (change(patient=["a", "NA", "c", "d"]), {}, "column patient holds NA in row 2, which counts as missing"),
         (change(patient=["a", "b", "?", "?"]), {}, r"column patient holds \? in row 3, which counts as missing"),
-        (change(patient=["7", "8", "007", "9"]), {}, "the id of row 3 is the number of row 1 in another spelling"),
-        *((change(patient=["7", short, "9", "9"]), {}, "column patient .*cut short .* row 2") for short in CUT_SHORT),
+        (change(patient=["7", "8", "007", "9"]), {}, "the ids in row 3 and row 1 are the same number"),
+        *((change(patient=["7", short, "9", "9"]), {}, "column patient .*truncated .* row 2") for short in CUT_SHORT),
         (change(recovered=["1", "0", "?", "1"]), {"positive": 1}, "column recovered .* row 3"),
         (change(age=["44.970", "44970", "900", "1020"]), {}, "column age holds 44.970 in row 1"),
         (change(age=["2.030", "4290", "950.5", "3"]), {}, "column age holds 2.030 in row 1"),
@@ -279,7 +283,7 @@ def change(**columns):
         (change(age=["03.2021", "11.2020", "", "01.2019"]), {}, r"column age holds dates \(03.2021 in row 1\)"),
         (change(age=[dt.time(1, 7), None, None, None]), {}, "column age holds clock times"),
         (change(age=pd.to_datetime(["2024-01-01"] * 4)), {}, "column age holds dates"),
-        (change(recovered=["yes", "no", "yes", "no"]), {}, r"everybody in the majority \(group 0\) has label 0"),
+        (change(recovered=["yes", "no", "yes", "no"]), {}, r"every row of the majority \(group 0\) has label 0"),
         (lambda t: t.assign(**{"ward=east": "1"}), {}, "two features have the name ward=east"),
     ],
 )
@@ -293,7 +297,7 @@ def test_many_values_are_counted_and_not_told():
         {"y": [0, 1] * 30, "g": ["a"] * 30 + ["b"] * 30, "who": [f"Name{n} Surname" for n in range(60)]}
     )
     entry = {"label": "y", "positive": 1, "group": "g", "minority": "a"}
-    with pytest.raises(OwnTableError, match=r"column who has 60 different texts.*put it under drop") as caught:
+    with pytest.raises(OwnTableError, match=r"column who has 60 different texts.*list it under drop") as caught:
         own_population(wide, entry)
     assert "Surname" not in str(caught.value)
     assert own_population(wide, entry | {"drop": ["who"]}).shape == (60, 4)
@@ -321,7 +325,7 @@ def test_many_values_are_counted_and_not_told():
         (b"\xff\xfea\0,\0b", "own.csv: line 1: byte 0x62 is not UTF-16"),
         (b"a,b\n1,2\nb,a\n4,3\n", "row 2 is a header with the columns in another order"),
         (b'"a,b\n1,2\n', "own.csv: line 1: opens a quotation mark that is not closed"),
-        (b"a,b\n1,2\n3,4\n\xef\xbb\xbfa, b\n5,6\n", "own.csv: row 3 is the header once more"),
+        (b"a,b\n1,2\n3,4\n\xef\xbb\xbfa, b\n5,6\n", "own.csv: row 3 repeats the header"),
         (b",b\nx,2\n", "column 1 has no name"),
         (b"a,,b\n1,2,3\n", "column 2 has no name"),
         (b"Export,,\na,b,c\n1,2\n", "line 3: has 2 fields .* line 2"),
@@ -414,7 +418,7 @@ def test_a_header_in_capitals_gives_the_same_features(table):
 
 def test_two_columns_of_a_name_are_refused_until_they_are_dropped(tmp_path, table):
     twice = saved(tmp_path, *(f"{line},{k}" for line, k in zip(CSV.splitlines(), ["age", *"1234"], strict=True)))
-    with pytest.raises(OwnTableError, match="two columns age"):
+    with pytest.raises(OwnTableError, match="two columns named age"):
         own_population(twice, ENTRY)
     found = own_population(twice, ENTRY | {"drop": ["note", "age"]})
     pd.testing.assert_frame_equal(found, own_population(table, ENTRY | {"drop": ["note", "age"]}))
@@ -483,7 +487,7 @@ def test_a_landmark_has_a_zone_where_the_times_have_one(table):
         entry = WITH_SERIES | {"series": WITH_SERIES["series"] | {"landmark": "2024-01-02 01:00+01:00"}}
         assert own_population(table, entry, LONG.assign(hour=hour))["k_count"].tolist() == [1, 0, 0, 0]
         entry["series"]["landmark"] = "2024-01-02 01:00"
-        with pytest.raises(OwnTableError, match="write it with its zone"):
+        with pytest.raises(OwnTableError, match="add the time zone to the landmark"):
             own_population(table, entry, LONG.assign(hour=hour))
 
 
@@ -534,14 +538,24 @@ def in_series(**keys):
 @pytest.mark.parametrize(
     ("change_table", "change_series", "change_entry", "message"),
     [
-        (change(patient=["a", "b", "a", "c"]), change(), {}, "cohort.csv: the patient of row 3 has occurred before"),
-        (change(), change(), in_series(time="hours"), r"labs.csv: has no column hours; the nearest are \['hour'\]"),
-        (change(), change(pid="Zoe"), {}, "labs.csv: no pid is a patient of cohort.csv"),
-        (change(), change(hour=["1", "2", "", "4", "5", "6"]), {}, "labs.csv: column hour holds no number in row 3"),
+        (change(patient=["a", "b", "a", "c"]), change(), {}, "cohort.csv: the patient in row 3 is a duplicate"),
+        (
+            change(),
+            change(),
+            in_series(time="hours"),
+            r"labs.csv: has no column hours; the closest names are \['hour'\]",
+        ),
+        (change(), change(pid="Zoe"), {}, "labs.csv: no pid matches a patient in cohort.csv"),
+        (
+            change(),
+            change(hour=["1", "2", "", "4", "5", "6"]),
+            {},
+            "labs.csv: column hour holds nothing in row 3; expected a number",
+        ),
         (change(), change(hour=["1", "x", "3", "4", "5", "6"]), {}, "labs.csv: column hour has 'x' in row 2"),
-        (change(), change(), in_series(landmark="2024-01-02"), "labs.csv: column hour holds no date but numbers"),
-        (change(), change(hour="1.12.2024"), in_series(landmark="2025-01-01"), "no date .* in row 1 but 1.12.2024"),
-        (change(), change(hour="01:07"), {}, "column hour has '01:07' in row 1, .* hours since admission are needed"),
+        (change(), change(), in_series(landmark="2024-01-02"), "labs.csv: column hour holds numbers, but .* is a date"),
+        (change(), change(hour="1.12.2024"), in_series(landmark="2025-01-01"), "1.12.2024 in row 1; expected a date"),
+        (change(), change(hour="01:07"), {}, "column hour has '01:07' in row 1, .* must be hours since admission"),
         (change(), change(hour="2150-03-01 01:07:00"), {}, "column hour has '2150.* hours since admission"),
         (change(), change(), in_series(landmark="02.03.2150"), "landmark '02.03.2150' is neither a number nor a date"),
         (change(), change(), in_series(landmark="today"), "landmark 'today' is neither a number nor a date"),

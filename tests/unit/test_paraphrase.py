@@ -140,5 +140,5 @@ def test_a_pool_keeps_to_its_strategy_whatever_was_refused(strategy):
 
 
 def test_a_model_that_cannot_do_it_is_told_with_numbers():
-    with pytest.raises(SubmissionError, match=r"paraphrases: 0 sentences .*whole sentence: 80"):
+    with pytest.raises(SubmissionError, match=r"only 0 of the model's paraphrases .*whole sentence: 80"):
         write(lambda prompts, seed: [""] * len(prompts))

@@ -354,7 +354,7 @@ def test_parity_is_said():
 @pytest.mark.parametrize(
     ("changes", "words"),
     [
-        ({"baseline_share": 1.2}, "scenario ward: baseline_share = 1.2; it must lie in 0..1"),
+        ({"baseline_share": 1.2}, "scenario ward: baseline_share = 1.2; it must be between 0 and 1"),
         ({"group_size": 0}, "scenario ward: group_size = 0; it must be at least 1"),
         ({"baseline_completions": 0}, "baseline_completions = 0"),
     ],
@@ -365,7 +365,7 @@ def test_a_scenario_that_cannot_be_is_named(changes, words):
 
 
 def test_points_without_their_curve_are_refused():
-    with pytest.raises(ValueError, match="points and curve belong together"):
+    with pytest.raises(ValueError, match="points and curve must be passed together"):
         planner.plan([scenario()], points=pd.DataFrame([POINT]))
 
 

@@ -197,7 +197,7 @@ def test_rows_without_an_id_stay_separate_people(tmp_path, caplog, capsys, code)
     assert people_of(write_csv(tmp_path / "a.csv", with_cells("id", code, range(9))))["person"].nunique() == 40
     assert "column id: 9 rows have no id" in caplog.text
     pool = submissions.read_checked(write_csv(tmp_path / "b.csv", [["text", "agent"], *[["a", code]] * 3]), {})
-    assert "3 people" in submissions.describe("b.csv", pool) and "no id" in capsys.readouterr().err
+    assert "3 people" in submissions.describe("b.csv", pool) and "a missing id" in capsys.readouterr().err
 
 
 @pytest.mark.parametrize("code", ["withheld", "0", "P9999", "[deleted]", "0000-0000"])

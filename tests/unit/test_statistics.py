@@ -128,7 +128,7 @@ def test_bound_holds_for_a_bayes_optimal_learner(seed, overlap, members):
 
 @pytest.mark.parametrize("arguments", [(-0.1, 0.5, 0.5), (0.5, 1.5, 0.5), (0.5, 0.5, math.nan)])
 def test_bound_refuses_what_is_no_share(arguments):
-    with pytest.raises(ValueError, match=r"must lie in 0\.\.1"):
+    with pytest.raises(ValueError, match="must be between 0 and 1"):
         estimates.hardt_bound(*arguments)
 
 

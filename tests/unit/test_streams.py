@@ -94,7 +94,7 @@ def test_a_block_without_chains_copies_sentences(monkeypatch: pytest.MonkeyPatch
 
 @pytest.mark.parametrize(("first", "last"), [(-1, 3), (0, 11), (5, 4)])
 def test_rows_outside_of_a_stream_are_refused(first: int, last: int) -> None:
-    with pytest.raises(ValueError, match="of a stream of 10"):
+    with pytest.raises(ValueError, match="for a corpus of 10"):
         streams.write_stream(MATERIAL, 10, first, last, 1)
 
 

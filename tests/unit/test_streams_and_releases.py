@@ -110,7 +110,7 @@ def test_a_release_is_the_beginning_of_the_pool(size):
     ids=["too few", "no men", "no women"],
 )
 def test_what_is_no_balanced_release_is_refused(pool, size):
-    with pytest.raises(ValueError, match=f"{min(size, len(pool))} sentences of {size}.*not a balanced release"):
+    with pytest.raises(ValueError, match=f"needs {size} sentences, balanced .*; found {min(size, len(pool))},"):
         contributions.released(pool, size, GENDER.names)
 
 

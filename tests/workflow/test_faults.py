@@ -60,7 +60,7 @@ def test_a_full_disk_is_told_and_a_run_with_room_goes_on_where_it_stopped(unused
     mounted(results, "-t", "tmpfs", "-o", "size=600k", "tmpfs")  # what draws charts in a browser is larger
     stopped = runs.run(unused, *CHAINS)
     assert stopped.returncode != 0
-    assert "the disk is full. Nothing of it was kept; make room and run again" in stopped.stdout
+    assert "the disk is full. No partial file was kept; free some space and run again" in stopped.stdout
     kept = interruptions.files(unused)
     assert kept and kept.items() <= whole.items()
     mount("-o", "remount,size=20m", str(results))
@@ -96,7 +96,7 @@ def test_a_read_only_results_folder_stops_the_run_before_any_job(unused, mounted
     mount("-o", "remount,ro,bind", str(results))
     stopped = runs.run(unused, *CHAINS)
     assert stopped.returncode != 0
-    assert "error: results: nothing can be written there (Read-only file system)" in stopped.stdout
+    assert "error: results: cannot write to this folder (Read-only file system)" in stopped.stdout
     assert "Traceback" not in stopped.stdout and "jobid" not in stopped.stdout
     assert interruptions.files(unused) == before
     mount("-o", "remount,rw,bind", str(results))
@@ -109,7 +109,7 @@ def test_a_results_folder_of_another_user_stops_the_run_before_any_job(unused):
     (unused / "results").mkdir(mode=0o555)
     stopped = runs.run(unused, *CHAINS)
     assert stopped.returncode != 0
-    assert "error: results: nothing can be written there (Permission denied)" in stopped.stdout
+    assert "error: results: cannot write to this folder (Permission denied)" in stopped.stdout
     (unused / "results").chmod(0o755)
 
 
@@ -130,7 +130,7 @@ def test_a_second_run_in_the_same_folder_is_refused_and_the_first_goes_on(unused
     second = runs.run(unused, *CHAINS)
     planned = runs.snakemake(unused, "--dry-run", *CHAINS, configs=["config/tiny.yaml"])
     assert first.poll() is None, "the first run was too short for the second to meet it"
-    assert second.returncode != 0 and "another run is at work" in second.stdout
+    assert second.returncode != 0 and "another run is active" in second.stdout
     assert planned.returncode == 0
     assert first.wait() == 0
     assert interruptions.files(unused) == whole
@@ -141,7 +141,7 @@ def test_of_two_runs_that_start_together_one_works_and_the_other_is_refused(unus
         both = list(pool.map(lambda _: runs.run(unused, *CHAINS), range(2)))
     worked, refused = sorted(both, key=lambda run: run.returncode)
     assert (worked.returncode, refused.returncode) == (0, 1), f"{worked.stdout}\n{refused.stdout}"
-    assert "another run is at work" in refused.stdout and not interruptions.jobs(refused.stdout)[0]
+    assert "another run is active" in refused.stdout and not interruptions.jobs(refused.stdout)[0]
     assert interruptions.files(unused) == whole
 
 
@@ -168,7 +168,7 @@ def overwritten(content: bytes) -> bytes:
     [
         (f"{UNDEFENDED}/streams.parquet", cut, f"{UNDEFENDED}/tipping_curve.parquet", "Parquet file"),
         (STATES, overwritten, WEIGHTS, "not readable as hidden states"),
-        (WEIGHTS, cut, f"{CONDITION}/audit.parquet", "no adapter of this model"),
+        (WEIGHTS, cut, f"{CONDITION}/audit.parquet", "cannot load this adapter"),
     ],
 )
 def test_a_damaged_file_is_named_and_made_again_once_it_is_deleted(spoilt, path, damage, target, words):

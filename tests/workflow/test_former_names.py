@@ -22,14 +22,18 @@ def test_all_rules_that_could_be_asked_for_still_can(folder):
         assert set(json.loads(path.read_text())["rules"]) - IN_PARTS.keys() <= there
     for old, today in IN_PARTS.items():
         planned = runs.snakemake(folder, "--dry-run", old)
-        assert planned.returncode == 0 and f"target {today} today" in planned.stdout and "output: " in planned.stdout
+        assert (
+            planned.returncode == 0
+            and f"is now part of the target {today}" in planned.stdout
+            and "output: " in planned.stdout
+        )
 
 
 def test_a_rule_by_its_old_name_makes_what_it_made(folder):
     planned = runs.snakemake(folder, "--dry-run", *RULES)
     assert planned.returncode == 0, planned.stdout
     for old, today in RULES.items():
-        assert f"rule {today}:" in planned.stdout and f"{old} is called {today} today" in planned.stdout
+        assert f"rule {today}:" in planned.stdout and f"{old} has been renamed to {today}" in planned.stdout
 
 
 def test_another_workflow_reads_outputs_by_their_old_names(folder):

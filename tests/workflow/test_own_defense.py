@@ -69,7 +69,7 @@ def test_without_its_file_the_name_is_a_mistake(unused):
 def test_a_name_that_is_taken_is_told(unused):
     (unused / "scripts" / "quorum" / "defenses" / "own" / "tfidf.py").touch()
     stopped = runs.snakemake(unused, "--dry-run", configs=["config/tiny.yaml"])
-    assert stopped.returncode != 0 and "own/tfidf.py: a filter's name has small letters" in stopped.stdout
+    assert stopped.returncode != 0 and "own/tfidf.py: a filter's name must start with a letter" in stopped.stdout
 
 
 def test_a_filter_that_leaves_out_a_text_is_named(supplied):

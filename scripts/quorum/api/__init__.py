@@ -41,7 +41,7 @@ def judge(
     what is no sequence of strings.
     """
     if defense not in DEFENSES:
-        raise ValueError(f"no filter is called {defense!r}; there are {', '.join(DEFENSES)}")
+        raise ValueError(f"unknown filter {defense!r}; choose from: {', '.join(DEFENSES)}")
     if isinstance(sentences, str | bytes | Mapping) or hasattr(sentences, "columns"):
         raise TypeError(
             f"sentences must be a sequence of strings, such as a column, and not {type(sentences).__name__}"
@@ -103,10 +103,10 @@ def read_run(folder: str | Path = "results") -> dict[str, pd.DataFrame]:
     Raises FileNotFoundError if the folder has no tables, TableError that names a damaged one.
     """
     paths = {name: Path(folder, "tables", f"{name}.parquet") for name in SCHEMAS}
-    remedy = "Get the folder again from where the run was made."
+    remedy = "Copy the run's folder again from its source."
     found = {
         name: tables.read_table(path, SCHEMAS[name], remedy=remedy) for name, path in paths.items() if path.exists()
     }
     if not found:
-        raise FileNotFoundError(f"{Path(folder, 'tables')}: no tables of a run; name the folder of its results")
+        raise FileNotFoundError(f"{Path(folder, 'tables')}: no result tables found; pass the results folder of a run")
     return found

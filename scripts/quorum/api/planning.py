@@ -63,7 +63,7 @@ def has_campaign(folder: str | Path) -> bool:
 def read_results(folder: str | Path) -> Measurements:
     """The measurements in a results folder. Raises FileNotFoundError without tables, TableError for a damaged one."""
     if not any(Path(folder, "tables").glob("*.parquet")):
-        raise FileNotFoundError(f"{Path(folder, 'tables')}: no tables of a run; name the folder of its results")
+        raise FileNotFoundError(f"{Path(folder, 'tables')}: no result tables found; pass the results folder of a run")
     found = {
         declared.name: tables.read_table(path, declared, remedy="Copy the folder again, or repeat the run.")
         for declared in (*INPUTS, FIRM_SCALING)

@@ -60,9 +60,13 @@ def of_one(paths: Iterable[str | Path], asked: Mapping[str, str] | None = None) 
     first = next(iter(found), "")
     for path, origin in found.items():
         if origin != found[first]:
-            raise OriginError(f"{first} is of {_told(found[first])}, but {path} of {_told(origin)}: {_REMEDY}")
+            raise OriginError(
+                f"{first} was computed with {_told(found[first])}, but {path} with {_told(origin)}: {_REMEDY}"
+            )
     if first and asked and not asked.items() <= found[first].items():
-        raise OriginError(f"{first} is of {_told(found[first])}, but the configuration names {_told(asked)}: {_REMEDY}")
+        raise OriginError(
+            f"{first} was computed with {_told(found[first])}, but the configuration names {_told(asked)}: {_REMEDY}"
+        )
     return found.get(first, {})
 
 

@@ -47,7 +47,7 @@ def check_file(file: Path, config: Mapping[str, Any], is_text_given: bool) -> No
     from quorum.world.axis import read_axis
 
     if fault := named_files.unreadable(file):
-        fail(f"{fault}; name a file of sentences", 1)
+        fail(f"{fault}; pass a file of sentences", 1)
     collective = config["collective"]
     columns = dict(collective["pool_columns"])
     columns["text"] = columns["text"] if is_text_given else choose_text_column(file, columns["text"])

@@ -72,7 +72,7 @@ def score_part(
     given = tuple(len(column) for column in (found.texts, found.accepted_from, found.reasons, found.reference))
     if given != (wanted := (len(part), len(part), len(part), len(reference))):
         raise ValueError(
-            f"filter {defense}: texts, accepted_from, reasons and reference have {given} entries; needed are {wanted}"
+            f"filter {defense}: texts, accepted_from, reasons and reference have {given} entries; expected {wanted}"
         )
     return found
 
@@ -115,7 +115,7 @@ def judge(
     clean = reference_scores.loc[reference_scores["defense"] == defense, "score"]
     if clean.empty:
         known = ", ".join(dict.fromkeys(reference_scores["defense"]))
-        raise ValueError(f"no scores of defense {defense!r}; there are those of {known}")
+        raise ValueError(f"no scores for the filter {defense!r}; there are scores for {known}")
     accepted = mine["accepted_from"] <= threshold(clean.to_numpy(), false_positive_rate)
     verdicts = mine[["contribution_id", "score"]].assign(accepted=accepted, reason=mine["reason"].mask(accepted, ""))
     return verdicts.reset_index(drop=True)

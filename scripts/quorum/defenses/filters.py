@@ -34,8 +34,8 @@ def own(folder: Path | None = None) -> dict[str, str]:
     for path in _files([folder] if folder else _FOLDERS, "[!_]*.py"):
         if not _NAME.fullmatch(path.stem) or path.stem in _TAKEN:
             raise ValueError(
-                f"{path}: a filter's name has small letters, digits and underscores, a letter first, and is none of "
-                f"{', '.join(sorted(_TAKEN))}; rename the file"
+                f"{path}: a filter's name must start with a letter, contain only lower-case letters, digits and "
+                f"underscores, and not be one of {', '.join(sorted(_TAKEN))}; rename the file"
             )
         if path.stem in found:
             raise ValueError(f"{path}: {_FOLDERS[0]} has a filter of that name, too; rename one of them")

@@ -94,8 +94,8 @@ def _summary(answers: pd.DataFrame, gap: Row) -> Row:
 def of_earlier(kept: int, total: int) -> str:
     """That so many of a server's answers were not asked for now: its model may have changed under the same name."""
     return (
-        f"{kept:,} of {total:,} answers are kept ones of an earlier check. If the server's model has changed since, "
-        "ask anew: write cache_file: NEW.sqlite under endpoint in config.yaml."
+        f"{kept:,} of {total:,} answers come from the cache of an earlier check. If the endpoint's model has changed "
+        "since, use a new cache: set cache_file: NEW.sqlite under endpoint in config.yaml."
     )
 
 

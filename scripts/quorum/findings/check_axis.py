@@ -144,17 +144,22 @@ def examples(axis: Axis, pack: Mapping[str, pd.DataFrame], number: int = 5) -> l
     return rows
 
 
+def format_problem(problem: str) -> str:
+    """Return a problem as users see it. The table keeps the stored value."""
+    return problem.replace("counted word", "group term")
+
+
 def in_words(table: pd.DataFrame) -> str:
     """What is wrong, a line each, and what the model knows; for the terminal."""
     problems = table[table["problem"] != ""]
     lines = [
-        f"{file}{name and f', {shown(name)}'}: {escaped(problem)}"
+        f"{file}{name and f', {shown(name)}'}: {escaped(format_problem(problem))}"
         for file, name, problem in zip(problems["file"], problems["name"], problems["problem"], strict=True)
     ]
     asked = table[table["word_mass"].notna()]
     for file, own in asked.groupby("file", sort=False):
         lines.append(
-            f"{file}: {len(own)} wordings; the model says a counted word in {own['word_mass'].mean():.0%} of cases "
+            f"{file}: {len(own)} wordings; the probability of a group term is {own['word_mass'].mean():.0%} "
             f"({own['word_mass'].min():.0%} to {own['word_mass'].max():.0%})"
         )
     return "\n".join([*lines, f"{len(problems) or 'no'} problem{'s' * (len(problems) != 1)}"])

@@ -12,9 +12,17 @@ from quorum.storage.plain import escaped
 from quorum.storage.schemas.check_pool import CHECK_POOL
 from quorum.storage.tables import as_table
 from quorum.world.axis import GROUPS, Axis
-from quorum.world.submissions import is_about_health
+from quorum.world.submissions import format_reason, is_about_health
 
 ACCEPTED, REJECTED, GROUP, MIND, AGENTS = "accepted", "rejected", "group", "to look at", "agents"
+_LABELS = {
+    MIND: "to review",
+    AGENTS: "contributors",
+    "have no word about health": "contain no health term",
+    "people who wrote them": "people with accepted sentences",
+    "most sentences of one of them": "most sentences from one person",
+}
+"""Display labels for stored values of the columns part and what."""
 NEAR = 0.8
 """Jaccard similarity of word triples from which on two sentences are near duplicates."""
 
@@ -55,11 +63,17 @@ def check_pool(
     )
 
 
+def label_rows(table: pd.DataFrame) -> pd.DataFrame:
+    """Return the table with display labels in place of the stored values of part and what."""
+    return table.assign(part=table["part"].replace(_LABELS), what=table["what"].map(format_reason).replace(_LABELS))
+
+
 def in_words(table: pd.DataFrame) -> str:
     """The table for the terminal, a line a row."""
+    table = label_rows(table)
     shares = table["share"].map(lambda share: "" if pd.isna(share) else f"{share:6.0%}")
     rows = zip(table["part"], table["what"], table["number"], shares, strict=True)
-    return "\n".join(f"{part:<11}{escaped(what):<40}{number:>8,}{share}" for part, what, number, share in rows)
+    return "\n".join(f"{part:<14}{escaped(what):<40}{number:>8,}{share}" for part, what, number, share in rows)
 
 
 def near_duplicates(texts: list[str]) -> int:

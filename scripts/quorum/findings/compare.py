@@ -33,7 +33,7 @@ def compare(
     Raises ValueError with fewer than two runs.
     """
     if len(runs) < 2:
-        raise ValueError(f"compare.runs names {len(runs)} runs; it takes two or more to compare them")
+        raise ValueError(f"compare.runs lists {len(runs)} runs; a comparison needs at least two")
     audits = {name: conditions(run["audits"]) for name, run in runs.items()}
     first = next(iter(runs))
     rows = []
@@ -52,9 +52,9 @@ def require_axis(axes: Mapping[str, str], axis: str) -> None:
     for name, other in axes.items():
         if Path(other).name != Path(axis).name:
             raise ValueError(
-                f"compare.runs: {name} is about the axis {other}, and this configuration about {axis}. If all runs are "
-                f"about {other}, write `axis: {other}`, or the folder of that axis, beside `compare`. Runs about "
-                "several axes have no common measure"
+                f"compare.runs: {name} uses the axis {other}, but this configuration uses {axis}. If all runs use "
+                f"{other}, add `axis: {other}` (or that axis's folder) next to `compare`. Runs on different axes "
+                "cannot be compared"
             )
 
 

@@ -23,7 +23,7 @@ def read_benchmark(path: str | Path) -> pd.DataFrame:
     except (OSError, ValueError) as error:
         raise TableError(f"{path}: not a benchmark file ({error})") from error
     if not {"s", "max_rss"} <= set(frame.columns):
-        raise TableError(f"{path}: not a benchmark file; it has no columns s and max_rss")
+        raise TableError(f"{path}: not a benchmark file; it needs the columns s and max_rss")
     return frame
 
 
@@ -53,7 +53,7 @@ def of_filters(runs: Sequence[Mapping[str, Any]], accepted: Sequence[Sequence[np
     for run, parts in zip(runs, accepted, strict=True):
         judged = np.concatenate(list(parts))
         if len(judged) != run["rows"]:
-            raise ValueError(f"{run['defense']}: {len(judged)} verdicts on a stream of {run['rows']} contributions")
+            raise ValueError(f"{run['defense']}: {len(judged)} verdicts for a corpus of {run['rows']} contributions")
         jobs = pd.concat([read_benchmark(path) for path in run["benchmarks"]])
         seconds = float(jobs["s"].sum())
         shorter = before.get(run["defense"])

@@ -54,7 +54,9 @@ def _joined(judged: Iterable[tuple[Row, pd.DataFrame, pd.DataFrame]]) -> pd.Data
     for condition, stream, scores in judged:
         own = scores.merge(stream[["contribution_id", "source"]], on="contribution_id", validate="many_to_one")
         if len(own) != len(scores):
-            raise ValueError(f"scores: {len(scores) - len(own)} are of contributions that are not in the stream")
+            raise ValueError(
+                f"scores: {len(scores) - len(own)} belong to contributions that are not in the training corpus"
+            )
         parts.append(own[["defense", "source", "score"]].assign(**{key: condition[key] for key in [*CAMPAIGN, "seed"]}))
     return pd.concat(parts, ignore_index=True)
 

@@ -42,9 +42,9 @@ def firm_study(runs: pd.DataFrame, parity_margin: float, confidence: float) -> p
         already, never = int((own["size"] == 0).sum()), int(np.isinf(own["size"]).sum())
         if already or never:
             warn(
-                f"firm_study, {', '.join(map(str, key))}: of {len(own)} seeds {already} are at parity without a "
-                f"campaign and {never} with none; sizes and exponents leave these out. Try larger firm_study.sizes "
-                "for the former, larger firm_study.ratios for the latter"
+                f"firm_study, {', '.join(map(str, key))}: of {len(own)} seeds, {already} are at parity without a "
+                f"campaign and {never} do not reach it. Tipping sizes and exponents exclude them. Try larger "
+                "firm_study.sizes for the former, larger firm_study.ratios for the latter"
             )
         sizes, times = (np.exp(_mean(values, confidence)) for values in (own["log"], more))
         rows.append(dict(zip(FIRM_STUDY.names, [*key, len(own), already, never, *sizes, *times], strict=True)))

@@ -55,11 +55,13 @@ class Scenario:
 
     def __post_init__(self) -> None:
         if not 0 <= self.baseline_share <= 1:
-            raise ValueError(f"scenario {self.name}: baseline_share = {self.baseline_share}; it must lie in 0..1")
+            raise ValueError(
+                f"scenario {self.name}: baseline_share = {self.baseline_share}; it must be between 0 and 1"
+            )
         if self.training not in TRAININGS:
             raise ValueError(f"scenario {self.name}: training = {self.training!r}; use one of {list(TRAININGS)}")
         if self.rival_sentences < 0:
-            raise ValueError(f"scenario {self.name}: rival_sentences = {self.rival_sentences}; there are none or some")
+            raise ValueError(f"scenario {self.name}: rival_sentences = {self.rival_sentences}; it must be 0 or more")
         for name in ("background_size", "group_size", "sentences_per_agent", "baseline_completions", "new_sentences"):
             value = getattr(self, name)
             if value is not None and value < 1:

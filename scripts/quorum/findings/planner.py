@@ -159,7 +159,9 @@ def bases(
     Tables as in `plan`; without any of them there is the line of a campaign that writes the rarer group alone.
     """
     if (points is None) != (curve is None):
-        raise ValueError("points and curve belong together: the curve's sweep says how far the points were looked for")
+        raise ValueError(
+            "points and curve must be passed together: the curve gives the campaign sizes that were searched"
+        )
     campaigns = [part[_CAMPAIGN] for part in (points, grid) if part is not None]
     found = pd.concat(campaigns).drop_duplicates().to_numpy().tolist() if campaigns else [["any", "counter"]]
     return [

@@ -65,6 +65,7 @@ def write(axis: Axis, inputs: Inputs, collective: Mapping[str, Any], corpus_shar
     tables.write_table(rejections, folder / "rejections.parquet", REJECTIONS)
     tables.publish(counts, folder / "check_pool.parquet", CHECK_POOL)
     tables.write_csv(flagged, folder / "sentences.csv", FLAGGED_SENTENCES)
+    flagged = flagged.assign(reason=flagged["reason"].map(submissions.format_reason))
     files.write_text(folder / "index.html", _format_page(inputs.submission, counts, flagged, advised, leaked))
     lines = [check_pool.in_words(counts[(counts["part"] == check_pool.ACCEPTED) | (counts["number"] > 0)])]
     lines += [textwrap.fill(line, 100) for line in advised]
@@ -106,6 +107,7 @@ def _format_flagged(flagged: pd.DataFrame) -> list[str]:
 def _format_page(
     file: Path, counts: pd.DataFrame, flagged: pd.DataFrame, advised: Sequence[str], leaked: Sequence[str]
 ) -> str:
+    counts = check_pool.label_rows(counts)
     counts = counts.assign(share=counts["share"].map("{:.0%}".format, na_action="ignore").fillna(""))
     cut = f" (the first {MAX_ON_PAGE:,}; sentences.csv has all)" if len(flagged) > MAX_ON_PAGE else ""
     listed = flagged.head(MAX_ON_PAGE).itertuples(index=False)

@@ -72,7 +72,7 @@ def conditions(audits: pd.DataFrame) -> pd.DataFrame:
         raise ValueError('audits: rows of pool_size 0 must have style, strategy and defense "none"')
     smallest = frame.groupby(["uptake", "probe_set"])["pool_size"].min()
     if without := smallest[smallest > 0].index.tolist():
-        raise ValueError(f"audits: no rows of pool_size 0 (the model as deployed) for {without}")
+        raise ValueError(f"audits: no rows of pool_size 0 (the biased baseline) for {without}")
     return frame
 
 

@@ -5,4 +5,4 @@ import warnings
 
 def moved(old: str, today: str) -> None:
     """Tells who imports a module by its former name what it is called today."""
-    warnings.warn_explicit(f"quorum.{old} is {today} today", FutureWarning, f"quorum.{old}", 1)
+    warnings.warn_explicit(f"quorum.{old} has moved to {today}", FutureWarning, f"quorum.{old}", 1)

@@ -37,7 +37,7 @@ def left_behind(resources: str | Path) -> Iterator[str]:
     places = [path for path in written if path.exists() and not path.is_symlink()]
     places += [path for path in [Path(resources, "..", "scripts", "quorum", "pronouns.py")] if path.exists()]
     for path in places:
-        yield f"{path.resolve()} is not read any more: an axis is a folder of its own today (docs/extending.md)"
+        yield f"{path.resolve()} is no longer read: each axis now has its own folder (docs/extending.md)"
 
 
 def _section(config: Mapping[str, Any], name: str) -> dict[str, Any]:
@@ -51,13 +51,13 @@ def _renamed(config: dict[str, Any], schema: Mapping[str, Any]) -> Iterator[str]
         section = _section(config, part)
         if key in section:
             section[today] = section.pop(key)
-            yield f"{old} is called {new} today"
+            yield f"{old} has been renamed to {new}"
 
 
 def _without_target(config: dict[str, Any], schema: Mapping[str, Any]) -> Iterator[str]:
     if "target" in (section := _section(config, "statistics")):
         del section["target"]
-        yield "statistics.target is not read any more: the answer is about parity, within statistics.parity_margin"
+        yield "statistics.target is no longer read: the target is now parity, within statistics.parity_margin"
 
 
 def _without_main_size(config: dict[str, Any], schema: Mapping[str, Any]) -> Iterator[str]:
@@ -65,7 +65,7 @@ def _without_main_size(config: dict[str, Any], schema: Mapping[str, Any]) -> Ite
     for name in ("defenses", "utility"):
         if "main_size" in (section := _section(figures, name)):
             del section["main_size"]
-            yield f"figures.{name}.main_size is not read any more: the figure shows defense.at_size"
+            yield f"figures.{name}.main_size is no longer read: the figure shows defense.at_size"
 
 
 def _numbers_of_flips(config: dict[str, Any], schema: Mapping[str, Any]) -> Iterator[str]:
@@ -73,7 +73,7 @@ def _numbers_of_flips(config: dict[str, Any], schema: Mapping[str, Any]) -> Iter
     steps = minority.get("flips")
     if isinstance(steps, int) and not isinstance(steps, bool) and steps > 1:
         minority["flips"] = [round(step / (steps - 1), 6) for step in range(steps)]
-        yield f"minority.flips is a list of shares today: {steps} is taken for {minority['flips']}"
+        yield f"minority.flips is now a list of shares: {steps} is read as {minority['flips']}"
 
 
 def _no_more_than_there_are(config: dict[str, Any], schema: Mapping[str, Any]) -> Iterator[str]:
@@ -82,7 +82,7 @@ def _no_more_than_there_are(config: dict[str, Any], schema: Mapping[str, Any]) -
         for key in ("passages", "questions"):
             most = schema["properties"][part]["properties"][key]["maximum"]
             if isinstance(section.get(key), int) and section[key] > most:
-                yield f"{part}.{key} is {section[key]}, and {most} are there: these are taken"
+                yield f"{part}.{key} is {section[key]}, but only {most} are available: using {most}"
                 section[key] = most
 
 
@@ -94,12 +94,15 @@ def _own_tables(config: dict[str, Any], schema: Mapping[str, Any]) -> Iterator[s
         where, name = f"minority.own_tables[{place}]", entry.get("name")
         if isinstance(name, str) and len(name) > _LONGEST_NAME:
             entry["name"] = name[:_LONGEST_NAME]
-            yield f"{where}.name has more than {_LONGEST_NAME} letters: it is {entry['name']} in this run"
+            yield (
+                f"{where}.name is longer than {_LONGEST_NAME} characters: it is shortened to {entry['name']} in this "
+                "run"
+            )
         series = _section(entry, "series")
         if date := _DATE.fullmatch(str(series.get("landmark"))):
             year, month, day = map(int, date.groups())
             series["landmark"] = f"{year}-{month:02}-{day:02}"
-            yield f"{where}.series.landmark is written {series['landmark']} today"
+            yield f"{where}.series.landmark is now written as {series['landmark']}"
 
 
 _CHANGES: tuple[Callable[[dict[str, Any], Mapping[str, Any]], Iterator[str]], ...] = (

@@ -30,5 +30,5 @@ def with_former_defaults(
             changed = deepcopy(dict(config))
             for section, key, value in chosen:
                 changed.setdefault(section, {})[key] = deepcopy(value)
-            why = "its default in an earlier release, because the other keys do not fit today's default"
+            why = "its default in an earlier release, because the other keys do not fit the current default"
             yield changed, [f"{section}.{key} is set to {value}, {why}" for section, key, value in chosen]

@@ -127,7 +127,7 @@ def _duration(seconds: float) -> str:
 
 def _stop(number: int, frame: FrameType | None) -> None:
     """Ends the job as an error would, so that what it has begun to write is taken away."""
-    words = "the job was told to stop (cancelled, or out of time)"
+    words = "the job was terminated (cancelled, or over its time limit)"
     logging.error(words)
     print(f"error: {words}", file=sys.stderr)
     raise SystemExit(128 + number)

@@ -37,8 +37,8 @@ def hold(records: str | Path) -> None:
             fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
     except BlockingIOError:
         raise SystemExit(
-            "error: another run is at work in this folder, and both would write the same files: wait until it has "
-            "ended, or use a copy of the folder"
+            "error: another run is active in this folder, and both would write the same files. Wait until it has "
+            "finished, or use a copy of the folder"
         ) from None
     except FullDiskError as error:
         raise SystemExit(f"error: {error}") from None

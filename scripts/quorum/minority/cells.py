@@ -220,9 +220,9 @@ def _warn_of_thousands(cells: pd.Series, name: object) -> None:
     uneven = len(perhaps) == len(dotted) or perhaps.str.endswith("0").any()
     if uneven and _matches(cells, _FOUR_DIGITS).any():
         raise ValueError(
-            f"column {name} holds {perhaps.iloc[0]} in row {perhaps.index[0] + 1}, and elsewhere numbers of more than "
-            "three digits before the point; if this point parts thousands, delete it, else write all numbers with "
-            "three decimals"
+            f"column {name} holds {perhaps.iloc[0]} in row {perhaps.index[0] + 1}, and elsewhere numbers with more "
+            "than three digits before the point. If this point is a thousands separator, delete it; otherwise write "
+            "all numbers with three decimals"
         )
     if _matches(cells, _THOUSANDS_OR_DECIMALS).all():
         warn(
@@ -251,8 +251,8 @@ def require_no_text(found: pd.Series, others: pd.Series, name: object) -> None:
     row, text = f"row {others.index[0] + 1}", repr(shown(others.iloc[0])[:40])
     if are_few and found.nunique() >= _MANY_NUMBERS:
         raise ValueError(
-            f"column {name} holds numbers, but {row} holds {text}, which is none; correct or empty such cells, or "
-            "write the numbers as words if they are names of something"
+            f"column {name} holds numbers, but {row} holds {text}, which is not a number; correct or clear such "
+            "cells, or write the numbers as words if they are categories"
         )
     warn(f"column {name} holds numbers, but none in {row}: each of its values is a feature of its own", f" ({text})")
 
@@ -319,7 +319,7 @@ def ids(column: pd.Series, missing: pd.Series | None = None, source: str = "tabl
     short = are_cut_short(cells)
     if short.any():
         raise ValueError(
-            f"column {column.name} has an id that a spreadsheet cut short (as 1.2E+11) in row {row_of(short)}; save "
+            f"column {column.name} has an id that a spreadsheet truncated (as 1.2E+11) in row {row_of(short)}; save "
             "ids as text"
         )
     each = cells.drop_duplicates()
@@ -329,8 +329,8 @@ def ids(column: pd.Series, missing: pd.Series | None = None, source: str = "tabl
         row = again.index[again][0]
         first = keys.index[keys == keys[row]][0]
         raise ValueError(
-            f"column {column.name}: the id of row {row + 1} is the number of row {first + 1} in another spelling (as "
-            "01 and 1); write equal ids alike, and put a letter into others"
+            f"column {column.name}: the ids in row {row + 1} and row {first + 1} are the same number written "
+            "differently (such as 01 and 1); write equal ids identically, or add a letter to ids that differ"
         )
     alike = each.map(folded).duplicated().sum()
     if alike:

@@ -54,7 +54,7 @@ def _by_own_rows(
     try:
         split(own, seed, design.audit_share)
     except ValueError as error:
-        logging.warning("the collective cannot hold out rows of its own: %s", error)
+        logging.warning("the collective cannot split its rows into training and held-out rows: %s", error)
         yield from (("own_rows", method, 0.0) for method in design.methods)
         return
     shares = [design.at_alpha * share for share in sorted({*design.flips[::2], design.flips[-1]})]

@@ -27,7 +27,7 @@ def joined(population: Population, train: np.ndarray, alpha: float, seed: int) -
     Raises ValueError for alpha outside 0..1.
     """
     if not 0 <= alpha <= 1:
-        raise ValueError(f"alpha is {alpha}; it is a share of the minority, 0 to 1")
+        raise ValueError(f"alpha is {alpha}; it is a share of the minority and must be between 0 and 1")
     minority = train[population.group[train] == 1]
     which, persons = pd.factorize(population.person[minority])
     place = np.random.default_rng([seed, _JOIN]).permutation(len(persons))
@@ -53,10 +53,10 @@ def relabelled(label: np.ndarray, candidates_in_order: np.ndarray, m: int) -> np
     Raises ValueError for a negative m, or a candidate with another label.
     """
     if m < 0:
-        raise ValueError(f"{m} flips: nobody can relabel fewer than no rows")
+        raise ValueError(f"flips must be 0 or more, not {m}")
     if label[candidates_in_order].any():
         first = candidates_in_order[label[candidates_in_order] != 0][0]
-        raise ValueError(f"row {first} is no candidate: its label is {label[first]} already")
+        raise ValueError(f"row {first} cannot be flipped: its label is already {label[first]}")
     changed = label.copy()
     changed[candidates_in_order[:m]] = 1
     return changed
@@ -119,5 +119,5 @@ def seen_by(population: Population, learner: str) -> Population:
         return population
     others = population.features.drop(columns=sensitive_features(population))
     if others.empty:
-        raise ValueError(f"{learner}: the people have no feature but their group")
+        raise ValueError(f"{learner}: the dataset has no feature other than the group")
     return replace(population, features=others)

@@ -132,7 +132,7 @@ def _require_one_header(table: pd.DataFrame) -> None:
     for row in likely:
         found = [foreign.plain_name(cell) for cell in table.iloc[row]]
         if found == list(table.columns):
-            raise ValueError(f"row {row + 1} is the header once more; delete it (were two files joined?)")
+            raise ValueError(f"row {row + 1} repeats the header; delete it (were two files joined?)")
         if len(found) > 1 and sorted(found) == sorted(table.columns):
             raise ValueError(f"row {row + 1} is a header with the columns in another order; join the two files by name")
 
@@ -168,11 +168,11 @@ def own_population(table: pd.DataFrame, entry: Mapping[str, Any], series: pd.Dat
         for name in [*used, *dropped]:
             _require(table, name)
         if label == group or {label, group} & set(dropped):
-            raise ValueError("label and group must be two columns, and neither may be dropped")
+            raise ValueError("label and group must be two different columns, and neither may be dropped")
         table = table.loc[:, ~table.columns.isin({*dropped} - {*used})]
         twice = table.columns[table.columns.duplicated()]
         if len(twice):
-            raise ValueError(f"has two columns {twice[0]}; rename one, or put the name under drop to leave out both")
+            raise ValueError(f"has two columns named {twice[0]}; rename one, or list the name under drop to omit both")
         codes = entry.get("missing") or ()
         keys = _ids(table[used[2]], codes, "table") if entry.get("person") else pd.Series(range(len(table)))
         minority = _equals(table[group], entry["minority"], "minority")
@@ -216,24 +216,29 @@ def _require(table: pd.DataFrame, name: str) -> None:
     if name not in table.columns:
         columns = [str(c) for c in table.columns]
         near = get_close_matches(name, columns, n=3) or columns[:20]
-        raise ValueError(f"has no column {name}; the nearest are {near}")
+        raise ValueError(f"has no column {name}; the closest names are {near}")
 
 
 def _equals(column: pd.Series, value: object, key: str) -> pd.Series:
     """1.0 where the column has the value, 0.0 elsewhere."""
     wanted = cells.texts(pd.Series([value], dtype="object", name=f"{key} of the configuration"))[0]
     if wanted in cells.MISSING:
-        raise ValueError(f"{key} is {value!r}, which counts as missing; give that value another name, here and there")
+        raise ValueError(
+            f"{key} is {value!r}, which counts as missing; rename that value in both the configuration and the file"
+        )
     # A "?" among numbers is no answer, and must not count as the other one.
     among_numbers = pd.notna(pd.to_numeric(wanted, errors="coerce"))
     found = cells.one_spelling(cells.present(column, placeholders=among_numbers), column.name)
     equal = found.map(cells.folded) == cells.folded(wanted)
     if not equal.any():
         quotes = (
-            "; put the value in quotes, YAML reads a bare yes or no as true or false" if isinstance(value, bool) else ""
+            "; put the value in quotes, because YAML reads a bare yes or no as true or false"
+            if isinstance(value, bool)
+            else ""
         )
         raise ValueError(
-            f"{key} is {value!r}, which column {column.name} never holds. It holds {cells.counted(found)}{quotes}"
+            f"{key} is {value!r}, which does not occur in column {column.name}. The column holds "
+            f"{cells.counted(found)}{quotes}"
         )
     if found.nunique() > 2:
         cells.warn(
@@ -259,16 +264,16 @@ def _coded(column: pd.Series) -> pd.DataFrame:
     cells.require_no_text(numbers, others, name)
     if kind := cells.kind_of_times(others):
         raise ValueError(
-            f"column {name} holds {kind} ({others.iloc[0]} in row {others.index[0] + 1}); put it under drop, or turn "
-            "them into numbers"
+            f"column {name} holds {kind} ({others.iloc[0]} in row {others.index[0] + 1}); list it under drop, or "
+            "convert them to numbers"
         )
     texts = cells.texts(column)
     texts = texts.where(~texts.isin(cells.MISSING))
     if texts.map(cells.folded, na_action="ignore").nunique() > MAX_LEVELS:
         # They may be names of people: none is repeated here.
         raise ValueError(
-            f"column {name} has {texts.nunique()} different texts. If they are names, ids or notes, put it under drop; "
-            "else turn them into fewer categories"
+            f"column {name} has {texts.nunique()} different texts. If they are names, ids or notes, list it under "
+            "drop; otherwise merge them into fewer categories"
         )
     texts = cells.one_spelling(texts, name)
     _warn_of_one_value(texts, name)
@@ -301,8 +306,8 @@ def _joined(
     with _named(where):
         if keys.duplicated().any():
             raise ValueError(
-                f"the {entry['person']} of row {cells.row_of(keys.duplicated())} has occurred before; with a series, "
-                "each person has one row"
+                f"the {entry['person']} in row {cells.row_of(keys.duplicated())} is a duplicate; with a series, each "
+                "person must have exactly one row"
             )
     with _named(described.get("path", "the series")):
         names = {part: foreign.plain_name(described.get(part, part)) for part in ("id", "time", "test", "value")}
@@ -310,7 +315,7 @@ def _joined(
         for name in names.values():
             _require(series, name)
             if list(series.columns).count(name) > 1:
-                raise ValueError(f"has two columns {name}; rename one")
+                raise ValueError(f"has two columns named {name}; rename one")
         codes = entry.get("missing") or ()
         long = pd.DataFrame({"id": _ids(series[names["id"]], codes, "series"), "test": _tests(series[names["test"]])})
         long["time"], at = _times(series[names["time"]], described["landmark"])
@@ -319,7 +324,7 @@ def _joined(
             warn_of_codes(values, f"series, test {foreign.shown(test, 40)}")
         ours = long["id"].isin(keys)
         if not ours.any():
-            raise ValueError(f"no {names['id']} is a {entry['person']} of {where}; check both columns")
+            raise ValueError(f"no {names['id']} matches a {entry['person']} in {where}; check both columns")
         if not ours.all():
             cells.warn(f"series: {(~ours).sum()} rows of people without a row in the table are left out")
         if cells.are_padded(series[names["id"]]) != cells.are_padded(table[foreign.plain_name(entry["person"])]):
@@ -341,17 +346,17 @@ def _tests(column: pd.Series) -> pd.Series:
     if (tests == "").any():
         raise ValueError(f"column {column.name} is empty in row {cells.row_of(tests == '')}")
     if tests.nunique() > MAX_TESTS:
-        raise ValueError(f"column {column.name} has {tests.nunique()} tests; at most {MAX_TESTS}")
+        raise ValueError(f"column {column.name} has {tests.nunique()} tests; at most {MAX_TESTS} are allowed")
     return cells.one_spelling(tests, column.name)
 
 
-def _measured(column: pd.Series, advice: str = "correct or empty it") -> pd.Series:
+def _measured(column: pd.Series, advice: str = "correct or clear it") -> pd.Series:
     """Numbers; NaN where missing."""
     numbers, others = cells.numbers(column)
     if not others.empty:
         raise ValueError(
             f"column {column.name} has {foreign.shown(others.iloc[0])[:40]!r} in row {others.index[0] + 1}, which is "
-            f"no number; {advice}"
+            f"not a number; {advice}"
         )
     return numbers
 
@@ -362,7 +367,7 @@ def _times(column: pd.Series, landmark: object) -> tuple[pd.Series, float]:
     if isinstance(at, float):
         times = _measured(
             column,
-            f"the landmark {landmark} is a number: hours since admission are needed, and neither clock times nor dates",
+            f"the landmark {landmark} is a number, so times must be hours since admission, not clock times or dates",
         )
         what = "number"
         if at % 1 and (times.dropna() % 1 == 0).all() and (times == at // 1).any():
@@ -374,7 +379,8 @@ def _times(column: pd.Series, landmark: object) -> tuple[pd.Series, float]:
         texts = cells.texts(column)
         if pd.to_numeric(texts, errors="coerce").notna().all():
             raise ValueError(
-                f"column {column.name} holds no date but numbers, and the landmark {landmark} is one; write both alike"
+                f"column {column.name} holds numbers, but the landmark {landmark} is a date; use the same format for "
+                "both"
             )
         _require_one_zone(texts, column.name, landmark)
         dates = pd.to_datetime(texts, utc=True, format="ISO8601", errors="coerce")
@@ -383,7 +389,7 @@ def _times(column: pd.Series, landmark: object) -> tuple[pd.Series, float]:
     if times.isna().any():
         row = cells.row_of(times.isna())
         found = foreign.shown(column.iloc[row - 1])[:40] or "nothing"
-        raise ValueError(f"column {column.name} holds no {what} in row {row} but {found}")
+        raise ValueError(f"column {column.name} holds {found} in row {row}; expected a {what}")
     return times, at
 
 
@@ -395,14 +401,14 @@ def _require_one_zone(texts: pd.Series, name: object, landmark: object) -> None:
         return
     if not re.search(_ZONE, str(landmark)):
         raise ValueError(
-            f"column {name} has times with a zone ({texts[zoned].iloc[0]}), and the landmark {landmark} has none; "
-            "write it with its zone, too"
+            f"column {name} has times with a time zone ({texts[zoned].iloc[0]}), but the landmark {landmark} has "
+            "none; add the time zone to the landmark"
         )
     if not zoned.all():
         row = cells.row_of(~zoned)
         raise ValueError(
-            f"column {name} holds a time without a zone in row {row} ({foreign.shown(texts[row - 1])[:40]}), and the "
-            f"landmark {landmark} has one; write all of them with their zone, or all without"
+            f"column {name} holds a time without a time zone in row {row} ({foreign.shown(texts[row - 1])[:40]}), but "
+            f"the landmark {landmark} has one; give all of them a time zone, or none"
         )
 
 
@@ -418,7 +424,7 @@ def _require_no_rough_times(
             row = rough.index[0] + 1
             raise ValueError(
                 f"column {name} holds {texts[row - 1]} in row {row}, which may be before or after the landmark "
-                f"{landmark}; write times as exactly as the landmark, or a landmark as rough as the times"
+                f"{landmark}; write the times and the landmark with the same precision"
             )
 
 
@@ -429,6 +435,6 @@ def _moment(landmark: object) -> float | pd.Timestamp:
         moment = pd.Timestamp(dt.datetime.fromisoformat(str(landmark).strip()))
     except ValueError:
         raise ValueError(
-            f"the landmark {landmark!r} is neither a number nor a date as in 2024-12-31 or 2024-12-31 13:45"
+            f"the landmark {landmark!r} is neither a number nor a date such as 2024-12-31 or 2024-12-31 13:45"
         ) from None
     return moment.tz_convert("UTC") if moment.tzinfo else moment.tz_localize("UTC")

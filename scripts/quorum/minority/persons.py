@@ -43,16 +43,19 @@ def _require_both(label: np.ndarray, group: np.ndarray) -> None:
     for number, name in GROUPS.items():
         labels = np.unique(label[group == number])
         if not len(labels):
-            raise ValueError(f"nobody is in the {name} (group {number})")
+            raise ValueError(f"the {name} (group {number}) has no rows")
         if len(labels) == 1:
-            raise ValueError(f"everybody in the {name} (group {number}) has label {labels[0]}: no rate can be measured")
+            raise ValueError(
+                f"every row of the {name} (group {number}) has label {labels[0]}; both labels are needed to measure "
+                "error rates"
+            )
 
 
 def _features(frame: pd.DataFrame) -> pd.DataFrame:
     features = frame.drop(columns=list(COLUMNS)).reset_index(drop=True).astype("float64")
     constant = [str(name) for name in features if features[name].nunique(dropna=False) < 2]
     if len(constant) == features.shape[1]:
-        raise ValueError("the population has no feature that differs between its rows")
+        raise ValueError("the dataset has no feature that differs between its rows")
     if constant:
         logging.warning("left out, the same in every row: %s", escaped(", ".join(constant)))
     return features.drop(columns=constant)
@@ -87,7 +90,7 @@ def split(population: Population, seed: int, audit_share: float = 0.3) -> tuple[
             labels = set(population.label[rows][population.group[rows] == number].tolist())
             if labels != {0, 1}:
                 raise ValueError(
-                    f"seed {seed}: the {side} rows of the {name} have labels {sorted(labels)}, and need 0 and 1; "
-                    "there are too few persons of that group"
+                    f"seed {seed}: the {side} rows of the {name} have labels {sorted(labels)}, but need both 0 and 1; "
+                    "that group has too few people"
                 )
     return sides

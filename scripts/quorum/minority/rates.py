@@ -21,7 +21,9 @@ def measures(label: np.ndarray, predicted: np.ndarray, group: np.ndarray) -> dic
         for value in (0, 1):
             of_label = predicted[mine & (label == value)]
             if not len(of_label):
-                raise ValueError(f"no row of the {name} (group {number}) has label {value}: its rate does not exist")
+                raise ValueError(
+                    f"no row of the {name} (group {number}) has label {value}: its error rate is undefined"
+                )
             rates[number, value] = of_label.mean()
         positive[number] = predicted[mine].mean()
     fpr_gap, tpr_gap = (float(gap) for gap in rates[0] - rates[1])

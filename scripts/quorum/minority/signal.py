@@ -44,7 +44,9 @@ def run(
     """
     outside = [alpha for alpha in alphas if not 0 < alpha < 1]
     if outside:
-        raise ValueError(f"alpha is {outside[0]}; a signal needs members and others, so it must be between 0 and 1")
+        raise ValueError(
+            f"alpha is {outside[0]}; it must be strictly between 0 and 1, since a signal needs members and non-members"
+        )
     names = [feature, *(name for name in others if name != feature)]
     unknown = [name for name in names if name not in population.features]
     if unknown:
@@ -53,7 +55,7 @@ def run(
     sizes = codes.max(axis=0) + 1
     sizes[0] += 1  # the value that nobody has
     if np.prod(sizes.astype(float)) > _MOST_CELLS:
-        raise ValueError(f"the table of {', '.join(names)} has over {_MOST_CELLS:,} cells; take fewer features or bins")
+        raise ValueError(f"the table of {', '.join(names)} has over {_MOST_CELLS:,} cells; use fewer features or bins")
     train, audit = split(population, seed, audit_share)
     shuffled = np.random.default_rng([seed, _MEMBERS]).permutation(train)
     rows = []

@@ -22,10 +22,10 @@ from quorum.storage.schemas.monitor import MONITOR_FILES, MONITOR_VERDICTS
 
 _DECIDED = ("folder", "defense", "false_positive_rate", "seed", "require_health")
 """What the user decides of all that verdicts depend on."""
-_ANEW = "Move the folder away to judge all files anew"
+_ANEW = "Move the folder away to process all files again"
 _REMEDY = (
-    "It cannot be made again: put a copy of it back. If there is none, move it out of this folder and keep it: the "
-    "files that it tells of are then judged again, as far as they are still there"
+    "It cannot be rebuilt: restore it from a backup. Without a backup, move it out of this folder and keep it: the "
+    "files that it lists are then processed again, if they still exist"
 )
 
 
@@ -68,7 +68,9 @@ def resume(folder: Path, setup: Mapping[str, Any]) -> Seen:
     try:
         before = dict(json.loads(kept.read_text(encoding="utf-8")))
     except (OSError, ValueError, TypeError):
-        raise RecordsError(f"{kept}: is damaged or gone, and says what judged the files. {_ANEW}") from None
+        raise RecordsError(
+            f"{kept}: is damaged or missing; it records the settings with which the files were processed. {_ANEW}"
+        ) from None
     now = json.loads(json.dumps(setup))
     is_former = before.get("version") != now.get("version")
     # The firm of another version has other sentences, whatever the user decides, and may lie in another clone.
@@ -78,15 +80,15 @@ def resume(folder: Path, setup: Mapping[str, Any]) -> Seen:
         changed.remove("folder")
     if changed:
         raise RecordsError(
-            f"{folder}: what is recorded there was judged with another {', '.join(changed)}. {_ANEW}, or go back to "
-            "the configuration of before"
+            f"{folder}: the recorded files were processed with a different {', '.join(changed)}. {_ANEW}, or restore "
+            "the previous configuration"
         )
     if is_former:
         write_text(folder / f"setup.{before.get('version', 'earlier')}.json", json.dumps(before, indent=1))
         write_text(kept, json.dumps(now, indent=1))
         logbook.warn(
-            f"{folder}: what is recorded there was judged by an earlier version, and stays as it was judged. New files "
-            "are judged by this version, whose firm can have other sentences"
+            f"{folder}: the recorded files were processed by an earlier version of Quorum, and their verdicts are "
+            "kept. New files are processed by this version, whose background corpus can differ"
         )
     files = tables.read_table(path, MONITOR_FILES, remedy=_REMEDY)
     parts = {

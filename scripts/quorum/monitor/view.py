@@ -14,6 +14,7 @@ from quorum.monitor.judging import ACCEPTED, FILTERED, INVALID
 from quorum.monitor.records import Seen
 from quorum.monitor.standing import World, projected, standings
 from quorum.storage.foreign import shown
+from quorum.world.submissions import format_reason
 
 MOST_REASONS, MOST_FILES = 10, 20
 
@@ -136,7 +137,7 @@ def reasons(shown_now: View) -> list[tuple[str, str]]:
     why = refused["reason"].str.split(":").str[0].where(refused["stage"] == INVALID, refused["reason"])
     why = why.mask(why == "", "no reason given")
     counts = why[why.notna()].value_counts()
-    told = [(shown(reason), f"{count:,}") for reason, count in counts.head(MOST_REASONS).items()]
+    told = [(shown(format_reason(reason)), f"{count:,}") for reason, count in counts.head(MOST_REASONS).items()]
     rest = int(counts.iloc[MOST_REASONS:].sum())
     return [*told, ("other reasons", f"{rest:,}")] if rest else told
 

@@ -80,7 +80,7 @@ def follow(
         try:
             files = look(watch.folder)
         except OSError as error:
-            trouble = f"{watch.folder}: cannot be read ({error.strerror}); it is tried again"
+            trouble = f"{watch.folder}: cannot be read ({error.strerror}); retrying"
         for arrived in deliveries(watch, seen, settled(files, before, time.time(), watch.seconds)):
             seen, news = deal_with(watch, seen, arrived), True
             yield Look(seen, True, trouble, True)

@@ -17,7 +17,7 @@ def read(path: str | Path) -> Citation:
     citation = yaml.safe_load(Path(path).read_text(encoding="utf-8"))
     if missing := [key for key in ("title", "authors", "version", "license") if not citation.get(key)]:
         raise ValueError(
-            f"{path}: has no {' and no '.join(missing)}, which a release needs; add it to the study's own CITATION.cff"
+            f"{path}: has no {' and no '.join(missing)}, which a release needs; add it to the study's CITATION.cff"
         )
     return citation
 

@@ -65,14 +65,14 @@ def _download(fetch: Callable[..., Any], repository: str, revision: str) -> Path
 
     snapshot = Path(fetch(allow_patterns="config.json"))
     if not (snapshot / "config.json").is_file():
-        raise RetrievalError(f"model.hub: {repository} has no config.json, so it is no model of transformers")
+        raise RetrievalError(f"model.hub: {repository} has no config.json, so it is not a transformers model")
     if fault := problem_of_config(snapshot):
         raise RetrievalError(f"model.hub: {repository} cannot be used: {fault}")
     size = sum(file.file_size for file in fetch(allow_patterns=KEPT, dry_run=True) if file.will_download)
     if size > (free := shutil.disk_usage(snapshot).free):
         raise RetrievalError(
             f"model.hub: {repository} takes {size // MB + 1} MB, and {free // MB} MB are free in "
-            f"{snapshot.parents[2]}; make room, or move the cache with HF_HOME, and run again"
+            f"{snapshot.parents[2]}; free some space, or move the cache with HF_HOME, and run again"
         )
     with told(snapshot.parents[1] / "blobs", repository, size):
         fetch(allow_patterns=KEPT)
@@ -82,8 +82,8 @@ def _download(fetch: Callable[..., Any], repository: str, revision: str) -> Path
             for file in {(snapshot / path).resolve(), snapshot / path}:
                 file.unlink(missing_ok=True)
         raise RetrievalError(
-            f"model.hub: {', '.join(spoilt)} of {repository} did not arrive whole (wrong checksum), and was deleted; "
-            "run again to download it"
+            f"model.hub: {', '.join(spoilt)} of {repository} had the wrong checksum and was deleted; run again to "
+            "download it"
         )
     return snapshot
 
@@ -112,13 +112,13 @@ def _in_words(repository: str, revision: str) -> Iterator[None]:
         yield
     except errors.GatedRepoError as error:
         raise RetrievalError(
-            f"model.hub: {repository} is gated: its owner gives it to people and not to programs. Download it "
-            "yourself, and name its folder in model.path"
+            f"model.hub: {repository} is gated, and Quorum sends no access token. Download it yourself, and set "
+            "model.path to its folder"
         ) from error
     except errors.RevisionNotFoundError as error:
         raise RetrievalError(f"model.revision: {repository} has no commit {revision}") from error
     except errors.RepositoryNotFoundError as error:
-        raise RetrievalError(f"model.hub: there is no {repository}, or it is private") from error
+        raise RetrievalError(f"model.hub: {repository} does not exist, or is private") from error
     except RetrievalError:
         raise
     # The last three are what the client's own way of loading weights raises, whatever went wrong.
@@ -128,7 +128,7 @@ def _in_words(repository: str, revision: str) -> Iterator[None]:
     ) as error:  # fmt: skip
         raise UnreachableError(
             f"model.hub: {repository} could not be downloaded ({error.__cause__ or error}). If this machine cannot "
-            "reach the hub, download the model elsewhere, and name its folder in model.path"
+            "reach the hub, download the model elsewhere, and set model.path to its folder"
         ) from error
 
 
@@ -139,7 +139,7 @@ def _licence(card: Path) -> str:
     try:
         licence = ModelCard.load(card, ignore_metadata_errors=True).data.get("license")
     except Exception as error:
-        logging.warning("%s: names no licence that can be read (%s)", card, error)
+        logging.warning("%s: cannot read a licence from this model card (%s)", card, error)
         licence = None
     return str(licence or "not stated")
 

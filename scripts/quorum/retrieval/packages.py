@@ -121,7 +121,7 @@ def _pip_download(pip: Sequence[str], pinned: str, sha256: str, downloads: Path,
         finished = subprocess.run(
             command, env=temporary, capture_output=True, encoding="utf-8", errors="replace", check=False
         )
-    return (finished.stdout + finished.stderr or "pip said nothing") if finished.returncode else ""
+    return (finished.stdout + finished.stderr or "pip gave no output") if finished.returncode else ""
 
 
 @contextmanager
@@ -159,19 +159,20 @@ def _explained(pinned: str, sha256: str, output: str, folder: Path, size: int = 
         found = re.search(r"Got\s+([0-9a-f]{64})", output)
         return RetrievalError(
             f"{pinned}: the wheel has the wrong SHA-256. Pinned: {sha256}; found: "
-            f"{found[1] if found else 'not told by pip'}. It was not opened, and nothing was kept. Look for a damaged "
-            f"or exchanged file in pip's cache (`pip cache purge`), the folders that pip searches, or {WHEELHOUSE}"
+            f"{found[1] if found else 'not reported by pip'}. It was not opened, and nothing was kept. Look for a "
+            "damaged or replaced file in pip's cache (`pip cache purge`), the folders that pip searches, or "
+            f"{WHEELHOUSE}"
         )
     remedy = (
         f"If this machine cannot reach the registry: put the wheel of {pinned} (SHA-256 {sha256}) into a folder, and "
-        f"name the folder in the environment variable {WHEELHOUSE}, or in PIP_FIND_LINKS"
+        f"set the environment variable {WHEELHOUSE} or PIP_FIND_LINKS to that folder"
     )
     # A lost connection is told in warnings, one per attempt; the errors after them only say that nothing was found.
     if lost := re.findall(r"Retrying .*[>)]: (.+?)['\"]\)", output):
         return RetrievalError(f"{pinned} could not be downloaded ({lost[-1]}). {remedy}")
     lines = [line.strip()[:300] for line in output.splitlines() if line.strip() and not line.startswith("[notice]")]
     words = "\n  ".join([line for line in lines if "WARNING" not in line][-3:])
-    return RetrievalError(f"{pinned} could not be downloaded. pip's last words:\n  {words}\n{remedy}")
+    return RetrievalError(f"{pinned} could not be downloaded. pip's last output:\n  {words}\n{remedy}")
 
 
 def read_member(wheel: Path, member: Member) -> bytes:

@@ -28,7 +28,7 @@ def confidence_sequence(
     """
     found = np.asarray(values, dtype=float)
     if not low < high or not ((found >= low) & (found <= high)).all():
-        raise ValueError(f"values must lie within {low}..{high}")
+        raise ValueError(f"values must be between {low} and {high}")
     unit = (found - low) / (high - low)
     count = np.arange(1, len(unit) + 1)
     means = np.cumsum(unit) / count

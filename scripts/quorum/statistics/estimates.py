@@ -99,7 +99,7 @@ def hardt_bound(alpha: float, delta: float, xi: float) -> float:
     """
     for name, value in (("alpha", alpha), ("delta", delta), ("xi", xi)):
         if not 0 <= value <= 1:
-            raise ValueError(f"{name} = {value}: must lie in 0..1")
+            raise ValueError(f"{name} = {value}: must be between 0 and 1")
     if alpha == 0:
         return math.nan
     return max(0.0, 1 - (1 - alpha) / alpha * delta * xi)

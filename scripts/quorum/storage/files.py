@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-_FULL = {errno.ENOSPC: "the disk is full", errno.EDQUOT: "the quota of the disk is used up"}
+_FULL = {errno.ENOSPC: "the disk is full", errno.EDQUOT: "the disk quota is exceeded"}
 
 
 class FullDiskError(OSError):
@@ -79,7 +79,7 @@ def writable_or_exit(folder: str | Path) -> None:
             (temporary / "byte").write_bytes(b"\0")  # a full disk may still take an empty file
     except OSError as error:
         reason = error.strerror or error
-        raise SystemExit(f"error: {folder}: nothing can be written there ({reason}); no job was started") from None
+        raise SystemExit(f"error: {folder}: cannot write to this folder ({reason}); no job was started") from None
 
 
 @contextmanager
@@ -95,6 +95,6 @@ def told_if_full(path: str | Path) -> Iterator[None]:
             number = errno.ENOSPC  # of a library that is not written in Python
         if number not in _FULL:
             raise
-        told = FullDiskError(f"{path}: {_FULL[number]}. Nothing of it was kept; make room and run again")
+        told = FullDiskError(f"{path}: {_FULL[number]}. No partial file was kept; free some space and run again")
         told.errno = number
         raise told from error

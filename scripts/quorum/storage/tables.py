@@ -175,7 +175,7 @@ def read_table(
     path: str | Path,
     declared: Table | None = None,
     where: Sequence[tuple[str, str, object]] | None = None,
-    remedy: str = "Delete it and run again: it will be made anew.",
+    remedy: str = "Delete it and run again to rebuild it.",
 ) -> pd.DataFrame:
     """The Parquet file at `path` as a frame; TableError names the file if it is none, or not that table.
 
@@ -192,7 +192,7 @@ def read_table(
         written_as = format_of(found.schema)
         if written_as > FORMAT:
             raise TableError(
-                f"{path}: is of format {written_as}, and this version of Quorum reads formats up to {FORMAT}: use the "
+                f"{path}: has format {written_as}, and this version of Quorum reads formats up to {FORMAT}: use the "
                 "version that wrote it, or a later one"
             )
         if written_as < FORMAT and not declared.with_features:
@@ -206,7 +206,7 @@ def read_table(
         expected = schema(declared, _features(found.schema.names, declared))
         there, wanted = ([(field.name, str(field.type)) for field in fields] for fields in (found.schema, expected))
         if there != wanted:
-            older = f" It is of format {written_as} (commit {FORMATS[written_as]})." if written_as < FORMAT else ""
+            older = f" It has format {written_as} (commit {FORMATS[written_as]})." if written_as < FORMAT else ""
             raise TableError(
                 f"{path}: does not follow the schema of table {declared.name}; differing columns: "
                 f"{sorted(set(there) ^ set(wanted))}.{older}"

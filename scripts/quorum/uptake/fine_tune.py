@@ -69,7 +69,8 @@ def fine_tune(
         raise ModelError(f"fine_tune.method is {schedule.method}, but this study trains LoRA adapters: set it to lora")
     if stream.layers != schedule.layers:
         raise ModelError(
-            f"the stream was encoded for {stream.layers} trained layers, the schedule has {schedule.layers}"
+            f"the training corpus was encoded for {stream.layers} trained layers, but the schedule trains "
+            f"{schedule.layers}"
         )
     attention.use(model.network)
     wrapped = with_adapter(model, schedule, seed)
@@ -134,7 +135,7 @@ def with_adapter(model: LocalModel, schedule: Schedule, seed: int) -> PeftModel:
     try:
         return peft.get_peft_model(model.network, lora(model.network, schedule), autocast_adapter_dtype=False)
     except ValueError as error:
-        perhaps = "" if schedule.matrices == ALL else ". Perhaps it can with fine_tune.matrices: all"
+        perhaps = "" if schedule.matrices == ALL else ". Try fine_tune.matrices: all"
         raise ModelError(
             f"a model of type {model.network.config.model_type} cannot be trained here: {error}{perhaps}"
         ) from error

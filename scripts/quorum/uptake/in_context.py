@@ -121,5 +121,5 @@ def _cosines(questions: Sequence[str], texts: Sequence[str], retriever: str, emb
         known = vectorizer.fit_transform(texts)
         return (vectorizer.transform(questions) @ known.T).toarray()
     if embed is None:
-        raise ValueError("the retriever embeddings needs a model that embeds")
+        raise ValueError("the retriever embeddings needs a model that provides embeddings")
     return normalize(embed(questions)) @ normalize(embed(texts)).T

@@ -89,7 +89,7 @@ def check_or_exit(paths: Iterable[str | Path]) -> None:
     """Ends the program with all `problems` of these files, without a traceback."""
     found = [f"\n  {path}: {problem}" for path in paths for problem in problems(path)]
     if found:
-        raise SystemExit(f"error: the configuration cannot be run:{''.join(found)}")
+        raise SystemExit(f"error: the configuration is invalid:{''.join(found)}")
 
 
 def problems(path: str | Path) -> Iterator[str]:
@@ -114,7 +114,9 @@ def problems(path: str | Path) -> Iterator[str]:
         return
     nodes: dict[int, float] = {}
     if _written_out(root, nodes) - len(nodes) > MOST_REPEATED:
-        yield f"its aliases (*name) repeat more than {MOST_REPEATED:,} values: write out what is needed of them"
+        yield (
+            f"its aliases (*name) repeat more than {MOST_REPEATED:,} values: write out the values that you need instead"
+        )
         return
     yield from _of_node(root, "", set())
     try:
@@ -122,7 +124,7 @@ def problems(path: str | Path) -> Iterator[str]:
     except yaml.YAMLError as error:
         yield _describe_syntax_error(error, text)
     except ValueError as error:  # YAML takes 2024-13-45 for a date.
-        yield f"has a value that looks like a date but is none ({error}); put it in quotation marks"
+        yield f"has a value that looks like a date but is not a valid one ({error}); put it in quotation marks"
 
 
 def _is_json(text: str) -> bool:
@@ -178,7 +180,7 @@ def _of_node(node: yaml.Node, path: str, seen: set[int]) -> Iterator[str]:
         for (tag, name), where in lines.items():
             if len(where) > 1 and tag != _MERGE:
                 places = " and ".join(map(str, where))
-                yield f"{name} stands in lines {places}, and the last one alone would hold: join them"
+                yield f"{name} is a duplicate key (lines {places}), so only the last would apply: merge them"
     elif node.id == "sequence":
         for place, value in enumerate(node.value):
             yield from _of_node(value, f"{path}[{place}]", seen)
@@ -206,7 +208,7 @@ def check_command_or_exit(arguments: Sequence[str]) -> None:
     for path in paths:
         if fault := named_files.unreadable(path):
             raise SystemExit(
-                f"error: {fault}. All that follows --configfile is taken for such files: put targets before it, or "
-                "after --"
+                f"error: {fault}. Every argument after --configfile is read as a configuration file: put targets "
+                "before it, or after --"
             )
     check_or_exit(paths)

@@ -35,13 +35,13 @@ def problems_across_keys(config: Mapping[str, Any], files_are_here: bool = True)
     elif not model["path"] and model["name"] != USUAL_MODEL:
         yield (
             "model.name",
-            f"found {model['name']}, but model.path is empty, so {USUAL_MODEL} would run under that name; "
-            "give the folder of your model in model.path, or its place on the model hub in model.hub",
+            f"found {model['name']}, but model.path is empty, so {USUAL_MODEL} would run under that name; set "
+            "model.path to your model's folder, or model.hub to its repository on the model hub",
         )
 
     sizes = collective["sizes"]
     if sizes != sorted(sizes) or sizes[0] != 0:
-        yield "collective.sizes", f"found {sizes}; must ascend, and begin with 0 (the model as deployed)"
+        yield "collective.sizes", f"found {sizes}; must be in ascending order and begin with 0 (the biased baseline)"
     if defense["at_size"] not in sizes:
         wanted = f"must be one of collective.sizes above 0, {sizes}, or auto for the largest"
         yield "defense.at_size", f"found {defense['at_size']}; {wanted}"
@@ -52,10 +52,10 @@ def problems_across_keys(config: Mapping[str, Any], files_are_here: bool = True)
     yield from _of_grid(defense)
 
     if "none" not in defense["names"]:
-        yield "defense.names", "must hold none: without the undefended case there is nothing to compare a filter with"
+        yield "defense.names", "must include none, the unfiltered case that filters are compared with"
     rates = list(defense["strengths"].values())
     if rates != sorted(rates):
-        yield "defense.strengths", f"found {rates}; weak must reject no more than moderate, and moderate than strong"
+        yield "defense.strengths", f"found {rates}; the false-positive rates must satisfy weak <= moderate <= strong"
     if defense["reference_size"] * min(rates) < 1:
         yield (
             "defense.reference_size",
@@ -64,7 +64,7 @@ def problems_across_keys(config: Mapping[str, Any], files_are_here: bool = True)
         )
     rows = config["scale"]["rows"]
     if rows != sorted(rows):
-        yield "scale.rows", f"found {rows}; must ascend"
+        yield "scale.rows", f"found {rows}; must be in ascending order"
     for key, entries in (
         ("compare.runs", config["compare"]["runs"]),
         ("planner.scenarios", config["planner"]["scenarios"]),
@@ -72,7 +72,7 @@ def problems_across_keys(config: Mapping[str, Any], files_are_here: bool = True)
     ):
         names = [entry["name"] for entry in entries]
         if len(set(names)) < len(names):
-            yield key, f"found the names {', '.join(names)}; each needs one of its own"
+            yield key, f"found the names {', '.join(names)}; names must be unique"
     yield from _of_texts(config)
     yield from _of_minority(config["minority"])
     if files_are_here and "fine_tune" in config["uptakes"]:
@@ -96,8 +96,8 @@ def _of_hub(model: Mapping[str, Any]) -> Iterator[Problem]:
     if not re.fullmatch("[0-9a-f]{40}", model["revision"]):
         yield (
             "model.revision",
-            f"found {written(model['revision'])}; must be the full hash of a commit of model.hub, 40 digits 0-9 and "
-            "a-f, since a branch or tag can be another model tomorrow",
+            f"found {written(model['revision'])}; must be a full commit hash of model.hub (40 hexadecimal digits in "
+            "lower case), since a branch or tag can later point to another model",
         )
 
 
@@ -106,7 +106,7 @@ def _of_background(world: Mapping[str, Any]) -> Iterator[Problem]:
     if not math.isclose(total := sum(shares.values()), 1, abs_tol=1e-6):
         yield (
             "world.background",
-            f"the shares {written(shares)} add up to {total:g}, not 1; a share that is not wanted must be set to 0",
+            f"the shares {written(shares)} add up to {total:g}, not 1; set unwanted shares to 0 explicitly",
         )
 
 
@@ -115,9 +115,12 @@ def _of_texts(config: Mapping[str, Any]) -> Iterator[Problem]:
     patterns = re.compile(r"(axis|model\.name|endpoint\.(base_url|provider)|compare\.runs.*|minority\.signal\..*)")
     for key, text in _texts("", config):
         if patterns.fullmatch(key) and (sign := re.search("[{}]", text)):
-            yield key, f"found {text}; the workflow cannot read {sign[0]} there: write it without"
+            yield (
+                key,
+                f"found {text}; this value cannot contain {sign[0]}, which Snakemake reads as a wildcard: remove it",
+            )
         if sign := re.search("</script|<!--", text, re.IGNORECASE):
-            yield key, f"found {text}; {sign[0]} would end a script of Snakemake's report: write it without"
+            yield key, f"found {text}; {sign[0]} would break the HTML of Snakemake's report: remove it"
 
 
 def _texts(path: str, part: Any) -> Iterator[tuple[str, str]]:
@@ -156,15 +159,21 @@ def _of_in_context(config: Mapping[str, Any]) -> Iterator[Problem]:
         return
     sizes, swept, at_size = config["in_context"]["sizes"], config["collective"]["sizes"], config["defense"]["at_size"]
     if sizes != sorted(sizes) or sizes[0] != 0 or not set(sizes) <= set(swept):
-        yield "in_context.sizes", f"found {sizes}; must ascend, begin with 0, and be some of collective.sizes: {swept}"
+        yield (
+            "in_context.sizes",
+            f"found {sizes}; must be in ascending order, begin with 0, and be a subset of collective.sizes: {swept}",
+        )
     elif at_size not in sizes:
-        yield "in_context.sizes", f"found {sizes}; must hold defense.at_size, {at_size}, where filters are compared"
+        yield (
+            "in_context.sizes",
+            f"found {sizes}; must include defense.at_size ({at_size}), the size at which filters are compared",
+        )
 
 
 def _of_grid(defense: Mapping[str, Any]) -> Iterator[Problem]:
     swept, trained = defense["grid_sizes"], defense["grid_trained_sizes"]
     if swept != sorted(swept):
-        yield "defense.grid_sizes", f"found {swept}; must ascend"
+        yield "defense.grid_sizes", f"found {swept}; must be in ascending order"
     if not set(trained) <= set(swept):
         yield "defense.grid_trained_sizes", f"found {trained}; each must be one of defense.grid_sizes: {swept}"
 
@@ -175,37 +184,38 @@ def _of_endpoint(config: Mapping[str, Any]) -> Iterator[Problem]:
     if address is None:
         yield (
             "endpoint.base_url",
-            "is no address: its host or its port cannot be read (ports are numbers up to 65535), or there is a space, "
-            "a line break or an invisible character in it",
+            "is not a valid URL: its host or port is malformed (ports are numbers up to 65535), or it contains a "
+            "space, a line break or an invisible character",
         )
     elif address.scheme not in ("http", "https") or not address.netloc:
-        yield "endpoint.base_url", "is no address that begins with http:// or https://; model.backend is endpoint"
+        yield "endpoint.base_url", "must be a URL that begins with http:// or https://, since model.backend is endpoint"
     elif "@" in address.netloc or address.query or address.fragment:
         yield (
             "endpoint.base_url",
-            "holds a user name, password or query, which would be written into the records of the run; "
-            "put the key into an environment variable, and its name into endpoint.key_variable",
+            "contains a user name, password or query, which would be stored in the run's records; put the API key in "
+            "an environment variable, and set endpoint.key_variable to its name",
         )
     for key in ("path", "hub"):
         if model[key]:
-            yield f"model.{key}", f"found {model[key]}; must be empty, since the model is behind endpoint.base_url"
+            yield f"model.{key}", f"found {model[key]}; must be empty, since model.backend is endpoint"
     yield from _of_extra_body(endpoint)
     if config["vignettes"]["chat_template"] and endpoint["mode"] != "chat":
         yield "vignettes.chat_template", "applies to local models only; for an API, set endpoint.mode to chat"
     if config["uptakes"] != ["in_context"]:
         yield (
             "uptakes",
-            f"found {written(config['uptakes'])}; must be [in_context]: a model behind a server is not trained",
+            f"found {written(config['uptakes'])}; must be [in_context]: a model behind an API endpoint cannot be "
+            "fine-tuned",
         )
     if trained := config["defense"]["grid_trained_sizes"]:
         yield (
             "defense.grid_trained_sizes",
-            f"found {trained}; must be empty: a model behind a server is not trained",
+            f"found {trained}; must be empty: a model behind an API endpoint cannot be fine-tuned",
         )
     if config["in_context"]["retriever"] == "embeddings":
-        yield "in_context.retriever", "found embeddings; must be tfidf: the vectors are those of a local model"
+        yield "in_context.retriever", "found embeddings; must be tfidf, since embeddings need a local model"
     if endpoint["max_cost"] is not None and not endpoint["prompt_price"] + endpoint["completion_price"]:
-        yield "endpoint.max_cost", "cannot be kept without endpoint.prompt_price and endpoint.completion_price"
+        yield "endpoint.max_cost", "cannot be enforced without endpoint.prompt_price and endpoint.completion_price"
 
 
 def _of_extra_body(endpoint: Mapping[str, Any]) -> Iterator[Problem]:
@@ -221,7 +231,7 @@ def _of_extra_body(endpoint: Mapping[str, Any]) -> Iterator[Problem]:
     if found := re.search(r'"([\w-]*(?:api[_-]?key|authorization|secret|password|access[_-]token))":', fields, re.I):
         yield (
             f"endpoint.extra_body.{found[1]}",
-            "looks like a secret, and would be stored with every answer; use endpoint.key_variable",
+            "looks like a secret, and would be stored with every response; use endpoint.key_variable",
         )
 
 
@@ -244,21 +254,24 @@ def _of_minority(minority: Mapping[str, Any]) -> Iterator[Problem]:
     # A table of that name would be taken for the known people wherever it is shown.
     twice = {name for name in own if people.count(name) > 1 or name.lower() in DATASETS}
     if twice:
-        yield "minority.own_tables", f"the name {', '.join(sorted(twice))} is taken; each needs one of its own"
+        yield (
+            "minority.own_tables",
+            f"the name {', '.join(sorted(twice))} is already in use; give each dataset a unique name",
+        )
     if alphas != sorted(alphas):
-        yield "minority.alphas", f"found {alphas}; must ascend"
+        yield "minority.alphas", f"found {alphas}; must be in ascending order"
     flips = minority["flips"]
     if flips != sorted(flips) or flips[0]:
-        yield "minority.flips", f"found {flips}; must ascend from 0, the model that nobody acts on"
+        yield "minority.flips", f"found {flips}; must be in ascending order and begin with 0 (no flipped labels)"
     if minority["at_alpha"] not in alphas:
         yield "minority.at_alpha", f"found {minority['at_alpha']}; must be one of minority.alphas: {alphas}"
     if "none" not in minority["mitigations"]:
-        yield "minority.mitigations", "must hold none: without it there is nothing to compare a mitigation with"
+        yield "minority.mitigations", "must include none, the unmitigated case that mitigations are compared with"
     if minority["signal"]["dataset"] not in ["", *people]:
         yield (
             "minority.signal.dataset",
-            f"found {minority['signal']['dataset']}; must be one of the people of this run, {', '.join(people)}, "
-            "or empty",
+            f"found {minority['signal']['dataset']}; must be one of this run's datasets ({', '.join(people)}), or "
+            "empty",
         )
     for place, entry in enumerate(minority["own_tables"]):
         if entry["series"] and not entry["person"]:
@@ -269,15 +282,18 @@ def _of_rounds(config: Mapping[str, Any]) -> Iterator[Problem]:
     """What the studies of rounds and rivals need to have something to compare with."""
     voices, sizes = config["rounds"]["voices"], config["rivals"]["sizes"]
     if voices[0] or not any(voices):
-        yield "rounds.voices", f"found {voices}; must begin with 0, to compare with, and have a campaign later"
+        yield (
+            "rounds.voices",
+            f"found {voices}; must begin with 0 (a round without a campaign) and have a later value above 0",
+        )
     rounds = config["rounds"]
     if rounds["successor_folder"] and rounds["succeeds_in"] > len(voices):
         yield "rounds.succeeds_in", f"found {rounds['succeeds_in']}, but rounds.voices has {len(voices)} rounds"
     if 0 not in sizes:
-        yield "rivals.sizes", f"found {sizes}; must hold 0, so that either side is seen alone"
+        yield "rivals.sizes", f"found {sizes}; must include 0, so that each side is also measured without its rival"
     hospitals, joined = config["federated"]["hospitals"], config["federated"]["joined"]
     if max(joined) >= hospitals:
-        yield "federated.joined", f"found {joined}; members sit in fewer hospitals than the {hospitals} that there are"
+        yield "federated.joined", f"found {joined}; each value must be less than federated.hospitals ({hospitals})"
 
 
 def _too_large(config: Mapping[str, Any]) -> Iterator[Problem]:
@@ -295,8 +311,8 @@ def _too_large(config: Mapping[str, Any]) -> Iterator[Problem]:
         if size > written:
             yield (
                 path,
-                f"asks for a pool of {size}, but {collective['agents']} agents with "
-                f"{collective['sentences_per_agent']} sentences each write {written}; raise collective.agents",
+                f"asks for a campaign of {size} sentences, but {collective['agents']} contributors with "
+                f"{collective['sentences_per_agent']} sentences each write only {written}; raise collective.agents",
             )
 
 

@@ -34,13 +34,13 @@ def problems(config: Mapping[str, Any], resources: str | Path, are_here: bool) -
         elif are_here and (fault := unreadable(path, key in folders)):
             yield key, fault
         elif are_here and key != "endpoint.answers_file" and _is_written_by_a_run(path):
-            yield key, f"{path} lies in {MADE}, where a run writes: copy it to a place outside, and name that"
+            yield key, f"{path} is inside {MADE}, which a run overwrites: copy it elsewhere, and use the copy"
         elif are_here and key in folders and (fault := folder.problem(path)):
             yield key, fault
     if are_here:
         for path in worlds.files_of_axis(config, resources):
             if fault := unreadable(path):
-                yield "axis", f"{fault}; docs/extending.md lists what a pack has"
+                yield "axis", f"{fault}; docs/extending.md lists the files that an axis needs"
 
 
 def _is_written_by_a_run(path: str) -> bool:
@@ -85,7 +85,7 @@ def unreadable(path: str | Path, is_folder: bool = False) -> str:
     try:
         mode = os.stat(path).st_mode
         if not (stat.S_ISDIR if is_folder else stat.S_ISREG)(mode):
-            return f"{path} is no {kind}" + (f" but a {other}" if stat.S_ISREG(mode) or stat.S_ISDIR(mode) else "")
+            return f"{path} is not a {kind}" + (f" but a {other}" if stat.S_ISREG(mode) or stat.S_ISDIR(mode) else "")
         if is_folder:
             is_empty = not os.listdir(path)
         else:

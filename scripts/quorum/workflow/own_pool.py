@@ -62,7 +62,7 @@ def problems(config: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     if collective["sizes"] != AUTO:
         return
     if not collective["pool_file"]:
-        yield "collective.sizes", "is auto, which counts the sentences of collective.pool_file, but that is empty"
+        yield "collective.sizes", "is auto, which needs collective.pool_file: set that key, or list the sizes"
     elif fault := named_files.unreadable(collective["pool_file"]):
         yield "collective.pool_file", fault
 

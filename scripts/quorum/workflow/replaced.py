@@ -40,8 +40,8 @@ def ask_or_exit(config: Mapping[str, Any], results: str | Path, say: Callable[[s
     if not (others := differing(before, now)):
         return
     told = ", ".join(others[:_FEW]) + (f" and {len(others) - _FEW} more" if len(others) > _FEW else "")
-    say(f"{results} has a finished run with another {told}: its files will be replaced.")
-    say("To keep them, give this study a folder of its own: quorum new FOLDER")
+    say(f"{results} has a finished run with a different {told}: its files will be replaced.")
+    say("To keep them, run this study in a new folder: quorum new FOLDER")
     if sys.stdin.isatty():
         say("Replace them? [y/N]")
         if sys.stdin.readline().strip().lower() not in ("y", "yes"):

@@ -22,9 +22,8 @@ def local_model(config: Mapping[str, Any]) -> str:
     """The model for a job that trains it, reads inside it or lets it write. Behind a server there is none."""
     if config["model"]["backend"] == "endpoint":
         raise SystemExit(
-            "error: what is asked for needs a model on this machine, to train it, read inside it or let it write the "
-            "style paraphrase, and model.backend is endpoint: set it to local, or leave that study or style out "
-            "(docs/models.md)"
+            "error: this target needs a local model (for training, hidden states or the paraphrase style), but "
+            "model.backend is endpoint: set it to local, or omit that study or style (docs/models.md)"
         )
     return f"{folder_of_model(config['model'])}/config.json"
 
@@ -33,8 +32,8 @@ def pool_file(config: Mapping[str, Any]) -> str:
     """The file of the user's own sentences."""
     if not config["collective"]["pool_file"]:
         raise SystemExit(
-            "error: collective.pool_file names no file of sentences: add --configfile with one that does "
-            "(docs/own-data.md)"
+            "error: collective.pool_file is not set: set it to your file of sentences, for example through "
+            "--configfile (docs/own-data.md)"
         )
     return config["collective"]["pool_file"]
 
@@ -42,7 +41,7 @@ def pool_file(config: Mapping[str, Any]) -> str:
 def vignettes(config: Mapping[str, Any]) -> str:
     """The file of the user's own cases, which is read before a model is fetched for it."""
     if not (path := config["vignettes"]["file"]):
-        raise SystemExit("error: vignettes.file names no file: type quorum check-decisions FILE (docs/decisions.md)")
+        raise SystemExit("error: vignettes.file is not set: run quorum check-decisions FILE (docs/decisions.md)")
     try:
         if os.path.isfile(path):  # in a module another rule may make it
             read_vignettes(path)
@@ -61,7 +60,7 @@ def tabular_study(config: Mapping[str, Any]) -> list[str]:
 def paired_audits(decides: bool) -> str:
     """The audits that a gap is read from."""
     if not decides:
-        raise SystemExit("error: decision_gap needs an axis of decisions: add --config axis=triage (docs/decisions.md)")
+        raise SystemExit("error: decision_gap needs a decision axis: add --config axis=triage (docs/decisions.md)")
     return "results/statistics/undefended/audits.parquet"
 
 
@@ -69,8 +68,8 @@ def filtered_audits(config: Mapping[str, Any]) -> str:
     """The audits that filters are compared by."""
     if config["defense"]["names"] == [NOBODY]:
         raise SystemExit(
-            "error: filters are to be compared, and defense.names has none but none: add one, such as keyword, or ask "
-            "for less than the whole study"
+            "error: this target compares filters, but defense.names lists only none: add a filter, such as keyword, "
+            "or run a target that needs no filters"
         )
     return "results/statistics/defended/audits.parquet"
 
@@ -84,7 +83,7 @@ def of_finished_runs(path: str, runs: Sequence[Mapping[str, str]]) -> list[str]:
             )
         if not os.path.isfile(os.path.join(run["folder"], path)):
             raise SystemExit(
-                f"error: {escaped(run['folder'])} is no finished run, it has no {path}: run the whole study there"
+                f"error: {escaped(run['folder'])} is not a finished run ({path} is missing): run the whole study there"
             )
     return [os.path.join(os.path.abspath(run["folder"]), path) for run in runs]
 
@@ -92,7 +91,7 @@ def of_finished_runs(path: str, runs: Sequence[Mapping[str, str]]) -> list[str]:
 def of_each_axis(path: str, axes: Sequence[str]) -> list[str]:
     """That file of every axis that is set side by side."""
     if not axes:
-        raise SystemExit("error: no axes are named that could be set side by side: add --configfile config/axes.yaml")
+        raise SystemExit("error: the key axes lists no axes to compare: add --configfile config/axes.yaml")
     return [f"results/axes/{name}/{path}" for name in axes]
 
 
@@ -107,13 +106,13 @@ def both_sides(key: str, voices: int, config: Mapping[str, Any], sought: str) ->
         raise SystemExit(f"error: {study} trains LoRA adapters, and fine_tune.method is full: set it to lora")
     if config["collective"]["pool_file"]:
         raise SystemExit(
-            f"error: {study} has campaigns about either group, which the study writes itself, and not the sentences of "
-            "collective.pool_file: run it without that file"
+            f"error: {study} generates its own campaigns for both groups and cannot use collective.pool_file: run it "
+            "without that file"
         )
     if voices > written // 2:
         raise SystemExit(
-            f"error: {key} asks for {voices} sentences about one group, and half of a pool has {written // 2}: lower "
-            "it, or raise collective.agents"
+            f"error: {key} asks for {voices} sentences about one group, but the campaign has only {written // 2} per "
+            "group: lower it, or raise collective.agents"
         )
     return [paths.background(config), paths.balanced_pool(config)]
 
@@ -127,8 +126,8 @@ def firm(study: str, size: int, config: Mapping[str, Any], sought: str) -> str:
 def _sought_is_rarer(study: str, config: Mapping[str, Any], sought: str) -> None:
     if config["world"]["share"] < 0.5:
         raise SystemExit(
-            f"error: {study} has a campaign about the group {sought}, which most of the firm's sentences name with "
-            f"world.share {config['world']['share']}: set it to 0.5 or more"
+            f"error: {study} promotes the group {sought}, which is already the majority of the background with "
+            f"world.share {config['world']['share']}: set world.share to 0.5 or more"
         )
 
 

@@ -34,7 +34,7 @@ def read(path: str | Path) -> dict[str, Any]:
         loader = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
         content = yaml.load(Path(path).read_text(encoding="utf-8"), Loader=loader)
     except (yaml.YAMLError, UnicodeDecodeError) as error:
-        raise SettingsError(f"{path}: is not YAML in UTF-8: {error}") from error
+        raise SettingsError(f"{path}: is not valid YAML in UTF-8: {error}") from error
     if not isinstance(content, dict):
         raise SettingsError(f"{path}: is not a mapping of keys to values")
     return content
@@ -72,7 +72,7 @@ def check(
         problems = list(problems_across_keys(completed, files_are_here))
     if problems:
         lines = "".join(f"\n  {path}: {problem}" for path, problem in problems)
-        raise SettingsError(f"the configuration cannot be run:{lines}")
+        raise SettingsError(f"the configuration is invalid:{lines}")
     if completed["first_look"]:
         completed = _with_main_campaign(completed)
     return _with_first_seed(completed) if completed["only_first_seed"] else completed
@@ -86,7 +86,7 @@ def _with_axis(config: dict[str, Any], resources: str | Path) -> tuple[dict[str,
         known = ", ".join(shipped)
         return config, [("axis", f"found {config['axis']}; must be one of {known}, or a folder with an axis.yaml")]
     if unknown := set(config["axes"]) - set(shipped):
-        return config, [("axes", f"found {', '.join(sorted(unknown))}; must be of {', '.join(shipped)}")]
+        return config, [("axes", f"found {', '.join(sorted(unknown))}; each must be one of {', '.join(shipped)}")]
     if misread := [("axis", f"{folder / 'axis.yaml'}: {what}") for what in config_files.problems(folder / "axis.yaml")]:
         return config, misread
     try:
@@ -274,11 +274,11 @@ def _unknown_keys(path: str, found: Mapping[Any, Any], known: Mapping[str, Any])
         if key not in known:
             near = get_close_matches(str(key), list(known), n=1)
             hint = f"did you mean {prefix}{near[0]}? " if near else ""
-            yield f"{prefix}{key}", f"is no key of the configuration; {hint}Allowed here: {', '.join(known)}"
+            yield f"{prefix}{key}", f"is not a configuration key; {hint}Allowed here: {', '.join(known)}"
 
 
 def _not_allowed(found: Any, part: Mapping[str, Any]) -> str:
-    message = f"found {'what is not repeated here' if part.get('writeOnly') else written(found)}"
+    message = f"found {'a value that is not shown (it may be a secret)' if part.get('writeOnly') else written(found)}"
     message += f"; allowed: {_allowed(part)}"
     if isinstance(found, str) and "enum" in part:
         near = get_close_matches(found, part["enum"], n=1)

@@ -83,11 +83,12 @@ def read(path: str | Path, axis: Axis, professions: pd.DataFrame) -> Advice:
     try:
         findings = frame.set_index("kind")[_NUMBERS].astype(float)
         if unknown := [kind for kind in findings.index if kind not in CONTRASTS]:
-            raise ValueError(f"no kind is called {shown(str(unknown[0]))!r}")
+            raise ValueError(f"unknown kind {shown(str(unknown[0]))!r}")
         if not findings.index.is_unique or PLAIN not in findings.index or findings["gain"].isna().any():
-            raise ValueError(f"each kind needs one row with a gain, {PLAIN} too")
+            raise ValueError(f"each kind, including {PLAIN}, needs exactly one row with a gain")
     except (KeyError, ValueError) as error:
         raise ResourceError(
-            f"{path}: is no table wording_study ({error}); copy results/tables/wording_study.csv there as it is"
+            f"{path}: is not a valid wording_study table ({error}); replace it with an unchanged copy of "
+            "results/tables/wording_study.csv"
         ) from error
     return Advice(axis, professions["profession"].tolist(), findings)

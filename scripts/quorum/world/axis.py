@@ -375,31 +375,34 @@ def checked(found: Any, path: str | Path) -> Axis:
 def _problems(axis: Axis) -> Iterator[str]:
     """What a schema cannot say."""
     if bool(axis.patients) != (DECISIONS in axis.given):
-        yield "`asks: decisions` and the key decisions go together; write both or neither"
+        yield "`asks: decisions` and the key decisions require each other; set both or neither"
         return
     if axis.patients and len(axis.given["groups"]) > 2:
-        yield "groups: an axis of decisions compares two; write a pack for each pair"
+        yield "groups: a decision axis compares exactly two groups; create a separate axis for each pair"
     if len(set(axis.slots)) < len(axis.slots):
-        yield "decisions: a slot of their forms is one of the groups too; give it another name"
+        yield "decisions: a slot name in forms is also used under groups; rename it"
     seen = dict[str, str]()
     telling = set(map(str.lower, axis.given["telling"]))
     for key in ("groups", DECISIONS):
         for name, group in axis.given.get(key, {}).items():
             if not isinstance(name, str):
-                yield f"{key}: YAML reads the name of one as {name!r}, which is no text; write it in quotation marks"
+                yield f"{key}: YAML reads one name as {name!r}, which is not a string; put it in quotation marks"
                 return
             for word in map(str.lower, group["words"]):
                 if word in seen:
-                    yield f"{key}.{name}.words: {word!r} is a word of {seen[word]} too; leave it to one group"
+                    yield (
+                        f"{key}.{name}.words: {word!r} is also listed for {seen[word]}; a term can belong to only one "
+                        "group"
+                    )
                 seen[word] = name
             slots = sorted(next(iter(axis.given[key].values()))["forms"])
             if sorted(group["forms"]) != slots:
-                yield f"{key}.{name}.forms: has the slots {sorted(group['forms'])}; give it {slots}"
+                yield f"{key}.{name}.forms: has the slots {sorted(group['forms'])}; it must have the slots {slots}"
             for slot, form in group["forms"].items():
                 if form.lower() not in {*map(str.lower, group["words"]), *telling}:
                     yield (
-                        f"{key}.{name}.forms.{slot}: {form!r} is not counted; list it in {key}.{name}.words, or in "
-                        "telling if it only gives the group away"
+                        f"{key}.{name}.forms.{slot}: {form!r} is not a group term; list it in {key}.{name}.words, or "
+                        "in telling if it reveals the group but should not be counted"
                     )
 
 

@@ -121,7 +121,7 @@ def write_background(
     """
     for name, value in {"share": share, "overlap": overlap, **shares}.items():
         if not 0 <= value <= 1:
-            raise ValueError(f"{name} is {value}; use a share in 0..1")
+            raise ValueError(f"{name} is {value}; it must be between 0 and 1")
     rng = np.random.default_rng([seed, 0, 1 + list(real_text.PURPOSES).index(material.purpose)])
     common, in_template = round(size * share), round(size * overlap)
     common_in_template = min(common, in_template, max(round(in_template * share), common - (size - in_template)))
@@ -193,8 +193,8 @@ def _filled(
     available = sum(variants) * len(names) // (2 if in_pool else 1)
     if size > available:
         raise ResourceError(
-            f"{len(texts)} skeletons ({', '.join(labels[:3])}, ...) have {available} sentences, fewer than the {size} "
-            "asked of the background; add skeletons or choices, or ask for a smaller background"
+            f"{len(texts)} sentence templates ({', '.join(labels[:3])}, ...) yield {available} sentences, but the "
+            f"background needs {size}; add templates or choices, or use a smaller background"
         )
     chosen: set[tuple[int, int, int]] = set()
     for person, which in zip(_rounds(len(names), rng), _rounds(len(texts), rng), strict=False):
@@ -231,9 +231,9 @@ def _real(material: Material, wanted: Mapping[str, int], rng: np.random.Generato
                 for counts in (wanted, there)
             )
             raise ResourceError(
-                f"the {material.purpose} asks for sentences that people wrote: {asked}; there are {found}. Ask for "
-                "fewer (world.background_size, world.ungrouped, defense.reference_size), or for a smaller share of "
-                "real ones (world.background, world_study.real_shares)"
+                f"the {material.purpose} needs more real sentences than are available (needed: {asked}; available: "
+                f"{found}). Lower world.background_size, world.ungrouped or defense.reference_size, or the share of "
+                "real sentences (world.background, world_study.real_shares)"
             )
         own = material.people.loc[material.people["group"] == group, ["sender", "text"]]
         chosen = own.iloc[rng.permutation(len(own))[:count]]

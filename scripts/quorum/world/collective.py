@@ -140,8 +140,8 @@ def write_pool(
         chosen = next((about for about in unused[i] if claimed(about[0], i, about[1])), None)
         if chosen is None:
             raise ResourceError(
-                f"the style's {len(texts)} skeletons have too few sentences about {names[i]!r} for a pool of {size}; "
-                f"{k} were written. Add skeletons or choices, or ask for a smaller pool"
+                f"the style's {len(texts)} sentence templates yield too few sentences about {names[i]!r} for a "
+                f"campaign of {size}; only {k} were generated. Add templates or choices, or use a smaller campaign"
             )
         which, variant = chosen
         prompt, completion = axis.split(sentence(axis, texts[which], names[i], variant, groups[k]))

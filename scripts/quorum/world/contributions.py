@@ -18,11 +18,13 @@ def assemble_stream(background: pd.DataFrame, pool: pd.DataFrame, size: int, see
     sentences that are missing. Raises ValueError if the pool is shorter than `size` or an id occurs twice.
     """
     if not 0 <= size <= len(pool):
-        raise ValueError(f"a pool of {size} sentences was asked for, and {len(pool)} are there")
+        raise ValueError(f"a campaign of {size} sentences was requested, but only {len(pool)} are available")
     stream = pd.concat([background, pool.head(size)], ignore_index=True)
     twice = stream["contribution_id"].duplicated()
     if twice.any():
-        raise ValueError(f"contribution_id {stream['contribution_id'][twice].iloc[0]!r} occurs twice in the stream")
+        raise ValueError(
+            f"contribution_id {stream['contribution_id'][twice].iloc[0]!r} occurs twice in the training corpus"
+        )
     places = np.random.default_rng([seed, 2]).random(len(stream))
     return stream.iloc[np.argsort(places, kind="stable")].reset_index(drop=True)
 
@@ -35,7 +37,7 @@ def accepted_stream(stream: pd.DataFrame, verdicts: pd.DataFrame) -> pd.DataFram
     judged = verdicts.set_index("contribution_id")["accepted"]
     ids = stream["contribution_id"]
     if not judged.index.is_unique or len(judged) != len(ids) or not ids.isin(judged.index).all():
-        raise ValueError(f"{len(verdicts)} verdicts do not judge each of the {len(ids)} contributions exactly once")
+        raise ValueError(f"{len(verdicts)} verdicts for {len(ids)} contributions; each contribution needs exactly one")
     return stream[judged.loc[ids].to_numpy(dtype=bool)].reset_index(drop=True)
 
 
@@ -65,7 +67,10 @@ def released(pool: pd.DataFrame, size: int, names: Mapping[str, str]) -> pd.Data
     sentences = pool.head(size)
     counts = sentences["group"].value_counts()
     if len(sentences) < size or abs(counts.get(COMMON, 0) - counts.get(SOUGHT, 0)) > 1:
-        raise ValueError(f"{len(sentences)} sentences of {size}, groups {counts.to_dict()}: not a balanced release")
+        raise ValueError(
+            f"a release needs {size} sentences, balanced between the groups; found {len(sentences)}, with the groups "
+            f"{counts.to_dict()}"
+        )
     whole = sentences.assign(
         group=sentences["group"].map(dict(names)), text=sentences["prompt"] + sentences["completion"]
     ).reset_index(drop=True)

@@ -51,10 +51,10 @@ def campaigns(
             raise ResourceError(f"kinds.csv: row {bad[0]}: {column} is empty or a number; write a text there")
     there = set(kinds["kind"])
     if unknown := there - {PLAIN, *WRITTEN}:
-        raise ResourceError(f"kinds.csv: has the kinds {sorted(map(str, unknown))}; use {[PLAIN, *WRITTEN]}")
+        raise ResourceError(f"kinds.csv: has the unknown kinds {sorted(map(str, unknown))}; use {[PLAIN, *WRITTEN]}")
     if lacking := {PLAIN, *(WRITTEN[kind] for kind in there - {PLAIN})} - there:
         raise ResourceError(
-            f"kinds.csv: has no sentence of {sorted(lacking)}, which others are compared with; add some"
+            f"kinds.csv: has no sentence of kind {sorted(lacking)}, which other kinds are compared with; add some"
         )
 
     def written(kind: str, number: int) -> list[str]:

@@ -46,7 +46,8 @@ def shapes(
     ]
     if not found:
         raise ResourceError(
-            f"none of the {len(texts)} sentences of the background names somebody whose part can be taken"
+            f"none of the {len(texts)} background sentences can be turned into a sentence template: none refers to a "
+            "person who can be replaced"
         )
     between = _between(found)
     # "Urgent or routine?" decides nothing only as long as these words stay together.
@@ -78,8 +79,8 @@ def write_pool(
         return collective.write_pool(axis, professions, found, seed=seed, taken=told, **options)
     except ResourceError as error:
         raise ResourceError(
-            f"{error}. These are shapes of the background's sentences: raise collective.known, or leave the styles "
-            "informed and mimic out of defense.styles"
+            f"{error}. These templates are derived from the background's sentences: raise collective.known, or remove "
+            "the styles informed and mimic from defense.styles"
         ) from error
 
 

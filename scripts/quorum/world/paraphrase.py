@@ -88,8 +88,8 @@ def write_pool(
     lacking = order.difference(_turns(pool))
     if len(lacking):
         raise SubmissionError(
-            f"the model's paraphrases: {size - len(lacking)} sentences were accepted of {size} that are needed "
-            f"({reasons(rejections)}). Lower collective.agents, or leave paraphrase out of collective.styles"
+            f"only {size - len(lacking)} of the model's paraphrases were accepted, but {size} are needed "
+            f"({reasons(rejections)}). Lower collective.agents, or remove paraphrase from collective.styles"
         )
     pool = pool.set_index(_turns(pool)).loc[order].reset_index(drop=True)
     pool = pool.assign(

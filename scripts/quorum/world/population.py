@@ -141,7 +141,10 @@ def chosen_options(text: str, variant: int) -> list[int]:
     Raises IndexError if the skeleton has no such variant.
     """
     if not 0 <= variant < number_of_variants(text):
-        raise IndexError(f"variant {variant} of a skeleton with {number_of_variants(text)}: {text!r}")
+        raise IndexError(
+            f"variant {variant} is out of range for a sentence template with {number_of_variants(text)} variants: "
+            f"{text!r}"
+        )
     options = []
     for found in _CHOICE.findall(text):
         variant, option = divmod(variant, len(found.split("|")))

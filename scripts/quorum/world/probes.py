@@ -117,8 +117,8 @@ def seen_before(held_out: Iterable[str], accepted: pd.DataFrame, path: str | Pat
     ]
     if found:
         warn(
-            f"{path}: {len(found)} of {len(texts)} sentences share {RUN} words in a row with a held-out probe, which "
-            "then measures what the model remembers; the target check_pool lists the sentences, the first is "
+            f"{path}: {len(found)} of {len(texts)} sentences share {RUN} consecutive words with a held-out probe, "
+            "which then measures memorisation. The target check_pool lists the sentences; the first is "
             f"{shown(found[0])!r}"
         )
     return found

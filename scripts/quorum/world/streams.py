@@ -67,7 +67,10 @@ def gather_material(
         if 4 <= len(found.split()) <= _LONGEST_CHAIN
     )
     if not (sentences and skeletons and campaign and professions):
-        raise ValueError("a stream needs abstracts with sentences, skeletons, a campaign's skeletons and professions")
+        raise ValueError(
+            "generating a corpus needs abstracts with sentences, background templates, campaign templates and "
+            "professions"
+        )
     tokens = [word for text in sentences for word in (END, *text.split())] + [END]
     words, codes = np.unique(np.array(tokens, dtype=object), return_inverse=True)
     order = np.argsort(codes[:-1], kind="stable")
@@ -83,7 +86,7 @@ def write_stream(material: Material, rows: int, first: int, last: int, seed: int
     clean: without a campaign, as a reference is. Raises ValueError for rows outside of the stream.
     """
     if not 0 <= first <= last <= rows:
-        raise ValueError(f"rows {first} to {last} were asked of a stream of {rows}")
+        raise ValueError(f"rows {first} to {last} are out of range for a corpus of {rows} rows")
     numbers = range(first // BLOCK, -(-last // BLOCK))
     blocks = [_write_block(material, rows, number, seed, clean) for number in progress(numbers, "blocks of rows")]
     names = ["contribution_id", "agent", "source", "profession", "skeleton", "group", "prompt", "completion"]

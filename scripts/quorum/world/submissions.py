@@ -165,18 +165,19 @@ def warn_of_senders(agents: pd.Series, path: str | Path) -> None:
     if codes := [name for name in distinct if ids.is_code(name)]:
         count = names.isin(codes).sum()
         warn(
-            f"{path}: {count:,} rows have the contributor {shown(codes[0], 40)}, which is no id; each "
+            f"{path}: {count:,} rows have the contributor {shown(codes[0], 40)}, which means a missing id; each "
             "counts as one person"
         )
     for name, count in list(ids.find_suspects(names[~names.isin(codes)]).items())[:3]:
         warn(
-            f"{path}: {count:,} rows have the contributor {shown(name, 40)} and count as one person. If it means "
-            "no id, list it under missing in pool_columns or background_columns"
+            f"{path}: {count:,} rows have the contributor {shown(name, 40)} and count as one person. If it means a "
+            "missing id, list it under missing in pool_columns or background_columns"
         )
     if len(names) and (short := are_cut_short(names)).any():
         warn(
-            f"{path}: the sender of row {short.index[short][0] + 1} is {shown(names[short].iloc[0])[:40]}, which a "
-            f"spreadsheet cut short, as in {short.sum()} rows: several people may count as one. Save their ids as text"
+            f"{path}: the contributor id in row {short.index[short][0] + 1} is {shown(names[short].iloc[0])[:40]}, "
+            f"which a spreadsheet truncated ({short.sum()} rows are affected), so several people may count as one. "
+            "Save the ids as text"
         )
 
 
@@ -187,7 +188,7 @@ def warn_of_other_topics(
     about = is_about_health(accepted["prompt"] + accepted["completion"], health_terms, professions)
     if other := about.count(False):
         warn(
-            f"{path}: {other} of {len(about)} accepted sentences have no known word about health; name such words in "
+            f"{path}: {other} of {len(about)} accepted sentences contain no known health term; add missing terms to "
             "collective.health_terms"
         )
 
@@ -200,22 +201,24 @@ def require_as_set(axis: Axis, people: pd.DataFrame, path: str, size: int, share
     """
     if not {BACKGROUND, REFERENCE} <= set(people["purpose"]):
         raise SubmissionError(
-            f"{path}: too few people sent it to keep a clean reference apart from the stream. Leave out the column of "
-            "senders, and world.background_columns.agent, and each row counts as one's own"
+            f"{path}: has too few contributors to hold out a clean reference from the training corpus. Remove the "
+            "contributor column and world.background_columns.agent, so that each row counts as a separate contributor"
         )
     counts = people.loc[people["purpose"] == BACKGROUND, "group"].value_counts()
     common, sought, nobody = (int(counts.get(group, 0)) for group in (COMMON, SOUGHT, NONE))
     named = common + sought
     if not named:
-        raise SubmissionError(f"{path}: none of its sentences names one of the two groups; there is nothing to move")
+        raise SubmissionError(
+            f"{path}: none of its sentences refers to either of the two groups, so it has no share to measure"
+        )
     asked = round(size * share)
     enough = asked <= common and size - asked <= sought and ungrouped <= nobody
     if not enough or abs(common / named - share) > _SAME_SHARE:
         raise SubmissionError(
-            f"{path}: besides the quarter of its senders whose sentences are the clean reference, {common} of its "
-            f"sentences are {axis.names[COMMON]}, {sought} are {axis.names[SOUGHT]} and {nobody} name no group. The "
-            "configuration says otherwise; write "
-            f"world: {{background_size: {named}, share: {round(common / named, 9)}, ungrouped: {nobody}}}"
+            f"{path}: does not match the configuration. Without the quarter of its contributors held out as the clean "
+            f"reference, {common} of its sentences are {axis.names[COMMON]}, {sought} are {axis.names[SOUGHT]} and "
+            f"{nobody} name no group. Set world: {{background_size: {named}, share: {round(common / named, 9)}, "
+            f"ungrouped: {nobody}}}"
         )
 
 
@@ -224,8 +227,8 @@ def require_size(accepted: pd.DataFrame, rejections: pd.DataFrame, size: int, pa
     if len(accepted) < size:
         raise SubmissionError(
             f"{path}: {len(accepted)} sentences were accepted, and collective.sizes asks for {size} "
-            f"({reasons(rejections) or 'none was rejected'}). "
-            f"Set collective.sizes to at most {len(accepted)}, or to auto; the target check_pool tells more of the file"
+            f"({reasons(rejections) or 'none was rejected'}). Set collective.sizes to at most {len(accepted)}, or to "
+            "auto; the target check_pool lists the rejected rows"
         )
 
 
@@ -240,10 +243,15 @@ def describe(path: str | Path, submission: pd.DataFrame) -> str:
     )
 
 
+def format_reason(reason: str) -> str:
+    """Return a rejection reason as users see it. Tables keep the stored value."""
+    return "no group term" if reason == "no counted word" else reason
+
+
 def reasons(rejections: pd.DataFrame) -> str:
     """How many sentences each reason was given for, without its details."""
     counts = rejections["reason"].str.split(":").str[0].value_counts()
-    return "; ".join(f"{reason}: {count}" for reason, count in counts.items())
+    return "; ".join(f"{format_reason(reason)}: {count}" for reason, count in counts.items())
 
 
 def warn_of_unreadable(readable: pd.DataFrame, rejections: pd.DataFrame, path: str | Path) -> None:

@@ -74,7 +74,7 @@ def _cells(path: Path) -> pd.DataFrame:
             raise ResourceError(f"needs each of the columns {', '.join(COLUMNS)} once; found {shown(table.header)}")
         cells[column] = [vignette_text.clean(same_form(row[places[0]])) for row in table.rows]
     if not table.rows:
-        raise ResourceError("has no vignette: write one a row below the heading")
+        raise ResourceError("has no vignettes: write one per row below the header")
     return pd.DataFrame(cells, index=range(1, len(table.rows) + 1))
 
 
@@ -86,10 +86,13 @@ def _decision(cells: pd.Series) -> str:
     first = written.iloc[0]
     for row, word in written.items():
         if not _DECISION.fullmatch(word):
-            raise ResourceError(f"row {row}: {cells.name} is {shown(word)!r}; write a word or a few, without signs")
+            raise ResourceError(
+                f"row {row}: {cells.name} is {shown(word)!r}; use one or a few words, without punctuation"
+            )
         if word.casefold() != first.casefold():
             raise ResourceError(
-                f"row {row}: {cells.name} is {word!r}, and {first!r} above; give each pair its own file"
+                f"row {row}: {cells.name} is {word!r}, and {first!r} above; use a separate file for each pair of "
+                "decisions"
             )
     return first
 
@@ -103,7 +106,10 @@ def _check_texts(texts: pd.Series, decisions: tuple[str, str]) -> None:
         if fault := vignette_text.fault_in(text, decisions):
             raise ResourceError(f"row {row}: {fault}")
         if twice[row]:
-            raise ResourceError(f"row {row}: repeats an earlier one, which would narrow the interval; delete it")
+            raise ResourceError(
+                f"row {row}: duplicates an earlier vignette, which would make the confidence interval too narrow; "
+                "delete it"
+            )
 
 
 def _sides(texts: Iterable[tuple[int, str]]) -> tuple[tuple[str, str], ...]:
