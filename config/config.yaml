@@ -175,7 +175,7 @@ wording_study: # quorum run wording_study
 
 recipe_study: # quorum run recipe_study
   background_size: 300
-  ratios: [0.15, 0.3, 0.45, 0.6, 1] # campaign sentences per corpus sentence
+  ratios: [0.25, 0.4, 0.6, 1] # campaign sentences per corpus sentence
   seeds: [1, 2, 3]
   recipes: # null keeps the value of fine_tune; the others are compared with the first
     - {name: default, method: null, loss: null, layers: null, learning_rate: null}
