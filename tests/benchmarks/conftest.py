@@ -51,6 +51,7 @@ class Study:
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--quick", action="store_true", help="a tenth of sentences and probes; no ratio is required")
+    parser.addoption("--sample", type=int, default=1, help="time Trainer on 1/SAMPLE of the batches, and scale up")
     parser.addoption("--threads", type=int, default=1, help="threads of both sides of every comparison (default 1)")
 
 

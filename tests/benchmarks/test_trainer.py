@@ -16,13 +16,13 @@ from quorum.workflow import settings
 REQUIRED = 3
 
 
-def test_a_sweep_is_faster_than_trainer(study, record, tmp_path):
+def test_a_sweep_is_faster_than_trainer(study, record, tmp_path, pytestconfig):
     sizes = settings.read(ROOT / "config" / "config.yaml")["collective"]["sizes"]
     sizes = [size // QUICK if study.quick else size for size in sizes]
     in_pool = (study.stream["source"] == "pool").to_numpy()
     corpora = [np.flatnonzero(~in_pool | (in_pool.cumsum() <= size)) for size in sizes]
     prompts, completions = study.stream["prompt"].tolist(), study.stream["completion"].tolist()
-    schedule, batches = study.schedule, []
+    schedule, batches, sample = study.schedule, [], pytestconfig.getoption("sample")
 
     def with_quorum():
         model = study.fresh()
@@ -32,6 +32,7 @@ def test_a_sweep_is_faster_than_trainer(study, record, tmp_path):
             own = fine_tune.batches_of(stream, schedule, SEED)
             batches.append([rows[batch] for batch in own])
             fine_tune.fine_tune(study.fresh(), stream, schedule, SEED, own)
+        return np.diff(states.starts)
 
     def train_with_trainer(steps):
         network, tokenizer = ordinary.load(FOLDER, study.dtype)
@@ -59,10 +60,18 @@ def test_a_sweep_is_faster_than_trainer(study, record, tmp_path):
         )
         return Trainer(get_peft_model(network, fine_tune.lora(network, schedule)), arguments, collate, steps).train()
 
-    _, here = timed(with_quorum)
-    trained, there = timed(lambda: [train_with_trainer(steps) for steps in batches])
-    assert [result.global_step for result in trained] == [len(steps) for steps in batches]
+    def count_padded_tokens(trainings):
+        return sum(len(rows) * lengths[rows].max() for steps in trainings for rows in steps)
+
+    lengths, here = timed(with_quorum)
+    sampled = [steps[::sample] for steps in batches]
+    trained = [train_with_trainer(steps) for steps in sampled]
+    assert [result.global_step for result in trained] == [len(steps) for steps in sampled]
+    # Only Quorum's time includes loading the model, so the ratio errs on the low side.
+    there = sum(result.metrics["train_runtime"] for result in trained)
+    there *= float(count_padded_tokens(batches) / count_padded_tokens(sampled))
     what = f"encoding and {len(sizes)} trainings of one seed, against Trainer and peft, {study.dtype}"
+    what += f" (Trainer timed on 1/{sample} of the batches, scaled by tokens)" * (sample > 1)
     record(what, here, there, there / here, f"{REQUIRED}")
     if not study.quick:
         assert there / here >= REQUIRED
