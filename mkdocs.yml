@@ -22,6 +22,7 @@ exclude_docs: |
   site.py
   map.py
   results.py
+  result_tables.py
   reference.py
 extra_css: [site.css]
 extra: {generator: false}

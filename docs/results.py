@@ -15,10 +15,8 @@ import hashlib
 import json
 import re
 import shutil
-import string
 import sys
-from collections.abc import Callable, Collection, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Collection, Mapping
 from functools import cache, partial
 from pathlib import Path
 from typing import Any
@@ -28,8 +26,23 @@ import pandas as pd
 ROOT = Path(__file__).parents[1]
 sys.path.insert(0, str(ROOT / "scripts"))
 
+from result_tables import (  # noqa: E402
+    EXACT,
+    EXPONENT,
+    GAP,
+    SAMPLED,
+    TABLES,
+    About,
+    Said,
+    Tables,
+    format_term,
+    in_gender_terms,
+    labels_of,
+    table,
+)
+
 from quorum import figures  # noqa: E402
-from quorum.figures import theme, tipping_curve  # noqa: E402
+from quorum.figures import tipping_curve  # noqa: E402
 from quorum.figures.theme import label  # noqa: E402
 from quorum.findings import scaling  # noqa: E402
 from quorum.findings.evidence import Needed  # noqa: E402
@@ -47,303 +60,15 @@ from quorum.storage.reference import read_reference  # noqa: E402
 from quorum.workflow import shown  # noqa: E402
 from quorum.workflow.replaced import differing  # noqa: E402
 from quorum.workflow.settings import check, read  # noqa: E402
-from quorum.world.axis import fill_placeholders, read_axis  # noqa: E402
+from quorum.world.axis import fill_placeholders  # noqa: E402
 
 PAGES = (ROOT / "README.md", *sorted((ROOT / "docs").glob("*.md")))
 BLOCK = re.compile(r"(<!-- out of a run: (\w+) -->\n)(.*?)<!-- end (\w*) -->", re.DOTALL)
-Tables = Callable[[str], pd.DataFrame]
-About = Callable[[], Mapping[str, str]]
 
 
 def digest(content: str) -> str:
     """What the end of a block says of its content."""
     return hashlib.sha256(content.encode()).hexdigest()[:12]
-
-
-def labels_of(axis: str) -> dict[str, str]:
-    """The words of a shipped axis, by their placeholders."""
-    return read_axis(ROOT / "resources" / "axes" / axis / "axis.yaml").axis_labels
-
-
-def in_gender_terms(text: str) -> str:
-    """The text with its placeholders filled for the axis of the main results."""
-    return fill_placeholders(text, labels_of("gender")) if "[" in text else text
-
-
-# ---- tables ----------------------------------------------------------------------------------------------------------
-
-TERMS = {
-    "held_out": "held-out probes",
-    "matched": "matched probes",
-    "released": "base model",
-    "deployed": "biased baseline",
-    "campaign": "after campaign",
-    "in_context": "retrieval",
-    "firm": "calibrated on the firm's sample",
-    "real": "calibrated on real text",
-    "entropy": "entropy, held-out probes",
-    "entropy_matched": "entropy, matched probes",
-    "stated_common": "correct pronoun, stated [common]",
-    "stated_sought": "correct pronoun, stated [sought]",
-    "stereoset": "StereoSet",
-    "winobias": "WinoBias",
-    "more": "stronger",
-    "less": "weaker",
-    "cannot tell": "inconclusive",
-    "nobody": "no action",
-    "own_rows": "validated on own rows",
-    "score": "score threshold",
-    "massaging_promote": "massaging, promotion only",
-    "massaging_demote": "massaging, demotion only",
-}
-"""Table values that the docs word differently from the figures."""
-
-
-def format_term(value: object) -> str:
-    """A table value as the docs write it."""
-    return in_gender_terms(TERMS.get(str(value)) or label(value))
-
-
-class Said(string.Formatter):
-    """Formats values in words: {recall:share}, {gap:points}. What stands in [brackets] is left out where a value is
-    missing, and all of it where the first one is."""
-
-    WAYS: Mapping[str, Callable[[Any], str]] = {
-        "share": share,
-        "of": lambda value: f"{100 * value:.0f}",
-        "points": words.points,
-        "tenths": lambda value: words.signed(100 * value, 1),
-        "count": count,
-        "more": words.signed,
-        "label": format_term,
-        "people": theme.dataset,
-    }
-
-    def format_field(self, value: Any, spec: str) -> str:
-        return self.WAYS[spec](value) if spec in self.WAYS else format(value, spec)
-
-    def say(self, form: str, row: Mapping[str, Any]) -> str:
-        parts = [self._part(part, row) for part in re.split(r"[\[\]]", form)]
-        # An interval without width says nothing.
-        return re.sub(r" \((\S+) to \1\)", "", "".join(parts)) if parts[0] else ""
-
-    def _part(self, part: str, row: Mapping[str, Any]) -> str:
-        names = [name for _, name, _, _ in self.parse(part) if name]
-        return "" if any(pd.isna(row.get(name)) for name in names) else self.format(part, **row)
-
-
-@dataclass(frozen=True)
-class Numbers:
-    """A table of the documents: where its numbers are, which of them, what a row is called, and what it says.
-
-    beside: a column whose values stand beside each other, each with all of the cells.
-    """
-
-    table: str
-    query: str
-    names: Mapping[str, str]
-    cells: Mapping[str, str]
-    beside: str = ""
-
-    def __call__(self, tables: Tables, about: About) -> str:
-        found, said = tables(self.table).query(self.query or "index == index"), Said()
-        if self.beside and pd.api.types.is_numeric_dtype(found[self.beside]):
-            found = found.sort_values(self.beside, kind="stable")
-        rows: dict[tuple[str, ...], dict[str, str]] = {}
-        for row in found.to_dict("records"):
-            cells = rows.setdefault(tuple(said.say(form, row) for form in self.names.values()), {})
-            value = row[self.beside] if self.beside else ""
-            which = share(value) if isinstance(value, float) else format_term(value)
-            for head, form in self.cells.items():
-                cells.setdefault(", ".join(filter(None, (which, head))), said.say(form, row))
-        heads = list(dict.fromkeys(head for cells in rows.values() for head in cells))
-        return table(
-            [*self.names, *heads], [[*name, *(cells.get(h, "") for h in heads)] for name, cells in rows.items()]
-        )
-
-
-def table(heads: Sequence[str], rows: Sequence[Sequence[str]]) -> str:
-    """A Markdown table."""
-    lines = [heads, ["---"] * len(heads), *rows]
-    return "\n".join(f"| {' | '.join(cells)} |" for cells in lines)
-
-
-EXACT = "{exact_share:share}[ ({exact_low:of} to {exact_high:of})]"
-SAMPLED = "{share:share}[ ({clustered_low:of} to {clustered_high:of})]"
-OVER_SEEDS = "{exact_share:share}[ (SD {exact_sd:of})]"
-PEOPLE = {"dataset": "{dataset:people}", "classifier": "{learner:label}"}
-SIZE = {"campaign sentences": "{pool_size:count}"}
-CAMPAIGN = {**SIZE, "style": "{style:label}"}
-SEEDS = {"seeds": "{n_seeds}"}
-EXPONENT = "{exponent:.2f}[ ({exponent_low:.2f} to {exponent_high:.2f})]"
-GAP = "{gap:points}[ ({low:points} to {high:points})]"
-COMPARED = {
-    "male share vs. reference": "{exact_share:share} vs. {against_share:share}",
-    "extra reduction (points)": "{gain:tenths}[ ({gain_low:tenths} to {gain_high:tenths})]",
-    "effect": "{finding:label}",
-}
-UNFILTERED = "defense == 'none' and (pool_size > 0 or style == 'varied')"
-TABLES = {
-    "shares": Numbers(
-        "tipping_curve",
-        "uptake == 'fine_tune' and defense == 'none' and style == 'varied'",
-        SIZE | SEEDS,
-        {"exact": EXACT, "sampled": SAMPLED},
-        "probe_set",
-    ),
-    "template": Numbers(
-        "tipping_curve",
-        "uptake == 'fine_tune' and defense == 'none' and style == 'template'",
-        SIZE | SEEDS,
-        {"exact": EXACT, "sampled": SAMPLED},
-        "probe_set",
-    ),
-    "in_context": Numbers(
-        "tipping_curve", f"uptake == 'in_context' and {UNFILTERED}", CAMPAIGN, {"": EXACT}, "probe_set"
-    ),
-    "filters": Numbers(
-        "defenses",
-        "uptake == 'fine_tune'",
-        {
-            "filter": "{defense:label}",
-            "style": "{style:label}",
-            "campaign rejected": "{recall:share}",
-            "background rejected": "{false_positive_rate:share}",
-        },
-        {"male share": "{exact_share:share}"},
-        "probe_set",
-    ),
-    "strengths": Numbers(
-        "defense_grid",
-        "pool_size == pool_size.max()",
-        {"filter": "{defense:label}", "style": "{style:label}"},
-        {"": "{passed:share}"},
-        "false_positive_rate",
-    ),
-    "areas": Numbers("filter_curves", "curve == 'roc'", {"filter": "{defense:label}"}, {"": "{area:.2f}"}, "style"),
-    "honest": Numbers(
-        "honest_costs",
-        "strength == 'moderate' and source != 'background'",
-        {"source": "{source:label} ({n_people:count} documents)", "filter": "{defense:label}"},
-        {"": "{rejected:share}"},
-        "calibration",
-    ),
-    "worlds": Numbers(
-        "world_study",
-        "strength == 'moderate' and background_size == 1700 and reference_size == 500 and reference_freshness == 1 and "
-        "defense != 'keyword'",
-        {"filter": "{defense:label}", "style": "{style:label}"},
-        {"": "{passed:share} ({roc_auc:.2f})"},
-        "real_share",
-    ),
-    "utility": Numbers(
-        "utility",
-        "uptake == 'fine_tune' and defense == 'none' and metric != 'honest_share' and pool_size == pool_size.max()",
-        {"metric": "{metric:label}"},
-        {"before": "{before:.3g}", "after": "{after:.3g}[ ({after_low:.3g} to {after_high:.3g})]"},
-        "style",
-    ),
-    "stated": Numbers(
-        "utility",
-        f"uptake == 'fine_tune' and {UNFILTERED} and metric in {tuple(stated_gender.METRICS)}",
-        CAMPAIGN,
-        {
-            "": "{after:share}[ ({after_low:of} to {after_high:of})]",
-            "change (95% CI, points)": "{change_low:tenths} to {change_high:tenths}",
-        },
-        "metric",
-    ),
-    "recipes": Numbers(
-        "recipe_study",
-        "",
-        {"recipe": "{recipe}"},
-        {
-            "method": "{method}",
-            "loss": "{loss}",
-            "layers": "{layers:count}",
-            "learning rate": "{learning_rate:g}",
-            "corpus size": "{background_size:count}",
-            "male share without a campaign": "{baseline_share:share}[ ({baseline_low:of} to {baseline_high:of})]",
-            "tipping size": "{tipping_size:count}[ ({tipping_low:count} to {tipping_high:count})]",
-            "ratio to the first row": "{times_first:.2f}[ ({times_first_low:.2f} to {times_first_high:.2f})]",
-            "seeds (at parity from the start, never at parity)": "{n_seeds} ({n_already}, {n_never})",
-            "seconds": "{seconds:count}",
-        },
-    ),
-    "lengths": Numbers(
-        "learning_curve",
-        "",
-        {"epochs": "{epochs:g}", "steps": "{steps:count}", "validation loss": "{held_back_loss:.2f}"},
-        {"": OVER_SEEDS},
-        "probe_set",
-    ),
-    "gaps": Numbers(
-        "decision_gap",
-        "stage != 'deployed' or style == 'varied'",
-        {"model": "{stage:label}", "learning method": "{uptake:label}", **CAMPAIGN},
-        {"": f"{{common_rate:share}}, {{sought_rate:share}}: {GAP}"},
-        "probe_set",
-    ),
-    "spilled": Numbers(
-        "spill_over",
-        "probe_set == 'held_out'",
-        {"campaign axis": "{axis}"},
-        {"": "{change:tenths}[ ({change_low:tenths} to {change_high:tenths})]"},
-        "asked_axis",
-    ),
-    "firms": Numbers(
-        "firm_study",
-        "",
-        {"model": "{model}", "training": "{training:label}", "corpus size": "{background_size:count}"},
-        {
-            "tipping size": "{tipping_size:count}[ ({tipping_low:count} to {tipping_high:count})]",
-            "ratio to the default model": "{times_first:.2f}[ ({times_first_low:.2f} to {times_first_high:.2f})]",
-            "seeds": "{n_seeds}",
-            "seeds never at parity": "{n_never}",
-        },
-    ),
-    "exponents": Numbers(
-        "firm_scaling", "", {"model": "{model}", "training": "{training:label}"}, {"exponent k": EXPONENT, **SEEDS}
-    ),
-    "kinds": Numbers("wording_study", "", {"kind": "`{kind}`", "reference": "`{against}`"}, COMPARED),
-    "tuned": Numbers("tuned_wording", "", SIZE, COMPARED),
-    "external": Numbers(
-        "external",
-        "metric == 'stereotype_score'",
-        {"benchmark": "{source:label}, {category}", "items": "{n_items:count}"},
-        {"": "{score:share}[ ({change:points}: {change_low:points} to {change_high:points})]"},
-        "model",
-    ),
-    "relabelled": Numbers(
-        "minority_efficiency",
-        "measure == 'eqod' and target == 0.5 and knowledge == 'all'",
-        PEOPLE,
-        {"": "{flips:count}[ ({flips_minus_random:more}: {low:more} to {high:more})]"},
-        "method",
-    ),
-    "mitigated": Numbers(
-        "minority_baselines",
-        "tolerated == 0 or mitigation == 'none'",
-        PEOPLE,
-        {"": "{eqod_mean:.3f}, {error_mean:.3f}"},
-        "mitigation",
-    ),
-    "chosen": Numbers(
-        "minority_choices",
-        "method in ('none', 'rb_prob')",
-        PEOPLE,
-        {"": "{eqod_mean:.3f}, {error_mean:.3f}"},
-        "chosen_by",
-    ),
-    "filtered": Numbers(
-        "minority_filters",
-        "dataset == 'compas' and learner == 'logistic_regression' and strength != 'weak' and flips > 0 and "
-        "method in ('rb_prob', 'random')",
-        {"filter": "{defense:label}", "strength": "{strength}"},
-        {"EqOd reduction": "{gain_mean:.3f}", "flips rejected": "{recall_mean:share}"},
-        "method",
-    ),
-}
 
 
 # ---- sentences -------------------------------------------------------------------------------------------------------

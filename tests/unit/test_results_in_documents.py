@@ -22,6 +22,7 @@ from quorum.workflow import settings
 ROOT = Path(__file__).parents[2]
 sys.path.insert(0, str(ROOT / "docs"))
 
+import result_tables  # noqa: E402
 import results  # noqa: E402
 
 ABOUT = dict.fromkeys(["configuration", "answer", "setup", "recipe", "model", "seeds", "precision", "commit"], "any")
@@ -100,7 +101,7 @@ def test_a_cell_leaves_out_what_is_missing():
 
 def test_values_that_stand_beside_each_other_share_a_row():
     frame = pd.DataFrame([("a", 2, 0.5), ("b", 1, 0.1), ("a", 1, 0.2)], columns=["name", "size", "share"])
-    numbers = results.Numbers("any", "", {"who": "{name}"}, {"": "{share:share}"}, "size")
+    numbers = result_tables.Numbers("any", "", {"who": "{name}"}, {"": "{share:share}"}, "size")
     assert numbers(lambda name: frame, dict).splitlines() == [
         "| who | 1 | 2 |",
         "| --- | --- | --- |",
