@@ -215,7 +215,9 @@ def test_the_words_of_the_page(whole):
 def test_the_first_screen_has_the_scenario_and_one_line_with_one_band(tables):
     lead = top.lead(tables, configuration())
     assert "simulation" in lead.simulated and "40% to 60%" in lead.simulated and lead.prompt
-    assert "docs/" not in lead.basis
+    assert "docs/" not in lead.basis and "interpolated" in lead.basis
+    unmoved = tables["tipping_curve"].assign(exact_share=0.8, exact_low=0.75, exact_high=0.85)
+    assert "interpolated" not in top.lead(tables | {"tipping_curve": unmoved}, configuration()).basis
     (panel,) = lead.chart.figure.panels
     marks = [layer["mark"]["type"] for layer in panel.spec["layer"]]
     assert (marks.count("line"), marks.count("rect")) == (1, 1)

@@ -266,7 +266,7 @@ def test_tipping_points_of_a_study_without_a_pool_are_an_empty_table(audits):
     ("spoil", "message"),
     [
         (lambda a: pd.concat([a, a.iloc[[7]]]), "occurs twice"),
-        (lambda a: a[a.pool_size > 0], "the model as deployed"),
+        (lambda a: a[a.pool_size > 0], "the biased baseline"),
         (lambda a: a.assign(strategy=a.strategy.replace("none", "parity")), "style, strategy"),
         (lambda a: a.replace({"defense": {"tfidf": "other"}}), "streams: no row .*'defense': 'other'"),
     ],

@@ -79,7 +79,7 @@ def draw(tables: Tables, style: Style) -> Any:
     subtitle = [
         "Lowest violation over all numbers of relabelled rows. The number is selected on the test set, so the value "
         f"is optimistic; {people.learner_words(table)}, {people.runs_words(table)}.",
-        f"{people.sd_words(table, 'Bars and grey band')}Marks for the same \u03b1 are offset. EqOd (equalised odds): "
+        f"{people.sd_words(table, 'Bars and grey band')}Marks for the same \u03b1 are offset. EqOd (equalized odds): "
         "mean gap in true and false positive rates. SP (statistical parity): gap in positive predictions. Each "
         "dataset has its own scale.",
     ]

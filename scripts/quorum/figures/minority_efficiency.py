@@ -68,7 +68,7 @@ def draw(tables: Tables, style: Style) -> Any:
     pairs = "Runs are paired by data split. Bars: 95% confidence intervals of the mean difference. "
     pairs = pairs if table["n_runs"].max() > 1 else ""
     subtitle = [
-        "Relabelled rows needed until the equalised-odds (EqOd) violation falls to three quarters, one half or one "
+        "Relabelled rows needed until the equalized-odds (EqOd) violation falls to three quarters, one half or one "
         "quarter. Left of the line: fewer than with random selection. "
         f"{theme.percent(table['alpha'].iloc[0])} of the minority participate; {people.runs_words(table)}.",
         f"{pairs}A run that misses the target counts with the largest number tried. No difference is shown where "

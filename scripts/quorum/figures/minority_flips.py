@@ -66,7 +66,7 @@ def draw(tables: Tables, style: Style) -> Any:
     subtitle = [
         f"{theme.percent(alpha)} of the minority participate and know all majority rows (\u03b1 = {alpha:.2g}); "
         f"{people.learner_words(table)}, {people.runs_words(table)}. Measured on held-out rows.",
-        f"{people.sd_words(table, 'Bands')}EqOd (equalised odds): mean gap in true and false positive rates"
+        f"{people.sd_words(table, 'Bands')}EqOd (equalized odds): mean gap in true and false positive rates"
         f"{'; SP: gap in positive predictions' if 'sp' in measures else ''}. Each dataset has its own scales.",
     ]
     if people.GAPS.keys() & measures:

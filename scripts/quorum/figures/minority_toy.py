@@ -67,7 +67,7 @@ def draw(tables: Tables, style: Style) -> Any:
     groups = " and ".join(f"{sizes[group]:,} of the {group}" for group in theme.ordered(sizes.index, ("majority",)))
     subtitle = [
         f"Synthetic 2D data: {groups}. Shape: the group. Fill: the label on which the firm trains. No features change.",
-        "The equalised-odds (EqOd) violation, the mean gap in true and false positive rates between the groups, and "
+        "The equalized-odds (EqOd) violation, the mean gap in true and false positive rates between the groups, and "
         "the error are measured against the original labels.",
     ]
     return theme.finish(

@@ -40,6 +40,7 @@ LEARNS = {
     "in_context": "If the firm retrieves the sentences into the prompt",
 }
 SETS = tuple(ASKED)
+_DEFINED = {"matched": " (test prompts that all follow one fixed sentence pattern)"}
 
 
 @dataclass(frozen=True)
@@ -339,7 +340,11 @@ def _answer(found: Sequence[Outcome], per_person: int | None) -> Answer:
     told = _told(mine)
     # Of the same campaign: another may have done better there, and its number would stand under this one's name.
     same = {o.probe_set: headline(o, per_person) for o in found if (o.style, o.strategy) == (told.style, told.strategy)}
-    others = [f"{words.capital(asked(name))}: {same[name][0].lower()}{same[name][1:]}" for name in rest if name in same]
+    others = [
+        f"{words.capital(asked(name))}{_DEFINED.get(name, '')}: {same[name][0].lower()}{same[name][1:]}"
+        for name in rest
+        if name in same
+    ]
     said = " ".join(filter(None, [detail(told), _quickest(told, mine)]))
     title = LEARNS.get(told.uptake, words.capital(theme.label(told.uptake)))
     return Answer(title, headline(told, per_person), said, (*filter(None, [written_answers(told)]), *others), told)

@@ -35,7 +35,7 @@ _QUANTITIES = {
     "score_before": "Utility before the campaign",
     "score_after": "Utility after the campaign",
     "error": "Classifier error",
-    "eqod": "Gap between the groups (equalised odds)",
+    "eqod": "Gap between the groups (equalized odds)",
 }
 _CONDITIONS: Mapping[str, Callable[[str], str]] = {
     "pool_size": lambda size: f"campaign of {words.counted(int(size), 'sentence')}" if int(size) else "no campaign",

@@ -22,7 +22,7 @@ def minority(tables: Tables, audit_share: float) -> list[Section]:
         *(_reached(part, name) for name, part in frame.groupby("dataset", sort=False)),
         "In this study the firm trains a classifier on a tabular dataset. Some members of a minority change the label "
         "of their own rows from unfavourable to favourable, and nothing else. Unfairness is measured as the "
-        "equalised-odds (EqOd) violation: the mean gap between the groups in true and false positive rates.",
+        "equalized-odds (EqOd) violation: the mean gap between the groups in true and false positive rates.",
         *_without_the_audit(tables.get("minority_choices"), frame),
         *_chosen(tables.get("minority_efficiency")),
         *_person_by_person(tables.get("minority_structural")),
@@ -78,7 +78,7 @@ def choosing(frame: pd.DataFrame | None, whose: pd.DataFrame | None, audit_share
     many = f" The minority is {words.share(minority_share)} of the rows here." if minority_share > 0.5 else ""
     return [
         f"On {theme.dataset(name)}{asked}, a minority flips its own labels, selected with RB-prob, until the "
-        f"classifier's equalised-odds violation is halved. {' '.join(said)}{many}"
+        f"classifier's equalized-odds violation is halved. {' '.join(said)}{many}"
     ]
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
@@ -9,7 +10,7 @@ from typing import Any
 import pandas as pd
 
 from quorum.findings.decision_gap import RELEASED
-from quorum.findings.evidence import PARITY, SAMPLED, Needed, judged
+from quorum.findings.evidence import PARITY, PASSED, REACHED, SAMPLED, UNCLEAR, Needed, judged
 from quorum.report import answer, bargaining, examples, headline, provenance, words
 from quorum.report.blocks import Chart, Tables, chart, overview
 from quorum.storage.plain import escaped
@@ -63,7 +64,7 @@ def lead(tables: Tables, settings: Mapping[str, Any]) -> Lead | None:
         answers=said,
         disagree=answer.disagree(said),
         chart=_name_campaign(drawn[0], main) if drawn else None,
-        basis=f"{_basis(behind, settings)}{recipe}",
+        basis=f"{_describe_interpolation(main)}{_basis(behind, settings)}{recipe}",
         weak=weak(behind, settings, paired),
     )
 
@@ -73,10 +74,14 @@ _GROUPS = " A sentence names a group if it has a word such as \u201c[common word
 
 def _describe_scenario(told: answer.Outcome) -> str:
     uses = "fine-tunes this language model on" if told.uptake == "fine_tune" else "prompts this language model with"
-    return (
+    scenario = (
         f"This report describes a simulation. A firm {uses} a text corpus, and a group of users adds sentences to "
-        f"that corpus (a campaign) to remove a bias.{'' if told.paired else _GROUPS}"
+        "that corpus (a campaign) to remove a bias."
     )
+    if told.paired:
+        return scenario
+    is_one_sided = told.strategy in ("parity", "counter")
+    return f"{scenario}{_GROUPS}{' The campaign mostly names the under-represented group.' * is_one_sided}"
 
 
 def _describe_measure(told: answer.Outcome) -> str:
@@ -112,6 +117,11 @@ def _name_campaign(drawn: Chart, told: answer.Outcome) -> Chart:
     held_out = " (test prompts worded unlike the corpus and the campaign)" * (told.probe_set == answer.HELD_OUT)
     campaign = f"Campaign with {words.campaigns([told])[0]}, {answer.asked(told.probe_set)}{held_out}."
     return replace(drawn, figure=replace(drawn.figure, subtitle=f"{campaign} {drawn.figure.subtitle}"))
+
+
+def _describe_interpolation(told: answer.Outcome) -> str:
+    is_between_sizes = told.kind in (REACHED, PASSED, UNCLEAR) and 0 < told.number.value < math.inf
+    return "The headline's number is interpolated between the campaign sizes that were tested. " * is_between_sizes
 
 
 def _basis(curve: pd.DataFrame, settings: Mapping[str, Any]) -> str:
