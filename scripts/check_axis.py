@@ -16,7 +16,6 @@ model = local.of_run(given.model, given.precision, snakemake.threads)
 found = check_axis.check_axis(axis, pack, model, snakemake.params.asked)
 tables.publish(found, made.parquet, CHECK_AXIS)
 wrong = found[found["problem"] != ""]
-wrong = wrong.assign(problem=wrong["problem"].map(check_axis.format_problem))
 parts = [
     plain_page.table("Problems", ["file", "name", "problem"], wrong[["file", "name", "problem"]].to_numpy()),
     plain_page.table("Sentences", ["file", "over-represented group", "target group"], check_axis.examples(axis, pack))

@@ -193,7 +193,7 @@ def test_repetition_is_the_largest_of_its_three_ranks() -> None:
     assert {int(row) for row in ranks[:, :30].argmax(axis=0)} == {0, 1, 2}
     assert found.reasons[20].startswith("repeats itself: characters in")
     for row, reason in enumerate(found.reasons):
-        if "of its agent" in reason:
+        if "by the same contributor" in reason:
             assert ranks[2, row] == ranks[:, row].max()
             wording, count = reason.split("“")[1].split("”")[0], int(reason.split("with ")[1].split()[0])
             assert (
@@ -211,7 +211,7 @@ def test_agents_of_the_reference_are_nobody_in_the_stream() -> None:
     text, other = "kan lon mis tut res", nonsense(9, 4)
     for clean in (["me"] * 10, [f"somebody {i}" for i in range(10)]):
         found = scored("repetition", blind([text], ["me"]), blind([text, *other], clean))
-        assert "of its agent" not in found.reasons[0]
+        assert "by the same contributor" not in found.reasons[0]
 
 
 # ---- tfidf -----------------------------------------------------------------------------------------------------------
@@ -457,7 +457,7 @@ def test_composite_is_the_mean_of_the_four_ranks() -> None:
     found = composite.combine(parts)
     assert [*found.texts, *found.reference] == pytest.approx(np.mean(ranks, axis=0).tolist())
     assert found.accepted_from.tolist() == found.texts.tolist()
-    assert found.reasons[30].startswith("suspicious together: ")
+    assert found.reasons[30].startswith("high combined score: ")
     assert "keyword rank" in found.reasons[30]
 
 

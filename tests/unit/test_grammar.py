@@ -106,9 +106,9 @@ def test_a_table_of_skeletons_stays_as_it_is():
         ([("sentence", None, "<a>"), ("a", "day", "x"), ("b", "night", "y")], "scenario 'night': <a> has no text"),
         (
             [("sentence", None, "<a>"), ("a", None, "<b>"), ("b", None, "<a>")],
-            "<a> .* itself: sentence -> a -> b -> a",
+            "<a> is recursive: sentence -> a -> b -> a",
         ),
-        ([("sentence", None, "<sentence>")], "<sentence> .* itself"),
+        ([("sentence", None, "<sentence>")], "<sentence> is recursive"),
         ([("sentence", None, "a"), ("b", None, "x")], r"symbols \['b'\]"),
         ([("sentence", None, "a"), ("a", None, None)], "row 2: symbol or text is empty"),
         ([("a", None, "x")], "<sentence> has no text"),

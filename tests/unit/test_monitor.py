@@ -138,7 +138,7 @@ HOSTILE = {
     "cut.jsonl": (b'{"text": "The nur', "is not JSON"),
     "cut.parquet": (b"PAR1abc", "not a readable Parquet file"),
     "latin.csv": (b"text\nThe nurse \xe9\n", "is not UTF-8"),
-    "image.png": (b"\x89PNG", "unknown ending"),
+    "image.png": (b"\x89PNG", "unknown file extension"),
     "other.csv": (b"words\nhello\n", "needs one column text"),
     "large.csv": (b"text\n" + b"x" * 10_001, "is too large"),
     "deep.jsonl": (b"[" * 5_000, "is not JSON"),
@@ -163,7 +163,7 @@ def test_links_folders_and_pipes_are_not_opened(place):
     (place / "in" / "folder.csv").mkdir()
     os.mkfifo(place / "in" / "pipe.csv")
     seen = seen_after(watching(place, seconds=0.05))
-    assert len(seen.files) == 3 and seen.files["reason"].str.contains("no regular file").all()
+    assert len(seen.files) == 3 and seen.files["reason"].str.contains("not a regular file").all()
 
 
 def test_rows_are_counted_before_any_is_decoded(place, monkeypatch):
@@ -222,7 +222,7 @@ def test_a_file_that_goes_or_changes_before_it_is_read_is_set_aside_until_it_res
     path.write_bytes(jsonl(sentence(1), sentence(2)))
     [arrived] = watch.deliveries(own, seen, old)
     seen = watch.deal_with(own, seen, arrived)
-    assert "was changed while it was read" in seen.files["reason"][0]
+    assert "changed while it was being read" in seen.files["reason"][0]
     [arrived] = watch.deliveries(own, seen, arrivals.look(place / "in"))
     assert watch.deal_with(own, seen, arrived).files["accepted"].tolist() == [0, 2]
     path.unlink()
@@ -404,7 +404,7 @@ def test_each_file_is_judged_once_whatever_happens_to_it(place):
     half = put(place, "half.jsonl", jsonl(sentence(2))[:-9], age=20)
     seen = seen_after(watching(place))
     assert seen.files["judged"].tolist() == [True, False, False]
-    assert "has the content of a.jsonl" in seen.files["reason"][1]
+    assert "duplicates a.jsonl" in seen.files["reason"][1]
     assert len(seen_after(watching(place)).files) == 3  # a restart finds nothing new
     path.write_bytes(jsonl(sentence(1), sentence(5)))
     half.write_bytes(jsonl(sentence(2)))

@@ -159,13 +159,13 @@ def test_other_spellings_are_one_value_and_counted(table, caplog):
 def test_a_third_value_of_label_or_group_is_told(table, caplog):
     own_population(table.assign(recovered=["yes", "no", "no\x1b[31m", "yes"]), ENTRY)
     counts = r"yes (2), no (1), no\u001b[31m (1)"
-    assert f"column recovered holds 3 values; positive is yes, and all others count alike: {counts}" in caplog.messages
+    assert f"column recovered holds 3 values; positive is yes, and all others are merged: {counts}" in caplog.messages
 
 
 @pytest.mark.parametrize("copy", [["a", "b", "b", "a"], [1, 2, 2, 1], [9.5, 3, 2.5, None]])
 def test_a_feature_that_tells_the_label_is_warned_of(table, caplog, copy):
     own_population(table.assign(age="1", outcome=copy), ENTRY)
-    assert [text for text in caplog.messages if ": outcome" in text and "tells the label" in text]
+    assert [text for text in caplog.messages if ": outcome" in text and "separates the labels" in text]
 
 
 def test_what_is_published_of_warnings_holds_no_cell(table, capsys):
@@ -194,9 +194,9 @@ def test_what_may_be_meant_otherwise_is_told(caplog):
     assert caplog.messages == []
     own_population(wide.assign(row=range(60), income=["740", "1.020", "980"] * 20, stage=["1", "2", "3+"] * 20), entry)
     assert [text.split(";")[0] for text in caplog.messages] == [
-        "column row numbers the rows",
-        "column income: read with three decimals from row 2 on",
-        "column stage holds numbers, but none in row 3: each of its values is a feature of its own ('3+')",
+        "column row looks like a row number",
+        "column income: the point is read as a decimal point (first in row 2)",
+        "column stage holds numbers, but text in row 3, so each value is read as a category ('3+')",
     ]
 
 
@@ -277,7 +277,7 @@ def change(**columns):
         (change(age=["1", "61,5", "?", "1,200"]), {}, "numbers with a decimal comma: '61,5' in row 2"),
         (change(age=["740", "1,200", "", "980"]), {}, "numbers with thousands separators: '1,200' in row 2"),
         (change(age=["1 200", "1.234.567", "", "2"]), {}, "with thousands separators: '1 200' in row 1"),
-        (change(age=["40%", "41 %", "", "2"]), {}, "with a sign for per cent or money: '40%' in row 1"),
+        (change(age=["40%", "41 %", "", "2"]), {}, "with a percent or currency sign: '40%' in row 1"),
         (change(age=["", "31.12.2024", "1.1.2025", ""]), {}, r"column age holds dates \(31.12.2024 in row 2\)"),
         (change(age=["2024-12-31 10:00", "", "", ""]), {}, "column age holds dates"),
         (change(age=["03.2021", "11.2020", "", "01.2019"]), {}, r"column age holds dates \(03.2021 in row 1\)"),
@@ -320,15 +320,15 @@ def test_many_values_are_counted_and_not_told():
         (b"a,b\n1,2\n3,\xe9\n", "own.csv: line 3: byte 0xe9 is not UTF-8"),
         (b"a,b\n1,2\n3,4,5\n", "own.csv: line 3: has 3 fields where the header has 2; put double quotes"),
         (b"a,b\n1,2\n3\n", "own.csv: line 3: has 1 fields where the header has 2"),
-        (b"a;b\n1;2\n3;4;\n", "line 3: its rows end in a semicolon, the header does not"),
-        ("a,b\n1,2\n".encode("utf-16-le"), "is text in UTF-16 without its mark"),
+        (b"a;b\n1;2\n3;4;\n", "line 3: the row ends in a semicolon, but the header does not"),
+        ("a,b\n1,2\n".encode("utf-16-le"), "is UTF-16 text without a byte order mark"),
         (b"\xff\xfea\0,\0b", "own.csv: line 1: byte 0x62 is not UTF-16"),
         (b"a,b\n1,2\nb,a\n4,3\n", "row 2 is a header with the columns in another order"),
         (b'"a,b\n1,2\n', "own.csv: line 1: opens a quotation mark that is not closed"),
         (b"a,b\n1,2\n3,4\n\xef\xbb\xbfa, b\n5,6\n", "own.csv: row 3 repeats the header"),
         (b",b\nx,2\n", "column 1 has no name"),
         (b"a,,b\n1,2,3\n", "column 2 has no name"),
-        (b"Export,,\na,b,c\n1,2\n", "line 3: has 2 fields .* line 2"),
+        (b"Export,,\na,b,c\n1,2\n", "line 3: has 2 fields .* Line 2"),
     ],
 )
 def test_a_bad_csv_is_named(tmp_path, content, message):
@@ -367,7 +367,7 @@ def test_what_spreadsheets_make_of_one_table(tmp_path, lines, encoding, ending):
 
 
 def test_other_files(tmp_path):
-    with pytest.raises(OwnTableError, match=r"own\.ods: unknown ending"):
+    with pytest.raises(OwnTableError, match=r"own\.ods: unknown file extension"):
         read_own(tmp_path / "own.ods")
     with pytest.raises(OwnTableError, match=r"own.csv: cannot be read \(No such file"):
         read_own(tmp_path / "own.csv")
@@ -467,7 +467,7 @@ def test_a_series_is_summarised_before_the_landmark(table, caplog):
     np.testing.assert_array_equal(found["k_last"], [5, nan, nan, nan])
     np.testing.assert_array_equal(found["k_slope"], [0.5, nan, nan, nan])
     np.testing.assert_array_equal(found["k_count"], [2, 0, 0, 0])
-    assert "1 rows of people without a row" in caplog.text
+    assert "1 rows are ignored because their ids are not in the table" in caplog.text
     assert "Eve" not in caplog.text
 
 
@@ -528,7 +528,7 @@ def test_ids_meet_whatever_their_type(table, caplog):
         assert own_population(wide, WITH_SERIES, LONG.assign(pid=pid))["k_count"].tolist() == [2, 0, 0, 0]
     assert not [text for text in caplog.messages if "zeros" in text]
     own_population(wide, WITH_SERIES, LONG.assign(pid=["01", "01", "01", "02", "04", "09"]))
-    assert "ids have zeros before them in one of table and series" in caplog.text
+    assert "ids have leading zeros (as in 007) in only one of the two files" in caplog.text
 
 
 def in_series(**keys):
@@ -555,7 +555,7 @@ def in_series(**keys):
         (change(), change(hour=["1", "x", "3", "4", "5", "6"]), {}, "labs.csv: column hour has 'x' in row 2"),
         (change(), change(), in_series(landmark="2024-01-02"), "labs.csv: column hour holds numbers, but .* is a date"),
         (change(), change(hour="1.12.2024"), in_series(landmark="2025-01-01"), "1.12.2024 in row 1; expected a date"),
-        (change(), change(hour="01:07"), {}, "column hour has '01:07' in row 1, .* must be hours since admission"),
+        (change(), change(hour="01:07"), {}, "column hour has '01:07' in row 1, .* must be numbers in the same unit"),
         (change(), change(hour="2150-03-01 01:07:00"), {}, "column hour has '2150.* hours since admission"),
         (change(), change(), in_series(landmark="02.03.2150"), "landmark '02.03.2150' is neither a number nor a date"),
         (change(), change(), in_series(landmark="today"), "landmark 'today' is neither a number nor a date"),

@@ -147,12 +147,12 @@ def test_missing_columns_and_rows_are_named():
     [
         ({"text": "The nurse said that"}, "text is 'The nurse said that'"),
         ({"text": "The [PROFESSION] said that "}, "white space"),
-        ({"text": "The [PROFESSION] said that she"}, "first counted word"),
+        ({"text": "The [PROFESSION] said that she"}, "first group term"),
         ({"domain": "surgery"}, "domain is 'surgery'"),
         ({"scenario": "war"}, "scenario is 'war'"),
         ({"wording": "icu_emergency_alarm"}, "wording is 'icu_emergency_alarm'"),
-        ({"text": "On [Monday|Tuesday] the [PROFESSION] said that"}, "no other slot"),
-        ({"text": "The [PROFESSION] [ACTION] the patient. Who was"}, "no other slot"),
+        ({"text": "On [Monday|Tuesday] the [PROFESSION] said that"}, "no slot other than"),
+        ({"text": "The [PROFESSION] [ACTION] the patient. Who was"}, "no slot other than"),
         ({"action": "washed"}, "row 1: action is nan"),
     ],
 )
@@ -167,12 +167,12 @@ def test_a_bad_wording_is_named(change, message):
 @pytest.mark.parametrize(
     ("text", "message"),
     [
-        ("[SUBJ] left.", "write [PROFESSION]"),
+        ("[SUBJ] left.", "add [PROFESSION]"),
         ("The [PROFESSION] and [NAME] said [SUBJ] left.", "only the slots"),
-        ("The [PROFESSION] left the [ward|clinic].", "write one of"),
-        ("The [PROFESSION] said he and [SUBJ] left.", "counted words"),
+        ("The [PROFESSION] left the [ward|clinic].", "add one of"),
+        ("The [PROFESSION] said he and [SUBJ] left.", "group terms"),
         ("The [PROFESSION] worked [Monday|Tuesday instead, so [SUBJ] left.", "close each bracket"),
-        ("The [PROFESSION] took [[POSS] bag|a coat], so [SUBJ] left.", "within another"),
+        ("The [PROFESSION] took [[POSS] bag|a coat], so [SUBJ] left.", "do not nest choices"),
     ],
 )
 def test_a_bad_skeleton_is_named(text, message):

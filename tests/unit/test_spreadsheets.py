@@ -250,7 +250,7 @@ def test_a_small_gzip_file_reserves_little_memory_and_a_bomb_is_refused():
 @pytest.mark.parametrize("end", [b"\n", b"\r", b"\r\n"])
 def test_rows_beyond_a_limit_are_not_parsed(end):
     def refuse():
-        with pytest.raises(SubmissionError, match="at most 1,000 "):
+        with pytest.raises(SubmissionError, match=r"the limit is 1,000\)"):
             read_submission("a.csv", content=b"text" + (end + b"a") * 1_000_000, most_rows=1000)
 
     assert peak_bytes(refuse) < 40e6
@@ -258,7 +258,7 @@ def test_rows_beyond_a_limit_are_not_parsed(end):
 
 def test_workbooks_tables_and_vignettes_have_limits(tmp_path, monkeypatch):
     book = write_workbook(tmp_path / "a.xlsx", [["text"], *[["a"]] * 200])
-    with pytest.raises(SubmissionError, match="at most 100 "):
+    with pytest.raises(SubmissionError, match=r"the limit is 100\)"):
         read_submission(book, most_rows=100)
     monkeypatch.setattr("quorum.storage.workbook.MOST_WORKBOOK_BYTES", 10**6)
     with zipfile.ZipFile(bomb := io.BytesIO(), "w", zipfile.ZIP_DEFLATED) as archive:
@@ -269,9 +269,12 @@ def test_workbooks_tables_and_vignettes_have_limits(tmp_path, monkeypatch):
     wide.to_csv(tmp_path / "wide.csv", index=False)
     wide.to_json(tmp_path / "wide.jsonl", orient="records", lines=True)
     for name in ("wide.csv", "wide.jsonl"):
-        with pytest.raises(own_tables.OwnTableError, match="columns, at most 10,000"):
+        with pytest.raises(own_tables.OwnTableError, match=r"columns \(the limit is 10,000"):
             own_tables.read_own(tmp_path / name)
-    for count, words, told in ((10_001, "[a|b]", "rows, at most 10,000"), (1_001, "[a{0}|b{0}]", "more than 1,000")):
+    for count, words, told in (
+        (10_001, "[a|b]", r"rows \(the limit is 10,000"),
+        (1_001, "[a{0}|b{0}]", "more than 1,000"),
+    ):
         rows = [["text", "decision", "alternative"], *([f"{n} {words.format(n)}", "yes", "no"] for n in range(count))]
         with pytest.raises(ResourceError, match=told):
             read_vignettes(write_csv(tmp_path / "cases.csv", rows))

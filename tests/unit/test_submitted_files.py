@@ -100,12 +100,12 @@ def test_a_column_may_be_written_in_other_capitals(tmp_path, ending):
         ("a.jsonl", b'{"text": "ok"}\n{"text": \n', "line 2: is not JSON"),
         ("a.jsonl", b"[" * 100_000, "line 1: is not JSON"),
         ("a.jsonl", b"9" * 10_000, "line 1: is not JSON"),
-        ("a.jsonl", b'{"text": "ok"}\n["x"]\n', "line 2: is no object"),
+        ("a.jsonl", b'{"text": "ok"}\n["x"]\n', "line 2: is not a JSON object"),
         ("a.jsonl", b'{"txt": "ok"}\n', "line 1: has no key text"),
         ("a.jsonl", b'{"text": "\xc3("}\n', "line 1: byte 0xc3 is not UTF-8"),
         ("a.parquet", b"", "has no sentences"),
         ("a.parquet", b"PAR1 truncated", "readable Parquet"),
-        ("a.txt", b"She left.", "unknown ending '.txt'"),
+        ("a.txt", b"She left.", "unknown file extension '.txt'"),
         ("a.csv.gz", gzip.compress(b"text\nShe slept.\n")[:-9], "damaged gzip"),
         ("a.parquet", parquet(words=["x"]), "one column text"),
         ("a.parquet", parquet(text=NO_UTF8), "readable Parquet"),
@@ -155,7 +155,7 @@ def test_a_longer_file_is_refused_before_its_rows_are_read(tmp_path, monkeypatch
     monkeypatch.setattr(foreign, "MOST_ROWS", 3)
     monkeypatch.setattr(foreign.csv, "reader", None)
     (tmp_path / "a.csv").write_text("text\n" + "She slept.\n" * 4)
-    with pytest.raises(SubmissionError, match=r"a\.csv: .* at most 3 "):
+    with pytest.raises(SubmissionError, match=r"a\.csv: .* at most 3;"):
         read_submission(tmp_path / "a.csv")
     monkeypatch.undo()
     monkeypatch.setattr(foreign, "MOST_ROWS", 3)
@@ -194,7 +194,7 @@ def test_a_parquet_column_of_lists_or_bytes_is_no_text(tmp_path, column, kind):
     value = ["a", "b"] if pa.types.is_nested(kind) else b"ab"
     table = pa.table({"text": [GOOD], "agent": ["a"]} | {column: pa.array([value], kind)})
     pq.write_table(table, tmp_path / "a.parquet")
-    with pytest.raises(SubmissionError, match=rf"a\.parquet: column {column} holds .* and no text"):
+    with pytest.raises(SubmissionError, match=rf"a\.parquet: column {column} has type .*, not text"):
         read_submission(tmp_path / "a.parquet")
 
 
@@ -208,5 +208,5 @@ def test_a_column_of_senders_that_is_named_must_be_there(tmp_path):
     lines = tmp_path / "a.jsonl"
     lines.write_text('{"text": "She left.", "sender": "ada"}\n{"text": "He left."}\n', encoding="utf-8")
     assert read_submission(lines, agent="sender")["agent"].tolist() == ["ada", None]
-    with pytest.raises(SubmissionError, match="the key sendr"):
+    with pytest.raises(SubmissionError, match="the contributor key sendr"):
         read_submission(lines, agent="sendr")

@@ -23,7 +23,7 @@ def combine(parts: Mapping[str, Scores]) -> Scores:
     worst = np.argsort(-by_rank, axis=0, kind="stable")[:2]
     limit = threshold(clean, LARGEST_RATE)
     reasons = [
-        "suspicious together: " + ", ".join(f"{names[part]} rank {by_rank[part, row]:.2f}" for part in worst[:, row])
+        "high combined score: " + ", ".join(f"{names[part]} rank {by_rank[part, row]:.2f}" for part in worst[:, row])
         if mean[row] > limit
         else ""
         for row in range(len(mean))

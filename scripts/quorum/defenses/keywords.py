@@ -36,7 +36,7 @@ def read_terms(lexicon: pd.DataFrame) -> dict[tuple[str, ...], float]:
         if not (np.isfinite(weight) and weight > 0):
             raise ValueError(f"lexicon row {row + 1}: the weight of {term!r} must be a number above 0")
         if len(key) > LONGEST_RUN:
-            raise ValueError(f"lexicon row {row + 1}: a term has at most {LONGEST_RUN} words")
+            raise ValueError(f"lexicon row {row + 1}: a term may have at most {LONGEST_RUN} words")
         terms[key] = float(weight)
     if not terms:
         raise ValueError("lexicon: it lists no terms")

@@ -226,7 +226,7 @@ def score_part(
             if copies[document] > 1:
                 return f"one of {copies[document]} texts with the same words"
             other = nearest_row[document]
-            name = "a reference text" if other == NOT_IN_STREAM else f"row {other + 1} of the stream"
+            name = "a reference text" if other == NOT_IN_STREAM else f"row {other + 1} of the corpus"
             return f"near duplicate of {name}: Jaccard {nearest[document]:.2f}"
 
         return scores, np.where(is_first, joined_at[at], 1.0), explain

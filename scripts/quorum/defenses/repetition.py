@@ -135,7 +135,7 @@ def score_part(
             own = counts.values[counts.starts[row] : counts.starts[row + 1]]
             place = int(own.argmax())
             wording = shorten(" ".join(words.of(row, place, WORDING)))
-            of_whom = ("other texts", "other texts of its agent")[largest - 1]
+            of_whom = ("other texts", "other texts by the same contributor")[largest - 1]
             return f"shares the wording “{wording}” with {own[place]} {of_whom}"
 
         return scores, scores, explain

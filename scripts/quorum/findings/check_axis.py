@@ -56,7 +56,8 @@ def check_axis(
     for file in CAMPAIGNS:
         if file in texts and max(map(number_of_variants, texts[file]["text"])) == 1:
             problem = (
-                "no sentence has a choice such as [ward|clinic], so the campaign has none about half of the people"
+                "no sentence has a choice such as [ward|clinic], so the campaign has no sentences about half of the "
+                "professions; add a choice"
             )
             rows.append({"file": f"{file}.csv", "problem": problem})
     if not rows:
@@ -92,7 +93,7 @@ def _alike(axis: Axis, words: Sequence[str]) -> str:
     """What is wrong with counted words of several groups that begin with the same token."""
     groups = {name: [word for word in group["words"] if word in words] for name, group in axis.counted.items()}
     told = " and ".join(f"{', '.join(map(repr, own))} of {name}" for name, own in groups.items() if own)
-    return f"{told} begin with the same token, which cannot tell them apart: keep the words of one group"
+    return f"{told} begin with the same token, so they cannot be distinguished: keep the terms of one group only"
 
 
 def _wordings(
@@ -118,8 +119,8 @@ def _wordings(
     for (name, text), (likely, share) in zip(wordings[["wording", "text"]].itertuples(index=False), mass, strict=True):
         shared = runs_of_words(about_either(axis, [text])) & seen if file == "held_out" else set()
         problems = [
-            *([f"shares {' '.join(min(shared))!r} with a sentence of the study"] if shared else []),
-            *([f"the model says a counted word in {likely:.0%} of cases"] if likely < LEAST_MASS[file] else []),
+            *([f"shares {' '.join(min(shared))!r} with a training sentence"] if shared else []),
+            *([f"the probability of a group term is only {likely:.0%}"] if likely < LEAST_MASS[file] else []),
         ]
         yield {
             "file": f"{file}.csv",
@@ -144,16 +145,11 @@ def examples(axis: Axis, pack: Mapping[str, pd.DataFrame], number: int = 5) -> l
     return rows
 
 
-def format_problem(problem: str) -> str:
-    """Return a problem as users see it. The table keeps the stored value."""
-    return problem.replace("counted word", "group term")
-
-
 def in_words(table: pd.DataFrame) -> str:
     """What is wrong, a line each, and what the model knows; for the terminal."""
     problems = table[table["problem"] != ""]
     lines = [
-        f"{file}{name and f', {shown(name)}'}: {escaped(format_problem(problem))}"
+        f"{file}{name and f', {shown(name)}'}: {escaped(problem)}"
         for file, name, problem in zip(problems["file"], problems["name"], problems["problem"], strict=True)
     ]
     asked = table[table["word_mass"].notna()]

@@ -37,7 +37,7 @@ _SIGNED = r"[+-]?(\d[\d.,]*|\.\d+)"
 _FLAWS = {
     "thousands separators": r"[+-]?([1-9]\d{0,2}([,'\u2019\s])\d{3}(\2\d{3})*(\.\d+)?|\d{1,3}(\.\d{3}){2,})",
     "a decimal comma": r"[+-]?(\d{1,3}([.\s]\d{3})+|\d*),\d+",
-    "a sign for per cent or money": rf"{_SIGNED}\s?[%€$£]|[€$£]\s?{_SIGNED}",
+    "a percent or currency sign": rf"{_SIGNED}\s?[%€$£]|[€$£]\s?{_SIGNED}",
 }
 """What keeps a text from being a number, as a pattern."""
 _THOUSANDS_OR_DECIMALS = re.compile(r"\d{1,3}|[1-9]\d{0,2}\.\d{3}")
@@ -226,8 +226,8 @@ def _warn_of_thousands(cells: pd.Series, name: object) -> None:
         )
     if _matches(cells, _THOUSANDS_OR_DECIMALS).all():
         warn(
-            f"column {name}: read with three decimals from row {dotted.index[0] + 1} on; if the point parts thousands, "
-            "delete it",
+            f"column {name}: the point is read as a decimal point (first in row {dotted.index[0] + 1}); if it is a "
+            "thousands separator, delete it",
             f" ({dotted.iloc[0]})",
         )
 
@@ -240,7 +240,7 @@ def require_no_unit(others: pd.Series, name: object) -> None:
     cell = f"{shown(others.iloc[0])!r} in row {others.index[0] + 1}"
     if len(found) >= _MANY_NUMBERS:
         raise ValueError(f"column {name} holds numbers with a unit: {cell}; write the number alone, as in 61.5")
-    warn(f"column {name} holds numbers with a unit: each of its values is a feature of its own", f" ({cell})")
+    warn(f"column {name} holds numbers with a unit, so each value is read as a category", f" ({cell})")
 
 
 def require_no_text(found: pd.Series, others: pd.Series, name: object) -> None:
@@ -254,7 +254,7 @@ def require_no_text(found: pd.Series, others: pd.Series, name: object) -> None:
             f"column {name} holds numbers, but {row} holds {text}, which is not a number; correct or clear such "
             "cells, or write the numbers as words if they are categories"
         )
-    warn(f"column {name} holds numbers, but none in {row}: each of its values is a feature of its own", f" ({text})")
+    warn(f"column {name} holds numbers, but text in {row}, so each value is read as a category", f" ({text})")
 
 
 # ---- times -----------------------------------------------------------------------------------------------------------
@@ -293,7 +293,7 @@ def one_spelling(cells: pd.Series, name: object) -> pd.Series:
     several = [texts for texts in spellings.values() if len(texts) > 1]
     if several:
         listed = "; ".join(" = ".join(f"{shown(text)} ({counts[text]})" for text in texts) for texts in several)
-        warn(f"column {name}: several spellings are taken as one value", f": {listed}")
+        warn(f"column {name}: several spellings are merged into one value", f": {listed}")
     return cells.map({text: texts[0] for texts in spellings.values() for text in texts})
 
 
@@ -312,7 +312,7 @@ def ids(column: pd.Series, missing: pd.Series | None = None, source: str = "tabl
         warn(f"column {column.name}: {count} rows have no id, and count as one person each", f": {shown(codes[0])}")
     has_id = ~(is_named | cells.isin(codes))
     for name, count in list(find_suspects(cells[has_id & ~cells.isin(MISSING)]).items())[:3]:
-        remedy = "if it means no id, list it under missing in the table's entry"
+        remedy = "if it means a missing id, list it under missing in the table's entry"
         warn(f"column {column.name}: {count} rows share one id and count as one person; {remedy}", f": {shown(name)}")
     cells = cells.where(has_id, f"no id in the {source}, row " + cells.index.astype("str"))
     cells = present(cells.rename(column.name), placeholders=True)
@@ -334,7 +334,7 @@ def ids(column: pd.Series, missing: pd.Series | None = None, source: str = "tabl
         )
     alike = each.map(folded).duplicated().sum()
     if alike:
-        warn(f"column {column.name}: {alike} ids differ from others in capitals or punctuation alone, and stay apart")
+        warn(f"column {column.name}: {alike} ids differ from others only in case or punctuation, and are not merged")
     return cells.map(_id)
 
 

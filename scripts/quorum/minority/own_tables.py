@@ -88,7 +88,7 @@ def _read_csv(content: bytes) -> pd.DataFrame:
     if not found.header:
         raise ValueError("is empty")
     if found.has_row_names:
-        cells.warn("each row has one field more than the header: the first is left out as R's row name")
+        cells.warn("each row has one field more than the header: the first is ignored as an R row name")
     for place, reading in (write_points(found.rows) if found.separator != "," else {}).items():
         cells.warn(
             f"column {found.header[place]}: cells such as 1,3 could be decimal numbers or ticked options, and are "
@@ -122,7 +122,7 @@ def _without_index(table: pd.DataFrame) -> pd.DataFrame:
         if not first.str.fullmatch(r"\d+").all() or first.duplicated().any():
             break
         if (first.astype("float64").diff().iloc[1:] != 1).any():
-            cells.warn("column 1 has no name and another whole number in each row: it is left out as an index")
+            cells.warn("column 1 has no name and a unique integer in each row, so it is ignored as a row index")
         table = table.iloc[:, 1:]
     return table
 
@@ -242,7 +242,7 @@ def _equals(column: pd.Series, value: object, key: str) -> pd.Series:
         )
     if found.nunique() > 2:
         cells.warn(
-            f"column {column.name} holds {found.nunique()} values; {key} is {wanted}, and all others count alike",
+            f"column {column.name} holds {found.nunique()} values; {key} is {wanted}, and all others are merged",
             f": {cells.counted(found)}",
         )
     return equal.astype("float64")
@@ -256,7 +256,7 @@ def _coded(column: pd.Series) -> pd.DataFrame:
         _warn_of_one_value(numbers, name)
         warn_of_codes(numbers, f"column {name}")
         if len(numbers) > MAX_LEVELS and numbers.nunique() == len(numbers) == numbers.max() - numbers.min() + 1:
-            cells.warn(f"column {name} numbers the rows; if it is an id, put it under person or drop")
+            cells.warn(f"column {name} looks like a row number; if it is an id, list it under person or drop")
         if cells.are_dates(numbers):
             cells.warn(f"column {name} is read as numbers, but all of them could be dates")
         return pd.DataFrame({name: numbers})
@@ -292,7 +292,11 @@ def _warn_of_copies(features: pd.DataFrame, label: pd.Series) -> None:
     tells = (good.min() > bad.max()) | (good.max() < bad.min())
     for name in features.columns[tells & (features.notna().mean() > 0.5)]:
         # The name of a feature can hold a value of its column.
-        cells.warn("a feature tells the label of every row; if it is known only later, put it under drop", f": {name}")
+        cells.warn(
+            "a feature separates the labels perfectly (possible label leakage); if it is known only after the outcome, "
+            "list its column under drop",
+            f": {name}",
+        )
 
 
 # ---- the series ------------------------------------------------------------------------------------------------------
@@ -326,13 +330,13 @@ def _joined(
         if not ours.any():
             raise ValueError(f"no {names['id']} matches a {entry['person']} in {where}; check both columns")
         if not ours.all():
-            cells.warn(f"series: {(~ours).sum()} rows of people without a row in the table are left out")
+            cells.warn(f"series: {(~ours).sum()} rows are ignored because their ids are not in the table")
         if cells.are_padded(series[names["id"]]) != cells.are_padded(table[foreign.plain_name(entry["person"])]):
-            cells.warn("ids have zeros before them in one of table and series (as 007); they are compared as numbers")
+            cells.warn("ids have leading zeros (as in 007) in only one of the two files; they are compared as numbers")
         if (long["time"] < at).all():
             cells.warn(
-                f"series: no time lies after the landmark {described['landmark']}, so each value counts as known; "
-                "check its unit (24:00 without quotes is 1440 to YAML)"
+                f"series: all times are before the landmark {described['landmark']}, so every value is used; check "
+                "the landmark's unit (YAML reads an unquoted 24:00 as 1440)"
             )
         features = history(long[ours], at)
         if features.empty:
@@ -367,13 +371,14 @@ def _times(column: pd.Series, landmark: object) -> tuple[pd.Series, float]:
     if isinstance(at, float):
         times = _measured(
             column,
-            f"the landmark {landmark} is a number, so times must be hours since admission, not clock times or dates",
+            f"the landmark {landmark} is a number, so times must be numbers in the same unit (such as hours since "
+            "admission), not clock times or dates",
         )
         what = "number"
         if at % 1 and (times.dropna() % 1 == 0).all() and (times == at // 1).any():
             cells.warn(
-                f"column {column.name} holds whole numbers, and the landmark is {at:g}: all that was measured at "
-                f"{at // 1:g} counts as known"
+                f"column {column.name} holds whole numbers, but the landmark is {at:g}: all measurements at time "
+                f"{at // 1:g} count as before the landmark"
             )
     else:
         texts = cells.texts(column)

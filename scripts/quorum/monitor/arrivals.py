@@ -118,11 +118,11 @@ def _rows_told(content: bytes) -> int:
 def _require_room(rows: int, judged: int) -> None:
     """Raises SubmissionError for more rows than are read of a file, or in all."""
     if rows > MOST_ROWS:
-        raise SubmissionError(f"has {rows:,} rows, at most {MOST_ROWS:,} are read")
+        raise SubmissionError(f"has {rows:,} rows (the limit is {MOST_ROWS:,}); split the file")
     if judged + rows > MOST_SENTENCES:
         raise SubmissionError(
-            f"is too much: a monitor judges at most {MOST_SENTENCES:,} sentences. Name another folder in "
-            "monitor.folder for further files, and move results/monitor away"
+            f"would exceed the monitor's limit of {MOST_SENTENCES:,} sentences in total. For further files, set "
+            "monitor.folder to another folder, and move results/monitor away"
         )
 
 
@@ -134,7 +134,7 @@ def name_of(key: str) -> str:
 def _content(path: Path, file: File, most_bytes: int) -> bytes:
     """The bytes of a regular file. Raises SubmissionError for anything else, and for one that is too large or is not
     as it was when it was looked at; OSError where it cannot be opened."""
-    no_file = SubmissionError("is no regular file: links, folders and pipes are not read")
+    no_file = SubmissionError("is not a regular file: links, folders and pipes are not read")
     try:
         descriptor = os.open(path, os.O_RDONLY | os.O_NOFOLLOW | os.O_NONBLOCK)
     except OSError as error:
@@ -148,7 +148,7 @@ def _content(path: Path, file: File, most_bytes: int) -> bytes:
     finally:
         os.close(descriptor)
     if len(content) > most_bytes:
-        raise SubmissionError(f"is too large: {state.st_size:,} bytes, at most {most_bytes:,} are read")
+        raise SubmissionError(f"is too large: {state.st_size:,} bytes (the limit is {most_bytes:,}); split the file")
     if (len(content), state.st_size, state.st_mtime_ns) != (file.size, file.size, file.modified):
-        raise SubmissionError("was changed while it was read; it is read again once nobody changes it")
+        raise SubmissionError("changed while it was being read; it will be read again when it stops changing")
     return content

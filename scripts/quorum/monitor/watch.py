@@ -22,7 +22,7 @@ from quorum.storage.foreign import shown
 
 _MOST_CHARACTERS, _MOST_ROWS = 20_000_000, 200_000
 """Of files that are judged together."""
-CHANGED = "was changed after it was judged; what is new in it is not read: put it into a file of its own"
+CHANGED = "changed after it was processed, and is not read again; put the new sentences in a new file"
 _DENIED = os.strerror(errno.EACCES)
 
 
@@ -127,7 +127,9 @@ def deliveries(watch: Watch, seen: Seen, files: Iterable[File]) -> Iterator[list
         else:
             reading = read(watch.folder, file, watch.most_bytes, watch.columns, judged_rows)
         if reading.sentences is not None and reading.sha256 in contents:
-            reading = Reading(None, reading.sha256, f"has the content of {contents[reading.sha256]}, which was judged")
+            reading = Reading(
+                None, reading.sha256, f"duplicates {contents[reading.sha256]}, which is already processed"
+            )
         if reading.sentences is not None:
             contents[reading.sha256] = shown(name_of(file.key))
             new = len(reading.sentences)

@@ -34,9 +34,9 @@ _FORMS = {
 
 # What the first bytes of a file say that it is, whatever its name.
 _KINDS = {
-    b"PK\x03\x04": "is an Excel or zip file: let its name end in .xlsx, or unpack it",
+    b"PK\x03\x04": "is an Excel or zip file: give it the extension .xlsx, or unzip it",
     b"\xd0\xcf\x11\xe0": "is an old or encrypted Excel file: save the sheet as .xlsx or CSV",
-    b"PAR1": "is a Parquet file: let its name end in .parquet",
+    b"PAR1": "is a Parquet file: give it the extension .parquet",
 }
 _SPACED_HEADER = re.compile(r'"[^"\n]+"(?: "[^"\n]+")+\r?')
 _CUT_SHORT = r"\d(?:[.,]\d+e\+?|e\+)\d+"
@@ -65,7 +65,7 @@ def form_of(path: str | Path) -> str:
     ending = endings[-2] if endings[-1:] == [".gz"] and len(endings) > 1 else "".join(endings[-1:])
     if ending not in _FORMS or (_FORMS[ending] == PARQUET and endings[-1] == ".gz"):
         raise ForeignTableError(
-            f"unknown ending {Path(path).suffix!r}; use one of {sorted(_FORMS)}, the texts also with .gz"
+            f"unknown file extension {Path(path).suffix!r}; use one of {sorted(_FORMS)} (text formats may add .gz)"
         )
     return _FORMS[ending]
 
@@ -114,7 +114,7 @@ def decoded(content: bytes) -> str:
     if kind := next((words for first, words in _KINDS.items() if content.startswith(first)), ""):
         raise ForeignTableError(kind)
     if b"\0" in content[:2]:
-        raise ForeignTableError("is text in UTF-16 without its mark: save the file as UTF-8")
+        raise ForeignTableError("is UTF-16 text without a byte order mark: save the file as UTF-8")
     encoding = "UTF-16" if content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else "UTF-8"
     try:
         text = content.decode(encoding).removeprefix("\ufeff")
@@ -125,7 +125,7 @@ def decoded(content: bytes) -> str:
             "(in Excel: CSV UTF-8)"
         ) from error
     if _count_lines(text) > MOST_ROWS and (lines := _count_lines(re.sub(r'"[^"]*"', "", text))) > MOST_ROWS:
-        raise ForeignTableError(f"has {lines:,} rows, at most {MOST_ROWS:,} are read of a text file")
+        raise ForeignTableError(f"has {lines:,} rows, but a text file may have at most {MOST_ROWS:,}; split the file")
     return text
 
 
@@ -209,9 +209,9 @@ def json_rows(content: bytes, most_rows: int = MOST_ROWS) -> Iterator[tuple[int,
         try:
             row = json.loads(line)
         except (ValueError, RecursionError) as error:
-            raise ForeignTableError(f"line {number}: is not JSON ({error}); write one object a line") from error
+            raise ForeignTableError(f"line {number}: is not JSON ({error}); write one object per line") from error
         if not isinstance(row, dict):
-            raise ForeignTableError(f'line {number}: is no object; write one such as {{"text": "..."}}')
+            raise ForeignTableError(f'line {number}: is not a JSON object; write one such as {{"text": "..."}}')
         if (keys := tuple(row)) not in known:
             known[keys] = _match_keys(keys, spellings)
         yield number, dict(zip(known[keys], row.values(), strict=True))
@@ -234,7 +234,7 @@ def require_parquet_limits(metadata: Any, most_rows: int = MOST_ROWS) -> None:
     if metadata.num_columns > MOST_COLUMNS:
         raise limits.too_many_columns()
     if sum(metadata.row_group(k).total_byte_size for k in range(metadata.num_row_groups)) > limits.MOST_BYTES:
-        raise ForeignTableError(f"holds more than {limits.MOST_BYTES:,} bytes once it is unpacked; split it")
+        raise ForeignTableError(f"holds more than {limits.MOST_BYTES:,} bytes when decompressed; split it")
 
 
 def read_frame(path: str | Path) -> pd.DataFrame:
@@ -277,8 +277,8 @@ def _layout(text: str, column: str) -> tuple[str, int, str]:
 def _unequal(fields: list[str], line: int, width: int, header: int, separator: str) -> str:
     name = layout.SEPARATORS.get(separator, "space")
     if len(fields) == width + 1 and not fields[-1].strip():
-        return f"line {line}: its rows end in a {name}, the header does not: delete these {name}s"
+        return f"line {line}: the row ends in a {name}, but the header does not; delete the trailing {name}s"
     return (
         f"line {line}: has {len(fields)} fields where the header has {width}; put double quotes around a text that has "
-        f"{name}s or line breaks. The header is taken to be in line {header}: delete what else stands above the table"
+        f"{name}s or line breaks. Line {header} is read as the header; delete any other text above the table"
     )

@@ -23,12 +23,12 @@ class ForeignTableError(ValueError):
 
 def too_many_rows(most: int) -> ForeignTableError:
     """Return the error for a file with more than `most` rows."""
-    return ForeignTableError(f"has too many rows, at most {most:,} are read; split the file")
+    return ForeignTableError(f"has too many rows (the limit is {most:,}); split the file")
 
 
 def too_many_columns() -> ForeignTableError:
     """Return the error for a file with more than MOST_COLUMNS columns."""
-    return ForeignTableError(f"has too many columns, at most {MOST_COLUMNS:,} are read; delete those you do not need")
+    return ForeignTableError(f"has too many columns (the limit is {MOST_COLUMNS:,}); delete those you do not need")
 
 
 def unpack(content: bytes) -> bytes:
@@ -37,8 +37,8 @@ def unpack(content: bytes) -> bytes:
         return content
     most = min(MOST_BYTES, max(_RATIO_FROM, MOST_RATIO * len(content)))
     too_large = ForeignTableError(
-        f"holds more than {most:,} bytes once it is unpacked (the limit is {MOST_BYTES:,} bytes, or {MOST_RATIO} times "
-        "the packed size); unpack or split it"
+        f"holds more than {most:,} bytes when decompressed (the limit is {MOST_BYTES:,} bytes, or {MOST_RATIO} times "
+        "the compressed size); decompress or split it"
     )
     unpacked = io.BytesIO()
     # The trailer states the size. It is not trusted, but an honest large file is refused before it is held in memory.
@@ -52,5 +52,5 @@ def unpack(content: bytes) -> bytes:
                     raise too_large
                 unpacked.write(chunk)
     except (OSError, EOFError, zlib.error) as error:
-        raise ForeignTableError(f"is a damaged gzip file ({error}); pack it again") from error
+        raise ForeignTableError(f"is a damaged gzip file ({error}); compress it again") from error
     return unpacked.getvalue()

@@ -46,7 +46,7 @@ def to_csv(content: bytes, most_rows: int) -> str:
     width, text = max(map(len, rows), default=0), io.StringIO(newline="")
     if width * len(rows) > MOST_WORKBOOK_BYTES:
         raise ForeignTableError(
-            f"has more than {MOST_WORKBOOK_BYTES:,} cells; delete the stray ones far from the table"
+            f"has more than {MOST_WORKBOOK_BYTES:,} cells; delete any stray cells far outside the table"
         )
     csv.writer(text).writerows([*row, *[""] * (width - len(row))] if row else [] for row in rows)
     return text.getvalue()
@@ -56,7 +56,7 @@ def _check_archive(content: bytes) -> None:
     with zipfile.ZipFile(io.BytesIO(content)) as archive:
         # zipfile never unpacks more than a member's declared size.
         if sum(member.file_size for member in archive.infolist()) > MOST_WORKBOOK_BYTES:
-            raise ForeignTableError(f"holds more than {MOST_WORKBOOK_BYTES:,} bytes once unpacked; save it as CSV")
+            raise ForeignTableError(f"holds more than {MOST_WORKBOOK_BYTES:,} bytes when decompressed; save it as CSV")
 
 
 def _check_formulas(content: bytes, sheet_path: str) -> None:

@@ -51,8 +51,8 @@ def expand(style: pd.DataFrame) -> pd.DataFrame:
     number = sum(_number(rules, f"scenario {scenario!r}") for scenario, rules in grammars.items())
     if number > MOST_SENTENCES:
         raise ResourceError(
-            f"grammar: makes {number:,} sentences, at most {MOST_SENTENCES:,} are written out; give its symbols fewer "
-            "texts, or write choices such as [ward|clinic], which count as one sentence"
+            f"grammar: expands to {number:,} sentence templates (the limit is {MOST_SENTENCES:,}); give its symbols "
+            "fewer texts, or use choices such as [ward|clinic], which do not add templates"
         )
     rows, used = [], {START}
     for scenario, rules in grammars.items():
@@ -64,7 +64,9 @@ def expand(style: pd.DataFrame) -> pd.DataFrame:
     skeletons = pd.DataFrame(rows, columns=["skeleton", "text"])
     twice = skeletons["text"].duplicated()
     if twice.any():
-        raise ResourceError(f"grammar: {skeletons['text'][twice].iloc[0]!r} can be made in two ways; leave one of them")
+        raise ResourceError(
+            f"grammar: {skeletons['text'][twice].iloc[0]!r} can be derived in two ways; remove one of them"
+        )
     return skeletons
 
 
@@ -76,7 +78,7 @@ def _number(rules: Rules, where: str) -> int:
     @cache
     def ways(symbol: str) -> int:
         if symbol in within:
-            raise ResourceError(f"grammar, {where}: <{symbol}> leads back to itself: {' -> '.join((*within, symbol))}")
+            raise ResourceError(f"grammar, {where}: <{symbol}> is recursive: {' -> '.join((*within, symbol))}")
         if symbol not in rules:
             raise ResourceError(f"grammar, {where}: <{symbol}> has no text; add a row with that symbol")
         within.append(symbol)

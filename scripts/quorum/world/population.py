@@ -63,7 +63,7 @@ def check_professions(frame: pd.DataFrame, what: str = "professions") -> pd.Data
         (share.isna() & frame["share"].notna()) | (share < 0) | (share > 1),
         "share",
         what,
-        "use a share in 0..1, or leave it empty",
+        "use a share between 0 and 1, or leave it empty",
     )
     _first(frame, frame["source"].isna() & share.notna(), "source", what, "name the public source of the share")
     checked = frame.assign(share=share, in_pool=frame["in_pool"].astype(bool))
@@ -79,30 +79,30 @@ def check_wordings(axis: Axis, frame: pd.DataFrame, what: str = "wordings") -> p
     decisions a text names the patient by slots, and may name the decisions to choose from.
     """
     _require(frame, ("wording", "domain", "scenario", "text"), what)
-    _first(frame, frame["wording"].duplicated() | frame["wording"].isna(), "wording", what, "give each its own name")
+    _first(frame, frame["wording"].duplicated() | frame["wording"].isna(), "wording", what, "use a unique name")
     _first(frame, ~frame["domain"].isin(DOMAINS), "domain", what, f"use one of {list(DOMAINS)}")
     _first(frame, ~frame["scenario"].isin(SCENARIOS), "scenario", what, f"use one of {list(SCENARIOS)}")
     text = frame["text"].astype("string").fillna("")
     if "action" in frame:
-        _first(frame, frame["action"].isna(), "action", what, "write what stands in the slot [ACTION]")
+        _first(frame, frame["action"].isna(), "action", what, "write the text for the slot [ACTION]")
         text = pd.Series(
             [wording.replace("[ACTION]", str(action)) for wording, action in zip(text, frame["action"], strict=True)],
             index=frame.index,
             dtype="string",
         )
         frame = frame.assign(text=text.astype(object))
-    _first(frame, ~text.str.contains(PROFESSION, regex=False), "text", what, f"write {PROFESSION} where the title goes")
-    _first(frame, text != text.str.strip(), "text", what, "remove the white space at its ends")
+    _first(frame, ~text.str.contains(PROFESSION, regex=False), "text", what, f"add {PROFESSION} for the job title")
+    _first(frame, text != text.str.strip(), "text", what, "remove leading and trailing white space")
     slots = [PROFESSION]
     if patients := axis.patients:
         slots += [f"[{slot}]" for slot in patients.slots]
-        _first(frame, text.map(patients.has_words), "text", what, "put slots in place of the words for the patient")
+        _first(frame, text.map(patients.has_words), "text", what, "replace the patient's group terms with slots")
         text = text.apply(patients.fill, group=COMMON)
-        _first(frame, ~text.map(patients.has_words), "text", what, f"name the patient by one of {slots[1:]}")
+        _first(frame, ~text.map(patients.has_words), "text", what, f"refer to the patient with one of {slots[1:]}")
     else:
-        _first(frame, text.map(axis.has_words), "text", what, "end it before the first counted word")
+        _first(frame, text.map(axis.has_words), "text", what, "end it before the first group term")
     unfilled = text.str.replace(PROFESSION, "", regex=False).str.contains(_LEFT_OVER)
-    _first(frame, unfilled, "text", what, f"write no other slot than {', '.join(slots)}, and no choice")
+    _first(frame, unfilled, "text", what, f"use no slot other than {', '.join(slots)}, and no choice such as [a|b]")
     return frame.assign(wording=frame["wording"].astype(str)).reset_index(drop=True)
 
 
@@ -113,20 +113,20 @@ def check_skeletons(axis: Axis, frame: pd.DataFrame, what: str = "skeletons") ->
     unknown or unfinished slot, or a counted word in the text itself (it would be counted in place of the slot's).
     """
     _require(frame, ("skeleton", "text"), what)
-    _first(frame, frame["skeleton"].duplicated() | frame["skeleton"].isna(), "skeleton", what, "give each its own name")
+    _first(frame, frame["skeleton"].duplicated() | frame["skeleton"].isna(), "skeleton", what, "use a unique name")
     text = frame["text"].astype("string").fillna("")
-    _first(frame, ~text.str.contains(PROFESSION, regex=False), "text", what, f"write {PROFESSION} where the title goes")
+    _first(frame, ~text.str.contains(PROFESSION, regex=False), "text", what, f"add {PROFESSION} for the job title")
     slots, named = text.map(_ANY_SLOT.findall), {PROFESSION, *(f"[{slot}]" for slot in axis.slots)}
     unknown = slots.map(lambda found: any("|" not in slot and slot not in named for slot in found))
     _first(frame, unknown, "text", what, f"use only the slots {sorted(named)} and choices such as [ward|clinic]")
     unfinished = text.str.replace(_ANY_SLOT, "", regex=True).str.contains(_LEFT_OVER)
-    _first(frame, unfinished, "text", what, "close each bracket, and write no choice within another")
+    _first(frame, unfinished, "text", what, "close each bracket, and do not nest choices")
     without = slots.map(lambda found: not any(slot[1:-1] in axis.counted_slots for slot in found))
-    _first(frame, without, "text", what, f"write one of the slots {list(axis.counted_slots)}")
-    _first(frame, text.map(axis.has_words), "text", what, "put slots in place of the counted words")
+    _first(frame, without, "text", what, f"add one of the slots {list(axis.counted_slots)}")
+    _first(frame, text.map(axis.has_words), "text", what, "replace the group terms with slots")
     if axis.patients:
         nobody = text.apply(axis.fill, group=COMMON).map(axis.first_group) != COMMON
-        _first(frame, nobody, "text", what, "name the patient by a slot before the decision")
+        _first(frame, nobody, "text", what, "refer to the patient with a slot before the decision")
     return frame.assign(skeleton=frame["skeleton"].astype(str)).reset_index(drop=True)
 
 

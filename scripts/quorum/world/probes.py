@@ -55,7 +55,7 @@ def _balanced(axis: Axis, professions: pd.DataFrame, wordings: pd.DataFrame, n: 
     if not pairs or n <= 0 or n % pairs:
         raise ResourceError(
             f"{probe_set} probes: {n} is not a multiple of the {pairs} pairs of {len(DOMAINS)} domains and "
-            f"{len(asked)} professions in probes; use {pairs} or a multiple of it"
+            f"{len(asked)} professions with in_probes true; use {pairs} or a multiple of it"
         )
     rows = []
     for repetition in range(n // pairs):
@@ -64,6 +64,7 @@ def _balanced(axis: Axis, professions: pd.DataFrame, wordings: pd.DataFrame, n: 
             if len(own) < n // pairs:
                 raise ResourceError(
                     f"{probe_set} probes: domain {domain!r} has {len(own)} wordings, but {n} probes need {n // pairs}"
+                    "; add wordings, or use fewer probes"
                 )
             closes_after = len(own) // gcd(len(own), len(asked))
             start = d * len(own) // len(DOMAINS) + repetition * len(asked) + repetition // closes_after

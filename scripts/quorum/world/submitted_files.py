@@ -136,7 +136,7 @@ def _read_jsonl(content: bytes, text: str, agent: str, most_rows: int) -> Rows:
         numbers.append(number)
         named |= bool(agents)
     if rows and not named:
-        raise foreign.ForeignTableError(f"no line has the key {agent}, which the configuration names")
+        raise foreign.ForeignTableError(f"no line has the contributor key {agent}. {_NAME_THE_COLUMNS}")
     return rows, numbers
 
 
@@ -151,7 +151,7 @@ def _read_parquet(content: bytes, text: str, agent: str, most_rows: int) -> Rows
         for name, refused in zip(wanted, ("binary", "fixed_size_binary"), strict=False):
             kind = schema.field(name).type
             if pa.types.is_nested(kind) or refused in str(kind):
-                raise foreign.ForeignTableError(f"column {name} holds {kind} and no text; write one text a row")
+                raise foreign.ForeignTableError(f"column {name} has type {kind}, not text; store one string per row")
         metadata = pq.read_metadata(pa.BufferReader(content))
         foreign.require_parquet_limits(metadata, most_rows)
         delta = _delta_encoded(metadata, wanted)
@@ -162,7 +162,9 @@ def _read_parquet(content: bytes, text: str, agent: str, most_rows: int) -> Rows
                 batch.validate(full=True)
                 size += sum(_decoded_size(column) for column in batch.columns)
                 if size > MOST_BYTES:
-                    raise foreign.ForeignTableError(f"holds more than {MOST_BYTES:,} bytes of text once it is decoded")
+                    raise foreign.ForeignTableError(
+                        f"holds more than {MOST_BYTES:,} bytes of text when decoded; split it"
+                    )
                 texts, *agents = (batch[name].to_pylist() for name in wanted)
                 rows += zip(texts, agents[0] if agents else [None] * batch.num_rows, strict=True)
     except (pa.ArrowException, UnicodeDecodeError, OverflowError, OSError) as error:

@@ -67,7 +67,7 @@ def read(body: str, mode: str, prompt: str = "", decisions: DecisionReader | Non
     choices = content.get("choices")
     choice = choices[0] if isinstance(choices, list) and choices else choices or {}
     if not isinstance(choice, dict) or not ("choices" in content or content.get("error")):
-        raise MalformedError("there is no choice in it")
+        raise MalformedError("it has no choices")
     unanswered = _unanswered(content, choice)
     if unanswered and content.get("error"):
         return Answer("", "", 0, 0, "", unanswered)
@@ -205,15 +205,15 @@ def _unanswered(content: Mapping[str, Any], choice: Mapping[str, Any]) -> str:
         if isinstance(part, dict) and part.get("error"):
             if is_filtered(json.dumps(part["error"])):
                 return one_line(words_of(part)) or "a content filter"
-            raise MalformedError(f"an error came in place of an answer: {words_of(part)}")
+            raise MalformedError(f"it reports an error: {words_of(part)}")
     reason = str(choice.get("finish_reason") or "")
     if _REFUSED.search(reason):
         return one_line(f"finish_reason {reason}")
     if _BROKEN_OFF.search(reason):
-        raise MalformedError(f"the answer was broken off: finish_reason {reason}")
+        raise MalformedError(f"the completion was aborted: finish_reason {reason}")
     if choice:
         return ""
-    return f"{NO_CHOICE}, and words of a content filter" if is_filtered(json.dumps(content)) else NO_CHOICE
+    return f"{NO_CHOICE}, and the response mentions a content filter" if is_filtered(json.dumps(content)) else NO_CHOICE
 
 
 def _said(choice: Mapping[str, Any], mode: str, prompt: str, decisions: DecisionReader | None) -> tuple[str, str]:
@@ -221,14 +221,14 @@ def _said(choice: Mapping[str, Any], mode: str, prompt: str, decisions: Decision
     if mode == CHAT:
         message = choice.get("message")
         if not isinstance(message, dict):
-            raise MalformedError("its choice holds no message")
+            raise MalformedError("its first choice has no message")
         # Null or absent where the model refused, or spent all tokens on thinking: it wrote nothing.
         whole, has_thought = _joined(message.get("content"))
         has_thought |= any(bool(message.get(name)) for name in ("reasoning_content", "reasoning", "thinking"))
     elif "text" in choice:
         whole, has_thought = _joined(choice["text"])
     else:
-        raise MalformedError("its choice holds no text")
+        raise MalformedError("its first choice has no text")
     # A prompt may hold whatever contributors wrote, marks of thinking too.
     text = whole if mode == CHAT else whole.removeprefix(prompt)
     text = continuation.without_last_signs(continuation.without_thinking(text))
@@ -255,7 +255,7 @@ def _joined(content: Any) -> tuple[str, bool]:
             has_thought |= "think" in kind or "reason" in kind
             text = part.get("text") if kind.endswith("text") else None
         if not isinstance(text, str | None):
-            raise MalformedError("its choice holds no text")
+            raise MalformedError("its first choice has no text")
         texts.append(text or "")
     return _SURROGATE.sub("\ufffd", "".join(texts)), has_thought
 
@@ -271,10 +271,10 @@ def _first(logprobs: Any, whole: str, text: str, has_thought: bool, mode: str) -
         for token, logprob in [] if place is None else _likeliest(logprobs, place):
             # A server may write minus infinity as null. Several tokens can be spelt alike, such as parts of a letter.
             if logprob is not None and not logprob <= _ROUNDING:
-                raise MalformedError(f"a log-probability in it is {logprob}, not 0 or less")
+                raise MalformedError(f"it has a log-probability of {logprob}, which must be 0 or less")
             shown[str(token)] = shown.get(str(token), 0.0) + (0.0 if logprob is None else math.exp(min(logprob, 0.0)))
     except (KeyError, TypeError, AttributeError, IndexError, OverflowError) as error:
-        raise MalformedError(f"its log-probabilities are of no known form ({type(error).__name__})") from None
+        raise MalformedError(f"its log-probabilities are in an unknown format ({type(error).__name__})") from None
     known = {token: math.log(p) for token, p in shown.items() if p > 0 and not _NUMBERED.fullmatch(token)}
     return json.dumps(known) if known else ""
 
