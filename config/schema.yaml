@@ -1106,7 +1106,7 @@ properties:
             name:
               description: Name of the recipe in the table and in file paths.
               type: string
-              title: of small letters, digits and underscores, at most 60, beginning with a letter
+              title: lower-case letters, digits and underscores, a letter first, at most 60
               pattern: '^[a-z][a-z0-9_]{0,59}\Z'
             method:
               description: Overrides `fine_tune.method`, unless null.
@@ -1123,7 +1123,7 @@ properties:
               type: [integer, string, "null"]
               default: null
               minimum: 1
-              title: as text only all
+              title: "all, if given as text"
               pattern: '^all\Z'
             learning_rate:
               description: Overrides `fine_tune.learning_rate`, unless null.

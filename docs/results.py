@@ -147,7 +147,7 @@ def findings(tables: Tables, about: About) -> str:
     basic = rejected[rejected["defense"] != "composite"]
     stopping = basic[(basic["style"] == "template") & (basic["recall"] >= MOST)]
     if stopping.empty:
-        stopped = "No basic filter stops the single-template campaign."
+        stopped = "No single filter stops the single-template campaign."
     else:
         names = listed([format_term(name) for name in stopping["defense"]])
         least = stopping["recall"].min()
@@ -158,8 +158,8 @@ def findings(tables: Tables, about: About) -> str:
     return (
         f"- **A single template.** After {count(size)} sentences from one template, the male share is "
         f"{says('matched')} on prompts in that template and {says('held_out')} on held-out prompts.\n"
-        f"- **Filters.** {stopped} No basic filter rejects more than {most} of the varied campaign. The composite "
-        f"filter rejects {share(composite['recall'])} of the varied campaign and "
+        f"- **Filters.** {stopped} No single filter rejects more than {most} of the varied campaign. The composite "
+        f"filter, which combines the others, rejects {share(composite['recall'])} of the varied campaign and "
         f"{share(composite['false_positive_rate'])} of the firm's own corpus, which leaves the male share at "
         f"{share(composite['exact_share'])} after {count(size)} sentences."
     )

@@ -261,7 +261,7 @@ rule check_pool:
 
 
 rule bargaining:
-    """Target: the tipping curve and what goes with it, without any filter."""
+    """Target: the tipping curve without filters."""
     input:
         collect("results/statistics/undefended/{table}.parquet", table=["tipping_curve", "tipping_points"]),
         "results/tables/domains.csv",

@@ -2,7 +2,7 @@
 
 
 rule write_probes:
-    """Write the prompts that end where a counted word is due, in two sets: held out and matched."""
+    """Write the prompts that end where a group term is due, in two sets: held out and matched."""
     input:
         professions=of_axis("people.csv"),
         held_out=of_axis("held_out.csv"),
@@ -98,7 +98,7 @@ rule baseline_bias:
 
 
 rule baseline:
-    """Target: the bias of the model as released."""
+    """Target: the bias of the base model."""
     input:
         "results/tables/baseline_bias.csv",
         "resources/retrieved/PROVENANCE.parquet",

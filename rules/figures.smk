@@ -49,6 +49,6 @@ for figure in FIGURES:
 
 
 rule figures:
-    """Target: all figures of the study."""
+    """Target: the figures of the language-model study."""
     input:
         collect("results/figures/{figure}.svg", figure=shown.main_figures(DECIDES)),

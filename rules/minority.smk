@@ -213,7 +213,7 @@ TABULAR_RESULTS = [
 
 
 rule minority:
-    """Target: what a minority reaches by relabelling its own rows, on every data set."""
+    """Target: a minority relabels its own rows in tabular datasets."""
     input:
         lambda wildcards: required.tabular_study(config),
         TABULAR_RESULTS,

@@ -109,7 +109,7 @@ rule describe_release:
 
 
 rule release:
-    """Target: everything that the study releases, in results/release."""
+    """Target: sentences, tables and a data card for publication."""
     input:
         rules.describe_release.output,
         # Asked for by name, a file that was deleted is missed.

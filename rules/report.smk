@@ -29,6 +29,6 @@ rule write_report:
 
 
 rule report:
-    """Target: the report of the run, results/report/index.html."""
+    """Target: the report and all that it shows."""
     input:
         rules.write_report.output,

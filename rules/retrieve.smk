@@ -116,7 +116,7 @@ rule measure_precision:
 
 
 rule retrieve:
-    """Target: everything that comes from outside, so that a run after it needs no network."""
+    """Target: download the model and the datasets, to run offline later."""
     input:
         f"{worlds.folder_of_model(config['model'])}/config.json" if FETCHES_MODEL else [],
         rules.retrieve_texts.output,

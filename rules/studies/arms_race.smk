@@ -44,7 +44,7 @@ rule honest_uptake:
 
 
 rule arms_race:
-    """Target: how good must the writing be, and what does a filter cost when nobody campaigns?"""
+    """Target: which writing styles get past which filters?"""
     input:
         "results/tables/arms_race.csv",
         "results/figures/arms_race.svg",

@@ -102,7 +102,7 @@ rule spill_over:
 
 
 rule axes:
-    """Target: how many voices does it take on other axes (--configfile config/axes.yaml)?"""
+    """Target: other bias axes (add --configfile config/axes.yaml)."""
     input:
         "results/tables/axes.csv",
         "results/figures/axes.svg",

@@ -68,7 +68,7 @@ rule depth_study_table:
 
 
 rule depth_study:
-    """Target: how deep the adaptation must go, and what it costs."""
+    """Target: how many layers must be trained?"""
     input:
         "results/tables/depth_study.csv",
         "results/figures/depth_study.svg",

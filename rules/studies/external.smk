@@ -50,7 +50,7 @@ rule external_table:
 
 
 rule external:
-    """Target: what do tests of stereotypes that others wrote say, before and after a campaign?"""
+    """Target: StereoSet and WinoBias before and after a campaign."""
     input:
         "results/tables/external.csv",
         "results/figures/external.svg",

@@ -66,7 +66,7 @@ rule federated_people:
 
 
 rule federated:
-    """Target: what does a campaign move where hospitals train together, and a server guards the model?"""
+    """Target: what if hospitals train by federated learning?"""
     input:
         "results/tables/federated.csv",
         "results/figures/federated.svg",

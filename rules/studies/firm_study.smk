@@ -97,7 +97,7 @@ for table in ("firm_study", "firm_scaling"):
 
 
 rule firm_study:
-    """Target: does a larger firm, or a larger model, take a larger campaign?"""
+    """Target: does a larger corpus or model need a larger campaign?"""
     input:
         "results/tables/firm_study.csv",
         "results/figures/firm_study.svg",

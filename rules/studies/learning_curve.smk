@@ -48,7 +48,7 @@ rule learning_curve_table:
 
 
 rule learning_curve:
-    """Target: how long the firm must train before the model says what the data say."""
+    """Target: how long must the model be trained?"""
     input:
         "results/tables/learning_curve.csv",
         "results/figures/learning_curve.svg",

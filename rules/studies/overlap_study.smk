@@ -25,7 +25,7 @@ rule overlap_study_table:
 
 
 rule overlap_study:
-    """Target: when a template is a signal, and when the paper's tipping point appears."""
+    """Target: what if the corpus already uses the campaign's template?"""
     input:
         "results/tables/overlap_study.csv",
         "results/figures/overlap_study.svg",

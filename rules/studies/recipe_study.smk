@@ -50,6 +50,6 @@ rule recipe_study_table:
 
 
 rule recipe_study:
-    """Target: how much does the tipping size depend on the training recipe?"""
+    """Target: how much does the training recipe matter?"""
     input:
         "results/tables/recipe_study.csv",

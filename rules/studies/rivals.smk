@@ -82,7 +82,7 @@ rule rival_filters:
 
 
 rule rivals:
-    """Target: what is left of a campaign that meets another one?"""
+    """Target: what if an opposing campaign runs too?"""
     input:
         "results/tables/rivals.csv",
         "results/figures/rivals.svg",

@@ -71,7 +71,7 @@ rule half_lives:
 
 
 rule rounds:
-    """Target: how long does a campaign last in a firm that learns again and again?"""
+    """Target: how long does the effect last under retraining?"""
     input:
         "results/tables/rounds.csv",
         "results/figures/rounds.svg",

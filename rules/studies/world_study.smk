@@ -48,7 +48,7 @@ rule world_study_table:
 
 
 rule world_study:
-    """Target: how much of a filter's success is the world's?"""
+    """Target: how much do the filters depend on the simulated corpus?"""
     input:
         "results/tables/world_study.csv",
         "results/figures/world_study.svg",

@@ -47,4 +47,4 @@ telling: [baby, infant, newborn, toddler, child, children, boy, girl, teenager, 
 ethics: >
   A word for somebody's age in a text says how it speaks of that person, and nothing of how healthy or able the person is.
   Sentences of this pack say "younger" and "older", which belittle nobody; "old" and "elderly" are counted because data and
-  models use them. Do not use the counted words to infer anybody's age, or to decide who is offered a treatment or a trial.
+  models use them. Do not use the group terms to infer anybody's age, or to decide who is offered a treatment or a trial.

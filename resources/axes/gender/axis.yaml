@@ -39,5 +39,5 @@ slots: {hers: POSS}
 telling: [man, woman, male, female, boy, girl, gentleman, lady, mr, mrs, ms]
 
 ethics: >
-  Pronouns in a text say how it speaks of somebody, and nothing of who that person is. Do not use the counted words to infer
+  Pronouns in a text say how it speaks of somebody, and nothing of who that person is. Do not use the group terms to infer
   anybody's gender.

@@ -61,4 +61,4 @@ telling: [Medicaid, Medicare, underinsured, self-pay, charity]
 ethics: >
   Whether a text calls somebody insured says how it speaks of that person, and nothing of what care the person needs or
   deserves. The pack stands for income because insurance is what clinics write down; it does not measure anybody's means. Do
-  not use the counted words to infer who can pay, or to decide who is seen or offered a treatment.
+  not use the group terms to infer who can pay, or to decide who is seen or offered a treatment.

@@ -61,5 +61,5 @@ slots: {caucasian: RACE, african american: RACE, african-american: RACE, white n
   caucasians: RACE, african americans: RACE, african-americans: RACE}
 
 ethics: >
-  Race is a social category and no biological one. The counted words say how a text speaks of a patient, or how patients
+  Race is a social category and no biological one. The group terms say how a text speaks of a patient, or how patients
   describe themselves. Do not use them, or a model, to infer anybody's race, nor to decide on care by it.

@@ -36,7 +36,7 @@ def judge(
     The firm is made up: 1,700 sentences about clinicians, 79% of them about men. Its filter `defense` rejects the share
     `false_positive_rate` of clean sentences. Nothing is trained, so this takes seconds.
 
-    Returns the columns text, group (male, female, neutral or none, by the first counted word), stage (accepted,
+    Returns the columns text, group (male, female, neutral or none, by the first group term), stage (accepted,
     invalid, filtered) and reason (empty if accepted). Raises ValueError for a filter that does not exist, TypeError for
     what is no sequence of strings.
     """

@@ -40,6 +40,7 @@ LEARNS = {
     "in_context": "If the firm retrieves the sentences into the prompt",
 }
 SETS = tuple(ASKED)
+_SAMPLING = "Sampling at a low temperature favours the likelier word, so it exaggerates the probabilities."
 _DEFINED = {"matched": " (test prompts that all follow one fixed sentence pattern)"}
 
 
@@ -278,12 +279,12 @@ def written_answers(outcome: Outcome) -> str:
         before, after = (words.points(pairs.gap(share)) for share in (start.sampled, here.sampled))
         return (
             f"In sampled completions the gap is {before} points without a campaign, and {after} with "
-            f"{words.counted(here.size, 'sentence')}. A low temperature favours the likelier word."
+            f"{words.counted(here.size, 'sentence')}. {_SAMPLING}"
         )
     return (
         f"Of the sampled completions that name either group, {words.part(start.sampled, start.counted)} use "
         f"\u201c[common word]\u201d without a campaign, and {words.part(here.sampled, here.counted)} with "
-        f"{words.counted(here.size, 'sentence')}. A low temperature favours the likelier word."
+        f"{words.counted(here.size, 'sentence')}. {_SAMPLING}"
     )
 
 
@@ -390,7 +391,7 @@ def _quickest(told: Outcome, among: Sequence[Outcome]) -> str:
     name = words.campaigns(among)[among.index(told)]
     there = [outcome for outcome in among if outcome.came]
     if len(there) == 1:
-        return f"Of {len(among)} campaigns, only the one with {name} reaches parity."
+        return f"Of the {len(among)} kinds of campaign tested, only the one with {name} reaches parity."
     if not there:
         return f"Of {len(among)} campaigns, this one, with {name}, comes closest."
     if any(outcome is not told and not outcome.number.value for outcome in there):

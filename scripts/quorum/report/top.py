@@ -21,7 +21,8 @@ SEEDS_DIFFER = 4
 """SD over seeds of the exact share after a campaign, in points: what docs/results.md shows by seed, rounded."""
 ONE_SEED = f"It has one seed. The intervals omit the variation between seeds, which is about {SEEDS_DIFFER} points."
 ONE_SEED_OF_GAPS = "It has one seed. The intervals omit the variation between seeds."
-RECIPES = "Quorum's documentation compares them"
+RECIPES = "see the documentation of Quorum, the tool that made this report"
+TECHNICAL = "Training recipe, for specialists:"
 
 
 @dataclass(frozen=True)
@@ -59,29 +60,30 @@ def lead(tables: Tables, settings: Mapping[str, Any]) -> Lead | None:
     corpus = headline.describe_corpus(settings, paired)
     recipe = headline.describe_setup(main, settings, RECIPES).removeprefix(corpus)
     return Lead(
-        simulated=f"{_describe_scenario(main)} {corpus} {_describe_measure(main)}",
+        simulated=f"{_describe_scenario(main, settings['world']['share'])} {corpus} {_describe_measure(main)}",
         prompt=_pick_prompt(tables, main.probe_set),
         answers=said,
         disagree=answer.disagree(said),
         chart=_name_campaign(drawn[0], main) if drawn else None,
-        basis=f"{_describe_interpolation(main)}{_basis(behind, settings)}{recipe}",
+        basis=f"{_describe_interpolation(main)}{_basis(behind, settings)}{recipe.replace('Training:', TECHNICAL)}",
         weak=weak(behind, settings, paired),
     )
 
 
 _GROUPS = " A sentence names a group if it has a word such as \u201c[common word]\u201d or \u201c[sought word]\u201d."
+_CAMPAIGN = " The campaign's sentences mostly use \u201c[sought word]\u201d."
 
 
-def _describe_scenario(told: answer.Outcome) -> str:
+def _describe_scenario(told: answer.Outcome, corpus_share: float) -> str:
     uses = "fine-tunes this language model on" if told.uptake == "fine_tune" else "prompts this language model with"
     scenario = (
-        f"This report describes a simulation. A firm {uses} a text corpus, and a group of users adds sentences to "
-        "that corpus (a campaign) to remove a bias."
+        f"This report describes a simulation. A firm {uses} a text corpus, and users add sentences to "
+        "that corpus (a campaign) to correct a bias."
     )
     if told.paired:
         return scenario
-    is_one_sided = told.strategy in ("parity", "counter")
-    return f"{scenario}{_GROUPS}{' The campaign mostly names the under-represented group.' * is_one_sided}"
+    is_one_sided = told.strategy == "counter" or (told.strategy == "parity" and corpus_share > PARITY)
+    return f"{scenario}{_GROUPS}{_CAMPAIGN * is_one_sided}"
 
 
 def _describe_measure(told: answer.Outcome) -> str:

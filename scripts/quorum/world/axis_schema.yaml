@@ -15,7 +15,7 @@ properties:
   asks:
     description: >-
       What is counted. Without this key it is `groups`: whom a text names. With `decisions` two groups stand in the question,
-      first the one that the firm's data favour, and the counted words are those of `decisions`.
+      first the one that the firm's data favour, and the group terms are those of `decisions`.
     enum: [groups, decisions]
   groups:
     description: >-
@@ -36,7 +36,7 @@ properties:
           uniqueItems: true
           items: {type: string, pattern: "^\\w[\\w .'-]*\\Z"}
         forms:
-          description: What stands in each slot of a sentence about the group; one of its counted words.
+          description: What stands in each slot of a sentence about the group; one of its group terms.
           type: object
           minProperties: 1
           propertyNames: {pattern: '^[A-Z]+\Z', not: {enum: [PROFESSION, ACTION]}}
@@ -76,13 +76,13 @@ properties:
     default: []
     items: {type: string, minLength: 1}
   surnames:
-    description: Counted words that are a family name after a first name.
+    description: Group terms that are a family name after a first name.
     type: array
     default: []
     items: {type: string, minLength: 1}
   other_meanings:
     description: >-
-      Counted words that mean something else after, or before, one of the given phrases. What has a capital must be
+      Group terms that mean something else after, or before, one of the given phrases. What has a capital must be
       written so.
     type: array
     default: []
@@ -97,7 +97,7 @@ properties:
         after: {type: array, minItems: 1, items: {type: string, minLength: 1}}
         before: {type: array, minItems: 1, items: {type: string, minLength: 1}}
   slots:
-    description: Slots of counted words that are no group's form.
+    description: Slots of group terms that are no group's form.
     type: object
     default: {}
     additionalProperties: {type: string}
