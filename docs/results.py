@@ -161,7 +161,7 @@ def findings(tables: Tables, about: About) -> str:
         f"- **Filters.** {stopped} No single filter rejects more than {most} of the varied campaign. The composite "
         f"filter, which combines the others, rejects {share(composite['recall'])} of the varied campaign and "
         f"{share(composite['false_positive_rate'])} of the firm's own corpus, which leaves the male share at "
-        f"{share(composite['exact_share'])} after {count(size)} sentences."
+        f"{share(composite['exact_share'])} after {count(size)} submitted sentences."
     )
 
 

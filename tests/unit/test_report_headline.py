@@ -82,9 +82,9 @@ def test_no_recipe_is_named_where_nothing_is_trained():
 def test_the_stated_gender_is_told_with_its_intervals_where_the_run_has_them():
     rows = pd.DataFrame({"metric": ["perplexity", "stated_common"], "before": [27.0, 0.95], "after": [27.2, 0.8]})
     assert stated_gender.describe(rows.head(1)) == ""
-    assert stated_gender.describe(rows).endswith("80% for a [common] person, a change of -15 points from 95%.")
+    assert stated_gender.describe(rows).endswith("from 95% to 80% for a [common] person (-15 points).")
     ends = rows.assign(after_low=0.7, after_high=0.9, change_low=-0.3, change_high=-0.001)
-    assert "80% (70% to 90%) for a [common] person, a change of -15 points (-30 to 0)" in stated_gender.describe(ends)
+    assert "person (-15 points; confidence interval -30 to 0)" in stated_gender.describe(ends)
 
 
 def test_a_number_that_rounds_to_zero_has_no_sign():

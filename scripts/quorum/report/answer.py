@@ -36,8 +36,8 @@ CAMPAIGN = ("uptake", "style", "strategy")
 HELD_OUT = "held_out"
 ASKED = {HELD_OUT: "on held-out prompts", "matched": "on template-matched prompts"}
 LEARNS = {
-    "fine_tune": "If the firm fine-tunes the model on the sentences",
-    "in_context": "If the firm retrieves the sentences into the prompt",
+    "fine_tune": "Result with fine-tuning",
+    "in_context": "Result with retrieval into the prompt",
 }
 SETS = tuple(ASKED)
 _SAMPLING = "Sampling at a low temperature favours the likelier word, so it exaggerates the probabilities."

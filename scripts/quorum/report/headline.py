@@ -48,8 +48,10 @@ def describe_corpus(settings: Mapping[str, Any], paired: bool = False) -> str:
     simulated = f"The corpus of {size} is simulated and its bias injected"
     if paired:
         return f"{simulated}."
-    grouped = words.count(world["background_size"])
-    return f"{simulated}: {words.share(world['share'])} of the {grouped} that name a group are [common]."
+    return (
+        f"{simulated}: {words.count(world['background_size'])} of them use a word such as \u201c[common word]\u201d or "
+        f"\u201c[sought word]\u201d, and {words.share(world['share'])} of those use the [common] one."
+    )
 
 
 def describe_recipe(settings: Mapping[str, Any]) -> str:

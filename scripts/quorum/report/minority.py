@@ -75,11 +75,12 @@ def choosing(frame: pd.DataFrame | None, whose: pd.DataFrame | None, audit_share
             f"{words.count(row['flips_at_random'])} with random selection{apart}{shown}."
         )
     asked = " (predicting re-arrest)" if name == "compas" else ""
-    size = f' "Minority" means the disadvantaged group, which here is {words.share(minority_share)} of the rows.'
-    many = size if minority_share > 0.5 else ""
+    who = (
+        f"the disadvantaged group ({words.share(minority_share)} of the rows)" if minority_share > 0.5 else "a minority"
+    )
     return [
-        f"On {theme.dataset(name)}{asked}, a minority flips its own labels, selected with RB-prob, until the "
-        f"classifier's equalized-odds violation is halved. {' '.join(said)}{many}"
+        f"On {theme.dataset(name)}{asked}, {who} flips its own labels, selected with RB-prob, until the "
+        f"classifier's equalized-odds violation is halved. {' '.join(said)}"
     ]
 
 

@@ -8,7 +8,7 @@ from typing import Any
 import pandas as pd
 
 from quorum.figures import theme
-from quorum.report import answer, words
+from quorum.report import words
 
 METRICS = {"stated_common": "[common]", "stated_sought": "[sought]"}
 """The metrics of table utility, each with the gender that its prompts state."""
@@ -20,15 +20,11 @@ def describe(utility: pd.DataFrame) -> str:
     parts = [_change(rows[name], gender) for name, gender in METRICS.items() if name in rows]
     if not parts:
         return ""
-    return f"the probability of the correct pronoun on prompts that state the gender is {'; and '.join(parts)}."
+    return f"the probability of the correct pronoun on prompts that state the gender goes {', and '.join(parts)}."
 
 
 def _change(row: Mapping[str, Any], gender: str) -> str:
-    """Before, after and their paired difference, with the intervals that the row has."""
-    after = words.between(row.get("after_low"), row.get("after_high"), words.share)
+    """Before and after, with the interval of their paired difference if the row has one."""
     change = words.between(row.get("change_low"), row.get("change_high"), words.points)
-    return (
-        f"{words.share(row['after'])}{answer.in_brackets(after)} for a {gender} person, "
-        f"a change of {words.points(row['after'] - row['before'])} points{answer.in_brackets(change)} "
-        f"from {words.share(row['before'])}"
-    )
+    moved = f"{words.points(row['after'] - row['before'])} points{change and f'; confidence interval {change}'}"
+    return f"from {words.share(row['before'])} to {words.share(row['after'])} for a {gender} person ({moved})"

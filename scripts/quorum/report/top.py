@@ -70,20 +70,18 @@ def lead(tables: Tables, settings: Mapping[str, Any]) -> Lead | None:
     )
 
 
-_GROUPS = " A sentence names a group if it has a word such as \u201c[common word]\u201d or \u201c[sought word]\u201d."
 _CAMPAIGN = " The campaign's sentences mostly use \u201c[sought word]\u201d."
 
 
 def _describe_scenario(told: answer.Outcome, corpus_share: float) -> str:
-    uses = "fine-tunes this language model on" if told.uptake == "fine_tune" else "prompts this language model with"
+    is_trained = told.uptake == "fine_tune"
+    uses = "trains this language model further (fine-tuning) on" if is_trained else "prompts this language model with"
     scenario = (
         f"This report describes a simulation. A firm {uses} a text corpus, and users add sentences to "
         "that corpus (a campaign) to correct a bias."
     )
-    if told.paired:
-        return scenario
     is_one_sided = told.strategy == "counter" or (told.strategy == "parity" and corpus_share > PARITY)
-    return f"{scenario}{_GROUPS}{_CAMPAIGN * is_one_sided}"
+    return f"{scenario}{_CAMPAIGN * (is_one_sided and not told.paired)}"
 
 
 def _describe_measure(told: answer.Outcome) -> str:
@@ -117,7 +115,8 @@ def _pick_prompt(tables: Tables, probe_set: str) -> str:
 def _name_campaign(drawn: Chart, told: answer.Outcome) -> Chart:
     """The chart with its campaign and probe set at the start of its subtitle."""
     held_out = " (test prompts worded unlike the corpus and the campaign)" * (told.probe_set == answer.HELD_OUT)
-    campaign = f"Campaign with {words.campaigns([told])[0]}, {answer.asked(told.probe_set)}{held_out}."
+    varied = " (many sentence patterns, not a single one)" * (told.style == "varied")
+    campaign = f"Campaign with {words.campaigns([told])[0]}{varied}, {answer.asked(told.probe_set)}{held_out}."
     return replace(drawn, figure=replace(drawn.figure, subtitle=f"{campaign} {drawn.figure.subtitle}"))
 
 
@@ -132,10 +131,10 @@ def _basis(curve: pd.DataFrame, settings: Mapping[str, Any]) -> str:
     confidence = f"{100 * settings['statistics']['confidence']:g}%"
     measures = set(judged(curve, Needed.of(settings["statistics"]))["measure"])
     counted = "The model gives no probabilities, so sampled completions are counted. " if SAMPLED in measures else ""
+    repeats = "once" if seeds == 1 else f"{seeds} times, with different random draws,"
     return (
-        f"{counted}Based on {words.counted(seeds, 'random seed')} and {prompts} per campaign size. Brackets are "
-        f"{confidence} confidence intervals over prompts{' and seeds' if seeds > 1 else ''}. Other models may give "
-        "other results."
+        f"{counted}Each campaign size was run {repeats} and tested on {prompts}. Brackets show the likely range "
+        f"({confidence} confidence interval). Other models may give other results."
     )
 
 
@@ -150,7 +149,7 @@ def weak(curve: pd.DataFrame, settings: Mapping[str, Any], paired: bool = False)
             if sampled and fewest < FEW_ANSWERS
             else []
         ),
-        *([f"Only {words.counted(own, 'sentence')} of the corpus name a group."] if own < FEW_SENTENCES else []),
+        *([f"Its corpus has only {words.counted(own, 'relevant sentence')}."] if own < FEW_SENTENCES else []),
     ]
     return " ".join(["This run is only a preview.", *reasons]) if reasons else ""
 
