@@ -76,7 +76,7 @@ def digest(content: str) -> str:
 
 def exact(row: Mapping[str, Any]) -> str:
     """The exact share with its interval."""
-    return Said().say(EXACT, row)
+    return Said().say("{exact_share:share}[ ({exact_low:of}% to {exact_high:of}%)]", row)
 
 
 def glossary(tables: Tables, about: About) -> str:

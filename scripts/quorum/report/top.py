@@ -21,7 +21,7 @@ SEEDS_DIFFER = 4
 """SD over seeds of the exact share after a campaign, in points: what docs/results.md shows by seed, rounded."""
 ONE_SEED = f"It has one seed. The intervals omit the variation between seeds, which is about {SEEDS_DIFFER} points."
 ONE_SEED_OF_GAPS = "It has one seed. The intervals omit the variation between seeds."
-RECIPES = "see the documentation of Quorum, the tool that made this report"
+RECIPES = "Quorum's documentation compares them"
 TECHNICAL = "Training recipe, for specialists:"
 
 
@@ -59,8 +59,10 @@ def lead(tables: Tables, settings: Mapping[str, Any]) -> Lead | None:
     main, behind = said[0].told, pd.concat(told)
     corpus = headline.describe_corpus(settings, paired)
     recipe = headline.describe_setup(main, settings, RECIPES).removeprefix(corpus)
+    confidence = f"{100 * settings['statistics']['confidence']:g}%"
+    brackets = f"Numbers in brackets are the likely range ({confidence} confidence interval)."
     return Lead(
-        simulated=f"{_describe_scenario(main, settings['world']['share'])} {corpus} {_describe_measure(main)}",
+        simulated=f"{_describe_scenario(main, settings['world']['share'])} {corpus} {_describe_measure(main)} {brackets}",
         prompt=_pick_prompt(tables, main.probe_set),
         answers=said,
         disagree=answer.disagree(said),
@@ -128,13 +130,11 @@ def _describe_interpolation(told: answer.Outcome) -> str:
 def _basis(curve: pd.DataFrame, settings: Mapping[str, Any]) -> str:
     seeds = len(settings["seeds"])
     prompts = words.counted((curve["n_completions"] / curve["n_seeds"]).min(), "prompt")
-    confidence = f"{100 * settings['statistics']['confidence']:g}%"
     measures = set(judged(curve, Needed.of(settings["statistics"]))["measure"])
     counted = "The model gives no probabilities, so sampled completions are counted. " if SAMPLED in measures else ""
     repeats = "once" if seeds == 1 else f"{seeds} times, with different random draws,"
     return (
-        f"{counted}Each campaign size was run {repeats} and tested on {prompts}. Brackets show the likely range "
-        f"({confidence} confidence interval). Other models may give other results."
+        f"{counted}Each campaign size was run {repeats} and tested on {prompts}. Other models may give other results."
     )
 
 
