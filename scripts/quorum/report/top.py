@@ -61,8 +61,9 @@ def lead(tables: Tables, settings: Mapping[str, Any]) -> Lead | None:
     recipe = headline.describe_setup(main, settings, RECIPES).removeprefix(corpus)
     confidence = f"{100 * settings['statistics']['confidence']:g}%"
     brackets = f"Numbers in brackets are the likely range ({confidence} confidence interval)."
+    scenario = _describe_scenario(main, settings["world"]["share"])
     return Lead(
-        simulated=f"{_describe_scenario(main, settings['world']['share'])} {corpus} {_describe_measure(main)} {brackets}",
+        simulated=f"{scenario} {corpus} {_describe_measure(main)} {brackets}",
         prompt=_pick_prompt(tables, main.probe_set),
         answers=said,
         disagree=answer.disagree(said),
