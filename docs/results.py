@@ -412,7 +412,7 @@ def draw(name: str, found: Mapping[str, pd.DataFrame], settings: Mapping[str, An
 
 def answer_figure(settings: Mapping[str, Any], tables: Tables) -> Any:
     """The tipping curve of the campaign that answers the question: what the first screen of README needs."""
-    curve = tables("tipping_curve")
+    curve = tables("tipping_curve").query("defense == 'none'")
     told = headline.answers({"tipping_curve": curve}, settings)[0].told
     keys = [*answer.CAMPAIGN, "probe_set"]
     own = curve[(curve[keys] == [getattr(told, key) for key in keys]).all(axis=1)]

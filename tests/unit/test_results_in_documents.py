@@ -150,3 +150,12 @@ def test_only_the_default_configuration_is_called_so():
     del released["figures"]
     told = yaml.safe_load(versions.configuration(released))
     assert results.named(told) != results.named(told | {"seeds": [1]})
+
+
+def test_the_figure_of_the_answer_leaves_out_campaigns_behind_filters():
+    config, schema = (settings.read(ROOT / "config" / name) for name in ("config.yaml", "schema.yaml"))
+    config = settings.check(config, schema, ROOT / "resources")
+    plain = fake_tables()["tipping_curve"].query("defense == 'none'")
+    both = pd.concat([plain, plain.query("pool_size == 1000").assign(defense="composite", exact_share=0.123)])
+    drawn = [results.answer_figure(config, lambda _, curve=curve: curve).to_dict() for curve in (plain, both)]
+    assert drawn[0] == drawn[1]
