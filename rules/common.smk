@@ -70,9 +70,9 @@ def growing(first):
     return lambda wildcards, attempt: first * attempt
 
 
-def on_model(minutes=10):
-    """What a job asks for that runs the model; 3.5 GB were the most that was measured."""
-    return {**CARD, "mem_mb": growing(4000), "runtime": growing(minutes)}
+def on_model(minutes=10, methods=(config["fine_tune"]["method"],)):
+    """What a job asks for that runs the model. The measured peaks are 3.5 GB, and 6.3 GB with full fine-tuning."""
+    return {**CARD, "mem_mb": growing(8000 if "full" in methods else 4000), "runtime": growing(minutes)}
 
 
 def in_folders(chosen, name):

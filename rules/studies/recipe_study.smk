@@ -18,7 +18,7 @@ rule trace_recipe:
     wildcard_constraints:
         recipe="|".join(RECIPES),
     resources:
-        **on_model(60),
+        **on_model(60, [recipe["method"] for recipe in RECIPES.values()]),
     params:
         axis=AXIS.counting,
         sweep=keys("recipe_study", "background_size", "ratios") | keys("statistics", "parity_margin"),
