@@ -473,7 +473,9 @@ def test_every_configuration_file_walks_the_same_rules(fresh, default, name):
         set(runs.count(jobs)) - {"find_contexts_filtered", "ask_in_context_filtered"},
         set(runs.count(default)),
     )
-    assert here < usual if name in ("quick", "axes", "studies") else here == usual, "a small run leaves steps out, and adds none"
+    assert here < usual if name in ("quick", "axes", "studies") else here == usual, (
+        "a small run leaves steps out, and adds none"
+    )
     if name == "full":
         trained = [job for job in jobs if job.rule == "fine_tune"]
         assert {job.wildcards["layers"] for job in trained} == {"30"}
