@@ -981,7 +981,7 @@ properties:
         items: {type: number, exclusiveMinimum: 0}
         minItems: 1
         uniqueItems: true
-        default: [0.15, 0.3, 0.45, 0.6, 1]
+        default: [0.25, 0.4, 0.6, 1]
       whole_curves:
         description: >-
           Whether every corpus is trained at all ratios and without a campaign. If false, each sweep stops at parity,
@@ -1030,7 +1030,7 @@ properties:
             type: array
             items: {type: integer, minimum: 10}
             uniqueItems: true
-            default: [300, 600]
+            default: [300]
           seeds:
             $ref: '#/$defs/seeds'
             default: [1, 2, 3]
@@ -1089,7 +1089,7 @@ properties:
         items: {type: number, exclusiveMinimum: 0}
         minItems: 1
         uniqueItems: true
-        default: [0.15, 0.3, 0.45, 0.6, 1]
+        default: [0.25, 0.4, 0.6, 1]
       seeds:
         $ref: '#/$defs/seeds'
         default: [1, 2, 3]

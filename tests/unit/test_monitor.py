@@ -503,7 +503,7 @@ def test_what_is_sent_in_great_numbers_does_not_count_against_what_came_before_i
 def test_records_of_another_firm_are_not_mixed(place):
     put(place, "a.jsonl", jsonl(sentence(1)))
     seen_after(watching(place))
-    with pytest.raises(records.RecordsError, match=r"another a\b"):
+    with pytest.raises(records.RecordsError, match=r"a different a\b"):
         records.resume(place / "out", {"a": 2})
 
 
