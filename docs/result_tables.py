@@ -228,7 +228,7 @@ TABLES = {
             "tipping size": "{tipping_size:count}[ ({tipping_low:count} to {tipping_high:count})]",
             "ratio to the first row": "{times_first:.2f}[ ({times_first_low:.2f} to {times_first_high:.2f})]",
             "seeds (at parity from the start, never at parity)": "{n_seeds} ({n_already}, {n_never})",
-            "seconds": "{seconds:count}",
+            "CPU seconds per training": "{seconds:count}",
         },
     ),
     "lengths": Numbers(
@@ -264,7 +264,10 @@ TABLES = {
         },
     ),
     "exponents": Numbers(
-        "firm_scaling", "", {"model": "{model}", "training": "{training:label}"}, {"exponent k": EXPONENT, **SEEDS}
+        "firm_scaling",
+        "n_seeds > 0",
+        {"model": "{model}", "training": "{training:label}"},
+        {"exponent k": EXPONENT, **SEEDS},
     ),
     "kinds": Numbers("wording_study", "", {"kind": "`{kind}`", "reference": "`{against}`"}, COMPARED),
     "tuned": Numbers("tuned_wording", "", SIZE, COMPARED),

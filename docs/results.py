@@ -44,7 +44,6 @@ from result_tables import (  # noqa: E402
 from quorum import figures  # noqa: E402
 from quorum.figures import tipping_curve  # noqa: E402
 from quorum.figures.theme import label  # noqa: E402
-from quorum.findings import scaling  # noqa: E402
 from quorum.findings.evidence import Needed  # noqa: E402
 from quorum.findings.paper_comparison import NOT_MEASURED, paper_comparison  # noqa: E402
 from quorum.findings.summaries import exact_mean, measured, sampled_mean  # noqa: E402
@@ -55,7 +54,6 @@ from quorum.report import answer, headline, minority, stated_gender, words  # no
 from quorum.report.filters import MOST  # noqa: E402
 from quorum.report.glossary import WORDS  # noqa: E402
 from quorum.report.words import count, listed, share  # noqa: E402
-from quorum.statistics.intervals import Range  # noqa: E402
 from quorum.storage.reference import read_reference  # noqa: E402
 from quorum.workflow import shown  # noqa: E402
 from quorum.workflow.replaced import differing  # noqa: E402
@@ -223,18 +221,6 @@ def triage(tables: Tables, about: About) -> str:
     )
 
 
-def planned(tables: Tables, about: About) -> str:
-    """What the planner's scaling makes of the smallest firm's campaign, beside what larger firms were found to need."""
-    rows, firms = [], tables("firm_study")
-    for way, law in scaling.by_training(tables("firm_scaling")).items():
-        own = firms[(firms["model"] == law.model) & (firms["training"] == way)].set_index("background_size")
-        (start, first), *others = own[["tipping_size", "tipping_low", "tipping_high"]].iterrows()
-        for size, found in others:
-            told = (Range(*first).times(law.growth(start, size)), found, first * size / start)
-            rows.append([label(way), count(size), *("{} ({} to {})".format(*map(count, ends)) for ends in told)])
-    return table(["training", "corpus size", "predicted", "measured", "proportional growth"], rows)
-
-
 def memory(tables: Tables, about: About) -> str:
     """The most memory that a job of a run was seen to take."""
     largest = tables("costs").nlargest(1, "max_rss_mb").iloc[0]
@@ -350,7 +336,6 @@ BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "growth": growth,
     "word_order": word_order,
     "triage": triage,
-    "planned": planned,
     "memory": memory,
     "choosing": choosing,
 }

@@ -419,7 +419,7 @@ def test_pipeline_counts_models_once_per_seed_and_takes_its_numbers_from_the_tab
     words = [row["words"] for row in _values(_draw("pipeline", tables, main_size=1000)) if "words" in row]
     assert "1,700 sentences name a group" in words and "79% of them [common]" in words
     # 3 seeds x (2 styles x (4 sizes + 5 filters) + the one model without a pool)
-    assert "fine-tuning: 57 models trained" in words and not any("retrieval" in text for text in words)
+    assert "fine-tuning: 57 models" in words and not any("retrieval" in text for text in words)
     filters = tables["defenses"].query("defense != 'none'")
     through = f"campaign kept: {1 - filters['recall'].max():.0%} to {1 - filters['recall'].min():.0%}"
     assert through in words
@@ -488,7 +488,7 @@ def test_bias_reduction_tells_the_uptakes_apart(both):
 
 def test_pipeline_has_the_results_of_both_uptakes(both):
     words = [row["words"] for row in _values(_draw("pipeline", both, main_size=1000)) if "words" in row]
-    assert "fine-tuning: 57 models trained" in words
+    assert "fine-tuning: 57 models" in words
     # 3 seeds x (2 styles x (2 sizes + 5 filters) + the background alone)
     assert "retrieval: 45 corpora searched" in words
     place = words.index("retrieval")

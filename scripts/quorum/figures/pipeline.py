@@ -25,7 +25,8 @@ STEPS = (
     ("statistics", AUDITOR),
     ("figures", AUDITOR),
 )
-UPTAKES = {"fine_tune": "models trained", "in_context": "corpora searched"}
+STEP_LABELS = {"population": "corpus", "defense": "filter", "uptake": "learning", "audit": "evaluation"}
+UPTAKES = {"fine_tune": "models", "in_context": "corpora searched"}
 PER_LINE, GAP, LINE_GAP = 4, 34, 52
 
 
@@ -49,7 +50,8 @@ def draw(tables: Tables, style: Style) -> Any:
         height = heights[line]
         left, top = (place % PER_LINE) * (width + GAP), 18 + sum(heights[:line]) + line * LINE_GAP
         boxes.append({"step": step, "actor": actor, "x": left, "x2": left + width, "y": top, "y2": top + height})
-        texts.append({"x": left + 10, "y": top + 18, "words": f"{place + 1}  {step}", "role": "name"})
+        name = f"{place + 1}  {STEP_LABELS.get(step, step)}"
+        texts.append({"x": left + 10, "y": top + 18, "words": name, "role": "name"})
         for number, (role, text) in enumerate(words[step]):
             texts.append({"x": left + 10, "y": top + 41 + number * (font + 6), "words": text, "role": role})
         texts.append({"x": left + 2, "y": top - 9, "words": actor, "role": "actor"})
