@@ -1,7 +1,7 @@
 # The side studies on a small corpus, as published in docs/studies.md:
 # quorum run rounds --configfile config/studies.yaml
 
-axes: [gender, race, age, income]
+axes: [race, age, income]
 
 seeds: [1, 2, 3]
 comparison_seeds: 2
