@@ -65,8 +65,8 @@ def format_term(value: object) -> str:
 
 
 class Said(string.Formatter):
-    """Formats values in words: {recall:share}, {gap:points}. What stands in [brackets] is left out where a value is
-    missing, and all of it where the first one is."""
+    """Formats values in words: {recall:share}, {gap:points}. A part in [brackets] is omitted if one of its values
+    is missing. The result is empty if a value of the first part is missing."""
 
     WAYS: Mapping[str, Callable[[Any], str]] = {
         "share": share,

@@ -2,7 +2,7 @@
 
 
 rule write_probes:
-    """Write the prompts that end where a group term is due, in two sets: held out and matched."""
+    """Write the prompts that end just before a group term, in two sets: held-out and matched."""
     input:
         professions=of_axis("people.csv"),
         held_out=of_axis("held_out.csv"),

@@ -64,13 +64,16 @@ def describe_recipe(settings: Mapping[str, Any]) -> str:
 
 
 def describe_setup(
-    told: answer.Outcome, settings: Mapping[str, Any], comparison: str = f"see {RECIPE_COMPARISON}"
+    told: answer.Outcome,
+    settings: Mapping[str, Any],
+    comparison: str = f"see {RECIPE_COMPARISON}",
+    label: str = "Training",
 ) -> str:
     """The corpus and, for a fine-tuned model, the recipe. comparison: the pointer to the comparison of recipes."""
     corpus = describe_corpus(settings, told.paired)
     if told.uptake != "fine_tune":
         return corpus
-    return f"{corpus} Training: {describe_recipe(settings)}. Other recipes give other numbers ({comparison})."
+    return f"{corpus} {label}: {describe_recipe(settings)}. Other recipes give other numbers ({comparison})."
 
 
 def _size(told: answer.Outcome, background: int, per_person: int | None) -> str:

@@ -22,7 +22,6 @@ SEEDS_DIFFER = 4
 ONE_SEED = f"It has one seed. The intervals omit the variation between seeds, which is about {SEEDS_DIFFER} points."
 ONE_SEED_OF_GAPS = "It has one seed. The intervals omit the variation between seeds."
 RECIPES = "Quorum's documentation compares them"
-TECHNICAL = "Training recipe, for specialists:"
 
 
 @dataclass(frozen=True)
@@ -58,7 +57,9 @@ def lead(tables: Tables, settings: Mapping[str, Any]) -> Lead | None:
         drawn = overview(told[0], Needed.of(settings["statistics"]))
     main, behind = said[0].told, pd.concat(told)
     corpus = headline.describe_corpus(settings, paired)
-    recipe = headline.describe_setup(main, settings, RECIPES).removeprefix(corpus)
+    recipe = headline.describe_setup(main, settings, RECIPES, label="Training recipe, for specialists").removeprefix(
+        corpus
+    )
     confidence = f"{100 * settings['statistics']['confidence']:g}%"
     brackets = f"Numbers in brackets are the likely range ({confidence} confidence interval)."
     scenario = _describe_scenario(main, settings["world"]["share"])
@@ -68,7 +69,7 @@ def lead(tables: Tables, settings: Mapping[str, Any]) -> Lead | None:
         answers=said,
         disagree=answer.disagree(said),
         chart=_name_campaign(drawn[0], main) if drawn else None,
-        basis=f"{_describe_interpolation(main)}{_basis(behind, settings)}{recipe.replace('Training:', TECHNICAL)}",
+        basis=f"{_describe_interpolation(main)}{_basis(behind, settings)}{recipe}",
         weak=weak(behind, settings, paired),
     )
 

@@ -36,7 +36,7 @@ properties:
           uniqueItems: true
           items: {type: string, pattern: "^\\w[\\w .'-]*\\Z"}
         forms:
-          description: What stands in each slot of a sentence about the group; one of its group terms.
+          description: The group term that fills each slot of a sentence about the group.
           type: object
           minProperties: 1
           propertyNames: {pattern: '^[A-Z]+\Z', not: {enum: [PROFESSION, ACTION]}}
