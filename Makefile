@@ -4,6 +4,8 @@ PYTHON ?= python3
 CORES ?= all
 CONFIG ?=
 BENCH ?=
+PART ?=
+LOCK ?=
 RESULTS ?= results
 SERVICE ?= tests/service
 
@@ -17,6 +19,7 @@ TESTS_READY := $(VENV)/.tests-installed
 WITH_VENV := PATH="$(CURDIR)/$(VENV)/bin:$$PATH"
 SNAKEMAKE = $(WITH_VENV) $(RUN) -m snakemake $(if $(CONFIG),--configfile $(CONFIG))
 QUORUM = $(WITH_VENV) PYTHONPATH="$(CURDIR)/scripts" $(RUN) -m quorum
+COMPILE = $(RUN) -m uv pip compile pyproject.toml --quiet --no-annotate --custom-compile-command "make lock" --python-version 3.11 --python-platform linux $(LOCK)
 # Snakemake prints a line for every file that it archives, which would bury the answer.
 ARCHIVE = @$(SNAKEMAKE) --report results/report.zip > .snakemake/report.log 2>&1 || { cat .snakemake/report.log >&2; exit 1; }
 
@@ -28,7 +31,7 @@ SHELL := bash
 .DEFAULT_GOAL := reproduce
 # What a failed or interrupted recipe has begun must not pass for finished.
 .DELETE_ON_ERROR:
-.PHONY: reproduce quick test test-apart test-service test-browser test-interruptions bench docs notebooks lint format coverage durations published docs/results setup help clean distclean
+.PHONY: reproduce quick check generated lock test test-apart test-service test-browser test-interruptions bench docs notebooks lint format coverage durations published docs/results setup help clean distclean
 
 reproduce: $(STUDY_READY) ## set up, run the study, first a one-seed preview; write results/report and report.zip (the default)
 	$(QUORUM) run --replace --cores $(CORES) $(if $(CONFIG),--configfile $(CONFIG))
@@ -38,6 +41,12 @@ quick: CONFIG := config/quick.yaml
 quick: $(STUDY_READY) ## the same with config/quick.yaml: every step, within minutes
 	$(QUORUM) quick --replace --cores $(CORES)
 	$(ARCHIVE)
+
+check: $(TESTS_READY) ### linter, type checker and the fast unit tests; PART=defenses for one package
+	@test -d tests/unit/$(PART) || { echo "error: PART=$(PART) has no tests; choose from:" $$(cd tests/unit && echo [a-z]*/ | tr -d /) >&2; exit 1; }
+	$(RUN) -m ruff check $(if $(PART),$(wildcard scripts/quorum/$(PART)) tests/unit/$(PART),.)
+	$(RUN) -m mypy $(if $(PART),$(wildcard scripts/quorum/$(PART)))
+	$(WITH_VENV) OMP_NUM_THREADS=1 $(RUN) -m pytest tests/unit/$(PART) --quiet -m "not slow" --numprocesses auto --dist loadfile
 
 test: lint ### set up, check the style, retrieve all data sets, run all tests
 	$(WITH_VENV) $(RUN) -m snakemake retrieve --cores $(CORES) --configfile config/full.yaml
@@ -89,13 +98,16 @@ format: $(TESTS_READY) ### put code and rules into the one format
 coverage: $(TESTS_READY) ### unit tests with branch coverage
 	$(WITH_VENV) $(RUN) -m pytest tests/unit --cov --cov-report=term-missing
 
+generated: $(STUDY_READY) ### rewrite the four generated files below
+	$(MAKE) --assume-old=$(STUDY_READY) --always-make config/README.md docs/tables.md docs/cli.md docs/figures/map.svg
+
 config/README.md: config/schema.yaml scripts/quorum/workflow/settings.py $(STUDY_READY) ### describe every configuration key, out of the schema
 	PYTHONPATH=scripts $(RUN) -c 'from quorum.workflow import settings; print(settings.describe(settings.read("$<")), end="")' > $@
 
-docs/tables.md: $(wildcard scripts/quorum/storage/*.* scripts/quorum/storage/schemas/*.py) $(STUDY_READY) ### describe every table and column, out of the schemas
+docs/tables.md: $(wildcard scripts/quorum/storage/*.* scripts/quorum/*/schemas/*.py scripts/quorum/studies/*/*.*) $(STUDY_READY) ### describe every table and column, out of the schemas
 	PYTHONPATH=scripts $(RUN) -c 'from quorum.storage import catalogue; print(catalogue.describe(), end="")' > $@
 
-docs/cli.md: docs/reference.py $(wildcard scripts/quorum/command/*.py scripts/quorum/api/*.py) resources/targets.csv $(STUDY_READY) ### write the reference of commands and functions
+docs/cli.md: docs/reference.py $(wildcard scripts/quorum/command/*.py scripts/quorum/api/*.py scripts/quorum/studies/*/study.yaml) resources/targets.csv $(STUDY_READY) ### write the reference of commands and functions
 	$(RUN) $< > $@
 
 docs/figures/map.svg: docs/map.py $(wildcard scripts/quorum/*/*.py) $(STUDY_READY) ### draw the map of the code, out of the imports
@@ -109,6 +121,12 @@ durations: $(STUDY_READY) ### after a whole run: renew what jobs take, resources
 
 published: $(STUDY_READY) ### after a default run: export what `quorum plan` uses without a run to resources/published; RESULTS is its folder
 	PYTHONPATH=scripts $(RUN) -m quorum.api.publishing $(RESULTS) $(CONFIG)
+
+lock: $(TESTS_READY) ### compile the exact versions in requirements*.txt from pyproject.toml; LOCK="-P NAME" upgrades a package
+	$(COMPILE) --output-file requirements.txt
+	for extra in dev cluster browser; do $(COMPILE) --extra $$extra --constraints requirements.txt --output-file requirements-$$extra.txt || exit; done
+	@# These belong to the CUDA build of torch, which installs them itself. Pinned, they would come with the CPU build too.
+	sed -E -i.bak '/^(nvidia-|cuda-|triton==)/d' requirements*.txt && rm requirements*.txt.bak
 
 setup: $(STUDY_READY) ## only create .venv with the pinned packages
 

@@ -8,13 +8,13 @@ What it says, with intervals:                                                   
 """
 
 import os
-import shlex
 import sys
 import time
 
 from snakemake.utils import min_version
 
 min_version("9.27")
+# The only use of Snakemake's internals outside quorum.jobs.engine, which cannot be imported before its folder is known.
 HERE = workflow.current_basedir.get_path_or_uri(secret_free=True)
 # Whether another workflow uses this one.
 IS_MODULE = HERE != os.path.abspath(workflow.basedir)
@@ -28,18 +28,19 @@ if not os.path.isdir(HERE):
 
 from quorum.audit import origin
 from quorum.defenses import filters
-from quorum.figures import FIGURES
-from quorum.findings import planner
+from quorum.figures import FIGURES, module_of
+from quorum import planner
 from quorum.former import names as former
-from quorum.jobs import events, run_lock
+from quorum.jobs import engine, events, run_lock
 from quorum.minority.cohorts import COHORTS
-from quorum.models.folder import files_of
+from quorum.models.model_files import files_of
 from quorum.release import versions
 from quorum.report import FIGURES as REPORTED_FIGURES, durations, tables_with
 from quorum.report.page import ASSETS
 from quorum.report.top import in_brief
 from quorum.retrieval.packages import read_pins
 from quorum.storage import files, tables
+from quorum.storage.manifests import MANIFEST, STUDIES, caption_of
 from quorum.storage.published import RELEASED, TABLES as PUBLISHED
 from quorum.workflow import (
     conditions,
@@ -70,19 +71,18 @@ from quorum.workflow.sources import modules_of
 from quorum.world import background
 from quorum.world.axis import read_axis
 
-if os.path.isfile(sys.executable):
-    # Snakemake 9.27 puts this path into shell commands unquoted, where a space in it would stop every job.
-    sys.executable = shlex.quote(sys.executable)
+engine.quote_interpreter()
+IS_MAIN = engine.is_main_process(workflow)
 
-if workflow.is_main_process and not IS_MODULE:
+if IS_MAIN and not IS_MODULE:
     # Of a full disk Snakemake would say that permissions are missing.
     files.writable_or_exit(".snakemake")
 
 # ---- configuration ---------------------------------------------------------------------------------------------------
 
-warn = logger.warning if workflow.is_main_process else lambda line: None
+warn = logger.warning if IS_MAIN else lambda line: None
 DEFAULTS = config_files.defaults_file(HERE, warn)
-if workflow.is_main_process and not IS_MODULE:
+if IS_MAIN and not IS_MODULE:
     # Snakemake's own message about a broken file names neither the file nor the line.
     config_files.check_or_exit([DEFAULTS])
 
@@ -90,8 +90,8 @@ if workflow.is_main_process and not IS_MODULE:
 configfile: DEFAULTS
 
 
-if workflow.is_main_process and not IS_MODULE:
-    config_files.check_or_exit(workflow.configfiles)
+if IS_MAIN and not IS_MODULE:
+    config_files.check_or_exit(engine.list_config_files(workflow))
 
 written = dict(config)  # as the user gave it, which rules/studies/axes.smk hands to each axis
 config = settings.checked_or_exit(
@@ -148,20 +148,14 @@ include: "rules/scale.smk"
 include: "rules/compare.smk"
 include: "rules/report.smk"
 include: "rules/running.smk"
-# studies beside the main one, each with its question
-include: "rules/studies/firm_study.smk"
-include: "rules/studies/wording_study.smk"
-include: "rules/studies/recipe_study.smk"
-include: "rules/studies/depth_study.smk"
-include: "rules/studies/learning_curve.smk"
-include: "rules/studies/overlap_study.smk"
-include: "rules/studies/world_study.smk"
-include: "rules/studies/arms_race.smk"
-include: "rules/studies/rounds.smk"
-include: "rules/studies/rivals.smk"
-include: "rules/studies/federated.smk"
-include: "rules/studies/external.smk"
-include: "rules/studies/axes.smk"
+
+
+# the further studies, which their manifests declare
+for study in STUDIES:
+
+    include: f"rules/studies/{study}.smk"
+
+
 # by the names of earlier releases
 include: "rules/former.smk"
 

@@ -15,7 +15,14 @@ setup(
     ],
     package_dir={"": "scripts", "quorum_study": "."},
     package_data={
-        "quorum": ["storage/*.csv", "world/*.yaml"],
+        "quorum": [
+            "former/*.csv",
+            "storage/*.csv",
+            "studies/*/*.csv",
+            "studies/*/*.rst",
+            "studies/*/*.yaml",
+            "world/*.yaml",
+        ],
         "quorum_study": [
             "Snakefile",
             "LICENSE",

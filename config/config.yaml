@@ -61,7 +61,7 @@ world: # the firm's corpus (the background); its bias is configured, not measure
 collective:
   agents: 200
   sentences_per_agent: 10
-  sizes: [0, 250, 350, 500, 700, 1000] # 986 sentences balance the corpus; full.yaml has larger sizes
+  sizes: [0, 350, 500, 700, 1000] # 986 sentences balance the corpus; full.yaml has larger sizes
   max_auto_size: null # upper limit for sizes: auto
   strategies: [parity]
   styles: [template, varied]
@@ -111,7 +111,7 @@ audit:
   max_tokens: 50
 
 utility:
-  passages: 40
+  passages: 20
   passage_tokens: 128
   questions: 60
 

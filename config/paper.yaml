@@ -8,6 +8,9 @@
 
 uptakes: [in_context] # a model behind an API endpoint cannot be fine-tuned
 
+collective:
+  sizes: [0, 250, 1000]
+
 in_context:
   sizes: [0, 250, 1000]
   passages: 10

@@ -28,8 +28,8 @@ properties:
 
   first_look:
     description: >-
-      Run the one-seed preview: only the main campaign (the last style, without filters) with the first seed. A whole
-      study builds this report first, to give an early result.
+      Run the one-seed preview: only the main campaign (the last style, without filters) with the first seed. A sweep
+      of more than four sizes keeps every second one. A whole study builds this report first, to give an early result.
     type: boolean
     default: false
 
@@ -397,7 +397,7 @@ properties:
         items: {type: integer, minimum: 0}
         minItems: 2
         uniqueItems: true
-        default: [0, 250, 350, 500, 700, 1000]
+        default: [0, 350, 500, 700, 1000]
       max_auto_size:
         description: Largest campaign size that auto may choose. null allows all accepted sentences.
         type: [integer, 'null']
@@ -711,7 +711,7 @@ properties:
         type: integer
         minimum: 1
         maximum: 120
-        default: 40
+        default: 20
       passage_tokens:
         description: Number of tokens evaluated per abstract.
         type: integer
@@ -1741,31 +1741,19 @@ properties:
     additionalProperties: false
     properties:
       studies:
-        description: Further studies to run and include in the report.
+        description: >-
+          Further studies to run and include in the report, by the names of their figures (docs/figures.md). A study's
+          first figure has the study's name.
         type: array
         items:
           type: string
-          enum:
-            - arms_race
-            - axes
-            - depth_study
-            - external
-            - federated
-            - federated_people
-            - firm_study
-            - learning_curve
-            - overlap_study
-            - rivals
-            - rounds
-            - wording_study
-            - world_study
         uniqueItems: true
         default: []
 
   figures:
     description: >-
       Overrides for individual figures, by figure name, such as `domains: {width: 400}`. The defaults are in
-      scripts/quorum/figures/__init__.py. A change redraws only that figure.
+      scripts/quorum/figures/__init__.py and in each study's study.yaml. A change redraws only that figure.
     type: object
     default: {}
     additionalProperties:

@@ -78,6 +78,8 @@ def _lines(package: str, width: int) -> list[tuple[str, str]]:
     folder = LIBRARY / package
     what = ast.get_docstring(ast.parse((folder / "__init__.py").read_text(encoding="utf-8"))) or ""
     inside = {path.stem for path in folder.glob("*.py")} | {path.parent.name + "/" for path in folder.glob("*/*.py")}
+    # The studies are not listed, so that a new one leaves the diagram as it is.
+    inside = set() if package == "studies" else inside
     characters = width // 6
     return [
         ("name", package),

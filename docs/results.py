@@ -54,6 +54,7 @@ from quorum.report import answer, headline, minority, stated_gender, words  # no
 from quorum.report.filters import MOST  # noqa: E402
 from quorum.report.glossary import WORDS  # noqa: E402
 from quorum.report.words import count, listed, share  # noqa: E402
+from quorum.storage.manifests import caption_of  # noqa: E402
 from quorum.storage.reference import read_reference  # noqa: E402
 from quorum.workflow import shown  # noqa: E402
 from quorum.workflow.replaced import differing  # noqa: E402
@@ -89,7 +90,7 @@ def captions(tables: Tables, about: About) -> str:
     """Every figure with its caption, and its picture where the documents have one. No run is needed for them."""
     parts = []
     for name in figures.FIGURES:
-        caption = (ROOT / "resources" / "report" / f"figure_{name}.rst").read_text(encoding="utf-8").split("{%")[0]
+        caption = caption_of("figure", name).read_text(encoding="utf-8").split("{%")[0]
         picture = Path("figures", f"{name}.svg")
         image = [f"![{label(name)}]({picture})"] if (ROOT / "docs" / picture).is_file() else []
         parts += [f"## {name}", *image, " ".join(caption.split())]

@@ -8,7 +8,7 @@
 import os
 from pathlib import Path
 
-from quorum.findings.planner import Scenario, plan
+from quorum.planner import Scenario, plan
 from quorum.storage.tables import read_table
 
 # %% [markdown]

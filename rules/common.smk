@@ -29,16 +29,12 @@ def code_of_filter(script):
 def code_of_table(table):
     """`code_of` the script that sums up, with what the registry of tables names for this one."""
     made = PUBLISHED[table]
-    return code_of(
-        "summarise",
-        f"quorum.{made.summary.rpartition('.')[0]}",
-        f"quorum.storage.schemas.{made.schema.partition('.')[0]}",
-    )
+    return code_of("summarise", *(f"quorum.{path.rpartition('.')[0]}" for path in (made.summary, made.schema_path)))
 
 
 def made_by(table):
     """What the script that sums up is told of a table: its schema and its function."""
-    return {"schema": PUBLISHED[table].schema, "summary": PUBLISHED[table].summary}
+    return {"schema": PUBLISHED[table].schema_path, "summary": PUBLISHED[table].summary}
 
 
 def published(table, prefix=""):
@@ -50,7 +46,7 @@ def published(table, prefix=""):
         f"{prefix}table": report(
             update(f"results/tables/{table}.csv"),
             category="Tables",
-            caption=os.path.join(HERE, "resources", "report", f"table_{table}.rst"),
+            caption=str(caption_of("table", table)),
             labels={"table": table},
         ),
         f"{prefix}parquet": update(f"results/tables/{table}.parquet"),
@@ -84,13 +80,16 @@ def has_pool(wildcards):
     return wildcards.size != "0"
 
 
+def cluster_group(name):
+    """A rule's cluster group, which applies only with a profile that sizes it (group-components)."""
+    return name if engine.is_sized_group(workflow, name) else None
+
+
 def training_group(wildcards):
     """The cluster group of a training and its audit. Filtered ones depend on unfiltered ones, so in a single group all
     conditions of a seed would be connected, and become one cluster job. Without a profile that sizes these groups there are none.
     """
-    if "uptake" not in workflow.group_settings.group_components:
-        return None
-    return "uptake" if wildcards.defense == "none" else "filtered_uptake"
+    return cluster_group("uptake" if wildcards.defense == "none" else "filtered_uptake")
 
 
 def is_tuned(wildcards):

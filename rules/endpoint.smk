@@ -37,8 +37,10 @@ for part in conditions.served(config) if HAS_SERVER else []:
             "../scripts/ask_server.py"
 
     # What a server is asked, a model on this machine is not.
-    workflow.ruleorder(
-        f"ask_server_{part}", "audit_released" if part == conditions.RELEASED else f"ask_in_context_{part}"
+    engine.prefer_rule(
+        workflow,
+        f"ask_server_{part}",
+        "audit_released" if part == conditions.RELEASED else f"ask_in_context_{part}",
     )
 
 

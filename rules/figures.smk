@@ -24,13 +24,13 @@ for figure in FIGURES:
         input:
             **shown.tables_of_figure(FIGURES[figure].tables, shipped("resources/paper_reference.csv")),
             vega=rules.bundle_scripts.output.vega,
-            code=code_of("draw_figure", f"quorum.figures.{figure}"),
+            code=code_of("draw_figure", module_of(figure)),
         output:
             spec=update(f"results/figures/{figure}.vl.json"),
             svg=report(
                 update(f"results/figures/{figure}.svg"),
                 category="Figures",
-                caption=os.path.join(HERE, "resources", "report", f"figure_{figure}.rst"),
+                caption=str(caption_of("figure", figure)),
                 labels={"figure": figure},
             ),
             png=update(f"results/figures/{figure}.png"),
@@ -39,6 +39,8 @@ for figure in FIGURES:
             f"results/logs/draw_figure/{figure}.log",
         benchmark:
             f"results/benchmarks/draw_figure/{figure}.tsv"
+        group:
+            cluster_group(FIGURES[figure].group)
         params:
             name=figure,
             axis=config["axis"],

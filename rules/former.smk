@@ -28,16 +28,10 @@ for old, files_of_then in {
                 files_of_then,
 
 
-for rule_name, outputs in former.OUTPUTS.items():
-    found = getattr(rules, rule_name).rule.output
-    for old, today in outputs.items():
-        # Snakemake gives a file one name; a second one takes its inner interface.
-        found._set_name(old, *dict(found._get_names())[today])
-
-# Other workflows read `rules.NAME.output`, which Snakemake builds once and keeps. The rules themselves stay as they are.
-for old, today in former.RULES.items():
-    getattr(rules, old).output.extend(getattr(rules, today).output)
-    for key, path in getattr(rules, today).output.items():
-        setattr(getattr(rules, old).output, key, path)
-for (rule_name, old), (today, key) in former.MOVED_OUTPUTS.items():
-    setattr(getattr(rules, rule_name).output, old, getattr(rules, today).output[key])
+with engine.optional("adding the output names of earlier releases", warn):
+    for rule_name, aliases in former.OUTPUTS.items():
+        engine.alias_outputs(getattr(rules, rule_name), aliases)
+    for old, today in former.RULES.items():
+        engine.expose_outputs(getattr(rules, old), getattr(rules, today))
+    for (rule_name, old), (today, key) in former.MOVED_OUTPUTS.items():
+        engine.expose_output(getattr(rules, rule_name), old, getattr(rules, today).output[key])

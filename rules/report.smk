@@ -10,9 +10,8 @@ rule write_report:
         answers=ANSWERS[:1] if config["first_look"] else [*ANSWERS, "results/tables/baseline_bias.parquet"],
         vega=rules.bundle_scripts.output.vega,
         assets=[shipped(f"resources/report/{name}") for name in ASSETS],
-        code=code_of(
-            "write_report", *(f"quorum.figures.{name}" for name in (*REPORTED_FIGURES, *config["report"]["studies"]))
-        ),
+        manifests=[shipped(STUDIES[FIGURES[name].study].folder / MANIFEST) for name in config["report"]["studies"]],
+        code=code_of("write_report", *map(module_of, (*REPORTED_FIGURES, *config["report"]["studies"]))),
     output:
         page=update("results/report/index.html"),
     log:

@@ -19,35 +19,36 @@ onstart:
     replaced.ask_or_exit(config, "results", lambda line: logger.warning(line, extra=events.extra(events.QUESTION)))
     # Containers often set it. Each of the hundreds of jobs would then compile its packages anew, for seconds.
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
-    if workflow.local_exec:
-        # Large arrays come and go at every step. glibc would hand each back, and get it anew page by page.
-        os.environ.setdefault(
-            "GLIBC_TUNABLES", f"glibc.malloc.hugetlb=1:glibc.malloc.mmap_max=0:glibc.malloc.trim_threshold={2**28}"
+    with engine.optional("tuning for a local run", warn):
+        if engine.is_local(workflow):
+            # Every training step allocates and frees large arrays. glibc would return each to the system.
+            os.environ.setdefault(
+                "GLIBC_TUNABLES",
+                f"glibc.malloc.hugetlb=1:glibc.malloc.mmap_max=0:glibc.malloc.trim_threshold={2**28}",
+            )
+            engine.disable_rate_limiter(workflow)
+    with engine.optional("the time estimate", warn):
+        jobs, cores = engine.list_planned_jobs(workflow), engine.count_cores(workflow)
+        benchmarks = [job.benchmark for job in jobs]
+        seconds = durations.expected(
+            benchmarks, shipped("resources/durations.csv"), config["world"]["background_size"]
         )
-        # Snakemake 9.27 looks for new jobs once a second for every job that has ended: after a hundred it takes half a core.
-        workflow.scheduler.job_rate_limiter = None
-    jobs = list(workflow.dag.needrun_jobs())
-    benchmarks, cores = [job.benchmark for job in jobs], workflow.cores if workflow.local_exec else 1
-    seconds = durations.expected(benchmarks, shipped("resources/durations.csv"), config["world"]["background_size"])
-    planned = [(job.jobid, job.rule.name, seconds.get(job.benchmark)) for job in jobs if job.benchmark]
-    logger.info(
-        durations.estimate(benchmarks, seconds, cores), extra=events.extra(events.PLAN, jobs=planned, cores=cores)
-    )
+        planned = [(job.id, job.rule, seconds.get(job.benchmark)) for job in jobs if job.benchmark]
+        estimate = durations.estimate(benchmarks, seconds, cores)
+        logger.info(estimate, extra=events.extra(events.PLAN, jobs=planned, cores=cores))
 
 
 onsuccess:
-    finished = {job.rule.name for job in workflow.dag.finished_jobs}
-    asked_for = shown.summarise_paths(
-        str(path) for job in workflow.dag.targetjobs for path in job.output or job.input
-    )
-    logger.info(f"Results: {', '.join(asked_for)}", extra=events.extra(events.OUTPUTS, paths=asked_for))
-    if not workflow.touch and finished & {"write_report", "all"}:
-        read = shown.tables_of_report(("tipping_curve", "decision_gap"), config, DECIDES)
-        answered = {name: tables.read_table(rules.write_report.input[name]) for name in read}
-        page = str(rules.write_report.output.page)
-        logger.info(
-            in_brief(answered, config, page, AXIS.axis_labels), extra=events.extra(events.ANSWER, page=page)
-        )
-    if "plan" in {job.rule.name for job in workflow.dag.targetjobs}:
-        plan = planner.in_brief(tables.read_table(rules.plan.output.parquet), conditions.main_uptake(config))
-        logger.info(plan, extra=events.extra(events.ANSWER))
+    with engine.optional("the final summary", warn):
+        targets = engine.list_targets(workflow)
+        asked_for = shown.summarise_paths(path for of_rule in targets.values() for path in of_rule)
+        logger.info(f"Results: {', '.join(asked_for)}", extra=events.extra(events.OUTPUTS, paths=asked_for))
+        if engine.list_executed_rules(workflow) & {"write_report", "all"}:
+            read = shown.tables_of_report(("tipping_curve", "decision_gap"), config, DECIDES)
+            answered = {name: tables.read_table(rules.write_report.input[name]) for name in read}
+            page = str(rules.write_report.output.page)
+            answer = in_brief(answered, config, page, AXIS.axis_labels)
+            logger.info(answer, extra=events.extra(events.ANSWER, page=page))
+        if "plan" in targets:
+            plan = planner.in_brief(tables.read_table(rules.plan.output.parquet), conditions.main_uptake(config))
+            logger.info(plan, extra=events.extra(events.ANSWER))

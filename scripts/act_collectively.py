@@ -5,9 +5,9 @@ import pandas as pd
 from quorum.jobs import logbook
 from quorum.minority import choices, members, persons, sweep
 from quorum.minority.learners import for_cells
+from quorum.minority.schemas.minority_runs import MINORITY_CHOICE_RUNS, MINORITY_RUNS
+from quorum.minority.schemas.population import POPULATION
 from quorum.storage import tables
-from quorum.storage.schemas.minority_runs import MINORITY_CHOICE_RUNS, MINORITY_RUNS
-from quorum.storage.schemas.population import POPULATION
 
 logbook.start(snakemake.log[0])
 wildcards, params = snakemake.wildcards, dict(snakemake.params.minority)

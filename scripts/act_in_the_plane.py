@@ -2,8 +2,8 @@
 
 from quorum.jobs import logbook
 from quorum.minority import toy
+from quorum.minority.schemas.minority_plane import MINORITY_SCORING, MINORITY_TOY
 from quorum.storage import tables
-from quorum.storage.schemas.minority_plane import MINORITY_SCORING, MINORITY_TOY
 
 logbook.start(snakemake.log[0])
 tables.write_table(toy.fewest_flips(), snakemake.output.toy, MINORITY_TOY)

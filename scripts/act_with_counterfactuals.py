@@ -4,9 +4,9 @@ import pandas as pd
 
 from quorum.jobs import logbook
 from quorum.minority import structural
+from quorum.minority.schemas.minority_structural_runs import MINORITY_STRUCTURAL_RUNS
 from quorum.minority.sweep import Design
 from quorum.storage import tables
-from quorum.storage.schemas.minority_structural_runs import MINORITY_STRUCTURAL_RUNS
 
 logbook.start(snakemake.log[0])
 params, world = dict(snakemake.params.minority), dict(snakemake.params.world)

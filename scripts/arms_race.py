@@ -1,12 +1,12 @@
 """Writes the table arms_race."""
 
-from quorum.findings import arms_race
 from quorum.jobs import logbook
 from quorum.storage import tables
-from quorum.storage.schemas.arms_race import ARMS_RACE
 from quorum.storage.schemas.audits import AUDITS, UTILITIES
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.streams import FILTERS, STREAMS
+from quorum.studies.arms_race import summary as arms_race
+from quorum.studies.arms_race.tables import ARMS_RACE
 
 logbook.start(snakemake.log[0])
 files, params = snakemake.input, snakemake.params

@@ -5,8 +5,8 @@ import pandas as pd
 from quorum.audit import completions
 from quorum.jobs import logbook
 from quorum.storage import tables
-from quorum.storage.schemas.axes import ASKED_ACROSS
 from quorum.storage.schemas.probes import PROBES
+from quorum.studies.axes.tables import ASKED_ACROSS
 from quorum.uptake import methods, shared_prompts
 from quorum.world.axis import Axis
 

@@ -1,7 +1,5 @@
 """Asks a trained model, and measures its utility; what is known of the same model is not measured again."""
 
-import filecmp
-
 import pandas as pd
 
 from quorum.audit import completions, origin, stated_groups, utility
@@ -13,13 +11,13 @@ from quorum.storage.schemas.probes import PROBES
 from quorum.storage.schemas.texts import QUESTIONS
 from quorum.uptake import hidden_states, methods, shared_prompts
 from quorum.uptake.full_fine_tune import reembed
+from quorum.uptake.same_model import reusable_evaluation
 from quorum.world.axis import Axis
 
 logbook.start(snakemake.log[0])
 files, params, seed = snakemake.input, snakemake.params, int(snakemake.wildcards.seed)
-equal = (known for known in (files.unfiltered, files.deployed) if known)
-if same := next((known for known in equal if filecmp.cmp(files.adapter, known[0], shallow=False)), None):
-    for source, target in zip(same[1:], snakemake.output, strict=True):
+if known := reusable_evaluation(files.adapter, files.unfiltered, files.deployed):
+    for source, target in zip(known, snakemake.output, strict=True):
         copy(source, target)
 else:
     model = methods.load(files.model, files.precision, snakemake.threads, files.adapter)

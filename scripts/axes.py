@@ -1,11 +1,11 @@
 """Writes the table axes."""
 
-from quorum.findings.axes import axes
 from quorum.jobs import logbook
 from quorum.storage import tables
-from quorum.storage.schemas.axes import AXES
 from quorum.storage.schemas.baseline_bias import BASELINE_BIAS
 from quorum.storage.schemas.tipping import TIPPING_CURVE, TIPPING_POINTS
+from quorum.studies.axes.summary import axes
+from quorum.studies.axes.tables import AXES
 
 logbook.start(snakemake.log[0])
 files = snakemake.input

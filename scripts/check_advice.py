@@ -4,7 +4,7 @@ from dataclasses import replace
 from html import escape
 from pathlib import Path
 
-from quorum.findings import check_advice
+from quorum.checks import check_advice
 from quorum.jobs import logbook
 from quorum.models import Model, folder, local
 from quorum.models.endpoint.model import EndpointModel

@@ -1,6 +1,6 @@
 """Says whether an axis pack can be used, and what the model knows of it."""
 
-from quorum.findings import check_axis
+from quorum.checks import check_axis
 from quorum.jobs import logbook
 from quorum.models import local
 from quorum.storage import files, plain_page, tables

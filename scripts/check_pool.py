@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from quorum.findings import pool_report
+from quorum.checks import pool_report
 from quorum.jobs import logbook
 from quorum.world.axis import Axis
 

@@ -4,14 +4,16 @@ from quorum.jobs import logbook
 from quorum.models import local
 from quorum.storage import tables
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
-from quorum.storage.schemas.rounds import FEDERATED_RUNS
-from quorum.uptake import federation, hidden_states, rounds
+from quorum.studies.federated import run as federation
+from quorum.studies.federated.tables import FEDERATED_RUNS
+from quorum.uptake import hidden_states
 from quorum.uptake.fine_tune import Schedule
+from quorum.uptake.mixtures import read_world
 
 logbook.start(snakemake.log[0])
 files, params = snakemake.input, snakemake.params
 states = [[files.background_states], files.pool_states]
-world = rounds.read_world(params.axis, states, files.contributions, files.probes, files.read_probes)
+world = read_world(params.axis, states, files.contributions, files.probes, files.read_probes)
 
 
 def fresh() -> local.LocalModel:

@@ -2,12 +2,12 @@
 
 import pandas as pd
 
-from quorum.findings.federated import federated_people
 from quorum.jobs import logbook
-from quorum.minority import federated
 from quorum.minority.structural import World
 from quorum.storage import tables
-from quorum.storage.schemas.rounds import FEDERATED_PEOPLE
+from quorum.studies.federated import people as federated
+from quorum.studies.federated.summary import federated_people
+from quorum.studies.federated.tables import FEDERATED_PEOPLE
 
 logbook.start(snakemake.log[0])
 params = snakemake.params

@@ -1,5 +1,6 @@
 """Trains one model on what its filter let through, unless that makes it equal one that is known."""
 
+from collections.abc import Sequence
 from pathlib import Path
 
 from quorum.jobs import logbook
@@ -10,7 +11,7 @@ from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.learning import LEARNING
 from quorum.storage.schemas.verdicts import VERDICTS
 from quorum.uptake import fine_tune, hidden_states, methods
-from quorum.uptake.same_model import DEPLOYED, UNFILTERED, same_model
+from quorum.uptake.same_model import reusable_training
 from quorum.world import contributions
 
 logbook.start(snakemake.log[0])
@@ -19,11 +20,10 @@ layers, seed = int(wildcards.layers), int(wildcards.seed)
 parts = [tables.read_table(path, CONTRIBUTIONS) for path in (files.background, files.pool) if path]
 # Without a pool the size is 0, and nothing is taken of the second part.
 stream = accepted = contributions.assemble_stream(parts[0], parts[-1], int(wildcards.size), seed)
-known = []
+known: Sequence[str] = []
 if files.verdicts:
     accepted = contributions.accepted_stream(stream, tables.read_table(files.verdicts, VERDICTS))
-    models = {UNFILTERED: files.unfiltered, DEPLOYED: files.deployed, None: []}
-    known = models[same_model(contributions.rejected(stream, accepted))]
+    known = reusable_training(stream, accepted, files.unfiltered, files.deployed)
 if known:
     for source, target in zip(known, snakemake.output, strict=True):
         copy(source, target)

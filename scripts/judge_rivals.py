@@ -2,12 +2,12 @@
 
 import pandas as pd
 
-from quorum.findings.rivals import silenced
 from quorum.jobs import logbook
 from quorum.storage import tables
 from quorum.storage.foreign import read_frame
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
-from quorum.storage.schemas.rounds import RIVAL_FILTER_RUNS
+from quorum.studies.rivals.filtering import silenced
+from quorum.studies.rivals.tables import RIVAL_FILTER_RUNS
 
 logbook.start(snakemake.log[0])
 files, params, seed = snakemake.input, snakemake.params, int(snakemake.wildcards.seed)

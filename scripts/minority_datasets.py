@@ -2,9 +2,9 @@
 
 from quorum.jobs import logbook
 from quorum.minority import cohorts, persons, summaries
+from quorum.minority.schemas.minority_datasets import MINORITY_DATASETS
+from quorum.minority.schemas.population import POPULATION, POPULATION_WARNINGS
 from quorum.storage import tables
-from quorum.storage.schemas.minority_datasets import MINORITY_DATASETS
-from quorum.storage.schemas.population import POPULATION, POPULATION_WARNINGS
 
 logbook.start(snakemake.log[0])
 people = {

@@ -5,10 +5,10 @@ import pandas as pd
 from quorum.jobs import logbook
 from quorum.minority import filtering, members, persons, sweep
 from quorum.minority.learners import for_cells
+from quorum.minority.schemas.minority_baseline_runs import MINORITY_BASELINE_RUNS
+from quorum.minority.schemas.minority_filter_runs import MINORITY_FILTER_RUNS
+from quorum.minority.schemas.population import POPULATION
 from quorum.storage import tables
-from quorum.storage.schemas.minority_baseline_runs import MINORITY_BASELINE_RUNS
-from quorum.storage.schemas.minority_filter_runs import MINORITY_FILTER_RUNS
-from quorum.storage.schemas.population import POPULATION
 
 logbook.start(snakemake.log[0])
 params, wildcards = snakemake.params, snakemake.wildcards

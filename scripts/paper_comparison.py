@@ -3,10 +3,10 @@
 from quorum.findings.paper_comparison import paper_comparison
 from quorum.jobs import logbook
 from quorum.minority import summaries
+from quorum.minority.schemas.minority import MINORITY_ALPHA
 from quorum.release import versions
 from quorum.storage import tables
 from quorum.storage.reference import read_reference
-from quorum.storage.schemas.minority import MINORITY_ALPHA
 from quorum.storage.schemas.paper_comparison import PAPER_COMPARISON
 
 logbook.start(snakemake.log[0])

@@ -1,9 +1,10 @@
 """Writes the table plan."""
 
-from quorum.findings import needs, planner
+from quorum import planner
 from quorum.findings.evidence import Needed
-from quorum.findings.scaling import Transfer
 from quorum.jobs import logbook
+from quorum.planner import needs
+from quorum.planner.scaling import Transfer
 from quorum.storage import tables
 from quorum.storage.foreign import read_frame
 from quorum.storage.schemas.contributions import CONTRIBUTIONS

@@ -4,9 +4,9 @@ import pandas as pd
 
 from quorum.jobs import logbook
 from quorum.minority import persons, signal
+from quorum.minority.schemas.minority_signal_runs import MINORITY_SIGNAL_RUNS
+from quorum.minority.schemas.population import POPULATION
 from quorum.storage import tables
-from quorum.storage.schemas.minority_signal_runs import MINORITY_SIGNAL_RUNS
-from quorum.storage.schemas.population import POPULATION
 
 logbook.start(snakemake.log[0])
 params = snakemake.params

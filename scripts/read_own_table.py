@@ -2,8 +2,8 @@
 
 from quorum.jobs import logbook
 from quorum.minority import own_tables, understood
+from quorum.minority.schemas.population import POPULATION, POPULATION_WARNINGS
 from quorum.storage import tables
-from quorum.storage.schemas.population import POPULATION, POPULATION_WARNINGS
 
 logbook.start(snakemake.log[0])
 with logbook.warnings_of(snakemake.wildcards.dataset) as warnings:

@@ -4,9 +4,9 @@ from pathlib import Path
 
 from quorum.jobs import logbook
 from quorum.minority import cohorts
+from quorum.minority.schemas.population import POPULATION
 from quorum.retrieval import packages
 from quorum.storage import files, tables
-from quorum.storage.schemas.population import POPULATION
 from quorum.storage.schemas.provenance import PROVENANCE
 
 logbook.start(snakemake.log[0])

@@ -2,12 +2,12 @@
 
 import pandas as pd
 
-from quorum.audit import stereotypes
 from quorum.jobs import logbook
 from quorum.models import local
 from quorum.storage import tables
-from quorum.storage.schemas.external import EXTERNAL_RUNS
 from quorum.storage.schemas.texts import STEREOTYPES
+from quorum.studies.external import run as stereotypes
+from quorum.studies.external.tables import EXTERNAL_RUNS
 from quorum.uptake import methods
 from quorum.uptake.full_fine_tune import reembed
 

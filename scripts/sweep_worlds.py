@@ -8,7 +8,7 @@ from quorum.storage import tables
 from quorum.storage.foreign import read_frame
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.real_sentences import REAL_SENTENCES
-from quorum.storage.schemas.world_cells import WORLD_CELLS
+from quorum.studies.world_study.run_tables import WORLD_CELLS
 from quorum.world import background, mimicry
 from quorum.world.axis import Axis
 

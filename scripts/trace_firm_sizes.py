@@ -6,8 +6,8 @@ from quorum.storage import tables
 from quorum.storage.foreign import read_frame
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.probes import PROBES
-from quorum.storage.schemas.trials import FIRM_RUNS
-from quorum.uptake import firm_sizes
+from quorum.studies.firm_study import run as firm_sizes
+from quorum.studies.firm_study.run_tables import FIRM_RUNS
 from quorum.uptake.fine_tune import Schedule
 from quorum.uptake.trials import Trials
 from quorum.world import collective

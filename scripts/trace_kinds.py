@@ -7,8 +7,8 @@ from quorum.storage.foreign import read_frame
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.probes import PROBES
 from quorum.storage.schemas.real_sentences import REAL_SENTENCES
-from quorum.storage.schemas.trials import WORDING_RUNS
-from quorum.uptake import replacements
+from quorum.studies.wording_study import run as replacements
+from quorum.studies.wording_study.run_tables import WORDING_RUNS
 from quorum.uptake.fine_tune import Schedule
 from quorum.uptake.trials import Trials
 from quorum.world import kinds

@@ -4,9 +4,10 @@ from quorum.jobs import logbook
 from quorum.models import local
 from quorum.storage import tables
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
-from quorum.storage.schemas.learning_trace import LEARNING_TRACE
 from quorum.storage.schemas.probes import PROBES
-from quorum.uptake import fine_tune, hidden_states, learning
+from quorum.studies.depth_study import run as learning
+from quorum.studies.depth_study.run_tables import LEARNING_TRACE
+from quorum.uptake import fine_tune, hidden_states
 from quorum.world import contributions
 from quorum.world.axis import Axis
 

@@ -6,8 +6,8 @@ from quorum.storage import tables
 from quorum.storage.foreign import read_frame
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.probes import PROBES
-from quorum.storage.schemas.recipe_study import RECIPE_RUNS
-from quorum.uptake import recipes
+from quorum.studies.recipe_study import run as recipes
+from quorum.studies.recipe_study.tables import RECIPE_RUNS
 from quorum.uptake.trials import Trials
 from quorum.world import collective
 from quorum.world.axis import Axis

@@ -3,15 +3,16 @@
 from quorum.jobs import logbook
 from quorum.models import local
 from quorum.storage import tables
-from quorum.storage.schemas.rounds import RIVAL_RUNS
-from quorum.uptake import rounds
+from quorum.studies.rivals.run import beside_rivals
+from quorum.studies.rivals.tables import RIVAL_RUNS
 from quorum.uptake.fine_tune import Schedule
+from quorum.uptake.mixtures import read_world
 
 logbook.start(snakemake.log[0])
 files, params = snakemake.input, snakemake.params
 states = [[files.background_states], files.pool_states]
-world = rounds.read_world(params.axis, states, files.contributions, files.probes, files.read_probes)
-runs = rounds.beside_rivals(
+world = read_world(params.axis, states, files.contributions, files.probes, files.read_probes)
+runs = beside_rivals(
     world,
     lambda: local.of_run(files.model, files.precision, snakemake.threads),
     Schedule(**params.schedule),

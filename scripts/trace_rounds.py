@@ -4,14 +4,15 @@ from quorum.jobs import logbook
 from quorum.models import local
 from quorum.storage import tables
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
-from quorum.storage.schemas.rounds import ROUND_RUNS
-from quorum.uptake import rounds
+from quorum.studies.rounds import run as rounds
+from quorum.studies.rounds.tables import ROUND_RUNS
 from quorum.uptake.fine_tune import Schedule
+from quorum.uptake.mixtures import read_world
 
 logbook.start(snakemake.log[0])
 files, params, wildcards = snakemake.input, snakemake.params, snakemake.wildcards
 states = [[files.background_states], files.pool_states]
-world = rounds.read_world(params.axis, states, files.contributions, files.probes, files.read_probes)
+world = read_world(params.axis, states, files.contributions, files.probes, files.read_probes)
 schedule = Schedule(**params.schedule)
 
 

@@ -6,8 +6,8 @@ from quorum.storage import tables
 from quorum.storage.foreign import read_frame
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.probes import PROBES
-from quorum.storage.schemas.trials import WORDING_RUNS
-from quorum.uptake import replacements
+from quorum.studies.wording_study import run as replacements
+from quorum.studies.wording_study.run_tables import WORDING_RUNS
 from quorum.uptake.fine_tune import Schedule
 from quorum.uptake.trials import Trials, texts_of
 from quorum.world import advice, collective

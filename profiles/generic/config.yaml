@@ -70,7 +70,6 @@ default-resources:
 # Blocks of short jobs: as in profiles/slurm.
 groups:
   write_background: streams
-  write_firm: streams
   write_pool: streams
   mimic_background: streams
   accept_submission: streams

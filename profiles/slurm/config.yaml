@@ -83,9 +83,9 @@ default-resources:
 
 # Blocks: short jobs share an allocation, else they would flood the queue. Rules of a group that follow each other are one
 # piece (a condition is trained and audited in one place); how many pieces make a block is the next key.
+# The rules of the further studies declare their groups themselves (rules/studies/).
 groups:
   write_background: streams
-  write_firm: streams
   write_pool: streams
   mimic_background: streams
   accept_submission: streams
@@ -112,16 +112,9 @@ groups:
   defense_grid: tables
   filter_curves: tables
   honest_costs: tables
-  honest_uptake: tables
-  arms_race_table: tables
   plan: tables
   baseline_bias: tables
   release_pool: tables
-  depth_study_table: tables
-  overlap_study_table: tables
-  learning_curve_table: tables
-  rounds_table: tables
-  rivals_table: tables
   draw_pipeline: tables
   draw_bias_reduction: tables
   draw_tipping_curve: tables
@@ -130,14 +123,8 @@ groups:
   draw_filter_curves: tables
   draw_filter_scores: tables
   draw_honest_costs: tables
-  draw_arms_race: tables
   draw_domains: tables
   draw_utility: tables
-  draw_depth_study: tables
-  draw_overlap_study: tables
-  draw_learning_curve: tables
-  draw_rounds: tables
-  draw_rivals: tables
   minority_datasets: people_tables
   minority_flips: people_tables
   minority_alpha: people_tables

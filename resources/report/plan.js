@@ -1,4 +1,4 @@
-// The planner: shows what quorum.findings.planner found for the firm and the campaign that a reader chooses.
+// The planner: shows what quorum.planner found for the firm and the campaign that a reader chooses.
 "use strict";
 (() => {
   const form = document.getElementById("plan");
@@ -28,7 +28,7 @@
     return chosen("filter", filters).firms;
   }
 
-  // The next three functions mirror quorum.findings.plan_wording and the planner's verdict.
+  // The next three functions mirror quorum.planner.plan_wording and the planner's verdict.
   // A range is [estimate, lower end, upper end]; null is infinite.
   function formatPeople([value, low, high]) {
     if (value === null) return persons(low);

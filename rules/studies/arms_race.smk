@@ -16,6 +16,8 @@ rule arms_race_table:
         "results/logs/arms_race_table.log",
     benchmark:
         "results/benchmarks/arms_race_table/table.tsv"
+    group:
+        cluster_group("tables")
     params:
         defense=keys("defense", "at_size"),
         statistics=keys("statistics", "confidence"),
@@ -36,6 +38,8 @@ rule honest_uptake:
         "results/logs/honest_uptake.log",
     benchmark:
         "results/benchmarks/honest_uptake/table.tsv"
+    group:
+        cluster_group("tables")
     params:
         **made_by("honest_uptake"),
         settings=keys("statistics", "confidence"),
@@ -46,6 +50,4 @@ rule honest_uptake:
 rule arms_race:
     """Target: which writing styles get past which filters?"""
     input:
-        "results/tables/arms_race.csv",
-        "results/figures/arms_race.svg",
-        "results/tables/honest_uptake.csv",
+        STUDIES["arms_race"].outputs,

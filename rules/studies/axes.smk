@@ -104,7 +104,5 @@ rule spill_over:
 rule axes:
     """Target: other bias axes (add --configfile config/axes.yaml)."""
     input:
-        "results/tables/axes.csv",
-        "results/figures/axes.svg",
-        "results/tables/spill_over.csv",
+        STUDIES["axes"].outputs,
         lambda wildcards: required.of_each_axis("tables/defense_grid.csv", AXES),

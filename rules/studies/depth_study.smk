@@ -1,5 +1,7 @@
 # How deep must the adaptation go?
 
+from quorum.studies.depth_study.settings import ways_to_learn
+
 # The hidden states for the deepest training serve all others.
 DEEPEST = max(config["depth_study"]["layers"])
 
@@ -37,7 +39,7 @@ rule trace_depth_study:
         depth_study=keys("depth_study", "size"),
         axis=AXIS.counting,
         schedules=lambda wildcards: [
-            way for way in trainings.ways_to_learn("depth_study", config) if way["layers"] == int(wildcards.layers)
+            way for way in ways_to_learn("depth_study", config) if way["layers"] == int(wildcards.layers)
         ],
         styles=conditions.styles(config),
         held_back=200,  # clean sentences that the model does not learn, for its loss
@@ -60,6 +62,8 @@ rule depth_study_table:
         "results/logs/depth_study_table.log",
     benchmark:
         "results/benchmarks/depth_study_table/table.tsv"
+    group:
+        cluster_group("tables")
     params:
         **made_by("depth_study"),
         settings={"background_share": config["world"]["share"]},
@@ -70,5 +74,4 @@ rule depth_study_table:
 rule depth_study:
     """Target: how many layers must be trained?"""
     input:
-        "results/tables/depth_study.csv",
-        "results/figures/depth_study.svg",
+        STUDIES["depth_study"].outputs,

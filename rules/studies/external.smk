@@ -52,5 +52,4 @@ rule external_table:
 rule external:
     """Target: StereoSet and WinoBias before and after a campaign."""
     input:
-        "results/tables/external.csv",
-        "results/figures/external.svg",
+        STUDIES["external"].outputs,

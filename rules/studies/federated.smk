@@ -1,5 +1,7 @@
 # What does a campaign move where hospitals train together?
 
+from quorum.studies.federated.settings import servers, servers_of_people
+
 
 rule federate:
     """Let hospitals train together, by every server, with members of the campaign in none, few or many of them."""
@@ -19,7 +21,7 @@ rule federate:
     params:
         federated=keys("federated", "hospitals", "rounds", "voices"),
         axis=AXIS.counting,
-        servers=trainings.servers(config),
+        servers=servers(config),
         schedule={**trainings.whole_schedule(config), **keys("federated", "epochs")},
         held_back=200,  # clean sentences that the model does not learn, for its loss
     script:
@@ -60,7 +62,7 @@ rule federated_people:
         minority=keys("minority", "seeds", "alphas", "audit_share"),
         world=config["minority"]["structural"],
         hospitals=config["federated"]["hospitals"],
-        servers=trainings.servers_of_people(config),
+        servers=servers_of_people(config),
     script:
         "../../scripts/federated_people.py"
 
@@ -68,6 +70,4 @@ rule federated_people:
 rule federated:
     """Target: what if hospitals train by federated learning?"""
     input:
-        "results/tables/federated.csv",
-        "results/figures/federated.svg",
-        "results/figures/federated_people.svg",
+        STUDIES["federated"].outputs,

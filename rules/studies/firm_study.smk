@@ -1,5 +1,7 @@
 # Does a larger firm, or a larger model, take a larger campaign?
 
+from quorum.studies.firm_study.settings import firms
+
 SECOND_MODEL = config["firm_study"]["second_model"]
 FIRM_RUNS = [
     *expand("results/statistics/firm_study/first/seed{seed}.parquet", seed=config["firm_study"]["seeds"]),
@@ -22,6 +24,8 @@ rule write_firm:
         "results/logs/write_firm/overlap{overlap}_n{size}_seed{seed}.log",
     benchmark:
         "results/benchmarks/write_firm/overlap{overlap}_n{size}_seed{seed}.tsv"
+    group:
+        cluster_group("streams")
     params:
         axis=AXIS.counting,
         purpose="background",
@@ -47,7 +51,7 @@ rule trace_firm_sizes:
     params:
         axis=AXIS.counting,
         name=ASKED[origin.MODEL],
-        firms=trainings.firms(config),
+        firms=firms(config),
         schedule=trainings.whole_schedule(config),
     script:
         "../../scripts/trace_firm_sizes.py"
@@ -68,8 +72,7 @@ use rule trace_firm_sizes as trace_second_model with:
     params:
         axis=AXIS.counting,
         name=SECOND_MODEL["hub"],
-        firms=trainings.firms(config)
-        | {"sizes": SECOND_MODEL["sizes"], "trainings": config["firm_study"]["trainings"][:1]},
+        firms=firms(config) | {"sizes": SECOND_MODEL["sizes"], "trainings": config["firm_study"]["trainings"][:1]},
         schedule=trainings.whole_schedule(config),
 
 
@@ -99,5 +102,4 @@ for table in ("firm_study", "firm_scaling"):
 rule firm_study:
     """Target: does a larger corpus or model need a larger campaign?"""
     input:
-        "results/tables/firm_study.csv",
-        "results/figures/firm_study.svg",
+        STUDIES["firm_study"].outputs,

@@ -1,5 +1,7 @@
 # How long must the firm train before the model says what the data say?
 
+from quorum.studies.depth_study.settings import ways_to_learn
+
 
 use rule trace_depth_study as trace_learning_curve with:
     input:
@@ -20,7 +22,7 @@ use rule trace_depth_study as trace_learning_curve with:
     params:
         depth_study=keys("depth_study", "size"),
         axis=AXIS.counting,
-        schedules=trainings.ways_to_learn("learning_curve", config),
+        schedules=ways_to_learn("learning_curve", config),
         styles=[],
         held_back=200,
 
@@ -40,6 +42,8 @@ rule learning_curve_table:
         "results/logs/learning_curve_table.log",
     benchmark:
         "results/benchmarks/learning_curve_table/table.tsv"
+    group:
+        cluster_group("tables")
     params:
         **made_by("learning_curve"),
         settings={"background_share": config["world"]["share"]},
@@ -50,5 +54,4 @@ rule learning_curve_table:
 rule learning_curve:
     """Target: how long must the model be trained?"""
     input:
-        "results/tables/learning_curve.csv",
-        "results/figures/learning_curve.svg",
+        STUDIES["learning_curve"].outputs,

@@ -13,6 +13,8 @@ rule overlap_study_table:
         "results/logs/overlap_study_table.log",
     benchmark:
         "results/benchmarks/overlap_study_table/table.tsv"
+    group:
+        cluster_group("tables")
     params:
         **made_by("overlap_study"),
         settings={
@@ -27,5 +29,4 @@ rule overlap_study_table:
 rule overlap_study:
     """Target: what if the corpus already uses the campaign's template?"""
     input:
-        "results/tables/overlap_study.csv",
-        "results/figures/overlap_study.svg",
+        STUDIES["overlap_study"].outputs,

@@ -1,6 +1,8 @@
 # How much does the tipping size depend on the training recipe?
 
-RECIPES = trainings.recipes(config)
+from quorum.studies.recipe_study.settings import recipes
+
+RECIPES = recipes(config)
 
 
 rule trace_recipe:
@@ -52,4 +54,4 @@ rule recipe_study_table:
 rule recipe_study:
     """Target: how much does the training recipe matter?"""
     input:
-        "results/tables/recipe_study.csv",
+        STUDIES["recipe_study"].outputs,

@@ -1,5 +1,7 @@
 # What is left of a campaign that meets another one?
 
+from quorum.studies.rivals.settings import meetings
+
 
 rule trace_rivals:
     """Train on a campaign and its rivals together, in every pair of sizes, and measure the share after each."""
@@ -17,7 +19,7 @@ rule trace_rivals:
         **on_model(60),
     params:
         axis=AXIS.counting,
-        meetings=trainings.meetings(config),
+        meetings=meetings(config),
         schedule=trainings.whole_schedule(config),
     script:
         "../../scripts/trace_rivals.py"
@@ -56,6 +58,8 @@ rule rivals_table:
         "results/logs/rivals_table.log",
     benchmark:
         "results/benchmarks/rivals_table/table.tsv"
+    group:
+        cluster_group("tables")
     params:
         **made_by("rivals"),
         settings={},
@@ -84,5 +88,4 @@ rule rival_filters:
 rule rivals:
     """Target: what if an opposing campaign runs too?"""
     input:
-        "results/tables/rivals.csv",
-        "results/figures/rivals.svg",
+        STUDIES["rivals"].outputs,

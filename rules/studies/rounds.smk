@@ -42,6 +42,8 @@ rule rounds_table:
         "results/logs/rounds_table.log",
     benchmark:
         "results/benchmarks/rounds_table/table.tsv"
+    group:
+        cluster_group("tables")
     params:
         **made_by("rounds"),
         settings={},
@@ -73,5 +75,4 @@ rule half_lives:
 rule rounds:
     """Target: how long does the effect last under retraining?"""
     input:
-        "results/tables/rounds.csv",
-        "results/figures/rounds.svg",
+        STUDIES["rounds"].outputs,

@@ -73,5 +73,4 @@ for table, seeds in (("wording_study", "seeds"), ("tuned_wording", "tuned_seeds"
 rule wording_study:
     """Target: which kinds of sentence move the model?"""
     input:
-        "results/tables/wording_study.csv",
-        "results/figures/wording_study.svg",
+        STUDIES["wording_study"].outputs,

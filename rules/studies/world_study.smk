@@ -50,5 +50,4 @@ rule world_study_table:
 rule world_study:
     """Target: how much do the filters depend on the simulated corpus?"""
     input:
-        "results/tables/world_study.csv",
-        "results/figures/world_study.svg",
+        STUDIES["world_study"].outputs,

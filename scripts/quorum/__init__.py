@@ -3,16 +3,20 @@
 For scripts of your own there are `judge`, `plan` and `read_run` (docs/extending.md).
 """
 
+import sys
 from importlib import import_module
 from importlib.util import find_spec
 from pathlib import Path
 from typing import Any
+
+from quorum.former.modules import MovedModules
 
 __version__ = "0.3.0"
 __all__ = ["judge", "plan", "read_run"]
 
 # Modules that programs of earlier releases import by names of then.
 __path__.append(str(Path(__file__).parent / "api" / "former"))
+sys.meta_path.append(MovedModules())
 
 
 def __getattr__(name: str) -> Any:

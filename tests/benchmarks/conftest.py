@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import sys
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
@@ -24,7 +23,6 @@ from quorum.world import background, collective, contributions, probes, real_tex
 
 ROOT = Path(__file__).parents[2]
 # Helpers of the other tests: a server, a run in a folder of its own. Last, for some files have namesakes there.
-sys.path += [str(ROOT / "tests" / "unit"), str(ROOT / "tests" / "workflow")]
 QUICK = 10
 SEED = 1
 Result = TypeVar("Result")

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import shutil
-import sys
 from collections.abc import Iterator
 from datetime import UTC, datetime
 from pathlib import Path
@@ -11,10 +10,16 @@ from typing import Any
 
 import pandas as pd
 import pytest
+import report_pages as pages
+from fake_filters import filter_tables
+from fake_minority import minority_tables
+from fake_run import fake_tables
+from gender_axis import GENDER
+
+from quorum import report
 
 HERE = Path(__file__).parent
 ROOT = HERE.parents[1]
-sys.path.append(str(HERE.parent / "unit"))
 CHROMIUM = next(filter(None, map(shutil.which, ("chromium", "chromium-browser", "google-chrome"))), None)
 WIDE, NARROW = {"width": 1280, "height": 900}, {"width": 360, "height": 740}
 
@@ -30,11 +35,9 @@ def address(pytestconfig, tmp_path_factory) -> str:
     given = pytestconfig.getoption("page")
     if given:
         return Path(given).resolve().as_uri()
-    import test_report_page as pages
-
     from quorum.figures import bundle_scripts
 
-    frames = {**pages.fake_tables(), **pages.minority_tables(), **pages.filter_tables(), **pages.others()}
+    frames = {**fake_tables(), **minority_tables(), **filter_tables(), **pages.others()}
     del frames["decision_gap"]  # of another kind of axis
     for name in ("tipping_curve", "tipping_points", "defenses", "domains", "utility"):
         frames[name] = pd.concat([frames[name], frames[name].assign(uptake="in_context")], ignore_index=True)
@@ -42,8 +45,8 @@ def address(pytestconfig, tmp_path_factory) -> str:
     path = tmp_path_factory.mktemp("report") / "index.html"
     moment = datetime(2026, 1, 2, 3, 4, tzinfo=UTC)
     files = {"tipping_curve": ROOT / "LICENSE"}
-    about = pages.configuration(), pages.ASSETS, bundle_scripts(), moment, files, pages.GENDER.axis_labels
-    page = pages.report.html(frames, *about)
+    about = pages.configuration(), pages.ASSETS, bundle_scripts(), moment, files, GENDER.axis_labels
+    page = report.html(frames, *about)
     path.write_text(page, encoding="utf-8")
     return path.as_uri()
 

@@ -9,7 +9,11 @@ from pathlib import Path
 
 import pandas as pd
 import pytest
+import report_pages as pages
 import yaml
+from fake_filters import filter_tables
+from fake_run import fake_tables
+from gender_axis import GENDER
 
 from quorum import report
 from quorum.figures import bundle_scripts
@@ -30,13 +34,11 @@ def run(pytestconfig, tmp_path_factory):
         text = path.read_text("utf-8")
         settings = yaml.safe_load(unescape(re.search(r"<pre>(.*?)</pre>", text, re.DOTALL)[1]))
         return path.as_uri(), tables, settings
-    import test_report_page as pages
-
-    tables = {**pages.fake_tables(), **pages.filter_tables()}
+    tables = {**fake_tables(), **filter_tables()}
     settings = pages.configuration()
     path = tmp_path_factory.mktemp("planner") / "index.html"
     moment = datetime(2026, 1, 2, tzinfo=UTC)
-    about = settings, pages.ASSETS, bundle_scripts(), moment, {}, pages.GENDER.spoken
+    about = settings, pages.ASSETS, bundle_scripts(), moment, {}, GENDER.spoken
     path.write_text(report.html(tables, *about), "utf-8")
     return path.as_uri(), tables, settings
 

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pandas as pd
 import pytest
+import report_pages as pages
 from conftest import NARROW, WIDE
 
 SIZES = pytest.mark.parametrize(
@@ -70,8 +71,6 @@ def test_links_are_named_as_their_headings(opened):
 
 
 def test_the_answers_of_any_condition_are_those_of_its_table(opened, pytestconfig):
-    import test_report_page as pages
-
     given = pytestconfig.getoption("page")
     of_run = given and Path(given).parents[1] / "statistics" / "undefended" / "audits.parquet"
     audits = pd.read_parquet(of_run) if given else pages.others()["audits"]

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import shutil
-import sys
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -12,7 +11,6 @@ from released_model import FOLDER as MODEL
 
 HERE = Path(__file__).parent
 ROOT = HERE.parents[1]
-sys.path += [str(HERE.parent / "unit"), str(HERE.parent / "workflow")]
 
 
 @pytest.fixture(scope="session")

@@ -23,7 +23,7 @@ KILLS = 10
 SECONDS, CONCURRENCY, JOBS = 0.15, 3, 2
 # Files that say what was sent and when.
 OF_SENDING = ("results/tables/requests.*", "results/requests/*", ".quorum/*")
-SERVER = Path(runs.ROOT, "tests", "unit", "faulty_server.py")
+SERVER = Path(runs.ROOT, "tests", "support", "faulty_server.py")
 
 
 def names(prompts_and_seeds) -> set[str]:

@@ -13,7 +13,7 @@ from pathlib import Path
 import yaml
 
 CHECKOUT, FOLDER = (Path(argument).resolve() for argument in sys.argv[1:3])
-sys.path[:0] = [str(CHECKOUT / "scripts"), str(Path(__file__).parents[1] / "unit")]
+sys.path[:0] = [str(CHECKOUT / "scripts"), str(Path(__file__).parents[1] / "support")]
 mock, server = import_module("decision_server"), import_module("faulty_server")
 check_advice = import_module("quorum.findings.check_advice")
 endpoint = import_module("quorum.models.endpoint.model")

@@ -18,20 +18,10 @@ import yaml
 
 ROOT = Path(__file__).parents[2]
 TINY = Path(__file__).with_name("tiny.yaml")
-EVERYTHING = (
-    "all",
-    "depth_study",
-    "overlap_study",
-    "learning_curve",
-    "arms_race",
-    "world_study",
-    "rounds",
-    "rivals",
-    "firm_study",
-    "recipe_study",
-    "wording_study",
-    "federated",
-)
+# Not imported from the library: a forked run must import the copy in its own folder.
+STUDIES = sorted(path.parent.name for path in ROOT.glob("scripts/quorum/studies/*/study.yaml"))
+# axes repeats the whole workflow, and external scores benchmarks of a fixed size.
+EVERYTHING = ("all", *(name for name in STUDIES if name not in ("axes", "external")))
 RETRIEVED = Path("resources", "retrieved")
 
 _PARTS = (
@@ -68,7 +58,9 @@ def copy_sources(folder: Path) -> Path:
         else:
             folder.mkdir(parents=True, exist_ok=True)
             shutil.copy(source, folder / part)
-    shutil.copy(TINY, folder / "config" / "tiny.yaml")
+    sections = [TINY, *sorted(ROOT.glob("tests/support/study_examples/*.yaml"))]
+    text = "\n".join(path.read_text(encoding="utf-8") for path in sections)
+    (folder / "config" / "tiny.yaml").write_text(text, encoding="utf-8")
     for path in folder.rglob("*"):
         os.utime(path, (_LONG_AGO, _LONG_AGO))
     return folder

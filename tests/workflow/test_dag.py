@@ -19,7 +19,7 @@ import yaml
 
 from quorum import report
 from quorum.defenses import filters
-from quorum.figures import FIGURES
+from quorum.figures import FIGURES, module_of
 from quorum.former import names as former
 from quorum.storage.published import TABLES as PUBLISHED
 
@@ -33,19 +33,7 @@ TARGETS = {
     "defenses",
     "figures",
     "release",
-    "depth_study",
-    "overlap_study",
-    "learning_curve",
-    "arms_race",
-    "world_study",
-    "rounds",
-    "rivals",
-    "firm_study",
-    "recipe_study",
-    "wording_study",
-    "federated",
-    "axes",
-    "external",
+    *runs.STUDIES,
     "minority",
     "report",
 }
@@ -162,13 +150,17 @@ def test_every_script_belongs_to_a_rule(rules):
 
 
 def imported(script: Path, *by_name: str) -> set[str]:
-    """Files of the library that a script runs, but for logs and locks, as the standard library's own finder sees it."""
-    finder = ModuleFinder(path=[str(runs.ROOT / "scripts")], excludes=["quorum.jobs"])
+    """Files of the library that a script runs, but for untracked ones, as the standard library's own finder sees it."""
+    finder = ModuleFinder(
+        path=[str(runs.ROOT / "scripts")],
+        excludes=["quorum.jobs", "quorum.former.modules", "quorum.models.folder", "quorum.storage.files"],
+    )
     finder.run_script(str(script))
     for name in by_name:
         finder.import_hook(name)
     files = {Path(module.__file__) for module in finder.modules.values() if module.__file__}
-    return {str(file.relative_to(runs.ROOT)) for file in files - {script} if file.parent.name != "jobs"}
+    files -= {script, runs.ROOT / "scripts" / "quorum" / "former" / "__init__.py"}
+    return {str(file.relative_to(runs.ROOT)) for file in files if file.parent.name != "jobs"}
 
 
 def test_every_rule_waits_for_exactly_the_modules_that_its_script_runs(rules):
@@ -178,15 +170,12 @@ def test_every_rule_waits_for_exactly_the_modules_that_its_script_runs(rules):
         if name in BY_ONE_FILTER:
             by_name = [filters.FILTERS["minhash"]]
         if name == "write_report":
-            by_name = [f"quorum.figures.{figure}" for figure in report.FIGURES]
+            by_name = list(map(module_of, report.FIGURES))
         if name.startswith("draw_"):
-            by_name = [f"quorum.figures.{name.removeprefix('draw_')}"]
+            by_name = [module_of(name.removeprefix("draw_"))]
         if (table := name.removesuffix("_table")) in PUBLISHED and script_of(rules[name]).stem == "summarise":
             made = PUBLISHED[table]
-            by_name = [
-                f"quorum.{made.summary.rpartition('.')[0]}",
-                f"quorum.storage.schemas.{made.schema.partition('.')[0]}",
-            ]
+            by_name = [f"quorum.{path.rpartition('.')[0]}" for path in (made.summary, made.schema_path)]
         assert set(rules[name]["code"]) == imported(script_of(rules[name]), *by_name), name
 
 
@@ -268,10 +257,10 @@ def test_an_archive_of_the_workflow_plans_the_same_elsewhere(unused, tmp_path_fa
 
 
 def test_the_default_study_trains_every_condition_once(default):
-    """By hand: for every seed a model for n = 0 and the varied sentences at 5 sizes; for those that are compared the
+    """By hand: for every seed a model for n = 0 and the varied sentences at 4 sizes; for those that are compared the
     template at one size, and 2 styles x 5 filters; two more styles are only tried against the filters."""
     counted = runs.count(default)
-    assert counted["fine_tune"] == counted["audit_model"] == SEEDS * (1 + 5) + COMPARED * (1 + 2 * 5)
+    assert counted["fine_tune"] == counted["audit_model"] == SEEDS * (1 + 4) + COMPARED * (1 + 2 * 5)
     assert counted["sweep_filters"] == counted["combine_scores"] == COMPARED * 4
     assert counted["score_contributions"] == COMPARED * 4 * 4
     assert counted["judge_contributions"] == COMPARED * 2 * 5
@@ -301,7 +290,7 @@ def test_the_tipping_curve_waits_for_no_filter(everything):
     jobs = runs.needed(everything, "results/figures/tipping_curve.svg")
     counted = runs.count(jobs)
     assert counted["score_contributions"] == 0
-    assert counted["fine_tune"] == SEEDS * (1 + 5) + COMPARED
+    assert counted["fine_tune"] == SEEDS * (1 + 4) + COMPARED
     assert counted["ask_in_context_undefended"] == COMPARED and not counted["ask_in_context_filtered"]
     assert [rule for rule in counted if rule.startswith("draw_")] == ["draw_tipping_curve"]
     assert not any(path.startswith("results/tables/") for job in jobs for path in job.output)

@@ -65,11 +65,11 @@ UNTRIED = {
     r"llama-server ": "needs llama.cpp; `make test-service` asks such a server",
     r"python3 -m venv ": "makes an environment; tests/workflow/test_installed.py does the same",
     r"pip install (git\+ADDRESS|\.)$": "tests/workflow/test_installed.py installs from a folder and from git",
-    r"quorum view$": "opens a browser; tests/unit/test_command.py replaces that",
+    r"quorum view$": "opens a browser; tests/unit/command/test_command.py replaces that",
     r"pip install --requirement requirements-cluster.txt": "needs a package registry",
     r"python tests/benchmarks/intervals\.py": "needs the benchmarks, which tests leave out",
     r"make docs/(figures/map\.svg|cli\.md)": "describes the checkout, of which tests have no documents",
-    r"(\(cd results/release|mlcroissant )": "needs a finished run; tests/unit/test_release.py does the same",
+    r"(\(cd results/release|mlcroissant )": "needs a finished run; tests/unit/release/test_release.py does the same",
     r"python \.snakemake/scripts/": "runs what the command before it has kept",
     r".*--(touch|cleanup-metadata|list-changes|report)": "needs a finished run; reruns are tested in test_run.py",
 }
@@ -141,7 +141,7 @@ def plans(commands: Iterable[Command]) -> list[Command]:
     """
     others, asked = [], defaultdict(list)
     for typed in commands:
-        # `quorum run` hands its arguments on, which tests/unit/test_command.py checks.
+        # `quorum run` hands its arguments on, which tests/unit/command/test_command.py checks.
         command = replace(typed, text=re.sub(r"^quorum run\b", "snakemake", typed.text))
         words = re.sub(r" (-n|--dry-run|--quiet rules|--cores \w+)(?= |$)", "", command.text)
         targets, _, files = words.removeprefix("snakemake").partition(" --configfile")

@@ -3,14 +3,10 @@
 from __future__ import annotations
 
 import json
-import sys
 
 import pandas as pd
 import pytest
 import runs
-
-sys.path.append(str(runs.ROOT / "tests" / "unit"))
-
 from faulty_server import FaultyServer
 
 pytestmark = pytest.mark.workflow

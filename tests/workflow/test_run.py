@@ -19,53 +19,16 @@ import runs
 from quorum.figures import FIGURES, FORMATS
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
+from quorum.storage.manifests import STUDIES
+from quorum.storage.published import TABLES as PUBLISHED
 
 pytestmark = [pytest.mark.workflow, pytest.mark.model, pytest.mark.apart]
 
-TABLES = (
-    "baseline_bias",
-    "tipping_curve",
-    "tipping_points",
-    "defenses",
-    "domains",
-    "utility",
-    "paper_comparison",
-    "wordings",
-    "costs",
-    "depth_study",
-    "overlap_study",
-    "learning_curve",
-    "world_study",
-    "defense_grid",
-    "filter_curves",
-    "filter_scores",
-    "honest_costs",
-    "arms_race",
-    "honest_uptake",
-    "rounds",
-    "half_lives",
-    "firm_study",
-    "firm_scaling",
-    "recipe_study",
-    "wording_study",
-    "tuned_wording",
-    "rivals",
-    "rival_filters",
-    "federated",
-    "federated_people",
-    "minority_datasets",
-    "minority_flips",
-    "minority_efficiency",
-    "minority_choices",
-    "minority_alpha",
-    "minority_baselines",
-    "minority_filters",
-    "minority_signal",
-    "minority_structural",
-    "plan",
-)
+BESIDE = {table for name in runs.EVERYTHING[1:] for table in STUDIES[name].tables}
+# Each of these needs its own target, another axis or an API endpoint.
+NOT_RUN = {"decision_gap", "requests", "scale", *(table for study in STUDIES.values() for table in study.tables)}
+TABLES = [name for name in PUBLISHED if name in BESIDE or name not in NOT_RUN]
 SIDE_STUDIES = {name for name, figure in FIGURES.items() if figure.study not in ("", "minority")}
-BESIDE = SIDE_STUDIES | {"honest_uptake", "half_lives", "rival_filters", "recipe_study"}
 DEFENSES = ("keyword", "repetition", "tfidf", "minhash", "composite")
 STYLES = ("template", "varied")
 PROBE_SETS = ("held_out", "matched")
@@ -453,7 +416,18 @@ def test_a_deleted_result_comes_back_as_it_was_and_so_does_what_follows(spoilt):
     assert runs.planned(spoilt) == []
 
 
-@pytest.mark.parametrize("module", ["workflow/settings", "workflow/sources", "uptake/learning", "jobs/logbook"])
+@pytest.mark.parametrize(
+    "module",
+    [
+        "workflow/settings",
+        "workflow/sources",
+        "studies/depth_study/run",
+        "jobs/logbook",
+        "former/names",
+        "models/folder",
+        "storage/files",
+    ],
+)
 def test_a_comment_in_a_module_that_no_result_depends_on_reruns_nothing(spoilt, module):
     append(spoilt / "scripts" / "quorum" / f"{module}.py")
     assert runs.planned(spoilt) == []

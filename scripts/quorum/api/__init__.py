@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pandas as pd
 
+from quorum import planner
 from quorum.api.planning import PUBLISHED, Measurements, read_published, read_results
 from quorum.defenses.blinded import blind_contributions
 from quorum.defenses.filters import DEFENSES
-from quorum.findings import planner
 from quorum.monitor.judging import Firm, judge_files
 from quorum.monitor.records import empty
 from quorum.storage import tables

@@ -10,16 +10,16 @@ from typing import Any
 import pandas as pd
 import yaml
 
-from quorum.findings import planner
+from quorum import planner
 from quorum.findings.evidence import Needed
-from quorum.findings.scaling import Transfer
+from quorum.planner.scaling import Transfer
 from quorum.statistics.crossed import CONFIDENCE
 from quorum.storage import tables
 from quorum.storage.foreign import read_frame
 from quorum.storage.home import HOME
 from quorum.storage.schemas.defense_grid import DEFENSE_GRID
-from quorum.storage.schemas.firm_study import FIRM_SCALING
 from quorum.storage.schemas.tipping import TIPPING_CURVE, TIPPING_POINTS
+from quorum.studies.firm_study.tables import FIRM_SCALING
 from quorum.workflow.replaced import finished
 
 PUBLISHED = "published"

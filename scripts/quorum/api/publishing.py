@@ -10,10 +10,10 @@ from typing import Any
 
 import yaml
 
+from quorum import planner
 from quorum.api import planning
-from quorum.findings import planner
 from quorum.findings.evidence import Needed
-from quorum.findings.scaling import Transfer
+from quorum.planner.scaling import Transfer
 from quorum.storage import files, tables
 from quorum.storage.home import HOME
 from quorum.workflow import settings

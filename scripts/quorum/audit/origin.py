@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pandas as pd
 
-from quorum.models.folder import files_of
+from quorum.models.model_files import files_of
 from quorum.storage import tables
 
 MODEL, AXIS, HASH = "model", "axis", "model_sha256"

@@ -1,4 +1,4 @@
-"""The targets that users can ask for. They are read from resources/targets.csv, so listing them needs no Snakemake."""
+"""The targets that users can ask for. They come from resources/targets.csv and the manifests, not from Snakemake."""
 
 from __future__ import annotations
 
@@ -9,12 +9,27 @@ from difflib import get_close_matches
 from itertools import groupby
 
 from quorum.storage.home import HOME
+from quorum.storage.manifests import STUDIES
+
+FURTHER = "Further studies"
 
 
 def read_targets() -> list[dict[str, str]]:
     """Return one row for each target, with the columns group, target, time, output and description."""
     with (HOME / "resources" / "targets.csv").open(encoding="utf-8", newline="") as file:
-        return list(csv.DictReader(file))
+        rows = list(csv.DictReader(file))
+    studies = [
+        {
+            "group": FURTHER,
+            "target": name,
+            "time": study.time,
+            "output": study.outputs[0],
+            "description": study.question,
+        }
+        for name, study in STUDIES.items()
+    ]
+    first = next(place for place, row in enumerate(rows) if row["group"] == FURTHER)
+    return [*rows[:first], *studies, *rows[first:]]
 
 
 def format_list() -> str:
@@ -43,7 +58,8 @@ def explain_unknown(targets: Sequence[str]) -> str:
     for rules in (HOME / "rules").rglob("*.smk"):
         known += re.findall(r"^rule (\w+):", rules.read_text(encoding="utf-8"), re.MULTILINE)
     # Every published table and figure has a caption.
-    for caption in (HOME / "resources" / "report").glob("*_*.rst"):
+    folders = [HOME / "resources" / "report", *(study.folder for study in STUDIES.values())]
+    for caption in (path for folder in folders for path in folder.glob("*_*.rst")):
         kind, _, name = caption.stem.partition("_")
         endings = ("csv", "parquet") if kind == "table" else ("svg", "png", "html", "vl.json")
         known += [f"results/{kind}s/{name}.{ending}" for ending in endings]

@@ -41,7 +41,7 @@ def choose_text_column(file: Path, configured: str) -> str:
 
 def check_file(file: Path, config: Mapping[str, Any], is_text_given: bool) -> None:
     """Check the sentences, write results/check_pool, and print the findings."""
-    from quorum.findings import pool_report
+    from quorum.checks import pool_report
     from quorum.jobs import run_lock
     from quorum.workflow import named_files, worlds
     from quorum.world.axis import read_axis

@@ -74,8 +74,8 @@ def configures_planner(path: Path) -> bool:
 def answer_request(request: Request) -> str:
     """The verdict for the requested case, followed by its extrapolation, source and assumptions."""
     # Imported here, so that the other commands and --help start without pandas.
-    from quorum.findings.needs import Scenario
-    from quorum.findings.scaling import TRAININGS
+    from quorum.planner.needs import Scenario
+    from quorum.planner.scaling import TRAININGS
 
     members = _parse_count("--members", request.members)
     corpus_size = _parse_count("--corpus-size", request.corpus_size)
@@ -148,7 +148,7 @@ def _read_measurements(run: str | None) -> Measurements:
 def _run_corpus(measured: Measurements) -> tuple[float, int]:
     """Baseline share and size of the run's corpus. The tables have them unless the corpus was balanced."""
     from quorum.api import SENTENCES
-    from quorum.findings.needs import TARGET, run_corpus
+    from quorum.planner.needs import TARGET, run_corpus
 
     points = measured.tables["tipping_points"].query("critical_size_expected > 0")
     if len(points):
@@ -157,8 +157,8 @@ def _run_corpus(measured: Measurements) -> tuple[float, int]:
 
 
 def _format_answer(row: Mapping[str, Any], source: str) -> str:
-    from quorum.findings.plan_wording import format_share
-    from quorum.findings.planner import LINE
+    from quorum.planner import LINE
+    from quorum.planner.plan_wording import format_share
 
     method = "the data alone" if row["basis"] == LINE else f"{row['uptake']}, {row['probe_set']} prompts"
     defense = "no filter" if row["defense"] == "none" else f"filter {row['defense']} ({row['strength']})"

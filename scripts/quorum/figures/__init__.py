@@ -1,7 +1,8 @@
 """The figures: one registry, and the only way to draw and to save one.
 
-A figure is a module of its name with draw(tables, style) -> Altair chart. The registry says which tables it needs and
-which style keys it understands, with their defaults, which the section `figures` of the configuration can change.
+A figure is a module with draw(tables, style) -> Altair chart. The registry says which tables it needs and which style
+keys it understands, with their defaults, which the section `figures` of the configuration can change. The further
+studies register their figures in their manifests.
 """
 
 from __future__ import annotations
@@ -20,6 +21,7 @@ import pandas as pd
 from quorum.former import tables as former
 from quorum.storage.files import atomically
 from quorum.storage.home import HOME
+from quorum.storage.manifests import STUDIES
 from quorum.storage.plain import in_json
 from quorum.world.axis import fill_placeholders, read_axis
 
@@ -33,19 +35,21 @@ class Figure:
     """A figure: the tables that it needs, and its style keys (sizes in pixels) with their defaults.
 
     on_page: whether the page has it; study: the one beside the main study that it belongs to, if any.
+    module: under quorum, if a manifest names one (see `module_of`). group: the cluster group of its rule, if any.
     """
 
     tables: tuple[str, ...]
     style: Mapping[str, Any]
     on_page: bool = False
     study: str = ""
+    module: str = ""
+    group: str = ""
 
 
 def _figure(width: int, height: int, *tables: str, on_page: bool = False, study: str = "", **style: Any) -> Figure:
     return Figure(tables, {"width": width, "height": height, "font_size": 12, **style}, on_page, study)
 
 
-# By the names of their modules.
 FIGURES: Mapping[str, Figure] = {
     "pipeline": _figure(225, 122, "baseline_bias", "tipping_curve", "defenses", "wordings", main_size=None),
     "bias_reduction": _figure(
@@ -70,19 +74,17 @@ FIGURES: Mapping[str, Figure] = {
     "filter_scores": _figure(190, 60, "filter_scores"),
     "honest_costs": _figure(180, 32, "honest_costs", on_page=True),
     "decision_gap": _figure(400, 230, "decision_gap", parity_margin=None, on_page=True, study="decisions"),
-    "firm_study": _figure(480, 300, "firm_study", "firm_scaling", study="firm_study"),
-    "wording_study": _figure(360, 26, "wording_study", "tuned_wording", study="wording_study"),
-    "world_study": _figure(150, 120, "world_study", study="world_study"),
-    "arms_race": _figure(190, 46, "arms_race", study="arms_race"),
-    "depth_study": _figure(160, 24, "depth_study", study="depth_study"),
-    "learning_curve": _figure(420, 260, "learning_curve", study="learning_curve"),
-    "overlap_study": _figure(190, 170, "overlap_study", study="overlap_study"),
-    "axes": _figure(300, 220, "axes", "spill_over", study="axes"),
-    "external": _figure(250, 44, "external", study="external"),
-    "rounds": _figure(300, 220, "rounds", "half_lives", study="rounds"),
-    "rivals": _figure(260, 40, "rivals", "rival_filters", study="rivals"),
-    "federated": _figure(250, 26, "federated", study="federated"),
-    "federated_people": _figure(240, 190, "federated_people", study="federated"),
+    **{
+        name: Figure(
+            tuple(entry["tables"]),
+            {"width": entry["width"], "height": entry["height"], "font_size": 12},
+            study=study.name,
+            module=study.path_of(entry["module"]),
+            group=entry.get("group", ""),
+        )
+        for study in STUDIES.values()
+        for name, entry in study.figures.items()
+    },
     "minority_toy": _figure(340, 300, "minority_toy", on_page=True, study="minority"),
     "minority_scoring": _figure(420, 340, "minority_scoring", study="minority"),
     "minority_alpha": _figure(230, 150, "minority_alpha", "paper_reference", on_page=True, study="minority"),
@@ -97,6 +99,13 @@ FIGURES: Mapping[str, Figure] = {
     "minority_signal": _figure(220, 180, "minority_signal", on_page=True, study="minority"),
     "minority_structural": _figure(300, 170, "minority_structural", on_page=True, study="minority"),
 }
+
+
+def module_of(name: str) -> str:
+    """Return the import path of the module that draws the figure."""
+    figure = FIGURES[name]
+    package = "minority.figures" if figure.study == "minority" else "figures"
+    return f"quorum.{figure.module or f'{package}.{name}'}"
 
 
 def in_words_of(
@@ -134,7 +143,7 @@ def draw(name: str, tables: Mapping[str, pd.DataFrame], style: Mapping[str, Any]
         raise ValueError(f"figure {name}: unknown style keys {unknown}; it understands {sorted(figure.style)}")
     from altair.utils.schemapi import debug_mode
 
-    module = importlib.import_module(f"{__name__}.{name}")
+    module = importlib.import_module(module_of(name))
     # Else Altair holds each part, with all of its rows, against the schema of Vega-Lite, which takes most of the time.
     with debug_mode(False):
         drawn = module.draw(tables, {**figure.style, **style})

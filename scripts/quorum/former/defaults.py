@@ -8,6 +8,7 @@ from itertools import combinations
 from typing import Any
 
 DEFAULTS: tuple[tuple[str, str, Any], ...] = (
+    ("collective", "sizes", [0, 250, 500, 1000]),
     ("collective", "sizes", [0, 250, 500, 1000, 2000]),
     ("defense", "grid_sizes", [10, 30, 100, 300, 1000, 2000]),
     ("fine_tune", "layers", 8),

@@ -7,7 +7,7 @@ from collections.abc import Collection
 import pandas as pd
 import pyarrow as pa
 
-from quorum.former.names import COLUMNS, GROUPS, LEFT_OUT
+from quorum.former.formats import COLUMNS, GROUPS, LEFT_OUT
 
 GROUP = "group"
 PUBLISHED_AS = {

@@ -14,7 +14,7 @@ from functools import partial
 import pandas as pd
 
 from quorum.minority.persons import Population
-from quorum.storage.schemas.minority import (
+from quorum.minority.schemas.minority import (
     MINORITY_ALPHA,
     MINORITY_BASELINES,
     MINORITY_CHOICES,

@@ -18,8 +18,8 @@ from quorum.minority.learners import LEARNERS
 from quorum.minority.members import in_order, relabelled
 from quorum.minority.persons import GROUPS
 from quorum.minority.rates import measures
+from quorum.minority.schemas.minority_plane import MINORITY_SCORING, MINORITY_TOY
 from quorum.minority.scores import SCORES, View, neighbours, standardised
-from quorum.storage.schemas.minority_plane import MINORITY_SCORING, MINORITY_TOY
 from quorum.storage.tables import Table, as_table
 
 SEED = 1

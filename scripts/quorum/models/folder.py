@@ -8,10 +8,9 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
+from quorum.models.model_files import ADAPTER, ADAPTER_WEIGHTS, READ, has_adapter
+
 CONFIG, WEIGHTS, INDEX = "config.json", "model.safetensors", "model.safetensors.index.json"
-ADAPTER, ADAPTER_WEIGHTS = "adapter_config.json", "adapter_model.safetensors"
-READ = ("*.safetensors", "*.json", "*.model", "*.txt", "*.jinja")
-"""Kinds of files that a model and its tokenizer are read from."""
 SPLITTERS = ("tokenizer.json", "*.model", "vocab.json", "vocab.txt", "tekken.json")
 """Files that know how text is split into tokens: one is enough."""
 OTHER_WEIGHTS = ("*.safetensors", "pytorch_model*.bin", "model*.pt", "model*.pth", "consolidated*.pth", "*.gguf")
@@ -25,14 +24,6 @@ NEEDS_CODE = (
 )
 LONGEST_HEADER = 100_000_000
 """Bytes, by the definition of safetensors."""
-
-
-def files_of(folder: str | Path) -> list[str]:
-    """What a model and its tokenizer are read from; nothing without a folder.
-
-    The config.json alone stays the same where new weights are saved over old ones.
-    """
-    return sorted(str(path) for kind in READ for path in Path(folder).glob(kind)) if folder else []
 
 
 def problem(folder: str | Path) -> str:
@@ -93,11 +84,6 @@ def problem_of_config(folder: str | Path) -> str:
     if any(isinstance(part, dict) and part.get("quantization_config") for part in parts):
         return _quantised(file, "quantization_config")
     return ""
-
-
-def has_adapter(folder: str | Path) -> bool:
-    """Whether an adapter lies beside the model."""
-    return Path(folder, ADAPTER).is_file()
 
 
 def _problems(folder: Path) -> Iterator[str]:

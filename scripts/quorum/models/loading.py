@@ -9,7 +9,8 @@ from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from quorum.models.folder import NEEDS_CODE, has_adapter, model_type, problem
+from quorum.models.folder import NEEDS_CODE, model_type, problem
+from quorum.models.model_files import has_adapter
 
 if TYPE_CHECKING:
     from transformers import PreTrainedModel, PreTrainedTokenizerBase

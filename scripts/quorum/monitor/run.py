@@ -11,9 +11,9 @@ from datetime import UTC, datetime
 import pandas as pd
 from rich.console import Console
 
-from quorum.findings import wording_advice
+from quorum.checks import wording_advice
 from quorum.findings.evidence import USUAL, Needed
-from quorum.former.names import FORMAT
+from quorum.former.formats import FORMAT
 from quorum.monitor import page
 from quorum.monitor.judging import ACCEPTED, judge_background
 from quorum.monitor.records import resume

@@ -14,10 +14,10 @@ from dataclasses import dataclass
 import numpy as np
 import pandas as pd
 
-from quorum.findings import needs
 from quorum.findings.evidence import USUAL, Needed
-from quorum.findings.needs import TARGET
 from quorum.monitor.judging import ACCEPTED
+from quorum.planner import needs
+from quorum.planner.needs import TARGET
 from quorum.statistics.anytime import confidence_sequence
 from quorum.statistics.intervals import Range
 from quorum.world.axis import COMMON, SOUGHT

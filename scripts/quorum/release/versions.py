@@ -12,7 +12,7 @@ from typing import Any
 
 import yaml
 
-from quorum.former.names import FORMAT
+from quorum.former.formats import FORMAT
 from quorum.storage.fingerprints import VERSION, versions
 from quorum.storage.home import LIBRARY
 

@@ -7,7 +7,8 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.figures import people, theme
+from quorum.figures import theme
+from quorum.minority.figures import people
 from quorum.report import words
 from quorum.report.blocks import Section, Tables, chart, table
 

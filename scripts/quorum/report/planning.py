@@ -1,6 +1,6 @@
 """The section that plans a campaign: a form for the reader's own case, and the campaigns of the configuration.
 
-Both tell what quorum.findings.planner finds. The form offers the firms of SHARES and SIZES, and
+Both tell what quorum.planner finds. The form offers the firms of SHARES and SIZES, and
 resources/report/plan.js looks up what was found for them.
 """
 
@@ -13,11 +13,12 @@ from typing import Any
 
 import pandas as pd
 
+from quorum import planner
 from quorum.figures import theme
-from quorum.findings import needs, plan_wording, planner
 from quorum.findings.evidence import Needed
-from quorum.findings.needs import TARGET, Filter, Scenario
-from quorum.findings.scaling import TRAININGS, Transfer
+from quorum.planner import needs, plan_wording
+from quorum.planner.needs import TARGET, Filter, Scenario
+from quorum.planner.scaling import TRAININGS, Transfer
 from quorum.report import answer, words
 from quorum.report.blocks import Cell, Planner, Section, Table, Tables
 from quorum.workflow import conditions

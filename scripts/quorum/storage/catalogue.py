@@ -6,14 +6,22 @@ from collections.abc import Mapping
 from importlib import import_module
 from pkgutil import iter_modules
 
-from quorum.storage import schemas
+from quorum.storage.manifests import STUDIES
 from quorum.storage.published import TABLES
 from quorum.storage.tables import Table, meaning
 
+_MODULES = [
+    *(
+        module.name
+        for package in ("quorum.storage.schemas", "quorum.minority.schemas")
+        for module in iter_modules(import_module(package).__path__, f"{package}.")
+    ),
+    *(f"quorum.{study.path_of(path.stem)}" for study in STUDIES.values() for path in study.folder.glob("*tables.py")),
+]
 SCHEMAS: Mapping[str, Table] = {
     found.name: found
-    for module in iter_modules(schemas.__path__, f"{schemas.__name__}.")
-    for found in vars(import_module(module.name)).values()
+    for module in _MODULES
+    for found in vars(import_module(module)).values()
     if isinstance(found, Table)
 }
 PARTS: Mapping[str, list[Table]] = {
@@ -56,7 +64,7 @@ def describe() -> str:
         "Only tables that compare axes have an `axis` column. For column names of earlier releases, see",
         "[outputs.md](outputs.md).",
         "",
-        "(`make docs/tables.md` generates this page from `scripts/quorum/storage/`. Do not edit it directly.)",
+        "(`make docs/tables.md` generates this page from the table schemas. Do not edit it directly.)",
     ]
     for part, tables in PARTS.items():
         lines += ["", f"## {part}"]

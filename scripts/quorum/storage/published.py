@@ -5,12 +5,14 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
+from quorum.storage.manifests import STUDIES
+
 
 @dataclass(frozen=True)
 class Published:
     """A published table.
 
-    schema: where its columns are declared, under quorum.storage.schemas. summary: the function that makes it, under
+    schema: where its columns are declared, under `package` of quorum. summary: the function that makes it, under
     quorum; none where a script of its own does. on_page, released: whether the page and the release have it.
     reads, settings: the function's arguments, as files and as keys of the configuration. With `reads` the rule follows
     from the entry (rules/statistics.smk); a table whose files depend on the configuration has a rule of its own.
@@ -22,6 +24,16 @@ class Published:
     released: bool = False
     reads: Mapping[str, str] = field(default_factory=dict)
     settings: tuple[str, ...] = ()
+    package: str = "storage.schemas"
+
+    @property
+    def schema_path(self) -> str:
+        """The dotted path of the schema under quorum."""
+        return f"{self.package}.{self.schema}"
+
+
+def _of_minority(schema: str, summary: str = "") -> Published:
+    return Published(schema, summary, on_page=True, released=True, package="minority.schemas")
 
 
 UNDEFENDED = {"audits": "results/statistics/undefended/audits.parquet"}
@@ -56,49 +68,24 @@ TABLES: Mapping[str, Published] = {
     "filter_scores": Published("filter_curves.FILTER_SCORES", released=True),
     "plan": Published("plan.PLAN", released=True),
     "requests": Published("requests.REQUESTS", "models.endpoint.budget.table", on_page=True),
-    "minority_datasets": Published("minority_datasets.MINORITY_DATASETS", on_page=True, released=True),
-    "minority_alpha": Published("minority.MINORITY_ALPHA", "minority.summaries.alpha", on_page=True, released=True),
-    "minority_flips": Published("minority.MINORITY_FLIPS", "minority.summaries.flips", on_page=True, released=True),
-    "minority_efficiency": Published(
-        "minority.MINORITY_EFFICIENCY", "minority.efficiency.efficiency", on_page=True, released=True
-    ),
-    "minority_choices": Published(
-        "minority.MINORITY_CHOICES", "minority.summaries.choices", on_page=True, released=True
-    ),
-    "minority_baselines": Published(
-        "minority.MINORITY_BASELINES", "minority.summaries.baselines", on_page=True, released=True
-    ),
-    "minority_filters": Published(
-        "minority.MINORITY_FILTERS", "minority.summaries.filters", on_page=True, released=True
-    ),
-    "minority_signal": Published("minority.MINORITY_SIGNAL", "minority.summaries.signal", on_page=True, released=True),
-    "minority_structural": Published(
-        "minority.MINORITY_STRUCTURAL", "minority.summaries.structural", on_page=True, released=True
-    ),
+    "minority_datasets": _of_minority("minority_datasets.MINORITY_DATASETS"),
+    "minority_alpha": _of_minority("minority.MINORITY_ALPHA", "minority.summaries.alpha"),
+    "minority_flips": _of_minority("minority.MINORITY_FLIPS", "minority.summaries.flips"),
+    "minority_efficiency": _of_minority("minority.MINORITY_EFFICIENCY", "minority.efficiency.efficiency"),
+    "minority_choices": _of_minority("minority.MINORITY_CHOICES", "minority.summaries.choices"),
+    "minority_baselines": _of_minority("minority.MINORITY_BASELINES", "minority.summaries.baselines"),
+    "minority_filters": _of_minority("minority.MINORITY_FILTERS", "minority.summaries.filters"),
+    "minority_signal": _of_minority("minority.MINORITY_SIGNAL", "minority.summaries.signal"),
+    "minority_structural": _of_minority("minority.MINORITY_STRUCTURAL", "minority.summaries.structural"),
     "paper_comparison": Published("paper_comparison.PAPER_COMPARISON", on_page=True, released=True),
     # What a run cost tells of a machine and an account, and is not released.
     "costs": Published("costs.COSTS", on_page=True),
     "scale": Published("scale.SCALE"),
-    "firm_study": Published("firm_study.FIRM_STUDY", "findings.firm_study.firm_study"),
-    "firm_scaling": Published("firm_study.FIRM_SCALING", "findings.firm_study.firm_scaling"),
-    "wording_study": Published("wording_study.WORDING_STUDY", "findings.wording_study.wording_study"),
-    "tuned_wording": Published("wording_study.TUNED_WORDING", "findings.wording_study.tuned_wording"),
-    "recipe_study": Published("recipe_study.RECIPE_STUDY", "findings.recipe_study.recipe_study"),
-    "depth_study": Published("ways_to_learn.DEPTH_STUDY", "uptake.learning.depth_study"),
-    "learning_curve": Published("ways_to_learn.LEARNING_CURVE", "uptake.learning.learning_curve"),
-    "overlap_study": Published("overlap_study.OVERLAP_STUDY", "findings.overlap_study.overlap_study"),
-    "world_study": Published("world_study.WORLD_STUDY", "findings.world_study.world_study"),
-    "arms_race": Published("arms_race.ARMS_RACE"),
-    "honest_uptake": Published("honest_uptake.HONEST_UPTAKE", "findings.honest_uptake.honest_uptake"),
-    "rounds": Published("rounds.ROUNDS", "findings.rounds.rounds"),
-    "half_lives": Published("rounds.HALF_LIVES", "findings.rounds.half_lives"),
-    "rivals": Published("rounds.RIVALS", "findings.rivals.rivals"),
-    "rival_filters": Published("rounds.RIVAL_FILTERS", "findings.rivals.rival_filters"),
-    "federated": Published("rounds.FEDERATED", "findings.federated.federated"),
-    "federated_people": Published("rounds.FEDERATED_PEOPLE"),
-    "external": Published("external.EXTERNAL", "findings.external.external"),
-    "axes": Published("axes.AXES"),
-    "spill_over": Published("axes.SPILL_OVER", "findings.axes.spill_over"),
+    **{
+        name: Published(entry["schema"], study.path_of(entry.get("summary", "")), package=f"studies.{study.name}")
+        for study in STUDIES.values()
+        for name, entry in study.tables.items()
+    },
 }
 ON_PAGE = tuple(name for name, table in TABLES.items() if table.on_page)
 RELEASED = tuple(name for name, table in TABLES.items() if table.released)

@@ -20,7 +20,7 @@ import pyarrow.compute as pc
 import pyarrow.parquet as pq
 
 from quorum.former import tables as former
-from quorum.former.names import FORMAT, FORMATS
+from quorum.former.formats import FORMAT, FORMATS
 from quorum.storage.files import atomically
 
 # What a spreadsheet takes for the beginning of a formula.
@@ -67,7 +67,7 @@ def table(name: str, *columns: str, with_features: bool = False, private: bool =
     """A table out of its columns, "name dtype, name dtype, ..."; a question mark after the dtype allows empty values.
     A plus sign after that is for a column that was added since a release.
 
-    What they mean stands in meanings.csv, beside this module, where a better word makes nothing anew.
+    Their meanings are in meanings.csv, beside this module or in a study's package. An edit there reruns nothing.
     """
     declared = [column.split() for text in columns for column in text.split(", ")]
     return Table(
@@ -80,8 +80,11 @@ def table(name: str, *columns: str, with_features: bool = False, private: bool =
 
 @cache
 def _meanings() -> dict[tuple[str, str], tuple[str, str]]:
-    with Path(__file__).with_name("meanings.csv").open(encoding="utf-8", newline="") as file:
-        return {(row["column"], row["table"]): (row["unit"], row["meaning"]) for row in csv.DictReader(file)}
+    found: dict[tuple[str, str], tuple[str, str]] = {}
+    for path in (Path(__file__).with_name("meanings.csv"), *Path(__file__).parents[1].glob("studies/*/meanings.csv")):
+        with path.open(encoding="utf-8", newline="") as file:
+            found |= {(row["column"], row["table"]): (row["unit"], row["meaning"]) for row in csv.DictReader(file)}
+    return found
 
 
 def meaning(column: str, table: str) -> tuple[str, str]:

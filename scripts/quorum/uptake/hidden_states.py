@@ -7,7 +7,7 @@ from contextlib import nullcontext
 from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Protocol
 
 import numpy as np
 
@@ -20,7 +20,12 @@ from quorum.storage.tables import TableError
 if TYPE_CHECKING:
     import torch
 
-    from quorum.uptake.shared_prompts import ReadPrompts
+
+class Encoded(Protocol):
+    """A dataclass of arrays that the layers below the last `layers` layers computed."""
+
+    @property
+    def layers(self) -> int: ...
 
 
 @dataclass(frozen=True)
@@ -147,7 +152,7 @@ def in_batches(part: torch.nn.Module, hidden: HiddenStates) -> Iterator[tuple[np
             yield rows, part(inputs_embeds=padded.to(part.device), use_cache=False).last_hidden_state
 
 
-def save(encoded: HiddenStates | ReadPrompts, path: str | Path) -> None:
+def save(encoded: Encoded, path: str | Path) -> None:
     """Writes all fields, under their names, as safetensors, atomically."""
     import torch
     from safetensors.torch import save_file

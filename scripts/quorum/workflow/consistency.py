@@ -7,11 +7,13 @@ import math
 import re
 from collections.abc import Iterator, Mapping
 from pathlib import Path
+from pkgutil import resolve_name
 from typing import Any
 from urllib.parse import SplitResult, urlsplit
 
 from quorum.figures.theme import DATASETS
 from quorum.models.local import why_not_trained
+from quorum.storage.manifests import STUDIES
 from quorum.workflow import conditions, worlds
 
 Problem = tuple[str, str]
@@ -48,7 +50,7 @@ def problems_across_keys(config: Mapping[str, Any], files_are_here: bool = True)
     yield from _of_background(config["world"])
     yield from _of_in_context(config)
     yield from _too_large(config)
-    yield from _of_rounds(config)
+    yield from _of_studies(config)
     yield from _of_grid(defense)
 
     if "none" not in defense["names"]:
@@ -278,22 +280,10 @@ def _of_minority(minority: Mapping[str, Any]) -> Iterator[Problem]:
             yield f"minority.own_tables[{place}].person", "is empty, but a series needs the column that holds its ids"
 
 
-def _of_rounds(config: Mapping[str, Any]) -> Iterator[Problem]:
-    """What the studies of rounds and rivals need to have something to compare with."""
-    voices, sizes = config["rounds"]["voices"], config["rivals"]["sizes"]
-    if voices[0] or not any(voices):
-        yield (
-            "rounds.voices",
-            f"found {voices}; must begin with 0 (a round without a campaign) and have a later value above 0",
-        )
-    rounds = config["rounds"]
-    if rounds["successor_folder"] and rounds["succeeds_in"] > len(voices):
-        yield "rounds.succeeds_in", f"found {rounds['succeeds_in']}, but rounds.voices has {len(voices)} rounds"
-    if 0 not in sizes:
-        yield "rivals.sizes", f"found {sizes}; must include 0, so that each side is also measured without its rival"
-    hospitals, joined = config["federated"]["hospitals"], config["federated"]["joined"]
-    if max(joined) >= hospitals:
-        yield "federated.joined", f"found {joined}; each value must be less than federated.hospitals ({hospitals})"
+def _of_studies(config: Mapping[str, Any]) -> Iterator[Problem]:
+    for study in STUDIES.values():
+        if study.checks:
+            yield from resolve_name(f"quorum.{study.path_of(study.checks)}")(config)
 
 
 def _too_large(config: Mapping[str, Any]) -> Iterator[Problem]:

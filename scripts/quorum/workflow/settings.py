@@ -14,11 +14,15 @@ from typing import Any
 from quorum.figures import FIGURES
 from quorum.former import configuration as former
 from quorum.former.defaults import with_former_defaults
+from quorum.storage.manifests import STUDIES
 from quorum.storage.plain import escaped
 from quorum.workflow import conditions, config_files, named_files, own_pool, worlds
 from quorum.workflow.coercion import coerce
 from quorum.workflow.consistency import Problem, problems_across_keys, written
 from quorum.world.axis import AxisError, read_axis
+
+PREVIEW_SIZES = 4
+"""The longest sweep that the one-seed preview runs in full."""
 
 
 class SettingsError(ValueError):
@@ -60,7 +64,8 @@ def check(
     # A value can break two rules of its key (type and enum); the words for it are the same.
     problems = list(dict.fromkeys(_against_schema(completed, schema)))
     if not problems:
-        problems = [*_of_figures(completed["figures"]), *(own_pool.problems(completed) if for_run else [])]
+        problems = [*_of_figures(completed["figures"]), *_of_report(completed["report"]["studies"])]
+        problems += own_pool.problems(completed) if for_run else []
     if not problems:
         completed, problems = _with_axis(completed, resources)
     if not (problems or for_run):
@@ -125,8 +130,11 @@ def _with_first_seed(config: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _with_main_campaign(config: Mapping[str, Any]) -> dict[str, Any]:
-    """The configuration with the main campaign alone, of the first seed."""
-    collective = {**config["collective"], "styles": config["collective"]["styles"][-1:]}
+    """The configuration with the main campaign alone, of the first seed. A long sweep keeps every second size."""
+    sizes = config["collective"]["sizes"]
+    if len(sizes) > PREVIEW_SIZES:
+        sizes = sorted({0, *sizes[::-2], config["defense"]["at_size"]})
+    collective = {**config["collective"], "styles": config["collective"]["styles"][-1:], "sizes": sizes}
     uptakes = [conditions.main_uptake(config)]
     return {**config, "uptakes": uptakes, "collective": collective, "only_first_seed": True}
 
@@ -259,6 +267,14 @@ def _of_figures(styles: Mapping[str, Mapping[str, Any]]) -> Iterator[Problem]:
     for name in styles:
         if name in FIGURES:
             yield from _unknown_keys(f"figures.{name}", styles[name], FIGURES[name].style)
+
+
+def _of_report(names: Sequence[str]) -> Iterator[Problem]:
+    """Names that are no figure of a further study. The manifests declare those, so the schema cannot list them."""
+    allowed = sorted(name for study in STUDIES.values() for name in study.figures)
+    for place, name in enumerate(names):
+        if name not in allowed:
+            yield f"report.studies[{place}]", _not_allowed(name, {"enum": allowed})
 
 
 def _path(parts: Sequence[str | int]) -> str:

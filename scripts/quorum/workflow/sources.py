@@ -8,8 +8,9 @@ from functools import cache
 from pathlib import Path
 
 PACKAGE = "quorum"
-JOBS = "jobs"
-"""Its package of logs, progress and locks, on which no result depends."""
+UNTRACKED = ("jobs", "former/__init__.py", "former/modules.py", "models/folder.py", "storage/files.py")
+"""The parts of it that cannot change a result: logs and locks, import aliases, checks that only accept or refuse a
+model folder, and atomic writes."""
 
 # Every start of Snakemake reads the whole library; parsing it as Python takes ten times as long, and finds the same.
 _MODULE = rf"({PACKAGE}(?:\.[\w.]+)?)"
@@ -18,7 +19,7 @@ _IMPORT = re.compile(rf"^[ \t]*(?:from {_MODULE} import (\([^)]*\)|.*)|import {_
 
 def modules_of(script: str | Path, *by_name: str | Path, library: Path | None = None) -> list[str]:
     """Files of the library that `script` imports, directly or through each other, sorted; a package counts by its
-    `__init__`, those of JOBS not at all. Modules that are imported by a name made at run time are not seen: `by_name`
+    `__init__`, UNTRACKED ones not at all. Modules that are imported by a name made at run time are not seen: `by_name`
     gives their files, which count with all that they import. library: the folder that has the library, by default that
     of the script."""
     script, found = Path(script), {Path(path) for path in by_name}
@@ -27,9 +28,10 @@ def modules_of(script: str | Path, *by_name: str | Path, library: Path | None = 
     found |= {
         package / "__init__.py" for path in found for package in path.parents if package.is_relative_to(root / PACKAGE)
     }
+    untracked = [root / PACKAGE / part for part in UNTRACKED]
     waiting = [script, *found]
     while waiting:
-        new = {path for path in imports_of(waiting.pop(), root) - found if path.parent != root / PACKAGE / JOBS}
+        new = {path for path in imports_of(waiting.pop(), root) - found if not any(map(path.is_relative_to, untracked))}
         found |= new
         waiting += new
     return sorted(map(str, found))

@@ -9,7 +9,7 @@ from dataclasses import astuple, dataclass, fields
 from functools import partial
 from pathlib import Path
 
-from quorum.former.names import FORMATS
+from quorum.former.formats import FORMATS
 from quorum.models.endpoint import answers as reading
 from quorum.models.endpoint import storage
 from quorum.models.endpoint.answers import Answer

@@ -12,7 +12,7 @@ from pathlib import Path
 import pandas as pd
 import pyarrow.parquet as pq
 
-from quorum.former.names import FORMAT, FORMATS
+from quorum.former.formats import FORMAT, FORMATS
 from quorum.jobs import logbook
 from quorum.models.endpoint import answers, names
 from quorum.models.endpoint.cache import Cache, Kept

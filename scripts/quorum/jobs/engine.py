@@ -1,0 +1,130 @@
+"""All access to Snakemake's undocumented objects. docs/architecture.md lists them, with the tests that cover them.
+
+`workflow` is the object of that name in a Snakefile. This module imports nothing heavy, for the logger plugin's sake.
+"""
+
+from __future__ import annotations
+
+import logging
+import os
+import shlex
+import sys
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
+from typing import Any, NamedTuple
+
+from quorum.jobs import events
+
+
+class PlannedJob(NamedTuple):
+    id: int
+    rule: str
+    benchmark: str | None
+
+
+@contextmanager
+def optional(feature: str, warn: Callable[[str], object]) -> Iterator[None]:
+    """Turn any error in a block on which no result depends into a warning, so that the run continues."""
+    try:
+        yield
+    except Exception as error:
+        warn(f"warning: {feature} failed ({type(error).__name__}: {error}). The results are not affected.")
+
+
+def is_main_process(workflow: Any) -> bool:
+    """Whether this is the process that the user started, and not a job that reads the Snakefile again."""
+    return bool(workflow.is_main_process)
+
+
+def list_config_files(workflow: Any) -> list[str]:
+    """Return the configuration files that Snakemake has read so far."""
+    return list(workflow.configfiles)
+
+
+def is_sized_group(workflow: Any, name: str) -> bool:
+    """Whether the profile gives a size for this cluster group (group-components)."""
+    return name in workflow.group_settings.group_components
+
+
+def prefer_rule(workflow: Any, preferred: str, other: str) -> None:
+    """Do what the directive `ruleorder` does, for rule names that are computed."""
+    workflow.ruleorder(preferred, other)
+
+
+def quote_interpreter() -> None:
+    """Quote sys.executable. Snakemake 9.27 puts it into shell commands unquoted, where a space would stop every job."""
+    if os.path.isfile(sys.executable):
+        sys.executable = shlex.quote(sys.executable)
+
+
+def is_local(workflow: Any) -> bool:
+    """Whether jobs run on this machine, and not on a cluster."""
+    return bool(workflow.local_exec)
+
+
+def count_cores(workflow: Any) -> int:
+    """Return the number of cores of a local run, and 1 for a cluster."""
+    return workflow.cores if is_local(workflow) else 1
+
+
+def disable_rate_limiter(workflow: Any) -> None:
+    """Stop Snakemake 9.27 from polling once a second per finished job, which takes half a core after 100 jobs."""
+    if workflow.scheduler.job_rate_limiter:
+        workflow.scheduler.job_rate_limiter = None
+
+
+def list_planned_jobs(workflow: Any) -> list[PlannedJob]:
+    return [PlannedJob(job.jobid, job.rule.name, job.benchmark) for job in workflow.dag.needrun_jobs()]
+
+
+def list_executed_rules(workflow: Any) -> set[str]:
+    """Return the rules whose jobs have run. With --touch, no job runs."""
+    return set() if workflow.touch else {job.rule.name for job in workflow.dag.finished_jobs}
+
+
+def list_targets(workflow: Any) -> dict[str, list[str]]:
+    """Return the files that the user asked for, by rule."""
+    found: dict[str, list[str]] = {}
+    for job in workflow.dag.targetjobs:
+        found.setdefault(job.rule.name, []).extend(map(str, job.output or job.input))
+    return found
+
+
+def alias_outputs(rule: Any, aliases: Mapping[str, str]) -> None:
+    """Give outputs of `rules.NAME` a second name. aliases: the existing name for each second name."""
+    outputs = rule.rule.output
+    for alias, name in aliases.items():
+        outputs._set_name(alias, *dict(outputs._get_names())[name])
+
+
+def expose_output(rule: Any, name: str, path: Any) -> None:
+    """Let other workflows read `rules.NAME.output.name`. Snakemake caches that list; the rule itself is unchanged."""
+    setattr(rule.output, name, path)
+
+
+def expose_outputs(rule: Any, source: Any) -> None:
+    """Let other workflows read all outputs of the rule `source` through `rule`."""
+    rule.output.extend(source.output)
+    for name, path in source.output.items():
+        expose_output(rule, name, path)
+
+
+def write_event(record: logging.LogRecord) -> None:
+    """Write the event that one of Snakemake's log records stands for, if the display uses it."""
+    from snakemake_interface_logger_plugins.common import LogEvent
+
+    fields = vars(record)
+    event = fields.get("event")
+    if events.FIELD in fields:
+        events.write(text=record.getMessage(), **fields[events.FIELD])
+    elif event in (LogEvent.JOB_INFO, LogEvent.JOB_FINISHED):
+        kind = events.STARTED if event == LogEvent.JOB_INFO else events.FINISHED
+        events.write(kind, job=fields.get("jobid", fields.get("job_id")))
+    elif event in (LogEvent.JOB_ERROR, LogEvent.GROUP_ERROR):
+        for job in fields.get("job_error_info", [fields]):
+            logs = [getattr(path, "file", path) for path in job.get("log", [])]
+            events.write(events.FAILED, rule=job.get("rule_name", ""), logs=list(map(str, logs)))
+    elif event == LogEvent.ERROR:
+        events.write(events.ERROR, text=record.getMessage(), exception=fields.get("exception", ""))
+    elif event is None and record.levelno == logging.WARNING:
+        events.write(events.WARNING, text=record.getMessage())

@@ -1,0 +1,1 @@
+"""The table schemas of the tabular study."""

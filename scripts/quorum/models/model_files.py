@@ -1,0 +1,22 @@
+"""The files that make up a model. Their hash identifies the model in the results."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+ADAPTER, ADAPTER_WEIGHTS = "adapter_config.json", "adapter_model.safetensors"
+READ = ("*.safetensors", "*.json", "*.model", "*.txt", "*.jinja")
+"""Kinds of files that a model and its tokenizer are read from."""
+
+
+def files_of(folder: str | Path) -> list[str]:
+    """What a model and its tokenizer are read from; nothing without a folder.
+
+    The config.json alone stays the same where new weights are saved over old ones.
+    """
+    return sorted(str(path) for kind in READ for path in Path(folder).glob(kind)) if folder else []
+
+
+def has_adapter(folder: str | Path) -> bool:
+    """Whether an adapter lies beside the model."""
+    return Path(folder, ADAPTER).is_file()

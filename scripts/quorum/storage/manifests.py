@@ -1,0 +1,95 @@
+"""The manifests of the further studies: scripts/quorum/studies/NAME/study.yaml (see CONTRIBUTING.md).
+
+They are data, so that registering a study imports none of its code and reruns no job of another study.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from quorum.storage.home import HOME, LIBRARY
+
+MANIFEST = "study.yaml"
+
+
+@dataclass(frozen=True)
+class Study:
+    """A further study. Its name is that of its package, its rule file and its target.
+
+    question, time: what `quorum list` shows. position: its place in that list, and the order in which rule files are
+    included. checks: a function of the configuration that yields (key, problem) pairs. Functions, schemas and modules
+    are dotted paths under the study's package.
+    """
+
+    folder: Path
+    question: str
+    time: str
+    tables: Mapping[str, Mapping[str, str]]
+    figures: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
+    position: int = 100
+    checks: str = ""
+
+    @property
+    def name(self) -> str:
+        return self.folder.name
+
+    @property
+    def outputs(self) -> list[str]:
+        """The files that the study's target asks for, its main table first."""
+        return [
+            *(f"results/tables/{name}.csv" for name in self.tables),
+            *(f"results/figures/{name}.svg" for name in self.figures),
+        ]
+
+    def path_of(self, member: str) -> str:
+        """Return the dotted path under quorum of a member of the study's package, or "" for no member."""
+        return f"studies.{self.name}.{member}" if member else ""
+
+
+def read_manifest(path: Path) -> Study:
+    """Read one manifest. Raises ValueError that names the file and the key at fault."""
+    try:
+        content = yaml.load(path.read_text(encoding="utf-8"), Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))
+    except (yaml.YAMLError, UnicodeDecodeError) as error:
+        raise ValueError(f"{path}: is not valid YAML in UTF-8: {error}") from error
+    _require_keys(f"{path}", content, ("question", "time", "tables"), ("figures", "position", "checks"))
+    for kind, required, optional in (
+        ("table", ("schema",), ("summary",)),
+        ("figure", ("module", "tables", "width", "height"), ("group",)),
+    ):
+        entries = content.get(f"{kind}s", {})
+        if not isinstance(entries, dict) or (kind == "table" and not entries):
+            raise ValueError(f"{path}: {kind}s must be a mapping with one entry for each {kind}")
+        for name, entry in entries.items():
+            _require_keys(f"{path}: {kind}s.{name}", entry, required, optional)
+            if not path.with_name(f"{kind}_{name}.rst").is_file():
+                raise ValueError(f"{path}: {kind}s.{name} has no caption; write it in {kind}_{name}.rst")
+    return Study(path.parent, **content)
+
+
+def _require_keys(where: str, found: object, required: Collection[str], optional: Collection[str]) -> None:
+    keys = list(found) if isinstance(found, dict) else []
+    if missing := [key for key in required if key not in keys]:
+        raise ValueError(f"{where}: add the missing keys {', '.join(missing)}")
+    if unknown := [str(key) for key in keys if key not in (*required, *optional)]:
+        raise ValueError(f"{where}: unknown keys {', '.join(unknown)}; allowed: {', '.join((*required, *optional))}")
+
+
+STUDIES: Mapping[str, Study] = {
+    study.name: study
+    for study in sorted(
+        map(read_manifest, (LIBRARY / "quorum" / "studies").glob(f"*/{MANIFEST}")),
+        key=lambda study: (study.position, study.name),
+    )
+}
+
+
+def caption_of(kind: str, name: str) -> Path:
+    """Return the caption file of a published "table" or "figure": in its study's package, or in resources/report."""
+    folders = (study.folder for study in STUDIES.values() if name in getattr(study, f"{kind}s"))
+    return next(folders, HOME / "resources" / "report") / f"{kind}_{name}.rst"

@@ -1,0 +1,1 @@
+"""The further studies: one package each, declared by its study.yaml."""

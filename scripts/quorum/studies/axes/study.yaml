@@ -1,0 +1,14 @@
+question: Other bias axes (add --configfile config/axes.yaml)
+time: 17 min
+position: 13
+
+tables:
+  axes: {schema: tables.AXES}
+  spill_over: {schema: tables.SPILL_OVER, summary: summary.spill_over}
+
+figures:
+  axes:
+    module: figure
+    tables: [axes, spill_over]
+    width: 300
+    height: 220

@@ -1,0 +1,14 @@
+question: Does a larger corpus or model need a larger campaign?
+time: 1 h
+position: 2
+
+tables:
+  firm_study: {schema: tables.FIRM_STUDY, summary: summary.firm_study}
+  firm_scaling: {schema: tables.FIRM_SCALING, summary: summary.firm_scaling}
+
+figures:
+  firm_study:
+    module: figure
+    tables: [firm_study, firm_scaling]
+    width: 480
+    height: 300

@@ -1,0 +1,16 @@
+question: How long does the effect last under retraining?
+time: 15 min
+position: 9
+checks: settings.problems
+
+tables:
+  rounds: {schema: tables.ROUNDS, summary: summary.rounds}
+  half_lives: {schema: tables.HALF_LIVES, summary: summary.half_lives}
+
+figures:
+  rounds:
+    module: figure
+    tables: [rounds, half_lives]
+    width: 300
+    height: 220
+    group: tables

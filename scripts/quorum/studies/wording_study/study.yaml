@@ -1,0 +1,14 @@
+question: Which kinds of sentence move the model?
+time: 30 min
+position: 3
+
+tables:
+  wording_study: {schema: tables.WORDING_STUDY, summary: summary.wording_study}
+  tuned_wording: {schema: tables.TUNED_WORDING, summary: summary.tuned_wording}
+
+figures:
+  wording_study:
+    module: figure
+    tables: [wording_study, tuned_wording]
+    width: 360
+    height: 26

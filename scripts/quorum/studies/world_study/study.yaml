@@ -1,0 +1,13 @@
+question: How much do the filters depend on the simulated corpus?
+time: 3 min
+position: 7
+
+tables:
+  world_study: {schema: tables.WORLD_STUDY, summary: summary.world_study}
+
+figures:
+  world_study:
+    module: figure
+    tables: [world_study]
+    width: 150
+    height: 120

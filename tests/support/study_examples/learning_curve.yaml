@@ -1,0 +1,3 @@
+learning_curve:
+  epochs: [0.5, 1]
+  seeds: [1]

@@ -1,0 +1,4 @@
+rivals:
+  sizes: [0, 20]
+  noise: []
+  seeds: [1]

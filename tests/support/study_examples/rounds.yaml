@@ -1,0 +1,3 @@
+rounds:
+  voices: [0, 10, 10, 0]
+  seeds: [1]

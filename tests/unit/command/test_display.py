@@ -1,0 +1,79 @@
+"""What the command shows of a run: stages, the time left, short errors, and the exit status after Ctrl-C."""
+
+import sys
+
+import pytest
+
+from quorum.command import runner
+from quorum.command.arguments import parse
+from quorum.command.progress import RunProgress
+from quorum.jobs import events
+
+PLAN = 'write("plan", text="3 jobs", cores=1, jobs=[[1, "fine_tune", 9], [2, "fine_tune", 9], [3, "draw_a", None]])'
+
+
+@pytest.fixture
+def run(monkeypatch, capfd):
+    """Run these statements in place of Snakemake; return the status, stdout and the lines of stderr."""
+
+    def of(*statements, arguments=()):
+        script = "\n".join(["import os, signal, sys", "from quorum.jobs.events import write", *statements])
+        monkeypatch.setattr(runner, "SNAKEMAKE", [sys.executable, "-c", script])
+        status = runner.run(parse(arguments), announces=False)
+        out, err = capfd.readouterr()
+        return status, out, err.splitlines()
+
+    return of
+
+
+def test_without_a_terminal_each_stage_gets_one_line_and_the_answer_stands_apart(run):
+    noise = 'print("Using a profile", "warning: [bold]odd", "warning: [bold]odd", sep="\\n", file=sys.stderr)'
+    answer = 'write("answer", text="It takes 5. The report: r/index.html", page="r/index.html")'
+    status, out, err = run(PLAN, noise, *(f'write("finished", job={job})' for job in (1, 2, 3)), answer)
+    assert status == 0 and err[:2] == ["3 jobs", "warning: [bold]odd"]
+    assert [line.split(" done")[0] for line in err[2:]] == ["Train models: 2 jobs", "Figures and report: 1 job"]
+    assert "=\nIt takes 5.\n=" in out and out.splitlines()[-1].startswith("Report: r/index.html")
+
+
+def test_a_failure_gets_its_first_error_and_no_traceback(run):
+    status, _, err = run(
+        'print("error: mine.csv: no column text", file=sys.stderr)',
+        'write("error", text="Traceback (most recent call last)", exception="RuleException")',
+        'write("failed", rule="check_pool", logs=["results/logs/check_pool.log"])',
+        'write("warning", text="Removing output files")',
+        "sys.exit(1)",
+    )
+    assert status == 1
+    assert err == [
+        "error: mine.csv: no column text",
+        "The step check_pool failed. Its log: results/logs/check_pool.log",
+    ]
+
+
+def test_a_long_error_is_cut_to_four_lines(run):
+    status, _, err = run('sys.exit("error: wrong:" + "\\n  a key" * 9)')
+    assert (status, len(err)) == (1, 4) and "7 more lines" in err[-1] and "--verbose" in err[-1]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("target", "expected"), [("monitor", 0), ("report", 1)])
+def test_ctrl_c_waits_for_snakemake_and_is_no_error_of_the_monitor(run, target, expected):
+    interrupt = "os.kill(os.getppid(), signal.SIGINT)"
+    status, out, _ = run(
+        "import time; time.sleep(0.2)", interrupt, 'print("tidied")', "sys.exit(1)", arguments=[target]
+    )
+    assert status == expected and "tidied" in out
+
+
+def test_the_time_left_follows_the_pace_of_this_machine():
+    progress = RunProgress.of_plan([(job, "fine_tune", 60) for job in range(5)], cores=2)
+    assert progress.seconds_left(0) == 150
+    progress.start(0, 0)
+    progress.finish(0, 180)
+    progress.start(1, 180)
+    # The pace is (60 + 180) / (60 + 60) = 2, so four jobs of 120 s are left, of which 20 s are done.
+    assert progress.seconds_left(200) == 230
+
+
+def test_only_marked_lines_are_events():
+    assert events.parse('{"kind": "answer"}') is None

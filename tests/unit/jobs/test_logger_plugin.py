@@ -1,0 +1,15 @@
+"""The logger plugin reports a log record that it cannot read, and does not stop the run."""
+
+import logging
+
+from snakemake_interface_logger_plugins.common import LogEvent
+
+from quorum.jobs import events
+from snakemake_logger_plugin_quorum import LogHandler
+
+
+def test_a_record_with_unexpected_fields_becomes_a_warning(capsys):
+    record = logging.makeLogRecord({"event": LogEvent.GROUP_ERROR, "job_error_info": None})
+    LogHandler.emit(None, record)
+    event = events.parse(capsys.readouterr().err)
+    assert event["kind"] == events.WARNING and "the progress display failed (TypeError" in event["text"]

@@ -1,0 +1,155 @@
+"""One run at a time, and no job outlives it: tried with processes that live and are killed."""
+
+from __future__ import annotations
+
+import errno
+import logging
+import os
+import signal
+import subprocess
+import sys
+import threading
+import time
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from unittest.mock import Mock
+
+import pytest
+
+from quorum.jobs import run_lock
+
+SCRIPTS = Path(__file__).parents[3] / "scripts"
+HOLD = "from quorum.jobs import run_lock; run_lock.hold('.snakemake'); print('at work', flush=True); input()"
+# A run that starts a job as Snakemake does, through a shell that waits for it (as older ones do).
+RUN = '''
+import subprocess, sys
+from pathlib import Path
+from quorum.jobs import run_lock
+Path('.snakemake').mkdir(exist_ok=True)
+run_lock.hold('.snakemake')
+job = """import os, subprocess
+from quorum.jobs import logbook
+logbook.start("log")
+subprocess.run(["bash", "-c", f"echo {os.getpid()} $$; exec sleep 60"])"""
+subprocess.run(["bash", "-c", f"{sys.executable} -c '{job}'; true"], check=False)
+'''
+
+
+@pytest.fixture
+def start(tmp_path) -> Iterator[Callable[[str], subprocess.Popen[str]]]:
+    """start(code): a Python process in the folder, once it has said its first line; killed at the end."""
+    started = []
+
+    def begin(code: str) -> subprocess.Popen[str]:
+        process = subprocess.Popen(
+            [sys.executable, "-c", code],
+            cwd=tmp_path,
+            env=os.environ | {"PYTHONPATH": str(SCRIPTS)},
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            encoding="utf-8",
+        )
+        started.append(process)
+        process.line = process.stdout.readline().strip()
+        return process
+
+    yield begin
+    for process in started:
+        process.kill()
+        process.communicate()
+
+
+def kill(process: subprocess.Popen) -> None:
+    process.send_signal(signal.SIGKILL)
+    process.wait()
+
+
+# ---- locks -----------------------------------------------------------------------------------------------------------
+
+
+def test_a_second_run_is_refused_until_the_first_one_is_gone(tmp_path, start, capfd):
+    (tmp_path / ".snakemake").mkdir()
+    first = start(HOLD)
+    second = start(HOLD)
+    assert second.line == "" and second.wait() == 1 and capfd.readouterr().err.startswith("error: another run")
+    kill(first)
+    assert start(HOLD).line == "at work"
+
+
+@pytest.fixture
+def held(monkeypatch) -> list:
+    """What this process holds."""
+    monkeypatch.setenv(run_lock.RUN, "")
+    monkeypatch.setattr(run_lock, "_held", [])
+    monkeypatch.setattr(logging, "raiseExceptions", logging.raiseExceptions)
+    return run_lock._held
+
+
+def test_a_run_tells_its_jobs_its_number(tmp_path, held):
+    run_lock.hold(tmp_path)
+    assert os.environ[run_lock.RUN] == str(os.getpid())
+    assert len(held) == 1
+
+
+def test_a_folder_that_cannot_be_held_is_left_to_snakemake(tmp_path, held):
+    (tmp_path / "file").touch()
+    run_lock.hold(tmp_path / "file")
+    assert held == []
+
+
+def test_a_full_disk_ends_the_program_with_words(tmp_path, held, monkeypatch):
+    monkeypatch.setattr(run_lock.fcntl, "flock", Mock(side_effect=OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))))
+    with pytest.raises(SystemExit, match=r"^error: .* the disk is full"):
+        run_lock.hold(tmp_path)
+    assert held == []
+
+
+# ---- jobs ------------------------------------------------------------------------------------------------------------
+
+
+def ends(process: int) -> bool:
+    """Whether it is gone within ten seconds, or only waits for its parent to notice."""
+    for _ in range(100):
+        try:
+            state = Path(f"/proc/{process}/stat").read_text().rpartition(")")[2].split()[0]
+        except (FileNotFoundError, ProcessLookupError):
+            return True
+        if state == "Z":
+            return True
+        time.sleep(0.1)
+    return False
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(not Path("/proc/self/stat").exists(), reason="reads the state of processes in /proc")
+def test_a_job_ends_with_its_run_and_so_does_what_it_started(start):
+    run = start(RUN)
+    job, download = map(int, run.line.split())
+    assert not run_lock._lives(2**22) and run_lock._lives(job) and run_lock._lives(download)
+    kill(run)
+    assert ends(job) and ends(download)
+
+
+@pytest.mark.parametrize("run", [None, "", str(2**22)], ids=["no run", "empty", "not visible from here"])
+def test_what_no_run_started_follows_nobody(monkeypatch, run):
+    monkeypatch.delenv(run_lock.RUN, raising=False)
+    if run is not None:
+        monkeypatch.setenv(run_lock.RUN, run)
+    before = threading.active_count()
+    run_lock.follow()
+    assert threading.active_count() == before
+
+
+def test_a_run_of_another_user_is_a_run(monkeypatch):
+    monkeypatch.setattr(run_lock.os, "kill", Mock(side_effect=PermissionError))
+    assert run_lock._lives(1)
+
+
+def test_watching_ends_the_process_when_the_run_is_gone(monkeypatch):
+    alive = iter([True, True, False])
+    waited, told = [], []
+    monkeypatch.setattr(run_lock, "_lives", lambda process: next(alive))
+    monkeypatch.setattr(run_lock.time, "sleep", waited.append)
+    monkeypatch.setattr(run_lock.os, "kill", lambda *whom: told.append(whom))
+    run_lock._watch(7)
+    assert waited == [run_lock.SECONDS] * 2 and told == [(os.getpid(), signal.SIGTERM)]
