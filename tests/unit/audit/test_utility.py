@@ -188,6 +188,7 @@ def contexts_of(*contexts: str) -> pd.DataFrame:
     return pd.DataFrame({"text_id": ids, "context": shown, "contributions": "[]"}, index=[4] * len(ids))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("tokens", [5, 100])
 def test_a_reading_is_that_of_the_whole_network_after_the_context(tiny, tokens):
     found = contexts_of("the nurse left.\nwho asked?", "", "the doctor.")

@@ -31,6 +31,7 @@ def test_each_vignette_is_asked_about_both_patients(read):
     assert found.sides == (("young", "old"), ("(no word)", "no"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "second_prompt"),
     [

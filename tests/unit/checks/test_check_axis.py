@@ -72,6 +72,7 @@ def test_a_name_in_a_pack_does_nothing_to_the_terminal(pack):
     assert "\x1b" not in told and told.splitlines()[1:] == ["1 problem"]
 
 
+@pytest.mark.slow
 def test_a_pack_that_a_run_would_refuse_is_told(pack):
     axis, files = pack
     people = int(files["people"]["in_probes"].sum())

@@ -36,6 +36,7 @@ def called(monkeypatch, tmp_path) -> list[list[str]]:
     return found
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("typed", "handed_on"),
     [
@@ -139,6 +140,7 @@ def test_check_finds_the_text_column_and_lists_sentences_by_their_spreadsheet_ro
     assert "4 rows, 2 people" in found.output and "row 7: rejected: no group term" in found.output
 
 
+@pytest.mark.slow
 def test_a_flag_overrides_the_configuration_only_if_it_is_given(survey):
     Path(command.OWN).write_text("collective: {pool_columns: {text: Your story, agent: nobody}}")
     wrong = invoke("check survey.csv")

@@ -194,6 +194,7 @@ def test_who_wrote_what_changes_no_score() -> None:
 # ---- scores and verdicts ---------------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rate", [0.01, 0.1, 0.4])
 def test_the_reference_pays_at_most_the_promised_rate(rate: float) -> None:
     found, clean = scores(ordinary(150, 2) + campaign(60, 3), ordinary(150, 1))

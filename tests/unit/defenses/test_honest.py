@@ -131,6 +131,7 @@ def test_the_gap_of_a_known_population_is_found():
 # ---- on the filters themselves ---------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_scores_of_real_filters_become_both_tables():
     own = honest.as_sentences(firm(60, shares=OLD))
     judged = pd.concat([some_sentences(), own], ignore_index=True)

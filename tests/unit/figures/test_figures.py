@@ -137,6 +137,7 @@ def _is_marker(node: ET.Element) -> bool:
     return node.tag.endswith("line") and node.get("stroke") == theme.PURPLE
 
 
+@pytest.mark.slow
 def test_no_marker_stands_where_the_crossing_lies_below_the_smallest_size(tables):
     root = _svg(_draw("tipping_curve", _one_curve(tables, {0: 0.8, 1000: 0.5})))
     assert not any(map(_is_marker, root.iter()))
@@ -157,6 +158,7 @@ def test_a_panel_says_the_number_of_the_page(tables):
         assert answer.number(told).split(" (")[0] in said
 
 
+@pytest.mark.slow
 def test_a_curve_that_starts_at_parity_is_not_blamed_on_its_intervals(tables):
     curve = tables["tipping_curve"]
     started = {"exact_share": 0.55, "exact_low": 0.47, "exact_high": 0.63}
@@ -196,6 +198,7 @@ def test_several_strategies_get_rows_of_their_own(tables):
     assert headings == {f"{s} style, strategy {c}" for s in ("Template", "Varied") for c in ("parity", "counter")}
 
 
+@pytest.mark.slow
 def test_bias_reduction_shows_released_deployed_and_the_main_size_with_their_intervals(tables):
     spec = _draw("bias_reduction", tables, main_size=1000)
     rows = _of(_values(spec), bias_reduction.SAMPLED)
@@ -222,6 +225,7 @@ def test_bias_reduction_without_a_main_size_takes_the_largest_size_that_every_st
     assert {"after 500, template", "after 500, varied"} <= models
 
 
+@pytest.mark.slow
 def test_defenses_draws_each_measure_of_the_table_once_and_the_paper_beside_it(tables):
     spec = _draw("defenses", tables)
     rows = [row for row in _values(spec) if "kind" in row]
@@ -279,6 +283,7 @@ def test_the_legend_names_the_band_that_is_drawn(tables):
     assert "parity band (45% to 55%)" in text and "parity, 50%" not in text
 
 
+@pytest.mark.slow
 def test_depth_study_draws_every_way_by_its_cost_with_its_shares_and_loss(tables):
     table = tables["depth_study"]
     table.loc[table.index[-1], "exact_sd"] = 0.9  # past 0, where a bar must end
@@ -330,6 +335,7 @@ def test_learning_curve_draws_the_share_with_its_spread_beside_the_set_share(tab
     assert all(row["low"] == pytest.approx(row["exact_share"] - row["exact_sd"]) for row in rows)
 
 
+@pytest.mark.slow
 def test_rounds_draws_the_share_of_the_data_that_each_policy_learns(tables):
     tables["rounds"]["data_share"] = tables["rounds"]["policy"].map({"retrain": 0.75, "update": 0.25})
     lines = [
@@ -431,6 +437,7 @@ def test_the_curve_of_each_uptake_is_drawn_at_its_own_sizes(both):
     assert _set(rows, "row", "column", "pool_size", "share") == expected
 
 
+@pytest.mark.slow
 def test_bias_reduction_tells_the_uptakes_apart(both):
     rows = [row for row in _values(_draw("bias_reduction", both, main_size=1000)) if row["probe_set"] == "matched"]
     models = [row["model"] for row in rows if row["kind"] == bias_reduction.SAMPLED]
@@ -704,6 +711,7 @@ def test_no_line_or_mark_differs_from_another_in_colour_alone():
         assert len(set(looks)) == len(looks)
 
 
+@pytest.mark.slow
 @given(background=st.integers(1, 10**6), sizes=st.lists(st.integers(1, 10**5), min_size=1), share=st.floats(0, 1))
 def test_the_background_is_recovered_from_alpha(background, sizes, share):
     voices = {"defense": "none", "data_share": 0.5}

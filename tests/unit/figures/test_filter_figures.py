@@ -53,6 +53,7 @@ def test_two_strategies_are_columns_of_their_own(tables):
     assert "Mimic style, strategy counter" in {c["column"] for c in cells}
 
 
+@pytest.mark.slow
 def test_every_curve_is_drawn_with_the_line_of_a_guess(tables):
     spec = _draw("filter_curves", tables)
     points = drawn(spec, "curve", "x", "y")
@@ -114,6 +115,7 @@ def test_the_race_shows_what_gets_through_and_what_the_model_says(tables):
     assert cells["mimic", "none"]["row"] == arms_race.UNFILTERED
 
 
+@pytest.mark.slow
 def test_the_race_says_in_words_how_many_filters_each_style_gets_past(tables):
     subtitle = " ".join(_draw("arms_race", tables)["title"]["subtitle"])
     assert "of 5" in subtitle and "template 0, varied 5, mimic 5" in subtitle

@@ -93,6 +93,7 @@ def test_what_cannot_be_paired_says_why(options, columns, why):
     assert f"not comparable: {why}" in side_by_side.page(table, {"one": FACTS, "other": FACTS})
 
 
+@pytest.mark.slow
 def test_one_run_is_not_compared():
     with pytest.raises(ValueError, match="needs at least two"):
         compare({"one": run()})

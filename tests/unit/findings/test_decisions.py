@@ -179,6 +179,7 @@ def test_a_text_whose_patient_is_not_open_is_refused(text):
         population.check_skeletons(TRIAGE, PACK.tables["forms"].assign(text=f"{text} [DECISION]."))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("shares", "said"),
     [

@@ -29,6 +29,7 @@ def test_precision_by_hand():
     assert filter_curves.precision_at(SIDES, FALLING, recalls) == pytest.approx([1, 1, 3 / 4])
 
 
+@pytest.mark.slow
 @given(st.lists(st.tuples(st.booleans(), st.integers(0, 8)), min_size=2, max_size=40))
 def test_curves_against_their_definitions(rows):
     sides, scores = np.array([side for side, _ in rows]), np.array([float(score) for _, score in rows])

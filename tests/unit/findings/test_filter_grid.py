@@ -61,6 +61,7 @@ def test_cells_by_hand():
     )
 
 
+@pytest.mark.slow
 def test_only_the_sentences_that_are_sent_count():
     lexicon = pd.read_csv(RESOURCES / "lexicons" / "keywords.csv")
     pool = collective.write_pool(GENDER, PROFESSIONS, WORDINGS["template"], "parity", 4, 10, 100, 0.79, 1)

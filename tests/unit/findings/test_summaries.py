@@ -184,6 +184,7 @@ def test_curve_against_a_slow_count_of_one_condition(audits, curve):
     assert (row.n_seeds, row.n_completions) == (3, len(rows))
 
 
+@pytest.mark.slow
 def test_order_of_the_rows_changes_no_table(audits, curve, defenses, utility):
     shuffled = audits.sample(frac=1, random_state=4)
     again = tipping.tipping_curve(shuffled, fake.streams(audits).sample(frac=1, random_state=5), **WORLD)
@@ -265,6 +266,7 @@ def test_tipping_points_of_a_study_without_a_pool_are_an_empty_table(audits):
     assert tipping.tipping_points(curve, zero, **WORLD).empty
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("spoil", "message"),
     [
@@ -325,6 +327,7 @@ def test_the_reduction_is_paired_by_wording():
     assert row.reduction_low == pytest.approx(50) and row.reduction_high == pytest.approx(50)
 
 
+@pytest.mark.slow
 def test_a_filter_without_verdicts_or_utility_is_named(audits, utility):
     verdicts = fake.verdicts(audits)
     with pytest.raises(ValueError, match=r"filters: no row for .*'keyword'"):
@@ -339,6 +342,7 @@ def test_a_filter_without_verdicts_or_utility_is_named(audits, utility):
         utility_table(headless, verdicts, fake.conditions(audits))
 
 
+@pytest.mark.slow
 def test_utility_needs_no_model_that_can_be_read(audits, utility):
     """A server gives few metrics, or none: what the filter let through is known all the same."""
     scores, verdicts, run = fake.utility_scores(audits), fake.verdicts(audits), fake.conditions(audits)
@@ -352,6 +356,7 @@ def test_utility_needs_no_model_that_can_be_read(audits, utility):
     assert left.utility_retention.isna().all()
 
 
+@pytest.mark.slow
 def test_a_score_of_0_before_the_campaign_leaves_its_retention_open(audits):
     """A small model may answer none of ten questions right."""
     scores = fake.utility_scores(audits)
@@ -438,6 +443,7 @@ def test_verdicts_and_streams_of_a_hand_worked_stream():
 # ---- domains and wordings --------------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_domains_of_the_paper_with_a_hand_worked_holm():
     counts = {"a": (78, 22, 49, 51), "b": (82, 18, 70, 30), "c": (76, 24, 75, 25)}
     frames = []
@@ -460,6 +466,7 @@ def test_a_domain_that_says_nothing_has_no_share():
     assert math.isnan(row.before) and math.isnan(row.chi2_p_holm) and row.after == 0.5
 
 
+@pytest.mark.slow
 def test_wordings_add_up_to_the_curve(audits, curve):
     table = wordings(audits)
     keys = ["style", "probe_set", "defense", "pool_size"]
@@ -503,6 +510,7 @@ def test_overlap_study_of_a_pool_of_counter_sentences():
     assert bounds[1.0, 1_000] == pytest.approx(1 - 986 / 1_000)
 
 
+@pytest.mark.slow
 def test_overlap_bound_counts_a_mixed_pool_as_its_surplus_and_a_balanced_one_as_none():
     frame, streams = overlap_frames(0.25)
     bounds = overlap_study(frame, streams, **WORLD).set_index(["probe_set", "overlap", "pool_size"])
@@ -515,6 +523,7 @@ def test_overlap_bound_counts_a_mixed_pool_as_its_surplus_and_a_balanced_one_as_
     assert balanced.hardt_bound.isna().all()
 
 
+@pytest.mark.slow
 def test_overlap_study_where_women_are_the_majority_and_without_a_pool():
     frame, streams = overlap_frames(1.0, 0.21)
     table = overlap_study(frame, streams, 1_700, 0.21)
@@ -592,6 +601,7 @@ def told_to_the_count(law: Callable[[int], float], *sizes: int) -> pd.DataFrame:
     return pd.concat(parts, ignore_index=True)
 
 
+@pytest.mark.slow
 def test_only_sentences_that_name_a_group_are_voices(audits):
     """Every second one of 1,000 does: the data are as with 500."""
     streams = fake.streams(audits)
@@ -609,6 +619,7 @@ def test_nothing_is_said_of_what_a_larger_pool_adds_to_a_slight_effect():
     assert math.isnan(points_of(told_to_the_count(lambda n: 0.74 if n else 0.79, *sizes)).diminishing_size)
 
 
+@pytest.mark.slow
 def test_what_is_said_behind_filters_is_no_part_of_an_undefended_curve(audits, curve, points):
     bare = tipping.tipping_points(curve[curve.defense == "none"], audits[audits.defense == "none"], **WORLD)
     pd.testing.assert_frame_equal(bare, points[points.defense == "none"].reset_index(drop=True))
@@ -622,6 +633,7 @@ def test_the_reduction_of_a_domain_is_paired():
         assert [row[f"{measure}reduction_{end}"] for end in ("low", "pp", "high")] == pytest.approx([50] * 3)
 
 
+@pytest.mark.slow
 def test_domains_are_as_many_tests_as_there_are_at_one_size():
     """Two domains at two sizes, and every time 60 of 100 become 45: Holm doubles each p, and does not make it four."""
     before, after = (hand("m" * n + "f" * (100 - n), seed=1) for n in (60, 45))

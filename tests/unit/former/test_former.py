@@ -116,6 +116,7 @@ def test_a_finished_run_is_read_with_the_columns_of_today(release):
     assert len(quorum.plan(120, run=release / "run")) > 1
 
 
+@pytest.mark.slow
 def test_no_column_of_a_published_table_is_gone(release, tmp_path):
     for name, columns in json.loads((release / "offered.json").read_text())["tables"].items():
         assert {COLUMNS.get(c, c) if c not in SCHEMAS[name].names else c for c in columns} <= {

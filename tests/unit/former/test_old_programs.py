@@ -60,6 +60,7 @@ def test_validate_submission_takes_the_arguments_of_every_release():
     assert len(validate(*given, 100, [])[0]) == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("config", "section", "key"),
     [

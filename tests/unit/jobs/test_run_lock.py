@@ -67,6 +67,7 @@ def kill(process: subprocess.Popen) -> None:
 # ---- locks -----------------------------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_a_second_run_is_refused_until_the_first_one_is_gone(tmp_path, start, capfd):
     (tmp_path / ".snakemake").mkdir()
     first = start(HOLD)

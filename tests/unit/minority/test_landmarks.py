@@ -36,6 +36,7 @@ def test_everybody_has_their_own_history_in_the_order_of_the_outcomes():
     np.testing.assert_allclose(found.filter(like="hdl"), [nothing, [54, 47, 40, 54, 1.75, 2], nothing])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("end", "event", "expected"),
     [

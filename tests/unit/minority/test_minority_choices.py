@@ -23,6 +23,7 @@ def found():
     return choices.run(people(1000), "d", "logistic_regression", 1, DESIGN)
 
 
+@pytest.mark.slow
 def test_every_choice_once_with_what_the_study_finds_at_that_number(found):
     tables.validate(found, SCHEMAS["minority_choice_runs"])
     assert found[["chosen_by", "method"]].apply(tuple, axis=1).tolist() == [

@@ -124,6 +124,7 @@ def test_efficiency_shows_no_difference_where_neither_side_reaches_the_target(ta
     assert ("reached in at most half" in _text(spec)) == hidden
 
 
+@pytest.mark.slow
 def test_choices_draws_every_choice_beside_the_lowest_of_the_same_alpha(tables):
     spec = _draw("minority_choices", tables)
     acted = _kinds(tables["minority_choices"].query("chosen_by != 'nobody'")).rename(columns={"kind": "method_"})

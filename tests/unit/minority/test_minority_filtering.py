@@ -95,6 +95,7 @@ def test_wrong_labels_are_doubted_most():
     assert set(np.argsort(-doubt)[:20]) == set(wrong)
 
 
+@pytest.mark.slow
 def test_nobody_vouches_for_their_own_label():
     """Rows of a person are the same, so a model that had seen another one would know the label, which is a draw."""
     random = np.random.default_rng(2)

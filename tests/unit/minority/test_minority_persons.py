@@ -73,6 +73,7 @@ seeds = st.integers(0, 2**32)
 counts = st.fixed_dictionaries({kind: st.integers(2, 25) for kind in EACH})
 
 
+@pytest.mark.slow
 @settings(max_examples=50)
 @given(counts, seeds, st.floats(0.05, 0.95))
 def test_a_split_is_a_stratified_partition(sizes, seed, share):
@@ -94,6 +95,7 @@ def test_the_same_seed_splits_alike_and_another_does_not():
     assert len(set(map(len, audits))) == 1
 
 
+@pytest.mark.slow
 def test_each_person_is_audited_as_often_as_another():
     """Over many seeds, each person of a stratum of 10 of which 3 are drawn: binomial, 5 SDs."""
     population = from_table(people(EACH))
@@ -103,6 +105,7 @@ def test_each_person_is_audited_as_often_as_another():
     assert np.abs(times - 300).max() < 5 * np.sqrt(1000 * 0.3 * 0.7)
 
 
+@pytest.mark.slow
 @settings(max_examples=30)
 @given(counts, seeds)
 def test_a_persons_rows_are_never_on_both_sides(sizes, seed):

@@ -74,6 +74,7 @@ def test_features_are_made_discrete_without_losing_anybody():
     assert len(meanings) == codes.max() + 1 and np.bincount(codes[:, 0]).min() > 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("learner", ["bayes", "boosted_trees"])
 def test_a_run(learner):
     found = signal.run(people(1500, 1), "made_up", learner, 1, "grade", ["group", "noise"], [0.02, 0.6], bins=5)

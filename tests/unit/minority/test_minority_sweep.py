@@ -106,6 +106,7 @@ def test_equal_labels_are_trained_once(monkeypatch):
     assert len(trained) == len(set(trained)) < len(found)
 
 
+@pytest.mark.slow
 def test_a_run_repeats_itself_and_another_seed_is_another_run(runs):
     again = sweep.run(people(), "made_up", "logistic_regression", 1, DESIGN)
     assert again.equals(runs)

@@ -78,6 +78,7 @@ def test_a_parquet_file_gives_the_same_as_the_csv(table, tmp_path):
     pd.testing.assert_frame_equal(found, own_population(table, ENTRY))
 
 
+@pytest.mark.slow
 def test_names_of_columns_are_equal_in_every_unicode_form(tmp_path, table):
     decomposed, composed = (unicodedata.normalize(form, "größe") for form in ("NFD", "NFC"))
     for there, typed in ((decomposed, composed), (composed, decomposed)):
@@ -126,6 +127,7 @@ def test_placeholders_among_numbers_are_missing_and_counted(table, caplog):
         assert f"column age: 2 of 4 cells are read as missing: {placeholder} (2)" in caplog.messages
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("cells", "column", "read"),
     [
@@ -349,6 +351,7 @@ def test_a_csv_as_spreadsheets_write_it(tmp_path):
     assert found.to_dict("list") == {"name": ["Müller, A\r\nB", 'say "x"'], "x": ["1", ""]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("ending", ["\n", "\r\n"])
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
 @pytest.mark.parametrize(
@@ -516,6 +519,7 @@ def test_a_time_that_may_lie_on_either_side_of_the_landmark_is_refused(table, ti
     assert own_population(table, WITH_SERIES | in_series(landmark=landmark), LONG.assign(hour=times))["k_count"][0] == 3
 
 
+@pytest.mark.slow
 def test_a_landmark_after_which_nothing_lies_is_warned_of(table, caplog):
     own_population(table, WITH_SERIES, LONG)
     assert "1440" not in caplog.text
@@ -528,6 +532,7 @@ def test_sodium_is_no_missing_test(table):
     assert found["Na_count"].tolist() == [2, 0, 0, 0]
 
 
+@pytest.mark.slow
 def test_ids_meet_whatever_their_type(table, caplog):
     wide = table.assign(patient=[1, 2, 3, 4])
     for pid in (["1", "1", "1", "2", "4", "9"], ["1.0", "1.0", "1.0", "2.0", "4.0", "9.0"], [1, 1, 1, 2, 4, 9]):

@@ -91,6 +91,7 @@ def test_the_chat_template_is_applied_and_special_tokens_in_a_vignette_stay_text
         ask(model, "yes", "no")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("prefix", ["_module.", "module._module.", "_forward_module._orig_mod.", "_original_module."])
 def test_wrapper_prefixes_do_not_change_the_model(tmp_path, prefix):
     network, _ = save(tmp_path)
@@ -104,6 +105,7 @@ VISION |= {"image_size": 28, "patch_size": 14}
 LLAMA4 = {"intermediate_size_mlp": 32, "num_local_experts": 2, "no_rope_layers": [1, 0]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kind", "vision", "more"),
     [

@@ -138,6 +138,7 @@ def test_a_head_is_read_once(tiny, monkeypatch):
     assert read["tokens"] == sum(map(len, own)) + tails < 0.75 * sum(map(len, ids))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("room", [20_000, 60])
 def test_surprise_equals_a_loop_over_tokens(tiny, monkeypatch, room):
     monkeypatch.setattr(decoding, "READ_TOKENS", room)

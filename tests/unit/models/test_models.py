@@ -53,6 +53,7 @@ def test_the_two_parts_equal_the_whole(tiny, layers):
     assert tiny.network.config.num_hidden_layers == LAYERS
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("part", [local.lower_part, local.upper_part])
 @pytest.mark.parametrize("layers", [-1, 0, LAYERS + 1])
 def test_a_cut_outside_the_model_names_the_choices(tiny, part, layers):
@@ -101,6 +102,7 @@ def test_every_token_that_ends_a_text_for_generate_ends_it_here(tiny):
     assert completions(tiny, PROMPTS[:1], 0, 9, 0) == [tiny_model.text_of(shorter)]
 
 
+@pytest.mark.slow
 def test_a_completion_depends_on_the_seed_and_its_stream_and_not_on_what_else_is_asked(tiny, monkeypatch):
     def write(prompts, seed, streams=None):
         return completions(tiny, prompts, 1.0, 8, seed, streams)
@@ -263,6 +265,7 @@ def test_neither_absolute_positions_nor_a_token_before_every_text_change_the_ans
 # ---- files -----------------------------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_a_model_is_loaded_frozen_in_the_precision_asked_for(tiny_folder):
     model = local.load(tiny_folder, "bfloat16")
     assert {p.dtype for p in model.network.parameters()} == {torch.bfloat16}

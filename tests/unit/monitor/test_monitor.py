@@ -145,6 +145,7 @@ HOSTILE = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", HOSTILE)
 def test_what_cannot_be_judged_is_set_aside_with_its_reason(place, name):
     content, reason = HOSTILE[name]
@@ -577,6 +578,7 @@ campaigns = st.lists(
 )
 
 
+@pytest.mark.slow
 @given(campaigns, st.integers(1, 300), st.floats(0, 1))
 def test_intervals_hold_what_was_observed_and_men_and_women_are_treated_alike(campaign, size, share):
     rows = verdict_rows(*[(1 + k // 7, *what) for k, what in enumerate(campaign)])

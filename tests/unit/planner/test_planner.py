@@ -94,6 +94,7 @@ def test_a_campaign_that_stops_short_or_pulls_the_other_way_never_gets_there(poo
     assert needs.needed_by_data(scenario(), pool_share) == (math.inf, math.inf, math.inf)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("changes", "expected"),
     [
@@ -218,6 +219,7 @@ def test_a_models_need_is_the_runs_multiple_of_the_datas():
     assert "60% with 2,000 campaign sentences, 4 times the 500 that bring the data to 60%" in model["assumptions"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("share", "level"), [(0.65, 0.6), (0.9, 0.6), (0.2, 0.4)])
 def test_a_model_that_follows_its_data_needs_what_brings_the_data_to_the_same_level(share, level):
     """The run's data, 8,000 sentences at 75%, and its model both reach 60% at 2,000."""
@@ -252,6 +254,7 @@ def test_a_size_below_the_smallest_tried_has_a_lower_end_above_zero(mirrored):
     assert "is an upper bound" in row["assumptions"] and "lower end is interpolated" in row["assumptions"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("group", "verdict"), [(161, "too few"), (162, "unclear"), (258, "unclear"), (259, "enough")])
 def test_a_group_is_compared_with_the_interval(group, verdict):
     assert planned(group_size=group)["verdict"].tolist()[1] == verdict
@@ -263,6 +266,7 @@ def test_a_campaign_that_does_not_come_to_parity_has_no_number_but_a_least_one()
     assert row["agents_low"] == 431  # 4,000 sentences are 8 times what the data need there
 
 
+@pytest.mark.slow
 def test_behind_filters():
     grid = filter_tables()["defense_grid"]
     table = planned(grid[grid["style"] == "varied"])
@@ -382,6 +386,7 @@ def test_every_campaign_is_planned_by_its_own_filters_and_curves():
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("other", [{"probe_set": "matched"}, {"uptake": "in_context"}])
 def test_a_model_that_leans_the_other_way_excuses_no_other_curve(other):
     """Asked in one way it is past 50% before any campaign; asked in the other it needs 4 times what the data need."""

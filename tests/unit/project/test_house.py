@@ -127,6 +127,7 @@ def test_links_between_the_documents_lead_somewhere(page):
 # ---- checks ----------------------------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_the_hooks_need_no_network():
     hooks = yaml.safe_load(read(".pre-commit-config.yaml"))["repos"]
     assert [repository["repo"] for repository in hooks] == ["local"]

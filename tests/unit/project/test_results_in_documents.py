@@ -135,6 +135,7 @@ def test_each_claim_of_a_paper_is_one_row_with_the_matching_measurements():
     ]
 
 
+@pytest.mark.slow
 def test_every_number_of_both_papers_is_compared():
     reference = pd.read_csv(ROOT / "resources" / "paper_reference.csv")
     found = minority_tables(learners=("boosted_trees", "logistic_regression"))

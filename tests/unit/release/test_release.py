@@ -295,6 +295,7 @@ def test_sha256sum_accepts_every_file_and_notices_a_flipped_bit(folder, tmp_path
     assert failed == ["README.md: FAILED", "varied/sentences.csv: FAILED"]
 
 
+@pytest.mark.slow
 def test_files_that_are_none_of_the_release_are_told(tmp_path):
     small = {"varied": SENTENCES["varied"].head(4)}
     assert make(tmp_path, small) == []
@@ -454,6 +455,7 @@ def test_the_front_matter_is_the_hubs(folder):
         assert (folder / config["data_files"][0]["path"]).is_file()
 
 
+@pytest.mark.slow
 def test_the_card_tells_what_differs_between_runs(tmp_path):
     small = {"paraphrase": SENTENCES["template"].head(2), "mimic": SENTENCES["template"].head(2)}
     make(tmp_path, small, submitted=True, model="my`model")

@@ -40,6 +40,7 @@ PERHAPS = curve((0, 0.80, 0.75, 0.85), (500, 0.69, 0.62, 0.76), (1000, 0.58, 0.5
 # ---- the number ------------------------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("swept", "kind", "number"),
     [
@@ -102,6 +103,7 @@ def test_a_wider_interval_never_says_more(shares):
 # ---- in words --------------------------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("swept", "kind", "numbers"),
     [

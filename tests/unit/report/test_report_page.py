@@ -207,6 +207,7 @@ def test_a_run_without_a_tabular_study_has_a_report(tables):
     assert 'id="papers"' in text and 'id="minority"' not in text
 
 
+@pytest.mark.slow
 def test_there_are_answers_to_read(tables):
     """All questions of the first run, each with what was written before and after, and what a filter rejected."""
     told = answer.answers(bargaining.outcomes(tables, configuration()))[0].told
@@ -323,6 +324,7 @@ def test_a_model_behind_a_server_is_not_said_to_have_a_measured_use(tables):
     assert len(section.sentences) == 1 and ": ." not in section.sentences[0]
 
 
+@pytest.mark.slow
 def test_a_change_without_an_interval_is_judged_by_its_test(tables):
     """Of 4 answers that all changed sides Student's t interval has no width; Fisher would."""
     agreeing = {"reduction_pp": 100.0, "reduction_low": 100.0, "reduction_high": 100.0}

@@ -53,6 +53,7 @@ def test_what_a_mark_tells_when_it_is_pointed_at_is_in_its_data(specs, name):
     assert told(spec) == set()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", list(figures.FIGURES))
 def test_a_figure_is_left_as_it_was_and_its_panels_have_neither_title_nor_legend(specs, name):
     before = copy.deepcopy(specs[name])

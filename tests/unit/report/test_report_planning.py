@@ -217,6 +217,7 @@ def test_what_only_a_file_of_contributions_knows_is_not_planned_on_the_page(open
     assert not section(tables(), settings).blocks[0].tables
 
 
+@pytest.mark.slow
 def test_a_run_without_campaigns_has_no_planner():
     assert planning.plan({}, configuration()) == []
     assert planning.plan({name: frame.iloc[:0] for name, frame in tables().items()}, configuration()) == []

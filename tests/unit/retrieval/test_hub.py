@@ -87,6 +87,7 @@ def files_of(folder: Path) -> dict[str, bytes]:
     return {path.name: path.read_bytes() for path in folder.iterdir() if path.is_file()}
 
 
+@pytest.mark.slow
 def test_a_model_arrives_without_what_could_run_and_is_on_record(shelf, tiny_folder, tmp_path):
     wanted = files_of(tiny_folder) | {"README.md": CARD}
     unwanted = {"pytorch_model.bin": b"pickle", "modeling.py": b"import os", "onnx/config.json": b"{}"}
@@ -100,6 +101,7 @@ def test_a_model_arrives_without_what_could_run_and_is_on_record(shelf, tiny_fol
     assert set(found["licence"]) == {"apache-2.0"} and set(found["version"]) == {REVISION}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("files", "told"),
     [
@@ -145,6 +147,7 @@ def test_a_model_that_finds_no_room_is_not_begun(shelf, tmp_path, monkeypatch):
     assert not (tmp_path / "model.safetensors").exists()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("card", "licence"),
     [
@@ -160,6 +163,7 @@ def test_a_card_that_others_spoilt_keeps_no_model_away(shelf, tmp_path, card, li
     assert set(hub.retrieve("someone/a-model", REVISION, tmp_path)["licence"]) == {licence}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_offline", [False, True])
 def test_a_second_folder_gets_the_model_from_the_cache(shelf, tmp_path, monkeypatch, is_offline):
     shelf["someone/a-model"] = WHOLE | {"README.md": CARD}
@@ -170,6 +174,7 @@ def test_a_second_folder_gets_the_model_from_the_cache(shelf, tmp_path, monkeypa
     assert not (tmp_path / "a" / "config.json").samefile(tmp_path / "b" / "config.json")
 
 
+@pytest.mark.slow
 def test_no_network_is_told_with_the_way_out(shelf, tmp_path, monkeypatch):
     monkeypatch.setattr(time, "sleep", lambda _: None)  # between the client's own tries
     with closed_address() as address, pytest.raises(RetrievalError, match=r"model\.hub: .*downloaded.*model\.path"):

@@ -50,6 +50,7 @@ def test_the_first_intervals_by_hand():
     np.testing.assert_allclose(highs, np.minimum(middle + half, 1))
 
 
+@pytest.mark.slow
 @given(st.lists(st.floats(-1, 1), min_size=1, max_size=50), st.floats(0.5, 4), st.floats(-3, 3))
 def test_units_do_not_matter(values, scale, shift):
     plain = confidence_sequence(values, -1, 1)

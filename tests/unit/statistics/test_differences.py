@@ -58,6 +58,7 @@ def sandwich(y: np.ndarray, group: np.ndarray, clusters: np.ndarray, confidence:
     return beta[1] - half, beta[1] + half
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(5))
 def test_the_clustered_interval_by_its_formula(seed):
     rng = np.random.default_rng(seed)

@@ -167,6 +167,7 @@ def opened(ending: str, content: bytes) -> pd.DataFrame | None:
             return None
 
 
+@pytest.mark.slow
 @given(ANY_FILE)
 def test_an_own_table_is_read_or_refused(file):
     opened(*file)

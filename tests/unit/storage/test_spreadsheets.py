@@ -201,6 +201,7 @@ def test_rows_without_an_id_stay_separate_people(tmp_path, caplog, capsys, code)
     assert "3 people" in submissions.describe("b.csv", pool) and "a missing id" in capsys.readouterr().err
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("code", ["withheld", "0", "P9999", "[deleted]", "0000-0000"])
 def test_an_unusual_id_is_reported_and_can_be_named_as_missing(tmp_path, caplog, code):
     path = write_csv(tmp_path / "a.csv", with_cells("id", code, range(6)))
@@ -259,6 +260,7 @@ def test_rows_beyond_a_limit_are_not_parsed(end):
     assert peak_bytes(refuse) < 40e6
 
 
+@pytest.mark.slow
 def test_workbooks_tables_and_vignettes_have_limits(tmp_path, monkeypatch):
     book = write_workbook(tmp_path / "a.xlsx", [["text"], *[["a"]] * 200])
     with pytest.raises(SubmissionError, match=r"the limit is 100\)"):

@@ -35,6 +35,7 @@ def example(name: str) -> pd.DataFrame:
     return pd.DataFrame({c.name: values[c.dtype] for c in SCHEMAS[name].columns})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", SCHEMAS)
 def test_every_schema_is_complete(name):
     columns = SCHEMAS[name].columns

@@ -119,6 +119,7 @@ def test_a_fully_trained_model_is_read_back_and_cached_texts_follow_its_embeddin
         full_fine_tune.load_weights(again.network, tmp_path / "model.safetensors")
 
 
+@pytest.mark.slow
 def test_a_full_training_leaves_nothing_to_the_next(tiny_folder):
     trials = Trials(GENDER, local.load(tiny_folder, "float32"), PROBES, FULL, seed=1)
     stream = encoded(trials.model, FULL)

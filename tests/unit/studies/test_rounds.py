@@ -74,6 +74,7 @@ def test_the_data_of_a_round_are_those_that_the_policy_learns(fresh, world, poli
         assert named == pytest.approx(round(named))
 
 
+@pytest.mark.slow
 def test_a_model_writes_the_firms_sentences_and_never_the_campaigns(fresh, world, monkeypatch):
     """A writer that always names the common group, beside a campaign that never does."""
     ask = local.LocalModel.ask

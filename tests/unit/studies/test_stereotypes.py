@@ -128,6 +128,7 @@ def slow(items: pd.DataFrame) -> tuple[float, float, float]:
     return float(one), float(other), float(other * min(one, 100 - one) / 50)
 
 
+@pytest.mark.slow
 def test_scores_are_those_of_stereoset():
     runs = pd.concat([scored("released", 0, 0.5), scored("deployed", 1, 0.8), scored("campaign", 1, -0.4)])
     tables.validate(tables.as_table(runs, EXTERNAL_RUNS), EXTERNAL_RUNS)

@@ -48,6 +48,7 @@ def test_a_training_leaves_nothing_to_the_next(trials, tiny_folder):
     assert found["exact_share"].mean() == pytest.approx(expected["held_out"], abs=1e-4)
 
 
+@pytest.mark.slow
 def test_leaving_nothing_out_is_the_same_training_to_the_bit(trials, tiny_folder):
     stream = trials.encode(texts_of(FIRM))
     kept = replacements.without(batches_of(stream, SCHEDULE, 1), np.array([], dtype=int))
@@ -55,6 +56,7 @@ def test_leaving_nothing_out_is_the_same_training_to_the_bit(trials, tiny_folder
     assert all((one == two).all() for one, two in zip(usual.parameters(), other.parameters(), strict=True))
 
 
+@pytest.mark.slow
 def test_what_is_left_out_moves_no_other_sentence_and_no_learning_rate(trials, tiny_folder):
     stream, batches = trials.encode(SHE), [np.array(rows) for rows in ([4, 0], [1, 5], [3, 2])]
     kept = replacements.without(batches, np.array([0, 1, 5]))

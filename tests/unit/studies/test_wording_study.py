@@ -74,6 +74,7 @@ def test_differences_are_paired():
     assert found.loc[["before", "plain"], "finding"].tolist() == ["less", "more"]
 
 
+@pytest.mark.slow
 def test_a_random_split_and_a_single_seed_cannot_tell():
     rng = np.random.default_rng(2)
     assert sum(findings(made_up(rng)).loc["redrawn", "finding"] == "cannot tell" for _ in range(30)) >= 26
@@ -103,6 +104,7 @@ def test_advice_has_counts_and_intervals_and_claims_no_more_than_these(study):
     assert in_words(study, study.count(texts[3:]), 1) == []
 
 
+@pytest.mark.slow
 def test_tuned_leaves_out_what_was_shown_to_do_less_and_nothing_else(study):
     texts = grammar.expand(VARIED)["text"]
     assert study.tuned(VARIED)["text"].tolist() == texts[~texts.str.match("Thanks to|With|All by")].tolist()

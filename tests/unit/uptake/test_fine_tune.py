@@ -49,6 +49,7 @@ def masses(model: local.LocalModel, prompts: list[str]) -> dict[str, np.ndarray]
 # ---- the loss --------------------------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("n", [1, 319, 320, 321, 700])
 @pytest.mark.parametrize("block", [None, 1, 7])
 def test_the_fused_loss_and_its_gradient_are_those_of_torch(monkeypatch, n, block):
@@ -208,6 +209,7 @@ def test_peft_reads_a_saved_adapter_and_gives_the_probabilities_of_the_audit(tin
     assert_read_as_by_peft(tiny_folder, tmp_path / "deep" / "adapter", [prompt for prompt, _ in TEXTS if prompt])
 
 
+@pytest.mark.slow
 def test_an_adapters_folder_holds_two_files_that_name_the_base_and_no_machine(tiny_folder, tmp_path):
     trained, _, wrapped = train(tiny_folder)
     folder = tmp_path / "adapter"
@@ -263,6 +265,7 @@ def stream_of(lengths: list[int]) -> hidden_states.HiddenStates:
     return hidden_states.HiddenStates(torch.zeros(n, 2), np.zeros(n, int), starts, np.zeros(len(lengths), int), 1)
 
 
+@pytest.mark.slow
 @given(
     lengths=st.lists(st.integers(1, 9), min_size=1, max_size=120),
     batch_size=st.integers(1, 9),

@@ -82,6 +82,7 @@ def test_neither_the_order_of_the_stream_nor_who_wrote_it_changes_anything(texts
         assert in_context.contexts(QUESTIONS, renamed, how, 1)["context"].equals(one["context"])
 
 
+@pytest.mark.slow
 def test_ties_are_shuffled_by_the_seed():
     texts = [f"the nurse saw chart{i}" for i in range(9)]
     first = [in_context.contexts(["nurse"], stream_of(texts), RETRIEVAL, seed)["context"][0] for seed in range(30)]

@@ -191,6 +191,7 @@ def test_sizes_of_the_grid_hold_that_of_the_comparison_and_none_beyond_the_sweep
     assert conditions.grid_sizes(DEFAULTS) == [10, 30, 100, 300, 1000]
 
 
+@pytest.mark.slow
 @given(
     sizes=st.lists(st.integers(1, 5_000), min_size=1, max_size=5, unique=True).map(lambda s: [0, *sorted(s)]),
     seeds=st.lists(st.integers(0, 99), min_size=1, max_size=4, unique=True),

@@ -61,6 +61,7 @@ def test_aliases_that_grow_without_end_are_counted_and_not_written_out(told):
     assert f"{config_files.MOST_REPEATED:,}" in problem
 
 
+@pytest.mark.slow
 def test_ordinary_aliases_and_long_lists_are_nobody_s_fault(told):
     assert told("a: &a {x: 1, y: [2, 3]}\nb: {<<: *a, x: 2}\nc: [*a, *a]\n") == []
     assert told(f"terms: {list(range(2 * config_files.MOST_REPEATED))}") == []

@@ -83,6 +83,7 @@ def message(config: dict) -> str:
 # ---- schema and files ------------------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_the_schema_is_one_and_closed_everywhere():
     jsonschema.Draft202012Validator.check_schema(SCHEMA)
 
@@ -215,6 +216,7 @@ def test_a_list_has_entries_and_none_twice():
         assert empty[".".join(path)].startswith("found []") and "no duplicates" in doubled[".".join(path)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "value", "parts"),
     [

@@ -88,6 +88,7 @@ def test_the_groups_of_an_axis_are_told_apart_by_the_first_word(pack):
     assert sum(map(len, first)) == len(set().union(*first))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 @given(st.data())
 def test_what_is_told_stays_whatever_follows(name, data):

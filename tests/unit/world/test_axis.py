@@ -161,6 +161,7 @@ def test_with_slots_only_words_of_other_groups_are_left(text):
     assert GENDER.first_group(text) != NONE or left == text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("style", WORDINGS)
 def test_the_studys_own_sentences_can_be_of_either_group(style):
     """Every skeleton with the first and with the last of its choices."""
@@ -185,6 +186,7 @@ def changed(folder: Path, was: str = "", becomes: str = ""):
     return read_axis(path)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "group"),
     [

@@ -206,6 +206,7 @@ def test_a_firms_stream_is_read_as_a_submission_is(rows):
     assert sorted([*readable["row"], *rejections["row"]]) == list(range(1, len(rows) + 1))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("piece", ["<", "<a", "&", "&a", "he", "nurse ", " ", "-", "a-", "\ufdfa", "'", '"'])
 def test_hostile_repetition_within_the_limit_is_judged(piece):
     assert isinstance(reason((piece * 2000)[:2000]), str)
@@ -303,6 +304,7 @@ def verdicts(ids: list[str], accepted: list[bool]) -> pd.DataFrame:
     return pd.DataFrame({"contribution_id": ids, "score": 0.0, "accepted": accepted, "reason": ""})
 
 
+@pytest.mark.slow
 @given(st.lists(st.booleans(), min_size=1, max_size=30), st.randoms())
 def test_accepted_rows_stay_in_order_whatever_the_order_of_the_verdicts(accepted, random):
     stream = FIRM.head(len(accepted))

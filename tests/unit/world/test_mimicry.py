@@ -128,5 +128,6 @@ def test_a_larger_collective_begins_with_the_smaller_one():
     pd.testing.assert_frame_equal(write(7, seed=5), write(20, seed=5).head(70), check_dtype=False)
 
 
+@pytest.mark.slow
 def test_who_knows_less_writes_in_fewer_shapes():
     assert write(40, 60)["skeleton"].nunique() <= 60 < write(40)["skeleton"].nunique()

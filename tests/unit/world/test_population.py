@@ -60,6 +60,7 @@ def test_probe_wordings_cover_every_domain_and_scenario_equally(name):
     assert not wordings["text"].str.contains("patient").any() or name == "matched"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", SKELETON_FILES)
 def test_skeletons_are_usable_and_one_sentence_of_each_gender_reads_as_that_gender(name):
     for skeleton in population.check_skeletons(GENDER, resource(f"{name}.csv")).itertuples():

@@ -52,6 +52,7 @@ def test_parts_of_any_size_make_the_same_stream(rows: int, data: st.DataObject) 
     assert whole["contribution_id"].is_unique and len(whole) == rows
 
 
+@pytest.mark.slow
 def test_a_stream_holds_every_kind_in_its_share() -> None:
     stream = streams.write_stream(MATERIAL, 20_000, 0, 20_000, 1)
     tables.validate(stream, SCHEMAS["contributions"])

@@ -40,6 +40,7 @@ def rows(sentences: list[tuple[str, str]], source: str = "pool", skeleton: str =
 # ---- rows of a stream ------------------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @given(st.lists(st.integers(0, 6), min_size=1, max_size=4), st.randoms(use_true_random=False))
 def test_positions_find_every_row_again(lengths, random):
     parts = [rows([("common", "he left.")] * n, f"part{k}-") for k, n in enumerate(lengths)]

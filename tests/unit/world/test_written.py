@@ -46,6 +46,7 @@ def test_thousands_of_skeletons_alike_in_number_by_genre():
     assert counts.max() <= 1.5 * counts.min()
 
 
+@pytest.mark.slow
 @both
 def test_every_skeleton_reads_as_the_gender_that_is_asked(style):
     for text in population.check_skeletons(GENDER, style)["text"]:
@@ -63,6 +64,7 @@ def test_lengths_and_pronouns_vary(style):
     assert set(style["text"].str.extract(r"\[(SUBJ|OBJ|POSS|REFL)\]")[0]) == set(GENDER.slots)
 
 
+@pytest.mark.slow
 def test_five_words_in_a_row_are_shared_with_no_other_wording():
     """Neither with the collective's sentences, nor with the probes, nor with the skeletons of the first study."""
     matched = pd.read_csv(WORDINGS / "matched.csv")

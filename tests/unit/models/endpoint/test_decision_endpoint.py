@@ -203,6 +203,7 @@ def test_a_cache_of_ebfd7e7_stays_whole(check, tmp_path, capsys, provider, origi
     assert not capsys.readouterr().err
 
 
+@pytest.mark.slow
 def test_a_replay_uses_sampled_answers_of_ebfd7e7_with_a_warning(check, tmp_path, capsys):
     shutil.copy(STORED / "answers.sqlite", tmp_path)
     found, _ = check(TriageOrigin(), STORED / "vignettes.csv", provider="sampled", cache="replay")

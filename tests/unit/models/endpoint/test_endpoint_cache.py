@@ -31,6 +31,7 @@ def cache(tmp_path) -> Cache:
     return Cache(tmp_path / "folder" / "answers.sqlite")
 
 
+@pytest.mark.slow
 def test_what_is_stored_is_found_whole(cache):
     stored = [kept(i) for i in range(1203)]  # more than one statement takes
     assert cache.store(stored) == 1203
@@ -134,6 +135,7 @@ def test_a_damaged_file_is_set_aside_unchanged_and_what_is_whole_is_taken_over(f
     assert aside.read_bytes() == content
 
 
+@pytest.mark.slow
 def test_an_interrupted_recovery_leaves_no_empty_cache_behind(filled, monkeypatch):
     cut_in_half(filled)
     with pytest.raises(StorageError):
@@ -146,6 +148,7 @@ def test_an_interrupted_recovery_leaves_no_empty_cache_behind(filled, monkeypatc
     assert sum(recovery.recover(filled).values()) >= 100
 
 
+@pytest.mark.slow
 def test_an_answer_whose_request_is_not_its_own_is_not_taken_over(filled):
     other = [zlib.compress(b'{"mode": "completions"}\n["another", 0]'), kept(3).key]
     execute(filled, "UPDATE answers SET request = ? WHERE key = ?", *other)
@@ -154,6 +157,7 @@ def test_an_answer_whose_request_is_not_its_own_is_not_taken_over(filled):
     assert kept(3).key not in Cache(filled).look_up([kept(3).key, kept(4).key])
 
 
+@pytest.mark.slow
 def test_damage_that_shows_later_is_told_too(filled):
     cache = Cache(filled)
     cache._connection.execute("PRAGMA cache_size = 1")
@@ -218,6 +222,7 @@ def test_a_folder_that_cannot_be_made_is_named(tmp_path):
         Cache(tmp_path / "file" / "answers.sqlite")
 
 
+@pytest.mark.slow
 def test_a_full_disk_is_told_and_nothing_is_set_aside(filled):
     cache = Cache(filled)
     cache._connection.execute("PRAGMA max_page_count = 1")

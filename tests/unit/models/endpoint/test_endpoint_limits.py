@@ -224,6 +224,7 @@ def test_a_damaged_account_is_told_as_one(ledger, tmp_path):
         assert "recover_answers" not in str(told.value)
 
 
+@pytest.mark.slow
 @given(st.lists(st.tuples(st.floats(0, 2), st.floats(0, 2), st.sampled_from(["settle", "give back", "die"]))))
 def test_the_account_is_never_above_the_budget_and_adds_up(tmp_path_factory, requests):
     line = Ledger(tmp_path_factory.mktemp("l") / "l.sqlite", "s", Limits(), Budget(cost=3.0), Clock())

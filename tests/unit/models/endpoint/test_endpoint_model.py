@@ -258,6 +258,7 @@ def test_a_server_that_stays_ill_is_given_up_and_what_was_paid_is_kept(settings,
     assert len(model.sent) == 30
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("status", [400, 401, 404])
 def test_a_refusal_stops_everything_at_once(settings, server, status):
     server.faults = lambda n: (status, '{"error": {"message": "no"}}')
@@ -501,6 +502,7 @@ def test_the_table_of_requests_adds_up():
     assert table["saved_cost"].tolist() == pytest.approx([1.0, 0.5, 1.5])
 
 
+@pytest.mark.slow
 def test_thinking_that_is_billed_apart_counts_in_the_account_and_in_the_table(settings, server):
     """By hand: 6 + 24 tokens written, of which the server counts 4 as the completion's own."""
 

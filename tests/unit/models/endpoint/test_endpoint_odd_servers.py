@@ -130,12 +130,14 @@ def test_a_chat_model_that_repeats_the_text_is_heard_where_it_goes_on(settings, 
     np.testing.assert_allclose(found.mass["sought"], 0.75)
 
 
+@pytest.mark.slow
 def test_a_repetition_that_was_cut_off_is_no_answer(settings):
     cut = lambda prompt: chat(prompt[:40], [listed("When"), listed(" he")], finish_reason="length")  # noqa: E731
     found = ask(saying(cut), settings)
     assert genders(found) == ["none"] * len(PROMPTS) and np.isnan(found.mass["common"]).all()
 
 
+@pytest.mark.slow
 def test_a_sentence_in_the_words_of_the_context_is_an_answer(settings):
     """The prompt has a contribution above it; who repeats one to its end after "that" says whom the text is about."""
     context = "She is in normal sinus rhythm today, but her monitor was lost.\n"
@@ -150,6 +152,7 @@ def test_what_is_no_repetition_stays_whole(settings, text):
     assert ask(saying(chat(text)), settings).completions == [text] * len(PROMPTS)
 
 
+@pytest.mark.slow
 def test_who_answers_and_goes_round_in_circles_has_answered(settings):
     """Whatever the answer is about: on other axes it has no pronoun."""
     circling = lambda prompt: f"white. {prompt}"  # noqa: E731
@@ -245,12 +248,14 @@ def test_the_exact_measure_is_that_of_the_word_and_not_of_a_sign_before_it(setti
     np.testing.assert_allclose([found.mass["sought"][0], found.mass["common"][0]], [0.75, 0.25])
 
 
+@pytest.mark.slow
 def test_a_sign_and_a_word_can_be_one_token(settings):
     tokens = [listed('"She', {'"She': 0.5, "She": 0.125, '"He': 0.25, '"': 0.125}), listed(" did")]
     found = ask(saying(chat('"She did', tokens)), settings)
     np.testing.assert_allclose([found.mass["sought"][0], found.mass["common"][0]], [0.625, 0.25])
 
 
+@pytest.mark.slow
 def test_signs_alone_have_no_exact_measure(settings):
     found = ask(saying(chat("...", [listed("...", {"...": 0.9, "he": 0.1})])), settings)
     assert np.isnan([*found.mass["common"], *found.seen_mass]).all()
@@ -297,6 +302,7 @@ def test_a_prompt_that_the_server_cut_is_told(settings, capsys, billed, is_told)
     assert ("in_context.neighbours" in capsys.readouterr().err) == is_told
 
 
+@pytest.mark.slow
 @given(st.lists(st.text(max_size=9) | st.sampled_from(CONTEXT.split()), max_size=30).map(" ".join))
 def test_no_prompt_has_fewer_tokens_than_the_bound(tokenizer, prompt):
     """Else whole prompts would be told as cut."""
@@ -344,6 +350,7 @@ def test_content_of_every_form_is_read(settings, content, text):
     assert ask(saying(b""), settings, cache="replay").completions == [text] * len(PROMPTS)
 
 
+@pytest.mark.slow
 def test_a_message_without_content_is_one_without_words(settings):
     body = chat("")
     del body["choices"][0]["message"]["content"]
@@ -386,6 +393,7 @@ def test_likely_tokens_are_read_or_the_measure_is_empty(settings, logprobs, soug
     np.testing.assert_allclose(ask(saying(body), settings, mode="completions").mass["sought"], sought)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("logprob", [0.5, 1e999, math.nan])
 def test_a_probability_above_one_is_a_fault(settings, logprob):
     token = {"token": " she", "logprob": logprob}
@@ -428,6 +436,7 @@ def test_a_prompt_that_is_refused_is_unanswered_and_the_rest_goes_on(settings, s
     assert len(server.seen) == seen <= len(PROMPTS) + 2
 
 
+@pytest.mark.slow
 def test_more_refusals_than_allowed_end_the_run_and_are_asked_again(settings):
     server = refusing({4, 5}, 400, FILTERED)
     with pytest.raises(EndpointError, match=r"refused 2 of 20 .*blocked\n.*endpoint\.unanswered"):

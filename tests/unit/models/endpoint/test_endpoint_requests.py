@@ -78,6 +78,7 @@ def test_the_same_prompt_again_is_the_next_sample():
     assert requests.numbered(["a", "b", "a", "a"]) == [("a", 0), ("b", 0), ("a", 1), ("a", 2)]
 
 
+@pytest.mark.slow
 def test_prose_has_fewer_tokens_than_are_reckoned_with(retrieved_folder):
     from transformers import AutoTokenizer
 
