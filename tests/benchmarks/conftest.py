@@ -22,7 +22,6 @@ from quorum.workflow import settings, trainings, worlds
 from quorum.world import background, collective, contributions, probes, real_text
 
 ROOT = Path(__file__).parents[2]
-# Helpers of the other tests: a server, a run in a folder of its own. Last, for some files have namesakes there.
 QUICK = 10
 SEED = 1
 Result = TypeVar("Result")

@@ -151,7 +151,7 @@ def test_costs_count_the_jobs_of_the_run(finished):
 
 def test_figures_are_whole_in_every_format(finished):
     folder = finished / "results" / "figures"
-    drawn = set(FIGURES) - {"decision_gap"}  # of another kind of axis
+    drawn = {name for name, figure in FIGURES.items() if figure.study in ("", "minority", *runs.EVERYTHING)}
     assert {path.name for path in folder.iterdir()} == {f"{name}.{suffix}" for name in drawn for suffix in FORMATS}
     for name in drawn:
         assert json.loads((folder / f"{name}.vl.json").read_text(encoding="utf-8"))["$schema"]
