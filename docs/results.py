@@ -478,10 +478,17 @@ def main_of_sweep(results: Path, configfile: Path) -> None:
 
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("results", type=Path, help="the results folder of a run")
+    parser.add_argument(
+        "results",
+        type=Path,
+        nargs="?",
+        help="the results folder of a run; without it, only the glossary and the captions",
+    )
     parser.add_argument("--sweep", type=Path, metavar="CONFIGFILE", help="the configuration file of a partial run")
     arguments = parser.parse_args()
-    if arguments.sweep:
+    if arguments.results is None:
+        write_pages(partial(read_table, ROOT / "results"), dict, ("glossary", "figures"))
+    elif arguments.sweep:
         main_of_sweep(arguments.results, arguments.sweep)
     else:
         main(arguments.results)
