@@ -138,7 +138,12 @@ def undisturbed(folder: Path, **study: object) -> Undisturbed:
 
 def jobs(words: str) -> tuple[set[str], set[str]]:
     """The jobs that a run has begun, and those that it has finished, each by its rule and first output."""
-    known = dict(re.findall(r"^Job (\d+): (.*)", words, re.MULTILINE))
+    blocks = [(rule, dict(runs.ENTRY.findall(lines))) for rule, lines in runs.BLOCK.findall(words)]
+    known = {
+        entries["jobid"]: f"{rule}: {entries.get('output', '').split(', ')[0].removesuffix(' (update)')}"
+        for rule, entries in blocks
+        if "jobid" in entries
+    }
     finished = re.findall(r"^Finished jobid: (\d+)", words, re.MULTILINE)
     return set(known.values()), {known[job] for job in finished}
 
