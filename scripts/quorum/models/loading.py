@@ -121,9 +121,10 @@ def merge(network: PreTrainedModel, adapter: str | Path, way_out: str) -> PreTra
 
     ids = torch.tensor([[1, 2, 3]])
     try:
-        wrapped = PeftModel.from_pretrained(network, str(adapter)).eval()
+        # The network is still on the CPU. Without a device, peft would load the weights onto any accelerator.
+        wrapped = PeftModel.from_pretrained(network, str(adapter), torch_device="cpu").eval()
         # Again, for what it says: weights that fit nowhere are left out without a word.
-        found = wrapped.load_adapter(str(adapter), "default")
+        found = wrapped.load_adapter(str(adapter), "default", torch_device="cpu")
         if names := [*found.missing_keys, *found.unexpected_keys]:
             raise ValueError(f"its weights do not match the model's: {_some(names)}")
         with torch.no_grad():
