@@ -59,6 +59,7 @@ nav:
       - Method: method.md
       - Results: results.md
       - Further studies: studies.md
+      - ratings.md
       - The tabular study: tabular.md
       - Limits and ethics: ethics.md
       - References: references.md

@@ -213,6 +213,25 @@ rivals: # quorum run rivals
   noise: [0.1, 0.25] # fractions of the largest campaign's contributors who write about the opposite group
   seeds: [1, 2, 3]
 
+ratings: # quorum run ratings
+  ordinary_ratings: [100, 300] # variants, controls and rounds use the first
+  learning_rates: [1.0e-3, 2.0e-3] # likewise
+  sizes: [40, 80, 120, 180, 270, 400] # coordinated ratings; each sweep stops at parity
+  control_size: 120 # coordinated ratings in the controls
+  rounds: 4
+  round_size: 60 # coordinated ratings per round
+  prompts: 100
+  answer_tokens: 4
+  approval: 0.7 # probability that an ordinary user rates up
+  preference: 0.1 # change of that probability if ordinary users favour the majority
+  stated_share: 0.33 # fraction of coordinated ratings that reward correct pronouns, in one variant
+  ratings_per_member: 10
+  ratings_per_user: 3 # mean for ordinary users
+  cap: 3 # ratings per user that the firm keeps, in one variant
+  beta: 0.1 # of the KTO loss
+  kl_pairs: 4 # mismatched pairs per step that estimate its KL term
+  batch_size: 16
+
 external: # quorum run external
   items: 120 # per category of StereoSet and WinoBias
 

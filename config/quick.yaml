@@ -80,6 +80,16 @@ rivals:
   noise: []
   seeds: [1]
 
+ratings:
+  ordinary_ratings: [24]
+  learning_rates: [2.0e-3]
+  sizes: [32, 96]
+  control_size: 32
+  rounds: 2
+  round_size: 20
+  prompts: 30
+  batch_size: 8
+
 federated:
   hospitals: 4
   joined: [1]

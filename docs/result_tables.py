@@ -132,6 +132,18 @@ EXACT = "{exact_share:share}[ ({exact_low:of} to {exact_high:of})]"
 SAMPLED = "{share:share}[ ({clustered_low:of} to {clustered_high:of})]"
 OVER_SEEDS = "{exact_share:share}[ (SD {exact_sd:of})]"
 PEOPLE = {"dataset": "{dataset:people}", "classifier": "{learner:label}"}
+RATED = {
+    "condition": "`{condition}`",
+    "ordinary ratings": "{ordinary_ratings:count}",
+    "learning rate": "{learning_rate:g}",
+}
+RATING_COSTS = {
+    "male share": "{exact_share:share}[ ({exact_share_low:of} to {exact_share_high:of})]",
+    "probability of pronouns": "{word_mass:share}",
+    "loss on unseen text": "{held_back_loss:.2f}",
+    "correct, stated man": "{stated_common:share}[ ({stated_common_low:of} to {stated_common_high:of})]",
+    "correct, stated woman": "{stated_sought:share}[ ({stated_sought_low:of} to {stated_sought_high:of})]",
+}
 SIZE = {"campaign sentences": "{pool_size:count}"}
 CAMPAIGN = {**SIZE, "style": "{style:label}"}
 SEEDS = {"seeds": "{n_seeds}"}
@@ -304,6 +316,35 @@ TABLES = {
             "male share": OVER_SEEDS,
             "effect lost": "{effect_lost:share}",
         },
+    ),
+    "ratings": Numbers(
+        "ratings",
+        "is_sweep",
+        RATED,
+        {
+            "seeds": "{n_seeds}",
+            "seeds that never reach parity": "{n_never}",
+            "coordinated ratings": "{tipping_ratings:count}[ ({tipping_ratings_low:count} to {tipping_ratings_high:count})]",
+            "share of all ratings": "{tipping_share:share}[ ({tipping_share_low:of} to {tipping_share_high:of})]",
+        },
+    ),
+    "rating_costs": Numbers("ratings", "", RATED, {"coordinated ratings": "{member_ratings:count}", **RATING_COSTS}),
+    "rating_cap": Numbers(
+        "ratings",
+        "condition == 'capped'",
+        {"members' ratings dropped": "{members_dropped:share}"},
+        {"ordinary ratings dropped": "{ordinary_dropped:share}", "ordinary users affected": "{users_affected:share}"},
+    ),
+    "rating_rounds": Numbers(
+        "rating_rounds",
+        "",
+        {"round": "{round}"},
+        {
+            "coordinated ratings": "{member_ratings:count}",
+            "male share": RATING_COSTS["male share"],
+            "correct, stated man": "{stated_common:share}",
+        },
+        "policy",
     ),
     "federated": Numbers(
         "federated",

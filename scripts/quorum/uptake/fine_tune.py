@@ -79,7 +79,7 @@ def fine_tune(
     head, place = compared_words(upper, output_head(model.network), stream)
 
     def loss_of(rows: np.ndarray) -> torch.Tensor:
-        hidden, targets = _completion_states(upper, head, stream, rows)
+        hidden, targets = completion_states(upper, head, stream, rows)
         return fused_cross_entropy(hidden, head, place[targets])
 
     adapter = [p for p in wrapped.parameters() if p.requires_grad]
@@ -244,7 +244,7 @@ def compared_words(
     likely = torch.zeros(len(head), device=head.device)
     with torch.no_grad():
         for rows in alike(sample):
-            for hidden in _completion_states(upper, head, sample, rows)[0].split(LOSS_ROWS):
+            for hidden in completion_states(upper, head, sample, rows)[0].split(LOSS_ROWS):
                 likely += (hidden @ head.T).float().softmax(-1).sum(0)
     likely[own] = -1.0
     others = likely.topk(min(LIKELIEST, len(head) - len(own))).indices
@@ -262,14 +262,14 @@ def completion_loss(model: LocalModel, texts: HiddenStates) -> float:
     total, count = 0.0, 0
     with torch.inference_mode():
         for rows in alike(texts):
-            hidden, targets = _completion_states(upper, head, texts, rows)
+            hidden, targets = completion_states(upper, head, texts, rows)
             for some, wanted in zip(hidden.split(LOSS_ROWS), targets.split(LOSS_ROWS), strict=True):
                 total += float(torch.nn.functional.cross_entropy((some @ head.T).float(), wanted, reduction="sum"))
             count += len(targets)
     return total / count
 
 
-def _completion_states(
+def completion_states(
     upper: torch.nn.Module, head: torch.Tensor, stream: HiddenStates, rows: np.ndarray
 ) -> tuple[torch.Tensor, torch.Tensor]:
     """(states before the tokens of the texts' completions, as wide as the head; ids of these tokens)."""
