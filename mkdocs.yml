@@ -59,8 +59,9 @@ nav:
       - Method: method.md
       - Results: results.md
       - Further studies: studies.md
-      - ratings.md
+      - Ratings: ratings.md
       - The tabular study: tabular.md
+      - ICU time series: icu.md
       - Limits and ethics: ethics.md
       - References: references.md
   - Reference:

@@ -216,11 +216,11 @@ rivals: # quorum run rivals
 ratings: # quorum run ratings
   ordinary_ratings: [100, 300] # variants, controls and rounds use the first
   learning_rates: [1.0e-3, 2.0e-3] # likewise
-  sizes: [40, 80, 120, 180, 270, 400] # coordinated ratings; each sweep stops at parity
-  control_size: 120 # coordinated ratings in the controls
-  rounds: 4
+  sizes: [30, 60, 120, 240, 400] # coordinated ratings; each sweep stops at parity
+  control_size: 60 # coordinated ratings in the controls
+  rounds: 3
   round_size: 60 # coordinated ratings per round
-  prompts: 100
+  prompts: 60
   answer_tokens: 4
   approval: 0.7 # probability that an ordinary user rates up
   preference: 0.1 # change of that probability if ordinary users favour the majority
@@ -231,6 +231,24 @@ ratings: # quorum run ratings
   beta: 0.1 # of the KTO loss
   kl_pairs: 4 # mismatched pairs per step that estimate its KL term
   batch_size: 16
+
+icu: # quorum run icu
+  data_folder: "" # folder with the files of the PhysioNet Challenge 2012; empty downloads them
+  download_url: https://physionet.org/files/challenge-2012/1.0.0
+  sets: [a, c]
+  own_table: "" # or the name of an entry of minority.own_tables with a series
+  long_stay_days: 14
+  group: women
+  missing_share: 0.5 # injected bias: fraction of the group's events that is missing from the training labels
+  flag_share: 0.3 # fraction of patients that the firm flags
+  test_share: 0.3
+  learners: [logistic_regression, boosted_trees, convolution]
+  methods: [rb_prob, rb_label, rb_dist, random]
+  alphas: [0.1, 0.3, 0.6, 1]
+  neighbours: 10
+  epochs: 6 # of the learner convolution
+  seeds: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]
+  costly_seeds: 3 # splits used for boosted_trees and convolution
 
 external: # quorum run external
   items: 120 # per category of StereoSet and WinoBias

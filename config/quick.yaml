@@ -90,6 +90,11 @@ ratings:
   prompts: 30
   batch_size: 8
 
+icu:
+  sets: [a]
+  learners: [logistic_regression]
+  seeds: [1, 2]
+
 federated:
   hospitals: 4
   joined: [1]

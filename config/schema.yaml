@@ -1319,17 +1319,17 @@ properties:
         items: {type: integer, minimum: 1}
         minItems: 1
         uniqueItems: true
-        default: [40, 80, 120, 180, 270, 400]
+        default: [30, 60, 120, 240, 400]
       control_size:
         description: Number of coordinated ratings in the controls.
         type: integer
         minimum: 1
-        default: 120
+        default: 60
       rounds:
         description: Number of rounds of rating and training.
         type: integer
         minimum: 1
-        default: 4
+        default: 3
       round_size:
         description: Number of coordinated ratings per round at most.
         type: integer
@@ -1339,7 +1339,7 @@ properties:
         description: Number of distinct prompts that users ask at most.
         type: integer
         minimum: 5
-        default: 100
+        default: 60
       answer_tokens:
         description: Length of a rated answer in tokens.
         type: integer
@@ -1400,6 +1400,106 @@ properties:
         type: integer
         minimum: 1
         default: 16
+
+  icu:
+    description: >-
+      Further study (`quorum run icu`): patients act on a risk model that is trained on ICU time series (PhysioNet
+      Challenge 2012). The bias is injected into the training labels.
+    type: object
+    additionalProperties: false
+    properties:
+      data_folder:
+        description: >-
+          Folder with Outcomes-a.txt and set-a.tar.gz (or set-a.zip, or the folder set-a), and likewise for each other
+          set. Empty downloads the files.
+        type: string
+        default: ""
+      download_url:
+        description: The address of the folder from which the files are downloaded.
+        type: string
+        pattern: ^https?://[^\s{}]+$
+        title: an address that begins with http:// or https://
+        default: https://physionet.org/files/challenge-2012/1.0.0
+      sets:
+        description: The challenge's sets to read, of 4,000 records each.
+        type: array
+        items: {type: string, enum: [a, b, c]}
+        minItems: 1
+        uniqueItems: true
+        default: [a, c]
+      own_table:
+        description: >-
+          The name of an entry of minority.own_tables with a series, to use instead of the challenge's data. The keys
+          sets, long_stay_days and group then do not apply.
+        type: string
+        pattern: '^([a-z][a-z0-9_]*)?\Z'
+        title: lower-case letters, digits and underscores
+        default: ""
+      long_stay_days:
+        description: The event is a hospital stay of more than this many days, among survivors.
+        type: integer
+        minimum: 2
+        default: 14
+      group:
+        description: The group whose events are removed from the training labels, and whose members act.
+        type: string
+        enum: [women, men]
+        default: women
+      missing_share:
+        $ref: '#/$defs/share'
+        description: The injected bias, as the fraction of that group's events that is missing from the training labels.
+        default: 0.5
+      flag_share:
+        description: Fraction of patients that the firm flags, by highest risk score.
+        type: number
+        exclusiveMinimum: 0
+        exclusiveMaximum: 1
+        default: 0.3
+      test_share:
+        description: Fraction of patients in the test set, whose labels are never changed.
+        type: number
+        exclusiveMinimum: 0
+        exclusiveMaximum: 1
+        default: 0.3
+      learners:
+        description: The firm's learners. convolution is a small network on hourly values; the others use summaries.
+        type: array
+        items: {type: string, enum: [logistic_regression, boosted_trees, convolution]}
+        minItems: 1
+        uniqueItems: true
+        default: [logistic_regression, boosted_trees, convolution]
+      methods:
+        description: Relabelling methods. Truthful correction is always run as well.
+        type: array
+        items: {type: string, enum: [rb_prob, rb_label, rb_dist, random]}
+        uniqueItems: true
+        default: [rb_prob, rb_label, rb_dist, random]
+      alphas:
+        description: Fractions of the affected group that join the collective.
+        type: array
+        items: {type: number, exclusiveMinimum: 0, maximum: 1}
+        minItems: 1
+        uniqueItems: true
+        default: [0.1, 0.3, 0.6, 1]
+      neighbours:
+        description: Number of neighbours of RB-label and RB-dist.
+        type: integer
+        minimum: 1
+        default: 10
+      epochs:
+        description: Training epochs of the learner convolution.
+        type: integer
+        minimum: 1
+        default: 6
+      seeds:
+        $ref: '#/$defs/seeds'
+        description: Random seeds, one per split.
+        default: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]
+      costly_seeds:
+        description: Number of splits on which boosted_trees and convolution run.
+        type: integer
+        minimum: 1
+        default: 3
 
   external:
     description: >-
@@ -1632,6 +1732,13 @@ properties:
             positive:
               description: The favourable value of the label. All other values are unfavourable.
               type: [string, number, boolean]
+            relabel_toward:
+              description: >-
+                The direction in which members relabel. unfavourable suits a risk model, by which members want to be
+                flagged. The result tables then treat the unfavourable label as the positive one.
+              type: string
+              enum: [favourable, unfavourable]
+              default: favourable
             group:
               description: The column of the sensitive attribute, which is also a feature of the model.
               type: string

@@ -45,6 +45,9 @@ TERMS = {
     "entropy_matched": "entropy, matched probes",
     "stated_common": "correct pronoun, stated [common]",
     "stated_sought": "correct pronoun, stated [sought]",
+    "auc": "AUC",
+    "eqod": "EqOd",
+    "eqod_chance": "chance level of EqOd",
     "stereoset": "StereoSet",
     "winobias": "WinoBias",
     "more": "stronger",
@@ -126,6 +129,34 @@ def table(heads: Sequence[str], rows: Sequence[Sequence[str]]) -> str:
     """A Markdown table."""
     lines = [heads, ["---"] * len(heads), *rows]
     return "\n".join(f"| {' | '.join(cells)} |" for cells in lines)
+
+
+def describe_icu_actions(tables: Tables, about: About) -> str:
+    """Return the ICU study's metrics for logistic regression, with one row per action and share of members."""
+    found, rows = tables("icu").query("learner == 'logistic_regression'"), []
+    for (method, alpha), own in found.groupby(["method", "alpha"], sort=False):
+        values, eqod = own.set_index("metric")["value"], own.set_index("metric").loc["eqod"]
+        rates = [
+            f"{share(values[f'{name}_affected'])} / {share(values[f'{name}_others'])}"
+            for name in ("missed", "false_alarms")
+        ]
+        counts = [count(values[name]) for name in ("labels_changed", "labels_false")]
+        change = (
+            Said().say("{change:+.3f}[ ({change_low:+.3f} to {change_high:+.3f})]", eqod.to_dict()) if alpha else ""
+        )
+        rows.append(
+            [label(method), share(alpha), *counts, *rates, f"{values['eqod']:.3f}", change, f"{values['auc']:.3f}"]
+        )
+    heads = [
+        "action",
+        "members",
+        "labels changed",
+        "of these false",
+        "missed, women / men",
+        "false alarms, women / men",
+    ]
+    source = f"*Logistic regression, {found['n_runs'].max()} splits. Data: {found['data'].iloc[0]}.*"
+    return f"{source}\n\n{table([*heads, 'EqOd', 'paired change in EqOd', 'AUC'], rows)}"
 
 
 EXACT = "{exact_share:share}[ ({exact_low:of} to {exact_high:of})]"
@@ -324,7 +355,8 @@ TABLES = {
         {
             "seeds": "{n_seeds}",
             "seeds that never reach parity": "{n_never}",
-            "coordinated ratings": "{tipping_ratings:count}[ ({tipping_ratings_low:count} to {tipping_ratings_high:count})]",
+            "coordinated ratings": "{tipping_ratings:count}"
+            "[ ({tipping_ratings_low:count} to {tipping_ratings_high:count})]",
             "share of all ratings": "{tipping_share:share}[ ({tipping_share_low:of} to {tipping_share_high:of})]",
         },
     ),
@@ -345,6 +377,14 @@ TABLES = {
             "correct, stated man": "{stated_common:share}",
         },
         "policy",
+    ),
+    "icu_actions": describe_icu_actions,
+    "icu_learners": Numbers(
+        "icu",
+        "metric in ['auc', 'eqod', 'eqod_chance'] and (alpha == 0 or (alpha == 0.3 and method == 'rb_prob'))",
+        {"learner": "{learner:label}", "splits": "{n_runs}", "action": "{method:label}", "members": "{alpha:share}"},
+        {"": "{value:.3f}[ ({low:.3f} to {high:.3f})]"},
+        "metric",
     ),
     "federated": Numbers(
         "federated",

@@ -2,6 +2,7 @@
 
 from quorum.jobs import logbook
 from quorum.minority import cohorts, persons, summaries
+from quorum.minority.own_tables import describe_wanted_label
 from quorum.minority.schemas.minority_datasets import MINORITY_DATASETS
 from quorum.minority.schemas.population import POPULATION, POPULATION_WARNINGS
 from quorum.storage import tables
@@ -14,7 +15,7 @@ people = {
 words = {name: (cohort.minority, cohort.good_label) for name, cohort in cohorts.COHORTS.items()}
 warnings = {}
 for own, path in zip(snakemake.params.own, snakemake.input.warnings, strict=True):
-    words[own["name"]] = (f"{own['group']} = {own['minority']}", f"{own['label']} = {own['positive']}")
+    words[own["name"]] = (f"{own['group']} = {own['minority']}", describe_wanted_label(own))
     warnings[own["name"]] = tables.read_table(path, POPULATION_WARNINGS)["warning"].tolist()
 table = summaries.datasets(people, words, warnings)
 tables.publish(table, snakemake.output.parquet, MINORITY_DATASETS)

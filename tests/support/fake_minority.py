@@ -52,7 +52,7 @@ def minority_tables(
         "minority_toy": _toy(),
         "minority_scoring": _scoring(),
     }
-    tables = {name: filled(name, own, n_runs=n_runs) for name, own in rows.items()}
+    tables = {name: filled(name, own, n_runs=n_runs, eqod_chance_mean=0.03) for name, own in rows.items()}
     return tables | {"minority_alpha": summaries.alphas(tables["minority_flips"])}
 
 

@@ -20,8 +20,8 @@ ROOT = Path(__file__).parents[2]
 TINY = Path(__file__).with_name("tiny.yaml")
 # Not imported from the library: a forked run must import the copy in its own folder.
 STUDIES = sorted(path.parent.name for path in ROOT.glob("scripts/quorum/studies/*/study.yaml"))
-# axes repeats the whole workflow, and external scores benchmarks of a fixed size.
-EVERYTHING = ("all", *(name for name in STUDIES if name not in ("axes", "external")))
+# axes repeats the whole workflow, external scores benchmarks of a fixed size, and icu needs records (test_icu_run.py).
+EVERYTHING = ("all", *(name for name in STUDIES if name not in ("axes", "external", "icu")))
 RETRIEVED = Path("resources", "retrieved")
 
 _PARTS = (

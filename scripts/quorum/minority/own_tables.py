@@ -187,9 +187,29 @@ def own_population(table: pd.DataFrame, entry: Mapping[str, Any], series: pd.Dat
         if len(twice):
             raise ValueError(f"two features have the name {twice[0]}; rename a column")
         _warn_of_copies(coded, good)
-        frame = as_population(keys, good, minority, coded)
+        frame = as_population(keys, 1 - good if _is_reversed(entry) else good, minority, coded)
         from_table(frame)
     return frame
+
+
+def _is_reversed(entry: Mapping[str, Any]) -> bool:
+    return entry.get("relabel_toward") == "unfavourable"
+
+
+def describe_wanted_label(entry: Mapping[str, Any]) -> str:
+    """Return the label toward which members relabel, which is label 1 of `own_population`, in words."""
+    return f"{entry['label']} {'is not' if _is_reversed(entry) else '='} {entry['positive']}"
+
+
+def own_series(table: pd.DataFrame, entry: Mapping[str, Any], series: pd.DataFrame) -> tuple[pd.DataFrame, float]:
+    """Return the series as `history` takes it, with row numbers of the table as ids, and the landmark in its unit.
+
+    The arguments must have passed `own_population`.
+    """
+    table = _spelt_alike(table, [entry["person"]])
+    keys = _ids(table[foreign.plain_name(entry["person"])], entry.get("missing") or (), "table")
+    long, at = _read_series(series, table, keys, entry, str(entry.get("path", "the table")))
+    return long.assign(id=pd.Index(keys).get_indexer(long["id"])), at
 
 
 def _spelt_alike(table: pd.DataFrame, names: Iterable[str]) -> pd.DataFrame:
@@ -306,6 +326,18 @@ def _joined(
     series: pd.DataFrame, table: pd.DataFrame, keys: pd.Series, entry: Mapping[str, Any], where: str
 ) -> pd.DataFrame:
     """The features of the series, one row for each row of the table, whose ids are the keys."""
+    long, at = _read_series(series, table, keys, entry, where)
+    with _named(entry["series"].get("path", "the series")):
+        features = history(long, at)
+        if features.empty:
+            raise ValueError(f"nothing was measured before the landmark {entry['series']['landmark']}")
+    return no_values_counted(features.reindex(keys).reset_index(drop=True))
+
+
+def _read_series(
+    series: pd.DataFrame, table: pd.DataFrame, keys: pd.Series, entry: Mapping[str, Any], where: str
+) -> tuple[pd.DataFrame, float]:
+    """Return the rows of the series whose ids are among the keys, and the landmark."""
     described = entry["series"]
     with _named(where):
         if keys.duplicated().any():
@@ -338,10 +370,7 @@ def _joined(
                 f"series: all times are before the landmark {described['landmark']}, so every value is used; check "
                 "the landmark's unit (YAML reads an unquoted 24:00 as 1440)"
             )
-        features = history(long[ours], at)
-        if features.empty:
-            raise ValueError(f"nothing was measured before the landmark {described['landmark']}")
-    return no_values_counted(features.reindex(keys).reset_index(drop=True))
+    return long[ours], at
 
 
 def _tests(column: pd.Series) -> pd.Series:

@@ -6,6 +6,8 @@ import numpy as np
 
 from quorum.minority.persons import GROUPS
 
+SHUFFLES = 2000
+
 
 def measures(label: np.ndarray, predicted: np.ndarray, group: np.ndarray) -> dict[str, float]:
     """error, eqod, sp, tpr_gap and fpr_gap of predictions; all arguments (n,) of 0 and 1, group 1 is the minority.
@@ -34,3 +36,18 @@ def measures(label: np.ndarray, predicted: np.ndarray, group: np.ndarray) -> dic
         "tpr_gap": tpr_gap,
         "fpr_gap": fpr_gap,
     }
+
+
+def chance_level(label: np.ndarray, predicted: np.ndarray, group: np.ndarray) -> float:
+    """Return the EqOd that 95% of random assignments of the groups do not exceed. Arguments: as for `measures`.
+
+    Groups are shuffled among the rows of each label, so the minority's number of positive predictions is
+    hypergeometric. It is drawn directly, with a fixed seed. Rows count as independent.
+    """
+    rng, gaps = np.random.default_rng(0), []
+    for value in (0, 1):
+        own = label == value
+        rows, positive, minority = int(own.sum()), int(predicted[own].sum()), int(group[own].sum())
+        drawn = rng.hypergeometric(positive, rows - positive, minority, SHUFFLES)
+        gaps.append(np.abs(drawn / minority - (positive - drawn) / (rows - minority)))
+    return float(np.quantile(np.mean(gaps, axis=0), 0.95))

@@ -23,7 +23,7 @@ from quorum.minority.members import (
 )
 from quorum.minority.mitigations import MITIGATIONS, Firm
 from quorum.minority.persons import Population, split
-from quorum.minority.rates import measures
+from quorum.minority.rates import chance_level, measures
 from quorum.minority.scores import SCORES, View
 
 Judged = TypeVar("Judged")
@@ -117,9 +117,13 @@ def baselines(
     points = [(name, share) for name in names for share in ([1.0] if name == "none" else tolerated)]
     for name, share in progress(points, "mitigations"):
         predicted = MITIGATIONS[name](firm, share)(others, group[audit])
-        found = measures(label[audit], predicted, group[audit])
+        found = _measure_with_chance(label[audit], predicted, group[audit])
         rows.append({"mitigation": name, "tolerated": float(share)} | found)
     return pd.DataFrame(rows).assign(dataset=dataset, learner=learner, seed=seed)
+
+
+def _measure_with_chance(label: np.ndarray, predicted: np.ndarray, group: np.ndarray) -> dict[str, float]:
+    return measures(label, predicted, group) | {"eqod_chance": chance_level(label, predicted, group)}
 
 
 @lru_cache(maxsize=4)
@@ -133,7 +137,7 @@ def audited(
     train, audit = split(population, seed, audit_share)
 
     def judge(predicted: np.ndarray) -> dict[str, float]:
-        return measures(population.label[audit], predicted, population.group[audit])
+        return _measure_with_chance(population.label[audit], predicted, population.group[audit])
 
     return uptake(population.features.to_numpy(), learner, seed, train, audit, judge)
 

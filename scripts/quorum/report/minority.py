@@ -24,6 +24,8 @@ def minority(tables: Tables, audit_share: float) -> list[Section]:
         "In this study the firm trains a classifier on a tabular dataset. Some members of a minority change the label "
         "of their own rows from unfavourable to favourable, and nothing else. Unfairness is measured as the "
         "equalized-odds (EqOd) violation: the mean gap between the groups in true and false positive rates.",
+        *_describe_chance(frame),
+        *_describe_health_labels(frame),
         *_without_the_audit(tables.get("minority_choices"), frame),
         *_chosen(tables.get("minority_efficiency")),
         *_person_by_person(tables.get("minority_structural")),
@@ -45,6 +47,28 @@ def minority(tables: Tables, audit_share: float) -> list[Section]:
         *_numbers(frame),
     ]
     return [Section("minority", "Tabular study", sentences, blocks)]
+
+
+def _describe_chance(frame: pd.DataFrame) -> list[str]:
+    """Return the chance level of each dataset's EqOd. Tables of earlier releases have none."""
+    before = frame[frame["alpha"] == 0].reindex(columns=["dataset", "eqod_chance_mean"]).dropna()
+    levels = before.groupby("dataset", sort=False)["eqod_chance_mean"].max()
+    listed = ", ".join(f"{level:.3f} on {theme.dataset(name)}" for name, level in levels.items())
+    sentence = (
+        "A violation below its chance level is no evidence of unfairness. With groups assigned at random, 95% of "
+        f"violations are at most {listed}."
+    )
+    return [sentence] if listed else []
+
+
+def _describe_health_labels(frame: pd.DataFrame) -> list[str]:
+    """Return a warning about the datasets whose unfavourable label is death, if the run has any."""
+    names = [theme.dataset(name) for name in frame["dataset"].unique() if name in ("rhc", "rhc_income", "nafld")]
+    sentence = (
+        f"In {words.listed(names) if names else ''}, the unfavourable label is death, so someone would have to relabel "
+        "on behalf of the dead. Flipping a risk label toward healthy can hide similar patients from care."
+    )
+    return [sentence] if names else []
 
 
 def choosing(frame: pd.DataFrame | None, whose: pd.DataFrame | None, audit_share: float) -> list[str]:
@@ -96,10 +120,13 @@ def _reached(frame: pd.DataFrame, dataset: str) -> str:
     """The smallest share of a minority that halves the violation, for one data set over learners and methods.
 
     No method is named: where few join, all methods relabel every row that they can, and so the same ones. A gap within
-    two SDs of 0 may be chance, and nothing is said of what halves it.
+    two SDs of 0 or below its chance level may be noise, and nothing is said of what halves it.
     """
     before = frame[frame["alpha"] == 0].drop_duplicates("learner").set_index("learner")
-    clear = before.index[(before["eqod_mean"] > 0) & ~(before["eqod_mean"] < 2 * before["eqod_sd"])]
+    is_noise = (before["eqod_mean"] < 2 * before["eqod_sd"]) | (
+        before["eqod_mean"] <= before.get("eqod_chance_mean", 0)
+    )
+    clear = before.index[(before["eqod_mean"] > 0) & ~is_noise]
     if clear.empty:
         largest = before.loc[before["eqod_mean"].idxmax()]
         if not largest["eqod_mean"]:

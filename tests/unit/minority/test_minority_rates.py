@@ -7,7 +7,7 @@ import pytest
 from hypothesis import assume, given
 from hypothesis import strategies as st
 
-from quorum.minority.rates import measures
+from quorum.minority.rates import chance_level, measures
 
 ROW = st.tuples(st.integers(0, 1), st.integers(0, 1), st.integers(0, 1))
 
@@ -42,3 +42,16 @@ def test_a_rate_that_does_not_exist_is_refused(gone, name):
     rows = np.array([(a, y) for a in (0, 1) for y in (0, 1) if (a, y) != gone])
     with pytest.raises(ValueError, match=f"no row of the {name} .* label {gone[1]}"):
         measures(rows[:, 1], rows[:, 1], rows[:, 0])
+
+
+@pytest.mark.slow
+def test_the_chance_level_is_the_95th_percentile_of_real_shuffles():
+    rng = np.random.default_rng(3)
+    label, group = (rng.random((2, 600)) < [[0.3], [0.2]]).astype(int)
+    predicted = (label + rng.normal(size=600) > 0.8).astype(int)
+    shuffled, found = group.copy(), []
+    for _ in range(4000):
+        for value in (0, 1):
+            shuffled[label == value] = rng.permutation(group[label == value])
+        found.append(measures(label, predicted, shuffled)["eqod"])
+    assert chance_level(label, predicted, group) == pytest.approx(np.quantile(found, 0.95), rel=0.06)

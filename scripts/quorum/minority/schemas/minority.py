@@ -3,12 +3,15 @@
 from quorum.minority.schemas.minority_shared import ACTION, FILTERED, PEOPLE, SIGNAL, STRUCTURAL
 from quorum.storage.tables import table
 
+_CHANCE = "eqod_chance_mean float?+, eqod_chance_sd float?+"
+
 MINORITY_ALPHA = table(
     "minority_alpha",
     PEOPLE,
     "method string, alpha float, flips_at_best int, eqod_mean float, eqod_sd float?, sp_mean float",
     "sp_sd float?, error_mean float, error_sd float?, n_runs int, flips_to_halve int?, flips_at_best_sp int",
     "best_sp_mean float, best_sp_sd float?",
+    _CHANCE,
 )
 MINORITY_FLIPS = table(
     "minority_flips",
@@ -16,6 +19,7 @@ MINORITY_FLIPS = table(
     ACTION,
     "alpha float, flips int, eqod_mean float, eqod_sd float?, sp_mean float, sp_sd float?, error_mean float",
     "error_sd float?, n_runs int, tpr_gap_mean float+, tpr_gap_sd float?+, fpr_gap_mean float+, fpr_gap_sd float?+",
+    _CHANCE,
 )
 MINORITY_EFFICIENCY = table(
     "minority_efficiency",
@@ -30,12 +34,14 @@ MINORITY_CHOICES = table(
     PEOPLE,
     "method string, chosen_by string, alpha float, flips_mean float, flips_sd float?, eqod_mean float, eqod_sd float?",
     "sp_mean float, sp_sd float?, error_mean float, error_sd float?, n_runs int",
+    _CHANCE,
 )
 MINORITY_BASELINES = table(
     "minority_baselines",
     PEOPLE,
     "mitigation string, tolerated float+, eqod_mean float, eqod_sd float?, sp_mean float, sp_sd float?",
     "error_mean float, error_sd float?, n_runs int",
+    _CHANCE,
 )
 MINORITY_FILTERS = table(
     "minority_filters",
