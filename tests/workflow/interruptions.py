@@ -84,11 +84,11 @@ class Trial:
         )
 
 
-def prepare(folder: Path, config: Path = runs.TINY, changes: dict = SHORT) -> Path:
+def prepare(folder: Path, config: Path | None = None, changes: dict = SHORT) -> Path:
     """The workflow with `config` and changes to it as its own configuration, so that no option names it."""
     runs.copy_sources(folder)
     runs.copy_retrieved(runs.ROOT, folder)
-    content = yaml.safe_load(config.read_text(encoding="utf-8"))
+    content = yaml.safe_load((config or folder / "config" / "tiny.yaml").read_text(encoding="utf-8"))
     for section, values in changes.items():
         content[section] = content.get(section, {}) | values
     (folder / "config" / "config.yaml").write_text(yaml.safe_dump(content), encoding="utf-8")

@@ -17,7 +17,6 @@ from pathlib import Path
 import yaml
 
 ROOT = Path(__file__).parents[2]
-TINY = Path(__file__).with_name("tiny.yaml")
 # Not imported from the library: a forked run must import the copy in its own folder.
 STUDIES = sorted(path.parent.name for path in ROOT.glob("scripts/quorum/studies/*/study.yaml"))
 # axes repeats the whole workflow, external scores benchmarks of a fixed size, and icu needs records (test_icu_run.py).
@@ -49,6 +48,13 @@ class Job:
     reason: str
 
 
+def write_tiny(folder: Path) -> Path:
+    """Write the test-sized configuration of the main study and of all further studies as tiny.yaml."""
+    parts = [Path(__file__).with_name("tiny.yaml"), *sorted(ROOT.glob("tests/support/study_examples/*.yaml"))]
+    (folder / "tiny.yaml").write_text("\n".join(part.read_text(encoding="utf-8") for part in parts), encoding="utf-8")
+    return folder / "tiny.yaml"
+
+
 def copy_sources(folder: Path) -> Path:
     """What a run needs of this checkout, older than anything that a run makes of it."""
     for part in _PARTS:
@@ -58,9 +64,7 @@ def copy_sources(folder: Path) -> Path:
         else:
             folder.mkdir(parents=True, exist_ok=True)
             shutil.copy(source, folder / part)
-    sections = [TINY, *sorted(ROOT.glob("tests/support/study_examples/*.yaml"))]
-    text = "\n".join(path.read_text(encoding="utf-8") for path in sections)
-    (folder / "config" / "tiny.yaml").write_text(text, encoding="utf-8")
+    write_tiny(folder / "config")
     for path in folder.rglob("*"):
         os.utime(path, (_LONG_AGO, _LONG_AGO))
     return folder

@@ -35,7 +35,7 @@ def test_an_unknown_target_gets_the_nearest_one(tmp_path):
 
 def test_ctrl_c_ends_the_monitor_with_status_0_and_keeps_its_page(tmp_path):
     runs.copy_retrieved(runs.ROOT, tmp_path)
-    command = [sys.executable, "-P", "-m", "quorum", "monitor", "--configfile", str(runs.TINY)]
+    command = [sys.executable, "-P", "-m", "quorum", "monitor", "--configfile", runs.write_tiny(tmp_path)]
     command += ["--config", "monitor={until_idle: null, simulate: 0}"]
     page = tmp_path / "results" / "monitor" / "index.html"
     pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT, "encoding": "utf-8"}
