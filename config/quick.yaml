@@ -85,7 +85,7 @@ ratings:
   learning_rates: [2.0e-3]
   sizes: [32, 96]
   control_size: 32
-  rounds: 2
+  rounds: 1
   round_size: 20
   prompts: 30
   batch_size: 8

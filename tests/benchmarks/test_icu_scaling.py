@@ -7,12 +7,13 @@ from conftest import ROOT
 from icu_records import make_records, write_set
 
 MEASURE = """
-import resource, sys, time
+import re, sys, time
 from pathlib import Path
 from quorum.studies.icu.cohort import read_challenge
 
 def peak():
-    return resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024
+    # ru_maxrss would start at the parent's peak.
+    return int(re.search("VmHWM:(.*)kB", Path("/proc/self/status").read_text())[1]) / 1024
 
 before, start = peak(), time.perf_counter()
 read_challenge({"a": tuple(map(Path, sys.argv[1:]))}, "synthetic", 14, "women")
