@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import datetime as dt
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
@@ -19,6 +18,7 @@ from quorum.minority import cells
 from quorum.minority.cohorts import as_population, one_hot
 from quorum.minority.landmarks import history, no_values_counted
 from quorum.minority.persons import COLUMNS, from_table
+from quorum.minority.series_columns import read_numbers, read_times
 from quorum.minority.understood import blank_codes, warn_of_codes
 from quorum.storage import foreign
 from quorum.storage.layout import write_points
@@ -28,18 +28,6 @@ from quorum.storage.plain import escaped
 MAX_LEVELS = 25
 MAX_TESTS = 200
 _NO_NAME = re.compile(r"(Unnamed: 0(\.\d+)?)?")  # the latter: what pandas makes of none
-_ZONE, _UTC = r":\d\d[\d:.,]*\s*(?:Z|[+-]\d\d(?::?\d\d)?)$", r"(?:Z|[+-]00(?::?00)?)$"
-
-_DAY, _ANY_ZONE = r"\d{4}-?\d\d-?\d\d", r"\s*(?:Z|[+-]\d\d(?::?\d\d)?)?"
-# What a time is rounded to, by its length.
-_UNITS = {
-    "years": r"\d{4}",
-    "months": r"\d{4}-\d\d",
-    "days": _DAY,
-    "hours": rf"{_DAY}[T ]\d\d{_ANY_ZONE}",
-    "minutes": rf"{_DAY}[T ]\d\d:?\d\d{_ANY_ZONE}",
-    "seconds": rf"{_DAY}[T ]\d\d:?\d\d:?\d\d{_ANY_ZONE}",
-}
 
 
 class OwnTableError(ValueError):
@@ -354,8 +342,8 @@ def _read_series(
                 raise ValueError(f"has two columns named {name}; rename one")
         codes = entry.get("missing") or ()
         long = pd.DataFrame({"id": _ids(series[names["id"]], codes, "series"), "test": _tests(series[names["test"]])})
-        long["time"], at = _times(series[names["time"]], described["landmark"])
-        long["value"] = _measured(blank_codes(series[names["value"]], codes))
+        long["time"], at = read_times(series[names["time"]], described["landmark"])
+        long["value"] = read_numbers(blank_codes(series[names["value"]], codes))
         for test, values in long.groupby("test")["value"]:
             warn_of_codes(values, f"series, test {foreign.shown(test, 40)}")
         ours = long["id"].isin(keys)
@@ -381,94 +369,3 @@ def _tests(column: pd.Series) -> pd.Series:
     if tests.nunique() > MAX_TESTS:
         raise ValueError(f"column {column.name} has {tests.nunique()} tests; at most {MAX_TESTS} are allowed")
     return cells.one_spelling(tests, column.name)
-
-
-def _measured(column: pd.Series, advice: str = "correct or clear it") -> pd.Series:
-    """Numbers; NaN where missing."""
-    numbers, others = cells.numbers(column)
-    if not others.empty:
-        raise ValueError(
-            f"column {column.name} has {foreign.shown(others.iloc[0])[:40]!r} in row {others.index[0] + 1}, which is "
-            f"not a number; {advice}"
-        )
-    return numbers
-
-
-def _times(column: pd.Series, landmark: object) -> tuple[pd.Series, float]:
-    """Times and landmark as numbers of one unit: as they are, or days since the landmark if that is a date."""
-    at = _moment(landmark)
-    if isinstance(at, float):
-        times = _measured(
-            column,
-            f"the landmark {landmark} is a number, so times must be numbers in the same unit (such as hours since "
-            "admission), not clock times or dates",
-        )
-        what = "number"
-        if at % 1 and (times.dropna() % 1 == 0).all() and (times == at // 1).any():
-            cells.warn(
-                f"column {column.name} holds whole numbers, but the landmark is {at:g}: all measurements at time "
-                f"{at // 1:g} count as before the landmark"
-            )
-    else:
-        texts = cells.texts(column)
-        if pd.to_numeric(texts, errors="coerce").notna().all():
-            raise ValueError(
-                f"column {column.name} holds numbers, but the landmark {landmark} is a date; use the same format for "
-                "both"
-            )
-        _require_one_zone(texts, column.name, landmark)
-        dates = pd.to_datetime(texts, utc=True, format="ISO8601", errors="coerce")
-        _require_no_rough_times(texts, dates, at, column.name, landmark)
-        times, at, what = (dates - at) / pd.Timedelta(days=1), 0.0, "date (2024-12-31 or 2024-12-31 13:45)"
-    if times.isna().any():
-        row = cells.row_of(times.isna())
-        found = foreign.shown(column.iloc[row - 1])[:40] or "nothing"
-        raise ValueError(f"column {column.name} holds {found} in row {row}; expected a {what}")
-    return times, at
-
-
-def _require_one_zone(texts: pd.Series, name: object, landmark: object) -> None:
-    """Raises ValueError where some of times and landmark have a zone, and others none. Without one is as UTC."""
-    zoned = texts.str.contains(_ZONE)
-    elsewhere = bool(re.search(_ZONE, str(landmark)) and not re.search(_UTC, str(landmark)))
-    if not (elsewhere or (zoned & ~texts.str.contains(_UTC)).any()):
-        return
-    if not re.search(_ZONE, str(landmark)):
-        raise ValueError(
-            f"column {name} has times with a time zone ({texts[zoned].iloc[0]}), but the landmark {landmark} has "
-            "none; add the time zone to the landmark"
-        )
-    if not zoned.all():
-        row = cells.row_of(~zoned)
-        raise ValueError(
-            f"column {name} holds a time without a time zone in row {row} ({foreign.shown(texts[row - 1])[:40]}), but "
-            f"the landmark {landmark} has one; give all of them a time zone, or none"
-        )
-
-
-def _require_no_rough_times(
-    texts: pd.Series, dates: pd.Series, at: pd.Timestamp, name: object, landmark: object
-) -> None:
-    """Raises ValueError for a time that may lie on either side of the landmark, as a day does if that is an hour."""
-    near = dates[(dates < at) & (dates > at - pd.Timedelta(days=366))]
-    for unit, pattern in _UNITS.items():
-        rough = near[texts[near.index].str.fullmatch(pattern)]
-        rough = rough[rough + pd.DateOffset(**{unit: 1}) > at]
-        if not rough.empty:
-            row = rough.index[0] + 1
-            raise ValueError(
-                f"column {name} holds {texts[row - 1]} in row {row}, which may be before or after the landmark "
-                f"{landmark}; write the times and the landmark with the same precision"
-            )
-
-
-def _moment(landmark: object) -> float | pd.Timestamp:
-    if isinstance(landmark, int | float):
-        return float(landmark)
-    try:
-        moment = pd.Timestamp(dt.datetime.fromisoformat(str(landmark).strip()))
-    except ValueError:
-        raise ValueError(
-            f"the landmark {landmark!r} is neither a number nor a date such as 2024-12-31 or 2024-12-31 13:45"
-        ) from None
-    return moment.tz_convert("UTC") if moment.tzinfo else moment.tz_localize("UTC")
