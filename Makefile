@@ -31,7 +31,7 @@ SHELL := bash
 .DEFAULT_GOAL := reproduce
 # What a failed or interrupted recipe has begun must not pass for finished.
 .DELETE_ON_ERROR:
-.PHONY: reproduce quick check generated lock test test-apart test-service test-browser test-interruptions bench docs notebooks lint format coverage durations published docs/results setup help clean distclean
+.PHONY: reproduce quick check generated lock test test-setup test-apart test-service test-browser test-interruptions bench docs notebooks lint format coverage durations published docs/results setup help clean distclean
 
 reproduce: $(STUDY_READY) ## set up, run the study, first a one-seed preview; write results/report and report.zip (the default)
 	$(QUORUM) run --replace --cores $(CORES) $(if $(CONFIG),--configfile $(CONFIG))
@@ -52,6 +52,9 @@ test: lint ### set up, check the style, retrieve all data sets, run all tests
 	$(WITH_VENV) $(RUN) -m snakemake retrieve --cores $(CORES) --configfile config/full.yaml
 	$(WITH_VENV) OMP_NUM_THREADS=1 $(RUN) -m pytest tests/unit --numprocesses auto --dist loadfile --durations 20
 	$(WITH_VENV) $(RUN) -m pytest tests/workflow -m "not apart" --numprocesses auto --dist worksteal
+
+test-setup: $(TESTS_READY) $(CLUSTER_READY) ### only install and retrieve what make test and make test-service need
+	$(WITH_VENV) $(RUN) -m snakemake retrieve --cores $(CORES) --configfile config/full.yaml
 
 test-apart: $(TESTS_READY) ### whole runs: reruns, damaged files, full disks, interruptions, long streams, use as a module; an hour
 	$(SNAKEMAKE) retrieve --cores $(CORES)

@@ -1,5 +1,6 @@
 from __future__ import annotations
 
+import gc
 from pathlib import Path
 
 import pytest
@@ -7,6 +8,16 @@ import released_model
 import tiny_model
 
 from quorum.models import local
+
+# Charts and data frames create many small objects; at the default of 700, the collector runs almost constantly.
+gc.set_threshold(50_000)
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _frozen_heap() -> None:
+    """Hide earlier modules' objects from the garbage collector, which statsmodels runs on every Holm correction."""
+    gc.collect()
+    gc.freeze()
 
 
 @pytest.fixture(scope="session")

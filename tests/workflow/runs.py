@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import multiprocessing
 import os
 import re
@@ -130,6 +131,8 @@ def _snakemake(folder: Path, arguments: list[str], environment: dict[str, str], 
     """What `python -m ARGUMENTS` does, in a process that was forked for it."""
     from snakemake.cli import main
 
+    gc.freeze()  # so that the collector skips the preloaded packages
+    gc.set_threshold(50_000)
     os.chdir(folder)
     os.environ.clear()
     os.environ.update(environment)

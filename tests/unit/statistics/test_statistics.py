@@ -1,6 +1,5 @@
 from __future__ import annotations
 
-import gc
 import math
 
 import numpy as np
@@ -67,15 +66,6 @@ def test_holm_on_a_hand_worked_case_with_a_missing_test():
     assert estimates.holm([]).size == 0
 
 
-@pytest.fixture(scope="module")
-def few_objects():
-    """statsmodels collects garbage at every call, which takes long where other tests have left much; see gc.freeze."""
-    gc.freeze()
-    yield
-    gc.unfreeze()
-
-
-@pytest.mark.usefixtures("few_objects")
 @given(p_values)
 def test_holm_matches_statsmodels(raw):
     assert estimates.holm(raw) == pytest.approx(multipletests(raw, method="holm")[1])
