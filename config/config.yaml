@@ -111,9 +111,9 @@ audit:
   max_tokens: 50
 
 utility:
-  passages: 20
+  passages: 10
   passage_tokens: 128
-  questions: 60
+  questions: 20
 
 statistics:
   confidence: 0.95
@@ -277,10 +277,10 @@ scale: # quorum run scale
   partition_rows: 100000
 
 minority: # quorum run minority
-  seeds: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]
+  seeds: [1, 2, 3, 4, 5] # full.yaml has the paper's ten
   costly_seeds: 3 # seeds used for the slowest parts: boosted trees, mitigations and label filters
   tree_cells: 200000 # rows x features; larger datasets use only logistic regression
-  datasets: [compas, adult, law, rhc, hsb] # full.yaml lists all built-in datasets
+  datasets: [compas, adult, rhc, hsb] # full.yaml lists all built-in datasets
   own_tables: [] # custom datasets, one entry each (docs/own-data.md)
   learners: [boosted_trees, logistic_regression] # the prefix blind_ withholds the sensitive attribute
   methods: [rb_prob, rb_label, rb_dist, random]

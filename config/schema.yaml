@@ -711,7 +711,7 @@ properties:
         type: integer
         minimum: 1
         maximum: 120
-        default: 20
+        default: 10
       passage_tokens:
         description: Number of tokens evaluated per abstract.
         type: integer
@@ -722,7 +722,7 @@ properties:
         type: integer
         minimum: 1
         maximum: 1060
-        default: 60
+        default: 20
 
   statistics:
     description: Confidence intervals, and the criteria for a conclusive estimate of a share (docs/method.md).
@@ -1663,7 +1663,7 @@ properties:
         description: >-
           Random seeds, one per independent run. Each seed draws its own held-out rows, collective members and
           tie-breaking order.
-        default: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]
+        default: [1, 2, 3, 4, 5]
       costly_seeds:
         description: >-
           Number of seeds, counted from the first, used for the slowest parts: boosted trees, the firm's mitigations and
@@ -1707,7 +1707,7 @@ properties:
             - hmda
         minItems: 0
         uniqueItems: true
-        default: [compas, adult, law, rhc, hsb]
+        default: [compas, adult, rhc, hsb]
       own_tables:
         description: Custom datasets, one entry each. docs/own-data.md explains the keys.
         type: array

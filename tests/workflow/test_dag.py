@@ -257,7 +257,7 @@ def test_an_archive_of_the_workflow_plans_the_same_elsewhere(unused, tmp_path_fa
 
 
 def test_the_default_study_trains_every_condition_once(default):
-    """By hand: for every seed a model for n = 0 and the varied sentences at 4 sizes; for those that are compared the
+    """Expected: for every seed a model for n = 0 and the varied sentences at 4 sizes; for those that are compared the
     template at one size, and 2 styles x 5 filters; two more styles are only tried against the filters."""
     counted = runs.count(default)
     assert counted["fine_tune"] == counted["audit_model"] == SEEDS * (1 + 4) + COMPARED * (1 + 2 * 5)
@@ -271,8 +271,8 @@ def test_the_default_study_trains_every_condition_once(default):
     # In context a seed is one block, without filters.
     assert counted["find_contexts_undefended"] == counted["ask_in_context_undefended"] == COMPARED
     assert not counted["ask_in_context_filtered"]
-    # 5 data sets x 10 seeds, all learners of a seed together; mitigations with the first three seeds.
-    assert counted["act_collectively"] == 5 * 10 and counted["mitigate"] == 5 * 3
+    # 4 datasets x 5 seeds, all learners of a seed together; mitigations with the first three seeds.
+    assert counted["act_collectively"] == 4 * 5 and counted["mitigate"] == 4 * 3
     assert counted["plant_signal"] == 1
 
 

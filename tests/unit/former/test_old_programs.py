@@ -105,6 +105,12 @@ def test_kinds_without_texts_are_refused_by_row():
         kinds.campaigns(GENDER, pd.DataFrame(), empty, pd.DataFrame(), pd.DataFrame(), 1, 1)
 
 
+def test_a_configuration_that_plants_its_signal_in_law_gets_the_datasets_of_ebfd7e7():
+    config = {"minority": {"signal": {"dataset": "law", "feature": "lsat", "others": ["ugpa"]}}}
+    found = settings.checked_or_exit(config, ROOT / "config" / "schema.yaml", (), ROOT / "resources")
+    assert "law" in found["minority"]["datasets"]
+
+
 @pytest.mark.parametrize("config", [{"defense": {"at_size": 250}}, {"in_context": {"sizes": [0, 250, 1000]}}])
 def test_a_configuration_that_names_250_sentences_runs_with_the_sweep_of_ebfd7e7(config):
     config = config | {"collective": {"agents": 100}}
