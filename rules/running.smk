@@ -19,6 +19,8 @@ onstart:
     replaced.ask_or_exit(config, "results", lambda line: logger.warning(line, extra=events.extra(events.QUESTION)))
     # Containers often set it. Each of the hundreds of jobs would then compile its packages anew, for seconds.
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
+    with engine.optional("the guard against a hang on SIGTERM", warn):
+        engine.make_lock_reentrant(workflow)
     with engine.optional("tuning for a local run", warn):
         if engine.is_local(workflow):
             # Every training step allocates and frees large arrays. glibc would return each to the system.

@@ -25,7 +25,18 @@ def test_a_run_finishes_if_the_optional_internals_are_gone(unused):
     engine.write_text(renamed, encoding="utf-8")
     done = runs.run(unused, TARGET)
     assert done.returncode == 0 and (unused / TARGET).is_file(), done.stdout
-    assert len(set(re.findall(r"warning: (.*) failed \(AttributeError", done.stdout))) == 4
+    assert len(set(re.findall(r"warning: (.*) failed \(AttributeError", done.stdout))) == 5
+
+
+def test_sigterm_is_handled_while_the_scheduler_holds_its_lock(unused):
+    with (unused / "Snakefile").open("a", encoding="utf-8") as snakefile:
+        snakefile.write(
+            "\nimport signal\n\nonsuccess:\n    with workflow.scheduler._lock:\n"
+            "        signal.raise_signal(signal.SIGTERM)\n    print('handled:', workflow.scheduler._user_kill)\n"
+        )
+    command = runs.command("--cores", "1", TARGET)
+    done = subprocess.run(command, cwd=unused, env=runs.environment(), capture_output=True, text=True, timeout=120)
+    assert "handled: graceful" in done.stdout, done.stderr
 
 
 def test_jobs_run_with_a_space_in_the_path_of_the_interpreter(unused):
