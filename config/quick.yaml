@@ -83,7 +83,7 @@ rivals:
 ratings:
   ordinary_ratings: [24]
   learning_rates: [2.0e-3]
-  sizes: [32, 96]
+  sizes: [32, 64]
   control_size: 32
   rounds: 1
   round_size: 20

@@ -24,6 +24,8 @@ rule trace_ratings:
         "results/logs/trace_ratings/{experiment}_seed{seed}.log",
     benchmark:
         "results/benchmarks/trace_ratings/{experiment}_seed{seed}.tsv"
+    # The rounds are the shortest jobs. Started last, they leave no core idle for long.
+    priority: lambda wildcards: int(wildcards.experiment != ratings_settings.ROUNDS)
     resources:
         **on_model(30),
     params:
