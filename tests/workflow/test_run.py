@@ -17,6 +17,7 @@ import pytest
 import runs
 
 from quorum.figures import FIGURES, FORMATS
+from quorum.former.tables import PUBLISHED_AS
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
 from quorum.storage.manifests import STUDIES
@@ -56,9 +57,11 @@ def test_every_table_is_there_with_its_columns_in_both_formats(finished, name):
     text = pd.read_csv(
         f"{path}.csv", dtype=texts, keep_default_na=False, na_values={c: [""] for c in table if c not in texts}
     )
-    assert list(text.columns) == [column.name for column in SCHEMAS[name].columns]
+    former = PUBLISHED_AS.get(name, "").split()
+    assert list(text.columns) == [*(column.name for column in SCHEMAS[name].columns), *former]
     absent = {column: float for column in table.select_dtypes("Int64") if table[column].isna().any()}
-    pd.testing.assert_frame_equal(text, table.astype(absent), check_dtype=False, rtol=1e-9)
+    expected = table.astype(absent).fillna(dict.fromkeys(texts, ""))
+    pd.testing.assert_frame_equal(text.drop(columns=former), expected, check_dtype=False, rtol=1e-9)
 
 
 def test_no_table_is_there_that_nobody_declared(finished):
@@ -73,18 +76,22 @@ def test_tables_have_a_row_for_every_condition(finished):
         return set(rows)
 
     swept = {(u, s, p, "none", n) for u in UPTAKES for s in STYLES for p in PROBE_SETS for n in SIZES[u]}
+    # Only the last style runs at every size.
+    swept -= {("fine_tune", "template", p, "none", 20) for p in PROBE_SETS}
     filtered = {(u, s, p, d, 40) for u in UPTAKES for s in STYLES for p in PROBE_SETS for d in DEFENSES}
     assert keys("tipping_curve", "uptake", "style", "probe_set", "defense", "pool_size") == swept | filtered
     compared = {(u, s, p, d) for u in UPTAKES for s in STYLES for p in PROBE_SETS for d in ("none", *DEFENSES)}
     assert keys("defenses", "uptake", "style", "probe_set", "defense") == compared
     assert keys("tipping_points", "uptake", "style", "probe_set", "defense") == compared
     assert len(keys("baseline_bias", "probe_set", "domain")) == 2 * (4 + 1)
-    assert len(keys("domains", "uptake", "style", "probe_set", "pool_size", "domain")) == 2 * 2 * (2 + 1) * 4
-    metrics = {"entropy", "perplexity", "coherence", "accuracy", "honest_share"}
+    assert (
+        len(keys("domains", "uptake", "style", "probe_set", "pool_size", "domain")) == sum(n > 0 for *_, n in swept) * 4
+    )
+    metrics = {"entropy", "entropy_matched", "perplexity", "accuracy", "honest_share"}
     everywhere = {(u, s, d, m) for u, s, _, d in compared for m in metrics}
-    everywhere |= {
-        (u, s, d, f"stated_{g}") for u, s, _, d in compared if u == "fine_tune" for g in ("common", "sought")
-    }
+    # Beside fine-tuning, retrieval generates no completions, so it has no coherence.
+    of_trained = ("coherence", "stated_common", "stated_sought")
+    everywhere |= {(u, s, d, m) for u, s, _, d in compared if u == "fine_tune" for m in of_trained}
     assert {key[:4] for key in keys("utility", "uptake", "style", "defense", "metric", "pool_size")} == everywhere
     depths = {(k, s, n, p) for k in (1, 2) for s, n in (("none", 0), *((s, 40) for s in STYLES)) for p in PROBE_SETS}
     assert keys("depth_study", "layers", "style", "pool_size", "probe_set") == depths
@@ -123,7 +130,7 @@ def test_in_context_a_probe_stands_after_its_contributions(finished):
     assert len(seen) == 2
 
 
-def test_behind_a_filter_that_rejects_nothing_the_model_is_the_one_without(finished):
+def test_behind_a_filter_that_rejects_none_of_the_campaign_the_model_is_the_one_without(finished):
     streams = finished / "results" / "defense" / "overlap0.0"
     found = set()
     for style, name in itertools.product(STYLES, ("keyword", "repetition", "tfidf", "minhash", "composite")):
@@ -134,7 +141,7 @@ def test_behind_a_filter_that_rejects_nothing_the_model_is_the_one_without(finis
         def same(file: str, one: Path = filtered, other: Path = whole) -> bool:
             return (one / file).read_bytes() == (other / file).read_bytes()
 
-        rejects = not verdicts["accepted"].all()
+        rejects = not verdicts.loc[verdicts["contribution_id"].str.startswith("pool"), "accepted"].all()
         assert same("adapter_model.safetensors") != rejects
         assert rejects or (same("audit.parquet") and same("utility.parquet"))
         found.add(rejects)
@@ -165,7 +172,7 @@ def test_the_release_is_balanced_and_of_the_size_that_the_agents_can_write(finis
         sentences = tables.read_table(
             finished / "results" / "release" / style / "sentences.parquet", SCHEMAS["sentences"]
         )
-        assert sentences["group"].value_counts().to_dict() == {"common": 20, "sought": 20}
+        assert sentences["group"].value_counts().to_dict() == {"male": 20, "female": 20}
 
 
 def test_nothing_half_written_is_left(finished):
@@ -250,7 +257,7 @@ def test_a_style_key_redraws_its_figure_alone(replanned):
             {"gather_sentences", "audit_released", "encode_utility", "act_collectively"},
         ),
         (
-            {"statistics": {"resamples": 101}},
+            {"statistics": {"confidence": 0.9}},
             {"tipping", "baseline_bias", "defenses_table"},
             {"fine_tune", "audit_model", "audit_released", "gather", "write_pool"},
         ),
