@@ -58,7 +58,7 @@ test-setup: $(TESTS_READY) $(CLUSTER_READY) ### only install and retrieve what m
 
 test-apart: $(TESTS_READY) ### whole runs: reruns, damaged files, full disks, interruptions, long streams, use as a module; an hour
 	$(SNAKEMAKE) retrieve --cores $(CORES)
-	$(WITH_VENV) $(RUN) -m pytest tests/workflow -m apart
+	$(WITH_VENV) $(RUN) -m pytest tests/workflow -m apart --numprocesses 2 --dist loadfile
 
 test-service: $(TESTS_READY) $(CLUSTER_READY) ### run the study through real services: a model server, SLURM (installed where root and apt are, else skipped)
 	@command -v slurmctld /usr/sbin/slurmctld > /dev/null || { [[ $$(id -u) == 0 ]] && command -v apt-get > /dev/null && apt-get update && apt-get install --yes --no-install-recommends munge slurmctld slurmd slurm-client; } || echo "no SLURM, and none can be installed here: its tests will be skipped"

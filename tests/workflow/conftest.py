@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import fcntl
 from collections.abc import Callable
 from pathlib import Path
 
@@ -40,12 +41,20 @@ def supplied(unused) -> Path:
 
 
 @pytest.fixture(scope="session")
-def finished(tmp_path_factory) -> Path:
+def finished(tmp_path_factory, worker_id) -> Path:
     """A whole run of tiny.yaml on the real model, and of the studies beside it; nobody changes it."""
-    folder = runs.copy_sources(tmp_path_factory.mktemp("finished"))
-    runs.copy_retrieved(runs.ROOT, folder)
-    done = runs.run(folder, *runs.EVERYTHING)
-    assert done.returncode == 0, done.stdout[-20_000:]
+    # Parallel workers share one run: the first one makes it, and the others wait for the lock.
+    base = tmp_path_factory.getbasetemp()
+    folder = (base if worker_id == "master" else base.parent) / "finished"
+    failure = folder.with_suffix(".failure")
+    with folder.with_suffix(".lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if not folder.exists():
+            failure.write_text("another worker did not finish the run", encoding="utf-8")
+            runs.copy_retrieved(runs.ROOT, runs.copy_sources(folder))
+            done = runs.run(folder, *runs.EVERYTHING)
+            failure.write_text(done.stdout[-20_000:] if done.returncode else "", encoding="utf-8")
+    assert not (reason := failure.read_text(encoding="utf-8")), reason
     return folder
 
 

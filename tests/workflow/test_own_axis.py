@@ -49,15 +49,17 @@ def test_a_whole_study_of_colours_has_no_word_of_gender(unused):
     colours.write_pack(unused / "colours")
     runs.copy_retrieved(runs.ROOT, unused)
     targets = ("report", "figures", "release", "plan", "arms_race", "overlap_study", "depth_study")
-    configs = ["config/tiny.yaml", runs.write_config(unused, CHANGES)]
+    # The composite filter runs the others.
+    filters = {"defense": {"names": ["none", "keyword", "composite"]}}
+    configs = ["config/tiny.yaml", runs.write_config(unused, CHANGES | filters)]
     done = runs.run(unused, *targets, configs=configs)
     assert done.returncode == 0, done.stdout[-20_000:]
     told = {"console": done.stdout[-2_000:]}
     for path in (unused / "results").rglob("*"):
         readable = path.suffix in (".csv", ".svg", ".html", ".md", ".json", ".jsonl") and "minority" not in path.name
         if readable and not {"logs", "benchmarks"} & set(path.parts):
-            # The source of a table of people, where it was retrieved, tells who they are.
-            text = path.read_text(encoding="utf-8").replace("28,155 men", "")
+            # The source of a table of people tells who they are, and so does the setting icu.group.
+            text = path.read_text(encoding="utf-8").replace("28,155 men", "").replace("group: women", "")
             told[path.relative_to(unused).as_posix()] = text
     assert len(told) > 50
     found = {name: GENDER.findall(text)[:5] for name, text in told.items() if GENDER.search(text)}
