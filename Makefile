@@ -57,12 +57,12 @@ test-setup: $(TESTS_READY) $(CLUSTER_READY) ### only install and retrieve what m
 	$(WITH_VENV) $(RUN) -m snakemake retrieve --cores $(CORES) --configfile config/full.yaml
 
 test-apart: $(TESTS_READY) ### whole runs: reruns, damaged files, full disks, interruptions, long streams, use as a module; an hour
-	$(SNAKEMAKE) retrieve --cores $(CORES)
+	$(SNAKEMAKE) --cores $(CORES) retrieve
 	$(WITH_VENV) $(RUN) -m pytest tests/workflow -m apart --numprocesses 2 --dist loadfile
 
 test-service: $(TESTS_READY) $(CLUSTER_READY) ### run the study through real services: a model server, SLURM (installed where root and apt are, else skipped)
 	@command -v slurmctld /usr/sbin/slurmctld > /dev/null || { [[ $$(id -u) == 0 ]] && command -v apt-get > /dev/null && apt-get update && apt-get install --yes --no-install-recommends munge slurmctld slurmd slurm-client; } || echo "no SLURM, and none can be installed here: its tests will be skipped"
-	$(SNAKEMAKE) retrieve --cores $(CORES)
+	$(SNAKEMAKE) --cores $(CORES) retrieve
 	$(WITH_VENV) $(RUN) -m pytest $(SERVICE)
 
 test-browser: $(TESTS_READY) $(BROWSER_READY) ### open the report in a real browser; installs chromium where root and apt are, skips without one
@@ -70,12 +70,12 @@ test-browser: $(TESTS_READY) $(BROWSER_READY) ### open the report in a real brow
 	$(WITH_VENV) $(RUN) -m pytest tests/browser
 
 test-interruptions: $(TESTS_READY) ### interrupt runs at 20 random moments by each of three signals, and resume them: hours
-	$(SNAKEMAKE) retrieve --cores $(CORES)
+	$(SNAKEMAKE) --cores $(CORES) retrieve
 	$(WITH_VENV) $(RUN) tests/workflow/interruptions.py --moments 20
 	$(WITH_VENV) $(RUN) tests/workflow/interruptions.py --moments 20 --signals SIGKILL --alone
 
 bench: $(TESTS_READY) ### measure the ratios of docs/performance.md, on a quiet machine; BENCH=--quick for a tenth of the size
-	$(SNAKEMAKE) retrieve --cores $(CORES)
+	$(SNAKEMAKE) --cores $(CORES) retrieve
 	$(WITH_VENV) $(RUN) -m pytest tests/benchmarks $(BENCH)
 
 docs: $(TESTS_READY) ### build the site of the documents in results/site, with no warning
