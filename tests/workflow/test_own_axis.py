@@ -49,9 +49,7 @@ def test_a_whole_study_of_colours_has_no_word_of_gender(unused):
     colours.write_pack(unused / "colours")
     runs.copy_retrieved(runs.ROOT, unused)
     targets = ("report", "figures", "release", "plan", "arms_race", "overlap_study", "depth_study")
-    # The composite filter runs the others.
-    filters = {"defense": {"names": ["none", "keyword", "composite"]}}
-    configs = ["config/tiny.yaml", runs.write_config(unused, CHANGES | filters)]
+    configs = ["config/tiny.yaml", runs.write_config(unused, CHANGES)]
     done = runs.run(unused, *targets, configs=configs)
     assert done.returncode == 0, done.stdout[-20_000:]
     told = {"console": done.stdout[-2_000:]}
