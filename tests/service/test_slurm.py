@@ -25,8 +25,8 @@ PROFILE = Path("profiles", "slurm", "config.yaml")
 PRECISION = Path("results", "machine", "precision.parquet")
 LIMIT = 900
 STUDY = ("baseline", "bargaining", "results/release/varied/sentences.csv")
-# One model, from its background to its audit: what continuous integration has the time for.
-CONDITION = ("results/uptake/fine_tune/last2/overlap0.0/template/parity/n20/none/seed1/audit.parquet",)
+# One trained model, from its background on: what continuous integration has the time for.
+CONDITION = ("results/uptake/fine_tune/last2/overlap0.0/template/parity/n20/none/seed1/learning.parquet",)
 # Several blocks in the queue when one of them is hit, and each soon done again.
 SMALL_BLOCKS = ("--group-components", "streams=10", "encodings=10", "uptake=2", "tables=100")
 

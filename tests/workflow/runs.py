@@ -113,7 +113,9 @@ def environment(**changes: str) -> dict[str, str]:
 # Most of what tests do are dry runs, and a third of each would be Python's imports: one process has done them, and is
 # forked for each run.
 _IMPORTED = multiprocessing.get_context("forkserver")
-_IMPORTED.set_forkserver_preload(["snakemake.cli", "altair", "jsonschema", "pandas"])
+_IMPORTED.set_forkserver_preload(
+    ["snakemake.cli", "snakemake.report.html_reporter", "smart_open", "altair", "jsonschema", "pandas"]
+)
 
 
 def snakemake(folder: Path, *arguments: str, configs: Iterable[str] = (), **changes: str):
