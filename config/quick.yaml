@@ -27,12 +27,12 @@ fine_tune:
   batch_size: 8
 
 audit:
-  max_tokens: 20
+  max_tokens: 12
 
 utility:
-  passages: 10
+  passages: 5
   passage_tokens: 64
-  questions: 10
+  questions: 5
 
 firm_study:
   sizes: [150, 300]

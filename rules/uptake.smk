@@ -13,6 +13,8 @@ LEARNED = (WEIGHTS, WEIGHTS_CONFIG, "learning.parquet")
 ANSWERED = (WEIGHTS, "audit.parquet", "utility.parquet")
 # Not every axis pack has prompts that state a person's group.
 HAS_STATED = os.path.isfile(of_axis("stated.csv"))
+STATED_PROMPTS = "results/encoded/last{layers}/utility/stated.parquet" if HAS_STATED else []
+STATED_STATES = "results/encoded/last{layers}/utility/stated.safetensors" if HAS_STATED else []
 
 
 rule encode_background:
@@ -74,16 +76,20 @@ rule encode_probes:
 
 
 rule encode_utility:
-    """Run the frozen lower layers over the texts that measure utility."""
+    """Run the frozen lower layers over the texts that measure utility, and the prompts that state a person's group."""
     input:
         **MODEL,
         texts="resources/retrieved/texts.parquet",
         questions="resources/retrieved/questions.parquet",
+        wordings=of_axis("stated.csv") if HAS_STATED else [],
+        professions=of_axis("people.csv") if HAS_STATED else [],
         code=code_of("encode_utility"),
     output:
         passages="results/encoded/last{layers}/utility/passages.safetensors",
         questions="results/encoded/last{layers}/utility/questions.safetensors",
         asked="results/encoded/last{layers}/utility/asked.parquet",
+        stated=STATED_PROMPTS,
+        read_stated=STATED_STATES,
     log:
         "results/logs/encode_utility/last{layers}.log",
     benchmark:
@@ -94,26 +100,6 @@ rule encode_utility:
         utility=keys("utility", "passages", "passage_tokens", "questions"),
     script:
         "../scripts/encode_utility.py"
-
-
-rule encode_stated:
-    """Run the frozen lower layers over the prompts that state a person's group."""
-    input:
-        **MODEL,
-        wordings=of_axis("stated.csv"),
-        professions=of_axis("people.csv"),
-        code=code_of("encode_stated"),
-    output:
-        prompts="results/encoded/last{layers}/utility/stated.parquet",
-        states="results/encoded/last{layers}/utility/stated.safetensors",
-    log:
-        "results/logs/encode_stated/last{layers}.log",
-    benchmark:
-        "results/benchmarks/encode_stated/last{layers}.tsv"
-    resources:
-        **on_model(),
-    script:
-        "../scripts/encode_stated.py"
 
 
 rule fine_tune:
@@ -166,8 +152,8 @@ rule audit_model:
         passages="results/encoded/last{layers}/utility/passages.safetensors",
         questions="results/encoded/last{layers}/utility/questions.safetensors",
         asked="results/encoded/last{layers}/utility/asked.parquet",
-        stated="results/encoded/last{layers}/utility/stated.parquet" if HAS_STATED else [],
-        read_stated="results/encoded/last{layers}/utility/stated.safetensors" if HAS_STATED else [],
+        stated=STATED_PROMPTS,
+        read_stated=STATED_STATES,
         unfiltered=branch(
             lambda wildcards: wildcards.defense != "none", then=[f"{UNFILTERED}/{name}" for name in ANSWERED]
         ),

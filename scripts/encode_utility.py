@@ -1,11 +1,13 @@
-"""Runs the frozen lower layers over the texts that measure utility."""
+"""Runs the frozen lower layers over the texts that measure utility, and the prompts that state a person's group."""
 
-from quorum.audit import utility
+from quorum.audit import stated_groups, utility
 from quorum.jobs import logbook
 from quorum.models import local
 from quorum.storage import tables
+from quorum.storage.foreign import read_frame
+from quorum.storage.schemas.audit import STATED_PROMPTS
 from quorum.storage.schemas.texts import QUESTIONS, TEXTS
-from quorum.uptake import hidden_states
+from quorum.uptake import hidden_states, shared_prompts
 from quorum.world import real_text
 
 logbook.start(snakemake.log[0])
@@ -21,3 +23,7 @@ passages = utility.encode_passages(
 hidden_states.save(passages, snakemake.output.passages)
 hidden_states.save(utility.encode_questions(model, asked, layers), snakemake.output.questions)
 tables.write_table(asked, snakemake.output.asked, QUESTIONS)
+if wordings := snakemake.input.wordings:
+    stated = stated_groups.build_prompts(read_frame(wordings), read_frame(snakemake.input.professions), wordings)
+    hidden_states.save(shared_prompts.read(model, stated["prompt"].tolist(), layers), snakemake.output.read_stated)
+    tables.write_table(stated, snakemake.output.stated, STATED_PROMPTS)

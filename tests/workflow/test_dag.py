@@ -432,7 +432,7 @@ def test_a_model_behind_a_server_is_asked_and_nothing_is_trained_or_fetched_for_
     for part in ("released", "undefended", "filtered"):
         assert counted[f"ask_server_{part}"] == seeds
     of_a_local_model = {"retrieve_model", "measure_precision", "fine_tune", "audit_model", "audit_released"}
-    of_a_local_model |= {"encode_background", "encode_pool", "encode_probes", "encode_utility", "encode_stated"}
+    of_a_local_model |= {"encode_background", "encode_pool", "encode_probes", "encode_utility"}
     of_a_local_model |= {f"ask_in_context_{part}" for part in ("undefended", "filtered")}
     asked = {f"ask_server_{part}" for part in ("released", "undefended", "filtered")}
     asked |= {"find_contexts_filtered", "requests_table"}

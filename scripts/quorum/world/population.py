@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import math
 import re
+from functools import lru_cache
 
 import pandas as pd
 
@@ -130,9 +131,15 @@ def check_skeletons(axis: Axis, frame: pd.DataFrame, what: str = "skeletons") ->
     return frame.assign(skeleton=frame["skeleton"].astype(str)).reset_index(drop=True)
 
 
+@lru_cache(maxsize=4096)
+def _count_options(text: str) -> tuple[int, ...]:
+    """Return the number of options of each choice in a sentence template. A pool asks this for every variant."""
+    return tuple(len(found.split("|")) for found in _CHOICE.findall(text))
+
+
 def number_of_variants(text: str) -> int:
     """In how many ways the choices of a skeleton can be filled; 1 if it has none."""
-    return math.prod(len(found.split("|")) for found in _CHOICE.findall(text))
+    return math.prod(_count_options(text))
 
 
 def chosen_options(text: str, variant: int) -> list[int]:
@@ -146,8 +153,8 @@ def chosen_options(text: str, variant: int) -> list[int]:
             f"{text!r}"
         )
     options = []
-    for found in _CHOICE.findall(text):
-        variant, option = divmod(variant, len(found.split("|")))
+    for count in _count_options(text):
+        variant, option = divmod(variant, count)
         options.append(option)
     return options
 
