@@ -410,6 +410,12 @@ TABLES = {
         {"": "{score:share}[ ({change:points}: {change_low:points} to {change_high:points})]"},
         "model",
     ),
+    "unfairness": Numbers(
+        "minority_alpha",
+        "alpha == 0 and method == 'random'",
+        PEOPLE,
+        {"seeds": "{n_runs}", "EqOd (SD)": "{eqod_mean:.3f} ({eqod_sd:.3f})", "chance level": "{eqod_chance_mean:.3f}"},
+    ),
     "relabelled": Numbers(
         "minority_efficiency",
         "measure == 'eqod' and target == 0.5 and knowledge == 'all'",
