@@ -32,7 +32,7 @@ def efficiency(runs: pd.DataFrame, at_alpha: float, audit_share: float, confiden
     Runs are splits of the same people, and share most of them: audit_share, that of the rows held out, says how much
     wider that makes standard errors and intervals (Nadeau and Bengio 2003, the corrected resampled t-test).
     """
-    from scipy.stats import t
+    from scipy.special import stdtrit
 
     runs = runs[runs.alpha == at_alpha]
     found = pd.DataFrame([row for _, run in runs.groupby([*_RUN, *_METHOD], sort=False) for row in _of(run)])
@@ -50,7 +50,7 @@ def efficiency(runs: pd.DataFrame, at_alpha: float, audit_share: float, confiden
     ).reset_index()
     wider = np.sqrt(1 + table.n_runs * audit_share / (1 - audit_share))
     table = table.assign(**{name: table[name] * wider for name in ("se", "error_se", "area_se")})
-    half = t.ppf((1 + confidence) / 2, (table.n_runs - 1).where(table.n_runs > 1)) * table.se
+    half = stdtrit((table.n_runs - 1).where(table.n_runs > 1), (1 + confidence) / 2) * table.se
     return table.assign(low=table.flips_minus_random - half, high=table.flips_minus_random + half)
 
 

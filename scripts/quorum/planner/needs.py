@@ -194,14 +194,14 @@ def measured_filter(rows: pd.DataFrame, confidence: float = CONFIDENCE) -> Filte
 
     The interval is Student's over seeds, cut to 0..1; none with a single seed.
     """
-    from scipy.stats import t
+    from scipy.special import stdtrit
 
     rows = rows.sort_values("pool_size")
     passes = []
     for row in rows.to_dict("records"):
         half = 0.0
         if row["n_seeds"] > 1 and pd.notna(row["passed_sd"]):
-            half = t.ppf((1 + confidence) / 2, row["n_seeds"] - 1) * row["passed_sd"] / math.sqrt(row["n_seeds"])
+            half = stdtrit(row["n_seeds"] - 1, (1 + confidence) / 2) * row["passed_sd"] / math.sqrt(row["n_seeds"])
         passes.append(Range(row["passed"], max(0.0, row["passed"] - half), min(1.0, row["passed"] + half)))
     return Filter(tuple(rows["pool_size"].tolist()), tuple(passes), int(rows["n_seeds"].min()))
 

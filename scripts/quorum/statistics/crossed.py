@@ -44,12 +44,12 @@ class Mean:
         them alone would make it; its degrees of freedom are Satterthwaite's (1946). A single run or wording is held
         fixed: the interval then speaks of the other factor alone.
         """
-        from scipy.stats import t
+        from scipy.special import stdtrit  # Student's quantile; scipy.stats takes a second longer to import
 
         variance, freedom = _variance(self.errors.to_numpy())
         if math.isnan(variance) or math.isnan(self.value):
             return math.nan, math.nan
-        half = float(t.ppf((1 + confidence) / 2, freedom)) * math.sqrt(variance)
+        half = float(stdtrit(freedom, (1 + confidence) / 2)) * math.sqrt(variance)
         return max(least, self.value - half), min(most, self.value + half)
 
 
