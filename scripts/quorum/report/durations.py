@@ -47,7 +47,7 @@ def estimate(benchmarks: Iterable[str | None], seconds: Mapping[str, float], cor
     """
     benchmarks = list(benchmarks)
     unknown = sorted({_rule(path) for path in benchmarks if path and path not in seconds})
-    without = f", without {words.listed(unknown)}, which nobody has measured" if unknown else ""
+    without = f", without {words.listed(unknown)}, whose time is unknown" if unknown else ""
     return (
         f"{words.counted(len(benchmarks), 'job')}, about {words.seconds(sum(seconds.values()) / cores)} on "
         f"{words.counted(cores, 'core')} (longer on an older machine){without}"
