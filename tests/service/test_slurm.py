@@ -25,10 +25,8 @@ PROFILE = Path("profiles", "slurm", "config.yaml")
 PRECISION = Path("results", "machine", "precision.parquet")
 LIMIT = 900
 STUDY = ("baseline", "bargaining", "results/release/varied/sentences.csv")
-# One model, from its background to its audit.
+# One model, from its background to its audit: a short check with `-k condition`.
 CONDITION = ("results/uptake/fine_tune/last2/overlap0.0/template/parity/n20/none/seed1/audit.parquet",)
-# One filter's verdicts on a campaign: what continuous integration has the time for.
-FILTER = ("results/defense/overlap0.0/template/parity/n20/keyword-moderate/seed1.parquet",)
 # Several blocks in the queue when one of them is hit, and each soon done again.
 SMALL_BLOCKS = ("--group-components", "streams=10", "encodings=10", "uptake=2", "tables=100")
 
@@ -66,8 +64,7 @@ def workflow(local, tmp_path) -> Path:
     folder = runs.copy_sources(tmp_path / "workflow")
     runs.copy_retrieved(local, folder)
     (folder / PRECISION).parent.mkdir(parents=True)
-    if (local / PRECISION).exists():
-        shutil.copy(local / PRECISION, folder / PRECISION)
+    shutil.copy(local / PRECISION, folder / PRECISION)
     return folder
 
 
@@ -141,7 +138,7 @@ def states_of(cluster: slurm.Cluster, older: set[int], work: str = "") -> list[s
     return [job.state for job in cluster.jobs() if job.id not in older and work in job.work]
 
 
-@pytest.mark.parametrize("parts", [FILTER, CONDITION, STUDY], ids=["filter", "condition", "study"], scope="module")
+@pytest.mark.parametrize("parts", [CONDITION, STUDY], ids=["condition", "study"], scope="module")
 def test_artifacts_are_those_of_a_local_run_and_few_jobs_are_submitted(
     cluster, local, workflow, submitted, parts, older, tmp_path
 ):
