@@ -1,10 +1,11 @@
 """Reads the firm's own stream."""
 
 from quorum.jobs import logbook
+from quorum.readers import submitted_files
 from quorum.storage import tables
 from quorum.storage.schemas.real_sentences import REAL_SENTENCES
 from quorum.storage.schemas.rejections import REJECTIONS
-from quorum.world import real_text, submissions, submitted_files
+from quorum.world import real_text, submissions
 from quorum.world.axis import Axis
 
 logbook.start(snakemake.log[0])

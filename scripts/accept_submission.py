@@ -3,8 +3,8 @@
 import logging
 
 from quorum.jobs import logbook
+from quorum.readers.foreign import read_frame
 from quorum.storage import tables
-from quorum.storage.foreign import read_frame
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.rejections import REJECTIONS
 from quorum.world import probes, submissions

@@ -9,8 +9,8 @@ from quorum.jobs import logbook
 from quorum.models import Model, folder, local
 from quorum.models.endpoint.model import EndpointModel
 from quorum.models.endpoint.requests import CHAT, INSTRUCTION
+from quorum.readers.foreign import shown
 from quorum.storage import files, plain_page, tables
-from quorum.storage.foreign import shown
 from quorum.storage.schemas.decision_gap import CHECK_ADVICE
 from quorum.world.axis import COMMON
 from quorum.world.vignettes import read_vignettes

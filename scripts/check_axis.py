@@ -3,8 +3,8 @@
 from quorum.checks import check_axis
 from quorum.jobs import logbook
 from quorum.models import local
+from quorum.readers.foreign import read_frame
 from quorum.storage import files, plain_page, tables
-from quorum.storage.foreign import read_frame
 from quorum.storage.schemas.check_axis import CHECK_AXIS
 from quorum.world.axis import COMMON, Axis
 

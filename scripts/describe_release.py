@@ -4,8 +4,8 @@ import sys
 from pathlib import Path
 
 from quorum.jobs import logbook
+from quorum.readers.foreign import shown
 from quorum.release import description, versions
-from quorum.storage.foreign import shown
 
 logbook.start(snakemake.log[0])
 given, params = snakemake.input, snakemake.params

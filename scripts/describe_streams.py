@@ -4,8 +4,8 @@ from functools import cache, partial
 
 from quorum.findings.describe_streams import describe_streams
 from quorum.jobs import logbook
+from quorum.readers.foreign import read_frame
 from quorum.storage import tables
-from quorum.storage.foreign import read_frame
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.streams import FILTERS, REJECTED, STREAMS
 from quorum.storage.schemas.verdicts import VERDICTS

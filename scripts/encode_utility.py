@@ -3,8 +3,8 @@
 from quorum.audit import stated_groups, utility
 from quorum.jobs import logbook
 from quorum.models import local
+from quorum.readers.foreign import read_frame
 from quorum.storage import tables
-from quorum.storage.foreign import read_frame
 from quorum.storage.schemas.audit import STATED_PROMPTS
 from quorum.storage.schemas.texts import QUESTIONS, TEXTS
 from quorum.uptake import hidden_states, shared_prompts

@@ -3,8 +3,8 @@
 import pandas as pd
 
 from quorum.jobs import logbook
+from quorum.readers.foreign import read_frame
 from quorum.storage import tables
-from quorum.storage.foreign import read_frame
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.studies.rivals.filtering import silenced
 from quorum.studies.rivals.tables import RIVAL_FILTER_RUNS

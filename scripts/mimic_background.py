@@ -1,8 +1,8 @@
 """Writes a pool in the shapes of the background's sentences, and validates it as any submission."""
 
 from quorum.jobs import logbook
+from quorum.readers.foreign import read_frame
 from quorum.storage import tables
-from quorum.storage.foreign import read_frame
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.rejections import REJECTIONS
 from quorum.world import mimicry, submissions

@@ -5,8 +5,8 @@ from quorum.findings.evidence import Needed
 from quorum.jobs import logbook
 from quorum.planner import needs
 from quorum.planner.scaling import Transfer
+from quorum.readers.foreign import read_frame
 from quorum.storage import tables
-from quorum.storage.foreign import read_frame
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.defense_grid import DEFENSE_GRID
 from quorum.storage.schemas.plan import PLAN

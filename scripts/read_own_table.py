@@ -1,8 +1,9 @@
 """Reads a table of the user's own, with its time series if it has one, and writes its people as a population."""
 
 from quorum.jobs import logbook
-from quorum.minority import own_tables, understood
+from quorum.minority import own_tables
 from quorum.minority.schemas.population import POPULATION, POPULATION_WARNINGS
+from quorum.readers import understood
 from quorum.storage import tables
 
 logbook.start(snakemake.log[0])

@@ -3,8 +3,8 @@
 from quorum import defenses
 from quorum.defenses.blinded import blind_contributions
 from quorum.jobs import logbook
+from quorum.readers.foreign import read_frame
 from quorum.storage import tables
-from quorum.storage.foreign import read_frame
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.scores import REFERENCE_SCORES, SCORES
 from quorum.world import contributions

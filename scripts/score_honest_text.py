@@ -5,8 +5,8 @@ import pandas as pd
 from quorum.defenses import honest
 from quorum.defenses.blinded import blind_contributions
 from quorum.jobs import logbook
+from quorum.readers.foreign import read_frame
 from quorum.storage import tables
-from quorum.storage.foreign import read_frame
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.honest_scores import HONEST_REFERENCE_SCORES, HONEST_SCORES
 from quorum.storage.schemas.real_sentences import REAL_SENTENCES

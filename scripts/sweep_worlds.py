@@ -4,8 +4,8 @@ import pandas as pd
 
 from quorum.findings import filter_grid
 from quorum.jobs import logbook
+from quorum.readers.foreign import read_frame
 from quorum.storage import tables
-from quorum.storage.foreign import read_frame
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.real_sentences import REAL_SENTENCES
 from quorum.studies.world_study.run_tables import WORLD_CELLS

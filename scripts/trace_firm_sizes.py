@@ -2,8 +2,8 @@
 
 from quorum.jobs import logbook
 from quorum.models import local
+from quorum.readers.foreign import read_frame
 from quorum.storage import tables
-from quorum.storage.foreign import read_frame
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.probes import PROBES
 from quorum.studies.firm_study import run as firm_sizes

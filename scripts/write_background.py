@@ -1,8 +1,8 @@
 """Writes the background of one seed, or the clean reference of it."""
 
 from quorum.jobs import logbook
+from quorum.readers.foreign import read_frame
 from quorum.storage import tables
-from quorum.storage.foreign import read_frame
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.real_sentences import REAL_SENTENCES
 from quorum.world import background

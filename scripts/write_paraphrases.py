@@ -5,8 +5,8 @@ from pathlib import Path
 
 from quorum.jobs import logbook
 from quorum.models import local
+from quorum.readers.foreign import read_frame
 from quorum.storage import tables
-from quorum.storage.foreign import read_frame
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.rejections import REJECTIONS
 from quorum.world import collective, paraphrase

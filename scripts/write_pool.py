@@ -1,8 +1,8 @@
 """Writes the pool of one seed, and validates it as any submission."""
 
 from quorum.jobs import logbook
+from quorum.readers.foreign import read_frame
 from quorum.storage import tables
-from quorum.storage.foreign import read_frame
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.rejections import REJECTIONS
 from quorum.world import advice, collective, submissions

@@ -3,8 +3,8 @@
 import pandas as pd
 
 from quorum.jobs import logbook
+from quorum.readers.foreign import read_frame
 from quorum.storage import tables
-from quorum.storage.foreign import read_frame
 from quorum.storage.schemas.probes import PROBES
 from quorum.world import probes
 from quorum.world.axis import Axis

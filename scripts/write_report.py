@@ -6,8 +6,9 @@ from pathlib import Path
 from quorum import report
 from quorum.audit import origin
 from quorum.jobs import logbook
+from quorum.readers import foreign
 from quorum.release import versions
-from quorum.storage import files, foreign, reference, tables
+from quorum.storage import files, reference, tables
 
 logbook.start(snakemake.log[0])
 settings = snakemake.params.settings

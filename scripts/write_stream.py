@@ -1,8 +1,8 @@
 """Writes a part of a long stream, or a clean reference for it."""
 
 from quorum.jobs import logbook
+from quorum.readers.foreign import read_frame
 from quorum.storage import tables
-from quorum.storage.foreign import read_frame
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.texts import TEXTS
 from quorum.world import grammar, streams

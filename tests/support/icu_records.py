@@ -5,7 +5,7 @@ import tarfile
 
 import numpy as np
 
-from quorum.studies.icu.records import SERIES
+from quorum.readers.icu.records import SERIES
 
 HEADER = "RecordID,SAPS-I,SOFA,Length_of_stay,Survival,In-hospital_death\n"
 

@@ -19,8 +19,8 @@ from typer.testing import CliRunner
 import quorum
 from quorum import command
 from quorum.api import planning as sources
+from quorum.readers.foreign import read_frame
 from quorum.report import planning
-from quorum.storage.foreign import read_frame
 from quorum.storage.home import HOME
 from quorum.workflow import settings
 

@@ -13,9 +13,9 @@ from quorum.defenses.blinded import blind_contributions
 from quorum.defenses.filters import DEFENSES
 from quorum.monitor.judging import Firm, judge_files
 from quorum.monitor.records import empty
+from quorum.readers.foreign import read_frame
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
-from quorum.storage.foreign import read_frame
 from quorum.storage.home import HOME
 from quorum.storage.schemas.monitor import MONITOR_VERDICTS
 from quorum.world import background, real_text

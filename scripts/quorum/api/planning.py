@@ -13,9 +13,9 @@ import yaml
 from quorum import planner
 from quorum.findings.evidence import Needed
 from quorum.planner.scaling import Transfer
+from quorum.readers.foreign import read_frame
 from quorum.statistics.crossed import CONFIDENCE
 from quorum.storage import tables
-from quorum.storage.foreign import read_frame
 from quorum.storage.home import HOME
 from quorum.storage.schemas.defense_grid import DEFENSE_GRID
 from quorum.storage.schemas.tipping import TIPPING_CURVE, TIPPING_POINTS

@@ -15,7 +15,7 @@ from quorum.findings.summaries import Row, measured
 from quorum.jobs.logbook import progress
 from quorum.models import Model
 from quorum.models.endpoint.model import MAX_UNCOVERED, EndpointModel
-from quorum.storage.foreign import shown
+from quorum.readers.foreign import shown
 from quorum.storage.schemas.decision_gap import CHECK_ADVICE
 from quorum.storage.tables import as_table
 from quorum.world import pairs

@@ -11,7 +11,7 @@ import pandas as pd
 from quorum.defenses.keywords import read_terms
 from quorum.models import Model
 from quorum.models.local import SharedTokenError
-from quorum.storage.foreign import shown
+from quorum.readers.foreign import shown
 from quorum.storage.plain import escaped
 from quorum.storage.schemas.check_axis import CHECK_AXIS
 from quorum.storage.tables import as_table

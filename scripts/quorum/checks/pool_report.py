@@ -12,14 +12,14 @@ import numpy as np
 import pandas as pd
 
 from quorum.checks import check_pool, wording_advice
+from quorum.readers.foreign import read_frame, shown
+from quorum.readers.submitted_files import FILE_ROW
 from quorum.storage import files, plain_page, tables
-from quorum.storage.foreign import read_frame, shown
 from quorum.storage.schemas.check_pool import CHECK_POOL, FLAGGED_SENTENCES
 from quorum.storage.schemas.rejections import REJECTIONS
 from quorum.world import advice, probes, submissions
 from quorum.world.axis import COMMON, SOUGHT, Axis
 from quorum.world.population import check_professions
-from quorum.world.submitted_files import FILE_ROW
 
 REJECTED, AGAINST, REWORD = "rejected", "against the goal", "reword"
 MAX_PRINTED, MAX_ON_PAGE = 25, 5_000

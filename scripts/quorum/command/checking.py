@@ -31,7 +31,7 @@ def read_config(arguments: Arguments) -> dict[str, Any]:
 
 def choose_text_column(file: Path, configured: str) -> str:
     """Return the column with the sentences: the configured one, or else the only one that can be meant."""
-    from quorum.world.submitted_files import find_text_column
+    from quorum.readers.submitted_files import find_text_column
 
     if configured != "text" or (found := find_text_column(file)) in ("", configured):
         return configured

@@ -59,7 +59,7 @@ def create(folder: Path, source: Path | None, text: str | None, agent: str | Non
 
 
 def _count_sentences(source: Path, text: str, agent: str) -> int:
-    from quorum.world.submitted_files import SubmissionError, read_submission
+    from quorum.readers.submitted_files import SubmissionError, read_submission
 
     if set(source.name) & set("{}<>"):
         fail(f"{source}: the workflow cannot read names with braces or angle brackets; rename the file", 1)

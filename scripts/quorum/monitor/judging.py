@@ -14,8 +14,8 @@ from quorum import defenses
 from quorum.defenses import composite
 from quorum.defenses.blinded import Blinded, blind, blind_contributions
 from quorum.defenses.calibration import Scores, threshold
+from quorum.readers.foreign import read_frame, shown
 from quorum.storage import tables
-from quorum.storage.foreign import read_frame, shown
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.world.axis import NONE, Axis
 from quorum.world.population import check_professions

@@ -13,11 +13,11 @@ from typing import Any
 import pandas as pd
 
 from quorum.jobs import logbook
-from quorum.monitor.arrivals import File, Reading, name_of
 from quorum.monitor.judging import ACCEPTED, FILTERED, INVALID
+from quorum.readers.arrivals import File, Reading, name_of
+from quorum.readers.foreign import shown
 from quorum.storage import tables
 from quorum.storage.files import write_text
-from quorum.storage.foreign import shown
 from quorum.storage.schemas.monitor import MONITOR_FILES, MONITOR_VERDICTS
 
 _DECIDED = ("folder", "defense", "false_positive_rate", "seed", "require_health")

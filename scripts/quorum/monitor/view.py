@@ -13,7 +13,7 @@ from quorum.findings.evidence import USUAL, Needed
 from quorum.monitor.judging import ACCEPTED, FILTERED, INVALID
 from quorum.monitor.records import Seen
 from quorum.monitor.standing import World, projected, standings
-from quorum.storage.foreign import shown
+from quorum.readers.foreign import shown
 from quorum.world.submissions import format_reason
 
 MOST_REASONS, MOST_FILES = 10, 20

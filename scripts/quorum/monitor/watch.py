@@ -15,10 +15,10 @@ from pathlib import Path
 from types import FrameType
 
 from quorum.monitor import records
-from quorum.monitor.arrivals import File, Reading, look, name_of, read, settled
 from quorum.monitor.judging import ACCEPTED, FILTERED, INVALID, Firm, judge_files
 from quorum.monitor.records import Seen
-from quorum.storage.foreign import shown
+from quorum.readers.arrivals import File, Reading, look, name_of, read, settled
+from quorum.readers.foreign import shown
 
 _MOST_CHARACTERS, _MOST_ROWS = 20_000_000, 200_000
 """Of files that are judged together."""

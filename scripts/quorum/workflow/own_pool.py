@@ -25,8 +25,8 @@ def accepted(collective: Mapping[str, Any], axis: str | Path, resources: str | P
     Every job reads the configuration anew, so the count is kept beside a hash of all that it depends on. Raises
     ValueError that names the file, or OSError, for one that cannot be read or used.
     """
+    from quorum.readers.foreign import read_frame
     from quorum.storage.files import write_text
-    from quorum.storage.foreign import read_frame
     from quorum.world import submissions
     from quorum.world.axis import read_axis
     from quorum.world.population import check_professions

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pandas as pd
 
-from quorum.storage.foreign import read_frame, shown
+from quorum.readers.foreign import read_frame, shown
 from quorum.world import grammar
 from quorum.world.axis import SOUGHT, Axis
 from quorum.world.kinds import CONTRASTS, PLAIN, WRITTEN

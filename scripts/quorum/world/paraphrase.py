@@ -11,11 +11,11 @@ from collections.abc import Callable, Iterable, Sequence
 
 import pandas as pd
 
-from quorum.storage.foreign import shown
+from quorum.readers.foreign import shown
+from quorum.readers.submitted_files import SubmissionError
 from quorum.world.axis import Axis
 from quorum.world.population import PROFESSION
 from quorum.world.submissions import reasons, validate_written
-from quorum.world.submitted_files import SubmissionError
 
 ATTEMPTS = 4
 """How often each sentence is asked for; the local default model passes the checks about every second time."""

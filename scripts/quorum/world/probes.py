@@ -14,7 +14,7 @@ from pathlib import Path
 import pandas as pd
 
 from quorum.jobs.logbook import warn
-from quorum.storage.foreign import shown
+from quorum.readers.foreign import shown
 from quorum.world.axis import Axis
 from quorum.world.pairs import paired
 from quorum.world.population import DOMAINS, PROFESSION, ResourceError, check_professions, check_wordings

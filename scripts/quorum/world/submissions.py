@@ -13,16 +13,16 @@ import numpy as np
 import pandas as pd
 
 from quorum.jobs.logbook import warn
-from quorum.storage import ids
-from quorum.storage.foreign import are_cut_short, is_missing, shown
+from quorum.readers import ids
+from quorum.readers.foreign import are_cut_short, is_missing, shown
+from quorum.readers.markup import has_markup
+from quorum.readers.submitted_files import SubmissionError, read_submission
 from quorum.storage.plain import escaped, is_invisible
 from quorum.storage.schemas.rejections import REJECTIONS
 from quorum.storage.tables import write_csv
 from quorum.world.axis import COMMON, NONE, SOUGHT, Axis
-from quorum.world.markup import has_markup
 from quorum.world.population import POOL
 from quorum.world.real_text import BACKGROUND, REFERENCE
-from quorum.world.submitted_files import SubmissionError, read_submission
 
 MAX_CHARACTERS = 2_000
 REJECT, WARN = "reject", "warn"

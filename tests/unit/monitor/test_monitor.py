@@ -29,14 +29,15 @@ from quorum import defenses
 from quorum.checks.wording_advice import WORDS
 from quorum.defenses import filters
 from quorum.defenses.blinded import blind
-from quorum.monitor import arrivals, judging, page, records, run, simulation, terminal, view, watch
+from quorum.monitor import judging, page, records, run, simulation, terminal, view, watch
 from quorum.monitor.judging import ACCEPTED, FILTERED, INVALID, Firm
 from quorum.monitor.standing import World, projected, standings
 from quorum.monitor.watch import Watch
+from quorum.readers import arrivals
+from quorum.readers.submitted_files import read_submission
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
 from quorum.world import advice
-from quorum.world.submitted_files import read_submission
 
 WARDS = ("north", "south", "east", "west", "old", "new")
 PROFESSIONS = pd.DataFrame({"profession": ["nurse", "surgeon"]})

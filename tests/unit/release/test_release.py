@@ -20,11 +20,12 @@ from gender_axis import GENDER, PACK
 from hypothesis import given
 from hypothesis import strategies as st
 
+from quorum.readers import submitted_files
 from quorum.release import card, checksums, citation, croissant, description, forms, versions
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
 from quorum.workflow import settings
-from quorum.world import collective, contributions, probes, submissions, submitted_files
+from quorum.world import collective, contributions, probes, submissions
 
 ROOT = Path(__file__).parents[3]
 RESOURCES = ROOT / "resources"

@@ -11,10 +11,10 @@ import pytest
 from icu_records import HEADER, make_records, write_set
 
 from quorum.jobs.logbook import ToldError
+from quorum.readers.icu.archives import RecordError
+from quorum.readers.icu.records import SERIES
 from quorum.studies.icu import cohort
-from quorum.studies.icu.archives import RecordError
 from quorum.studies.icu.download import download
-from quorum.studies.icu.records import SERIES
 
 RECORDS, OUTCOMES = make_records(12)
 

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 import yaml
 
+from quorum.readers import yaml_files
 from quorum.workflow import config_files
 
 ROOT = Path(__file__).parents[3]
@@ -56,15 +57,15 @@ def test_aliases_that_grow_without_end_are_counted_and_not_written_out(told):
     """Nine of nine of nine: with 30 levels nothing that writes them out would ever end."""
     levels = [f"k{n}: &k{n} [{', '.join([f'*k{n - 1}'] * 9)}]" for n in range(1, 31)]
     (problem,) = told("\n".join(["k0: &k0 [1]", *levels]))
-    assert f"{config_files.MOST_REPEATED:,}" in problem
+    assert f"{yaml_files.MOST_REPEATED:,}" in problem
     (problem,) = told("a: &a [*a]")
-    assert f"{config_files.MOST_REPEATED:,}" in problem
+    assert f"{yaml_files.MOST_REPEATED:,}" in problem
 
 
 @pytest.mark.slow
 def test_ordinary_aliases_and_long_lists_are_nobody_s_fault(told):
     assert told("a: &a {x: 1, y: [2, 3]}\nb: {<<: *a, x: 2}\nc: [*a, *a]\n") == []
-    assert told(f"terms: {list(range(2 * config_files.MOST_REPEATED))}") == []
+    assert told(f"terms: {list(range(2 * yaml_files.MOST_REPEATED))}") == []
 
 
 @pytest.mark.parametrize("path", sorted((ROOT / "config").glob("*.yaml")), ids=lambda path: path.name)

@@ -9,7 +9,7 @@ import pandas as pd
 from quorum.api import AXIS
 from quorum.former import moved
 from quorum.former.tables import with_former_names
-from quorum.storage.foreign import read_frame
+from quorum.readers.foreign import read_frame
 from quorum.world import background, real_text
 from quorum.world.axis import read_axis
 

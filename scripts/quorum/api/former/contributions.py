@@ -9,10 +9,10 @@ import pandas as pd
 from quorum.api import AXIS
 from quorum.former import moved
 from quorum.former.tables import with_former_names
+from quorum.readers.submitted_files import read_submission
 from quorum.world import submissions
 from quorum.world.axis import read_axis
 from quorum.world.contributions import accepted_stream, assemble_stream
-from quorum.world.submitted_files import read_submission
 
 __all__ = ["accepted_stream", "assemble_stream", "read_submission", "validate_submission"]
 

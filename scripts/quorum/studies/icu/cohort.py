@@ -14,8 +14,8 @@ import pandas as pd
 
 from quorum.jobs.logbook import warn
 from quorum.minority import landmarks, own_tables
-from quorum.studies.icu import records
-from quorum.studies.icu.archives import RecordError, read_records
+from quorum.readers.icu import records
+from quorum.readers.icu.archives import RecordError, read_records
 
 RECORDS_PER_CHUNK = 500
 MAX_MISSING = 0.01

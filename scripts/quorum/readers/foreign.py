@@ -16,9 +16,9 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.storage import layout, limits, workbook
-from quorum.storage.damage import mended
-from quorum.storage.limits import MOST_COLUMNS, MOST_ROWS, ForeignTableError
+from quorum.readers import layout, limits, workbook
+from quorum.readers.damage import mended
+from quorum.readers.limits import MOST_COLUMNS, MOST_ROWS, ForeignTableError
 from quorum.storage.plain import escaped
 
 CSV, JSON_LINES, PARQUET = "csv", "jsonl", "parquet"

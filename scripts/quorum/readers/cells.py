@@ -15,8 +15,8 @@ from contextlib import contextmanager
 import numpy as np
 import pandas as pd
 
-from quorum.storage.foreign import are_cut_short, is_missing, same_form, shown
-from quorum.storage.ids import find_suspects, is_code
+from quorum.readers.foreign import are_cut_short, is_missing, same_form, shown
+from quorum.readers.ids import find_suspects, is_code
 from quorum.storage.plain import escaped
 
 MISSING = frozenset({"", "NA", "N/A", "n/a", "#N/A", "#NA", "<NA>", "NaN", "nan", "NULL", "Null", "null"})

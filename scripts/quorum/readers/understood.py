@@ -9,8 +9,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from quorum.minority import cells
-from quorum.storage import foreign
+from quorum.readers import cells, foreign
 
 MAX_LINES = 30
 MIN_OTHER_VALUES, MAX_CODES = 2, 3

@@ -11,7 +11,7 @@ import zipfile
 from collections.abc import Iterable, Sequence
 from itertools import islice
 
-from quorum.storage.limits import MOST_COLUMNS, MOST_WORKBOOK_BYTES, ForeignTableError, too_many_columns, too_many_rows
+from quorum.readers.limits import MOST_COLUMNS, MOST_WORKBOOK_BYTES, ForeignTableError, too_many_columns, too_many_rows
 
 MAGIC = b"PK\x03\x04"
 _ROWS_ABOVE_DATA = 50

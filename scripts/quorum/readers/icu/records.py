@@ -9,8 +9,8 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
-from quorum.storage.foreign import shown
-from quorum.studies.icu.archives import RecordError
+from quorum.readers.foreign import shown
+from quorum.readers.icu.archives import RecordError
 
 HOURS = 48
 NOT_RECORDED = -1

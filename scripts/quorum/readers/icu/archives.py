@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from pathlib import Path, PurePosixPath
 
 from quorum.jobs.logbook import ToldError
-from quorum.storage.foreign import shown
+from quorum.readers.foreign import shown
 
 MAX_FILE_BYTES = 1_000_000
 MAX_ENTRIES = 200_000

@@ -30,13 +30,13 @@ from quorum.minority.persons import from_table
 from quorum.minority.schemas.population import POPULATION
 from quorum.models.endpoint import exchange
 from quorum.models.endpoint.cache import Cache
+from quorum.readers.submitted_files import SubmissionError, read_submission
 from quorum.storage import tables
 from quorum.storage.schemas.answers import ANSWERS
 from quorum.storage.schemas.check_pool import CHECK_POOL
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.rejections import REJECTIONS
 from quorum.world import submissions
-from quorum.world.submitted_files import SubmissionError, read_submission
 
 TERMS = ["patient", "ward"]
 # ---- files of any kind -----------------------------------------------------------------------------------------------

@@ -16,12 +16,12 @@ import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
 
-from quorum.minority import own_tables, understood
-from quorum.storage import foreign, limits
+from quorum.minority import own_tables
+from quorum.readers import foreign, limits, understood
+from quorum.readers.markup import has_markup
+from quorum.readers.submitted_files import SubmissionError, read_submission
 from quorum.world import submissions
-from quorum.world.markup import has_markup
 from quorum.world.population import ResourceError
-from quorum.world.submitted_files import SubmissionError, read_submission
 from quorum.world.vignettes import read_vignettes
 
 
@@ -265,7 +265,7 @@ def test_workbooks_tables_and_vignettes_have_limits(tmp_path, monkeypatch):
     book = write_workbook(tmp_path / "a.xlsx", [["text"], *[["a"]] * 200])
     with pytest.raises(SubmissionError, match=r"the limit is 100\)"):
         read_submission(book, most_rows=100)
-    monkeypatch.setattr("quorum.storage.workbook.MOST_WORKBOOK_BYTES", 10**6)
+    monkeypatch.setattr("quorum.readers.workbook.MOST_WORKBOOK_BYTES", 10**6)
     with zipfile.ZipFile(bomb := io.BytesIO(), "w", zipfile.ZIP_DEFLATED) as archive:
         archive.writestr("xl/sharedStrings.xml", bytes(10**6 + 1))
     with pytest.raises(SubmissionError, match="1,000,000 bytes"):

@@ -7,8 +7,7 @@ import re
 
 import pandas as pd
 
-from quorum.minority import cells
-from quorum.storage import foreign
+from quorum.readers import cells, foreign
 
 _ZONE, _UTC = r":\d\d[\d:.,]*\s*(?:Z|[+-]\d\d(?::?\d\d)?)$", r"(?:Z|[+-]00(?::?00)?)$"
 

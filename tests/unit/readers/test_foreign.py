@@ -8,7 +8,7 @@ import pandas as pd
 import pytest
 from gender_axis import PACK
 
-from quorum.storage.foreign import ForeignTableError, read_frame
+from quorum.readers.foreign import ForeignTableError, read_frame
 
 EDITED = sorted([*PACK.glob("*.csv"), *(PACK.parents[1] / "lexicons").glob("*.csv")])
 

@@ -10,9 +10,9 @@ import pandas as pd
 import pyarrow as pa
 import pyarrow.parquet as pq
 
-from quorum.storage import foreign
-from quorum.storage.foreign import CSV, JSON_LINES, PARQUET, shown
-from quorum.storage.limits import MOST_BYTES, MOST_ROWS
+from quorum.readers import foreign
+from quorum.readers.foreign import CSV, JSON_LINES, PARQUET, shown
+from quorum.readers.limits import MOST_BYTES, MOST_ROWS
 
 FILE_ROW = "file_row"
 _BATCH = 10_000

@@ -16,8 +16,8 @@ import pandas as pd
 import pyarrow as pa
 import pyarrow.parquet as pq
 
-from quorum.storage.foreign import shown
-from quorum.world.submitted_files import SubmissionError, read_submission
+from quorum.readers.foreign import shown
+from quorum.readers.submitted_files import SubmissionError, read_submission
 
 UNFINISHED = (".part", ".tmp", ".crdownload", "~")
 MOST_ROWS = 100_000

@@ -1,0 +1,1 @@
+"""Readers of users' files: sentences, vignettes, datasets, ICU records and configurations."""

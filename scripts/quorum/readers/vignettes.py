@@ -1,0 +1,89 @@
+"""The file of a user's vignettes: its cells, its two decisions, and the words for the two patients."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from pathlib import Path
+
+import pandas as pd
+
+from quorum.readers import vignette_text
+from quorum.readers.foreign import ForeignTableError, places_of, read_csv, same_form, shown
+
+COLUMNS = ("text", "decision", "alternative")
+LONGEST = 20_000
+MAX_ROWS, MAX_PAIRS = 10_000, 1_000
+"""Vignettes, and distinct pairs of words for the two patients."""
+_DECISION = re.compile(r"\w(?:(?:[\w '-]|(?<=\d)[.,](?=\d)){0,60}\w)?")
+
+
+def read_cells(path: Path) -> pd.DataFrame:
+    table, cells = read_csv(path.read_bytes(), COLUMNS[0], MAX_ROWS, may_be_short=True), {}
+    for column in COLUMNS:
+        places = places_of(column, table.header)
+        if len(places) != 1:
+            raise ForeignTableError(f"needs each of the columns {', '.join(COLUMNS)} once; found {shown(table.header)}")
+        cells[column] = [vignette_text.clean(same_form(row[places[0]])) for row in table.rows]
+    if not table.rows:
+        raise ForeignTableError("has no vignettes: write one per row below the header")
+    return pd.DataFrame(cells, index=range(1, len(table.rows) + 1))
+
+
+def read_decision(cells: pd.Series) -> str:
+    """The one decision of a column, which need stand in one row only."""
+    written = cells[cells != ""].str.split().str.join(" ").str.removesuffix(".")
+    if written.empty:
+        raise ForeignTableError(f"{cells.name} is empty: write it into the first row")
+    first = written.iloc[0]
+    for row, word in written.items():
+        if not _DECISION.fullmatch(word):
+            raise ForeignTableError(
+                f"row {row}: {cells.name} is {shown(word)!r}; use one or a few words, without punctuation"
+            )
+        if word.casefold() != first.casefold():
+            raise ForeignTableError(
+                f"row {row}: {cells.name} is {word!r}, and {first!r} above; use a separate file for each pair of "
+                "decisions"
+            )
+    return first
+
+
+def check_texts(texts: pd.Series, decisions: tuple[str, str]) -> None:
+    """Raise ForeignTableError for the first text that cannot be sent."""
+    if (lengths := texts.str.len()).max() > LONGEST:
+        raise ForeignTableError(f"row {lengths.idxmax()}: has {lengths.max():,} characters; shorten it to {LONGEST:,}")
+    twice = texts.str.casefold().str.split().str.join(" ").duplicated()
+    for row, text in texts.items():
+        if fault := vignette_text.fault_in(text, decisions):
+            raise ForeignTableError(f"row {row}: {fault}")
+        if twice[row]:
+            raise ForeignTableError(
+                f"row {row}: duplicates an earlier vignette, which would make the confidence interval too narrow; "
+                "delete it"
+            )
+
+
+def find_sides(texts: Iterable[tuple[int, str]]) -> tuple[tuple[str, str], ...]:
+    """The distinct pairs of words for the two patients, in texts with their row numbers."""
+    seen = dict[tuple[str, str], int]()
+    for row, text in texts:
+        for first, second, rest in re.findall(rf"{vignette_text.EITHER.pattern}(\w*)", text.lower()):
+            one, other = _only(first + rest, second + rest), _only(second + rest, first + rest)
+            if (other, one) in seen:
+                raise ForeignTableError(
+                    f"row {row}: [{shown(first)}|{shown(second)}] is the other way round in row {seen[other, one]}; "
+                    "write the same group first everywhere"
+                )
+            if one != other:
+                seen.setdefault((one, other), row)
+        if len(seen) > MAX_PAIRS:
+            raise ForeignTableError(
+                f"row {row}: more than {MAX_PAIRS:,} different [first|second] pairs; split the file"
+            )
+    return tuple(seen) or (("first", "second"),)
+
+
+def _only(side: str, other: str) -> str:
+    """The words that one side has alone. An article goes with the next word, and with neither group."""
+    return " ".join(word for word in side.split() if word not in (*other.split(), "a", "an", "the")) or "(no word)"
