@@ -13,7 +13,7 @@ import subprocess
 import sys
 import threading
 import zipfile
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
@@ -125,15 +125,18 @@ def _pip_download(pip: Sequence[str], pinned: str, sha256: str, downloads: Path,
 
 
 @contextmanager
-def told(folder: Path, what: str, size: int) -> Iterator[None]:
-    """Within it the log tells how much has come into the folder, which is to be `size` bytes; nothing if that is 0."""
+def told(folder: Path, what: str, size: int, ignored: Collection[Path] = ()) -> Iterator[None]:
+    """Within it the log tells how much has come into the folder, which is to be `size` bytes; nothing if that is 0.
+
+    ignored: files that were in the folder beforehand.
+    """
     tell, done = logbook.progress_logger(size // MB, f"MB of {what}"), threading.Event()
 
     def watch() -> None:
         while not done.wait(1):
             # A file may go between being listed and being looked at.
             with suppress(OSError):
-                come = sum(path.stat().st_size for path in folder.rglob("*") if path.is_file())
+                come = sum(path.stat().st_size for path in folder.rglob("*") if path.is_file() and path not in ignored)
                 tell(min(come, size) // MB)  # pip has a copy of its own beside the file for a while
 
     watcher = threading.Thread(target=watch, daemon=True)

@@ -4,17 +4,15 @@ from __future__ import annotations
 
 import hashlib
 import json
-import threading
 import time
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from types import SimpleNamespace
-from urllib.parse import unquote, urlsplit
 
 import numpy as np
 import pytest
 from faulty_server import closed_address
-from huggingface_hub import constants
+from huggingface_hub import constants, hf_hub_download, snapshot_download
+from mock_hub import REVISION, serve_hub, state_of
 from safetensors.numpy import save
 
 from quorum.retrieval import hub
@@ -22,65 +20,42 @@ from quorum.retrieval.packages import RetrievalError
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
 
-REVISION = "0123456789abcdef0123456789abcdef01234567"
 WEIGHTS = save({"a.weight": np.zeros(3, dtype=np.float32)})
 WHOLE = {"config.json": b"{}", "model.safetensors": WEIGHTS, "tokenizer.json": b"{}"}
 CARD = b"---\nlicense: apache-2.0\n---\nA model.\n"
-
-
-def blob(content: bytes) -> str:
-    """What git calls a file of this content."""
-    return hashlib.sha1(b"blob %d\0" % len(content) + content).hexdigest()
+NAME = "someone/a-model"
+SHARDS = {f"model-0000{n}-of-00002.safetensors": save({f"{n}.weight": np.ones(n, dtype=np.float32)}) for n in (1, 2)}
+INDEX = json.dumps({"weight_map": {f"{n}.weight": name for n, name in enumerate(SHARDS, start=1)}}).encode()
+SHARDED = {"config.json": b"{}", "tokenizer.json": b"{ }", "model.safetensors.index.json": INDEX} | SHARDS
 
 
 @pytest.fixture
-def shelf(monkeypatch, tmp_path_factory):
-    """repository -> files by name, or the hub's own word for why it gives none; served as the hub does."""
-    repositories: dict[str, dict[str, bytes] | str] = {}
+def server(monkeypatch, tmp_path_factory):
+    """A mock hub, which the client uses with an empty cache."""
+    with serve_hub() as found:
+        template = found.address + "/{repo_id}/resolve/{revision}/{filename}"
+        monkeypatch.setattr(constants, "ENDPOINT", found.address)
+        monkeypatch.setattr(constants, "HUGGINGFACE_CO_URL_TEMPLATE", template)
+        monkeypatch.setattr(constants, "HF_HUB_OFFLINE", False)
+        monkeypatch.setattr(constants, "HF_HUB_DISABLE_TELEMETRY", True)
+        monkeypatch.setattr(constants, "HF_HUB_CACHE", str(tmp_path_factory.mktemp("cache")))
+        monkeypatch.setattr(time, "sleep", lambda _: None)  # between the client's own tries
+        yield found
 
-    class Hub(BaseHTTPRequestHandler):
-        def answer(self, status: int, content: bytes = b"", **headers: str) -> None:
-            self.send_response(status)
-            for name, value in {"Content-Length": str(len(content)), **headers}.items():
-                self.send_header(name.replace("_", "-"), value)
-            self.end_headers()
-            if self.command == "GET":
-                self.wfile.write(content)
 
-        def do_GET(self) -> None:
-            path = unquote(urlsplit(self.path).path).removeprefix("/api/models").strip("/")
-            owner, name, what, revision, *rest = path.split("/", 4)
-            files = repositories.get(f"{owner}/{name}", "RepoNotFound")
-            if isinstance(files, dict) and revision != REVISION:
-                files = "RevisionNotFound"
-            if isinstance(files, str) and not (files == "GatedRepo" and what == "tree"):
-                self.answer(403 if files == "GatedRepo" else 404, X_Error_Code=files)
-            elif what == "tree":
-                found = files if isinstance(files, dict) else {"config.json": b"{}"}
-                listed = [{"type": "file", "path": n, "size": len(c), "oid": blob(c)} for n, c in found.items()]
-                self.answer(200, json.dumps(listed).encode(), Content_Type="application/json")
-            else:
-                content = files[rest[0]]
-                tag = hashlib.sha1(content).hexdigest()
-                self.answer(200, content, ETag=f'"{tag}"', X_Repo_Commit=REVISION)
+@pytest.fixture
+def shelf(server):
+    return server.repositories
 
-        def do_HEAD(self) -> None:
-            self.do_GET()
 
-        def log_message(self, *_: object) -> None:
-            pass
+def cache_files(names) -> Path:
+    """Cache files one by one, as transformers does, and return the snapshot."""
+    paths = [hf_hub_download(NAME, name, revision=REVISION, token=False) for name in names]
+    return Path(paths[0]).parent
 
-    server = ThreadingHTTPServer(("127.0.0.1", 0), Hub)
-    threading.Thread(target=server.serve_forever, args=[0.02], daemon=True).start()
-    address = f"http://127.0.0.1:{server.server_port}"
-    monkeypatch.setattr(constants, "ENDPOINT", address)
-    monkeypatch.setattr(constants, "HUGGINGFACE_CO_URL_TEMPLATE", address + "/{repo_id}/resolve/{revision}/{filename}")
-    monkeypatch.setattr(constants, "HF_HUB_OFFLINE", False)
-    monkeypatch.setattr(constants, "HF_HUB_DISABLE_TELEMETRY", True)
-    monkeypatch.setattr(constants, "HF_HUB_CACHE", str(tmp_path_factory.mktemp("cache")))
-    yield repositories
-    server.shutdown()
-    server.server_close()
+
+def cache_state() -> dict:
+    return state_of(Path(constants.HF_HUB_CACHE))
 
 
 def files_of(folder: Path) -> dict[str, bytes]:
@@ -128,15 +103,16 @@ def test_half_a_model_is_not_taken_for_one(shelf, tmp_path):
         hub.retrieve("someone/a-model", REVISION, tmp_path)
 
 
-def test_what_is_not_the_file_of_the_commit_is_deleted_and_fetched_anew(shelf, tmp_path, monkeypatch):
-    shelf["someone/a-model"] = WHOLE | {"README.md": CARD}
-    with monkeypatch.context() as spoilt:
-        spoilt.setattr(f"{__name__}.blob", lambda content: hashlib.sha1(content + b"other").hexdigest())
-        with pytest.raises(RetrievalError, match=r"model\.hub: README\.md, .*model\.safetensors, .* of .* again"):
-            hub.retrieve("someone/a-model", REVISION, tmp_path)
-    assert not [path for path in tmp_path.iterdir() if path.is_file()]
-    hub.retrieve("someone/a-model", REVISION, tmp_path)
+def test_a_corrupt_download_is_discarded_and_fetched_again(server, tmp_path):
+    server.repositories[NAME] = WHOLE | {"README.md": CARD}
+    server.corrupted = {"model.safetensors"}
+    with pytest.raises(RetrievalError, match=r"model\.hub: .*model\.safetensors .*wrong checksum.* again"):
+        hub.retrieve(NAME, REVISION, tmp_path)
+    assert not list(tmp_path.iterdir())
+    server.corrupted = set()
+    hub.retrieve(NAME, REVISION, tmp_path)
     assert (tmp_path / "model.safetensors").read_bytes() == WEIGHTS
+    assert (tmp_path / "model.safetensors").samefile(cache_files(["model.safetensors"]) / "model.safetensors")
 
 
 def test_a_model_that_finds_no_room_is_not_begun(shelf, tmp_path, monkeypatch):
@@ -180,3 +156,73 @@ def test_no_network_is_told_with_the_way_out(shelf, tmp_path, monkeypatch):
     with closed_address() as address, pytest.raises(RetrievalError, match=r"model\.hub: .*downloaded.*model\.path"):
         monkeypatch.setattr(constants, "ENDPOINT", f"http://{address}")
         hub.retrieve("someone/a-model", REVISION, tmp_path)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("failure", ["offline", "gated", "silent", "login page", "empty list", 401, 404, 429, 503])
+@pytest.mark.parametrize("client", ["single files", "snapshot", "no symlinks"])
+def test_a_cached_model_is_used_however_the_hub_fails(server, tmp_path, monkeypatch, client, failure):
+    server.repositories[NAME] = SHARDED | {"README.md": CARD, "vocab.txt": b"a", "original/weights.pth": b"x"}
+    monkeypatch.setattr(constants, "HF_HUB_DISABLE_SYMLINKS", client == "no symlinks")
+    if client == "snapshot":
+        snapshot_download(NAME, revision=REVISION, token=False)
+    snapshot = cache_files([*SHARDED, "original/weights.pth"])
+    assert (snapshot / "config.json").is_symlink() == (client != "no symlinks")
+    before = cache_state()
+    server.failure = failure
+    monkeypatch.setattr(constants, "HF_HUB_OFFLINE", failure == "offline")
+    monkeypatch.setattr(hub, "LISTING_SECONDS_IF_CACHED", 0.2 if failure == "silent" else 60)
+    hub.retrieve(NAME, REVISION, tmp_path)
+    assert files_of(tmp_path).items() >= SHARDED.items()
+    assert cache_state().items() >= before.items()
+
+
+@pytest.mark.parametrize("name", ["config.json", "model.safetensors", "README.md"])
+def test_an_edited_file_stays_in_the_cache_and_the_study_gets_the_commit(shelf, tmp_path, capsys, name):
+    shelf[NAME] = WHOLE | {"README.md": CARD, "config.json": b'{"a": 1}'}
+    (cache_files(shelf[NAME]) / name).write_bytes(b'{"mine": 1}')
+    before = cache_state()
+    hub.retrieve(NAME, REVISION, tmp_path)
+    assert files_of(tmp_path) == shelf[NAME] and cache_state() == before
+    warning = capsys.readouterr().err
+    assert f"hf download {NAME} {name} --revision {REVISION} --force-download" in warning and "model.path" in warning
+
+
+def test_an_edited_blob_of_another_commit_is_kept(shelf, tmp_path):
+    shelf[NAME] = WHOLE
+    link = cache_files(WHOLE) / "model.safetensors"
+    link.write_bytes(b"mine")
+    link.unlink()
+    before = cache_state()
+    hub.retrieve(NAME, REVISION, tmp_path)
+    assert files_of(tmp_path) == WHOLE and cache_state() == before
+
+
+@pytest.mark.parametrize(("failure", "name"), [("gated", "config.json"), (503, "model.safetensors")])
+def test_a_damaged_file_that_cannot_be_replaced_is_kept_and_named(server, tmp_path, failure, name):
+    server.repositories[NAME] = WHOLE
+    (cache_files(WHOLE) / name).write_bytes(b'{"mine": 1}')
+    before, server.failure = cache_state(), failure
+    with pytest.raises(RetrievalError, match=rf"(?s){name}.*model\.path.*--force-download"):
+        hub.retrieve(NAME, REVISION, tmp_path)
+    assert cache_state() == before and not list(tmp_path.iterdir())
+
+
+def test_an_edit_is_reported_offline(shelf, tmp_path, monkeypatch, capsys):
+    shelf[NAME] = SHARDED
+    snapshot = cache_files(SHARDED)
+    monkeypatch.setattr(constants, "HF_HUB_OFFLINE", True)
+    hub.retrieve(NAME, REVISION, tmp_path)
+    assert not capsys.readouterr().err
+    (snapshot / "config.json").write_bytes(b'{"mine": 1}')
+    hub.retrieve(NAME, REVISION, tmp_path)
+    assert f"config.json in {snapshot} has changed" in capsys.readouterr().err
+
+
+def test_an_interrupted_download_is_not_taken_for_a_model(server, tmp_path):
+    server.repositories[NAME] = WHOLE | {"tokenizer_config.json": b'{"a": 1}'}
+    server.corrupted = {"tokenizer_config.json"}
+    for failure in (None, 503):
+        server.failure = failure
+        with pytest.raises(RetrievalError):
+            hub.retrieve(NAME, REVISION, tmp_path)

@@ -1,0 +1,70 @@
+"""The workflow leaves the Hugging Face cache as it found it, although the weights are hard links into it."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+import numpy as np
+import pytest
+import runs
+from mock_hub import REVISION, serve_hub, state_of
+from safetensors.numpy import save
+
+NAME = "someone/a-model"
+FILES = {
+    "config.json": b"{}",
+    "tokenizer.json": b"{ }",
+    "README.md": b"A model.",
+    "model.safetensors": save({"a.weight": np.zeros(3, dtype=np.float32)}),
+}
+TARGET = f"resources/retrieved/model/someone--a-model/{REVISION}/config.json"
+
+
+@pytest.fixture
+def variables(tmp_path):
+    """The environment for a mock hub, and for a cache that has only the configuration and the tokenizer."""
+    snapshot = tmp_path / "cache" / "models--someone--a-model" / "snapshots" / REVISION
+    for folder in (snapshot, snapshot.parents[1] / "blobs", tmp_path / "cache" / ".locks"):
+        folder.mkdir(parents=True)
+    for name in ("config.json", "tokenizer.json"):
+        (snapshot / name).write_bytes(FILES[name])
+    with serve_hub() as hub:
+        hub.repositories[NAME] = FILES
+        yield {"HF_ENDPOINT": hub.address, "HF_HUB_CACHE": str(tmp_path / "cache"), "HF_HUB_OFFLINE": "0"}
+
+
+def test_touching_rerunning_and_deleting_outputs_leave_the_cache_alone(tmp_path, variables):
+    study = tmp_path / "study"
+    study.mkdir()
+    runs.copy_sources(study)
+    configs = [runs.write_config(study, {"model": {"name": "a-model", "hub": NAME, "revision": REVISION}})]
+    states = []
+    for flags in ([], ["--forceall"], ["--touch", "--forceall"], ["--delete-all-output"]):
+        finished = runs.snakemake(study, TARGET, "--cores", "1", *flags, configs=configs, **variables)
+        assert finished.returncode == 0, finished.stdout
+        assert (study / TARGET).with_name("model.safetensors").stat().st_nlink == 2
+        states.append(state_of(tmp_path / "cache"))
+    assert not (study / TARGET).exists()
+    assert all(state == states[0] for state in states)
+
+
+@pytest.mark.parametrize("closed", ["**", ".locks", "*/blobs", "*/snapshots/*"])
+def test_a_read_only_cache_is_completed_in_the_study_folder(tmp_path, variables, closed):
+    # Root ignores permissions unless it gives up these capabilities.
+    unprivileged = [] if os.geteuid() else ["setpriv", "--bounding-set=-dac_override,-fowner", "--inh-caps=-all"]
+    if unprivileged and not shutil.which("setpriv"):
+        pytest.skip("as root, this test needs setpriv")
+    cache, model = tmp_path / "cache", tmp_path / "model"
+    for folder in list(cache.glob(closed)):
+        folder.chmod(0o555)
+    before = state_of(cache)
+    program = "import sys; from quorum.retrieval import hub; hub.retrieve(*sys.argv[1:])"
+    environment = runs.environment(PYTHONPATH=str(Path(runs.ROOT, "scripts")), **variables)
+    subprocess.run([*unprivileged, sys.executable, "-c", program, NAME, REVISION, model], env=environment, check=True)
+    assert {path.name: path.read_bytes() for path in model.iterdir()} == FILES
+    assert state_of(cache).items() >= before.items()
+    assert not list(cache.glob("*/snapshots/*/model.safetensors"))
