@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import islice
@@ -14,7 +15,7 @@ import pandas as pd
 
 from quorum.jobs.logbook import warn
 from quorum.minority import landmarks, own_tables
-from quorum.readers.icu import records
+from quorum.readers.icu import ranges, records
 from quorum.readers.icu.archives import RecordError, read_records
 
 RECORDS_PER_CHUNK = 500
@@ -51,7 +52,8 @@ def summarise_records(rows: pd.DataFrame) -> tuple[pd.DataFrame, np.ndarray]:
     ids = rows["id"].unique()
     described = rows[rows["test"].isin(records.DESCRIPTORS) & (rows["time"] == 0)]
     static = described.groupby(["id", "test"])["value"].first().unstack().reindex(ids, columns=records.DESCRIPTORS)
-    units = {f"ICUType={unit}": (static["ICUType"] == unit).astype(float) for unit in (2, 3, 4)}
+    ward = static["ICUType"]
+    units = {f"ICUType={unit}": (ward == unit).astype(float).mask(ward.isna()) for unit in (2, 3, 4)}
     series = rows[rows["test"].isin(records.SERIES)]
     names = [f"{test}_{statistic}" for test in records.SERIES for statistic in landmarks.STATISTICS]
     summaries = landmarks.no_values_counted(landmarks.history(series, records.HOURS).reindex(ids, columns=names))
@@ -60,25 +62,33 @@ def summarise_records(rows: pd.DataFrame) -> tuple[pd.DataFrame, np.ndarray]:
 
 
 def _read_set(
-    path: Path, outcomes: pd.DataFrame, hashes: dict[int, bytes]
+    path: Path, outcomes: pd.DataFrame, hashes: dict[int, bytes], places: dict[int, str]
 ) -> Iterator[tuple[pd.DataFrame, np.ndarray]]:
     """Yield `summarise_records` chunk by chunk, so that the raw rows of a set are never in memory together."""
-    files, before, unnamed = read_records(path), len(hashes), 0
+    files, before, unnamed = read_records(path, places), len(hashes), 0
+    impossible: Counter[str] = Counter()
     while chunk := list(islice(files, RECORDS_PER_CHUNK)):
         for number, content in chunk:
-            if number in hashes or number not in outcomes.index:
-                fault = "occurs twice" if number in hashes else "has no row in the set's outcomes file"
-                raise RecordError(f"{path}: the record {number} {fault}: use the official files")
+            if number not in outcomes.index:
+                raise RecordError(
+                    f"{places[number]}: the record {number} has no row in the set's outcomes file: move it out of the "
+                    "set, or use the official files"
+                )
             hashes[number] = hashlib.sha256(content).digest()
-        rows = records.parse_records(chunk, path)
+        rows, blanked = ranges.blank_impossible(records.parse_records(chunk, path))
+        impossible += blanked
         unnamed += int((rows["test"] == "").sum())
         yield summarise_records(rows)
+    if len(hashes) == before:
+        raise RecordError(f"{path}: has no record such as 132539.txt, in any subfolder: unpack or download the set")
     missing = len(outcomes) - (len(hashes) - before)
-    if missing > MAX_MISSING * len(outcomes) or len(hashes) == before:
+    if missing > MAX_MISSING * len(outcomes):
         raise RecordError(f"{path}: lacks {missing:,} of its {len(outcomes):,} records: download it again")
     for number, what in ((missing, "outcomes without a record"), (unnamed, "values without a parameter name")):
         if number:
             warn(f"{path}: left out {number:,} {what}")
+    if impossible:
+        warn(f"{path}: {ranges.describe_impossible(impossible)}")
 
 
 def read_challenge(sets: Mapping[str, tuple[Path, Path]], origin: str, long_stay_days: int, group: str) -> Cohort:
@@ -87,8 +97,9 @@ def read_challenge(sets: Mapping[str, tuple[Path, Path]], origin: str, long_stay
     sets: the records and the outcomes file of each set. origin: where the files came from, in words.
     """
     hashes: dict[int, bytes] = {}
+    places: dict[int, str] = {}
     tables = {name: records.read_outcomes(path) for name, (_, path) in sets.items()}
-    parts = [part for name, (path, _) in sets.items() for part in _read_set(path, tables[name], hashes)]
+    parts = [part for name, (path, _) in sets.items() for part in _read_set(path, tables[name], hashes, places)]
     features = pd.concat([features for features, _ in parts])
     outcomes = pd.concat(tables.values())
     if outcomes.index.has_duplicates:

@@ -17,6 +17,7 @@ from quorum.minority.persons import Population, split
 from quorum.minority.rates import chance_level, measures
 from quorum.minority.scores import SCORES
 from quorum.studies.icu import sequence
+from quorum.studies.icu.clipping import clip_features
 
 LOGISTIC, SEQUENCE, STATIC = "logistic_regression", "convolution", "static_only"
 TRUE_LABELS, NO_ACTION, TRUTHFUL = "true_labels", "no_action", "truthful"
@@ -111,6 +112,7 @@ def run_split(
 ) -> pd.DataFrame:
     """Return the metrics of every learner and action on one split, as rows of `icu_runs` without the description."""
     train, test = split(people, seed, design.test_share)
+    people = replace(people, features=clip_features(people.features, train))
     recorded = inject_bias(people, train, design.missing_share, seed)
     rows = []
     for learner in learners:

@@ -2,24 +2,21 @@
 
 from __future__ import annotations
 
-import warnings
 from typing import TYPE_CHECKING
 
 import numpy as np
+
+from quorum.studies.icu.clipping import CLIP, fit_scale
 
 if TYPE_CHECKING:
     import torch
 
 CHANNELS, BATCH_SIZE, LEARNING_RATE, DROPOUT = 32, 128, 3e-3, 0.2
-CLIP = 4.0
-"""Inputs are clipped at this many robust standard deviations, because the records have entry errors."""
 
 
 def standardise(values: np.ndarray, train: np.ndarray) -> np.ndarray:
     """Centre and scale the last axis by the training rows' median and central 90% range. NaN stays NaN."""
-    with warnings.catch_warnings(action="ignore", category=RuntimeWarning):  # a series that no training row has
-        low, centre, high = np.nanquantile(values[train].reshape(-1, values.shape[-1]), [0.05, 0.5, 0.95], axis=0)
-    scale = np.where(high > low, (high - low) / 3.29, 1.0)
+    centre, scale = fit_scale(values[train].reshape(-1, values.shape[-1]))
     return np.clip((values - centre.astype(values.dtype)) / scale.astype(values.dtype), -CLIP, CLIP)
 
 
