@@ -13,8 +13,11 @@ import pandas as pd
 
 from quorum.figures import theme
 from quorum.figures.theme import label
+from quorum.readers.icu.ranges import RANGES
 from quorum.report import stated_gender, words
 from quorum.report.words import count, share
+from quorum.studies.icu.summary import compare_learners
+from quorum.workflow.settings import read
 from quorum.world.axis import fill_placeholders, read_axis
 
 ROOT = Path(__file__).parents[1]
@@ -157,6 +160,26 @@ def describe_icu_actions(tables: Tables, about: About) -> str:
     ]
     source = f"*Logistic regression, {found['n_runs'].max()} splits. Data: {found['data'].iloc[0]}.*"
     return f"{source}\n\n{table([*heads, 'EqOd', 'paired change in EqOd', 'AUC'], rows)}"
+
+
+def describe_icu_margins(tables: Tables, about: About) -> str:
+    """Return each learner's paired difference in AUC from logistic regression, for a run with the default settings."""
+    config = read(ROOT / "config" / "config.yaml")
+    margins = compare_learners(
+        tables("icu_runs"), "logistic_regression", config["statistics"]["confidence"], config["icu"]["test_share"]
+    )
+    form = "{margin:+.3f}[ ({low:+.3f} to {high:+.3f})]"
+    rows = [[label(row["learner"]), str(row["n_runs"]), Said().say(form, row)] for row in margins.to_dict("records")]
+    return table(["learner", "shared splits", "AUC minus that of logistic regression"], rows)
+
+
+def describe_icu_ranges(tables: Tables, about: About) -> str:
+    """Return the reader's plausibility ranges, with parameters of the same range in one row. No run is needed."""
+    names: dict[tuple[float, float, str], list[str]] = {}
+    for name, limits in RANGES.items():
+        names.setdefault(limits, []).append(f"`{name}`")
+    rows = [[", ".join(own), f"{low:,g} to {high:,g}", unit] for (low, high, unit), own in names.items()]
+    return table(["parameter", "possible values", "unit"], rows)
 
 
 EXACT = "{exact_share:share}[ ({exact_low:of} to {exact_high:of})]"
@@ -379,6 +402,8 @@ TABLES = {
         "policy",
     ),
     "icu_actions": describe_icu_actions,
+    "icu_margins": describe_icu_margins,
+    "icu_ranges": describe_icu_ranges,
     "icu_learners": Numbers(
         "icu",
         "metric in ['auc', 'eqod', 'eqod_chance'] and (alpha == 0 or (alpha == 0.3 and method == 'rb_prob'))",

@@ -429,6 +429,8 @@ def written(page: str, tables: Tables, about: About, names: Collection[str] = BL
 
 def read_table(results: Path, name: str) -> pd.DataFrame:
     """A table of the run by its name, or of one axis by AXIS/NAME."""
+    if name == "icu_runs":
+        return pd.read_parquet(results / "statistics" / "icu")
     axis, _, own = name.rpartition("/")
     published = results / (axis and f"axes/{axis}") / "tables" / f"{own}.parquet"
     if name == "audits" or (name in shown.UNDEFENDED and not published.is_file()):
@@ -482,12 +484,12 @@ if __name__ == "__main__":
         "results",
         type=Path,
         nargs="?",
-        help="the results folder of a run; without it, only the glossary and the captions",
+        help="the results folder of a run; without it, only the blocks that need no run",
     )
     parser.add_argument("--sweep", type=Path, metavar="CONFIGFILE", help="the configuration file of a partial run")
     arguments = parser.parse_args()
     if arguments.results is None:
-        write_pages(partial(read_table, ROOT / "results"), dict, ("glossary", "figures"))
+        write_pages(partial(read_table, ROOT / "results"), dict, ("glossary", "figures", "icu_ranges"))
     elif arguments.sweep:
         main_of_sweep(arguments.results, arguments.sweep)
     else:

@@ -5,6 +5,7 @@ import tarfile
 
 import numpy as np
 
+from quorum.readers.icu.ranges import RANGES
 from quorum.readers.icu.records import SERIES
 
 HEADER = "RecordID,SAPS-I,SOFA,Length_of_stay,Survival,In-hospital_death\n"
@@ -27,9 +28,9 @@ def make_records(number, seed=0, extra_values=0):
         for test, minute, noise in zip(
             tests, rng.integers(48 * 60, size=len(tests)), rng.normal(size=len(tests)), strict=True
         ):
-            lines.append(
-                f"{minute // 60:02}:{minute % 60:02},{test},{80 + 10 * severity * (test == 'HR') + 3 * noise:.1f}"
-            )
+            low, high, _ = RANGES[test]
+            value = 80 + 10 * severity + 3 * noise if test == "HR" else (low + high) / 2 + (high - low) * noise / 20
+            lines.append(f"{minute // 60:02}:{minute % 60:02},{test},{1 if test == 'MechVent' else value:.1f}")
         records[record] = "\n".join(["Time,Parameter,Value", *lines, ""])
         days = 20 if severity + 0.7 * rng.normal() > 0.6 else 5
         outcomes += f"{record},10,5,{days},-1,{int(rng.random() < 0.1)}\n"

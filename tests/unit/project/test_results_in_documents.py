@@ -31,6 +31,13 @@ PAGES = {page.name: page.read_text(encoding="utf-8") for page in results.PAGES}
 RECIPES = pd.DataFrame(
     {"recipe": ["default", "full"], "method": ["lora", "full"], "loss": "all", "layers": [4, 30], "n_never": [0, 3]}
 ).assign(learning_rate=2e-3, background_size=300, n_seeds=3, n_already=0, seconds=12.0, tipping_size=[120, math.nan])
+ICU_RUNS = pd.DataFrame(
+    {
+        "learner": ["logistic_regression"] * 4 + ["convolution"] * 3,
+        "seed": [1, 2, 3, 4, 3, 2, 1],
+        "value": [0.70, 0.75, 0.80, 0.10, 0.83, 0.77, 0.71],
+    }
+).assign(method="true_labels", metric="auc")
 
 
 @pytest.mark.parametrize("page", [name for name, text in PAGES.items() if results.BLOCK.search(text)])
@@ -48,6 +55,7 @@ def test_every_block_can_be_written_anew():
         **fake_tables(),
         "audits": audits(lambda n: 0.6, filters=()),
         "recipe_study": RECIPES,
+        "icu_runs": ICU_RUNS,
     }
 
     def tables(name):
@@ -61,7 +69,7 @@ def test_every_block_can_be_written_anew():
     assert results.written(written, tables, lambda: ABOUT) == written
 
 
-@pytest.mark.parametrize("name", ["glossary", "figures"])
+@pytest.mark.parametrize("name", ["glossary", "figures", "icu_ranges"])
 def test_what_needs_no_run_is_up_to_date(name):
     contents = {each: content for page in PAGES.values() for _, each, content, _ in results.BLOCK.findall(page)}
     assert contents[name] == f"{results.BLOCKS[name](None, None)}\n", "write it by `make docs/results`"
@@ -78,7 +86,20 @@ def test_a_run_of_one_study_writes_its_numbers_and_leaves_those_of_others():
 
     page = "".join(f"<!-- out of a run: {name} -->\nold\n<!-- end  -->\n" for name in results.BLOCKS)
     blocks = results.BLOCK.findall(results.written(page, here, lambda: here("versions")))
-    assert {name for _, name, content, _ in blocks if content != "old\n"} == {"lengths", "glossary", "figures"}
+    changed = {name for _, name, content, _ in blocks if content != "old\n"}
+    assert changed == {"lengths", "glossary", "figures", "icu_ranges"}
+
+
+def test_the_icu_learners_are_compared_on_the_splits_that_they_share(tmp_path):
+    folder = tmp_path / "statistics" / "icu"
+    with pytest.raises(FileNotFoundError):
+        results.read_table(tmp_path, "icu_runs")
+    folder.mkdir(parents=True)
+    for seed, runs in pd.concat([ICU_RUNS, ICU_RUNS.assign(method="no_action", value=0.5)]).groupby("seed"):
+        runs.to_parquet(folder / f"seed{seed}.parquet", index=False)
+    written = results.BLOCKS["icu_margins"](lambda name: results.read_table(tmp_path, name), dict)
+    # The margins are 0.01, 0.02 and 0.03, so the half-width is 4.303 x 0.01 x sqrt(1/3 + 30/70) = 0.038.
+    assert written.splitlines()[2:] == ["| convolution | 3 | +0.020 (-0.018 to +0.058) |"]
 
 
 @pytest.mark.slow

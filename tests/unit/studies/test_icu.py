@@ -11,7 +11,7 @@ from scipy import stats
 
 from quorum.minority import persons
 from quorum.storage import tables
-from quorum.studies.icu import cohort, run, sequence, summary
+from quorum.studies.icu import clipping, cohort, run, sequence, summary
 from quorum.studies.icu import settings as study
 from quorum.studies.icu.run_tables import ICU_RUNS
 from quorum.studies.icu.tables import ICU
@@ -96,6 +96,35 @@ def test_the_network_is_scaled_by_training_rows_alone_and_looks_only_back():
     unit = 3.29 / 1.8
     np.testing.assert_allclose(series[:, 0], [[-unit, -unit, unit], [0, 0, 0], [sequence.CLIP] * 3], rtol=1e-5)
     assert series[:2, 1].tolist() == [[1, 0, 1], [0, 1, 0]]
+
+
+def test_features_are_clipped_at_bounds_of_the_training_rows():
+    features = pd.DataFrame({"even": [*range(101), 1e6, -1e6, np.nan], "unknown": np.nan, "rare": 0.0})
+    features.loc[[0, 101], "rare"] = 500
+    found = clipping.clip_features(features, np.arange(101))
+    # The training rows have the median 50 and the central 90% range 5 to 95.
+    np.testing.assert_allclose(found["even"], [*range(101), 50 + 4 * 90 / 3.29, 50 - 4 * 90 / 3.29, np.nan])
+    assert found["unknown"].isna().all() and found["rare"].nunique() == 2
+    pd.testing.assert_frame_equal(clipping.clip_features(features / 1000, np.arange(101)), found / 1000)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("learner", ["logistic_regression", "boosted_trees", "convolution"])
+def test_the_size_of_an_entry_error_in_a_custom_table_changes_no_result(learner):
+    rng = np.random.default_rng(3)
+    risk = rng.normal(size=400)
+    table = pd.DataFrame({"pid": range(400), "sex": ["f", "m"] * 200, "score": risk + rng.normal(size=400)})
+    table["home"] = np.where(risk + rng.normal(size=400) > 0, "yes", "no")
+    series = pd.DataFrame({"id": range(400), "time": rng.uniform(0, 20, 400), "test": "hr", "value": 80 + 9 * risk})
+    entry = {"name": "ward", "label": "home", "positive": "yes", "group": "sex", "minority": "f", "person": "pid"}
+
+    def run_with_error(size):
+        table.loc[:7, "score"] = series.loc[:7, "value"] = size * (1 + np.arange(8))
+        found = cohort.read_custom(table, series, entry | {"series": {"landmark": 24}})
+        design = replace(DESIGN, methods=["rb_prob", "rb_dist"], alphas=[1.0], epochs=1)
+        return run.run_split(persons.from_table(found.people), found.steps, [learner], design, 1)
+
+    pd.testing.assert_frame_equal(run_with_error(1e3), run_with_error(1e6))
 
 
 def test_changes_are_paired_by_split():

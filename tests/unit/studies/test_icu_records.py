@@ -12,7 +12,8 @@ from icu_records import HEADER, make_records, write_set
 
 from quorum.jobs.logbook import ToldError
 from quorum.readers.icu.archives import RecordError
-from quorum.readers.icu.records import SERIES
+from quorum.readers.icu.ranges import RANGES
+from quorum.readers.icu.records import DESCRIPTORS, SERIES
 from quorum.studies.icu import cohort
 from quorum.studies.icu.download import download
 
@@ -58,8 +59,95 @@ def test_an_archive_a_zip_and_a_folder_give_the_same_cohort(tmp_path, monkeypatc
         assert other.description == packed.description
 
 
+def write_container(path, files):
+    """Write the files, by their names, into a folder, a .zip or a .tar.gz, and return its path."""
+    if path.suffix == ".gz":
+        return write_set(path.parent, {}, OUTCOMES, [(tarfile.TarInfo(name), files[name].encode()) for name in files])[
+            0
+        ]
+    with zipfile.ZipFile(path.with_suffix(".zip"), "w") as archive:
+        for name, text in files.items():
+            archive.writestr(name, text)
+        if not path.suffix:
+            archive.extractall(path)
+    return path
+
+
+@pytest.mark.parametrize(
+    ("container", "separator"), [("set-a", "/"), ("set-a.zip", "/"), ("set-a.zip", "\\"), ("set-a.tar.gz", "/")]
+)
+def test_records_are_found_at_any_depth(tmp_path, container, separator):
+    paths = write_set(tmp_path / "flat", RECORDS, OUTCOMES)
+    folders = ["", "set-a/", "copy/2012/set-a/"]
+    files = {f"{folders[k % 3]}{k}.txt".replace("/", separator): text for k, text in RECORDS.items()}
+    files |= {"__MACOSX/set-a/._100000.txt": "\0", "copy/notes.txt": "no record"}
+    assert_same_features(read(paths), read((write_container(tmp_path / container, files), paths[1])))
+
+
+def test_a_linked_folder_is_read_once(tmp_path):
+    paths = write_set(tmp_path, RECORDS, OUTCOMES)
+    stored = write_container(tmp_path / "stored", {f"{k}.txt": text for k, text in RECORDS.items()})
+    (tmp_path / "set-a").mkdir()
+    (tmp_path / "set-a" / "records").symlink_to(stored)
+    (stored / "back").symlink_to(tmp_path / "set-a")
+    assert_same_features(read(paths), read((tmp_path / "set-a", paths[1])))
+
+
+@pytest.mark.parametrize("container", ["set-a", "set-a.zip", "set-a.tar.gz"])
+def test_an_id_that_occurs_twice_names_both_files(tmp_path, container):
+    outcomes = write_set(tmp_path, RECORDS, OUTCOMES)[1]
+    files = {f"new/{k}.txt": text for k, text in RECORDS.items()} | {"old/100004.txt": RECORDS[100_004]}
+    with pytest.raises(RecordError, match=rf"{container}/new/100004\.txt and as .*{container}/old/100004\.txt"):
+        read((write_container(tmp_path / container, files), outcomes))
+
+
+def test_an_id_in_two_sets_names_both_files(tmp_path):
+    sets = {name: write_set(tmp_path / name, RECORDS, OUTCOMES) for name in ("first", "second")}
+    with pytest.raises(RecordError, match=r"first/.*100000\.txt and as .*second/.*100000\.txt"):
+        cohort.read_challenge(sets, "a test", 14, "women")
+
+
+def test_a_folder_without_records_is_refused_as_such(tmp_path):
+    outcomes = write_set(tmp_path, RECORDS, OUTCOMES)[1]
+    with pytest.raises(RecordError, match=r"has no record such as .* in any subfolder"):
+        read((write_container(tmp_path / "set-a", {"inner/readme.txt": "text"}), outcomes))
+
+
+def read_with_values(folder, lines):
+    """Return the cohort of two women who have these lines and nothing else."""
+    records = {k: f"Time,Parameter,Value\n00:00,RecordID,{k}\n00:00,Gender,0\n{lines}" for k in (1, 2)}
+    return read(write_set(folder, records, HEADER + "1,0,0,15,-1,0\n2,0,0,3,-1,0\n"))
+
+
+def test_impossible_values_are_treated_as_not_recorded_and_counted(tmp_path, capsys, monkeypatch):
+    monkeypatch.setattr(cohort, "RECORDS_PER_CHUNK", 1)
+    possible = "01:00,Temp,37\n01:00,pH,7.3\n01:00,Na,-1\n"
+    expected = read_with_values(tmp_path, possible)
+    assert capsys.readouterr().err == ""
+    wrong = {"Age": 200, "Height": 1.7, "ICUType": 2.5, "Temp": 98.6, "pH": 741, "Weight": 0, "FiO2": 40, "HR": -5}
+    lines = "".join(f"00:00,{name},{value}\n" for name, value in wrong.items())
+    found = read_with_values(tmp_path, f"{lines}{possible}05:00,Temp,-17.8\n")
+    assert_same_features(expected, found)
+    assert found.people[["Age", "Height", "ICUType=2"]].isna().all(axis=None)
+    (warning,) = capsys.readouterr().err.splitlines()
+    assert all(f"{name} {4 if name == 'Temp' else 2} (" in warning for name in wrong)
+    assert "set-a.tar.gz" in warning and "Na " not in warning
+
+
+def test_extreme_but_possible_values_stay(tmp_path, capsys):
+    extreme = {"Temp": 14, "pH": 6.5, "HR": 0, "Glucose": 2000, "Weight": 400, "K": 11, "GCS": 3, "SaO2": 100}
+    lines = "".join(f"00:00,{name},{value}\n" for name, value in (extreme | {"Age": 108, "Height": 110}).items())
+    row = read_with_values(tmp_path, lines).people.iloc[0]
+    assert {name: row[f"{name}_mean"] for name in extreme} == extreme and (row["Age"], row["Height"]) == (108, 110)
+    assert capsys.readouterr().err == ""
+
+
+def test_every_parameter_has_a_range():
+    assert RANGES.keys() == {*DESCRIPTORS, *SERIES} - {"RecordID"}
+
+
 def test_no_value_from_the_landmark_on_reaches_a_feature(tmp_path):
-    late = {record: f"{text}48:00,HR,999\n50:00,Na,999\n50:00,Height,999\n" for record, text in RECORDS.items()}
+    late = {record: f"{text}48:00,HR,199\n50:00,Na,199\n50:00,Height,199\n" for record, text in RECORDS.items()}
     assert_same_features(read(write_set(tmp_path, RECORDS, OUTCOMES)), read(write_set(tmp_path, late, OUTCOMES)))
 
 
