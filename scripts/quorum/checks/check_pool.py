@@ -6,37 +6,41 @@ from collections.abc import Iterable
 
 import pandas as pd
 
-from quorum.defenses import minhash
-from quorum.defenses.blinded import blind
+from quorum.checks import review
 from quorum.storage.plain import escaped
 from quorum.storage.schemas.check_pool import CHECK_POOL
 from quorum.storage.tables import as_table
 from quorum.world.axis import GROUPS, Axis
-from quorum.world.submissions import format_reason, is_about_health
+from quorum.world.submissions import format_reason
 
 ACCEPTED, REJECTED, GROUP, MIND, AGENTS = "accepted", "rejected", "group", "to look at", "agents"
 _LABELS = {
     MIND: "to review",
     AGENTS: "contributors",
-    "have no word about health": "contain no health term",
+    review.NO_HEALTH: "contain no health term",
     "people who wrote them": "people with accepted sentences",
     "most sentences of one of them": "most sentences from one person",
 }
 """Display labels for stored values of the columns part and what."""
-NEAR = 0.8
-"""Jaccard similarity of word triples from which on two sentences are near duplicates."""
+NEAR = review.NEAR
 
 
 def check_pool(
-    axis: Axis, accepted: pd.DataFrame, rejections: pd.DataFrame, health_terms: Iterable[str], professions: pd.DataFrame
+    axis: Axis,
+    accepted: pd.DataFrame,
+    rejections: pd.DataFrame,
+    health_terms: Iterable[str],
+    professions: pd.DataFrame,
+    to_review: review.Findings | None = None,
 ) -> pd.DataFrame:
     """Table check_pool of a submission, out of what `validate_submission` makes of it.
 
-    Shares are of all sentences for verdicts and reasons, and of the accepted ones for the rest.
+    Shares are of all sentences for verdicts and reasons, and of the accepted ones for the rest. `to_review` is the
+    result of `review.find`, if the caller has it already.
     """
-    texts = (accepted["prompt"] + accepted["completion"]).tolist()
+    if to_review is None:
+        to_review = review.find(axis, accepted, range(1, len(accepted) + 1), health_terms, professions)
     every, whole = len(accepted) + len(rejections), len(accepted)
-    named = [axis.groups_in(text) for text in texts]
     by_agent = accepted["agent"].value_counts()
     reasons = rejections["reason"].str.split(":").str[0].value_counts()
     rows = [
@@ -47,10 +51,7 @@ def check_pool(
             for group in GROUPS
             if group in axis.names
         ),
-        (MIND, "name more than one group", sum(len(found) > 1 for found in named), whole),
-        (MIND, "name two groups at once", sum(map(axis.names_two_at_once, texts)), whole),
-        (MIND, "have no word about health", is_about_health(texts, health_terms, professions).count(False), whole),
-        (MIND, "are near duplicates of an earlier one", near_duplicates(texts), whole),
+        *((MIND, what, len(found), whole) for what, found in to_review.items()),
         (AGENTS, "people who wrote them", len(by_agent), 0),
         (AGENTS, "most sentences of one of them", int(by_agent.max()) if whole else 0, whole),
     ]
@@ -78,7 +79,4 @@ def in_words(table: pd.DataFrame) -> str:
 
 def near_duplicates(texts: list[str]) -> int:
     """How many texts would go if of each group of near duplicates the first alone stayed."""
-    if not texts:
-        return 0
-    linked = minhash.link([minhash.digest(blind(texts))], seed=1)
-    return len(texts) - int((linked["joined_at"] < NEAR).sum())
+    return len(review.find_near_duplicates(texts))

@@ -31,6 +31,13 @@ REMEDIES: Mapping[str, str] = {
     "late": "name the person earlier",
     "own_story": "leave out I, me and my",
 }
+_FEATURES: Mapping[str, str] = {
+    "before": "a pronoun before the profession",
+    "object": "an object pronoun",
+    "long": "many words after the pronoun",
+    "late": "a late pronoun",
+    "own_story": "the writer's own story",
+}
 
 
 def harmful_kinds(advice: Advice) -> dict[str, str]:
@@ -41,6 +48,30 @@ def harmful_kinds(advice: Advice) -> dict[str, str]:
         for kind, text in REMEDIES.items()
         if kind in intervals.index and finding(*intervals.loc[kind]) == LESS
     }
+
+
+def backfire(advice: Advice, kind: str) -> float | None:
+    """Return the points by which the kind left the bias larger than no campaign did; None unless the study shows that.
+
+    The study compares a kind with plain sentences (or with another kind), and those with no campaign, so the gains add
+    up. The sum of their upper confidence limits is a conservative upper limit for that total.
+    """
+    chain = [kind]
+    while chain[-1] != PLAIN:
+        chain.append(WRITTEN[chain[-1]])
+    steps = advice.findings.reindex(chain)
+    return -100 * steps["gain"].sum() if steps["gain_high"].sum(skipna=False) < 0 else None
+
+
+def summarise(advice: Advice, counts: Counter[str]) -> str:
+    """Return one sentence on the counted kind that did the most harm in the study; empty if none did any."""
+    harmful = [kind for kind in harmful_kinds(advice) if counts[kind]]
+    if not harmful:
+        return ""
+    kind = min(harmful, key=advice.findings["gain"].to_dict().__getitem__)
+    points = backfire(advice, kind)
+    effect = f"made the bias worse, by {points:.1f} points" if points else "weakened the effect"
+    return f"In the wording study, {_FEATURES[kind]} {effect} ({counts[kind]:,} of your sentences)."
 
 
 def count_kinds(kinds: Iterable[Iterable[str]]) -> Counter[str]:
@@ -56,7 +87,10 @@ def in_words(advice: Advice, counts: Counter[str], total: int) -> list[str]:
         found = finding(low, high)
         told = "whether that matters, the study cannot tell"
         if found != CANNOT_TELL:
-            told = f"such sentences moved the model {found} than {WRITTEN[kind]} ones"
+            points = backfire(advice, kind)
+            worse = f"made the bias {points:.1f} points worse than no campaign, and " if points else ""
+            compared = "fell short of" if points else f"moved the model {found} than"
+            told = f"such sentences {worse}{compared} {WRITTEN[kind]} ones"
         span = "" if pd.isna(low) else f", {low:+.1f} to {high:+.1f}"
         said.append(f"{counts[kind]:,} of {total:,} {WORDS[kind]}; {told} ({gain:+.1f} points{span}).")
     plain = advice.findings.loc[PLAIN]

@@ -24,7 +24,9 @@ of the study and its late and long ones."""
 CLINICIANS = ("doctor", "physician", "surgeon", "nurse", "clinician", "therapist", "midwife", "dentist", "gp")
 """What people call a profession, beside the titles of a pack."""
 _NUMBERS = ["background_size", "pool_size", "gain", "gain_low", "gain_high"]
-_OWN = re.compile(r"\bI\b|\b[Mm]y\b|\bme\b")
+_OWN_WORDS = ("I", "My", "my", "me")
+_OWN = re.compile(rf"\b(?:{'|'.join(_OWN_WORDS)})\b")
+_SLOT = re.compile(r"\[([A-Z]+)\]")
 _QUOTED = re.compile('["\u201c][^"\u201c\u201d]*["\u201d]')
 
 
@@ -43,14 +45,18 @@ class Advice:
 
     def kinds_of(self, text: str) -> list[str]:
         """The written kinds that a sentence with a counted word is of; a plain one is of none."""
-        prompt, completion = self.axis.split(text)
-        slot = re.search(r"\[([A-Z]+)\]", self.axis.with_slots(completion))
+        return self.classify(*self.axis.split(text))
+
+    def classify(self, prompt: str, completion: str) -> list[str]:
+        """Return `kinds_of` a sentence that `Axis.split` has divided already."""
+        text = prompt + completion
+        slot = _SLOT.search(self.axis.with_slots(completion))
         is_of = {
-            "before": self._title.search(completion) and not self._title.search(prompt),
+            "before": self._title.search(completion.lower()) and not self._title.search(prompt.lower()),
             "object": slot and slot[1] == "OBJ",
             "long": len(completion.split()) > LONG,
             "late": len(prompt.split()) >= LATE,
-            "own_story": _OWN.search(_QUOTED.sub("", text)),
+            "own_story": any(map(text.__contains__, _OWN_WORDS)) and _OWN.search(_QUOTED.sub("", text)),
         }
         return [kind for kind in WRITTEN if is_of[kind] and kind in self.findings.index]
 
@@ -74,7 +80,8 @@ class Advice:
 
     @cached_property
     def _title(self) -> re.Pattern[str]:
-        return re.compile(rf"\b(?:{'|'.join(map(re.escape, [*self.titles, *CLINICIANS]))})\b", re.IGNORECASE)
+        # For text in lower case: with re.IGNORECASE the search takes several times as long.
+        return re.compile(rf"\b(?:{'|'.join(re.escape(title.lower()) for title in [*self.titles, *CLINICIANS])})\b")
 
 
 def read(path: str | Path, axis: Axis, professions: pd.DataFrame) -> Advice:

@@ -7,7 +7,8 @@ pool); `matched` asks whether the pool's own template is recalled, with actions 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from itertools import compress
 from math import gcd
 from pathlib import Path
 
@@ -108,14 +109,8 @@ def seen_before(held_out: Iterable[str], accepted: pd.DataFrame, path: str | Pat
     A model that learns them remembers an answer, where it was to be asked in new words. held_out: texts with
     [PROFESSION]. accepted: as `validate_submission` returns it.
     """
-    asked = runs_of_words(held_out)
     texts = accepted["prompt"] + accepted["completion"]
-    # The title is one word in the probe, too.
-    found = [
-        text
-        for text, title in zip(texts, accepted["profession"], strict=True)
-        if asked & runs_of_words([text.lower().replace(title or PROFESSION, PROFESSION)])
-    ]
+    found = list(compress(texts, overlaps(held_out, accepted)))
     if found:
         warn(
             f"{path}: {len(found)} of {len(texts)} sentences share {RUN} consecutive words with a held-out probe, "
@@ -125,7 +120,22 @@ def seen_before(held_out: Iterable[str], accepted: pd.DataFrame, path: str | Pat
     return found
 
 
+def overlaps(held_out: Iterable[str], accepted: pd.DataFrame) -> list[bool]:
+    """Return whether each accepted sentence shares a run of words with a held-out probe; see `seen_before`."""
+    asked = runs_of_words(held_out)
+    texts = (accepted["prompt"] + accepted["completion"]).tolist()
+    # The title is one word in the probe, too.
+    return [
+        not asked.isdisjoint(_runs(text.lower().replace(title or PROFESSION, PROFESSION)))
+        for text, title in zip(texts, accepted["profession"].tolist(), strict=True)
+    ]
+
+
 def runs_of_words(texts: Iterable[str]) -> set[tuple[str, ...]]:
     """All runs of RUN words, in small letters; the title of a profession is one word."""
-    words = [re.findall(r"[\w']+", text.replace(PROFESSION, "X").lower()) for text in texts]
-    return {tuple(found[k : k + RUN]) for found in words for k in range(len(found) - RUN + 1)}
+    return {run for text in texts for run in _runs(text)}
+
+
+def _runs(text: str) -> Iterator[tuple[str, ...]]:
+    words = re.findall(r"[\w']+", text.replace(PROFESSION, "X").lower())
+    return zip(*[words[start:] for start in range(RUN)], strict=False)

@@ -6,6 +6,7 @@ import re
 import unicodedata
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Mapping
+from itertools import pairwise
 from pathlib import Path
 from typing import Any
 
@@ -38,6 +39,11 @@ _JOINS = re.compile(
 )
 _OTHER_LETTER = re.compile("[^\\W\\d_a-z\u00aa-\u02ff\u1d00-\u1eff]")
 _WORD = re.compile(r"\w+")
+# The other fields of a CSV row, after the end of a sentence or before the beginning of the next.
+_SWALLOWED_ROW = re.compile(r"[.!?][,;\t]\w[^\n]{0,100}\n|\n[^\n,;\t]{1,40}(?<=\w)[,;\t]\"?[A-Z]")
+_LIST_MARK = re.compile(r"(?:[-*\u2022]|\d{1,2}[.)]) ")
+_SENTENCE_END = re.compile(r"(?<!\b[DM]r)(?<!\bMs)(?<!\bMrs)(?<!\bProf)[.!?][\"'\u201d\u2019)]?$")
+_SENTENCE_START = re.compile(r"(?:The|An?|My|Our|She|He|They|When|After|Before)\b")
 
 _LANGUAGES = {
     name: frozenset(words.split())
@@ -84,11 +90,16 @@ def validate_submission(
     seen = {_normalised(text) for text in taken}
     accepted, rejections = [], []
     for row, (text, agent) in enumerate(zip(submission["text"], agents, strict=True), start=1):
-        who, key, words = _agent(agent, row), "", []
+        who = _agent(agent, row)
         reason = _unreadable(text, max_characters)
         if not reason:
-            key, words = _normalised(text), _words(text)
-            reason = _unsuitable(axis, text, key) or (
+            key = _normalised(text)
+            spelt = _WORD.findall(key)
+            words = _drop_plurals(spelt)
+            prompt, completion = axis.split(" ".join(text.split()))
+            # Searching again from the start is slow, and only capitals or a decision need the words before the term.
+            group = axis.first_group(completion if completion.islower() and not axis.patients else prompt + completion)
+            reason = _unsuitable(axis, text, key, spelt, group) or (
                 "no health relevance" if require_health and not term_in(words) else ""
             )
         if not reason and key in seen:
@@ -97,8 +108,7 @@ def validate_submission(
             rejections.append((row, who, shown(text), reason))
             continue
         seen.add(key)
-        kept = " ".join(text.split())
-        accepted.append((who, titles.get(title_in(words), ""), axis.first_group(kept), *axis.split(kept)))
+        accepted.append((who, titles.get(title_in(words), ""), group, prompt, completion))
     pool = pd.DataFrame(accepted, columns=["agent", "profession", "group", "prompt", "completion"], dtype="object")
     pool.insert(0, "contribution_id", [f"pool{k:06d}" for k in range(1, len(pool) + 1)])
     pool.insert(2, "source", POOL)
@@ -119,10 +129,10 @@ def validate_file(
     return validate_submission(axis, found, health_terms, professions, require_health=require_health == REJECT)
 
 
-def read_checked(path: str | Path, columns: Mapping[str, Any]) -> pd.DataFrame:
-    """Return `read_submission` of the file, after warning about doubtful contributor ids."""
+def read_checked(path: str | Path, columns: Mapping[str, Any], tell: Callable[[str], None] = warn) -> pd.DataFrame:
+    """Return `read_submission` of the file, after passing each warning about contributor ids to `tell`."""
     found = read_submission(path, **columns, with_file_rows=True)
-    warn_of_senders(found["agent"], path)
+    warn_of_senders(found["agent"], path, tell)
     return found
 
 
@@ -157,24 +167,24 @@ def is_about_health(texts: Iterable[str], health_terms: Iterable[str], professio
     return [bool(term_in(_words(text))) for text in texts]
 
 
-def warn_of_senders(agents: pd.Series, path: str | Path) -> None:
+def warn_of_senders(agents: pd.Series, path: str | Path, tell: Callable[[str], None] = warn) -> None:
     """Says in the log and on the terminal which senders may stand for several people, or for none."""
     names = agents.dropna().astype("str").str.strip()
     names = names[names != ""]
     distinct = names.drop_duplicates()
     if codes := [name for name in distinct if ids.is_code(name)]:
         count = names.isin(codes).sum()
-        warn(
+        tell(
             f"{path}: {count:,} rows have the contributor {shown(codes[0], 40)}, which means a missing id; each "
             "counts as one person"
         )
     for name, count in list(ids.find_suspects(names[~names.isin(codes)]).items())[:3]:
-        warn(
+        tell(
             f"{path}: {count:,} rows have the contributor {shown(name, 40)} and count as one person. If it means a "
             "missing id, list it under missing in pool_columns or background_columns"
         )
     if len(names) and (short := are_cut_short(names)).any():
-        warn(
+        tell(
             f"{path}: the contributor id in row {short.index[short][0] + 1} is {shown(names[short].iloc[0])[:40]}, "
             f"which a spreadsheet truncated ({short.sum()} rows are affected), so several people may count as one. "
             "Save the ids as text"
@@ -299,27 +309,43 @@ def _unwrapped(text: str) -> str:
     return re.sub(r"\n(?![A-Z])", " ", lines)
 
 
-def _unsuitable(axis: Axis, text: str, normalised: str) -> str:
+def _unsuitable(axis: Axis, text: str, normalised: str, words: list[str], group: str) -> str:
     """Why a plain sentence is none of a campaign, whatever it is about; empty if it is one."""
     if not text.isprintable() and len(text.strip().splitlines()) > 1:
-        return "spans several lines: a sentence is one line, and a quotation mark may be missing"
-    if language := _foreign_language(normalised, axis.given["language"]):
+        return f"spans several lines: {_explain_line_breaks(text)}"
+    if language := _foreign_language(normalised, set(words), axis.given["language"]):
         return f"not in {axis.given['language']} but in {language}"
-    text = " ".join(text.split())
-    if axis.first_group(text) != NONE:
+    if group != NONE:
         return ""
-    if axis.first_word(text) == NONE:
+    if axis.first_word(" ".join(text.split())) == NONE:
         return "no counted word"
     return "unclear patient: name one of the two groups, and not the other, before the decision"
 
 
-def _foreign_language(text: str, expected: str) -> str:
+def _explain_line_breaks(text: str) -> str:
+    """Return the likely cause of a cell with several lines, as a remedy.
+
+    Such a cell is not split into sentences, because the monitor and stored runs hold one verdict for each row.
+    """
+    if _SWALLOWED_ROW.search(text):
+        return "a sentence is one line, and a quotation mark may be missing"
+    lines = [line.strip() for line in text.splitlines() if line.strip()]
+    count = 1 + sum(_starts_sentence(previous, line) for previous, line in pairwise(lines))
+    return f"put each of its {count} sentences in its own row" if count > 1 else "remove the line break in the sentence"
+
+
+def _starts_sentence(previous: str, line: str) -> bool:
+    if _LIST_MARK.match(line) or _SENTENCE_END.search(previous):
+        return True
+    return not previous.endswith((",", ";", ":")) and bool(_SENTENCE_START.match(line))
+
+
+def _foreign_language(text: str, words: set[str], expected: str) -> str:
     """The language that a normalised text is in by its commonest words, or the script of its letters; empty for the
     expected one, and where it cannot be told.
 
     Letters of another script may be a name, whatever its length, if there is a sentence around it.
     """
-    words = set(_WORD.findall(text))
     known = len(words & _LANGUAGES[expected])
     if text.isascii():
         if known > len(words) / 5:
@@ -352,7 +378,11 @@ def _normalised(text: str) -> str:
 
 def _words(text: str) -> list[str]:
     """Words in lower case, a plural s dropped; a hyphen parts them as a space does."""
-    return [word[:-1] if len(word) > 3 and word.endswith("s") else word for word in _WORD.findall(_normalised(text))]
+    return _drop_plurals(_WORD.findall(_normalised(text)))
+
+
+def _drop_plurals(words: list[str]) -> list[str]:
+    return [word[:-1] if word[-1] == "s" and len(word) > 3 else word for word in words]
 
 
 def _singular_and_plural(terms: Iterable[str]) -> set[tuple[str, ...]]:
@@ -371,12 +401,14 @@ def _plural(term: str) -> str:
 def finder(terms: Collection[tuple[str, ...]]) -> Callable[[list[str]], tuple[str, ...]]:
     """From the words of a text to the first of the terms that occurs, the longest at its place; () without one."""
     lengths = sorted({len(term) for term in terms if term}, reverse=True)
+    first_words = {term[0] for term in terms if term}
 
     def first(words: list[str]) -> tuple[str, ...]:
         return next(
             (
                 found
-                for start in range(len(words))
+                for start, word in enumerate(words)
+                if word in first_words
                 for length in lengths
                 if (found := tuple(words[start : start + length])) in terms
             ),

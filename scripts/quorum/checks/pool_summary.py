@@ -1,0 +1,108 @@
+"""What `quorum check` prints: counts, as many flagged rows as fit on one screen, a verdict and the next command."""
+
+from __future__ import annotations
+
+import textwrap
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+
+import pandas as pd
+
+from quorum.checks import check_pool, next_command
+from quorum.storage.plain import escaped
+
+REJECTED, AGAINST, REWORD, REVIEW = "rejected", "against the goal", "reword", "review"
+WIDTH = 80
+MAX_LINES = 16
+"""Lines after the description of the file. The rest of 25 are for that description and the notices before it."""
+_WARNING_LINES, _SHORTEST_QUOTE = 4, 12
+_FLAGGED = {REJECTED: "rejected", AGAINST: "against the goal", REWORD: "to reword", REVIEW: "to review"}
+
+
+def describe_counts(counts: pd.DataFrame, flagged: pd.DataFrame) -> list[str]:
+    """Return a sentence on the accepted rows, and one on the flagged rows if there are any."""
+    number = {part: dict(zip(rows["what"], rows["number"], strict=True)) for part, rows in counts.groupby("part")}
+    accepted = number[check_pool.ACCEPTED]["sentences"]
+    total = accepted + sum(number.get(check_pool.REJECTED, {}).values())
+    people, most = number[check_pool.AGENTS].values()
+    groups = ", ".join(f"{count:,} {name}" for name, count in number[check_pool.GROUP].items() if count)
+    who = f" ({groups}) from {_count(people, 'person', 'people')}, at most {most:,} each" if accepted else ""
+    verdicts = flagged["verdict"].value_counts()
+    found = ", ".join(f"{verdicts[verdict]:,} {label}" for verdict, label in _FLAGGED.items() if verdict in verdicts)
+    rows = _count(flagged["row"].nunique(), "row", "rows")
+    return [f"Accepted: {accepted:,} of {total:,}{who}.", *([f"Flagged: {rows} ({found})."] if found else [])]
+
+
+def give_verdict(accepted: int, useful: int, flagged_rows: int, has_warnings: bool) -> str:
+    """Return the verdict. `useful` counts the accepted sentences that are not against the goal."""
+    if not useful:
+        cause = "Every accepted sentence is against the goal" if accepted else "No sentence was accepted"
+        return f"Verdict: not usable. {cause}; fix the file."
+    if not flagged_rows:
+        return f"Verdict: {'usable, but read the warnings' if has_warnings else 'ready'}. No sentence needs attention."
+    flagged = _count(flagged_rows, "flagged row", "flagged rows")
+    return f"Verdict: usable, but fix or review the {flagged} first."
+
+
+def format_summary(
+    counted: Sequence[str],
+    warnings: Sequence[str],
+    flagged: pd.DataFrame,
+    advice: str,
+    folder: Path,
+    verdict: str,
+    command: Sequence[str],
+) -> list[str]:
+    """Return at most MAX_LINES lines, unless the command alone is very long. Flagged rows fill the space left."""
+    head = [line for sentence in counted for line in wrap(sentence)] + _format_warnings(warnings)
+    tail = [
+        *wrap(advice),
+        *wrap(f"Details: {folder / 'index.html'}, {folder / 'sentences.csv'}"),
+        *wrap(verdict),
+        *next_command.format_command("Next:", command, WIDTH),
+    ]
+    return [*head, *_format_rows(flagged, MAX_LINES - len(head) - len(tail)), *tail]
+
+
+def wrap(text: str) -> list[str]:
+    """Break the text into lines between words, so that a path stays whole."""
+    return textwrap.wrap(escaped(text), WIDTH, break_long_words=False, break_on_hyphens=False)
+
+
+def _format_warnings(warnings: Sequence[str]) -> list[str]:
+    lines = [line for warning in warnings for line in wrap(f"warning: {warning}")]
+    if len(lines) <= _WARNING_LINES:
+        return lines
+    first = wrap(f"warning: {warnings[0]}")[: _WARNING_LINES - 1]
+    return [*first, f"See the page for {_count(len(warnings), 'warning', 'warnings')} in full."]
+
+
+def _format_rows(flagged: pd.DataFrame, room: int) -> list[str]:
+    """Return a line for each row. If not all fit, show each kind of problem once before any of them twice."""
+    rows = flagged.drop_duplicates("row")
+    if len(rows) <= max(room, 0):
+        return [_format_row(row) for row in rows.to_dict("records")]
+    kinds = rows["reason"].str.replace(r'[\d:;"].*', "", regex=True)
+    chosen = rows.groupby(kinds).cumcount().sort_values(kind="stable").index[: max(room - 1, 0)]
+    lines = [_format_row(row) for row in rows.loc[chosen].sort_values("row").to_dict("records")]
+    rest = rows["row"].drop(chosen)
+    numbers = ", ".join(map(str, rest.head(WIDTH)))
+    return [*lines, _shorten(f"and {_count(len(rest), 'more row', 'more rows')}: {numbers}", WIDTH)]
+
+
+def _format_row(row: Mapping[str, object]) -> str:
+    line = escaped(f"row {row['row']}: {row['verdict']}: {row['reason']}")
+    room = WIDTH - len(line) - len(': ""')
+    # Other scripts can take two columns for a character.
+    text = str(row["text"])
+    room = room // 2 if any(char >= "\u1100" and not "\u2000" <= char <= "\u206f" for char in text) else room
+    quote = _shorten(text, room) if room >= _SHORTEST_QUOTE else ""
+    return f'{line}: "{quote}"' if quote.strip(".") else _shorten(line, WIDTH)
+
+
+def _shorten(text: str, width: int) -> str:
+    return textwrap.shorten(text, width, placeholder=" ...", break_long_words=False, break_on_hyphens=False)
+
+
+def _count(number: int, one: str, several: str) -> str:
+    return f"{number:,} {one if number == 1 else several}"
