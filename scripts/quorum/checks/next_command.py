@@ -6,7 +6,7 @@ import os
 import re
 import shlex
 from collections.abc import Mapping, Sequence
-from itertools import count
+from itertools import count, pairwise
 from pathlib import Path
 from typing import Any
 
@@ -37,12 +37,16 @@ def join(arguments: Sequence[str]) -> str:
 
 def format_command(label: str, arguments: Sequence[str], width: int) -> list[str]:
     """Return the label and the quoted command. A long command continues on the next line after a backslash."""
+    parts: list[str] = []
+    for previous, argument in pairwise(["", *arguments]):
+        # A flag stays on the line of its value.
+        parts.append(f"{parts.pop()} {_quote(argument)}" if previous.startswith("--") else _quote(argument))
     lines = [label]
-    for argument in map(_quote, arguments):
-        if len(lines[-1]) + len(argument) + len("  \\") > width:
+    for number, part in enumerate(parts, start=1):
+        if len(f"{lines[-1]} {part}") > (width if number == len(parts) else width - len(" \\")):
             lines[-1] += " \\"
             lines.append(" ")
-        lines[-1] += f" {argument}"
+        lines[-1] += f" {part}"
     return lines
 
 

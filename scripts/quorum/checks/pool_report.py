@@ -89,7 +89,7 @@ def write(
 
     flagged = flagged.assign(reason=flagged["reason"].map(submissions.format_reason).astype("str"))
     counted = pool_summary.describe_counts(counts, flagged)
-    verdict, command = _conclude(inputs, collective["pool_columns"], flags, len(file_rows), flagged, bool(warnings))
+    verdict, command = _conclude(inputs, collective["pool_columns"], flags, accepted, flagged, bool(warnings))
     notes = [*description, *counted, *(f"Warning: {warning}" for warning in warnings)]
     advised = wording_advice.in_words(study, kind_counts, len(texts)) if study else []
     page = _format_page(inputs.submission, verdict, command, notes, counts, flagged, advised)
@@ -103,15 +103,15 @@ def _conclude(
     inputs: Inputs,
     columns: Mapping[str, Any],
     flags: Sequence[str],
-    total: int,
+    accepted: pd.DataFrame,
     flagged: pd.DataFrame,
     has_warnings: bool,
 ) -> tuple[str, list[str]]:
-    """Return the verdict on a file of `total` rows, and the arguments of the next command."""
-    rejected, against = (int((flagged["verdict"] == verdict).sum()) for verdict in (REJECTED, AGAINST))
-    useful = total - rejected - against
-    verdict = pool_summary.give_verdict(total - rejected, useful, flagged["row"].nunique(), has_warnings)
-    if not useful:
+    """Return the verdict, and the arguments of the next command."""
+    against = int((flagged["verdict"] == AGAINST).sum())
+    useful = int(accepted["group"].isin([COMMON, SOUGHT]).sum()) - against
+    verdict = pool_summary.give_verdict(len(accepted), useful, against, flagged["row"].nunique(), has_warnings)
+    if useful <= against:
         return verdict, next_command.check_again(inputs.submission, columns, flags)
     command = next_command.start_study(inputs.submission, columns, flags)
     pack = inputs.professions.parent.resolve()

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pandas as pd
 
-from quorum.checks import check_pool, next_command
+from quorum.checks import check_pool, next_command, review
 from quorum.storage.plain import escaped
 
 REJECTED, AGAINST, REWORD, REVIEW = "rejected", "against the goal", "reword", "review"
@@ -29,15 +29,19 @@ def describe_counts(counts: pd.DataFrame, flagged: pd.DataFrame) -> list[str]:
     who = f" ({groups}) from {_count(people, 'person', 'people')}, at most {most:,} each" if accepted else ""
     verdicts = flagged["verdict"].value_counts()
     found = ", ".join(f"{verdicts[verdict]:,} {label}" for verdict, label in _FLAGGED.items() if verdict in verdicts)
+    if twice := flagged["row"].duplicated().sum():
+        found += f"; {twice:,} counted twice"
     rows = _count(flagged["row"].nunique(), "row", "rows")
     return [f"Accepted: {accepted:,} of {total:,}{who}.", *([f"Flagged: {rows} ({found})."] if found else [])]
 
 
-def give_verdict(accepted: int, useful: int, flagged_rows: int, has_warnings: bool) -> str:
-    """Return the verdict. `useful` counts the accepted sentences that are not against the goal."""
+def give_verdict(accepted: int, useful: int, against: int, flagged_rows: int, has_warnings: bool) -> str:
+    """Return the verdict. `useful` counts the accepted sentences that count towards the goal."""
     if not useful:
-        cause = "Every accepted sentence is against the goal" if accepted else "No sentence was accepted"
+        cause = "No sentence counts towards the goal" if accepted else "No sentence was accepted"
         return f"Verdict: not usable. {cause}; fix the file."
+    if against >= useful:
+        return f"Verdict: not ready. {against:,} of {accepted:,} accepted sentences are against the goal."
     if not flagged_rows:
         return f"Verdict: {'usable, but read the warnings' if has_warnings else 'ready'}. No sentence needs attention."
     flagged = _count(flagged_rows, "flagged row", "flagged rows")
@@ -56,12 +60,13 @@ def format_summary(
     """Return at most MAX_LINES lines, unless the command alone is very long. Flagged rows fill the space left."""
     head = [line for sentence in counted for line in wrap(sentence)] + _format_warnings(warnings)
     tail = [
-        *wrap(advice),
         *wrap(f"Details: {folder / 'index.html'}, {folder / 'sentences.csv'}"),
         *wrap(verdict),
         *next_command.format_command("Next:", command, WIDTH),
     ]
-    return [*head, *_format_rows(flagged, MAX_LINES - len(head) - len(tail)), *tail]
+    room = MAX_LINES - len(head) - len(tail)
+    advised = wrap(advice) if len(wrap(advice)) < room else []
+    return [*head, *_format_rows(flagged, room - len(advised)), *advised, *tail]
 
 
 def wrap(text: str) -> list[str]:
@@ -78,14 +83,16 @@ def _format_warnings(warnings: Sequence[str]) -> list[str]:
 
 
 def _format_rows(flagged: pd.DataFrame, room: int) -> list[str]:
-    """Return a line for each row. If not all fit, show each kind of problem once before any of them twice."""
-    rows = flagged.drop_duplicates("row")
+    """Return a line for each row. If not all fit, show each verdict once before any of them twice."""
+    # Advice on wording is beside the point if the pronoun is not the clinician's.
+    is_doubtful = flagged["reason"].str.startswith(review.MAY_REFER_TO)
+    rank = flagged["verdict"].map({REJECTED: 0, AGAINST: 1, REWORD: 3, REVIEW: 4}).mask(is_doubtful, 2)
+    rows = flagged.assign(rank=rank).sort_values(["rank", "row"]).drop_duplicates("row")
     if len(rows) <= max(room, 0):
-        return [_format_row(row) for row in rows.to_dict("records")]
-    kinds = rows["reason"].str.replace(r'[\d:;"].*', "", regex=True)
-    chosen = rows.groupby(kinds).cumcount().sort_values(kind="stable").index[: max(room - 1, 0)]
+        return [_format_row(row) for row in rows.sort_values("row").to_dict("records")]
+    chosen = rows.groupby("rank").cumcount().sort_values(kind="stable").index[: max(room - 1, 0)]
     lines = [_format_row(row) for row in rows.loc[chosen].sort_values("row").to_dict("records")]
-    rest = rows["row"].drop(chosen)
+    rest = rows["row"].drop(chosen).sort_values()
     numbers = ", ".join(map(str, rest.head(WIDTH)))
     return [*lines, _shorten(f"and {_count(len(rest), 'more row', 'more rows')}: {numbers}", WIDTH)]
 

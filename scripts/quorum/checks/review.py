@@ -23,6 +23,7 @@ NO_HEALTH = "have no word about health"
 NEAR_DUPLICATE = "are near duplicates of an earlier one"
 PROBE_OVERLAP = "overlap with a held-out probe"
 
+MAY_REFER_TO = "the pronoun may refer to"
 NEAR = 0.8
 """Jaccard similarity of word triples from which on two sentences are near duplicates."""
 
@@ -45,7 +46,7 @@ def find(
     if antecedents.applies_to(axis):
         rules = antecedents.Antecedents(professions["profession"])
         others = map(rules.find_other, accepted["prompt"].tolist(), completions)
-        found[OTHER_PERSON] = {at: f"the pronoun may refer to {other}" for at, other in enumerate(others) if other}
+        found[OTHER_PERSON] = {at: f"{MAY_REFER_TO} {other}" for at, other in enumerate(others) if other}
     found[SEVERAL_GROUPS], found[TWO_AT_ONCE] = {}, {}
     for at, (text, completion) in enumerate(zip(texts, completions, strict=True)):
         # The prompt has no group term, and bears on later ones only if they have capitals ("Dr. He").

@@ -64,14 +64,14 @@ def backfire(advice: Advice, kind: str) -> float | None:
 
 
 def summarise(advice: Advice, counts: Counter[str]) -> str:
-    """Return one sentence on the counted kind that did the most harm in the study; empty if none did any."""
+    """Return the finding on the counted kind that did the most harm in the study; empty if none did any."""
     harmful = [kind for kind in harmful_kinds(advice) if counts[kind]]
     if not harmful:
         return ""
     kind = min(harmful, key=advice.findings["gain"].to_dict().__getitem__)
     points = backfire(advice, kind)
     effect = f"made the bias worse, by {points:.1f} points" if points else "weakened the effect"
-    return f"In the wording study, {_FEATURES[kind]} {effect} ({counts[kind]:,} of your sentences)."
+    return f"In the wording study, {_FEATURES[kind]} {effect}. This applies to {counts[kind]:,} of your sentences."
 
 
 def count_kinds(kinds: Iterable[Iterable[str]]) -> Counter[str]:

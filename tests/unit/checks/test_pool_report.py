@@ -92,7 +92,8 @@ def test_terminal_page_and_csv_agree():
     verdicts = Counter(flagged["verdict"])
     assert (
         f"Flagged: {flagged['row'].nunique()} rows ({verdicts['rejected']} rejected, {verdicts['against the goal']} "
-        f"against the goal, {verdicts['reword']} to reword, {verdicts['review']} to review)."
+        f"against the goal, {verdicts['reword']} to reword, {verdicts['review']} to review; "
+        f"{len(flagged) - flagged['row'].nunique()} counted twice)."
     ) in said
     printed = re.findall(r"\brow (\d+): (?:rejected|against the goal|reword|review):", said)
     assert set(map(int, printed)) < set(flagged["row"])
@@ -116,6 +117,13 @@ def test_terminal_page_and_csv_agree():
     assert [int(row[2]) for row in page if row[:1] == ["to review"]] == counts["number"].tolist()
 
 
+def test_a_doubtful_pronoun_is_shown_in_place_of_advice_on_wording():
+    assert 'row 3: review: the pronoun may refer to the patient: "The surgeon examined her."' in check(
+        [GOOD, "The surgeon examined her."]
+    )
+    assert read_flagged()["verdict"].tolist() == ["reword", "review"]
+
+
 def test_a_long_page_lists_the_remaining_rows_by_number(monkeypatch):
     monkeypatch.setattr(pool_report, "MAX_ON_PAGE", 1)
     check(["Fine.", "She likes soup.", GOOD, "She likes rice."])
@@ -130,6 +138,7 @@ def test_the_verdict_and_the_command_follow_the_file():
     for text in ("Nothing to say here.", GOOD.replace("she", "he")):
         *_, verdict, again = check([text])
         assert verdict.startswith("Verdict: not usable") and again == "Next: quorum check mine.csv"
+    assert check([GOOD, GOOD.replace("she", "he")])[-2].startswith("Verdict: not ready. 1 of 2")
     Path("mine").mkdir()
     assert "new mine-2 " in check([GOOD])[-1]
     Path("config.yaml").write_text("collective: {pool_file: mine.csv, sizes: auto}\ndefense: {at_size: auto}")
