@@ -1,5 +1,7 @@
 # What comes from outside: pinned, checked by hash, recorded.
 
+from quorum.retrieval import model_folder
+
 # An entry is a param of the rule that fetches it, and the file of them all is ancient: a pin reruns its own rule only.
 PINS = {name: repr(pin) for name, pin in read_pins(os.path.join(HERE, "resources", "retrieval.yaml")).items()}
 # A model behind a server, or in a folder of the user's own, is not fetched.
@@ -13,6 +15,7 @@ rule retrieve_model:
     input:
         # The commit decides what is fetched, so that a change of code need not fetch it again.
         code=ancient(code_of("retrieve_model")),
+        guard=lambda wildcards: model_folder.refuse_link_into_cache(wildcards.repository, wildcards.revision),
     output:
         config="resources/retrieved/model/{repository}/{revision}/config.json",
         provenance="resources/retrieved/provenance/model/{repository}/{revision}.parquet",
@@ -21,7 +24,7 @@ rule retrieve_model:
     benchmark:
         "results/benchmarks/retrieve_model/{repository}_{revision}.tsv"
     wildcard_constraints:
-        repository="[^/]+--[^/]+",
+        repository=model_folder.repository_pattern([config["model"]["path"], config["rounds"]["successor_folder"]]),
         revision="[0-9a-f]+",
     resources:
         runtime=growing(30),

@@ -68,3 +68,24 @@ def test_a_read_only_cache_is_completed_in_the_study_folder(tmp_path, variables,
     assert {path.name: path.read_bytes() for path in model.iterdir()} == FILES
     assert state_of(cache).items() >= before.items()
     assert not list(cache.glob("*/snapshots/*/model.safetensors"))
+
+
+@pytest.mark.parametrize("is_link", [False, True])
+def test_a_users_model_in_the_download_folder_is_not_replaced(tmp_path, variables, is_link):
+    study = tmp_path / "study"
+    folder = (study / TARGET).parent
+    runs.copy_sources(study)
+    folder.parent.mkdir(parents=True)
+    if is_link:
+        folder.symlink_to(next(tmp_path.glob("cache/*/snapshots/*")))
+        model = {"hub": NAME, "revision": REVISION}
+    else:
+        folder.mkdir()
+        model = {"path": str(folder.relative_to(study))}
+    mine = FILES | {"config.json": b'{"mine": 1}'}
+    for name, content in mine.items():
+        (folder / name).write_bytes(content)
+    configs = [runs.write_config(study, {"model": {"name": "a-model", **model}})]
+    finished = runs.snakemake(study, TARGET, "--cores", "1", "--forceall", configs=configs, **variables)
+    assert {path.name: path.read_bytes() for path in folder.iterdir()} == mine
+    assert ("is a link into the Hugging Face cache" if is_link else "No rule to produce") in finished.stdout

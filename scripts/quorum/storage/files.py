@@ -13,6 +13,8 @@ from contextlib import contextmanager
 from pathlib import Path
 
 _FULL = {errno.ENOSPC: "the disk is full", errno.EDQUOT: "the disk quota is exceeded"}
+# Leftover workspaces are deleted by name, so a user's folder such as .table.csv-20260101 must not match.
+_WORKSPACE = ".quorum-tmp"
 
 
 class FullDiskError(OSError):
@@ -65,10 +67,10 @@ def workspace(path: str | Path) -> Iterator[Path]:
     path = Path(path)
     with told_if_full(path):
         path.parent.mkdir(parents=True, exist_ok=True)
-        for left in path.parent.glob(f".{glob.escape(path.name)}-{'?' * 8}"):  # as tempfile names them
+        for left in path.parent.glob(f".{glob.escape(path.name)}-{'?' * 8}{_WORKSPACE}"):  # as tempfile names them
             shutil.rmtree(left, ignore_errors=True)
         # A folder and not a file, since some libraries have temporary files of their own beside what they write.
-        with tempfile.TemporaryDirectory(dir=path.parent, prefix=f".{path.name}-") as temporary:
+        with tempfile.TemporaryDirectory(dir=path.parent, prefix=f".{path.name}-", suffix=_WORKSPACE) as temporary:
             yield Path(temporary)
 
 

@@ -63,8 +63,8 @@ def test_others_may_read_what_the_umask_allows_and_nothing_private(tmp_path, uma
 
 @pytest.mark.parametrize("name", ["model", "[1].parquet"])
 def test_what_a_killed_job_left_goes_with_the_next_one_and_nothing_else_does(tmp_path, name):
-    others = [f".{name}s-ab_12345", f"{name}-ab_12345", ".1.parquet-ab_12345"]
-    for folder in (f".{name}-ab_12345", f".{name}-cd_12345/deep", *others):
+    others = [f"{start}-ab_12345.quorum-tmp" for start in (f".{name}s", name, ".1.parquet")] + [f".{name}-20260101"]
+    for folder in (f".{name}-ab_12345.quorum-tmp", f".{name}-cd_12345.quorum-tmp/deep", *others):
         (tmp_path / folder).mkdir(parents=True)
         (tmp_path / folder / "half").touch()
     files.atomically(tmp_path / name, lambda temporary: temporary.write_bytes(b"whole"))

@@ -1,0 +1,28 @@
+"""Keep the rule retrieve_model out of the user's folders. Snakemake deletes a job's outputs before it runs the job."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Iterable
+from pathlib import Path
+
+MODELS = "resources/retrieved/model"
+
+
+def repository_pattern(own_folders: Iterable[str]) -> str:
+    """Return the constraint of the wildcard `repository`, which excludes downloads that are used as custom models."""
+    places = [os.path.relpath(os.path.realpath(folder), os.path.realpath(MODELS)) for folder in own_folders if folder]
+    return "".join(f"(?!{re.escape(place)}/)" for place in places if not place.startswith("..")) + "[^/]+--[^/]+"
+
+
+def refuse_link_into_cache(repository: str, revision: str) -> list[str]:
+    """Exit if the output folder is a link to a snapshot of a Hugging Face cache. As an input function, add no input."""
+    folder = Path(MODELS, repository, revision)
+    target = Path(os.path.realpath(folder))
+    if target.match("models--*/snapshots/*"):
+        raise SystemExit(
+            f"error: {folder} is a link into the Hugging Face cache, whose files a download would replace. Remove the "
+            f"link, or set model.path to {target}"
+        )
+    return []
