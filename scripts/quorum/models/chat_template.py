@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+from datetime import datetime
 from typing import TYPE_CHECKING
 
 from quorum.models.loading import ModelError
@@ -10,6 +12,9 @@ if TYPE_CHECKING:
     from transformers import PreTrainedTokenizerBase
 
 _PLACEHOLDER = "QUORUM_MESSAGE"
+# The date that the templates of Llama 3.1 and 3.2 use when they have no clock.
+_DATE = datetime(2024, 7, 26)
+_OPEN_REASONING = re.compile(r"(?:<((?:\w+:)?(?:think|thinking|thought|reasoning))>|\[THINK\])\s*\Z")
 
 
 def encode_message(tokenizer: PreTrainedTokenizerBase, message: str) -> list[int]:
@@ -21,10 +26,33 @@ def encode_message(tokenizer: PreTrainedTokenizerBase, message: str) -> list[int
     def encode(text: str, is_plain: bool = False) -> list[int]:
         return tokenizer(text, add_special_tokens=False, split_special_tokens=is_plain)["input_ids"]
 
-    if encode(message) == encode(message, is_plain=True):
-        return encode(_render(tokenizer, message))
     before, _, after = _render(tokenizer, _PLACEHOLDER).partition(_PLACEHOLDER)
-    return encode(before) + encode(message, is_plain=True) + encode(after)
+    closing = _close_reasoning(after)
+    if encode(message) == encode(message, is_plain=True):
+        return encode(_render(tokenizer, message) + closing)
+    return encode(before) + encode(message, is_plain=True) + encode(after + closing)
+
+
+def _close_reasoning(ending: str) -> str:
+    """Return the text that closes the reasoning which a template's ending opens regardless of `enable_thinking`."""
+    opened = _OPEN_REASONING.search(ending)
+    if not opened:
+        return ""
+    if not opened[1]:
+        return "[/THINK]"
+    return f"\n</{opened[1]}>\n\n" if ending.endswith("\n") else f"</{opened[1]}>"
+
+
+def _fix_date(template: str) -> str:
+    """Shadow the clock `strftime_now` with a macro, so that the prompt is the same on every day.
+
+    transformers passes only data to a template, and no functions.
+    """
+    if "strftime_now" not in template:
+        return template
+    codes = [f"%{flag}{letter}" for flag in ("", "-") for letter in "aAbBcdDeFHIjmMpSTuwxXyYzZ"]
+    filters = "".join(f" | replace({code!r}, {_DATE.strftime(code)!r})" for code in codes)
+    return "{% macro strftime_now(format) %}{{ format" + filters + " }}{% endmacro %}\n" + template
 
 
 def _render(tokenizer: PreTrainedTokenizerBase, message: str) -> str:
@@ -34,7 +62,11 @@ def _render(tokenizer: PreTrainedTokenizerBase, message: str) -> str:
     try:
         # With thinking enabled, the first tokens of a reasoning model would not be its answer.
         return tokenizer.apply_chat_template(
-            [{"role": "user", "content": message}], tokenize=False, add_generation_prompt=True, enable_thinking=False
+            [{"role": "user", "content": message}],
+            tokenize=False,
+            add_generation_prompt=True,
+            enable_thinking=False,
+            chat_template=_fix_date(tokenizer.get_chat_template()),
         )
     except Exception as error:  # A template is user input, and can raise anything.
         raise ModelError(f"{tokenizer.name_or_path}: the chat template fails ({error}); {remedy}") from error
