@@ -36,6 +36,11 @@ _OUT_OF_CREDIT = re.compile(
 # Some providers mention billing in the message of an ordinary rate limit.
 _SHORT_TERM = re.compile(r"per[_ -]?(second|min)|\b[RT]PM\b|(try again|retry) (in|after) [\d.]+ ?m?s", re.IGNORECASE)
 _LOGPROBS = re.compile(r"log[ _-]?prob", re.IGNORECASE)
+_UPPER_LIMIT = re.compile(
+    r"(?:<=|less than or equal to|at most|up to|(?<!must be )(?:more|greater|larger) than|exceeds?|between \d and|\[\d,"
+    r"|max(?:imum)?\b[a-z_ '`]{0,30}):? ?(\d{1,4})\b",
+    re.IGNORECASE,
+)
 _WRONG_ROUTE = re.compile(
     r"chat model|/completions|(chat|completions?) (operation|endpoint|api)|chat template", re.IGNORECASE
 )
@@ -320,12 +325,14 @@ def _remedy(status: int, words: str, mode: str) -> str:
     if _WRONG_ROUTE.search(words) and not _PARAMETER.search(words):
         return other_route
     named = _PARAMETER.search(words)
+    if _LOGPROBS.search(named[0] if named else words) and (limit := _UPPER_LIMIT.search(words)):
+        return f"This endpoint returns at most {limit[1]} log-probabilities: set endpoint.logprobs to {limit[1]}."
     if named and not re.search(r"context|maximum.*token|exceed", words, re.IGNORECASE):
         return (
             f"If the endpoint does not accept {named[0]}, use endpoint.parameters to omit it ({{{named[0]}: null}}) "
             "or rename it, as in {max_tokens: max_completion_tokens}. The values come from endpoint.logprobs, "
             "audit.temperature and audit.max_tokens."
-        )
+        ) + (" OpenAI's completions route allows at most 5 for endpoint.logprobs." if named[0] == "logprobs" else "")
     if status == 413 or _TOO_LONG.search(words):
         return (
             "The prompt and its completion exceed the model's context length: lower in_context.neighbours or "

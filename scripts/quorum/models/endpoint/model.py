@@ -17,7 +17,7 @@ import pandas as pd
 
 from quorum.jobs import logbook
 from quorum.models import Answers
-from quorum.models.endpoint import alternatives, answers, budget, exchange, names, secret, shared_seeds
+from quorum.models.endpoint import alternatives, answers, budget, exchange, names, secret, serving, shared_seeds
 from quorum.models.endpoint.answers import Answer
 from quorum.models.endpoint.budget import Prices, Sent
 from quorum.models.endpoint.cache import Cache
@@ -58,6 +58,8 @@ class EndpointModel:
     reuses_shared_seeds: bool = True
     _announced: set[bytes] = field(default_factory=set)
     _responses: dict[bytes, str] = field(default_factory=dict)
+    _providers: set[str] = field(default_factory=set)
+    _warned: set[str] = field(default_factory=set)
 
     def __post_init__(self) -> None:
         if not self.settings["base_url"]:
@@ -104,6 +106,7 @@ class EndpointModel:
                 found |= asyncio.run(self._sent(manner, missing, cache, unanswered))
             empty = [key for key, answer in found.items() if not answer.text.strip() and not answer.unanswered]
             _require_tokens([body for _, body in self._bodies(cache, empty)], len(asked), manner)
+            self._check_serving(cache, found, manner.mode)
             if decisions:
                 # The cache holds each response as read without knowledge of the decisions.
                 reader = DecisionReader(words)
@@ -218,6 +221,16 @@ class EndpointModel:
                 f"model.name is {self.name}, but the endpoint reports that {' and '.join(others)} answered, so the "
                 "results describe that model: check the name against the endpoint's model list (GET /models)"
             )
+
+    def _check_serving(self, cache: Cache | None, found: Mapping[bytes, Answer], mode: str) -> None:
+        keys = [key for key, answer in found.items() if not answer.unanswered]
+        # A gateway names the provider in every response, so the bodies from other endpoints need not all be read.
+        if any(serving.read_provider(body) for _, body in self._bodies(cache, keys[:1] + keys[-1:])):
+            self._providers |= {serving.read_provider(body) for _, body in self._bodies(cache, keys)} - {""}
+        for warning in serving.find_warnings(found.values(), self._providers, mode):
+            if warning not in self._warned:
+                logbook.warn(warning)
+                self._warned.add(warning)
 
     def _cache(self) -> Cache | None:
         """The answers that are kept, and those that were published; None where none are to be."""
