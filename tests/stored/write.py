@@ -18,6 +18,8 @@ sys.path.insert(0, str(CHECKOUT / "scripts"))
 
 from importlib import import_module  # noqa: E402
 
+from write_offered import list_keys  # noqa: E402
+
 IS_FIRST = (CHECKOUT / "scripts" / "quorum" / "endpoint").is_dir()
 ENDPOINT = "quorum.endpoint" if IS_FIRST else "quorum.models.endpoint"
 answers, cache, exchange, requests = (
@@ -93,7 +95,8 @@ def offered():
     command = [sys.executable, "-m", "snakemake", "--list-target-rules"]
     listed = subprocess.run(command, cwd=CHECKOUT, capture_output=True, text=True, check=True).stdout
     rules = sorted(re.findall(r"^([a-z_0-9]+)(?: \(|$)", listed, re.MULTILINE))
-    (FOLDER / "offered.json").write_text(json.dumps({"tables": columns, "rules": rules}, indent=1) + "\n")
+    found = {"tables": columns, "rules": rules, "configuration": list(list_keys(CHECKOUT))}
+    (FOLDER / "offered.json").write_text(json.dumps(found, indent=1) + "\n")
 
 
 offered()
