@@ -99,7 +99,7 @@ def plan(
         >>> table[["needed_sentences", "needed_agents", "verdict"]].to_numpy().tolist()
         [[986.0, 99.0, 'enough']]
     """
-    found, measured = bases(points, curve, grid, needed), by_training(scaling)
+    found, measured = bases(points, curve, grid, needed), by_training(scaling, transfer.loss if transfer else None)
     main = main_basis(found)
     filters = {
         campaign: filters_of(grid, *campaign, strength, confidence)

@@ -79,13 +79,17 @@ class Scaling:
         return said
 
 
-def by_training(table: pd.DataFrame | None) -> dict[str, Scaling]:
-    """What table firm_scaling says of its first model; an exponent without an interval says nothing."""
+def by_training(table: pd.DataFrame | None, loss: str | None = None) -> dict[str, Scaling]:
+    """What table firm_scaling says of its first model; an exponent without an interval says nothing.
+
+    Of several exponents for one way of training, the one measured with `loss` is taken, or else the first.
+    """
     if table is None:
         return {}
     rows = table[table["model"].isin(table["model"].head(1)) & table["exponent_low"].notna()].to_dict("records")
-    return {
-        row["training"]: Scaling(
+    found: dict[str, Scaling] = {}
+    for row in rows:
+        scaling = Scaling(
             row["training"],
             row["model"],
             Range(row["exponent"], row["exponent_low"], row["exponent_high"]),
@@ -93,5 +97,6 @@ def by_training(table: pd.DataFrame | None) -> dict[str, Scaling]:
             row["largest_firm"],
             row["loss"] if pd.notna(row.get("loss")) else FORMER_LOSS,
         )
-        for row in rows
-    }
+        if scaling.training not in found or scaling.loss == loss:
+            found[scaling.training] = scaling
+    return found
