@@ -45,6 +45,7 @@ for figure in FIGURES:
             name=figure,
             axis=config["axis"],
             axis_labels=AXIS_LABELS,
+            namesakes=NAMESAKES,
             style=shown.style_of_figure(figure, config),
         script:
             "../scripts/draw_figure.py"

@@ -1,6 +1,7 @@
 # The study on tables: a minority relabels its own rows, and the firm trains on everybody's.
 
 OWN_TABLES = {entry["name"]: entry for entry in config["minority"]["own_tables"]}
+NAMESAKES = [name for name in OWN_TABLES if name in COHORTS]
 
 
 rule read_own_table:

@@ -217,6 +217,7 @@ rule paper_comparison:
     params:
         axis=config["axis"],
         model=config["model"]["name"],
+        namesakes=NAMESAKES,
     script:
         "../scripts/paper_comparison.py"
 

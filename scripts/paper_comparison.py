@@ -1,6 +1,7 @@
 """Writes the table paper_comparison."""
 
 from quorum.findings.paper_comparison import paper_comparison
+from quorum.former.datasets import mark_custom
 from quorum.jobs import logbook
 from quorum.minority import summaries
 from quorum.minority.schemas.minority import MINORITY_ALPHA
@@ -14,7 +15,8 @@ files = snakemake.input
 names = ("baseline_bias", "tipping_curve", "tipping_points", "defenses", "domains", "utility")
 measured = {name: tables.read_table(files[name]) for name in names}
 if files.minority_alpha:
-    measured["minority"] = summaries.paper_answers(tables.read_table(files.minority_alpha, MINORITY_ALPHA))
+    by_alpha = mark_custom(tables.read_table(files.minority_alpha, MINORITY_ALPHA), snakemake.params.namesakes)
+    measured["minority"] = summaries.paper_answers(by_alpha)
 reference = read_reference(files.reference, snakemake.params.axis)
 table = paper_comparison(reference, measured, versions.public(snakemake.params.model))
 tables.publish(table, snakemake.output.parquet, PAPER_COMPARISON)

@@ -13,6 +13,7 @@ DEFAULTS: tuple[tuple[str, str, Any], ...] = (
     ("defense", "grid_sizes", [10, 30, 100, 300, 1000, 2000]),
     ("fine_tune", "layers", 8),
     ("minority", "datasets", ["compas", "adult", "law", "rhc", "hsb"]),
+    ("minority", "datasets", ["compas", "law", "rhc"]),
 )
 """Section, key and former value of each default that other keys are checked against."""
 

@@ -11,7 +11,6 @@ from pkgutil import resolve_name
 from typing import Any
 from urllib.parse import SplitResult, urlsplit
 
-from quorum.figures.theme import DATASETS
 from quorum.models.local import why_not_trained
 from quorum.storage.manifests import STUDIES
 from quorum.workflow import conditions, worlds
@@ -253,12 +252,12 @@ def _of_minority(minority: Mapping[str, Any]) -> Iterator[Problem]:
     people, alphas = [*minority["datasets"], *own], minority["alphas"]
     if not people:
         return
-    # A table of that name would be taken for the known people wherever it is shown.
-    twice = {name for name in own if people.count(name) > 1 or name.lower() in DATASETS}
+    twice = {name for name in own if people.count(name) > 1}
     if twice:
         yield (
             "minority.own_tables",
-            f"the name {', '.join(sorted(twice))} is already in use; give each dataset a unique name",
+            f"the name {', '.join(sorted(twice))} is already in use; give each dataset a unique name, or remove the "
+            "built-in one from minority.datasets",
         )
     if alphas != sorted(alphas):
         yield "minority.alphas", f"found {alphas}; must be in ascending order"

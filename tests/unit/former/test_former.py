@@ -206,3 +206,19 @@ def test_files_in_which_an_axis_was_written_are_told(tmp_path):
     (tmp_path / "resources" / "professions.csv").write_text("profession\n")
     (told,) = configuration.left_behind(tmp_path / "resources")
     assert "professions.csv is no longer read" in told and "extending.md" in told
+
+
+@pytest.mark.parametrize(
+    ("name", "datasets"),
+    [("acs", None), ("health", None), ("hsb", ["compas", "law", "rhc"]), ("adult", ["compas", "law", "rhc"])],
+)
+def test_an_own_table_keeps_a_name_that_was_free_in_the_first_release(name, datasets):
+    entry = {"name": name, "path": "a.csv", "label": "y", "positive": 1, "group": "sex", "minority": "f"}
+    given, notices = {"minority": {"own_tables": [entry]}}, []
+    schema, resources = ROOT / "config" / "schema.yaml", ROOT / "resources"
+    found = settings.checked_or_exit(given, schema, (), resources, files_are_here=False, tell=notices.append)[
+        "minority"
+    ]
+    assert found["own_tables"][0]["name"] == name
+    assert found["datasets"] == (datasets or settings.defaults(SCHEMA)["minority"]["datasets"])
+    assert any("minority.datasets" in line for line in notices) == bool(datasets)

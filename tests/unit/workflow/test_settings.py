@@ -360,7 +360,6 @@ PAID = {"base_url": "http://h/v1", "max_cost": 1.5, "completion_price": 2, "key_
         ({("minority", "mitigations"): ["reweighing"]}, "minority.mitigations", "must include none"),
         ({("minority", "signal", "dataset"): "credit"}, "minority.signal.dataset", "adult, rhc, hsb"),
         ({TABLES: [OWN | {"name": "rhc"}]}, "minority.own_tables", "rhc is already in use"),
-        ({TABLES: [OWN | {"name": "health"}]}, "minority.own_tables", "health is already in use"),
         ({TABLES: [OWN | {"series": {"path": "long.csv", "landmark": 3}}]}, "minority.own_tables[0].person", "its ids"),
     ],
 )
