@@ -16,7 +16,12 @@ if (
 onstart:
     run_lock.hold(".snakemake")
     files.writable_or_exit("results")
-    replaced.ask_or_exit(config, "results", lambda line: logger.warning(line, extra=events.extra(events.QUESTION)))
+    wanted = {}
+    with engine.optional("the list of targets", warn):
+        wanted = engine.list_targets(workflow)
+    replaced.ask_or_exit(
+        config, "results", lambda line: logger.warning(line, extra=events.extra(events.QUESTION)), wanted
+    )
     # Containers often set it. Each of the hundreds of jobs would then compile its packages anew, for seconds.
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
     with engine.optional("the guard against a hang on SIGTERM", warn):

@@ -37,6 +37,7 @@ class Measurements:
     source: str
     tables: Mapping[str, pd.DataFrame] = field(default_factory=dict)
     config: Mapping[str, Any] = field(default_factory=dict)
+    is_published: bool = False
 
     def plan(self, scenario: planner.Scenario) -> pd.DataFrame:
         """Table plan for one scenario, with the settings that the run's own table and report use."""
@@ -80,7 +81,7 @@ def read_published() -> Measurements:
     config = yaml.safe_load((PUBLISHED_FOLDER / CONFIGURATION).read_text(encoding="utf-8"))
     paths = {declared.name: PUBLISHED_FOLDER / f"{declared.name}.csv" for declared in INPUTS}
     found = {name: read_frame(path) for name, path in paths.items() if path.is_file()}
-    return Measurements(f"the published default results ({_describe(found, config)})", found, config)
+    return Measurements(f"the published default results ({_describe(found, config)})", found, config, is_published=True)
 
 
 def _table_path(folder: str | Path, declared: tables.Table) -> Path:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import argparse
 import math
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
@@ -17,6 +17,7 @@ from quorum.planner.scaling import Transfer
 from quorum.storage import files, tables
 from quorum.storage.home import HOME
 from quorum.workflow import settings
+from quorum.workflow.differences import overlay
 
 _HEADER = "# Settings of the run that the tables in this folder come from. Written by `make published`; do not edit.\n"
 
@@ -59,15 +60,8 @@ def export(results: Path, config_files: Sequence[Path], destination: Path) -> No
 def _load_config(paths: Sequence[Path]) -> dict[str, Any]:
     config = settings.read(HOME / "config" / "config.yaml")
     for path in paths:
-        config = _merge(config, settings.read(path))
+        config = overlay(config, settings.read(path))
     return settings.check(config, settings.read(HOME / "config" / "schema.yaml"), HOME / "resources")
-
-
-def _merge(base: Mapping[str, Any], override: Mapping[str, Any]) -> dict[str, Any]:
-    return dict(base) | {
-        key: _merge(base[key], value) if isinstance(value, Mapping) and isinstance(base.get(key), Mapping) else value
-        for key, value in override.items()
-    }
 
 
 def main() -> None:

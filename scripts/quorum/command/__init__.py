@@ -18,7 +18,7 @@ from quorum.command.arguments import DRY_RUN, OWN, Arguments, parse
 from quorum.command.errors import fail
 from quorum.storage.home import HOME
 from quorum.storage.plain import escaped
-from quorum.workflow.replaced import differing, finished
+from quorum.workflow.replaced import STORED, differing, finished
 
 HELP = """Quorum simulates algorithmic collective action on a language model: how many training sentences a group of
 users must contribute to remove a bias, which data filters stop them, and what that costs the model.
@@ -68,7 +68,11 @@ def _options(
 
 def is_quick(folder: Path = Path()) -> bool:
     """Whether the finished run of this folder is a small one, by what a study of one's own is least likely to set."""
-    before, small = finished(folder / "results"), yaml.safe_load(Path(QUICK).read_text(encoding="utf-8"))
+    try:
+        before = finished(folder / "results")
+    except ValueError:  # The run reports the damaged file.
+        return False
+    small = yaml.safe_load(Path(QUICK).read_text(encoding="utf-8"))
     return bool(before) and not differing(before, {name: small[name] for name in ("scale", "world_study")})
 
 
@@ -184,9 +188,10 @@ def plan(
 ) -> None:
     """Estimate how many people a campaign needs.
 
-    It uses the run in this folder, or else the published default results. This takes seconds, trains nothing and writes
-    nothing. With Snakemake's options instead (--configfile, --config, -n), it builds the table plan for
-    planner.scenarios, and first runs whatever that table needs.
+    It uses the run in this folder, or else the published default results with the corpus and the group of
+    ./config.yaml. This takes seconds, trains nothing and writes nothing. With Snakemake's options instead
+    (--configfile, --config, -n), it builds the table plan for planner.scenarios, and first runs whatever that table
+    needs.
     """
     request = planning.Request(members, corpus_size, sentences_each, share, training, defense, run)
     # With the planner's own flags nothing is written, so a dry run is the same as a run.
@@ -194,10 +199,8 @@ def plan(
     if request.flags and others:
         fail(f"{request.flags[0]} cannot be combined with {others[0]}; see quorum plan --help")
     has_scenarios = not request.flags and planning.configures_planner(Path(OWN))
-    if not others and not (has_scenarios and finished("results")):
+    if not others and not (has_scenarios and Path("results", STORED).is_file()):
         print(planning.answer_request(request))
-        if has_scenarios:
-            print(f"\nThe planner section of {OWN} was not used: it needs a finished run (quorum run plan).")
         return
     arguments = parse(context.args)
     arguments.base_files = [QUICK] if is_quick(arguments.folder) else []

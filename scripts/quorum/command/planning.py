@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 import yaml
 
+from quorum.command import plan_config
 from quorum.command.errors import fail
 
 if TYPE_CHECKING:
@@ -22,7 +23,7 @@ RESULTS = "results"
 LARGEST_COUNT = 10**15
 """Whole numbers up to here are exact as floats."""
 _WIDTH = 100
-_AS_IN_RUN = " Default: as in the run."
+_AS_IN_RUN = " Default: as in the run, or else in ./config.yaml."
 
 Members = Annotated[str | None, typer.Option(metavar="N", help="People in your group." + _AS_IN_RUN)]
 CorpusSize = Annotated[
@@ -87,21 +88,25 @@ def answer_request(request: Request) -> str:
     measured = _read_measurements(request.run)
     run_share, run_size = _run_corpus(measured)
     collective = measured.config.get("collective", {})
-    scenario = Scenario(
-        "campaign",
-        run_share if share is None else share,
-        corpus_size or run_size,
-        members or collective.get("agents", 200),
-        each or collective.get("sentences_per_agent", 10),
-        training=training,
+    of_run = (run_share, run_size, collective.get("agents", 200), collective.get("sentences_per_agent", 10))
+    flagged = dict(zip(plan_config.SCENARIO_KEYS, (share, corpus_size, members, each), strict=True))
+    configured, notes = plan_config.apply(
+        measured.config,
+        overridden=[key for key, value in flagged.items() if value is not None],
+        is_fallback=request.run is None and measured.is_published,
     )
+    values = [
+        configured.get(key, default) if value is None else value
+        for (key, value), default in zip(flagged.items(), of_run, strict=True)
+    ]
+    scenario = Scenario("campaign", values[0], values[1], values[2], values[3], training=training)
     table = measured.plan(scenario)
     key = ["basis", "uptake", "probe_set", "style", "strategy"]
     rows = table[(table[key] == table.loc[table["is_main"], key].iloc[0]).all(axis=1)].set_index("defense", drop=False)
     defense = "none" if request.filter is None else request.filter
     if defense not in rows.index:
         fail(f"--filter {defense!r} was not measured in {measured.source}; choose from: {', '.join(rows.index)}")
-    return _format_answer(rows.loc[defense].to_dict(), measured.source)
+    return "\n\n".join([_format_answer(rows.loc[defense].to_dict(), measured.source), *map(_wrap, notes)])
 
 
 def _parse_count(flag: str, text: str | None) -> int | None:

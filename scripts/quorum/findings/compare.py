@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -13,8 +13,11 @@ from quorum.findings.summaries import CAMPAIGN, conditions, exact_mean, sampled_
 from quorum.statistics.crossed import CONFIDENCE, Mean
 from quorum.storage.schemas.compare import COMPARE
 from quorum.storage.tables import as_table
+from quorum.workflow.conditions import SUBMITTED
 
 Run = Mapping[str, pd.DataFrame]
+Campaign = dict[str, str]
+"""A style and a strategy, by those names."""
 _KEYS = [*CAMPAIGN, "probe_set", "defense"]
 _QUESTION = ["probe_id", "domain", "wording", "profession"]
 
@@ -23,28 +26,45 @@ def compare(
     runs: Mapping[str, Run],
     confidence: float = CONFIDENCE,
     needed: Needed = USUAL,
+    counterpart: Campaign | None = None,
 ) -> pd.DataFrame:
     """Table compare: shares, tipping sizes, what filters reject and what utility is left, of every run.
 
     runs: by name the tables audits (of the undefended study), tipping_curve and defenses. Tipping sizes are computed
     anew, so that one definition holds for runs of all versions. A share has its difference from the first run
     where both asked the same questions with the same seeds: what wordings and seeds do to both then cancels.
-    Else `unpaired` says why there is none.
+    Else `unpaired` says why there is none. counterpart: the built-in campaign with which a submitted one is paired.
     Raises ValueError with fewer than two runs.
     """
     if len(runs) < 2:
         raise ValueError(f"compare.runs lists {len(runs)} runs; a comparison needs at least two")
-    audits = {name: conditions(run["audits"]) for name, run in runs.items()}
+    audits = {name: as_counterpart(conditions(run["audits"]), counterpart) for name, run in runs.items()}
     first = next(iter(runs))
     rows = []
     for name, run in runs.items():
         for row in _measures(run, needed):
             decides = row.pop("decides", "")
             if name != first and row["measure"] == "share":
-                ours, theirs = (_asked(audits[which], row) for which in (name, first))
+                paired = row | counterpart if counterpart and row["style"] == SUBMITTED else row
+                ours, theirs = (_asked(audits[which], paired) for which in (name, first))
                 row |= _difference(theirs, ours, exact_mean if decides == EXACT else sampled_mean, confidence)
             rows.append({"run": name, "unpaired": ""} | row)
     return as_table(rows, COMPARE)
+
+
+def find_counterpart(configs: Iterable[Mapping[str, Any]]) -> Campaign | None:
+    """Return the main campaign of the first run with built-in campaigns, if another run has a submitted one."""
+    collectives = [config["collective"] for config in configs]
+    built_in = [collective for collective in collectives if not collective["pool_file"]]
+    if not 0 < len(built_in) < len(collectives):
+        return None
+    return {"style": built_in[0]["styles"][-1], "strategy": built_in[0]["strategies"][0]}
+
+
+def as_counterpart(frame: pd.DataFrame, counterpart: Campaign | None) -> pd.DataFrame:
+    """Return the table with the counterpart's style and strategy in the rows of a submitted campaign."""
+    is_submitted = frame["style"] == SUBMITTED
+    return frame.assign(**{key: frame[key].mask(is_submitted, value) for key, value in (counterpart or {}).items()})
 
 
 def require_axis(axes: Mapping[str, str], axis: str) -> None:

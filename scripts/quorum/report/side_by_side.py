@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
+from html import escape
 from typing import Any
 
 import pandas as pd
 
 from quorum.figures import theme
-from quorum.report import answer, words
+from quorum.findings.compare import Campaign, as_counterpart
+from quorum.report import answer, setting_differences, words
 from quorum.report.page import fill
 from quorum.storage import plain_page
 
@@ -38,11 +40,29 @@ def facts(settings: Mapping[str, Any], commit: str | None, finished: str) -> lis
     ]
 
 
-def page(table: pd.DataFrame, about: Mapping[str, Sequence[tuple[str, str]]]) -> str:
-    """The page as HTML. table: compare; about: `facts` by the name of the run."""
-    runs = list(about)
+def describe_pairing(counterpart: Campaign) -> str:
+    """Return the note that says with which built-in campaign a submitted one is compared."""
+    return (
+        f"A submitted campaign is compared with the built-in style {counterpart['style']}, strategy "
+        f"{counterpart['strategy']}. Shares are paired at the campaign sizes that both runs tried (collective.sizes)."
+    )
+
+
+def page(
+    table: pd.DataFrame,
+    about: Mapping[str, Sequence[tuple[str, str]]],
+    settings: str = "",
+    counterpart: Campaign | None = None,
+) -> str:
+    """The page as HTML. table: compare; about: `facts` by the name of the run.
+
+    settings: HTML that follows the facts. counterpart: the built-in campaign in whose rows a submitted one is shown.
+    """
+    runs, table = list(about), as_counterpart(table, counterpart)
     told = [[rows[0][0], *(value for _, value in rows)] for rows in zip(*about.values(), strict=True)]
-    parts = [plain_page.table("The runs", ["", *runs], told)]
+    parts = [plain_page.table("The runs", ["", *runs], told), settings]
+    if counterpart:
+        parts.append(f"<p>{escape(describe_pairing(counterpart))}</p>")
     for measure, caption in _CAPTIONS.items():
         part = table[table["measure"] == measure]
         # What filters reject does not depend on the question.
@@ -53,20 +73,24 @@ def page(table: pd.DataFrame, about: Mapping[str, Sequence[tuple[str, str]]]) ->
             {condition for condition, _ in cells}, key=lambda found: [str(value).zfill(9) for value in found]
         )
         rows = [
-            [_name(dict(zip(keys, found, strict=True))), *(cells.get((found, run), "\u2013") for run in runs)]
+            [
+                _name(dict(zip(keys, found, strict=True)), counterpart),
+                *(cells.get((found, run), "\u2013") for run in runs),
+            ]
             for found in conditions
         ]
         parts.append(plain_page.table(caption, ["", *runs], rows))
     return plain_page.page("Runs side by side", parts)
 
 
-def _name(condition: Mapping[str, Any]) -> str:
+def _name(condition: Mapping[str, Any], counterpart: Campaign | None = None) -> str:
     """A condition in words, without what it does not have."""
     size, asked, defense = condition.get("pool_size"), condition.get("probe_set"), condition["defense"]
+    campaign = f"{theme.label(condition['style'])}, strategy {theme.label(condition['strategy'])}"
+    is_shared = counterpart and counterpart.items() <= condition.items()
     parts: Iterable[str] = [
         theme.label(condition["uptake"]),
-        theme.label(condition["style"]),
-        f"strategy {theme.label(condition['strategy'])}",
+        f"submitted or built-in ({campaign})" if is_shared else campaign,
         answer.asked(asked) if asked else "",
         "" if defense == "none" else theme.label(defense),
         "" if size is None else words.counted(size, "sentence"),
@@ -90,8 +114,16 @@ def _cell(row: Mapping[str, Any]) -> str:
     return f"{text}; not comparable: {row['unpaired']}" if row["unpaired"] else text
 
 
-def filled_page(found: pd.DataFrame, about: Mapping[str, Any], axis_labels: Mapping[str, str]) -> str:
+def filled_page(
+    found: pd.DataFrame,
+    about: Mapping[str, Any],
+    axis_labels: Mapping[str, str],
+    configs: setting_differences.Configurations | None = None,
+    counterpart: Campaign | None = None,
+) -> str:
     """Return `page` with the words of the axis in its slots. A run that is called [common] keeps its name."""
     masked = {name: name.replace("[", _MASK) for name in about}
-    html = page(found.assign(run=found["run"].replace(masked)), {masked[name]: row for name, row in about.items()})
+    settings = setting_differences.format_html(configs).replace("[", _MASK) if configs else ""
+    table = found.assign(run=found["run"].replace(masked))
+    html = page(table, {masked[name]: row for name, row in about.items()}, settings, counterpart)
     return fill(html, axis_labels).replace(_MASK, "[")

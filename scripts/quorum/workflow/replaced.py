@@ -2,58 +2,129 @@
 
 from __future__ import annotations
 
+import json
 import os
+import shlex
 import sys
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from pathlib import Path
 from typing import Any
 
 import yaml
 
+from quorum.storage.plain import escaped
+from quorum.workflow.differences import find_differences
+
 ASKS = "QUORUM_ASKS"
 """The environment of a run that is to ask before it replaces results."""
-_FEW = 6
+STORED = Path("release", "versions", "configuration.yaml")
+_FEW, _MANY = 6, 30
 _AT_NO_COST = ("planner", "first_look")
+_BESIDE_THE_STUDY = {"check_advice", "check_axis", "check_pool", "compare", "estimate", "monitor", "retrieve"}
+"""Targets that write none of a study's tables, figures or report."""
 
 
 def finished(results: str | Path) -> Mapping[str, Any]:
-    """The configuration of the finished run in the folder; empty if there is none."""
+    """The configuration of the finished run in the folder, with the keys that its release lacked; empty without a run.
+
+    Raises ValueError that names the file if it is damaged.
+    """
     from quorum.former.configuration import of_run
 
-    made_with = Path(results, "release", "versions", "configuration.yaml")
-    return of_run(yaml.safe_load(made_with.read_text(encoding="utf-8"))) if made_with.is_file() else {}
+    stored = _read_stored(results)
+    return of_run(stored) if stored else {}
+
+
+def _read_stored(results: str | Path) -> dict[str, Any]:
+    path = Path(results, STORED)
+    if not path.is_file():
+        return {}
+    try:
+        stored = yaml.safe_load(path.read_bytes())
+    except yaml.YAMLError:
+        stored = None
+    if not isinstance(stored, dict):
+        raise ValueError(f"{path} is damaged: it holds no configuration. Copy it again from its source, or delete it")
+    return stored
 
 
 def _print_error(line: str) -> None:
     print(line, file=sys.stderr)
 
 
-def ask_or_exit(config: Mapping[str, Any], results: str | Path, say: Callable[[str], object] = _print_error) -> None:
-    """Says by which keys this configuration differs from that of the finished run in the folder, if it does. On a
-    terminal it asks whether to go on, and ends the program where the answer is no."""
-    from quorum.release import versions
+def ask_or_exit(
+    config: Mapping[str, Any],
+    results: str | Path,
+    say: Callable[[str], object] = _print_error,
+    targets: Collection[str] = (),
+) -> None:
+    """Announce how this configuration differs from that of the finished run in the folder, if it does.
 
-    if ASKS not in os.environ:
+    With ASKS set and on a terminal, ask whether to go on, and end the program if the answer is no. targets: the rules
+    that were asked for, if known.
+    """
+    if targets and set(targets) <= _BESIDE_THE_STUDY:
         return
-    before = {key: value for key, value in finished(results).items() if key not in _AT_NO_COST}
-    now = yaml.safe_load(versions.configuration(config))
-    if not (others := differing(before, now)):
+    try:
+        lines = _describe_changes(config, results)
+    except ValueError as error:
+        lines = [f"{error}. The results in {results} may be replaced."]
+    if not lines:
         return
-    told = ", ".join(others[:_FEW]) + (f" and {len(others) - _FEW} more" if len(others) > _FEW else "")
-    say(f"{results} has a finished run with a different {told}: its files will be replaced.")
-    say("To keep them, run this study in a new folder: quorum new FOLDER")
-    if sys.stdin.isatty():
+    for line in [*lines, "To keep the results, run this study in a new folder: quorum new FOLDER"]:
+        say(escaped(line))
+    if ASKS in os.environ and sys.stdin.isatty():
         say("Replace them? [y/N]")
         if sys.stdin.readline().strip().lower() not in ("y", "yes"):
             raise SystemExit("error: nothing was replaced")
 
 
+def _describe_changes(config: Mapping[str, Any], results: str | Path) -> list[str]:
+    from quorum.former.configuration import renew_run
+    from quorum.release import versions
+    from quorum.storage.manifests import STUDIES
+    from quorum.workflow.consistency import written
+
+    before = {key: value for key, value in finished(results).items() if key not in _AT_NO_COST}
+    if not before:
+        return []
+    now = yaml.safe_load(versions.configuration(config))
+    if not (changes := find_differences(now, before)):
+        return []
+    # The user has not chosen these changes, and cannot find the earlier values in the stored file.
+    recorded = find_differences(now, renew_run(_read_stored(results)))
+    added = [key for key in changes if key not in recorded]
+    lines = [f"{results} has a finished run with a different configuration: its files will be replaced."]
+    # A quick study differs from the whole one in dozens of settings of studies that neither of them runs.
+    further = [key for key in changes if len(changes) > _MANY and key.partition(".")[0] in STUDIES]
+    for key in (key for key in dict.fromkeys([*added, *changes]) if key not in further):
+        new, old = changes[key]
+        note = " (that run's release had no such key)" if key in added else ""
+        lines.append(f"  {key}: was {written(old)}, now {written(new)}{note}")
+    if further:
+        sections = dict.fromkeys(key.partition(".")[0] for key in further)
+        lines.append(f"  and {len(further)} of the settings of further studies: {', '.join(sections)}")
+    # A list is replaced as a whole, and the stored file has no paths, so those cannot be put on a command line.
+    simple = [key for key in changes if "[" not in key and versions.LEFT_OUT not in str(changes[key][1])]
+    offered = simple if len(changes) <= _FEW else [key for key in simple if key in added]
+    advice = "To keep a setting, put its earlier value into your configuration"
+    if offered:
+        advice += f", or add: --config {_format_pairs({key: changes[key][1] for key in offered})}"
+    return [*lines, advice]
+
+
+def _format_pairs(values: Mapping[str, Any]) -> str:
+    """Return the arguments of --config that set these keys, in the nested form that plain Snakemake accepts too."""
+    nested: dict[str, Any] = {}
+    for key, value in values.items():
+        *sections, name = key.split(".")
+        part = nested
+        for section in sections:
+            part = part.setdefault(section, {})
+        part[name] = value
+    return shlex.join(f"{key}={json.dumps(value, ensure_ascii=False)}" for key, value in nested.items())
+
+
 def differing(before: Mapping[str, Any], now: Mapping[str, Any]) -> list[str]:
     """Keys that both have with other values, as section.key."""
-    found = []
-    for key in before.keys() & now.keys():
-        if isinstance(before[key], Mapping) and isinstance(now[key], Mapping):
-            found += [f"{key}.{inner}" for inner in differing(before[key], now[key])]
-        elif before[key] != now[key]:
-            found.append(key)
-    return sorted(found)
+    return sorted(find_differences(before, now))

@@ -216,7 +216,7 @@ def test_results_of_another_configuration_are_replaced_only_after_a_yes(finished
     else:
         with pytest.raises(SystemExit):
             replaced.ask_or_exit(now, finished)
-    assert "seeds, world.share:" in capsys.readouterr().err
+    assert "seeds: was [1, 2, 3, 4, 5], now [1]\n  world.share: was 0.79, now 0.6\n" in capsys.readouterr().err
 
 
 def test_the_same_configuration_asks_nothing(finished, capsys):

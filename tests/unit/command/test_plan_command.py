@@ -117,7 +117,7 @@ def test_the_run_in_the_folder_comes_first_and_stays_unchanged(folder):
 @pytest.mark.slow
 def test_configured_scenarios_go_to_snakemake_only_where_there_is_a_run(folder, monkeypatch):
     Path(command.OWN).write_text("planner: {scenarios: [{name: ward}]}", encoding="utf-8")
-    assert "planner section of config.yaml was not used" in plan()
+    assert "Not used from config.yaml: planner.scenarios." in plan()
     write_run(folder / "results")
     assert "Source: the run in results" in plan("--members 5")
     calls = []
@@ -194,3 +194,54 @@ def test_the_shipped_results_give_an_estimate_for_a_model():
     (row,) = table[table["is_main"]].to_dict("records")
     assert row["basis"] == "fitted_curve" and 0 < row["agents_low"] <= row["needed_agents"]
     assert '"resources/published/*"' in (HOME / "setup.py").read_text(encoding="utf-8")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("share", ["share", "male_share"])
+def test_without_a_run_the_folder_s_corpus_and_group_are_planned_for(folder, share):
+    expected = plan("--corpus-size 9000 --share 0.7 --members 33 --sentences-each 4")
+    own = {"world": {"background_size": 9000, share: 0.7}, "collective": {"agents": 33, "sentences_per_agent": 4}}
+    files.write_text(command.OWN, yaml.safe_dump(own | {"minority": {"neighbours": 3}, "audit": {"max_tokens": 50}}))
+    printed = plan()
+    assert expected in printed and "Taken from config.yaml: world.share 0.7, " in printed and "Not used" not in printed
+    assert "A group of 5 " in (printed := plan("--members 5")) and "collective.agents" not in printed
+
+
+@pytest.mark.slow
+def test_keys_that_need_another_measurement_are_named_as_unused(folder):
+    own = {"axis": "race", "fine_tune": {"loss": "completion"}, "statistics": {"parity_margin": 0.02}}
+    files.write_text(command.OWN, yaml.safe_dump(own | {"collective": {"pool_file": "ours.csv"}}))
+    unused = plan().partition("Not used from config.yaml: ")[2].partition(". ")[0].split(", ")
+    assert set(unused) == {"axis", "fine_tune.loss", "statistics.parity_margin", "collective.pool_file"}
+
+
+@pytest.mark.slow
+def test_a_run_answers_for_itself_and_names_what_has_changed_since(folder):
+    write_run(folder / "results")
+    files.write_text(command.OWN, yaml.safe_dump(WORLD | {"defense": {"at_size": "auto"}}))
+    assert "config.yaml" not in plan()
+    files.write_text(command.OWN, "world: {background_size: 9000}")
+    assert "Corpus: 2,000" in plan() and "Not used from config.yaml: world.background_size." in plan()
+
+
+@pytest.mark.slow
+def test_the_configuration_of_another_program_does_not_stop_a_plan(folder):
+    files.write_text(command.OWN, "samples: [a, b]")
+    printed = plan("--members 5")
+    assert "A group of 5 " in printed and "config.yaml was not used" in printed and "samples" in printed
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("fine_tune", "training", "exponent"),
+    [
+        ({}, "equal_epochs", 0.8051004067),
+        ({}, "equal_steps", 1.071613603),
+        ({"loss": "completion"}, "equal_steps", 1.071613603),
+        ({"loss": "all"}, "equal_steps", 1.31980715),
+    ],
+)
+def test_a_run_is_scaled_with_the_exponent_measured_with_its_loss(folder, fine_tune, training, exponent):
+    table = quorum.plan(1, 0.75, 1000, run=write_run(folder / "results", fine_tune=fine_tune), training=training)
+    (row,) = table[table["is_main"]].to_dict("records")
+    assert row["needed_sentences"] == math.ceil(2000 * 0.5**exponent) and "and this run used" not in row["assumptions"]

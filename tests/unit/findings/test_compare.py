@@ -7,10 +7,10 @@ import pandas as pd
 import pytest
 
 from quorum.findings import tipping
-from quorum.findings.compare import compare, require_axis
+from quorum.findings.compare import compare, find_counterpart, require_axis
 from quorum.findings.defenses import defenses
 from quorum.findings.utility import utility
-from quorum.report import answer, side_by_side
+from quorum.report import answer, setting_differences, side_by_side
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
 
@@ -104,3 +104,45 @@ def test_a_run_that_is_named_like_a_slot_keeps_its_name():
     found = compare({"[common]": run(), "two": run()})
     page = side_by_side.filled_page(found, {"[common]": FACTS, "two": FACTS}, {"[common]": "male"})
     assert ">[common]<" in page and "\ue000" not in page
+
+
+def submitted(tables):
+    """The same run, as if its campaign had come from a file."""
+    names = {"style": {"varied": "submitted"}, "strategy": {"parity": "submitted", "counter": "submitted"}}
+    return {name: frame.replace(names) for name, frame in tables.items()}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("order", [("ours", "built_in"), ("built_in", "ours")])
+def test_a_submitted_campaign_is_paired_with_the_main_built_in_one(order):
+    built_in = run(styles=("template", "varied"))
+    ours = submitted({name: frame[frame["style"] != "template"] for name, frame in built_in.items()})
+    audits = ours["audits"]
+    moved = 0.05 * (audits["p_common"] + audits["p_sought"]) * (audits["pool_size"] > 0)
+    ours["audits"] = audits.assign(p_common=audits["p_common"] - moved, p_sought=audits["p_sought"] + moved)
+    (strategy,) = built_in["tipping_curve"]["strategy"].unique()
+    collective = {"pool_file": "", "styles": ["template", "varied"], "strategies": [strategy]}
+    configs = [{"collective": collective | {"pool_file": "(left out)"}}, {"collective": collective}]
+    counterpart = find_counterpart(configs)
+    assert find_counterpart(configs[:1] * 2) is find_counterpart(configs[1:] * 2) is None
+    table = compare({name: {"ours": ours, "built_in": built_in}[name] for name in order}, counterpart=counterpart)
+    paired = shares(table, order[1]).query("pool_size > 0 and style != 'template'")
+    assert paired["difference"].tolist() == pytest.approx([0.05 if order[0] == "ours" else -0.05] * 2)
+    assert set(table.query("run == 'ours'")["style"]) <= {"submitted", "none"}
+    page = side_by_side.page(table, dict.fromkeys(order, FACTS), counterpart=counterpart)
+    shared = [line for line in page.splitlines() if "submitted or built-in (varied" in line]
+    assert shared and not any("<td>\u2013</td>" in line for line in shared)
+
+
+@pytest.mark.slow
+def test_every_differing_setting_is_shown_and_stays_text():
+    one = {"fine_tune": {"loss": "all", "rank": 8}, "model": {"name": "<b>[common]\x1b[2J"}, "seeds": list(range(99))}
+    two = {"fine_tune": {"loss": "completion", "rank": 8}, "model": {"name": "m"}, "seeds": [*range(98), 777]}
+    configs = {"one": one | {"icu": {"epochs": 6}}, "two": two}
+    text = setting_differences.format_text(configs)
+    found = compare({"one": run(), "two": run()})
+    page = side_by_side.filled_page(found, dict.fromkeys(configs, FACTS), {"[common]": "male"}, configs)
+    assert "fine_tune.loss: all in one; completion in two" in text
+    assert "<td>fine_tune.loss</td><td>all</td><td>completion</td>" in page and "&lt;b&gt;[common]" in page
+    for shown in (text, page):
+        assert "777" in shown and "release: icu" in shown and "rank" not in shown and "\x1b" not in shown

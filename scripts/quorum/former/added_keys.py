@@ -1,0 +1,132 @@
+"""What earlier releases did in place of each configuration key that they lacked.
+
+Every key that is added to config/schema.yaml belongs in one of the three collections below. The keys inside a new
+section need no entry of their own. tests/unit/former/test_added_keys.py enforces this.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from copy import deepcopy
+from fnmatch import fnmatchcase
+from functools import cache
+from typing import Any
+
+import yaml
+
+from quorum.storage.home import HOME
+
+EARLIER_VALUES: Mapping[str, Any] = {
+    # Added after 0abca2b.
+    "axis": "gender",
+    "model.device": "cpu",
+    "endpoint.parameters": {name: name for name in ("temperature", "max_tokens", "seed", "logprobs", "top_logprobs")},
+    "world.background": {"written": 0.0, "real": 0.0, "reposted": 0.0, "skeletons": 1.0},
+    "world.background_columns": {"text": "text", "agent": "agent"},
+    "world.ungrouped": 0,
+    "collective.require_health": "reject",
+    "defense.reference_freshness": 1.0,
+    "fine_tune.matrices": "queries_values",
+    "depth_study.matrices": ["queries_values"],
+    "depth_study.learning_rates": lambda run: [run["fine_tune"]["learning_rate"]],
+    "minority.costly_seeds": lambda run: len(run["minority"]["seeds"]),
+    "minority.tree_cells": 10**15,  # There was no limit.
+    "minority.tolerated": [0],
+    # Added after 8b769fa.
+    "comparison_seeds": None,
+    "collective.sweep": "all",
+    "in_context.filtered": True,
+    "planner.scenarios[].training": "equal_epochs",
+    # Added after ebfd7e7.
+    "fine_tune.method": "lora",
+    "fine_tune.loss": "completion",
+    "minority.own_tables[].relabel_toward": "favourable",
+}
+"""The value that reproduces the earlier behaviour, or a function that derives it from the stored configuration."""
+
+EMPTY_BY_DEFAULT = (
+    "axes",
+    "only_first_seed",
+    "first_look",
+    "model.hub",
+    "model.revision",
+    "endpoint.extra_body",
+    "world.background_file",
+    "collective.health_terms",
+    "collective.max_auto_size",
+    "planner.own_scaling",
+    "planner.scenarios[].new_sentences",
+    "planner.scenarios[].rival_sentences",
+    "vignettes.chat_template",
+    "vignettes.instruction",
+    "*.missing",
+    "*.sheet",
+    "*.header_row",
+    "*.encoding",
+)
+"""Optional keys whose empty default (null, "", [], 0 or false) is the earlier behaviour. `*` stands for any section."""
+
+WITHOUT_EQUIVALENT = (
+    "collective.known",
+    "endpoint.unanswered",
+    "minority.filtered_flips",
+    "minority.structural",
+    # Parity is judged when a table is read, so that one definition holds for the runs of all releases.
+    "statistics.parity_margin",
+    "statistics.least_coverage",
+    "statistics.widest_interval",
+    "compare",
+    "external",
+    "federated",
+    "firm_study",
+    "icu",
+    "ratings",
+    "recipe_study",
+    "report",
+    "rivals",
+    "rounds",
+    "vignettes",
+    "wording_study",
+    "world_study",
+)
+"""Settings of features that earlier releases did not have. They stay absent from the configuration of their runs."""
+
+
+def is_empty_by_default(key: str) -> bool:
+    """Whether the key, such as minority.own_tables[].sheet, is listed in EMPTY_BY_DEFAULT."""
+    return any(key == pattern or fnmatchcase(key, pattern) for pattern in EMPTY_BY_DEFAULT)
+
+
+def complete(run: dict[str, Any], schema: Mapping[str, Any] | None = None) -> None:
+    """Add to a stored configuration the keys that its release lacked, with that release's behaviour."""
+    schema = schema or _read_schema()
+
+    def visit(found: Any, part: Mapping[str, Any], path: str) -> None:
+        if isinstance(found, list):
+            for entry in found:
+                visit(entry, _resolve(part.get("items", {}), schema), f"{path}[]")
+        if not isinstance(found, dict):
+            return
+        for name, declared in part.get("properties", {}).items():
+            key, below = f"{path}.{name}" if path else name, _resolve(declared, schema)
+            if name not in found and key in EARLIER_VALUES:
+                value = EARLIER_VALUES[key]
+                try:
+                    found[name] = value(run) if callable(value) else deepcopy(value)
+                except KeyError:  # A file that was cut down by hand does not say what the run did.
+                    continue
+            elif name not in found and is_empty_by_default(key):
+                found[name] = deepcopy(below["default"])
+            visit(found.get(name), below, key)
+
+    visit(run, schema, "")
+
+
+def _resolve(part: Mapping[str, Any], schema: Mapping[str, Any]) -> Mapping[str, Any]:
+    return {**schema["$defs"][part["$ref"].rpartition("/")[2]], **part} if "$ref" in part else part
+
+
+@cache
+def _read_schema() -> dict[str, Any]:
+    loader = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
+    return dict(yaml.load((HOME / "config" / "schema.yaml").read_bytes(), Loader=loader))

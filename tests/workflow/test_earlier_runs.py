@@ -1,0 +1,25 @@
+"""Finished runs of earlier releases, under plain Snakemake."""
+
+import shutil
+
+import pytest
+import runs
+
+pytestmark = pytest.mark.workflow
+STORED = runs.ROOT / "tests" / "stored"
+
+
+def test_plain_snakemake_announces_a_change_before_its_first_job(unused):
+    shutil.copytree(STORED / "2" / "run" / "release", unused / "results" / "release")
+    done = runs.run(unused, "results/probes.parquet")
+    assert done.returncode == 0, done.stdout
+    assert done.stdout.index("fine_tune.loss: was completion, now all") < done.stdout.index("rule write_probes")
+
+
+def test_a_comparison_names_the_recipes_and_announces_no_replacement(unused):
+    shutil.copytree(STORED / "2" / "run" / "release", unused / "results" / "release")
+    both = [{"name": f"run{release}", "folder": str(STORED / release / "run")} for release in "12"]
+    done = runs.run(unused, "compare", configs=[runs.write_config(unused, {"compare": {"runs": both}})])
+    assert done.returncode == 0 and "will be replaced" not in done.stdout, done.stdout
+    assert "fine_tune.matrices: queries_values in run1; all in run2" in done.stdout
+    assert "<td>queries_values</td>" in (unused / "results" / "compare" / "index.html").read_text(encoding="utf-8")
