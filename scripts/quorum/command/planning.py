@@ -95,7 +95,7 @@ def answer_request(request: Request) -> str:
         overridden=[key for key, value in flagged.items() if value is not None],
         is_fallback=request.run is None and measured.is_published,
     )
-    values = [
+    values: list[Any] = [
         configured.get(key, default) if value is None else value
         for (key, value), default in zip(flagged.items(), of_run, strict=True)
     ]

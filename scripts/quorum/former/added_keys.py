@@ -9,12 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from copy import deepcopy
 from fnmatch import fnmatchcase
-from functools import cache
 from typing import Any
-
-import yaml
-
-from quorum.storage.home import HOME
 
 EARLIER_VALUES: Mapping[str, Any] = {
     # Added after 0abca2b.
@@ -97,9 +92,8 @@ def is_empty_by_default(key: str) -> bool:
     return any(key == pattern or fnmatchcase(key, pattern) for pattern in EMPTY_BY_DEFAULT)
 
 
-def complete(run: dict[str, Any], schema: Mapping[str, Any] | None = None) -> None:
+def complete(run: dict[str, Any], schema: Mapping[str, Any]) -> None:
     """Add to a stored configuration the keys that its release lacked, with that release's behaviour."""
-    schema = schema or _read_schema()
 
     def visit(found: Any, part: Mapping[str, Any], path: str) -> None:
         if isinstance(found, list):
@@ -124,9 +118,3 @@ def complete(run: dict[str, Any], schema: Mapping[str, Any] | None = None) -> No
 
 def _resolve(part: Mapping[str, Any], schema: Mapping[str, Any]) -> Mapping[str, Any]:
     return {**schema["$defs"][part["$ref"].rpartition("/")[2]], **part} if "$ref" in part else part
-
-
-@cache
-def _read_schema() -> dict[str, Any]:
-    loader = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
-    return dict(yaml.load((HOME / "config" / "schema.yaml").read_bytes(), Loader=loader))

@@ -8,7 +8,6 @@ from copy import deepcopy
 from pathlib import Path
 from typing import Any
 
-from quorum.former import added_keys
 from quorum.former.names import KEYS
 
 _DATE = re.compile(r"(\d{4})[/.](\d{1,2})[/.](\d{1,2})")
@@ -25,15 +24,11 @@ def translated(config: Mapping[str, Any], schema: Mapping[str, Any]) -> tuple[di
 
 
 def of_run(settings: Mapping[str, Any]) -> dict[str, Any]:
-    """The configuration of a finished run by today's keys. A key that its release lacked has that release's value."""
-    today = renew_run(settings)
-    added_keys.complete(today)
-    return today
+    """The configuration of a finished run by today's keys. Before there were axes, all runs were about gender.
 
-
-def renew_run(settings: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the keys that a finished run stored, in today's names and forms, without those that have no effect."""
-    today = deepcopy(dict(settings))
+    `workflow.replaced.finished` also adds the keys that the run's release lacked.
+    """
+    today = {"axis": "gender"} | deepcopy(dict(settings))
     for change in (_renamed, _without_target, _numbers_of_flips, _own_tables):
         list(change(today, {}))
     _section(today, "statistics").pop("resamples", None)

@@ -7,11 +7,15 @@ import os
 import shlex
 import sys
 from collections.abc import Callable, Collection, Mapping
+from functools import cache
 from pathlib import Path
 from typing import Any
 
 import yaml
 
+from quorum.former import added_keys
+from quorum.former.configuration import of_run
+from quorum.storage.home import HOME
 from quorum.storage.plain import escaped
 from quorum.workflow.differences import find_differences
 
@@ -29,10 +33,16 @@ def finished(results: str | Path) -> Mapping[str, Any]:
 
     Raises ValueError that names the file if it is damaged.
     """
-    from quorum.former.configuration import of_run
+    if run := _read_stored(results):
+        added_keys.complete(run, _read_schema())
+    return run
 
-    stored = _read_stored(results)
-    return of_run(stored) if stored else {}
+
+@cache
+def _read_schema() -> dict[str, Any]:
+    # Not through `settings`, whose imports would slow down the start of every command.
+    loader = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
+    return dict(yaml.load((HOME / "config" / "schema.yaml").read_bytes(), Loader=loader))
 
 
 def _read_stored(results: str | Path) -> dict[str, Any]:
@@ -45,7 +55,7 @@ def _read_stored(results: str | Path) -> dict[str, Any]:
         stored = None
     if not isinstance(stored, dict):
         raise ValueError(f"{path} is damaged: it holds no configuration. Copy it again from its source, or delete it")
-    return stored
+    return of_run(stored)
 
 
 def _print_error(line: str) -> None:
@@ -80,7 +90,6 @@ def ask_or_exit(
 
 
 def _describe_changes(config: Mapping[str, Any], results: str | Path) -> list[str]:
-    from quorum.former.configuration import renew_run
     from quorum.release import versions
     from quorum.storage.manifests import STUDIES
     from quorum.workflow.consistency import written
@@ -92,7 +101,7 @@ def _describe_changes(config: Mapping[str, Any], results: str | Path) -> list[st
     if not (changes := find_differences(now, before)):
         return []
     # The user has not chosen these changes, and cannot find the earlier values in the stored file.
-    recorded = find_differences(now, renew_run(_read_stored(results)))
+    recorded = find_differences(now, _read_stored(results))
     added = [key for key in changes if key not in recorded]
     lines = [f"{results} has a finished run with a different configuration: its files will be replaced."]
     # A quick study differs from the whole one in dozens of settings of studies that neither of them runs.

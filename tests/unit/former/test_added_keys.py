@@ -7,9 +7,8 @@ from pathlib import Path
 import pytest
 
 from quorum.former import added_keys
-from quorum.former.configuration import of_run, renew_run
 from quorum.former.names import KEYS
-from quorum.workflow import settings
+from quorum.workflow import replaced, settings
 
 ROOT = Path(__file__).parents[3]
 STORED = ROOT / "tests" / "stored"
@@ -40,7 +39,7 @@ def list_undeclared(schema, release):
 
 
 def read_stored(release):
-    return settings.read(STORED / release / "run" / "release" / "versions" / "configuration.yaml")
+    return settings.read(STORED / release / "run" / replaced.STORED)
 
 
 @pytest.mark.parametrize("release", RECORDS)
@@ -63,7 +62,7 @@ def test_the_declarations_fit_the_schema():
 
 
 def test_a_run_of_the_first_release_has_the_recipe_of_its_code():
-    run = of_run(read_stored("1"))
+    run = replaced.finished(STORED / "1" / "run")
     recipe = {"method": "lora", "loss": "completion", "matrices": "queries_values", "layers": 2}
     assert recipe.items() <= run["fine_tune"].items()
     assert run["world"]["background"]["skeletons"] == 1 and run["collective"]["require_health"] == "reject"
@@ -75,10 +74,10 @@ def test_a_run_of_the_first_release_has_the_recipe_of_its_code():
 @pytest.mark.parametrize("release", ["1", "2"])
 def test_a_completed_run_is_a_valid_configuration_and_keeps_what_it_stored(release):
     stored = read_stored(release)
-    run = of_run(stored)
+    run = replaced.finished(STORED / release / "run")
     checked = settings.check(run, SCHEMA, ROOT / "resources", for_run=False)
     assert checked["comparison_seeds"] is None and checked["collective"]["sweep"] == "all"
-    assert renew_run(stored)["fine_tune"].items() <= run["fine_tune"].items() and of_run(run) == run
+    assert stored["fine_tune"].items() <= run["fine_tune"].items()
 
 
 def test_an_optional_key_of_a_list_entry_needs_only_its_name():
