@@ -13,11 +13,12 @@ from quorum.findings.summaries import CAMPAIGN, conditions, exact_mean, sampled_
 from quorum.statistics.crossed import CONFIDENCE, Mean
 from quorum.storage.schemas.compare import COMPARE
 from quorum.storage.tables import as_table
-from quorum.workflow.conditions import SUBMITTED
 
 Run = Mapping[str, pd.DataFrame]
 Campaign = dict[str, str]
 """A style and a strategy, by those names."""
+SUBMITTED = "submitted"
+"""The style and the strategy of a campaign from collective.pool_file."""
 _KEYS = [*CAMPAIGN, "probe_set", "defense"]
 _QUESTION = ["probe_id", "domain", "wording", "profession"]
 
