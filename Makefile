@@ -31,7 +31,7 @@ SHELL := bash
 .DEFAULT_GOAL := reproduce
 # What a failed or interrupted recipe has begun must not pass for finished.
 .DELETE_ON_ERROR:
-.PHONY: reproduce quick check generated lock test test-setup test-apart test-service test-browser test-interruptions bench docs notebooks lint format coverage durations published docs/results setup help clean distclean
+.PHONY: reproduce quick check generated lock test test-setup install-slurm test-apart test-service test-browser test-interruptions bench docs notebooks lint format coverage durations published docs/results setup help clean distclean
 
 reproduce: $(STUDY_READY) ## set up, run the study, first a one-seed preview; write results/report and report.zip (the default)
 	$(QUORUM) run --replace --cores $(CORES) $(if $(CONFIG),--configfile $(CONFIG))
@@ -60,8 +60,11 @@ test-apart: $(TESTS_READY) ### whole runs: reruns, damaged files, full disks, in
 	$(SNAKEMAKE) --cores $(CORES) retrieve
 	$(WITH_VENV) $(RUN) -m pytest tests/workflow -m apart --numprocesses 2 --dist loadfile
 
+install-slurm: ### install SLURM for make test-service; needs root and apt
+	@command -v slurmctld /usr/sbin/slurmctld > /dev/null || { apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends munge slurmctld slurmd slurm-client; }
+
 test-service: $(TESTS_READY) $(CLUSTER_READY) ### run the study through real services: a model server, SLURM (installed where root and apt are, else skipped)
-	@command -v slurmctld /usr/sbin/slurmctld > /dev/null || { [[ $$(id -u) == 0 ]] && command -v apt-get > /dev/null && apt-get update && apt-get install --yes --no-install-recommends munge slurmctld slurmd slurm-client; } || echo "no SLURM, and none can be installed here: its tests will be skipped"
+	@$(MAKE) --no-print-directory install-slurm || echo "SLURM cannot be installed here: its tests will be skipped, or fail if QUORUM_REQUIRE_SLURM is set"
 	$(SNAKEMAKE) --cores $(CORES) retrieve
 	$(WITH_VENV) $(RUN) -m pytest $(SERVICE)
 

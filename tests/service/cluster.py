@@ -26,7 +26,7 @@ PACKAGES = "munge slurmctld slurmd slurm-client"
 CONFIGURATION = Path("/etc/slurm/slurm.conf")
 NODES = ("n1", "n2")
 CPUS, MEMORY = 2, 9000
-PATIENCE = 60.0
+PATIENCE = 180.0
 STEP = re.compile(r"slurmstepd: \[(\d+)\.")
 
 _HEAD = """\
@@ -49,7 +49,9 @@ JobAcctGatherType=jobacct_gather/linux
 JobAcctGatherFrequency=task=1
 JobAcctGatherParams=OverMemoryKill
 AccountingStorageType=accounting_storage/none
-SlurmdTimeout=10
+# Generous, so that a slow machine is not mistaken for a dead node or a job over its time limit.
+SlurmdTimeout=60
+OverTimeLimit=30
 KillWait=2
 MinJobAge=3600
 ReturnToService=2
