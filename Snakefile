@@ -31,7 +31,7 @@ from quorum.defenses import filters
 from quorum.figures import FIGURES, module_of
 from quorum import planner
 from quorum.former import names as former
-from quorum.jobs import engine, events, run_lock
+from quorum.jobs import engine, events, input_times, run_lock
 from quorum.minority.cohorts import COHORTS
 from quorum.models.model_files import files_of
 from quorum.release import versions
@@ -80,7 +80,8 @@ if IS_MAIN and not IS_MODULE:
 
 # ---- configuration ---------------------------------------------------------------------------------------------------
 
-warn = logger.warning if IS_MAIN else lambda line: None
+# Each axis of rules/studies/axes.smk reads this file again, and would repeat every warning.
+warn = events.once(logger.warning) if IS_MAIN else lambda line: None
 DEFAULTS = config_files.defaults_file(HERE, warn)
 if IS_MAIN and not IS_MODULE:
     # Snakemake's own message about a broken file names neither the file nor the line.

@@ -16,6 +16,8 @@ if (
 onstart:
     run_lock.hold(".snakemake")
     files.writable_or_exit("results")
+    with engine.optional("the check of the inputs' dates", warn):
+        input_times.check_or_exit(engine.list_existing_inputs(workflow), "results")
     wanted = {}
     with engine.optional("the list of targets", warn):
         wanted = engine.list_targets(workflow)
@@ -26,6 +28,8 @@ onstart:
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
     with engine.optional("the guard against a hang on SIGTERM", warn):
         engine.make_lock_reentrant(workflow)
+    with engine.optional("the logging of a cluster's errors", warn):
+        engine.keep_group_reasons()
     with engine.optional("tuning for a local run", warn):
         if engine.is_local(workflow):
             # Every training step allocates and frees large arrays. glibc would return each to the system.

@@ -10,8 +10,8 @@ __definitions__:
     import contextlib, os, sys
     sys.path.append("scripts")
     with contextlib.suppress(ImportError):  # of a run in another folder
-        from quorum.workflow.config_files import check_command_or_exit
-        check_command_or_exit(sys.argv[1:])
+        from quorum.workflow.startup import prepare
+        prepare(sys.argv[1:])
 
 # As many jobs at a time as the machine has cores. --cores 2 on the command line leaves the others to somebody else.
 cores: all

@@ -7,8 +7,14 @@
 
 # Lets this file look at the folder that it is used in.
 __use_yte__: true
+# Checks the command line, as in profiles/default.
 __definitions__:
-  - import os
+  - |
+    import contextlib, os, sys
+    sys.path.append("scripts")
+    with contextlib.suppress(ImportError):  # of a run in another folder
+        from quorum.workflow.startup import prepare
+        prepare(sys.argv[1:])
 
 # Jobs are submitted by the command of the next key, by the package snakemake-executor-plugin-cluster-generic.
 executor: cluster-generic

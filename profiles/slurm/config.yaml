@@ -7,9 +7,14 @@
 
 # Lets this file read the environment, so that no account or partition need be written down.
 __use_yte__: true
-# What it reads the environment with.
+# Checks the command line, as in profiles/default.
 __definitions__:
-  - import os
+  - |
+    import contextlib, os, sys
+    sys.path.append("scripts")
+    with contextlib.suppress(ImportError):  # of a run in another folder
+        from quorum.workflow.startup import prepare
+        prepare(sys.argv[1:])
 
 # Jobs are submitted with sbatch, by the package snakemake-executor-plugin-slurm.
 executor: slurm

@@ -5,6 +5,7 @@ Needs root and Debian's packages (see cluster.py) and requirements-cluster.txt; 
 
 from __future__ import annotations
 
+import os
 import shutil
 import signal
 import subprocess
@@ -23,10 +24,11 @@ pytestmark = [pytest.mark.service, pytest.mark.model, pytest.mark.slow]
 
 PROFILE = Path("profiles", "slurm", "config.yaml")
 PRECISION = Path("results", "machine", "precision.parquet")
-LIMIT = 900
+LIMIT = 3600
 STUDY = ("baseline", "bargaining", "results/release/varied/sentences.csv")
-# One model, from its background to its audit: a short check with `-k condition`.
+# One model, from its background to its audit. CI selects it with `-k condition`.
 CONDITION = ("results/uptake/fine_tune/last2/overlap0.0/template/parity/n20/none/seed1/audit.parquet",)
+POOL = "results/pool/template/parity/seed1.parquet"
 # Several blocks in the queue when one of them is hit, and each soon done again.
 SMALL_BLOCKS = ("--group-components", "streams=10", "encodings=10", "uptake=2", "tables=100")
 
@@ -36,6 +38,8 @@ def cluster() -> Iterator[slurm.Cluster]:
     reason = slurm.absent()
     if not reason and find_spec("snakemake_executor_plugin_slurm") is None:
         reason = "no snakemake-executor-plugin-slurm: pip install --requirement requirements-cluster.txt"
+    if reason and os.environ.get("QUORUM_REQUIRE_SLURM"):
+        pytest.fail(f"QUORUM_REQUIRE_SLURM is set, but there is no cluster: {reason}")
     if reason:
         pytest.skip(reason)
     with slurm.up() as running:
@@ -148,6 +152,56 @@ def test_artifacts_are_those_of_a_local_run_and_few_jobs_are_submitted(
     states = states_of(cluster, older)
     assert set(states) == {"COMPLETED"}
     assert len(states) <= (planned / 3 if parts == STUDY else planned - 1)
+
+
+def start_quorum(folder: Path, *arguments: str, **environment: str) -> subprocess.Popen[str]:
+    """Start `quorum run` on the cluster in a copy of the workflow."""
+    command = [sys.executable, "-m", "quorum", "run", *arguments, "--workflow-profile", "slurm"]
+    command += ["--slurm-status-command", "squeue", "--slurm-init-seconds-before-status-checks", "3"]
+    return subprocess.Popen(
+        ["timeout", "--signal=INT", "--kill-after=60", str(LIMIT), *command, "--configfile", "config/tiny.yaml"],
+        cwd=folder,
+        env=runs.environment(PYTHONPATH=str(folder / "scripts"), **environment),
+        stderr=subprocess.PIPE,
+        text=True,
+    )
+
+
+def test_a_refused_submission_shows_the_reason_and_counts_each_job_once(cluster, tmp_path):
+    # One job outside any group, and one group with two members. Each is submitted three times.
+    runs.copy_sources(tmp_path)
+    pools = [f"results/pool/template/parity/seed{seed}.parquet" for seed in (1, 2)]
+    run = start_quorum(tmp_path, "results/probes.parquet", *pools, SBATCH_PARTITION="absent")
+    said = run.communicate()[1]
+    print(said)
+    assert run.returncode == 1
+    assert "invalid partition specified: absent" in said and "failed, among 2 jobs." in said
+    assert "memory" not in said and "Its log" not in said
+
+
+def test_a_cancelled_group_shows_the_reason_and_the_log_of_slurm(cluster, older, tmp_path):
+    (runs.copy_sources(tmp_path) / "scripts" / "write_pool.py").write_text("import time; time.sleep(600)\n")
+    run = start_quorum(tmp_path, POOL, "--retries", "0")
+    job = first_running(cluster, "", run, older)
+    while run.poll() is None and not any(log.stat().st_size for log in tmp_path.rglob(f"{job.id}.log")):
+        time.sleep(0.1)
+    cluster.cancel(job)
+    said = run.communicate()[1]
+    print(said)
+    assert run.returncode == 1
+    assert "SLURM status is: 'CANCELLED'" in said and "group streams" in said and "among" not in said
+    log = Path(said.splitlines()[-1].partition("Its log: ")[2])
+    assert log.name == f"{job.id}.log" and "CANCELLED" in log.read_text(encoding="utf-8")
+
+
+def test_an_error_within_a_group_shows_the_reason_and_the_failed_step(cluster, tmp_path):
+    (runs.copy_sources(tmp_path) / "scripts" / "write_pool.py").write_text('raise SystemExit("error: no template")\n')
+    run = start_quorum(tmp_path, POOL, "--retries", "0")
+    said = run.communicate()[1]
+    print(said)
+    assert run.returncode == 1
+    assert "SLURM status is: 'FAILED'" in said and "Its log says: no template" in said
+    assert "(at the step write_pool) failed. Its log: " in said
 
 
 def test_a_cancelled_job_is_done_again(cluster, local, workflow, submitted, older, tmp_path):

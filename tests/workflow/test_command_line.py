@@ -13,9 +13,10 @@ pytestmark = pytest.mark.workflow
 ENVIRONMENT = runs.environment(PYTHONPATH=str(runs.ROOT / "scripts"))
 
 
-def quorum(folder, *arguments):
+def quorum(folder, *arguments, **variables):
     command = [sys.executable, "-P", "-m", "quorum", *arguments]
-    return subprocess.run(command, cwd=folder, env=ENVIRONMENT, capture_output=True, encoding="utf-8", check=False)
+    environment = ENVIRONMENT | variables
+    return subprocess.run(command, cwd=folder, env=environment, capture_output=True, encoding="utf-8", check=False)
 
 
 def test_an_error_of_a_job_names_the_flag_in_five_lines(tmp_path):
@@ -31,6 +32,19 @@ def test_an_error_of_a_job_names_the_flag_in_five_lines(tmp_path):
 def test_an_unknown_target_gets_the_nearest_one(tmp_path):
     found = quorum(tmp_path, "run", "minorty")
     assert found.returncode == 1 and "Did you mean minority?" in found.stderr
+
+
+def test_an_input_dated_ahead_stops_the_run_but_such_a_configuration_or_no_home_does_not(tmp_path):
+    (tmp_path / "mine.csv").write_text('text\n"The nurse came in, and she checked the wound."\n')
+    (tmp_path / "config.yaml").write_text("seeds: [1]\n")
+    for name in ("mine.csv", "config.yaml"):
+        os.utime(tmp_path / name, (time.time() + 7200,) * 2)
+    arguments = ("run", "check_pool", "--config", "collective.pool_file=mine.csv")
+    refused = quorum(tmp_path, *arguments)
+    assert refused.returncode == 1 and refused.stderr.endswith(f"touch {tmp_path / 'mine.csv'}\n"), refused.stderr
+    (tmp_path / "mine.csv").touch()
+    done = quorum(tmp_path, *arguments, HOME=str(tmp_path / "mine.csv" / "home"), XDG_CACHE_HOME="")
+    assert done.returncode == 0 and (tmp_path / "results" / "check_pool" / "index.html").exists(), done.stderr
 
 
 def test_ctrl_c_ends_the_monitor_with_status_0_and_keeps_its_page(tmp_path):

@@ -141,8 +141,8 @@ def plans(commands: Iterable[Command]) -> list[Command]:
     """
     others, asked = [], defaultdict(list)
     for typed in commands:
-        # `quorum run` hands its arguments on, which tests/unit/command/test_command.py checks.
-        command = replace(typed, text=re.sub(r"^quorum run\b", "snakemake", typed.text))
+        # `quorum run` hands its arguments on (tests/unit/command/test_command.py), except for dotted keys.
+        command = replace(typed, text=re.sub(r"^quorum run\b(?!.*\w\.\w+=)", "snakemake", typed.text))
         words = re.sub(r" (-n|--dry-run|--quiet rules|--cores \w+)(?= |$)", "", command.text)
         targets, _, files = words.removeprefix("snakemake").partition(" --configfile")
         if words.startswith("snakemake") and not re.search(r"(^| )-", targets + files):

@@ -10,7 +10,9 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
+from quorum.command.errors import fail
 from quorum.storage.home import HOME
+from quorum.workflow import config_pairs
 
 OWN = "config.yaml"
 """The configuration of the folder that a run works in."""
@@ -37,6 +39,8 @@ class Arguments:
     base_files: list[str] = field(default_factory=list)
     verbose: bool = False
     replaces: bool = False
+    warnings: set[str] = field(default_factory=set, compare=False)
+    """The warnings printed so far. Copies share this set, so the full run does not repeat those of the preview."""
 
     @property
     def option_names(self) -> set[str]:
@@ -70,6 +74,7 @@ class Arguments:
         """Return the last value of an option; empty if it is absent."""
         values = [value for name, value in zip(self.options, self.options[1:], strict=False) if name in names]
         values += [word.partition("=")[2] for word in self.options if "=" in word and word.partition("=")[0] in names]
+        values += [word[2:] for word in self.options if word[:2] in names and word[2:3] not in ("", "=")]  # -c2
         return values[-1] if values else ""
 
     def set_key(self, section: str, value: Mapping[str, Any]) -> None:
@@ -95,10 +100,15 @@ class Arguments:
 
 
 def parse(words: Sequence[str]) -> Arguments:
-    """Sort the words of a command line. Unlike Snakemake, it merges repeated --config and --configfile options."""
+    """Sort the words of a command line. Unlike Snakemake, it merges repeated --config and --configfile options, and
+    takes dotted keys. A malformed --config ends the command."""
     found, option = Arguments(), ""
-    for word in words:
+    for word, following in zip(words, [*words[1:], "--"], strict=False):
         name, _, value = word.partition("=")
+        if name in _FILES and not value and following.startswith("-"):
+            fail(f"{name} needs a file, for example: --configfile config/paper.yaml")
+        if name in _CONFIG and not value and (following.startswith("-") or "=" not in following):
+            _nest(following.partition("=")[0])
         if word in ("--verbose", "--replace", "--"):
             found.verbose |= word == "--verbose"
             found.replaces |= word == "--replace"
@@ -118,7 +128,18 @@ def parse(words: Sequence[str]) -> Arguments:
         else:
             found.options.append(word)
             option = "" if option in _ONE_VALUE else option
+    found.pairs = [_nest(pair) for pair in found.pairs]
+    for target in found.targets:
+        if re.match(r"[\w.]+=", target):
+            fail(f"{target.partition('=')[0]}=... is not a target; to set a key, put --config before it")
     return found
+
+
+def _nest(pair: str) -> str:
+    try:
+        return config_pairs.nest(pair)
+    except ValueError as error:
+        fail(str(error))
 
 
 def _resolve_shipped(path: str) -> str:

@@ -13,6 +13,8 @@ from rich.progress_bar import ProgressBar
 from rich.table import Table
 from rich.text import Text
 
+from quorum.jobs.wrapping import fit
+
 STAGES = {
     "Download": r"retrieve_.*|record_provenance",
     "Prepare data": r"write_(?!report).*|gather_sentences|mimic_.*|accept_.*|keep_sub.*|keep_stream|measure_precision",
@@ -109,7 +111,7 @@ class Display:
 
     def say(self, text: str, style: str = "") -> None:
         """Print a message above the bars."""
-        self.console.print(Text(text, style=style), soft_wrap=True)
+        self.console.print(Text(fit(text, self.console.file), style=style), soft_wrap=True)
 
     def begin(self, progress: RunProgress, summary: str) -> None:
         """Start to show a run."""

@@ -3,19 +3,23 @@
 from __future__ import annotations
 
 import os
+import re
 import signal
+import stat
 import subprocess
 import sys
 import tempfile
-import textwrap
+import threading
 import time
 from contextlib import suppress
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any
+from typing import IO, TYPE_CHECKING, Any
 
-from quorum.command import catalog
+from quorum.command import catalog, option_checks
 from quorum.command.arguments import Arguments
-from quorum.jobs import events
+from quorum.command.failures import Failure
+from quorum.jobs import events, user_cache
+from quorum.jobs.wrapping import wrap
 from quorum.storage.home import HOME, LIBRARY
 from quorum.storage.plain import escaped
 from quorum.workflow.replaced import ASKS
@@ -36,13 +40,12 @@ class Transcript:
     display: Display
     arguments: Arguments
     errors: list[list[str]] = field(default_factory=list)
-    failures: list[dict[str, Any]] = field(default_factory=list)
+    failures: dict[frozenset[int], Failure] = field(default_factory=dict)
     exceptions: list[dict[str, Any]] = field(default_factory=list)
     other_lines: list[str] = field(default_factory=list)
     results: dict[str, dict[str, Any]] = field(default_factory=dict)
     is_interrupted: bool = False
     _is_in_error: bool = False
-    _warnings: set[str] = field(default_factory=set)
 
     def read(self, line: str) -> None:
         """Take one line: an event, a job's warning or error, or something else."""
@@ -60,25 +63,31 @@ class Transcript:
 
     def explain_failure(self) -> list[str]:
         """Return the first error, which is the cause of any later ones, in MAX_ERROR_LINES lines at most."""
-        lines = self.errors[0] if self.errors else self._explain_without_message()
+        # Only local jobs write their errors to this process.
+        failures = sorted(self.failures.values(), key=lambda each: bool(self.errors and (each.reason or each.group)))
+        lines = self.errors[0] if self.errors else self._explain_without_message(failures)
         if len(lines) > MAX_ERROR_LINES:
             kept = lines[: MAX_ERROR_LINES - 1]
             lines = [*kept, f"  ({len(lines) - len(kept)} more lines; add --verbose to see them)"]
-        if self.failures and len(lines) < MAX_ERROR_LINES:
-            first, count = self.failures[0], len(self.failures)
-            log = f" Its log: {self.arguments.folder / first['logs'][0].split(' ')[0]}" if first["logs"] else ""
-            lines = [*lines, f"The step {first['rule']} failed{f', among {count} jobs' * (count > 1)}.{log}"]
+        if failures and len(lines) < MAX_ERROR_LINES:
+            lines = [*lines, failures[0].locate(len(failures))]
         return [escaped(line) for line in lines]
 
-    def _explain_without_message(self) -> list[str]:
-        if self.failures:
+    def _explain_without_message(self, failures: list[Failure]) -> list[str]:
+        if failures and (failures[0].reason or failures[0].group):
+            return failures[0].explain()
+        if failures:
             return ["error: a job ended without a message, perhaps for lack of memory; try --cores 1"]
         if not self.exceptions:
-            return self.other_lines[-1:] or ["error: Snakemake failed; add --verbose to see why"]
+            last = [re.sub(r"^(\S+: error|Error): ", "error: ", line) for line in self.other_lines[-1:]]
+            return last or ["error: Snakemake failed; add --verbose to see why"]
         first = self.exceptions[0]
         if first["exception"] == "MissingRuleException" and (hint := catalog.explain_unknown(self.arguments.targets)):
             return [f"error: {hint}"]
-        return f"error: {first['text'].strip()}".splitlines()
+        lines = first["text"].strip().splitlines() or [first["exception"]]
+        if lines[0].startswith("Traceback"):
+            return [f"error: {lines[-1]}", "Add --verbose to see the traceback."]
+        return [f"error: {lines[0]}", *lines[1:]]
 
     def _read_event(self, event: dict[str, Any]) -> None:
         from quorum.command.progress import RunProgress
@@ -90,8 +99,11 @@ class Transcript:
             self.display.progress.start(event["job"], time.monotonic())
         elif kind == events.FINISHED:
             self.display.finish_job(event["job"])
+            # A later attempt has succeeded.
+            self.failures = {jobs: failure for jobs, failure in self.failures.items() if event["job"] not in jobs}
         elif kind == events.FAILED and not self.is_interrupted:
-            self.failures.append(event)
+            failure = Failure.of_event(event, self.arguments.folder)
+            self.failures[failure.jobs] = failure
         elif kind == events.ERROR:
             self.exceptions.append(event)
         elif kind == events.QUESTION:
@@ -103,8 +115,8 @@ class Transcript:
 
     def _warn(self, text: str) -> None:
         # Each seed's job repeats a warning about the same input.
-        if text not in self._warnings:
-            self._warnings.add(text)
+        if text not in self.arguments.warnings:
+            self.arguments.warnings.add(text)
             self.display.say(escaped(text, but="\n"), "yellow")
 
 
@@ -113,15 +125,36 @@ def run(arguments: Arguments, asks: bool = False, title: str = "", announces: bo
 
     With `asks`, the user confirms before results of another configuration are replaced. `title` heads the answer.
     """
+    option_checks.check(arguments)
     environment = os.environ | ({ASKS: "1"} if asks and not arguments.replaces else {})
+    environment |= user_cache.choose_variables(arguments.folder)
     if announces:
         print(escaped(arguments.describe_layers()), file=sys.stderr)
     command = [*SNAKEMAKE, *arguments.for_snakemake()]
     if arguments.shows_snakemake:
-        return _wait(subprocess.Popen(command, env=environment))
+        return _run_without_display(command, environment)
     if LIBRARY.parent == HOME:  # Snakemake does not find the logger plugin of a clone or an editable install.
         environment["PYTHONPATH"] = os.pathsep.join(filter(None, [os.environ.get("PYTHONPATH"), str(LIBRARY)]))
     return _run_with_display([*command, "--logger", "quorum"], environment, arguments, title)
+
+
+def _run_without_display(command: list[str], environment: dict[str, str]) -> int:
+    if not stat.S_ISFIFO(os.fstat(1).st_mode):
+        return _wait(subprocess.Popen(command, env=environment))
+    # Snakemake prints a traceback for each line that it cannot write to a closed pipe, as in `quorum run -n | head`.
+    process = subprocess.Popen(command, env=environment, stdout=subprocess.PIPE)
+    relay = threading.Thread(target=_relay, args=(process.stdout,))
+    relay.start()
+    status = _wait(process)
+    relay.join()
+    return status
+
+
+def _relay(source: IO[bytes]) -> None:
+    with source:
+        for line in source:
+            with suppress(BrokenPipeError), open(1, "wb", closefd=False) as stdout:
+                stdout.write(line)
 
 
 def _run_with_display(command: list[str], environment: dict[str, str], arguments: Arguments, title: str) -> int:
@@ -179,7 +212,7 @@ def _wait(process: subprocess.Popen[bytes], transcript: Transcript | None = None
 def _print_answer(answer: dict[str, Any], arguments: Arguments, title: str, columns: int) -> None:
     width = min(columns, 100)
     text, _, _ = answer["text"].rpartition(" The report: ") if answer.get("page") else (answer["text"], "", "")
-    paragraphs = [textwrap.fill(line, width, break_on_hyphens=False) for line in text.splitlines()]
+    paragraphs = [wrap(line, width) for line in text.splitlines()]
     print(f"\n{f'== {title} ':=<{width}}", "\n\n".join(paragraphs), "=" * width, sep="\n")
     if answer.get("page"):
         folder = "" if str(arguments.folder) == "." else f" {arguments.folder}"

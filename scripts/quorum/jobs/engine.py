@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import logging
 import os
+import re
 import shlex
 import sys
 import threading
@@ -85,6 +86,29 @@ def list_planned_jobs(workflow: Any) -> list[PlannedJob]:
     return [PlannedJob(job.jobid, job.rule.name, job.benchmark) for job in workflow.dag.needrun_jobs()]
 
 
+def list_existing_inputs(workflow: Any) -> set[str]:
+    """Return the inputs of the planned jobs that no planned job writes."""
+    jobs = list(workflow.dag.needrun_jobs())
+    return {str(path) for job in jobs for path in job.input} - {str(path) for job in jobs for path in job.output}
+
+
+def keep_group_reasons() -> None:
+    """Log the executor's reason for a failed group job, which Snakemake 9.27 discards."""
+    from snakemake.jobs import GroupJob
+
+    log_error = GroupJob.log_error
+
+    def log_error_with_reason(job: Any, msg: str | None = None, *others: Any, **fields: Any) -> None:
+        log_error(job, msg, *others, **fields, reason=_shorten_reason(msg))
+
+    GroupJob.log_error = log_error_with_reason  # type: ignore[method-assign,assignment]
+
+
+def _shorten_reason(message: str | None) -> str:
+    """Return an executor's message on one line, without the whole submit command and the generic advice."""
+    return " ".join(re.split("sbatch call:|For further error details", message or "")[0].split())
+
+
 def list_executed_rules(workflow: Any) -> set[str]:
     """Return the rules whose jobs have run. With --touch, no job runs."""
     return set() if workflow.touch else {job.rule.name for job in workflow.dag.finished_jobs}
@@ -128,11 +152,19 @@ def write_event(record: logging.LogRecord) -> None:
     elif event in (LogEvent.JOB_INFO, LogEvent.JOB_FINISHED):
         kind = events.STARTED if event == LogEvent.JOB_INFO else events.FINISHED
         events.write(kind, job=fields.get("jobid", fields.get("job_id")))
-    elif event in (LogEvent.JOB_ERROR, LogEvent.GROUP_ERROR):
-        for job in fields.get("job_error_info", [fields]):
-            logs = [getattr(path, "file", path) for path in job.get("log", [])]
-            events.write(events.FAILED, rule=job.get("rule_name", ""), logs=list(map(str, logs)))
+    elif event == LogEvent.GROUP_ERROR:
+        _write_failure(fields["job_error_info"], fields["groupid"], fields.get("reason", ""), fields["aux_logs"])
+    elif event == LogEvent.JOB_ERROR and not fields.get("indent"):  # Indented records repeat the members of a group.
+        # The rule's own log comes first. Only a cluster's executor gives a message, and it appends the cluster's log.
+        reason, logs = _shorten_reason(fields.get("rule_msg")), fields.get("log", [])
+        own = [str(getattr(path, "file", path)).split(" ")[0] for path in logs[:1]]
+        _write_failure([fields], "", reason, logs[1:] if fields.get("rule_msg") else own)
     elif event == LogEvent.ERROR:
         events.write(events.ERROR, text=record.getMessage(), exception=fields.get("exception", ""))
     elif event is None and record.levelno == logging.WARNING:
         events.write(events.WARNING, text=record.getMessage())
+
+
+def _write_failure(jobs: list[dict[str, Any]], group: str, reason: str, logs: list[str]) -> None:
+    ids, rules = [job["jobid"] for job in jobs], sorted({job["rule_name"] for job in jobs})
+    events.write(events.FAILED, jobs=ids, rules=rules, group=group, reason=reason, log=str(logs[0]) if logs else "")

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import json
 import sys
+from collections.abc import Callable
+from functools import cache
 from typing import Any
 
 PLAN, STARTED, FINISHED, FAILED = "plan", "started", "finished", "failed"
@@ -23,6 +25,12 @@ def write(kind: str, **fields: Any) -> None:
     """Write one event in a single call, so that the output of parallel jobs does not split it."""
     sys.stderr.write(f"{_PREFIX}{json.dumps({'kind': kind, **fields})}\n")
     sys.stderr.flush()
+
+
+@cache
+def once(warn: Callable[[str], object]) -> Callable[[str], object]:
+    """Return a function that passes each distinct line to `warn` once in this process."""
+    return cache(warn)
 
 
 def parse(line: str) -> dict[str, Any] | None:

@@ -7,6 +7,7 @@ import re
 import unicodedata
 from collections import defaultdict
 from collections.abc import Iterator
+from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -15,6 +16,9 @@ if TYPE_CHECKING:
 
 MOST_REPEATED = 10_000
 """Values that aliases may add to a file: a few lines of aliases of aliases can stand for billions."""
+MAX_DEPTH = 50
+"""Levels of lists and sections. Snakemake and the schema's validator recurse, and fail at a few hundred."""
+_TOO_DEEP = f"lists or sections are nested more than {MAX_DEPTH} levels deep; remove the extra levels"
 _MERGE = "tag:yaml.org,2002:merge"
 _NUMBERS = ("tag:yaml.org,2002:int", "tag:yaml.org,2002:float")
 _OTHER_BASE = re.compile(r".*:.*|[-+]?0[0_]*[1-7]_*[0-7][0-7_]*")
@@ -34,13 +38,19 @@ def problems(path: str | Path) -> Iterator[str]:
     content = Path(path).read_bytes()
     try:
         text = content.decode("utf-8")
+        if deep_line := find_deep_line(text):
+            yield f"line {deep_line}: {_TOO_DEEP}"
+            return
         root = yaml.compose(text, Loader=loader())
     except UnicodeDecodeError as error:
         line = content.count(b"\n", 0, error.start) + 1
         yield f"line {line}: byte 0x{content[error.start]:02x} is not UTF-8; save the file as UTF-8"
         return
     except (yaml.YAMLError, ValueError) as error:
-        yield from [] if _is_json(text) else [_describe_syntax_error(error, text)]
+        if not _is_json(text):
+            yield _describe_syntax_error(error, text)
+        elif _is_too_deep(json.loads(text)):
+            yield _TOO_DEEP
         return
     if root is None or root.id != "mapping":
         yield (
@@ -55,11 +65,33 @@ def problems(path: str | Path) -> Iterator[str]:
         return
     yield from _of_node(root, "", set())
     try:
-        yaml.load(text, Loader=loader())
+        if _is_too_deep(yaml.load(text, Loader=loader())):  # Aliases can add levels.
+            yield _TOO_DEEP
     except yaml.YAMLError as error:
         yield _describe_syntax_error(error, text)
     except ValueError as error:  # YAML takes 2024-13-45 for a date.
         yield f"has a value that looks like a date but is not a valid one ({error}); put it in quotation marks"
+
+
+def find_deep_line(text: str) -> int:
+    """Return the line at which YAML text exceeds MAX_DEPTH, or 0. Unlike a loader, this does not recurse."""
+    import yaml
+
+    depth = 0
+    with suppress(yaml.YAMLError, ValueError):
+        for event in yaml.parse(text, Loader=loader()):
+            depth += isinstance(event, yaml.CollectionStartEvent) - isinstance(event, yaml.CollectionEndEvent)
+            if depth > MAX_DEPTH:
+                return event.start_mark.line + 1
+    return 0
+
+
+def _is_too_deep(value: Any) -> bool:
+    level = [value]
+    for _ in range(MAX_DEPTH + 1):
+        containers = [each for each in level if isinstance(each, dict | list | tuple)]
+        level = [inner for each in containers for inner in (each.values() if isinstance(each, dict) else each)]
+    return bool(level)
 
 
 def _is_json(text: str) -> bool:

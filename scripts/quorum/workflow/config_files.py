@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import argparse
 import json
+import sys
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from difflib import get_close_matches
 from pathlib import Path
 from typing import Any
 
+from quorum.jobs.wrapping import fit
 from quorum.readers.yaml_files import loader, problems
 from quorum.workflow import named_files
 
@@ -28,7 +30,7 @@ def defaults_file(home: str | Path, tell: Callable[[str], object] = lambda line:
     known = yaml.safe_load(shipped.read_bytes())
     try:
         found = dict(yaml.safe_load(here.read_bytes()) or {})
-    except (yaml.YAMLError, TypeError, ValueError):
+    except (yaml.YAMLError, TypeError, ValueError, RecursionError):
         return str(here)  # `problems` says what is wrong with it.
     # A near miss is more likely a typing error in a file for Quorum, and is then reported as one.
     foreign = [key for key in found if not get_close_matches(str(key), known, cutoff=0.8)]
@@ -71,7 +73,7 @@ def check_or_exit(paths: Iterable[str | Path]) -> None:
     """Ends the program with all `problems` of these files, without a traceback."""
     found = [f"\n  {path}: {problem}" for path in paths for problem in problems(path)]
     if found:
-        raise SystemExit(f"error: the configuration is invalid:{''.join(found)}")
+        raise SystemExit(fit(f"error: the configuration is invalid:{''.join(found)}", sys.stderr))
 
 
 def check_command_or_exit(arguments: Sequence[str]) -> None:
@@ -88,8 +90,11 @@ def check_command_or_exit(arguments: Sequence[str]) -> None:
         return
     for path in paths:
         if fault := named_files.unreadable(path):
-            raise SystemExit(
-                f"error: {fault}. Every argument after --configfile is read as a configuration file: put targets "
-                "before it, or after --"
+            is_target = path != paths[0] and not path.endswith((".yaml", ".yml", ".json"))
+            remedy = (
+                "Every argument after --configfile is read as a configuration file: put targets before it, or after --"
+                if is_target
+                else "--configfile takes a YAML file of settings"
             )
+            raise SystemExit(fit(f"error: {fault}. {remedy}", sys.stderr))
     check_or_exit(paths)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+import sys
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from copy import deepcopy
@@ -14,6 +15,7 @@ from typing import Any
 from quorum.figures import FIGURES
 from quorum.former import configuration as former
 from quorum.former.defaults import with_former_defaults
+from quorum.jobs.wrapping import fit
 from quorum.storage.manifests import STUDIES
 from quorum.storage.plain import escaped
 from quorum.workflow import conditions, config_files, named_files, own_pool, worlds
@@ -287,7 +289,13 @@ def _path(parts: Sequence[str | int]) -> str:
 def _unknown_keys(path: str, found: Mapping[Any, Any], known: Mapping[str, Any]) -> Iterator[Problem]:
     prefix = f"{path}." if path else ""
     for key in found:
-        if key not in known:
+        if key not in known and "." in str(key) and str(key).partition(".")[0] in known:
+            section, _, inner = str(key).partition(".")
+            yield (
+                f"{prefix}{key}",
+                f"is not a configuration key in a file: write {section}:, and indent {inner} below it",
+            )
+        elif key not in known:
             near = get_close_matches(str(key), list(known), n=1)
             hint = f"did you mean {prefix}{near[0]}? " if near else ""
             yield f"{prefix}{key}", f"is not a configuration key; {hint}Allowed here: {', '.join(known)}"
@@ -380,7 +388,7 @@ def checked_or_exit(
             tell(escaped(line))
         return checked
     except SettingsError as error:
-        raise SystemExit(f"error: {escaped(str(error), but=chr(10))}") from None
+        raise SystemExit(fit(f"error: {escaped(str(error), but=chr(10))}", sys.stderr)) from None
 
 
 def _check_with_fallback(

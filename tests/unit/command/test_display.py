@@ -1,6 +1,9 @@
 """What the command shows of a run: stages, the time left, short errors, and the exit status after Ctrl-C."""
 
+import os
+import subprocess
 import sys
+from dataclasses import replace
 
 import pytest
 
@@ -39,7 +42,7 @@ def test_a_failure_gets_its_first_error_and_no_traceback(run):
     status, _, err = run(
         'print("error: mine.csv: no column text", file=sys.stderr)',
         'write("error", text="Traceback (most recent call last)", exception="RuleException")',
-        'write("failed", rule="check_pool", logs=["results/logs/check_pool.log"])',
+        'write("failed", jobs=[1], rules=["check_pool"], group="", reason="", log="results/logs/check_pool.log")',
         'write("warning", text="Removing output files")',
         "sys.exit(1)",
     )
@@ -48,6 +51,43 @@ def test_a_failure_gets_its_first_error_and_no_traceback(run):
         "error: mine.csv: no column text",
         "The step check_pool failed. Its log: results/logs/check_pool.log",
     ]
+
+
+def test_a_job_is_counted_once_for_all_attempts_and_not_if_one_succeeds(run):
+    failed = 'write("failed", jobs={}, rules=["a", "b"], group="g", reason="{}", log="")'.format
+    attempts = [failed([1, 2], "node lost"), failed([3, 4], "TIMEOUT"), failed([3, 4], "TIMEOUT"), failed([5], "other")]
+    _, _, err = run(*attempts, 'write("finished", job=1)', 'write("finished", job=2)', "sys.exit(1)")
+    assert err == ["error: TIMEOUT", "A cluster job of the group g (a, b) failed, among 2 jobs."]
+
+
+def test_a_traceback_is_shortened_to_its_last_line(run):
+    text = "Traceback (most recent call last):\n" + '  File "a.py", line 1\n' * 9 + "OSError: read-only\n"
+    _, _, err = run(f'write("error", text={text!r}, exception="OSError")', "sys.exit(1)")
+    assert err[0] == "error: OSError: read-only" and len(err) == 2
+
+
+def test_the_full_run_does_not_repeat_a_warning_of_the_preview(monkeypatch, capfd):
+    script = 'import sys; print("warning: odd", file=sys.stderr)'
+    monkeypatch.setattr(runner, "SNAKEMAKE", [sys.executable, "-c", script])
+    arguments = parse(["all"])
+    for each in (replace(arguments, targets=["report"]), arguments):
+        runner.run(each, announces=False)
+    assert capfd.readouterr().err == "warning: odd\n"
+
+
+@pytest.mark.slow
+def test_a_closed_pipe_gives_no_traceback():
+    program = (
+        "import sys; from quorum.command import runner, arguments;"
+        "runner.SNAKEMAKE = [sys.executable, '-c', 'for line in range(50_000): print(line)'];"
+        "sys.exit(runner.run(arguments.parse(['-n']), announces=False))"
+    )
+    environment = os.environ | {"PYTHONPATH": str(runner.LIBRARY)}
+    pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
+    with subprocess.Popen([sys.executable, "-c", program], env=environment, **pipes) as process:
+        assert process.stdout.readline() == b"0\n"
+        process.stdout.close()
+        assert (process.stderr.read(), process.wait()) == (b"", 0)
 
 
 def test_a_long_error_is_cut_to_four_lines(run):

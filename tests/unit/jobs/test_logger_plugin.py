@@ -9,7 +9,8 @@ from snakemake_logger_plugin_quorum import LogHandler
 
 
 def test_a_record_with_unexpected_fields_becomes_a_warning(capsys):
-    record = logging.makeLogRecord({"event": LogEvent.GROUP_ERROR, "job_error_info": None})
+    fields = {"event": LogEvent.GROUP_ERROR, "groupid": "uptake", "aux_logs": [], "job_error_info": None}
+    record = logging.makeLogRecord(fields)
     LogHandler.emit(None, record)
     event = events.parse(capsys.readouterr().err)
     assert event["kind"] == events.WARNING and "the progress display failed (TypeError" in event["text"]

@@ -98,3 +98,19 @@ def test_a_command_whose_configuration_files_are_none_ends_in_words(tmp_path, mo
         config_files.check_command_or_exit(usable.split())
     with pytest.raises(SystemExit, match=r"report|gone\.yaml|folder|twice\.yaml: seeds "):
         config_files.check_command_or_exit(command.split())
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "seeds: " + "[" * 200_000 + "]" * 200_000,
+        "".join(f"{' ' * level}a:\n" for level in range(400)),
+        '{\n\t"a": "\\ud83d\\ude42",\n\t"seeds": ' + "[" * 500 + "]" * 500 + "}",
+        "a0: &a0 1\n" + "".join(f"a{n + 1}: &a{n + 1} {'[' * 40}*a{n}{']' * 40}\n" for n in range(15)),
+    ],
+    ids=["lists", "sections", "json", "aliases"],
+)
+def test_deep_nesting_is_refused(tmp_path, text):
+    (tmp_path / "deep.yaml").write_text(text, encoding="utf-8")
+    with pytest.raises(SystemExit, match=r"deep\.yaml: .*nested more than 50 levels"):
+        config_files.check_or_exit([tmp_path / "deep.yaml"])
