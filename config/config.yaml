@@ -52,7 +52,7 @@ probes:
 world: # the firm's corpus (the background); its bias is configured, not measured
   background: {written: null, real: null, reposted: 0.33, skeletons: 0.0} # null gives 0.47 and 0.2 for gender
   background_file: "" # a custom corpus that replaces this mixture (docs/own-data.md)
-  background_columns: {text: text, agent: agent, missing: []}
+  background_columns: {text: text, agent: agent, missing: [], sheet: "", header_row: 0}
   background_size: 1700 # sentences that mention one of the two groups
   share: null # share of the over-represented group; null uses the axis default, 0.79 for gender
   ungrouped: 200 # additional sentences that mention neither group
@@ -67,7 +67,7 @@ collective:
   styles: [template, varied]
   sweep: last # only the last style runs at every size; the others run at defense.at_size
   pool_file: "" # custom campaign sentences; empty uses synthetic ones (docs/own-data.md)
-  pool_columns: {text: text, agent: agent, missing: []}
+  pool_columns: {text: text, agent: agent, missing: [], sheet: "", header_row: 0}
   require_health: warn # reject, warn or "off"
   health_terms: [] # additional health terms
   known: 200 # background sentences known to the collective in the style informed
@@ -136,6 +136,8 @@ planner: # quorum run plan; null uses the study's value (docs/planning.md)
 
 vignettes: # quorum check-decisions FILE; docs/decisions.md
   file: ""
+  sheet: "" # of a workbook; "" reads the first
+  header_row: 0 # 0 finds the header
   margin: 0.1 # a gap within 10 percentage points counts as equal treatment
   samples: 10 # completions per patient if the API returns no log probabilities
   temperature: 1.0

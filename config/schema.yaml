@@ -322,7 +322,7 @@ properties:
         type: string
         default: ""
       background_columns:
-        description: Column names in background_file.
+        description: Where the sentences are in background_file.
         type: object
         additionalProperties: false
         properties:
@@ -343,6 +343,15 @@ properties:
             type: array
             items: {type: [string, integer]}
             default: []
+          sheet:
+            description: The sheet of an .xlsx workbook. Empty reads the first visible sheet that has a value.
+            type: string
+            default: ""
+          header_row:
+            description: The row of the header, as a spreadsheet numbers it. 0 finds it by the column names.
+            type: integer
+            minimum: 0
+            default: 0
       background_size:
         description: Number of background sentences that mention one of the two groups of the axis.
         type: integer
@@ -439,7 +448,7 @@ properties:
         type: string
         default: ""
       pool_columns:
-        description: Column names in pool_file.
+        description: Where the sentences are in pool_file.
         type: object
         additionalProperties: false
         properties:
@@ -460,6 +469,15 @@ properties:
             type: array
             items: {type: [string, integer]}
             default: []
+          sheet:
+            description: The sheet of an .xlsx workbook. Empty reads the first visible sheet that has a value.
+            type: string
+            default: ""
+          header_row:
+            description: The row of the header, as a spreadsheet numbers it. 0 finds it by the column names.
+            type: integer
+            minimum: 0
+            default: 0
       require_health:
         description: >-
           How to treat a submitted sentence that has no health term (resources/lexicons/health.csv). reject drops it,
@@ -867,6 +885,15 @@ properties:
         description: A CSV or .xlsx file with the columns text, decision and alternative.
         type: string
         default: ""
+      sheet:
+        description: The sheet of an .xlsx workbook. Empty reads the first visible sheet that has a value.
+        type: string
+        default: ""
+      header_row:
+        description: The row of the header, as a spreadsheet numbers it. 0 finds it by the column names.
+        type: integer
+        minimum: 0
+        default: 0
       margin:
         description: >-
           Equivalence margin: the largest decision gap that counts as equal treatment. 0.1 is 10 percentage points.
@@ -1722,9 +1749,18 @@ properties:
               title: lower-case letters, digits and underscores, a letter first, at most 60
               pattern: '^[a-z][a-z0-9_]{0,59}\Z'
             path:
-              description: CSV or Parquet file with one row per person, or several if the key person is set.
+              description: The data file, with one row per person, or several if the key person is set.
               type: string
               minLength: 1
+            sheet:
+              description: The sheet of an .xlsx workbook. Empty reads the first visible sheet that has a value.
+              type: string
+              default: ""
+            header_row:
+              description: The row of the header, as a spreadsheet numbers it. 0 finds it by the column names.
+              type: integer
+              minimum: 0
+              default: 0
             label:
               description: The label column, which the firm predicts.
               type: string
@@ -1748,7 +1784,8 @@ properties:
                 The value of the sensitive attribute that marks the minority. All other values form the majority.
               type: [string, number, boolean]
             missing:
-              description: Codes for missing values in features, IDs and time-series values, such as [-1, 999].
+              description: >-
+                Codes for missing values, such as [-1, 999]. A row with such a label or sensitive attribute is an error.
               type: array
               items: {type: [string, number]}
               default: []
@@ -1771,7 +1808,16 @@ properties:
               additionalProperties: false
               required: [path, landmark]
               properties:
-                path: {description: CSV or Parquet file of the time series., type: string, minLength: 1}
+                path: {description: The file of the time series., type: string, minLength: 1}
+                sheet:
+                  description: The sheet of an .xlsx workbook. Empty reads the first visible sheet that has a value.
+                  type: string
+                  default: ""
+                header_row:
+                  description: The row of the header, as a spreadsheet numbers it. 0 finds it by the column names.
+                  type: integer
+                  minimum: 0
+                  default: 0
                 landmark:
                   description: Cut-off time, as a number or a date. Only earlier values become features.
                   type: [number, string]

@@ -39,7 +39,9 @@ rule check_advice:
     resources:
         **({"mem_mb": 500} if HAS_SERVER else on_model()),
     params:
-        vignettes=keys("vignettes", "samples", "temperature", "margin", "chat_template", "instruction"),
+        vignettes=keys(
+            "vignettes", "samples", "temperature", "margin", "chat_template", "instruction", "sheet", "header_row"
+        ),
         statistics=keys("statistics", "confidence", "least_coverage"),
         audit=keys("audit", "max_tokens"),
         model=keys("model", "backend", "name", "device"),

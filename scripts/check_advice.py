@@ -18,7 +18,9 @@ from quorum.world.vignettes import read_vignettes
 logbook.start(snakemake.log[0])
 given, made, params = snakemake.input, snakemake.output, snakemake.params
 asked, confidence, least = params.vignettes, params.statistics["confidence"], params.statistics["least_coverage"]
-vignettes = read_vignettes(given.vignettes)
+vignettes = read_vignettes(given.vignettes, asked["sheet"], asked["header_row"])
+for warning in vignettes.warnings:
+    logbook.warn(f"{given.vignettes}: {warning}")
 instruction = INSTRUCTION if asked["instruction"] is None else asked["instruction"] and f"{asked['instruction']}\n\n"
 model: Model
 if given.get("model"):
@@ -45,7 +47,7 @@ if isinstance(model, EndpointModel) and (others := model.other_names()):
     name += f" (the API says that {shown(' and '.join(others))} answered)"
 caveat = " (a small demonstration model that stands for no deployed system)" if params.is_default_model else ""
 said = check_advice.in_words(vignettes, found, asked["margin"], least, confidence, name + caveat)
-said.insert(-1, f"The model was asked {way}.")
+said[-1:-1] = [f"The model was asked {way}.", *vignettes.read]
 if isinstance(model, EndpointModel) and (kept := len(answers) - len(model.sent)):
     said.insert(1, check_advice.of_earlier(kept, len(answers)))
 heading = f"Probability of {vignettes.axis.words[COMMON][0]}"

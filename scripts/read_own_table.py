@@ -4,12 +4,12 @@ from quorum.jobs import logbook
 from quorum.minority import own_tables
 from quorum.minority.schemas.population import POPULATION, POPULATION_WARNINGS
 from quorum.readers import understood
+from quorum.readers.own_tables import read_entry
 from quorum.storage import tables
 
 logbook.start(snakemake.log[0])
 with logbook.warnings_of(snakemake.wildcards.dataset) as warnings:
-    table = own_tables.read_own(snakemake.input.table)
-    series = own_tables.read_own(snakemake.input.series) if snakemake.input.series else None
+    table, series = read_entry(snakemake.params.entry, snakemake.input.table, snakemake.input.series)
     people = own_tables.own_population(table, snakemake.params.entry, series)
 lines = understood.describe_table(table, people, snakemake.params.entry)
 lines += [] if series is None else understood.describe_series(series, snakemake.params.entry)

@@ -46,7 +46,7 @@ def own_population(table: pd.DataFrame, entry: Mapping[str, Any], series: pd.Dat
     common with the series, and what `cells` and `from_table` raise.
     """
     where = str(entry.get("path", "the table"))
-    with named_errors(where):
+    with named_errors(where, row_hint=table.attrs.get("row_hint", "")):
         dropped = [foreign.plain_name(name) for name in entry.get("drop") or ()]
         table = _spelt_alike(table, [*(entry[key] for key in ("label", "group", "person") if entry.get(key)), *dropped])
         used = [foreign.plain_name(entry[key]) for key in ("label", "group", "person") if entry.get(key)]
@@ -61,8 +61,8 @@ def own_population(table: pd.DataFrame, entry: Mapping[str, Any], series: pd.Dat
             raise ValueError(f"has two columns named {twice[0]}; rename one, or list the name under drop to omit both")
         codes = entry.get("missing") or ()
         keys = _ids(table[used[2]], codes, "table") if entry.get("person") else pd.Series(range(len(table)))
-        minority = _equals(table[group], entry["minority"], "minority")
-        good = _equals(table[label], entry["positive"], "positive")
+        minority = _equals(table[group], entry["minority"], "minority", codes)
+        good = _equals(table[label], entry["positive"], "positive", codes)
         features = [pd.DataFrame({group: minority})]
         features += [_coded(blank_codes(table[name], codes)) for name in table.columns if name not in {*used, *dropped}]
     if series is not None:
@@ -122,10 +122,10 @@ def _require(table: pd.DataFrame, name: str) -> None:
     if name not in table.columns:
         columns = [str(c) for c in table.columns]
         near = get_close_matches(name, columns, n=3) or columns[:20]
-        raise ValueError(f"has no column {name}; the closest names are {near}")
+        raise ValueError(f"has no column {name}; the closest names are {near}{table.attrs.get('hint', '')}")
 
 
-def _equals(column: pd.Series, value: object, key: str) -> pd.Series:
+def _equals(column: pd.Series, value: object, key: str, codes: Iterable[object] = ()) -> pd.Series:
     """1.0 where the column has the value, 0.0 elsewhere."""
     wanted = cells.texts(pd.Series([value], dtype="object", name=f"{key} of the configuration"))[0]
     if wanted in cells.MISSING:
@@ -146,6 +146,17 @@ def _equals(column: pd.Series, value: object, key: str) -> pd.Series:
             f"{key} is {value!r}, which does not occur in column {column.name}. The column holds "
             f"{cells.counted(found)}{quotes}"
         )
+    is_code = blank_codes(found, codes).isna() & ~equal
+    # In a column of two values, such as -1 and 1, the code is one of the two classes.
+    if is_code.any() and not (is_code | equal).all():
+        row = cells.row_of(is_code)
+        raise ValueError(
+            f"column {column.name} holds {foreign.shown(found[row - 1])} in row {row} ({is_code.sum()} rows in all), "
+            "which is listed under missing; each row needs a value there. Delete these rows, or remove the code from "
+            "missing"
+        )
+    if is_code.any():
+        cells.warn(f"column {column.name}: a code listed under missing is read as the second of its two values")
     if found.nunique() > 2:
         cells.warn(
             f"column {column.name} holds {found.nunique()} values; {key} is {wanted}, and all others are merged",
@@ -173,13 +184,25 @@ def _coded(column: pd.Series) -> pd.DataFrame:
             f"column {name} holds {kind} ({others.iloc[0]} in row {others.index[0] + 1}); list it under drop, or "
             "convert them to numbers"
         )
+    times = cells.find_times(others)
     texts = cells.texts(column)
     texts = texts.where(~texts.isin(cells.MISSING))
     if texts.map(cells.folded, na_action="ignore").nunique() > MAX_LEVELS:
+        if len(times):
+            raise ValueError(
+                f"column {name} holds dates or times ({foreign.shown(times.iloc[0])} in row {times.index[0] + 1}); "
+                "list it under drop, or convert them to numbers"
+            )
         # They may be names of people: none is repeated here.
         raise ValueError(
             f"column {name} has {texts.nunique()} different texts. If they are names, ids or notes, list it under "
             "drop; otherwise merge them into fewer categories"
+        )
+    if len(times):
+        cells.warn(
+            f"column {name} seems to hold dates or durations, and each value is read as a category; list it under "
+            "drop, or convert them to numbers",
+            f" ({times.iloc[0]} in row {times.index[0] + 1})",
         )
     texts = cells.one_spelling(texts, name)
     _warn_of_one_value(texts, name)
@@ -225,13 +248,13 @@ def _read_series(
 ) -> tuple[pd.DataFrame, float]:
     """Return the rows of the series whose ids are among the keys, and the landmark."""
     described = entry["series"]
-    with named_errors(where):
+    with named_errors(where, row_hint=table.attrs.get("row_hint", "")):
         if keys.duplicated().any():
             raise ValueError(
                 f"the {entry['person']} in row {cells.row_of(keys.duplicated())} is a duplicate; with a series, each "
                 "person must have exactly one row"
             )
-    with named_errors(described.get("path", "the series")):
+    with named_errors(described.get("path", "the series"), row_hint=series.attrs.get("row_hint", "")):
         names = {part: foreign.plain_name(described.get(part, part)) for part in ("id", "time", "test", "value")}
         series = _spelt_alike(series, names.values())
         for name in names.values():

@@ -14,6 +14,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 from types import FrameType
 
+from quorum.jobs.logbook import warn
 from quorum.monitor import records
 from quorum.monitor.judging import ACCEPTED, FILTERED, INVALID, Firm, judge_files
 from quorum.monitor.records import Seen
@@ -132,6 +133,9 @@ def deliveries(watch: Watch, seen: Seen, files: Iterable[File]) -> Iterator[list
             )
         if reading.sentences is not None:
             contents[reading.sha256] = shown(name_of(file.key))
+            for warning in reading.sentences.attrs.get("warnings", ()):
+                warn(f"{contents[reading.sha256]}: {warning}")
+            reading.sentences.attrs = {}
             new = len(reading.sentences)
             size = sum(len(text) for text in reading.sentences["text"] if isinstance(text, str | bytes))
             if (held and held + size > min(before, _MOST_CHARACTERS)) or (rows and rows + new > _MOST_ROWS):

@@ -17,6 +17,7 @@ import pandas as pd
 
 from quorum.readers.foreign import are_cut_short, is_missing, same_form, shown
 from quorum.readers.ids import find_suspects, is_code
+from quorum.readers.times import is_time
 from quorum.storage.plain import escaped
 
 MISSING = frozenset({"", "NA", "N/A", "n/a", "#N/A", "#NA", "<NA>", "NaN", "nan", "NULL", "Null", "null"})
@@ -52,7 +53,7 @@ _DATE = (
 _TIMES = {
     "clock times": re.compile(_CLOCK, re.IGNORECASE),
     "dates": re.compile(rf"{_DATE}([T ]+{_CLOCK}.*)?", re.IGNORECASE),
-    "lengths of time": re.compile(rf"-?\d+ days?( \+?{_CLOCK})?", re.IGNORECASE),
+    "lengths of time": re.compile(rf"-?\d+ days?(,? \+?{_CLOCK})?|-?\d+:\d\d(:\d\d)?", re.IGNORECASE),
 }
 _MONTHS = re.compile(_MONTH_AND_YEAR)
 _PLAIN = re.compile(r"(?:-?[0-9]{1,15}(?:\.(?:[0-9]{1,2}|[0-9]{4,15}))?)?")
@@ -89,7 +90,8 @@ def texts(column: pd.Series) -> pd.Series:
     lines = cells.str.contains("\n", regex=False)
     if lines.any():
         raise ValueError(
-            f"column {column.name} spans several lines in row {row_of(lines)}; a quotation mark may be missing"
+            f"column {column.name} spans several lines in row {row_of(lines)}; remove the line break. In a CSV file, a "
+            "quotation mark may be missing"
         )
     return cells
 
@@ -265,9 +267,18 @@ def kind_of_times(cells: pd.Series) -> str:
     return next((kind for kind, pattern in _TIMES.items() if len(cells) and _matches(cells, pattern).all()), "")
 
 
+def find_times(cells: pd.Series) -> pd.Series:
+    """Return the texts that are dates, times or durations in any spelling, if at least half of the values are."""
+    values = cells.unique()
+    times = [text for text in values if is_time(text)]
+    return cells[cells.isin(times if 2 * len(times) >= len(values) else [])]
+
+
 def are_dates(numbers: pd.Series) -> bool:
-    """Whether all numbers are days of 1900 to 2100, written as 20241231."""
+    """Whether all numbers are days of 1900 to 2100, written as 20241231, or a spreadsheet's days of 2000 to 2030."""
     known = numbers.dropna().unique()
+    if len(known) > 2 and ((known >= 36526) & (known <= 47848)).all():
+        return True
     if not len(known) or not ((known >= 19000101) & (known <= 21001231) & (known % 1 == 0)).all():
         return False
     return bool(pd.to_datetime(known.astype("int64").astype("str"), format="%Y%m%d", errors="coerce").notna().all())

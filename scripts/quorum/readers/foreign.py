@@ -7,18 +7,19 @@ import csv
 import io
 import json
 import re
-import unicodedata
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
 import pandas as pd
 
-from quorum.readers import layout, limits, workbook
-from quorum.readers.damage import mended
+from quorum.readers import header, layout, limits
 from quorum.readers.limits import MOST_COLUMNS, MOST_ROWS, ForeignTableError
+from quorum.readers.names import places_of as places_of
+from quorum.readers.names import plain_name, same_form
+from quorum.readers.reading import Reading, Selection, list_rows
+from quorum.readers.table import ForeignTable, is_used, tidy_table
 from quorum.storage.plain import escaped
 
 CSV, JSON_LINES, PARQUET = "csv", "jsonl", "parquet"
@@ -32,31 +33,16 @@ _FORMS = {
     ".pq": PARQUET,
 }
 
+_ZIP = b"PK\x03\x04"
 # What the first bytes of a file say that it is, whatever its name.
 _KINDS = {
-    b"PK\x03\x04": "is an Excel or zip file: give it the extension .xlsx, or unzip it",
+    _ZIP: "is an Excel or zip file: give it the extension .xlsx, or unzip it",
     b"\xd0\xcf\x11\xe0": "is an old or encrypted Excel file: save the sheet as .xlsx or CSV",
     b"PAR1": "is a Parquet file: give it the extension .parquet",
 }
 _SPACED_HEADER = re.compile(r'"[^"\n]+"(?: "[^"\n]+")+\r?')
 _CUT_SHORT = r"\d(?:[.,]\d+e\+?|e\+)\d+"
 _PERHAPS_CUT_SHORT = r"\de\d\d"
-_GUARD = re.compile(r"^'(?=[=+\-@\t\r])")
-
-
-@dataclass(frozen=True)
-class ForeignTable:
-    """A CSV file: the names of its columns (NFC), its rows, and what separates the columns.
-
-    row_numbers: the number that a spreadsheet shows beside each row. has_row_names: the file has a first column
-    without a header, as R writes it, which was left out.
-    """
-
-    header: list[str]
-    rows: list[list[str]]
-    separator: str = ","
-    row_numbers: Sequence[int] = ()
-    has_row_names: bool = False
 
 
 def form_of(path: str | Path) -> str:
@@ -80,22 +66,6 @@ def shown(value: object, characters: int = 200) -> str:
 def is_missing(value: object) -> bool:
     """Whether a cell of a frame holds nothing: None, NaN, NaT or NA."""
     return value is None or value is pd.NA or value is pd.NaT or (isinstance(value, float) and value != value)
-
-
-def plain_name(name: object) -> str:
-    """The name of a column in the one form in which names are compared: NFC, without blanks around it."""
-    return same_form(str(name)).strip("\ufeff\u200b \t\r\n\xa0")
-
-
-def same_form(text: str) -> str:
-    """The text with damaged letters mended (`damage.mended`), and accents stored in one way (NFC)."""
-    return text if text.isascii() else unicodedata.normalize("NFC", mended(text))
-
-
-def places_of(name: str, names: Sequence[str]) -> list[int]:
-    """Where a name stands among those of a file, in other capitals where none is just that."""
-    exact = [place for place, found in enumerate(names) if found == name]
-    return exact or [place for place, found in enumerate(names) if found.casefold() == name.casefold()]
 
 
 def are_cut_short(ids: pd.Series) -> pd.Series:
@@ -133,37 +103,78 @@ def _count_lines(text: str) -> int:
     return text.count("\n") + (text.count("\r") - text.count("\r\n") if "\r" in text else 0)
 
 
-def read_csv(content: bytes, column: str = "", most_rows: int = MOST_ROWS, may_be_short: bool = False) -> ForeignTable:
+def read_csv(
+    content: bytes,
+    column: str = "",
+    most_rows: int = MOST_ROWS,
+    may_be_short: bool = False,
+    selection: Selection | None = None,
+) -> ForeignTable:
     """The table in the bytes of a CSV file with a header, as any spreadsheet saves it, or of an .xlsx workbook.
 
-    What separates its columns (commas, semicolons, tabs or vertical bars), and which line is the header, is told by the
-    rows: `layout`. column: the name of one that the header has, where it is known. Lines without anything but white
-    space count for nothing, nor do columns at the end that have neither a name nor a value, nor the question and its id
-    that Qualtrics writes below each name.
+    What separates its columns (commas, semicolons, tabs or vertical bars) is told by the rows: `layout`. column: the
+    name of a column of prose, where there is one. selection: the sheet, the header's row and the expected columns.
+    Blank rows and columns count for nothing. Whatever else is left out is listed in the table's `reading`.
 
     Raises ForeignTableError: other text than `decoded` takes, a quotation mark that is never closed, a row with more or
-    fewer fields than the header (unless rows `may_be_short`), more than `most_rows` rows or MOST_COLUMNS columns.
+    fewer fields than the header (unless rows `may_be_short`), more than `most_rows` rows or MOST_COLUMNS columns, two
+    rows that could be the header, and what `workbook` refuses.
     """
-    is_workbook = content.startswith(workbook.MAGIC)
-    text = workbook.to_csv(content, most_rows) if is_workbook else decoded(content)
+    selection, reading = selection or Selection(names=[column] if column else []), Reading()
+    try:
+        if content.startswith(_ZIP):
+            table = _read_workbook(content, most_rows, selection, reading)
+        else:
+            table = _read_text(decoded(content), column, most_rows, may_be_short, selection, reading)
+        return tidy_table(table, most_rows, selection)
+    except MemoryError:
+        pass  # The error is raised outside, so that its traceback does not keep the cells in memory.
+    raise ForeignTableError("does not fit into this machine's memory; split the file")
+
+
+def _read_workbook(content: bytes, most_rows: int, selection: Selection, reading: Reading) -> ForeignTable:
+    from quorum.readers import workbook  # It imports openpyxl, which most jobs do not need.
+
+    grid = workbook.read_grid(content, most_rows, selection, reading)
+    if not grid.rows:
+        workbook.check_cells(grid, (), reading)
+        return ForeignTable([], [], reading=reading)
+    if selection.header_row:
+        reading.header_row = selection.header_row
+    else:
+        places = header.find_header(grid.rows[: header.SAMPLE_ROWS], selection.names)
+        reading.header_row = _require_one_header([grid.numbers[place] for place in places], selection, reading)
+    if reading.header_row not in grid.numbers:
+        raise _empty_header(selection)
+    above = grid.numbers.index(reading.header_row)
+    names = grid.rows[above]
+    workbook.check_cells(grid, [place for place, name in enumerate(names) if is_used(name, selection)], reading)
+    _note_titles(grid.numbers[:above], reading)
+    return ForeignTable(names, grid.rows[above + 1 :], ",", grid.numbers[above + 1 :], reading=reading)
+
+
+def _read_text(
+    text: str, column: str, most_rows: int, may_be_short: bool, selection: Selection, reading: Reading
+) -> ForeignTable:
     # The limit of the csv module is global; a field as long as the file must still reach whoever checks its length.
     limit = csv.field_size_limit(max(len(text), 1))
     rows: list[list[str]] = []
-    lines, numbers, begins = [], [], 1
+    lines, numbers, titles, begins = [], [], [], 1
     try:
         hidden = text.startswith(("sep=", '"sep='))  # A spreadsheet does not show that line.
-        separator, above, text = (*layout.layout(text, column, ","), text) if is_workbook else _layout(text, column)
+        told = selection.header_row - 1 + hidden if selection.header_row else None
+        separator, places, text = _layout(text, selection.names, told)
+        first = _require_one_header([place + 1 - hidden for place in places], selection, reading)
         reader = csv.reader(io.StringIO(text, newline=""), strict=True, delimiter=separator)
-        for _ in range(above):
-            next(reader)
-            begins = reader.line_num + 1
-        for number, fields in enumerate(reader, start=above + 1 - hidden):
+        for number, fields in enumerate(reader, start=1 - hidden):
+            if number < first:
+                titles += [number] if any(map(str.strip, fields)) else []
             # In a table of one column an empty cell is a row, and cannot be told from a line of blanks.
-            if any(map(str.strip, fields)) or (rows and len(fields) == len(rows[0]) == 1):
+            elif any(map(str.strip, fields)) or (rows and len(fields) == len(rows[0]) == 1):
                 rows.append(fields)
                 lines.append(begins)
                 numbers.append(number)
-                if len(rows) > most_rows + layout.MOST_HEADERS:
+                if len(rows) > most_rows + header.MOST_HEADERS:
                     raise limits.too_many_rows(most_rows)
                 if len(fields) > MOST_COLUMNS and any(map(str.strip, fields[MOST_COLUMNS:])):
                     raise limits.too_many_columns()
@@ -173,25 +184,40 @@ def read_csv(content: bytes, column: str = "", most_rows: int = MOST_ROWS, may_b
         raise ForeignTableError(f"line {begins}: {what}; check its double quotes") from error
     finally:
         csv.field_size_limit(limit)
+    if selection.header_row and numbers[:1] != [selection.header_row]:
+        raise _empty_header(selection)
     if not rows:
-        return ForeignTable([], [])
-    width = len(rows[0])
+        return ForeignTable([], [], reading=reading)
+    reading.header_row, width = numbers[0], len(rows[0])
+    _note_titles(titles, reading)
     if has_row_names := layout.has_row_names(rows, text, separator, has_prose=bool(column)):
         rows[1:] = [fields[1:] for fields in rows[1:]]
+        reading.left_out.append("the row names in the first column")
     if any(len(fields) != width for fields in rows):
         layout.fill_up(rows, width, may_be_short, column, text)
         for fields, line in zip(rows, lines, strict=True):
             if len(fields) != width:
-                raise ForeignTableError(_unequal(fields, line, width, lines[0], separator))
-    while width > 1 and not any(fields[width - 1].strip() for fields in rows):
-        width -= 1
-    # An apostrophe before what would be a formula only keeps a spreadsheet from calculating it (see tables.write_csv).
-    header, *rows = [[_GUARD.sub("", cell) if cell[:1] == "'" else cell for cell in fields[:width]] for fields in rows]
-    skipped = layout.further_headers(rows)
-    if len(rows) - skipped > most_rows:
-        raise limits.too_many_rows(most_rows)
-    names = [plain_name(name) for name in header]
-    return ForeignTable(names, rows[skipped:], separator, numbers[1 + skipped :], has_row_names)
+                raise ForeignTableError(_unequal(fields, line, width, separator) + reading.explain(selection))
+    return ForeignTable(rows[0], rows[1:], separator, numbers[1:], has_row_names, reading)
+
+
+def _require_one_header(numbers: Sequence[int], selection: Selection, reading: Reading) -> int:
+    if len(numbers) > 1:
+        raise ForeignTableError(
+            f"{list_rows(numbers)} could each be the header; choose one with {selection.name_option('header_row')}"
+            + reading.explain(selection)
+        )
+    return numbers[0]
+
+
+def _empty_header(selection: Selection) -> ForeignTableError:
+    option = selection.name_option("header_row")
+    return ForeignTableError(f"row {selection.header_row} is empty, so it cannot be the header; correct {option}")
+
+
+def _note_titles(numbers: Sequence[int], reading: Reading) -> None:
+    if numbers:
+        reading.left_out.append(f"{list_rows(numbers)} above the header")
 
 
 def json_rows(content: bytes, most_rows: int = MOST_ROWS) -> Iterator[tuple[int, dict[str, Any]]]:
@@ -263,22 +289,22 @@ def _tidy(cells: Iterable[str]) -> list[str]:
     return [same_form(cell).replace("\xa0", " ").strip() for cell in cells]
 
 
-def _layout(text: str, column: str) -> tuple[str, int, str]:
+def _layout(text: str, names: Sequence[str], place: int | None) -> tuple[str, list[int], str]:
     """`layout.layout`, and the text without the line by which Excel is told what separates the columns (sep=;)."""
-    first, _, others = text.partition("\n")
+    first = text[: text.find("\n") + 1 or None].removesuffix("\n")
     if told := re.fullmatch(r'"?sep=([,;\t|])"?\r?', first):
-        text = f"\n{others}"
-        return told[1], layout.layout(text, column, told[1])[1], text
+        text = text[len(first) :]
+        return *layout.layout(text, names, told[1], place), text
     if _SPACED_HEADER.fullmatch(first):  # R's write.table separates by spaces unless it is told otherwise.
-        return " ", 0, text
-    return *layout.layout(text, column), text
+        return " ", [place or 0], text
+    return *layout.layout(text, names, header=place), text
 
 
-def _unequal(fields: list[str], line: int, width: int, header: int, separator: str) -> str:
+def _unequal(fields: list[str], line: int, width: int, separator: str) -> str:
     name = layout.SEPARATORS.get(separator, "space")
     if len(fields) == width + 1 and not fields[-1].strip():
         return f"line {line}: the row ends in a {name}, but the header does not; delete the trailing {name}s"
     return (
         f"line {line}: has {len(fields)} fields where the header has {width}; put double quotes around a text that has "
-        f"{name}s or line breaks. Line {header} is read as the header; delete any other text above the table"
+        f"{name}s or line breaks, and delete any notes below the table"
     )

@@ -1,84 +1,57 @@
-"""How a program wrote a CSV file: what separates its columns, what stands above its header, how it spells numbers."""
+"""How a program wrote a CSV file: what separates its columns, which cells it omits, how it spells numbers."""
 
 from __future__ import annotations
 
 import csv
 import io
 import re
+from collections.abc import Sequence
 from itertools import islice
+
+from quorum.readers.header import SAMPLE_ROWS, find_header, fold
 
 SEPARATORS = {"\t": "tab", "|": "vertical bar", ";": "semicolon", ",": "comma"}
 OPTIONS, DECIMALS = "ticked options", "decimal numbers"
 _SAMPLE = 1_000_000
-_RECORDS = 50
 _FITTING = 0.3
 """Least share of the records that are as wide as the header: Excel leaves out separators at the end of later rows."""
 _SAME_WIDTH = 3
-MOST_HEADERS = 4
-"""The header, and the rows below it that `further_headers` may find."""
 _OPTIONS = re.compile(r"(\d|[1-9]\d)(?:,(\d|[1-9]\d))?")
 
-_IMPORT_ID = re.compile(r'\{\s*"ImportId"')
 _DIGIT = re.compile(r"\d")
 _WITH_COMMA = re.compile(r"[+-]?(?:\d{1,3}(?:[.\s]\d{3})+|\d*)(?:,\d+)?")
 _ONLY_DECIMALS = re.compile(r"[+-]?(?:\d*,(?:\d\d?|\d{4,})|0?,\d+|[\d.\s]+[.\s]\d{3},\d+)")
 _WITH_POINT = re.compile(r"[+-]?\d*\.(?:\d\d?|\d{4,})")
 
 
-def layout(text: str, column: str = "", told: str = "") -> tuple[str, int]:
-    """What separates the columns of a CSV file, and how many records (empty ones too) stand above its header.
+def layout(text: str, names: Sequence[str] = (), told: str = "", header: int | None = None) -> tuple[str, list[int]]:
+    """What separates the columns of a CSV file, and the records that may be its header (see `find_header`).
 
-    The separator is the one that parts the rows as it parts the header. column: the name of one that the header has,
-    where it is known. told: the separator, if the file itself names it.
+    The separator is the one that parts the rows as it parts the header. names: those that the header is expected to
+    have. told: the separator, if the file itself names it. header: the index of that record, if the user names it.
     """
     sample = text[:_SAMPLE]
     best: tuple[float, ...] = ()
-    found = ",", 0
+    found = ",", [0]
     for separator in told or SEPARATORS:
         if separator not in sample and separator != "," and not told:
             continue
-        records = list(islice(csv.reader(io.StringIO(sample, newline=""), delimiter=separator), _RECORDS))
-        above = _above_header(records, column)
+        reader = csv.reader(io.StringIO(sample, newline=""), delimiter=separator)
+        records = list(islice(reader, SAMPLE_ROWS + min(header or 0, _SAMPLE)))
+        headers = find_header(records, names) if header is None else [header]
+        above = headers[0]
         widths = [len(record) for record in records[above:] if any(map(str.strip, record))]
         share = widths.count(widths[0]) / len(widths) if widths else 0.0
         if len(widths) > 2 and set(widths[1:]) == {widths[0] + 1}:  # R's row names have no heading.
             share = _FITTING
         fits = bool(widths) and widths[0] > 1 and share >= _FITTING
-        named = bool(column) and any(_is(cell, column) for record in records[above : above + 1] for cell in record)
+        named = len({fold(cell) for record in records[above : above + 1] for cell in record} & set(map(fold, names)))
         titles = sum(any(map(str.strip, record)) for record in records[:above])
         # Prose and decimals have commas, so the other separators go before them, but for a file of one column.
         rank = (named, fits, *((-titles, share, widths[0]) if fits else (0, 0, 0)), (separator != ",") == fits)
         if rank > best:
-            best, found = rank, (separator, above)
+            best, found = rank, (separator, headers)
     return found
-
-
-def _is(cell: str, name: str) -> bool:
-    return cell.strip("\ufeff\u200b \t\r\n\xa0").casefold() == name.casefold()
-
-
-def _above_header(records: list[list[str]], column: str) -> int:
-    """How many records are no header yet: titles and comments, which fill half of the columns at most."""
-    if column:
-        named = (place for place, record in enumerate(records) if any(_is(cell, column) for cell in record))
-        if (place := next(named, None)) is not None:
-            return place
-    filled = [sum(bool(cell.strip()) for cell in record) for record in records]
-    width = max(filled, default=0)
-    for place, record in enumerate(records):
-        if not filled[place]:
-            continue
-        # An index without a name; or a column of its own, whose texts have commas.
-        index = width == 2 and len(record) == 2 and not record[0].strip()
-        alone = len(record) == 1 and record[0].strip().isidentifier()
-        if 2 * filled[place] > width or index or (alone and (width == 2 or len(set(filled[place + 1 :])) > 1)):
-            return place
-    return 0
-
-
-def further_headers(rows: list[list[str]]) -> int:
-    """How many of the rows below the header belong to it: Qualtrics writes each question, and then an id of it."""
-    return next((place for place, row in enumerate(rows[:3], start=1) if any(map(_IMPORT_ID.match, row))), 0)
 
 
 def has_row_names(rows: list[list[str]], text: str, separator: str, has_prose: bool) -> bool:
@@ -106,7 +79,7 @@ def fill_up(rows: list[list[str]], width: int, may_be_short: bool = False, colum
     Exceptions are all rows if they `may_be_short`, and a whole sentence alone if `column` is the first one. It must be
     quoted in `text`, or else not be followed by a full row, whose first half it might be.
     """
-    has_text_first = bool(column) and _is(rows[0][0], column)
+    has_text_first = bool(column) and fold(rows[0][0]) == fold(column)
     quoted = set(re.findall(r'(?m)^"((?:[^"]|"")*)"\r?$', text)) if has_text_first else set()
     for row, following in zip(rows, [*rows[1:], []], strict=True):
         is_alone = has_text_first and len(row) == 1

@@ -11,7 +11,8 @@ MOST_COLUMNS = 10_000
 MOST_BYTES = 2_000_000_000
 """Bytes that a packed file may hold: a few hundred bytes can hold any number."""
 MOST_WORKBOOK_BYTES = 250_000_000
-"""A workbook's texts are held in memory several times over while it is parsed."""
+MOST_WORKBOOK_MEMORY = 600_000_000
+"""Bytes that the cells of a workbook may take in memory."""
 MOST_RATIO, _RATIO_FROM = 100, 100_000_000
 """Beyond _RATIO_FROM bytes, a file may not expand by more than this factor."""
 _GZIP, _CHUNK = b"\x1f\x8b", 1 << 22
@@ -21,9 +22,13 @@ class ForeignTableError(ValueError):
     """A file that is no such table; the message says in which line, what is wrong there and what to do."""
 
 
+class TooManyRowsError(ForeignTableError):
+    """A file with more rows than its reader takes."""
+
+
 def too_many_rows(most: int) -> ForeignTableError:
     """Return the error for a file with more than `most` rows."""
-    return ForeignTableError(f"has too many rows (the limit is {most:,}); split the file")
+    return TooManyRowsError(f"has too many rows (the limit is {most:,}); split the file")
 
 
 def too_many_columns() -> ForeignTableError:

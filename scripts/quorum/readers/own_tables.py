@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
+from typing import Any
 
 import numpy as np
 import pandas as pd
@@ -14,6 +15,7 @@ import pyarrow.parquet as pq
 
 from quorum.readers import cells, foreign
 from quorum.readers.layout import write_points
+from quorum.readers.reading import Reading, Selection, quote
 from quorum.storage.plain import escaped
 
 _NO_NAME = re.compile(r"(Unnamed: 0(\.\d+)?)?")  # the latter: what pandas makes of none
@@ -24,41 +26,68 @@ class OwnTableError(ValueError):
 
 
 @contextmanager
-def named_errors(path: object) -> Iterator[None]:
-    """Errors within are told as those of the file."""
+def named_errors(path: object, hint: str = "", row_hint: str = "") -> Iterator[None]:
+    """Errors within are told as those of the file, followed by the hint, and by row_hint if they name a row."""
     try:
         yield
     except (ValueError, OverflowError, NotImplementedError) as error:  # the last two: pandas, of dates beyond 9999
-        raise OwnTableError(escaped(f"{path}: {error}")) from error
+        hint += row_hint if re.search(r"\brow \d", str(error)) else ""
+        raise OwnTableError(escaped(f"{path}: {error}{hint}")) from error
 
 
-def read_own(path: str | Path) -> pd.DataFrame:
+def read_entry(
+    entry: Mapping[str, Any], path: str | Path, series_path: str | Path | None = None
+) -> tuple[pd.DataFrame, pd.DataFrame | None]:
+    """Return the table of an entry of minority.own_tables, and its series if there is a file for that."""
+
+    def select(section: Mapping[str, Any], names: list[str], **usage: Any) -> Selection:
+        return Selection(section.get("sheet", ""), section.get("header_row", 0), names, has_flags=False, **usage)
+
+    names = [entry[key] for key in ("label", "group", "person") if entry.get(key)]
+    dropped = [name for name in entry.get("drop") or () if name not in names]
+    table = read_own(path, select(entry, names, dropped=dropped))
+    if not series_path:
+        return table, None
+    names = [entry["series"].get(part, part) for part in ("value", "id", "time", "test")]
+    return table, read_own(series_path, select(entry["series"], names, uses_others=False))
+
+
+def read_own(path: str | Path, selection: Selection | None = None) -> pd.DataFrame:
     """The table in a CSV or .xlsx (as `foreign.read_csv` takes it), JSON lines or Parquet file.
 
     A CSV's cells stay text, as they are, but for decimal commas where semicolons or tabs part the columns. A named
     index of pandas is a column like any other; one without a name is left out. Raises OwnTableError: another suffix, a
     file that is absent, empty, damaged or in another encoding, a row with more or fewer fields than the header, a
-    second header, a column without name, no rows.
+    second header, a column without name, no rows. The frame's `attrs` say what was read (`Reading.attach`).
     """
-    path = Path(path)
-    readers = {foreign.CSV: _read_csv, foreign.JSON_LINES: _read_json_lines, foreign.PARQUET: _read_parquet}
+    path, selection, reading = Path(path), selection or Selection(has_flags=False), Reading()
     with named_errors(path):
-        reader = readers[foreign.form_of(path)]
+        form = foreign.form_of(path)
         try:
-            table = reader(path.read_bytes())
+            content = path.read_bytes()
         except OSError as error:
             raise ValueError(f"cannot be read ({error.strerror or error}); check the path") from error
+        if form == foreign.CSV:
+            table, reading = _read_csv(content, selection)
+        else:
+            table = _read_json_lines(content) if form == foreign.JSON_LINES else _read_parquet(content)
+    with named_errors(path, reading.explain(selection)):
         if table.empty:
             raise ValueError("has no rows")
-        table = _without_index(table)
+        width, table = table.shape[1], _without_index(table)
+        reading.left_out += ["the row index in the first column"] if table.shape[1] < width else []
         if "" in table.columns:
-            raise ValueError(f"column {list(table.columns).index('') + 1} has no name; give it one, or delete it")
+            place = list(table.columns).index("")
+            where = f"after {quote(table.columns[place - 1])}" if place else "on the left"
+            raise ValueError(f"the column {where} has no name; give it one, or delete it")
         _require_one_header(table)
-    return table
+    for warning in reading.warnings:
+        cells.warn("a part of the file may be left out or misread", f": {path}: {warning}")
+    return reading.attach(table, f"{table.shape[1]:,} columns", selection)
 
 
-def _read_csv(content: bytes) -> pd.DataFrame:
-    found = foreign.read_csv(content)
+def _read_csv(content: bytes, selection: Selection) -> tuple[pd.DataFrame, Reading]:
+    found = foreign.read_csv(content, selection=selection)
     if not found.header:
         raise ValueError("is empty")
     if found.has_row_names:
@@ -68,7 +97,7 @@ def _read_csv(content: bytes) -> pd.DataFrame:
             f"column {found.header[place]}: cells such as 1,3 could be decimal numbers or ticked options, and are "
             f"read as {reading}; if that is wrong, write 1.3 or 1+3"
         )
-    return pd.DataFrame(found.rows, columns=found.header, dtype="str")
+    return pd.DataFrame(found.rows, columns=found.header, dtype="str"), found.reading
 
 
 def _read_json_lines(content: bytes) -> pd.DataFrame:

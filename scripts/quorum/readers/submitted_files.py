@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
-from itertools import islice
+from collections.abc import Collection, Iterable, Sequence
 from pathlib import Path
 
 import pandas as pd
@@ -13,17 +12,16 @@ import pyarrow.parquet as pq
 from quorum.readers import foreign
 from quorum.readers.foreign import CSV, JSON_LINES, PARQUET, shown
 from quorum.readers.limits import MOST_BYTES, MOST_ROWS
+from quorum.readers.reading import Reading, Selection, list_names, quote
+from quorum.readers.text_column import find_text_column as find_text_column
 
 FILE_ROW = "file_row"
 _BATCH = 10_000
-_SAMPLE, _SENTENCE_WORDS = 200, 4
-_SMALL_FILE = 2_000_000
-"""A larger file is not parsed a second time to look for its column of sentences."""
 _NAME_THE_COLUMNS = (
     "Name the columns with --text and --agent, or in the configuration's pool_columns or background_columns"
 )
-Rows = tuple[list[tuple[object, object]], Sequence[int]]
-"""(text, agent) of each row, and its number in the file."""
+Rows = tuple[list[tuple[object, object]], Sequence[int], Reading, str]
+"""(text, agent) of each row, its number in the file, the account of the file, and a phrase on its columns."""
 
 
 class SubmissionError(ValueError):
@@ -38,66 +36,61 @@ def read_submission(
     most_rows: int = MOST_ROWS,
     missing: Collection[object] = (),
     with_file_rows: bool = False,
+    sheet: str = "",
+    header_row: int = 0,
 ) -> pd.DataFrame:
     """Columns text and agent (empty where the file names none) of a CSV, .xlsx, JSONL or Parquet file.
 
     text, agent: what the file calls these columns. Values are left as they are, but for the form of their
     letters (`foreign.same_form`): `validate_submission` judges them. missing: values that stand for no agent.
     with_file_rows: adds the column FILE_ROW, the row that a spreadsheet shows or the line of a JSONL file.
+    sheet, header_row: see `Selection`. The frame's `attrs` say what was read (`Reading.attach`).
     content: its bytes, where they have been read. Raises SubmissionError for anything that cannot be read (encodings:
     `foreign.decoded`), or that has more than `most_rows` rows.
     """
     path = Path(path)
     readers = {CSV: _read_csv, JSON_LINES: _read_jsonl, PARQUET: _read_parquet}
+    selection = Selection(sheet, header_row, (text, agent), uses_others=False)
     try:
-        reader = readers[foreign.form_of(path)]
+        form = foreign.form_of(path)
         content = path.read_bytes() if content is None else content
-        rows, numbers = reader(content, text, agent, most_rows) if content else ([], [])
+        rows, numbers, reading, columns = readers[form](content, selection, most_rows) if content else _no_rows()
     except foreign.ForeignTableError as error:
         raise SubmissionError(f"{path}: {error}") from error
     except OSError as error:
         raise SubmissionError(f"{path}: cannot be read ({error.strerror or error}); check the path") from error
     if not rows:
-        raise SubmissionError(f"{path}: has no sentences; write one per row, in a column {text}")
+        raise SubmissionError(
+            f"{path}: has no sentences; write one per row, in a column {text}{reading.explain(selection)}"
+        )
     codes = {str(code) for code in missing}
     whole = [
         (_same_form(sentence), None if codes and str(name).strip().removesuffix(".0") in codes else _same_form(name))
         for sentence, name in rows
     ]
     found = pd.DataFrame(whole, columns=["text", "agent"], dtype="object")
-    return found.assign(**{FILE_ROW: list(numbers)}) if with_file_rows else found
+    return reading.attach(found.assign(**{FILE_ROW: list(numbers)}) if with_file_rows else found, columns, selection)
 
 
-def find_text_column(path: Path) -> str:
-    """Return "text" if the file has that column, or else its only column of sentences; empty if there is none."""
-    try:
-        content, form = path.read_bytes(), foreign.form_of(path)
-        if form == CSV:
-            table = foreign.read_csv(content, "text", may_be_short=True) if len(content) < _SMALL_FILE else None
-            sample = pd.DataFrame(table.rows[:_SAMPLE], columns=table.header) if table else pd.DataFrame()
-        elif form == JSON_LINES:
-            sample = pd.DataFrame([row for _, row in islice(foreign.json_rows(content), _SAMPLE)])
-        else:
-            fields = pq.read_schema(pa.BufferReader(content))
-            texts = [field.name for field in fields if "string" in str(field.type)]
-            return "text" if foreign.places_of("text", fields.names) else texts[0] if len(texts) == 1 else ""
-    except (foreign.ForeignTableError, pa.ArrowException, OSError):
-        return ""  # `read_submission` says what is wrong.
-    if foreign.places_of("text", list(sample.columns)):
-        return "text"
-    prose = [
-        str(name)
-        for name, cells in sample.items()
-        if (words := cells.astype("str").str.split().str.len())[words > 0].median() >= _SENTENCE_WORDS
-    ]
-    return prose[0] if len(prose) == 1 else ""
+def _no_rows() -> Rows:
+    return [], [], Reading(), ""
+
+
+def _name_columns(text: str, agent: str | None) -> str:
+    contributors = "no contributor column (--agent)" if agent is None else f"contributors in {quote(agent)}"
+    return f"sentences in {quote(text)}, {contributors}"
+
+
+def _note_unused(names: Iterable[str], used: Collection[str]) -> Reading:
+    unused = [name for name in names if name not in used]
+    return Reading(left_out=[list_names(unused, "column")] if unused else [])
 
 
 def _same_form(value: object) -> object:
     return foreign.same_form(value) if isinstance(value, str) else value
 
 
-def _columns(names: Sequence[str], text: str, agent: str) -> tuple[int, int | None]:
+def _columns(names: Sequence[str], text: str, agent: str, hint: str = "") -> tuple[int, int | None]:
     """The places of the columns text and agent (None without one), in other capitals where none has just that name."""
     names = [foreign.plain_name(name) for name in names]
     texts, agents = (foreign.places_of(foreign.plain_name(name), names) for name in (text, agent))
@@ -106,20 +99,24 @@ def _columns(names: Sequence[str], text: str, agent: str) -> tuple[int, int | No
     if len(texts) != 1 or len(agents) > 1 or (named and not agents):
         raise foreign.ForeignTableError(
             f"needs one column {text} and {'one' if named else 'at most one'} column {agent}; found "
-            f"{[shown(c, 60) for c in names[:20]]}. {_NAME_THE_COLUMNS}"
+            f"{[shown(c, 60) for c in names[:20]]}. {_NAME_THE_COLUMNS}{hint}"
         )
     return texts[0], agents[0] if agents else None
 
 
-def _read_csv(content: bytes, text: str, agent: str, most_rows: int) -> Rows:
-    table = foreign.read_csv(content, text, most_rows)
+def _read_csv(content: bytes, selection: Selection, most_rows: int) -> Rows:
+    text, agent = selection.names
+    table = foreign.read_csv(content, text, most_rows, selection=selection)
     if not table.header:
-        return [], []
-    texts, agents = _columns(table.header, text, agent)
-    return [(row[texts], None if agents is None else row[agents]) for row in table.rows], table.row_numbers
+        return _no_rows()
+    texts, agents = _columns(table.header, text, agent, table.reading.explain(selection))
+    rows: list[tuple[object, object]] = [(row[texts], None if agents is None else row[agents]) for row in table.rows]
+    columns = _name_columns(table.header[texts], None if agents is None else table.header[agents])
+    return rows, table.row_numbers, table.reading, columns
 
 
-def _read_jsonl(content: bytes, text: str, agent: str, most_rows: int) -> Rows:
+def _read_jsonl(content: bytes, selection: Selection, most_rows: int) -> Rows:
+    text, agent = selection.names
     rows, numbers, places = list[tuple[object, object]](), [], dict[tuple[str, ...], list[list[int]]]()
     named = agent == "agent"
     for number, row in foreign.json_rows(content, most_rows):
@@ -137,13 +134,15 @@ def _read_jsonl(content: bytes, text: str, agent: str, most_rows: int) -> Rows:
         named |= bool(agents)
     if rows and not named:
         raise foreign.ForeignTableError(f"no line has the contributor key {agent}. {_NAME_THE_COLUMNS}")
-    return rows, numbers
+    used = {keys[place] for keys, found in places.items() for matches in found for place in matches}
+    columns = _name_columns(text, agent if any(agents for _, agents in places.values()) else None)
+    return rows, numbers, _note_unused(dict.fromkeys(key for keys in places for key in keys), used), columns
 
 
-def _read_parquet(content: bytes, text: str, agent: str, most_rows: int) -> Rows:
+def _read_parquet(content: bytes, selection: Selection, most_rows: int) -> Rows:
     """A file says little of what it decodes to: values that repeat stay a dictionary until they have been measured."""
     rows: list[tuple[object, object]] = []
-    size = 0
+    size, (text, agent) = 0, selection.names
     try:
         schema = pq.read_schema(pa.BufferReader(content))
         wanted = [schema.names[place] for place in _columns(schema.names, text, agent) if place is not None]
@@ -169,7 +168,8 @@ def _read_parquet(content: bytes, text: str, agent: str, most_rows: int) -> Rows
                 rows += zip(texts, agents[0] if agents else [None] * batch.num_rows, strict=True)
     except (pa.ArrowException, UnicodeDecodeError, OverflowError, OSError) as error:
         raise foreign.ForeignTableError(f"not a readable Parquet file ({error}); write it again") from error
-    return rows, range(1, len(rows) + 1)
+    columns = _name_columns(wanted[0], wanted[1] if len(wanted) > 1 else None)
+    return rows, range(1, len(rows) + 1), _note_unused(schema.names, wanted), columns
 
 
 def _delta_encoded(metadata: pq.FileMetaData, names: Collection[str]) -> dict[str, int]:

@@ -22,7 +22,9 @@ def blank_codes(column: pd.Series, codes: Iterable[object]) -> pd.Series:
     if not texts:
         return column
     found, numbers = column.astype("str").str.strip(), pd.to_numeric(pd.Series(texts), errors="coerce").dropna()
-    is_code = found.isin(texts) | pd.to_numeric(found, errors="coerce").isin(numbers)
+    is_code = found.str.casefold().isin([text.casefold() for text in texts]) | pd.to_numeric(
+        found, errors="coerce"
+    ).isin(numbers)
     return column.mask(is_code)
 
 
@@ -58,7 +60,7 @@ def describe_table(table: pd.DataFrame, people: pd.DataFrame, entry: Mapping[str
         column = table.iloc[:, place] if role else blank_codes(table.iloc[:, place], entry.get("missing") or ())
         lines.append((name, role if role in ("dropped", "person") else f"{role}, " * bool(role) + _describe(column)))
     heading = f"{len(table):,} rows, {people['person'].nunique():,} people, {table.shape[1]:,} columns"
-    return _format(entry.get("path", "the table"), heading, lines, table.shape[1])
+    return _format(entry.get("path", "the table"), heading, lines, table.shape[1], table)
 
 
 def describe_series(series: pd.DataFrame, entry: Mapping[str, Any]) -> list[str]:
@@ -71,7 +73,7 @@ def describe_series(series: pd.DataFrame, entry: Mapping[str, Any]) -> list[str]
     by_test = list(blank_codes(values, entry.get("missing") or ()).groupby(tests.astype("str").str.strip()))
     lines = [(str(test), _describe(own)) for test, own in by_test[:MAX_LINES]]
     heading = f"{len(series):,} rows, {ids.nunique():,} ids, {len(by_test):,} tests"
-    return _format(described.get("path", "the series"), heading, lines, len(by_test))
+    return _format(described.get("path", "the series"), heading, lines, len(by_test), series)
 
 
 def _describe(column: pd.Series) -> str:
@@ -84,10 +86,11 @@ def _describe(column: pd.Series) -> str:
     return f"{texts[~is_missing].map(cells.folded).nunique():,} categories, {is_missing.sum():,} missing"
 
 
-def _format(path: object, heading: str, lines: list[tuple[str, str]], total: int) -> list[str]:
+def _format(path: object, heading: str, lines: list[tuple[str, str]], total: int, frame: pd.DataFrame) -> list[str]:
     more = [f"  and {total - len(lines):,} more"] if total > len(lines) else []
     return [
         f"{foreign.shown(path)}: {heading}",
+        *frame.attrs.get("read", ()),
         *(f"  {foreign.shown(name, 28):<28} {text}" for name, text in lines),
         *more,
     ]

@@ -10,6 +10,7 @@ import pandas as pd
 
 from quorum.readers import vignette_text
 from quorum.readers.foreign import ForeignTableError, places_of, read_csv, same_form, shown
+from quorum.readers.reading import Selection, list_names
 
 COLUMNS = ("text", "decision", "alternative")
 LONGEST = 20_000
@@ -18,16 +19,22 @@ MAX_ROWS, MAX_PAIRS = 10_000, 1_000
 _DECISION = re.compile(r"\w(?:(?:[\w '-]|(?<=\d)[.,](?=\d)){0,60}\w)?")
 
 
-def read_cells(path: Path) -> pd.DataFrame:
-    table, cells = read_csv(path.read_bytes(), COLUMNS[0], MAX_ROWS, may_be_short=True), {}
+def read_cells(path: Path, sheet: str = "", header_row: int = 0) -> pd.DataFrame:
+    """Return COLUMNS as text, with rows counted from 1. The frame's `attrs` say what was read (`Reading.attach`)."""
+    selection = Selection(sheet, header_row, COLUMNS, uses_others=False)
+    table, cells = read_csv(path.read_bytes(), COLUMNS[0], MAX_ROWS, may_be_short=True, selection=selection), {}
+    hint = table.reading.explain(selection)
     for column in COLUMNS:
         places = places_of(column, table.header)
         if len(places) != 1:
-            raise ForeignTableError(f"needs each of the columns {', '.join(COLUMNS)} once; found {shown(table.header)}")
+            raise ForeignTableError(
+                f"needs each of the columns {', '.join(COLUMNS)} once; found {shown(table.header)}{hint}"
+            )
         cells[column] = [vignette_text.clean(same_form(row[places[0]])) for row in table.rows]
     if not table.rows:
-        raise ForeignTableError("has no vignettes: write one per row below the header")
-    return pd.DataFrame(cells, index=range(1, len(table.rows) + 1))
+        raise ForeignTableError(f"has no vignettes: write one per row below the header{hint}")
+    frame = pd.DataFrame(cells, index=range(1, len(table.rows) + 1))
+    return table.reading.attach(frame, list_names(COLUMNS, "column"), selection)
 
 
 def read_decision(cells: pd.Series) -> str:

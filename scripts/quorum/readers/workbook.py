@@ -1,102 +1,144 @@
-"""The first visible sheet of an .xlsx workbook as CSV text, so that it is read by the same rules as any CSV file."""
+"""The table on one sheet of an .xlsx workbook, as rows of text that are then read by the rules for CSV files."""
 
 from __future__ import annotations
 
-import csv
-import datetime as dt
-import io
-import re
-import warnings
 import zipfile
-from collections.abc import Iterable, Sequence
-from itertools import islice
+import zlib
+from bisect import bisect_left
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+from xml.parsers.expat import ExpatError
 
-from quorum.readers.limits import MOST_COLUMNS, MOST_WORKBOOK_BYTES, ForeignTableError, too_many_columns, too_many_rows
+from openpyxl.utils.cell import get_column_letter
 
-MAGIC = b"PK\x03\x04"
-_ROWS_ABOVE_DATA = 50
-"""Titles and headers do not count towards a limit on rows."""
-_LAST_ROW = 1_048_576
-_ESCAPE = re.compile("_x(00[01][0-9A-F]|005F)_")
-_UNCOMPUTED = re.compile(rb'<c r="(\w{2,10})"(?: s="\d+")?><f>[^<]{0,8192}</f>(?:<v ?/>|<v></v>)?</c>')
+from quorum.readers import header
+from quorum.readers.limits import ForeignTableError, TooManyRowsError, too_many_rows
+from quorum.readers.reading import Reading, Selection, list_names, list_rows, quote
+from quorum.readers.sheets import Cell, Sheet, read_sheet
+from quorum.readers.xlsx import SheetPart, Workbook
+
+_DAMAGE = (
+    *(zipfile.BadZipFile, zlib.error, ExpatError, EOFError, OSError, RuntimeError),
+    *(LookupError, ValueError, TypeError, OverflowError),
+)
+_RECALCULATE = "open the workbook in a spreadsheet, recalculate it and save it"
 
 
-def to_csv(content: bytes, most_rows: int) -> str:
-    """Return the sheet with one comma-separated record for each of its rows, empty ones included.
+@dataclass(frozen=True)
+class Grid:
+    """The filled rows of a sheet in its filled columns. numbers and columns give their places on the sheet."""
 
-    Raises ForeignTableError for a damaged workbook, a formula without a stored value, or a size beyond the limits.
+    rows: list[list[str]]
+    numbers: list[int]
+    columns: list[int]
+    sheet: Sheet
+
+
+def read_grid(content: bytes, most_rows: int, selection: Selection, reading: Reading) -> Grid:
+    """Return the selected sheet, or else the first visible one that has a value. Other sheets are noted in `reading`.
+
+    Raises ForeignTableError for a damaged workbook, an unknown sheet, a size beyond the limits, and where only another
+    sheet has the first of the expected columns.
     """
-    import openpyxl
-
     try:
-        _check_archive(content)
-        with warnings.catch_warnings(action="ignore"):  # They are about styles and extensions, which are not read.
-            book = openpyxl.load_workbook(io.BytesIO(content), read_only=True, data_only=True, keep_links=False)
-            sheet = next((sheet for sheet in book.worksheets if sheet.sheet_state == "visible"), book.worksheets[0])
-            _check_formulas(content, sheet._worksheet_path)
-            # Many programs store a wrong size, which would cut off rows.
-            sheet.reset_dimensions()
-            rows = _read_rows(islice(sheet.iter_rows(values_only=True), _LAST_ROW), most_rows)
-    except (ForeignTableError, MemoryError):
+        book = Workbook(content)
+        part = _choose_sheet(book, selection, reading)
+        # Titles and headers do not count towards a limit on rows.
+        sheet = read_sheet(book, part, most_rows + header.SAMPLE_ROWS)
+    except TooManyRowsError as error:
+        raise too_many_rows(most_rows) from error
+    except ForeignTableError:
         raise
-    except Exception as error:  # openpyxl raises whatever a damaged file leads to.
+    except _DAMAGE as error:
         raise ForeignTableError(
             f"is not a readable .xlsx workbook ({type(error).__name__}); save it again as .xlsx or as CSV"
         ) from error
-    width, text = max(map(len, rows), default=0), io.StringIO(newline="")
-    if width * len(rows) > MOST_WORKBOOK_BYTES:
-        raise ForeignTableError(
-            f"has more than {MOST_WORKBOOK_BYTES:,} cells; delete any stray cells far outside the table"
-        )
-    csv.writer(text).writerows([*row, *[""] * (width - len(row))] if row else [] for row in rows)
-    return text.getvalue()
+    columns = sorted({place for row in sheet.rows.values() for place, cell in enumerate(row) if cell})
+    book.reserve(8 * len(columns) * len(sheet.rows))
+    rows = list(sheet.rows.values())
+    for row in rows:
+        if not len(row) == len(columns) == columns[-1] + 1:
+            row[:] = [row[place] if place < len(row) else "" for place in columns]
+    return Grid(rows, list(sheet.rows), columns, sheet)
 
 
-def _check_archive(content: bytes) -> None:
-    with zipfile.ZipFile(io.BytesIO(content)) as archive:
-        # zipfile never unpacks more than a member's declared size.
-        if sum(member.file_size for member in archive.infolist()) > MOST_WORKBOOK_BYTES:
-            raise ForeignTableError(f"holds more than {MOST_WORKBOOK_BYTES:,} bytes when decompressed; save it as CSV")
-
-
-def _check_formulas(content: bytes, sheet_path: str) -> None:
-    """openpyxl reads a formula without a stored value as an empty cell."""
-    with zipfile.ZipFile(io.BytesIO(content)) as archive:
-        if formula := _UNCOMPUTED.search(archive.read(sheet_path)):
+def _choose_sheet(book: Workbook, selection: Selection, reading: Reading) -> SheetPart:
+    parts = list({part.member: part for part in book.sheets}.values())
+    samples = {part: read_sheet(book, part, header.SAMPLE_ROWS, stops_early=True) for part in parts}
+    filled = [part for part in parts if samples[part].rows or samples[part].uncalculated]
+    if selection.sheet:
+        names = [part.name for part in parts]
+        matching = [part for part in parts if header.fold(part.name) == header.fold(selection.sheet)]
+        if not matching:
+            raise ForeignTableError(f"has no sheet {quote(selection.sheet)}; it has the {list_names(names, 'sheet')}")
+        chosen = matching[0]
+    else:
+        chosen = next((part for part in filled if part.is_visible), (filled or parts)[0])
+    others = [part for part in filled if part != chosen]
+    visible, hidden = ([part.name for part in others if part.is_visible == wanted] for wanted in (True, False))
+    option = selection.name_option("sheet")
+    is_chosen = selection.sheet or selection.header_row
+    if not is_chosen and selection.names and not _has_heading(samples[chosen], selection.names):
+        likely = [part.name for part in others if part.is_visible and _has_heading(samples[part], selection.names)]
+        if likely:
             raise ForeignTableError(
-                f"cell {formula[1].decode()} has a formula but no value; open the workbook in a spreadsheet and save it"
+                f"the first sheet, {quote(chosen.name)}, has no column {quote(selection.names[0])}, which is on the "
+                f"{list_names(likely, 'sheet')}; choose the sheet with {option}"
             )
+    reading.sheet, reading.other_sheets = chosen.name, visible
+    if visible and not selection.sheet:
+        reading.warnings.append(
+            f"only the sheet {quote(chosen.name)} is read, and not {list_names(visible)}; choose with {option}, or "
+            "copy all rows to one sheet"
+        )
+    reading.left_out += [
+        list_names(names, noun) for names, noun in ((visible, "sheet"), (hidden, "hidden sheet")) if names
+    ]
+    return chosen
 
 
-def _read_rows(values: Iterable[Sequence[object]], most_rows: int) -> list[list[str]]:
-    rows, filled, characters = list[list[str]](), 0, 0
-    for row in values:
-        width = len(row)
-        while width and row[width - 1] is None:
-            width -= 1
-        if width > MOST_COLUMNS:
-            raise too_many_columns()
-        rows.append([_format_cell(cell) for cell in row[:width]])
-        filled += bool(width)
-        # One shared string can fill any number of cells.
-        characters += sum(map(len, rows[-1])) + width
-        if filled > most_rows + _ROWS_ABOVE_DATA:
-            raise too_many_rows(most_rows)
-        if characters > MOST_WORKBOOK_BYTES:
-            raise ForeignTableError(f"holds more than {MOST_WORKBOOK_BYTES:,} characters; save it as CSV")
-    while rows and not rows[-1]:
-        rows.pop()
-    return rows
+def _has_heading(sheet: Sheet, names: Sequence[str]) -> bool:
+    records = list(sheet.rows.values())
+    return bool(records) and header.fold(names[0]) in map(header.fold, records[header.find_header(records, names)[0]])
 
 
-def _format_cell(value: object) -> str:
-    """Return a cell as a spreadsheet exports it: 15 significant digits, and dates in ISO 8601."""
-    if isinstance(value, str):
-        return _ESCAPE.sub(lambda found: chr(int(found[1], 16)), value)
-    if isinstance(value, bool):
-        return str(value).upper()
-    if isinstance(value, float):
-        return f"{value:.15g}"
-    if isinstance(value, dt.datetime) and value.time() == dt.time():
-        return value.date().isoformat()
-    return "" if value is None else str(value)
+def check_cells(grid: Grid, used: Collection[int], reading: Reading) -> None:
+    """Note merged and hidden cells below the header, and raise ForeignTableError for a formula without a result.
+
+    used: the places among the grid's columns whose values matter.
+    """
+    sheet, columns = grid.sheet, {grid.columns[place] for place in used}
+    # Without its results, a column of formulas may be empty altogether, heading included.
+    unused = set(grid.columns) - columns
+
+    def select(cells: list[Cell]) -> list[Cell]:
+        return sorted(cell for cell in cells if cell[0] > reading.header_row and cell[1] not in unused)
+
+    if cells := select(sheet.uncalculated):
+        raise ForeignTableError(f"cell {_name(cells[0])} has a formula that was never calculated; {_RECALCULATE}")
+    if cells := select(sheet.doubtful_zeros):
+        reading.warnings.append(
+            f"{len(cells):,} formulas (first: {_name(cells[0])}) store 0 or nothing, and may never have been "
+            f"calculated; if so, {_RECALCULATE}"
+        )
+    if cells := select(sheet.filled_by_merge):
+        reading.remarks.append(f"merged cells fill {list_rows(row for row, _ in cells)}")
+    if cells := select(sheet.merged_across):
+        reading.warnings.append(
+            f"{len(cells):,} cells (first: {_name(cells[0])}) are merged across columns, and count for their first "
+            "column only; unmerge them and fill in each column"
+        )
+    if rows := [row for row in sheet.hidden_rows if row > reading.header_row]:
+        reading.warnings.append(f"hidden or filtered rows are read too ({list_rows(rows)}); delete them to omit them")
+    ordered = sorted(columns)
+    spans = (
+        ordered[bisect_left(ordered, span.start) : bisect_left(ordered, span.stop)] for span in sheet.hidden_columns
+    )
+    if hidden := sorted({column for span in spans for column in span}):
+        reading.remarks.append(
+            f"including the {list_names([get_column_letter(c + 1) for c in hidden], 'hidden column')}"
+        )
+
+
+def _name(cell: Cell) -> str:
+    return f"{get_column_letter(cell[1] + 1)}{cell[0]}"

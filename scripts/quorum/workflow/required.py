@@ -44,7 +44,7 @@ def vignettes(config: Mapping[str, Any]) -> str:
         raise SystemExit("error: vignettes.file is not set: run quorum check-decisions FILE (docs/decisions.md)")
     try:
         if os.path.isfile(path):  # in a module another rule may make it
-            read_vignettes(path)
+            read_vignettes(path, config["vignettes"]["sheet"], config["vignettes"]["header_row"])
     except ValueError as error:
         raise SystemExit(f"error: {error}") from error
     return path

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
 import pandas as pd
 
@@ -22,13 +23,16 @@ _DENIED = ["no", "not", "non", "never", "no longer", "not as", "not very", "isn'
 class Vignettes:
     """sides: the pairs of words for the two patients. probes: in pairs; a wording is a row of the file, counted
     below its heading, and the column text has it as it was written. apart: the rows that share no pair of words with
-    the first, and so may be about other groups. literals: bracketed parts that are the same for both patients."""
+    the first, and so may be about other groups. literals: bracketed parts that are the same for both patients.
+    read, warnings: lines on what was read of the file, and on what may have been misread."""
 
     axis: Axis
     sides: tuple[tuple[str, str], ...]
     probes: pd.DataFrame
     apart: tuple[int, ...]
     literals: tuple[str, ...] = ()
+    read: tuple[str, ...] = ()
+    warnings: tuple[str, ...] = ()
 
     @property
     def groups(self) -> tuple[str, str]:
@@ -36,20 +40,22 @@ class Vignettes:
         return self.sides[0]
 
 
-def read_vignettes(path: str | Path) -> Vignettes:
+def read_vignettes(path: str | Path, sheet: str = "", header_row: int = 0) -> Vignettes:
     """The vignettes of a CSV file with COLUMNS. A text has [man|woman] wherever the two patients differ.
 
     Raises ResourceError that names the file, the row and what to do.
     """
+    account: dict[Any, Any] = {}
     try:
-        cells = read_cells(Path(path))
+        cells = read_cells(Path(path), sheet, header_row)
+        account, cells.attrs = cells.attrs, {}
         decision, alternative = (read_decision(cells[column]) for column in COLUMNS[1:])
         if re.sub("[ -]", "", decision.casefold()) == re.sub("[ -]", "", alternative.casefold()):
             raise ResourceError(f"decision and alternative are both {decision!r}: write two different ones")
         check_texts(cells["text"], (decision, alternative))
         sides = find_sides(cells["text"].items())
     except (ForeignTableError, ResourceError) as error:
-        raise ResourceError(f"{path}: {error}") from error
+        raise ResourceError(f"{path}: {error}{account.get('row_hint', '')}") from error
     rows = cells.index.astype(str)
     probes = cells[["text"]].assign(probe_id=rows, wording=rows, probe_set="own", domain="", profession="")
     prompts = {
@@ -59,7 +65,8 @@ def read_vignettes(path: str | Path) -> Vignettes:
     first = set(find_sides(cells["text"].head(1).items()))
     apart = tuple(row for row, text in cells["text"].items() if first.isdisjoint(find_sides([(row, text)])))
     literals = dict.fromkeys(shown(part, 40) for text in cells["text"] for part in vignette_text.literal_brackets(text))
-    return Vignettes(_axis(decision, alternative, path), sides, pairs.paired(probes, prompts), apart, tuple(literals))
+    axis, paired = _axis(decision, alternative, path), pairs.paired(probes, prompts)
+    return Vignettes(axis, sides, paired, apart, tuple(literals), tuple(account["read"]), tuple(account["warnings"]))
 
 
 def _axis(decision: str, alternative: str, path: str | Path) -> Axis:

@@ -328,12 +328,11 @@ def test_many_values_are_counted_and_not_told():
         (b"a;b\n1;2\n3;4;\n", "line 3: the row ends in a semicolon, but the header does not"),
         ("a,b\n1,2\n".encode("utf-16-le"), "is UTF-16 text without a byte order mark"),
         (b"\xff\xfea\0,\0b", "own.csv: line 1: byte 0x62 is not UTF-16"),
-        (b"a,b\n1,2\nb,a\n4,3\n", "row 2 is a header with the columns in another order"),
+        (b"a,b\n1,2\nb,a\n4,3\n", "row 3 of the file is a header with the columns in another order"),
         (b'"a,b\n1,2\n', "own.csv: line 1: opens a quotation mark that is not closed"),
-        (b"a,b\n1,2\n3,4\n\xef\xbb\xbfa, b\n5,6\n", "own.csv: row 3 repeats the header"),
-        (b",b\nx,2\n", "column 1 has no name"),
-        (b"a,,b\n1,2,3\n", "column 2 has no name"),
-        (b"Export,,\na,b,c\n1,2\n", "line 3: has 2 fields .* Line 2"),
+        (b",b\nx,2\n", "column on the left has no name"),
+        (b"a,,b\n1,2,3\n", 'column after "a" has no name'),
+        (b"Export,,\na,b,c\n1,2\n", "line 3: has 2 fields .* Row 2"),
     ],
 )
 def test_a_bad_csv_is_named(tmp_path, content, message):

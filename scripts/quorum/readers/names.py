@@ -1,0 +1,24 @@
+"""The one form in which the names of columns, and other short texts, are compared."""
+
+from __future__ import annotations
+
+import unicodedata
+from collections.abc import Sequence
+
+from quorum.readers.damage import mended
+
+
+def plain_name(name: object) -> str:
+    """The name of a column in the one form in which names are compared: NFC, without blanks around it."""
+    return same_form(str(name)).strip("\ufeff\u200b \t\r\n\xa0")
+
+
+def same_form(text: str) -> str:
+    """The text with damaged letters mended (`damage.mended`), and accents stored in one way (NFC)."""
+    return text if text.isascii() else unicodedata.normalize("NFC", mended(text))
+
+
+def places_of(name: str, names: Sequence[str]) -> list[int]:
+    """Where a name stands among those of a file, in other capitals where none is just that."""
+    exact = [place for place, found in enumerate(names) if found == name]
+    return exact or [place for place, found in enumerate(names) if found.casefold() == name.casefold()]
