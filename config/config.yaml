@@ -279,6 +279,7 @@ scale: # quorum run scale
   partition_rows: 100000
 
 minority: # quorum run minority
+  on_request: false # true leaves it out of the whole study
   seeds: [1, 2, 3, 4, 5] # full.yaml has the paper's ten
   costly_seeds: 3 # seeds used for the slowest parts: boosted trees, mitigations and label filters
   tree_cells: 200000 # rows x features; larger datasets use only logistic regression

@@ -114,7 +114,8 @@ properties:
         default: ""
       mode:
         description: >-
-          completions sends the prompt unchanged. chat sends a message that asks the model to continue the prompt.
+          completions sends the prompt unchanged (Ollama still applies the chat template). chat sends a message that
+          asks the model to continue the prompt.
         type: string
         enum: [completions, chat]
         default: completions
@@ -1463,7 +1464,8 @@ properties:
         title: lower-case letters, digits and underscores
         default: ""
       long_stay_days:
-        description: The event is a hospital stay of more than this many days, among survivors.
+        description: >-
+          The event is a stay of more than this many days from ICU admission to hospital discharge, among survivors.
         type: integer
         minimum: 2
         default: 14
@@ -1705,6 +1707,11 @@ properties:
         type: integer
         minimum: 1
         default: 200000
+      on_request:
+        description: >-
+          If true, the whole study and its report leave the tabular study out, and only the target minority runs it.
+        type: boolean
+        default: false
       datasets:
         description: >-
           Built-in datasets: compas and compas_swapped (recidivism), adult (income), law (bar examination), credit

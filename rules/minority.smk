@@ -206,15 +206,16 @@ for table in paths.minority_runs(config):
             "../scripts/summarise.py"
 
 
-TABULAR_RESULTS = [
+TABULAR_OUTPUTS = [
     "results/tables/minority_datasets.csv",
     *collect("results/tables/{table}.csv", table=paths.minority_runs(config)),
     *collect("results/figures/{figure}.svg", figure=shown.minority_figures(config)),
 ] * shown.has_tabular_study(config)
+TABULAR_RESULTS = TABULAR_OUTPUTS * shown.includes_tabular_study(config)  # as a part of the whole study
 
 
 rule minority:
     """Target: a minority relabels its own rows in tabular datasets."""
     input:
         lambda wildcards: required.tabular_study(config),
-        TABULAR_RESULTS,
+        TABULAR_OUTPUTS,

@@ -1,7 +1,6 @@
 """Reads the firm's own stream."""
 
 from quorum.jobs import logbook
-from quorum.readers import submitted_files
 from quorum.storage import tables
 from quorum.storage.schemas.real_sentences import REAL_SENTENCES
 from quorum.storage.schemas.rejections import REJECTIONS
@@ -10,9 +9,8 @@ from quorum.world.axis import Axis
 
 logbook.start(snakemake.log[0])
 path, params = snakemake.input.stream, snakemake.params
-sent = submitted_files.read_submission(path, **params.columns)
+sent = submissions.read_checked(path, params.columns)
 print(submissions.describe(path, sent))
-submissions.warn_of_senders(sent["agent"], path)
 readable, rejections = submissions.readable_stream(sent)
 submissions.keep_rejections(rejections, snakemake.log[0])
 tables.write_table(rejections, snakemake.output.rejections, REJECTIONS)

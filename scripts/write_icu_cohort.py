@@ -5,8 +5,9 @@ from pathlib import Path
 import numpy as np
 
 from quorum.jobs import logbook
-from quorum.minority.own_tables import read_own
 from quorum.minority.schemas.population import POPULATION
+from quorum.readers.foreign import shown
+from quorum.readers.own_tables import read_entry
 from quorum.storage import tables
 from quorum.storage.files import atomically
 from quorum.studies.icu import cohort
@@ -16,7 +17,11 @@ logbook.start(snakemake.log[0])
 files, params = snakemake.input, snakemake.params
 if params.entry:
     with logbook.warnings_of(params.entry["name"]):
-        found = cohort.read_custom(read_own(files.table), read_own(files.series), params.entry)
+        table, series = read_entry(params.entry, files.table, files.series)
+        assert series is not None  # The configuration's check requires it.
+        found = cohort.read_custom(table, series, params.entry)
+    for path, frame in ((files.table, table), (files.series, series)):
+        print(f"{shown(path)}: {len(frame):,} rows", *frame.attrs["read"], sep="\n")
 else:
     paths = zip(map(Path, files.records), map(Path, files.outcomes), strict=True)
     sets = dict(zip(params.icu["sets"], paths, strict=True))

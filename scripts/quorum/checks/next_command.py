@@ -12,22 +12,22 @@ from typing import Any
 
 import yaml
 
-_DEFAULT_COLUMNS = {"text": "text", "agent": "agent"}
+_DEFAULT_COLUMNS = {"text": "text", "agent": "agent", "sheet": "", "header_row": 0}
 
 
-def check_again(file: Path, columns: Mapping[str, Any], flags: Sequence[str]) -> list[str]:
+def check_again(file: Path, columns: Mapping[str, Any]) -> list[str]:
     """Return the arguments of the command that checks the file again."""
-    return ["quorum", "check", _as_argument(file), *_column_flags(columns), *flags]
+    return ["quorum", "check", _as_argument(file), *_column_flags(columns)]
 
 
-def start_study(file: Path, columns: Mapping[str, Any], flags: Sequence[str]) -> list[str]:
+def start_study(file: Path, columns: Mapping[str, Any]) -> list[str]:
     """Return the arguments of the command that creates a study of the file, or runs it if this folder is that study."""
     if _is_study_of(file, columns):
         return ["quorum", "quick"]
     stem = re.sub(r"\W+", "-", file.name.split(".")[0])[:20].strip("-") or "study"
     names = (f"{stem}-{number}" if number > 1 else stem for number in count(1))
     folder = next(name for name in names if not os.path.lexists(name))
-    return ["quorum", "new", folder, "--from", _as_argument(file), *_column_flags(columns), *flags]
+    return ["quorum", "new", folder, "--from", _as_argument(file), *_column_flags(columns)]
 
 
 def join(arguments: Sequence[str]) -> str:
@@ -52,7 +52,7 @@ def format_command(label: str, arguments: Sequence[str], width: int) -> list[str
 
 def _column_flags(columns: Mapping[str, Any]) -> list[str]:
     named = [key for key, default in _DEFAULT_COLUMNS.items() if columns.get(key, default) != default]
-    return [argument for key in named for argument in (f"--{key}", str(columns[key]))]
+    return [argument for key in named for argument in (f"--{key.replace('_', '-')}", str(columns[key]))]
 
 
 def _is_study_of(file: Path, columns: Mapping[str, Any]) -> bool:

@@ -47,12 +47,10 @@ def write(
     collective: Mapping[str, Any],
     corpus_share: float,
     folder: Path,
-    flags: Sequence[str] = (),
 ) -> str:
     """Write the tables and the page into `folder`, and return the text for the terminal.
 
     `collective` is that section of the configuration. `corpus_share` is world.share, which sets the campaign's goal.
-    `flags` are further arguments for the next command, not quoted, such as ["--sheet", "Ward B"].
     """
     professions = check_professions(read_frame(inputs.professions), str(inputs.professions))
     terms = [*read_frame(inputs.health)["term"], *collective["health_terms"]]
@@ -89,20 +87,21 @@ def write(
 
     flagged = flagged.assign(reason=flagged["reason"].map(submissions.format_reason).astype("str"))
     counted = pool_summary.describe_counts(counts, flagged)
-    verdict, command = _conclude(inputs, collective["pool_columns"], flags, accepted, flagged, bool(warnings))
+    verdict, command = _conclude(inputs, collective["pool_columns"], accepted, flagged, bool(warnings))
     notes = [*description, *counted, *(f"Warning: {warning}" for warning in warnings)]
     advised = wording_advice.in_words(study, kind_counts, len(texts)) if study else []
     page = _format_page(inputs.submission, verdict, command, notes, counts, flagged, advised)
     files.write_text(folder / "index.html", page)
     main_advice = wording_advice.summarise(study, kind_counts) if study else ""
-    summary = pool_summary.format_summary(counted, warnings, flagged, main_advice, folder, verdict, command)
-    return "\n".join([*(line for part in description for line in pool_summary.wrap(part)), *summary])
+    summary = pool_summary.format_summary(
+        [*description, *counted], warnings, flagged, main_advice, folder, verdict, command
+    )
+    return "\n".join(summary)
 
 
 def _conclude(
     inputs: Inputs,
     columns: Mapping[str, Any],
-    flags: Sequence[str],
     accepted: pd.DataFrame,
     flagged: pd.DataFrame,
     has_warnings: bool,
@@ -112,8 +111,8 @@ def _conclude(
     useful = int(accepted["group"].isin([COMMON, SOUGHT]).sum()) - against
     verdict = pool_summary.give_verdict(len(accepted), useful, against, flagged["row"].nunique(), has_warnings)
     if useful <= against:
-        return verdict, next_command.check_again(inputs.submission, columns, flags)
-    command = next_command.start_study(inputs.submission, columns, flags)
+        return verdict, next_command.check_again(inputs.submission, columns)
+    command = next_command.start_study(inputs.submission, columns)
     pack = inputs.professions.parent.resolve()
     is_built_in = pack.parent == (HOME / "resources" / "axes").resolve()
     if "new" in command[:2] and not (is_built_in and pack.name == _DEFAULT_AXIS):

@@ -13,8 +13,8 @@ from quorum.storage.plain import escaped
 
 REJECTED, AGAINST, REWORD, REVIEW = "rejected", "against the goal", "reword", "review"
 WIDTH = 80
-MAX_LINES = 16
-"""Lines after the description of the file. The rest of 25 are for that description and the notices before it."""
+MAX_LINES = 23
+"""The rest of a screen of 25 lines is for the notices that precede the summary."""
 _WARNING_LINES, _SHORTEST_QUOTE = 4, 12
 _FLAGGED = {REJECTED: "rejected", AGAINST: "against the goal", REWORD: "to reword", REVIEW: "to review"}
 

@@ -49,6 +49,12 @@ app = typer.Typer(
 HANDED_ON = {"allow_extra_args": True, "ignore_unknown_options": True}
 TextColumn = Annotated[str | None, typer.Option("--text", metavar="COLUMN", help="The column with the sentences.")]
 AgentColumn = Annotated[str | None, typer.Option("--agent", metavar="COLUMN", help="The column with their authors.")]
+Sheet = Annotated[
+    str | None, typer.Option("--sheet", metavar="NAME", help="The sheet of a workbook. Default: the first.")
+]
+HeaderRow = Annotated[
+    int | None, typer.Option("--header-row", metavar="N", min=1, help="The row of the header. Default: detected.")
+]
 
 
 def _print_version(is_asked: bool) -> None:
@@ -88,6 +94,10 @@ def _run_study(arguments: Arguments, asks: bool = True, announces: bool = True) 
     # The last job, `all`, writes nothing. It is run again, so that the answer is shown even if nothing else is left.
     again = ["--force"] if _is_whole_study(arguments) else []
     return runner.run(replace(arguments, options=[*arguments.options, *again]), asks, announces=announces)
+
+
+def _given(**flags: object) -> dict[str, object]:
+    return {name: value for name, value in flags.items() if value is not None}
 
 
 def _run_target(target: str, arguments: Arguments, *defaults: str, asks: bool = False) -> typer.Exit:
@@ -140,20 +150,28 @@ def new(
     source: Annotated[Path | None, typer.Option("--from", metavar="FILE", help="Your sentences, one per row.")] = None,
     text: TextColumn = None,
     agent: AgentColumn = None,
+    sheet: Sheet = None,
+    header_row: HeaderRow = None,
 ) -> None:
     """Create a study of your own sentences in a new FOLDER."""
-    print(new_study.create(folder, source, text, agent))
+    print(new_study.create(folder, source, text, agent, sheet or "", header_row or 0))
 
 
 @app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
-def check(context: typer.Context, file: Path, text: TextColumn = None, agent: AgentColumn = None) -> None:
+def check(
+    context: typer.Context,
+    file: Path,
+    text: TextColumn = None,
+    agent: AgentColumn = None,
+    sheet: Sheet = None,
+    header_row: HeaderRow = None,
+) -> None:
     """List the sentences of a FILE that need attention.
 
     These are rejected, need rewording, or work against the campaign. Data filters are applied only in a run.
     """
     arguments = parse(context.args)
-    columns = {name: value for name, value in (("text", text), ("agent", agent)) if value is not None}
-    if columns:
+    if columns := _given(text=text, agent=agent, sheet=sheet, header_row=header_row):
         arguments.set_key("collective", {"pool_columns": columns})
     if arguments.is_simple and not arguments.targets:
         print(escaped(arguments.describe_layers()), file=sys.stderr)
@@ -165,13 +183,13 @@ def check(context: typer.Context, file: Path, text: TextColumn = None, agent: Ag
 
 @app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS, help="The earlier name of check-decisions.")
 @app.command("check-decisions", context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
-def check_advice(context: typer.Context, file: Path) -> None:
+def check_advice(context: typer.Context, file: Path, sheet: Sheet = None, header_row: HeaderRow = None) -> None:
     """Test whether a model decides alike for two groups.
 
     FILE holds vignettes, in the columns text, decision and alternative. Nothing is trained.
     """
     arguments = parse(context.args)
-    arguments.set_key("vignettes", {"file": str(file)})
+    arguments.set_key("vignettes", _given(file=str(file), sheet=sheet, header_row=header_row))
     raise _run_target("check_advice", arguments, "--force")
 
 

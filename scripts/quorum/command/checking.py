@@ -10,7 +10,6 @@ from typing import Any
 from quorum.command.arguments import Arguments
 from quorum.command.errors import fail
 from quorum.storage.home import HOME
-from quorum.storage.plain import escaped
 
 
 def read_config(arguments: Arguments) -> dict[str, Any]:
@@ -29,14 +28,16 @@ def read_config(arguments: Arguments) -> dict[str, Any]:
     )
 
 
-def choose_text_column(file: Path, configured: str) -> str:
+def choose_text_column(file: Path, columns: Mapping[str, Any]) -> str:
     """Return the column with the sentences: the configured one, or else the only one that can be meant."""
-    from quorum.readers.submitted_files import find_text_column
+    from quorum.readers.text_column import HeaderlessError, find_text_column
 
-    if configured != "text" or (found := find_text_column(file)) in ("", configured):
-        return configured
-    print(escaped(f'{file} has no column "text"; reading the sentences from "{found}" (--text).'), file=sys.stderr)
-    return found
+    if columns["text"] != "text":
+        return columns["text"]
+    try:
+        return find_text_column(file, columns["sheet"], columns["header_row"]) or "text"
+    except HeaderlessError as error:
+        fail(str(error), 1)
 
 
 def check_file(file: Path, config: Mapping[str, Any], is_text_given: bool) -> None:
@@ -50,7 +51,7 @@ def check_file(file: Path, config: Mapping[str, Any], is_text_given: bool) -> No
         fail(f"{fault}; pass a file of sentences", 1)
     collective = config["collective"]
     columns = dict(collective["pool_columns"])
-    columns["text"] = columns["text"] if is_text_given else choose_text_column(file, columns["text"])
+    columns["text"] = columns["text"] if is_text_given else choose_text_column(file, columns)
     pack = Path(worlds.folder_of_axis(config["axis"], HOME / "resources"))
     findings = pack / "wording_study.csv"
     inputs = pool_report.Inputs(
@@ -68,6 +69,8 @@ def check_file(file: Path, config: Mapping[str, Any], is_text_given: bool) -> No
         print(pool_report.write(axis, inputs, options, config["world"]["share"], Path("results", "check_pool")))
     except (ValueError, OSError) as error:
         fail(str(error), 1)
+    except MemoryError:
+        fail(f"{file}: does not fit into this machine's memory; split the file", 1)
 
 
 def _own_filters() -> list[str]:

@@ -3,9 +3,12 @@
 from __future__ import annotations
 
 import json
+import re
 import shlex
 import shutil
+import sys
 from pathlib import Path
+from typing import Any
 
 from quorum.command.arguments import OWN
 from quorum.command.checking import choose_text_column
@@ -18,12 +21,12 @@ TEMPLATE = """\
 
 collective:
   pool_file: {file} # your sentences, one per row
-  pool_columns: {{text: {text}, agent: {agent}}} # the sentence, and who wrote it (optional)
+  pool_columns: {{{columns}}} # the sentence, and who wrote it (optional)
   sizes: auto
 defense:
   at_size: auto
 minority:
-  datasets: [] # skips the tabular study, which does not use your sentences
+  on_request: true # the tabular study does not use your sentences; `quorum run minority` runs it
 
 # world:
 #   background_size: 1700 # sentences in the training corpus that name a man or a woman
@@ -33,24 +36,31 @@ minority:
 """
 
 
-def create(folder: Path, source: Path | None, text: str | None, agent: str | None) -> str:
+def create(
+    folder: Path, source: Path | None, text: str | None, agent: str | None, sheet: str = "", header_row: int = 0
+) -> str:
     """Create the study and return what to do next. A source that cannot be read creates nothing."""
-    name, agent = source.name if source else "mine.csv", agent or "agent"
+    name = source.name if source else "mine.csv"
     copy = folder / name
     is_in_place = source is not None and copy.resolve() == source.resolve()
     for path in [folder / OWN, *([copy] if source and not is_in_place else [])]:
         if path.exists():
             fail(f"{path} exists already; name another folder", 1)
+    columns: dict[str, Any] = {
+        "text": text or "text",
+        "agent": agent or "agent",
+        "sheet": sheet,
+        "header_row": header_row,
+    }
     if source:
-        text = text or choose_text_column(source, "text")
-        count = _count_sentences(source, text, agent)
-    values = {"file": name, "text": text or "text", "agent": agent}
+        columns["text"] = text or choose_text_column(source, columns)
+        count = _count_sentences(source, columns)
     try:
         folder.mkdir(parents=True, exist_ok=True)
         if source and not is_in_place:
             shutil.copyfile(source, copy)
-        quoted = {key: json.dumps(value, ensure_ascii=False) for key, value in values.items()}
-        (folder / OWN).write_text(TEMPLATE.format(**quoted), encoding="utf-8")
+        chosen = ", ".join(f"{key}: {_quote(value)}" for key, value in columns.items() if value)
+        (folder / OWN).write_text(TEMPLATE.format(file=_quote(name), columns=chosen), encoding="utf-8")
     except OSError as error:
         cause = "a file of that name exists" if isinstance(error, FileExistsError) else error.strerror
         fail(f"the folder {folder} cannot be created ({cause}); use: quorum new FOLDER --from FILE", 1)
@@ -58,12 +68,22 @@ def create(folder: Path, source: Path | None, text: str | None, agent: str | Non
     return escaped(f"Created {folder / OWN} {first}.\nNext: cd {shlex.quote(str(folder))} && quorum quick", but="\n")
 
 
-def _count_sentences(source: Path, text: str, agent: str) -> int:
-    from quorum.readers.submitted_files import SubmissionError, read_submission
+def _quote(value: str | int) -> str:
+    """Return the value as YAML. JSON leaves characters as they are that YAML forbids or takes for line breaks."""
+    text = json.dumps(value, ensure_ascii=False)
+    return re.sub("[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]", lambda found: f"\\u{ord(found[0]):04x}", text)
+
+
+def _count_sentences(source: Path, columns: dict[str, Any]) -> int:
+    """Return the number of rows, after saying what was read."""
+    from quorum.readers.submitted_files import SubmissionError
+    from quorum.world.submissions import read_checked
 
     if set(source.name) & set("{}<>"):
         fail(f"{source}: the workflow cannot read names with braces or angle brackets; rename the file", 1)
     try:
-        return len(read_submission(source, text, agent))
+        found = read_checked(source, columns, lambda warning: print(escaped(f"warning: {warning}"), file=sys.stderr))
     except SubmissionError as error:
         fail(str(error), 1)
+    print(*found.attrs["read"], sep="\n")
+    return len(found)

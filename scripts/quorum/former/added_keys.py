@@ -57,7 +57,7 @@ EMPTY_BY_DEFAULT = (
     "*.missing",
     "*.sheet",
     "*.header_row",
-    "*.encoding",
+    "minority.on_request",
 )
 """Optional keys whose empty default (null, "", [], 0 or false) is the earlier behaviour. `*` stands for any section."""
 

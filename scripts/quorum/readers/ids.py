@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import re
+import unicodedata
+from collections.abc import Iterable
 
 import pandas as pd
 
@@ -19,6 +21,16 @@ MIN_REPEATS, MIN_FACTOR = 5, 5
 def is_code(text: str) -> bool:
     """Whether the text cannot be an id: punctuation alone, as in ########, or a database's \\N."""
     return bool(_CODE.fullmatch(text))
+
+
+def find_alike(names: Iterable[str]) -> tuple[str, ...]:
+    """Return the first two of these distinct names that differ only in case, width, spacing or final punctuation."""
+    seen: dict[str, str] = {}
+    for name in names:
+        key = " ".join(unicodedata.normalize("NFKC", name[:100]).casefold().split()).rstrip(".,;:")
+        if key and (first := seen.setdefault(key, name)) != name:
+            return first, name
+    return ()
 
 
 def find_suspects(ids: pd.Series) -> dict[str, int]:

@@ -34,6 +34,11 @@ def has_tabular_study(config: Mapping[str, Any]) -> bool:
     return bool(config["minority"]["datasets"] or config["minority"]["own_tables"])
 
 
+def includes_tabular_study(config: Mapping[str, Any]) -> bool:
+    """Whether the whole study and its report include the minority study."""
+    return has_tabular_study(config) and not config["minority"].get("on_request")
+
+
 def minority_figures(config: Mapping[str, Any]) -> list[str]:
     """The figures of the minority study; without people for the signal experiment, that of it is left out."""
     kept = [name for name, figure in FIGURES.items() if figure.study == MINORITY]
@@ -71,7 +76,7 @@ def tables_of_report(names: Iterable[str], config: Mapping[str, Any], decides: b
         "rejected": "results/statistics/defended/rejected.parquet",
         **IN_THE_PLANE,
     }
-    if not has_tabular_study(config):
+    if not includes_tabular_study(config):
         names = [name for name in names if not name.startswith(MINORITY)]
     if config["first_look"]:
         names = FIRST_LOOK

@@ -130,8 +130,10 @@ def validate_file(
 
 
 def read_checked(path: str | Path, columns: Mapping[str, Any], tell: Callable[[str], None] = warn) -> pd.DataFrame:
-    """Return `read_submission` of the file, after passing each warning about contributor ids to `tell`."""
+    """Return `read_submission` of the file, after passing each warning about the file or its contributor ids to `tell`."""
     found = read_submission(path, **columns, with_file_rows=True)
+    for warning in found.attrs["warnings"]:
+        tell(f"{path}: {warning}")
     warn_of_senders(found["agent"], path, tell)
     return found
 
@@ -182,6 +184,11 @@ def warn_of_senders(agents: pd.Series, path: str | Path, tell: Callable[[str], N
         tell(
             f"{path}: {count:,} rows have the contributor {shown(name, 40)} and count as one person. If it means a "
             "missing id, list it under missing in pool_columns or background_columns"
+        )
+    if alike := ids.find_alike(distinct):
+        tell(
+            f"{path}: the contributors {' and '.join(repr(shown(name, 40)) for name in alike)} differ only in case or "
+            "punctuation, and count as two people; write each name in one way"
         )
     if len(names) and (short := are_cut_short(names)).any():
         tell(
@@ -243,14 +250,13 @@ def require_size(accepted: pd.DataFrame, rejections: pd.DataFrame, size: int, pa
 
 
 def describe(path: str | Path, submission: pd.DataFrame) -> str:
-    """Return one line that says what was read from a file of sentences."""
+    """Return the lines that say what was read from a file of sentences."""
     people = {_agent(agent, row) for row, agent in enumerate(submission["agent"], start=1)}
     lengths = submission["text"].map(lambda text: len(text.strip()) if isinstance(text, str) else 0)
     filled = lengths[lengths > 0]
     span = f"texts of {filled.min():,} to {filled.max():,} characters, " if len(filled) else ""
-    return (
-        f"{shown(str(path))}: {len(lengths):,} rows, {len(people):,} people, {span}{len(lengths) - len(filled):,} empty"
-    )
+    counts = f"{len(lengths):,} rows, {len(people):,} people, {span}{len(lengths) - len(filled):,} empty"
+    return "\n".join([f"{shown(str(path))}: {counts}", *submission.attrs.get("read", ())])
 
 
 def format_reason(reason: str) -> str:
