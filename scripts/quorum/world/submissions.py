@@ -130,7 +130,7 @@ def validate_file(
 
 
 def read_checked(path: str | Path, columns: Mapping[str, Any], tell: Callable[[str], None] = warn) -> pd.DataFrame:
-    """Return `read_submission` of the file, after passing each warning about the file or its contributor ids to `tell`."""
+    """Return `read_submission` of the file, after passing each warning about the file and its ids to `tell`."""
     found = read_submission(path, **columns, with_file_rows=True)
     for warning in found.attrs["warnings"]:
         tell(f"{path}: {warning}")
