@@ -153,7 +153,7 @@ def test_another_axis_gets_no_pronoun_flag_and_is_named_for_the_study():
 
 def test_a_shell_reads_the_printed_command_back():
     columns = {"text": "What's your story?\n(one sentence, $5 `each`)", "agent": "Name of the person who wrote it"}
-    arguments = next_command.start_study(Path("-my file.csv"), columns, ["--sheet", "Ward B"])
+    arguments = next_command.start_study(Path("-my file.csv"), columns | {"sheet": "Ward B"})
     lines = next_command.format_command("printf '%s\\0'", arguments, 80)
     assert len(lines) > 1 and all(line.isprintable() and len(line) <= 80 for line in lines)
     read = subprocess.run(["bash", "-c", "\n".join(lines)], capture_output=True, text=True, check=True).stdout

@@ -16,7 +16,7 @@ import quorum
 from quorum import command
 from quorum.command import catalog, runner
 from quorum.storage.home import HOME
-from quorum.workflow import replaced, settings
+from quorum.workflow import replaced, settings, shown
 
 QUICK = str(HOME / "config" / "quick.yaml")
 SITE = ["--workflow-profile", "none", "--profile", str(HOME / "profiles" / "default")]
@@ -157,7 +157,7 @@ def test_a_new_study_from_a_file_is_small_under_quick_and_has_no_tabular_study(s
     layers = settings.config_files.merge([QUICK, command.OWN], [])
     config = settings.check(layers, settings.read(HOME / "config" / "schema.yaml"), HOME / "resources")
     assert config["collective"]["sizes"] == [0, 40, 80, 120, 160] and config["world"]["background_size"] == 200
-    assert config["minority"]["datasets"] == []
+    assert shown.has_tabular_study(config) and not shown.includes_tabular_study(config)
 
 
 @pytest.mark.parametrize("typed", ["new survey.csv", "new survey.csv/inner", "new mine --from none.csv", "view"])

@@ -16,6 +16,8 @@ TEXTS = [f"The {who} checked the dose, and she left." for who in ("nurse", "surg
 @pytest.fixture(autouse=True)
 def in_empty_folder(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
+    # A process holds the lock until it ends, and a test runs several commands.
+    monkeypatch.setattr("quorum.jobs.run_lock.hold", lambda folder: None)
 
 
 def quorum(*arguments):
@@ -43,7 +45,8 @@ def test_the_account_of_an_untidy_workbook_fits_on_one_screen(tmp_path):
     rows = [[f"{n} {TEXTS[n % 3].replace('she', 'he' if n % 4 else 'she')}", ["Ida", "IDA"][n % 2]] for n in range(60)]
     sheets = {"Responses of the spring": [["Title"], ["text", "agent", *names], *rows]}
     write_sheets(tmp_path / "a.xlsx", sheets | {f"Another long name, number {n}": [["x"]] for n in range(6)})
-    lines = quorum("check", "a.xlsx").output.splitlines()
+    done = quorum("check", "a.xlsx")
+    lines = (done.stderr + done.stdout).splitlines()
     assert len(lines) <= 25 and max(map(len, lines)) <= 80 and lines[-1].startswith("Next:")
     assert "differ only in case" in (tmp_path / "results" / "check_pool" / "index.html").read_text()
 
