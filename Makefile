@@ -9,7 +9,8 @@ LOCK ?=
 RESULTS ?= results
 SERVICE ?= tests/service
 
-VENV := .venv
+# The environment is cleared when a pin changes, so a .venv that make did not create is left alone.
+VENV := $(if $(wildcard .venv/.made-by-make .venv/.study-installed),.venv,$(if $(wildcard .venv/*),.quorum/venv,.venv))
 RUN := $(VENV)/bin/python
 STUDY_READY := $(VENV)/.study-installed
 CLUSTER_READY := $(VENV)/.cluster-installed
@@ -144,6 +145,7 @@ $(STUDY_READY): requirements.txt
 	@$(PYTHON) -c 'import sys; (3, 15) > sys.version_info >= (3, 11) or sys.exit("error: Quorum needs Python 3.11 to 3.14, but $(PYTHON) is " + sys.version.split()[0] + "; name another: make PYTHON=python3.11")'
 	@rm -f $(STUDY_READY) $(TESTS_READY) $(CLUSTER_READY) $(BROWSER_READY)
 	@$(PYTHON) -m venv --clear $(VENV) || { echo "error: $(PYTHON) -m venv failed; on Debian and Ubuntu install the package python3-venv" >&2; exit 1; }
+	@touch $(VENV)/.made-by-make
 	$(RUN) -m pip install --no-compile --requirement requirements.txt
 	@touch $@
 
@@ -165,7 +167,7 @@ help: ## this list
 
 list = awk -F ':.* $(1) ' '/^[a-zA-Z\/.-]+:.* $(1) / {printf "  make %-22s %s\n", $$1, $$2}' $(firstword $(MAKEFILE_LIST))
 
-clean: ## delete results and Snakemake's records of them; keeps .venv, what was retrieved and the monitor's records
+clean: ## delete everything in results/, and Snakemake's records; keeps .venv, what was retrieved and the monitor's records
 	@if [[ -d results ]]; then find results -mindepth 1 -maxdepth 1 ! -name monitor -exec rm -rf {} +; [[ -d results/monitor ]] || rmdir results; fi
 	rm -rf .snakemake
 	@if [[ -d results/monitor ]]; then echo "kept results/monitor: its verdicts cannot be made again"; fi

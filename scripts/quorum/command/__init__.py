@@ -28,7 +28,7 @@ USUAL_OPTIONS = """\b
 Options of the commands that run the workflow:
   --cores N             Run N jobs at a time (default: all cores).
   --configfile FILE     Read a YAML file, such as config/paper.yaml.
-  --config KEY=VALUE    Set a key: --config axis=race 'seeds=[1, 2]'.
+  --config KEY=VALUE    Set a key: --config axis=race world.share=0.7 'seeds=[1, 2]'.
   -n                    Dry run: list the jobs without running them.
   --verbose             Show Snakemake's log instead of the progress bars.
   --replace             Replace results of another configuration unasked.

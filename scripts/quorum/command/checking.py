@@ -44,6 +44,7 @@ def check_file(file: Path, config: Mapping[str, Any], is_text_given: bool) -> No
     """Check the sentences, write results/check_pool, and print the findings."""
     from quorum.checks import pool_report
     from quorum.jobs import run_lock
+    from quorum.storage import files
     from quorum.workflow import named_files, worlds
     from quorum.world.axis import read_axis
 
@@ -61,8 +62,8 @@ def check_file(file: Path, config: Mapping[str, Any], is_text_given: bool) -> No
         HOME / "resources" / "lexicons" / "health.csv",
         findings if findings.is_file() else None,
     )
+    files.writable_or_exit(".snakemake")
     try:
-        Path(".snakemake").mkdir(exist_ok=True)
         run_lock.hold(".snakemake")
         options = {**collective, "pool_columns": columns}
         axis = read_axis(pack / "axis.yaml")

@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 RESULTS = "results"
 LARGEST_COUNT = 10**15
 """Whole numbers up to here are exact as floats."""
-_WIDTH = 100
+_WIDTH = 80
 _AS_IN_RUN = " Default: as in the run, or else in ./config.yaml."
 
 Members = Annotated[str | None, typer.Option(metavar="N", help="People in your group." + _AS_IN_RUN)]

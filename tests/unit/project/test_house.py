@@ -192,6 +192,16 @@ def test_another_queue_is_asked_for_what_slurm_is_asked_for():
 # ---- the Makefile ----------------------------------------------------------------------------------------------------
 
 
+@pytest.mark.parametrize(("file", "is_kept"), [("pyvenv.cfg", True), (".made-by-make", False)])
+def test_make_deletes_only_an_environment_that_it_created(tmp_path, file, is_kept):
+    shutil.copy(ROOT / "Makefile", tmp_path)
+    (tmp_path / ".venv" / "bin").mkdir(parents=True)
+    (tmp_path / ".venv" / file).touch()
+    inherited = {key: value for key, value in os.environ.items() if not key.startswith(("MAKE", "MFLAGS"))}
+    subprocess.run(["make", "distclean"], cwd=tmp_path, env=inherited, check=True)
+    assert (tmp_path / ".venv").exists() == is_kept
+
+
 @pytest.mark.parametrize("records", [False, True])
 def test_clean_keeps_what_cost_a_download_or_money_and_the_monitors_verdicts(tmp_path, records):
     shutil.copy(ROOT / "Makefile", tmp_path)
