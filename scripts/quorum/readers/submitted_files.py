@@ -17,6 +17,8 @@ from quorum.readers.text_column import find_text_column as find_text_column
 
 FILE_ROW = "file_row"
 _BATCH = 10_000
+_LONGEST_REPAIRED = 20_000
+"""Repairing an encoding is slow, and a longer text is rejected as too long in any case."""
 _NAME_THE_COLUMNS = (
     "Name the columns with --text and --agent, or in the configuration's pool_columns or background_columns"
 )
@@ -87,7 +89,7 @@ def _note_unused(names: Iterable[str], used: Collection[str]) -> Reading:
 
 
 def _same_form(value: object) -> object:
-    return foreign.same_form(value) if isinstance(value, str) else value
+    return foreign.same_form(value) if isinstance(value, str) and len(value) <= _LONGEST_REPAIRED else value
 
 
 def _columns(names: Sequence[str], text: str, agent: str, hint: str = "") -> tuple[int, int | None]:
