@@ -82,7 +82,7 @@ rule record_provenance:
             what=[
                 *([worlds.place_of_hub(config["model"])] if FETCHES_MODEL else []),
                 "texts",
-                *(f"people_{name}" for name in config["minority"]["datasets"]),
+                *(f"people_{name}" for name in config["minority"]["datasets"] if shown.includes_tabular_study(config)),
             ],
         ),
         code=code_of("record_provenance"),

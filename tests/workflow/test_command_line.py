@@ -34,6 +34,15 @@ def test_an_unknown_target_gets_the_nearest_one(tmp_path):
     assert found.returncode == 1 and "Did you mean minority?" in found.stderr
 
 
+def test_a_new_study_has_tabular_jobs_and_downloads_only_on_request(unused):
+    (unused / "mine.csv").write_text("text\n" + "".join(f"The nurse saw {n} men and she left.\n" for n in range(9)))
+    assert quorum(unused, "new", ".", "--from", "mine.csv").returncode == 0
+    whole, tabular = (runs.planned(unused, target, configs=["config.yaml"]) for target in ("all", "minority"))
+    assert {"write_report", "release_run"} <= set(runs.count(whole))
+    assert {"retrieve_cohort", "act_collectively"} <= set(runs.count(tabular))
+    assert set(runs.count(whole)) & set(runs.count(tabular)) == {"bundle_scripts"}  # for all figures
+
+
 def test_an_input_dated_ahead_stops_the_run_but_such_a_configuration_or_no_home_does_not(tmp_path):
     (tmp_path / "mine.csv").write_text('text\n"The nurse came in, and she checked the wound."\n')
     (tmp_path / "config.yaml").write_text("seeds: [1]\n")
