@@ -90,10 +90,11 @@ def _is_whole_study(arguments: Arguments) -> bool:
     return set(arguments.targets) <= {"all"} and all(word.isdigit() or word in known for word in values)
 
 
-def _run_study(arguments: Arguments, asks: bool = True, announces: bool = True) -> int:
+def _run_study(arguments: Arguments, after_preview: bool = False) -> int:
     # The last job, `all`, writes nothing. It is run again, so that the answer is shown even if nothing else is left.
     again = ["--force"] if _is_whole_study(arguments) else []
-    return runner.run(replace(arguments, options=[*arguments.options, *again]), asks, announces=announces)
+    arguments = replace(arguments, options=[*arguments.options, *again])
+    return runner.run(arguments, asks=not after_preview, announces=not after_preview, after_preview=after_preview)
 
 
 def _given(**flags: object) -> dict[str, object]:
@@ -125,7 +126,7 @@ def run_study(context: typer.Context) -> None:
     print(escaped(arguments.describe_layers()), file=sys.stderr)
     preview = replace(arguments, targets=["report"], pairs=[*arguments.pairs, "first_look=True"])
     status = runner.run(preview, asks=True, title="Preview from one seed; the full study follows", announces=False)
-    raise typer.Exit(status or _run_study(arguments, asks=False, announces=False))
+    raise typer.Exit(status or _run_study(arguments, after_preview=True))
 
 
 @app.command()

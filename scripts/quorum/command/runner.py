@@ -22,7 +22,7 @@ from quorum.jobs import events, user_cache
 from quorum.jobs.wrapping import wrap
 from quorum.storage.home import HOME, LIBRARY
 from quorum.storage.plain import escaped
-from quorum.workflow.replaced import ASKS
+from quorum.workflow.replaced import ANNOUNCED, ASKS
 
 if TYPE_CHECKING:
     from quorum.command.progress import Display
@@ -120,13 +120,17 @@ class Transcript:
             self.display.say(escaped(text, but="\n"), "yellow")
 
 
-def run(arguments: Arguments, asks: bool = False, title: str = "", announces: bool = True) -> int:
+def run(
+    arguments: Arguments, asks: bool = False, title: str = "", announces: bool = True, after_preview: bool = False
+) -> int:
     """Run Snakemake and return its exit status.
 
     With `asks`, the user confirms before results of another configuration are replaced. `title` heads the answer.
+    With `after_preview`, the notice of changed settings is not repeated.
     """
     option_checks.check(arguments)
     environment = os.environ | ({ASKS: "1"} if asks and not arguments.replaces else {})
+    environment |= {ANNOUNCED: "1"} if after_preview else {}
     environment |= user_cache.choose_variables(arguments.folder)
     if announces:
         print(escaped(arguments.describe_layers()), file=sys.stderr)

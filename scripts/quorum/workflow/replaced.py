@@ -21,11 +21,15 @@ from quorum.workflow.differences import find_differences
 
 ASKS = "QUORUM_ASKS"
 """The environment of a run that is to ask before it replaces results."""
+ANNOUNCED = "QUORUM_ANNOUNCED"
+"""The environment of a run whose preview has already announced the changes."""
 STORED = Path("release", "versions", "configuration.yaml")
 _FEW, _MANY = 6, 30
 _AT_NO_COST = ("planner", "first_look")
 _BESIDE_THE_STUDY = {"check_advice", "check_axis", "check_pool", "compare", "estimate", "monitor", "retrieve"}
 """Targets that write none of a study's tables, figures or report."""
+_OF_TABULAR_STUDY = ("minority", "statistics")
+"""The sections that the results of the target minority depend on."""
 
 
 def finished(results: str | Path) -> Mapping[str, Any]:
@@ -73,10 +77,11 @@ def ask_or_exit(
     With ASKS set and on a terminal, ask whether to go on, and end the program if the answer is no. targets: the rules
     that were asked for, if known.
     """
-    if targets and set(targets) <= _BESIDE_THE_STUDY:
+    replacing = set(targets) - _BESIDE_THE_STUDY
+    if ANNOUNCED in os.environ or (targets and not replacing):
         return
     try:
-        lines = _describe_changes(config, results)
+        lines = _describe_changes(config, results, is_tabular=replacing == {"minority"})
     except ValueError as error:
         lines = [f"{error}. The results in {results} may be replaced."]
     if not lines:
@@ -89,12 +94,15 @@ def ask_or_exit(
             raise SystemExit("error: nothing was replaced")
 
 
-def _describe_changes(config: Mapping[str, Any], results: str | Path) -> list[str]:
+def _describe_changes(config: Mapping[str, Any], results: str | Path, is_tabular: bool) -> list[str]:
     from quorum.release import versions
     from quorum.storage.manifests import STUDIES
     from quorum.workflow.consistency import written
+    from quorum.workflow.shown import includes_tabular_study
 
     before = {key: value for key, value in finished(results).items() if key not in _AT_NO_COST}
+    if is_tabular and "minority" in before:
+        before = {key: before[key] for key in _OF_TABULAR_STUDY if key in before and includes_tabular_study(before)}
     if not before:
         return []
     now = yaml.safe_load(versions.configuration(config))
@@ -103,7 +111,8 @@ def _describe_changes(config: Mapping[str, Any], results: str | Path) -> list[st
     # The user has not chosen these changes, and cannot find the earlier values in the stored file.
     recorded = find_differences(now, _read_stored(results))
     added = [key for key in changes if key not in recorded]
-    lines = [f"{results} has a finished run with a different configuration: its files will be replaced."]
+    files = "the files of its tabular study" if is_tabular else "its files"
+    lines = [f"{results} has a finished run with a different configuration: {files} will be replaced."]
     # A quick study differs from the whole one in dozens of settings of studies that neither of them runs.
     further = [key for key in changes if len(changes) > _MANY and key.partition(".")[0] in STUDIES]
     for key in (key for key in dict.fromkeys([*added, *changes]) if key not in further):

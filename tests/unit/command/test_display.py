@@ -7,10 +7,11 @@ from dataclasses import replace
 
 import pytest
 
-from quorum.command import runner
+from quorum.command import app, runner
 from quorum.command.arguments import parse
 from quorum.command.progress import RunProgress
 from quorum.jobs import events
+from quorum.workflow import replaced
 
 PLAN = 'write("plan", text="3 jobs", cores=1, jobs=[[1, "fine_tune", 9], [2, "fine_tune", 9], [3, "draw_a", None]])'
 
@@ -73,6 +74,23 @@ def test_the_full_run_does_not_repeat_a_warning_of_the_preview(monkeypatch, capf
     for each in (replace(arguments, targets=["report"]), arguments):
         runner.run(each, announces=False)
     assert capfd.readouterr().err == "warning: odd\n"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("options", [[], ["--verbose"]])
+def test_the_full_run_does_not_repeat_the_notice_of_changed_settings(monkeypatch, capfd, tmp_path, options):
+    stored = tmp_path / "results" / replaced.STORED
+    stored.parent.mkdir(parents=True)
+    stored.write_text("axis: race\n")
+    script = "from quorum.workflow.replaced import ask_or_exit; ask_or_exit({'axis': 'gender'}, 'results')"
+    monkeypatch.setattr(runner, "SNAKEMAKE", [sys.executable, "-c", f"{script}; print('ran')"])
+    monkeypatch.setenv("PYTHONPATH", str(runner.LIBRARY))
+    monkeypatch.setattr(runner.Transcript, "read", lambda _, line: print(line))
+    monkeypatch.chdir(tmp_path)
+    with pytest.raises(SystemExit):
+        app(["run", "--replace", *options])
+    output = "".join(capfd.readouterr())
+    assert (output.count("ran\n"), output.count("axis: was race, now gender")) == (2, 1)
 
 
 @pytest.mark.slow

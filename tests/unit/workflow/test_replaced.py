@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 
+from quorum.release import versions
 from quorum.workflow import config_files, replaced, settings
 from quorum.workflow.differences import find_differences, list_unshared, overlay
 
@@ -71,6 +72,16 @@ def test_targets_that_replace_nothing_of_the_study_are_not_announced(tmp_path):
     config = load(store("2", tmp_path))
     assert announce(config, tmp_path, ["compare"]) == ""
     assert "fine_tune.loss" in announce(config, tmp_path, ["compare", "report"])
+
+
+@pytest.mark.slow
+def test_the_target_minority_announces_only_changes_to_finished_tabular_results(tmp_path):
+    path, default = store("2", tmp_path), load(ROOT / "config" / "config.yaml")
+    notice = announce(default, tmp_path, ["minority"])
+    assert "minority.seeds: was" in notice and "its tabular study" in notice and "fine_tune" not in notice
+    path.write_text(versions.configuration(load(ROOT / "config" / "quick.yaml", "minority={on_request: true}")))
+    assert announce(default, tmp_path, ["minority"]) == ""
+    assert "world.background_size: was 200" in announce(default, tmp_path, ["minority", "report"])
 
 
 @pytest.mark.parametrize("content", [b"", b"seeds: [1", b"\xff\xfe\x00", b"- 1"])
