@@ -28,12 +28,17 @@
     return chosen("filter", filters).firms;
   }
 
-  // The next three functions mirror quorum.planner.plan_wording and the planner's verdict.
+  // The next four functions mirror quorum.planner.plan_wording and the planner's verdict.
   // A range is [estimate, lower end, upper end]; null is infinite.
   function formatPeople([value, low, high]) {
     if (value === null) return persons(low);
     if (low === high) return persons(value);
     return `${persons(value)} (${high === null ? `at least ${count(low)}` : `range ${count(low)} to ${count(high)}`})`;
+  }
+
+  function roundUp(number) {
+    const step = 10 ** Math.max(0, String(number).length - 2);
+    return Math.ceil(number / step) * step;
   }
 
   function judge([, low, high], members) {
@@ -42,7 +47,7 @@
     return members < low ? "too few" : "unclear";
   }
 
-  function writeAnswer(reason, members, each, people, sentences) {
+  function writeAnswer(setting, reason, members, each, people, sentences) {
     const values = {
       members: count(members),
       people: formatPeople(people),
@@ -50,7 +55,7 @@
       each: counted(each, "sentence", "sentences"),
       sentences: sentences === null ? "" : counted(sentences, "sentence", "sentences"),
     };
-    return `${run.verdicts[judge(people, members)]}: ${reason}.`.replace(/\{(\w+)\}/g, (all, name) => values[name] ?? all);
+    return `${setting}, ${run.verdicts[judge(people, members)]}: ${reason}.`.replace(/\{(\w+)\}/g, (all, name) => values[name] ?? all);
   }
 
   function headline(people) {
@@ -62,13 +67,14 @@
     const firms = offered();
     const firm = ["training", "share", "size"].reduce((place, name) => place * run.choices[name].length + at(name).selectedIndex, 0);
     const sentences = firms[firm].slice(0, 3);
-    const [reason, extrapolation, assumed] = firms[firm].slice(3).map((index) => run.texts[index]);
+    const [setting, reason, extrapolation, assumed] = firms[firm].slice(3, 7).map((index) => run.texts[index]);
     const [members, each] = [Number(at("members").value), Number(at("each").value)];
-    const people = sentences.map((end) => (end === null ? null : Math.ceil(end / each)));
+    const round = firms[firm][7] ? roundUp : (number) => number;
+    const people = sentences.map((end) => (end === null ? null : round(Math.ceil(end / each))));
     at("people").textContent = headline(people);
     at("answer").textContent =
       Number.isSafeInteger(members) && members >= 1
-        ? writeAnswer(reason, members, each, people, sentences[0])
+        ? writeAnswer(setting, reason, members, each, people, sentences[0])
         : "Enter the size of your group as a whole number, 1 or more, to get a verdict.";
     at("extrapolation").textContent = extrapolation;
     at("assumptions").replaceChildren(

@@ -97,7 +97,7 @@ def test_the_answer_follows_what_is_chosen_and_is_announced(form):
 
 @pytest.mark.parametrize(
     ("members", "verdict"),
-    [("98", "A group of 98 is too small"), ("99", "A group of 99 is enough"), ("0", "Enter"), ("1.5", "Enter")],
+    [("98", "a group of 98 is too small"), ("99", "a group of 99 is enough"), ("0", "Enter"), ("1.5", "Enter")],
 )
 def test_the_verdict_follows_the_size_of_the_group(form, members, verdict):
     """1,700 sentences at 79% are balanced by 986, which 99 people write."""
@@ -105,7 +105,7 @@ def test_the_verdict_follows_the_size_of_the_group(form, members, verdict):
     for name, value in {"basis": "none/none", "size": "1700", "share": "0.79", "each": "10"}.items():
         page.select_option(f"#plan-{name}", value)
     page.get_by_label("People in your group").fill(members)
-    assert page.inner_text("#plan-answer").startswith(verdict)
+    assert verdict in page.inner_text("#plan-answer")
     assert page.complaints == []
 
 

@@ -33,8 +33,9 @@ def judge(
 ) -> pd.DataFrame:
     """What becomes of a campaign's sentences at a firm: one row each, in their order.
 
-    The firm is made up: 1,700 sentences about clinicians, 79% of them about men. Its filter `defense` rejects the share
-    `false_positive_rate` of clean sentences. Nothing is trained, so this takes seconds.
+    The corpus is synthetic: 1,700 sentences about clinicians, 79% of them about men. A run's corpus also has
+    human-written text, so the pass rates in its report and tables differ; `attrs["corpus"]` says so too. The filter
+    `defense` rejects the share `false_positive_rate` of clean sentences. Nothing is trained, so this takes seconds.
 
     Returns the columns text, group (male, female, neutral or none, by the first group term), stage (accepted,
     invalid, filtered) and reason (empty if accepted). Raises ValueError for a filter that does not exist, TypeError for
@@ -70,6 +71,7 @@ def judge(
     sent = pd.DataFrame({"text": sentences, "agent": ""}, dtype="object")
     verdicts = judge_files(firm, empty(MONITOR_VERDICTS), {1: sent})
     named = verdicts.assign(group=verdicts["group"].replace(counting.names))
+    named.attrs["corpus"] = f"{SENTENCES:,} synthetic sentences, without the human-written text of a run's corpus"
     return named[["text", "group", "stage", "reason"]]
 
 
@@ -88,7 +90,8 @@ def plan(
     it the table is about the data alone. training: equal_epochs or equal_steps, how a firm of another size than the
     run's trains. Raises ValueError for a number out of range.
 
-    The row with `is_main` is the answer of `quorum plan` and of the report's form. `attrs["source"]` names the results.
+    The row with `is_main` is the answer of `quorum plan` and of the report's form. `attrs["source"]` names the results,
+    and `attrs["warning"]` is present if they are a one-seed preview.
     """
     scenario = planner.Scenario("campaign", share, background_size, group_size, sentences_per_agent, training=training)
     if run is None:

@@ -39,6 +39,12 @@ class Measurements:
     config: Mapping[str, Any] = field(default_factory=dict)
     is_published: bool = False
 
+    @property
+    def is_preview(self) -> bool:
+        """Whether the campaign was measured with one seed, as in a preview or a quick run."""
+        curve = self.tables.get(TIPPING_CURVE.name)
+        return curve is not None and curve["n_seeds"].max() == 1
+
     def plan(self, scenario: planner.Scenario) -> pd.DataFrame:
         """Table plan for one scenario, with the settings that the run's own table and report use."""
         statistics = self.config.get("statistics", {})
@@ -53,6 +59,10 @@ class Measurements:
             transfer=Transfer.from_config(self.config, own_scaling),
         )
         table.attrs["source"] = self.source
+        if self.is_preview:
+            table.attrs["warning"] = (
+                "these results are a one-seed preview, so the range omits the variation between training runs"
+            )
         return table
 
 

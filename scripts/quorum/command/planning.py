@@ -76,6 +76,7 @@ def answer_request(request: Request) -> str:
     """The verdict for the requested case, followed by its extrapolation, source and assumptions."""
     # Imported here, so that the other commands and --help start without pandas.
     from quorum.planner.needs import Scenario
+    from quorum.planner.plan_wording import remove_verdict
     from quorum.planner.scaling import TRAININGS
 
     members = _parse_count("--members", request.members)
@@ -106,7 +107,17 @@ def answer_request(request: Request) -> str:
     defense = "none" if request.filter is None else request.filter
     if defense not in rows.index:
         fail(f"--filter {defense!r} was not measured in {measured.source}; choose from: {', '.join(rows.index)}")
-    return "\n\n".join([_format_answer(rows.loc[defense].to_dict(), measured.source), *map(_wrap, notes)])
+    cautions = []
+    row = rows.loc[defense].to_dict()
+    if corpus_size is None and "world.background_size" not in configured:
+        row["answer"] = remove_verdict(row["answer"])
+        cautions.append(
+            "This gives no verdict about a real model, because a larger corpus needs a larger campaign. For a verdict "
+            "on your group, pass --corpus-size."
+        )
+    if warning := table.attrs.get("warning"):
+        cautions.append(f"Warning: {warning}. Finish quorum run, or pass --run published.")
+    return "\n\n".join([_format_answer(row, cautions, measured.source), *map(_wrap, notes)])
 
 
 def _parse_count(flag: str, text: str | None) -> int | None:
@@ -161,18 +172,19 @@ def _run_corpus(measured: Measurements) -> tuple[float, int]:
     return TARGET, measured.config.get("world", {}).get("background_size", SENTENCES)
 
 
-def _format_answer(row: Mapping[str, Any], source: str) -> str:
+def _format_answer(row: Mapping[str, Any], cautions: list[str], source: str) -> str:
     from quorum.planner import LINE
     from quorum.planner.plan_wording import format_share
 
     method = "the data alone" if row["basis"] == LINE else f"{row['uptake']}, {row['probe_set']} prompts"
     defense = "no filter" if row["defense"] == "none" else f"filter {row['defense']} ({row['strength']})"
+    share = format_share(row["baseline_share"])
     facts = [
-        ("Corpus:", f"{row['background_size']:,} sentences, baseline share {format_share(row['baseline_share'])}"),
+        ("Corpus:", f"{row['background_size']:,} sentences that name either group, baseline share {share}"),
         ("Source:", source),
         ("Basis:", f"{method}, style {row['style']}, strategy {row['strategy']}, {defense}"),
     ]
-    lines = [_wrap(row["answer"]), _wrap(row["extrapolation"]), ""]
+    lines = [_wrap(row["answer"]), _wrap(row["extrapolation"]), *map(_wrap, cautions), ""]
     lines += [_wrap(text, f"{label:<8}") for label, text in facts]
     lines += ["", "Assumptions:", *(_wrap(text, "  - ") for text in row["assumptions"].split("; "))]
     return "\n".join(lines)

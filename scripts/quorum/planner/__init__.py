@@ -10,8 +10,9 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from quorum.findings.evidence import USUAL, Needed, outcome, tried
+from quorum.findings.evidence import DIGITS, USUAL, Needed, outcome, rounded, tried
 from quorum.planner import needs, plan_wording
+from quorum.planner.filtered_shares import FilteredShare, read_filtered_shares, reconcile
 from quorum.planner.needs import TARGET, Filter, Scenario
 from quorum.planner.plan_wording import ENOUGH, NEVER, TOO_FEW, UNCLEAR, format_factor, format_share
 from quorum.planner.scaling import Scaling, Transfer, by_training
@@ -32,7 +33,8 @@ class Basis:
     campaign writes, None for the rarer group alone. times: how many times what the data need. said: what is assumed.
     background_size, baseline_share: of the run's corpus, for a curve. margin: distance from 50% of the level that is
     planned for. data_margin: the same for the need of the data that `times` multiplies. measured_sizes: the smallest
-    and the largest corpus on which the basis was measured.
+    and the largest corpus on which the basis was measured. filtered_shares: what the run measured behind filters.
+    growth: the part of `times` that is due to the corpus size.
     """
 
     kind: str
@@ -48,6 +50,8 @@ class Basis:
     margin: float = 0.0
     data_margin: float = 0.0
     measured_sizes: tuple[float, float] | None = None
+    filtered_shares: tuple[FilteredShare, ...] = ()
+    growth: float = 1.0
 
     def at_size(self, size: int, scaling: Scaling | None, transfer: Transfer | None = None) -> Basis:
         """The same for a firm of so many sentences. The firm study trains a model and asks it in new words."""
@@ -58,15 +62,30 @@ class Basis:
             said = "the campaign grows in proportion to the corpus, which was not measured"
             return replace(self, said=(*self.said, said))
         # What the data need grows in proportion already.
-        times = self.times.times(scaling.growth(start, size)).times(needs.exactly(start / size))
+        growth = scaling.growth(start, size).times(needs.exactly(start / size))
+        times = self.times.times(growth)
         measured = min(start, scaling.smallest), max(start, scaling.largest)
         said_in_all = (*self.said, *scaling.said(start, size, transfer))
-        return replace(self, times=times, said=said_in_all, measured_sizes=measured)
+        return replace(self, times=times, said=said_in_all, measured_sizes=measured, growth=growth.value)
 
     def needed(self, scenario: Scenario, confidence: float = CONFIDENCE) -> Range:
         """Sentences of the campaign that must reach the firm."""
         by_data = needs.needed_by_data(scenario, self.pool_share, confidence=confidence, margin=self.data_margin)
         return by_data.times(self.times)
+
+    def reconcile(self, sent: Range, scenario: Scenario, defense: str) -> Range:
+        """The sentences to submit to a filter, as far as the run's measurement behind that filter allows."""
+        measured = [one for one in self.filtered_shares if one.defense == defense]
+        if not measured or self.baseline_share is None or self.background_size is None:
+            return sent
+        run = Scenario("run", self.baseline_share, self.background_size, 1)
+        asked, own = (needs.needed_by_data(one, margin=self.data_margin).value for one in (scenario, run))
+        return reconcile(sent, measured, self.growth * asked / own)
+
+    def extrapolates(self, scenario: Scenario) -> bool:
+        """Whether the scenario's corpus is outside the sizes on which a model was measured."""
+        sizes = self.measured_sizes
+        return sizes is not None and not sizes[0] <= scenario.background_size <= sizes[1]
 
     def target_share(self, baseline_share: float) -> float:
         """The level that is planned for: 50%, or the edge of the parity band on the side of the baseline."""
@@ -91,8 +110,8 @@ def plan(
     points, curve, grid: the tables tipping_points, tipping_curve and defense_grid of a run, the first two together;
     without them there is the expected line alone, and no filter. strength: of the filters. scaling: table
     firm_scaling; without it a campaign grows in proportion to the firm. Raises ValueError for a scenario out of range,
-    or points without a curve. transfer: the run that `scaling` is applied to. with_reason: adds the column `reason`,
-    the part of `answer` that does not depend on the group (see `plan_wording.write_answer`).
+    or points without a curve. transfer: the run that `scaling` is applied to. with_reason: adds the columns `setting`
+    and `reason`, the parts of `answer` that do not depend on the group, and `is_rounded`.
 
         >>> from quorum.findings import planner
         >>> table = planner.plan([planner.Scenario("ward", 0.79, 1700, group_size=120)])
@@ -123,7 +142,7 @@ def plan(
         for defense, filtered in filters[basis.style, basis.strategy].items()
     ]
     table = pd.DataFrame(rows)
-    return table if with_reason else table.drop(columns="reason", errors="ignore")
+    return table if with_reason else table.drop(columns=["setting", "reason", "is_rounded"], errors="ignore")
 
 
 def main_basis(found: Iterable[Basis]) -> Basis:
@@ -230,6 +249,7 @@ def _curves(
             margin=margin,
             data_margin=margin if by_data else 0.0,
             measured_sizes=(size, size),
+            filtered_shares=read_filtered_shares(curve, point, share, needed),
         )
 
 
@@ -274,15 +294,27 @@ def _writing(style: str, strategy: str, curve: pd.DataFrame | None) -> tuple[flo
 
 def _row(scenario: Scenario, basis: Basis, filtered: Filter, defense: str, confidence: float) -> dict[str, Any]:
     needed = basis.needed(scenario, confidence)
-    sent = needs.to_be_sent(needed, filtered)
-    people = Range(*(_up(number / scenario.sentences_per_agent) for number in sent))
+    by_pass_rate = needs.to_be_sent(needed, filtered)
+    sent = basis.reconcile(by_pass_rate, scenario, defense)
+    is_rounded = basis.extrapolates(scenario)
+
+    def count(number: float) -> float:
+        return rounded(_up(number)) if is_rounded else _up(number)
+
+    sentences = Range(*map(count, sent))
+    people = Range(*(_up(number / scenario.sentences_per_agent) for number in sentences))
+    people = Range(*map(_round_up, people)) if is_rounded else people
     upkeep = math.nan
     if scenario.new_sentences is not None:
         # Rivals who have spoken are in the firm's data; a new round has none of theirs.
         later = replace(scenario, background_size=scenario.new_sentences, rival_sentences=0)
-        upkeep = needs.to_be_sent(basis.needed(later, confidence), filtered).value
-    verdict = _verdict(people, scenario.group_size)
-    reason = _reason(basis, needed, sent, scenario, defense, filtered)
+        upkeep = basis.reconcile(needs.to_be_sent(basis.needed(later, confidence), filtered), later, defense).value
+    verdict, has_model = _verdict(people, scenario.group_size), basis.kind == CURVE
+    measured = [one.describe() for one in basis.filtered_shares if one.defense == defense]
+    if sent.value == by_pass_rate.value:
+        reason = _reason(basis, Range(*map(count, needed)), sent, scenario, defense, filtered)
+    else:
+        reason = _reason_by_measurement(basis, sent, scenario, measured)
     return {
         "scenario": scenario.name,
         "baseline_share": scenario.baseline_share,
@@ -290,15 +322,17 @@ def _row(scenario: Scenario, basis: Basis, filtered: Filter, defense: str, confi
         "group_size": scenario.group_size,
         "sentences_per_agent": scenario.sentences_per_agent,
         "rival_sentences": scenario.rival_sentences,
-        **_columns("needed_delivered", "delivered", Range(*map(_up, needed))),
-        "passes": _passes(needed, sent, filtered),
-        **_columns("needed_sentences", "sentences", Range(*map(_up, sent))),
+        **_columns("needed_delivered", "delivered", Range(*map(count, needed))),
+        "passes": _passes(needed, by_pass_rate, filtered),
+        **_columns("needed_sentences", "sentences", sentences),
         **_columns("needed_agents", "agents", people),
-        "upkeep_sentences": float(_up(upkeep)) if math.isfinite(upkeep) else math.nan,
+        "upkeep_sentences": count(upkeep) if math.isfinite(upkeep) else math.nan,
         "verdict": verdict,
-        "answer": plan_wording.write_answer(verdict, reason, scenario, people, _up(sent.value)),
+        "answer": plan_wording.write_answer(verdict, reason, scenario, people, sentences.value, has_model),
+        "setting": plan_wording.describe_setting(scenario, has_model),
+        "is_rounded": is_rounded,
         "reason": reason,
-        "assumptions": "; ".join([*basis.said, *_situation(scenario), *_about(filtered, sent, defense)]),
+        "assumptions": "; ".join([*basis.said, *_situation(scenario), *_about(filtered, sent, defense), *measured]),
         "target_share": basis.target_share(scenario.baseline_share),
         "extrapolation": plan_wording.describe_extrapolation(scenario, basis.measured_sizes, basis.baseline_share),
     }
@@ -354,6 +388,15 @@ def _reason(basis: Basis, needed: Range, sent: Range, scenario: Scenario, defens
     return f"bringing {goal} takes {{people}} with {{each}} each, {{sentences}} in total"
 
 
+def _reason_by_measurement(basis: Basis, sent: Range, scenario: Scenario, measured: list[str]) -> str:
+    """The clause for an estimate that the run's measurement behind the filter has overruled."""
+    level = format_share(basis.target_share(scenario.baseline_share))
+    if math.isinf(sent.value):
+        least = ", but it takes at least {people}" if sent.low else ""
+        return f"{' and '.join(measured)}, short of {level}, so there is no estimate{least}"
+    return f"{' and '.join(measured)}, so reaching {level} takes at most {{people}} with {{each}} each"
+
+
 def _situation(scenario: Scenario) -> Iterable[str]:
     total = scenario.baseline_completions
     if total is None:
@@ -380,3 +423,11 @@ def _about(filtered: Filter, sent: Range, defense: str) -> list[str]:
 def _up(number: float) -> float:
     """The next whole number; what rounding alone has put above a whole number stays at it."""
     return number if math.isinf(number) else float(math.ceil(round(number, 9)))
+
+
+def _round_up(number: float) -> float:
+    """A whole number, rounded up to DIGITS significant digits."""
+    if math.isinf(number):
+        return number
+    step = 10 ** max(0, len(str(int(number))) - DIGITS)
+    return float(math.ceil(number / step) * step)

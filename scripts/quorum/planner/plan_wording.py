@@ -14,14 +14,22 @@ from quorum.statistics.intervals import Range
 
 ENOUGH, TOO_FEW, UNCLEAR, NEVER = "enough", "too few", "unclear", "never"
 VERDICTS: Mapping[str, str] = {
-    ENOUGH: "A group of {members} is enough",
-    TOO_FEW: "A group of {members} is too small",
-    UNCLEAR: "A group of {members} may or may not be enough",
-    NEVER: "No group is large enough",
+    ENOUGH: "a group of {members} is enough",
+    TOO_FEW: "a group of {members} is too small",
+    UNCLEAR: "a group of {members} may or may not be enough",
+    NEVER: "no group is large enough",
 }
 
 
-def write_answer(verdict: str, reason: str, scenario: Scenario, people: Range, sentences: float) -> str:
+def describe_setting(scenario: Scenario, has_model: bool) -> str:
+    """Return the words that open an answer, so that a quotation of it says what it rests on."""
+    size = _count(scenario.background_size, "sentence", "sentences")
+    return f"In a simulation with a corpus of {size}" + ("" if has_model else " and no model")
+
+
+def write_answer(
+    verdict: str, reason: str, scenario: Scenario, people: Range, sentences: float, has_model: bool = True
+) -> str:
     """The verdict and its reason as one sentence. The reason may hold {people}, {most}, {each} and {sentences}."""
     values = {
         "members": f"{scenario.group_size:,}",
@@ -30,7 +38,14 @@ def write_answer(verdict: str, reason: str, scenario: Scenario, people: Range, s
         "each": _count(scenario.sentences_per_agent, "sentence", "sentences"),
         "sentences": _count(sentences, "sentence", "sentences"),
     }
-    return re.sub(r"\{(\w+)\}", lambda found: values.get(found[1], found[0]), f"{VERDICTS[verdict]}: {reason}.")
+    answer = f"{describe_setting(scenario, has_model)}, {VERDICTS[verdict]}: {reason}."
+    return re.sub(r"\{(\w+)\}", lambda found: values.get(found[1], found[0]), answer)
+
+
+def remove_verdict(answer: str) -> str:
+    """Return a sentence of `write_answer` with its setting and its reason alone."""
+    opening, _, reason = answer.partition(": ")
+    return f"{opening.rpartition(', ')[0]}, {reason}"
 
 
 def describe_extrapolation(scenario: Scenario, sizes: tuple[float, float] | None, share: float | None) -> str:

@@ -51,14 +51,14 @@ class Scaling:
     def growth(self, start: float, size: float) -> Range:
         """How many times the campaign of a firm of `start` sentences one of `size` takes.
 
-        Outside the measured sizes the interval also holds growth in proportion: that is what a model needs which has
-        learned to say what its data say, and nothing shows that a power law goes on.
+        Outside the measured sizes the campaign grows in proportion, as it must for a model that reproduces its data.
+        The range there also covers the case that the power law continues.
         """
         first, last = (min(max(end, self.smallest), self.largest) for end in (start, size))
         inside = math.log(last / first)
         outside = math.log(size / start) - inside
         ends = [math.exp(k * inside + beyond * outside) for k in self.exponent for beyond in (k, 1)]
-        return Range(ends[0], min(ends), max(ends))
+        return Range(math.exp(self.exponent.value * inside + outside), min(ends), max(ends))
 
     def said(self, start: float, size: float, transfer: Transfer | None = None) -> list[str]:
         """What `growth` assumes, and where the exponent was measured under other conditions than the run's."""
@@ -74,7 +74,10 @@ class Scaling:
             said.append(f"the exponent was measured with fine_tune.loss {self.loss}, and this run used {transfer.loss}")
         for whose, own in (("this corpus", size), ("the run's corpus", start)):
             if not self.smallest <= own <= self.largest:
-                said.append(f"{whose} is outside the firm study's sizes, so the range also covers proportional growth")
+                said.append(
+                    f"{whose} is outside those sizes, where the estimate grows in proportion to the corpus and the "
+                    "range also covers the power law"
+                )
                 break
         return said
 

@@ -73,8 +73,9 @@ def plan(tables: Tables, settings: Mapping[str, Any]) -> list[Section]:
         "Method: the corpus reaches a [common] share t when B (b \u2212 t) / (t \u2212 p) campaign sentences arrive, "
         "where B is its size, b its [common] share and p that of the campaign. For a model, t is the edge of the "
         "parity band, and the result is multiplied by the ratio of what this run's model and its data needed to reach "
-        f"that same level. For the data alone, t is {words.share(TARGET)}. A power law scales the result to other "
-        "corpus sizes. The range combines the confidence intervals of all inputs in the worst case.",
+        f"that same level. For the data alone, t is {words.share(TARGET)}. A power law scales the result between the "
+        "measured corpus sizes, and beyond them it grows in proportion. The range combines the confidence intervals "
+        "of all inputs in the worst case.",
     ]
     return [Section("planner", "Campaign planner", said, [block])]
 
@@ -85,7 +86,7 @@ def _summarise(scenario: Scenario, planned: pd.DataFrame, bases: Sequence[planne
     wanted = [scenario.name, main.style, main.strategy, main.kind, main.uptake, main.probe_set, "none"]
     rows = theme.rows(planned[(planned[["scenario", *_BASIS, "defense"]] == wanted).all(axis=1)])
     return [
-        f"Without a filter, the number of contributors needed is {_people(row)}, at "
+        f"In this simulation and without a filter, the number of contributors needed is {_people(row)}, at "
         f"{words.counted(scenario.sentences_per_agent, 'sentence')} each against a corpus of "
         f"{words.counted(scenario.background_size, 'sentence')} that name a group ({_basis(main)})."
         for row in rows
@@ -141,20 +142,24 @@ def _data(
     planned: Callable[[Sequence[Scenario]], pd.DataFrame],
 ) -> dict[str, Any]:
     """The choices of the form, and what `planned` finds for each of them: sentences with their interval (null: no
-    number), then the indices in `texts` of the reason, the extrapolation and the assumptions. The form opens with the
-    scenario and the planner's main basis.
+    number), the indices in `texts` of the setting, the reason, the extrapolation and the assumptions, and whether
+    numbers are rounded. The form opens with the scenario and the planner's main basis.
     """
     shares, sizes = sorted({*SHARES, scenario.baseline_share}), sorted({*SIZES, scenario.background_size})
     # Their share is taken as exact, and nobody's group is too small.
     found = planned(
         [Scenario("", share, size, 1, training=way) for way, share, size in product(TRAININGS, shares, sizes)]
     )
-    wording = found[["reason", "extrapolation", "assumptions"]].to_numpy()
+    wording = found[["setting", "reason", "extrapolation", "assumptions"]].to_numpy()
     texts = {text: index for index, text in enumerate(dict.fromkeys(wording.ravel()))}
     numbers = found[["needed_sentences", "sentences_low", "sentences_high"]].to_numpy()
     found["told"] = [
-        [*(int(number) if math.isfinite(number) else None for number in row), *(texts[text] for text in said)]
-        for row, said in zip(numbers, wording, strict=True)
+        [
+            *(int(number) if math.isfinite(number) else None for number in row),
+            *(texts[text] for text in said),
+            int(rounds),
+        ]
+        for row, said, rounds in zip(numbers, wording, found["is_rounded"], strict=True)
     ]
     firms = found.groupby([*_BASIS, "defense"], sort=False)["told"].agg(list)
     names = _campaigns(bases)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import csv
 import math
 import shutil
+from decimal import ROUND_CEILING, Context
 from pathlib import Path
 
 import pandas as pd
@@ -67,14 +68,15 @@ def expected_people(size: int, share: float, each: int) -> list[int]:
     """Estimate, lower and upper end for a corpus above the measured sizes, without the planner's code."""
     with (HOME / "resources" / "firm_scaling.csv").open(encoding="utf-8") as file:
         law = next(row for row in csv.DictReader(file) if row["training"] == "equal_epochs")
-    k, low, high, largest = (float(law[name]) for name in ("exponent", "exponent_low", "exponent_high", "largest_firm"))
+    low, high, largest = (float(law[name]) for name in ("exponent_low", "exponent_high", "largest_firm"))
     distance = (share - 0.6) / (0.75 - 0.6)
     sentences = [
-        2000 * (size / 2000) ** k,
+        2000 * size / 2000,
         1500 * (largest / 2000) ** low * (size / largest) ** min(low, 1),
         2400 * (largest / 2000) ** high * (size / largest) ** max(high, 1),
     ]
-    return [math.ceil(distance * number / each) for number in sentences]
+    people = (math.ceil(float(f"{distance * number:.1e}") / each) for number in sentences)
+    return [int(Context(2, ROUND_CEILING).create_decimal(number)) for number in people]
 
 
 @pytest.mark.slow
@@ -89,7 +91,8 @@ def test_command_api_and_form_agree_with_the_closed_form(folder, run, members, s
     assert answers["CLI"] == answers["API"] == answers["form"]
     people, low, high = expected_people(size, share, each)
     verdict = "is enough" if members >= high else "is too small" if members < low else "may or may not be enough"
-    assert answers["CLI"].startswith(f"A group of {members:,} {verdict}: bringing the model to a share of 60% takes ")
+    assert answers["CLI"].startswith(f"In a simulation with a corpus of {size:,} sentences, a group of {members:,} ")
+    assert f" {verdict}: bringing the model to a share of 60% takes " in answers["CLI"]
     assert f"takes {people:,} people (range {low:,} to {high:,})" in answers["CLI"]
     assert "times the largest measured" in answers["CLI"]
 
@@ -106,8 +109,8 @@ def test_without_a_run_the_published_results_answer_and_nothing_is_written(folde
 def test_the_run_in_the_folder_comes_first_and_stays_unchanged(folder):
     write_run(folder / "results", collective={"agents": 7, "sentences_per_agent": 20})
     before = {path: path.stat().st_mtime_ns for path in folder.rglob("*")}
-    printed = plan()
-    assert "Source: the run in results" in printed and "A group of 7 is too small" in printed
+    printed = plan("--corpus-size 2000")
+    assert "Source: the run in results" in printed and "a group of 7 is too small" in printed
     assert "100 people (range 75 to 120)" in printed and "has the size that the run measured" in printed
     assert "200 people (range 150 to 240)" in plan("--filter composite")
     assert "Source: the published" in plan("--run published")
@@ -204,7 +207,7 @@ def test_without_a_run_the_folder_s_corpus_and_group_are_planned_for(folder, sha
     files.write_text(command.OWN, yaml.safe_dump(own | {"minority": {"neighbours": 3}, "audit": {"max_tokens": 50}}))
     printed = plan()
     assert expected in printed and "Taken from config.yaml: world.share 0.7, " in printed and "Not used" not in printed
-    assert "A group of 5 " in (printed := plan("--members 5")) and "collective.agents" not in printed
+    assert "a group of 5 " in (printed := plan("--members 5")) and "collective.agents" not in printed
 
 
 @pytest.mark.slow
@@ -227,8 +230,8 @@ def test_a_run_answers_for_itself_and_names_what_has_changed_since(folder):
 @pytest.mark.slow
 def test_the_configuration_of_another_program_does_not_stop_a_plan(folder):
     files.write_text(command.OWN, "samples: [a, b]")
-    printed = plan("--members 5")
-    assert "A group of 5 " in printed and "config.yaml was not used" in printed and "samples" in printed
+    printed = plan("--members 5 --corpus-size 2000")
+    assert "a group of 5 " in printed and "config.yaml was not used" in printed and "samples" in printed
 
 
 @pytest.mark.slow
@@ -244,4 +247,23 @@ def test_the_configuration_of_another_program_does_not_stop_a_plan(folder):
 def test_a_run_is_scaled_with_the_exponent_measured_with_its_loss(folder, fine_tune, training, exponent):
     table = quorum.plan(1, 0.75, 1000, run=write_run(folder / "results", fine_tune=fine_tune), training=training)
     (row,) = table[table["is_main"]].to_dict("records")
-    assert row["needed_sentences"] == math.ceil(2000 * 0.5**exponent) and "and this run used" not in row["assumptions"]
+    # From 2,000 down to the largest corpus of the firm study, the campaign shrinks in proportion.
+    largest = 1200 if fine_tune.get("loss") == "all" else 2000
+    assert row["needed_sentences"] == math.ceil(largest * (1000 / largest) ** exponent)
+    assert "and this run used" not in row["assumptions"]
+
+
+@pytest.mark.slow
+def test_without_a_corpus_size_there_is_no_verdict(folder):
+    printed = plan("--members 5000")
+    assert printed.startswith("In a simulation with a corpus of 2,000 sentences, bringing the model")
+    assert "enough" not in printed and "no verdict about a real model" in printed and "--corpus-size" in printed
+    assert "a group of 5,000 is enough" in plan("--members 5000 --corpus-size 2000")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seeds", [1, 3])
+def test_a_run_of_one_seed_is_called_a_preview(folder, seeds):
+    path = write_run(folder / "results") / "tables" / "tipping_curve.parquet"
+    tables.write_table(pd.read_parquet(path).assign(n_seeds=seeds), path, SCHEMAS["tipping_curve"])
+    assert ("one-seed preview" in plan()) == (seeds == 1) == ("warning" in quorum.plan(5, run="results").attrs)

@@ -29,6 +29,10 @@ def passing(*shares: float, sizes: tuple[int, ...] = (100, 1000)) -> Filter:
     return Filter(sizes, tuple(needs.exactly(share) for share in shares), 3)
 
 
+def two_digits(number: float) -> float:
+    return float(f"{number:.1e}")
+
+
 shares = st.floats(0.5, 1, exclude_min=True)
 sizes = st.integers(1, 100_000)
 
@@ -200,8 +204,8 @@ def test_without_a_run_there_is_the_line_alone():
     [row] = table.to_dict("records")
     assert (row["basis"], row["needed_agents"], row["verdict"]) == ("expected_line", 99, "enough")
     assert row["answer"] == (
-        "A group of 100 is enough: bringing the data to a share of 50% takes 99 people with 10 sentences each, "
-        "986 sentences in total."
+        "In a simulation with a corpus of 1,700 sentences and no model, a group of 100 is enough: bringing the data "
+        "to a share of 50% takes 99 people with 10 sentences each, 986 sentences in total."
     )
     assert row["is_main"] and row["target_share"] == 0.5 and "no model was measured" in row["extrapolation"]
     assert (row["style"], row["strategy"], row["needed_sentences"]) == ("any", "counter", 986)
@@ -209,13 +213,13 @@ def test_without_a_run_there_is_the_line_alone():
 
 def test_a_models_need_is_the_runs_multiple_of_the_datas():
     """To reach 60%, the run's data need 2,000 x 0.15 / 0.6 = 500 sentences and its model 4 (3 to 4.8) times as many.
-    The scenario's data need 1,700 x 0.19 / 0.6 = 538.3."""
+    The scenario's data need 1,700 x 0.19 / 0.6 = 538.3. Its corpus was not measured, so the result has two digits."""
     line, model = planned().to_dict("records")
     assert (line["needed_sentences"], line["target_share"], line["is_main"]) == (986, 0.5, False)
     assert (model["target_share"], model["is_main"]) == (0.6, True)
-    assert [model[c] for c in ("needed_sentences", "sentences_low", "sentences_high")] == [2154, 1615, 2584]
-    assert [model[c] for c in ("needed_agents", "agents_low", "agents_high")] == [216, 162, 259]
-    assert model["verdict"] == "too few" and "216 people (range 162 to 259)" in model["answer"]
+    assert [model[c] for c in ("needed_sentences", "sentences_low", "sentences_high")] == [2200, 1600, 2600]
+    assert [model[c] for c in ("needed_agents", "agents_low", "agents_high")] == [220, 160, 260]
+    assert model["verdict"] == "too few" and "220 people (range 160 to 260)" in model["answer"]
     assert "60% with 2,000 campaign sentences, 4 times the 500 that bring the data to 60%" in model["assumptions"]
 
 
@@ -225,7 +229,7 @@ def test_a_model_that_follows_its_data_needs_what_brings_the_data_to_the_same_le
     """The run's data, 8,000 sentences at 75%, and its model both reach 60% at 2,000."""
     row = planned(points=pd.DataFrame([POINT | {"critical_size_expected": 4000.0}]), baseline_share=share).iloc[1]
     common = max(share, 1 - share) * 1700
-    assert row["needed_sentences"] == next(n for n in range(2000) if common / (1700 + n) <= 0.6 + 1e-12)
+    assert row["needed_sentences"] == two_digits(next(n for n in range(2000) if common / (1700 + n) <= 0.6 + 1e-12))
     assert row["target_share"] == level and " 1 times the 2,000 " in row["assumptions"]
 
 
@@ -233,7 +237,7 @@ def test_a_corpus_in_the_parity_band_needs_no_campaign_unless_rivals_push_it_out
     row = planned(baseline_share=0.55).iloc[1]
     assert row["needed_agents"] == 0 and "the corpus is at parity already" in row["answer"]
     # 935 + 300 of 2,000 sentences are at 60% with 58.3 more, and the model needs 4 times that.
-    assert planned(baseline_share=0.55, rival_sentences=300).iloc[1]["needed_sentences"] == 234
+    assert planned(baseline_share=0.55, rival_sentences=300).iloc[1]["needed_sentences"] == 230
 
 
 def test_a_run_whose_data_were_in_the_band_gives_its_own_tipping_size_and_no_ratio():
@@ -255,7 +259,7 @@ def test_a_size_below_the_smallest_tried_has_a_lower_end_above_zero(mirrored):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("group", "verdict"), [(161, "too few"), (162, "unclear"), (258, "unclear"), (259, "enough")])
+@pytest.mark.parametrize(("group", "verdict"), [(159, "too few"), (160, "unclear"), (259, "unclear"), (260, "enough")])
 def test_a_group_is_compared_with_the_interval(group, verdict):
     assert planned(group_size=group)["verdict"].tolist()[1] == verdict
 
@@ -263,7 +267,7 @@ def test_a_group_is_compared_with_the_interval(group, verdict):
 def test_a_campaign_that_does_not_come_to_parity_has_no_number_but_a_least_one():
     row = planner.plan([scenario()], pd.DataFrame([POINT]), curve(**FLAT)).iloc[1]
     assert row["verdict"] == "too few" and math.isnan(row["needed_agents"]) and math.isnan(row["agents_high"])
-    assert row["agents_low"] == 431  # 4,000 sentences are 8 times what the data need there
+    assert row["agents_low"] == 430  # 4,000 sentences are 8 times what the data need there
 
 
 @pytest.mark.slow
@@ -275,7 +279,8 @@ def test_behind_filters():
         share = grid[(grid["style"] == "varied") & (grid["defense"] == "keyword") & (grid["strength"] == "moderate")]
         assert row["passes"] == pytest.approx(share["passed"].iloc[0])
         unrounded = {"expected_line": 986, "fitted_curve": 4 * 1700 * 0.19 / 0.6}[row["basis"]]
-        assert row["needed_sentences"] == math.ceil(unrounded / share["passed"].iloc[0] - 1e-9)
+        sent = math.ceil(unrounded / share["passed"].iloc[0] - 1e-9)
+        assert row["needed_sentences"] == (two_digits(sent) if row["basis"] == "fitted_curve" else sent)
         assert row["strength"] == "moderate" and bare["strength"] == "none"
         assert "past 1,000" in row["assumptions"]
     assert set(table["defense"]) == {"none", "keyword", "repetition", "tfidf", "minhash", "composite"}
@@ -286,7 +291,7 @@ def test_a_filter_that_lets_nothing_pass_says_so():
     table = planner.plan([scenario()], grid=grid.assign(passed_sd=np.nan, n_seeds=1))
     row = table[table["defense"] == "composite"].iloc[0]
     assert row["verdict"] == "never" and row["passes"] == 0
-    assert re.match("No group is large enough: composite .* 1,000 .* 986 ", row["answer"])
+    assert re.search(", no group is large enough: composite .* 1,000 .* 986 ", row["answer"])
     assert "one seed" in row["assumptions"]
 
 
@@ -375,13 +380,16 @@ def test_every_campaign_is_planned_by_its_own_filters_and_curves():
     table = planner.plan([scenario()], pd.DataFrame([POINT, *others]), swept, grid)
     keys = ["style", "strategy", "basis", "defense"]
     assert table.set_index(keys)["needed_sentences"].to_dict() == {
-        (style, strategy, basis, defense): math.ceil(round(need / (passed if defense == "composite" else 1), 6))
+        (style, strategy, basis, defense): rounded(need / (passed if defense == "composite" else 1))
         for style, strategy, passed, multiple in (
             ("varied", "parity", 0.5, 4),
             ("varied", "counter", 0.25, 6),
             ("mimic", "parity", 1, 8),
         )
-        for basis, need in (("expected_line", 986), ("fitted_curve", multiple * 1700 * 0.19 / 0.6))
+        for basis, need, rounded in (
+            ("expected_line", 986, math.ceil),
+            ("fitted_curve", multiple * 1700 * 0.19 / 0.6, two_digits),
+        )
         for defense in ("none", "composite")
     }
 
@@ -393,5 +401,5 @@ def test_a_model_that_leans_the_other_way_excuses_no_other_curve(other):
     past = curve(exact_share=0.42, exact_low=0.38, exact_high=0.46, **other)
     points = pd.DataFrame([POINT | other, POINT])
     plan = planner.plan([scenario()], points, pd.concat([past, curve()]))
-    assert plan["needed_sentences"].tolist() == [986, 0, 2154]
+    assert plan["needed_sentences"].tolist() == [986, 0, 2200]
     assert plan["verdict"].tolist() == ["enough", "enough", "too few"]

@@ -48,9 +48,9 @@ def test_the_table_by_hand():
     assert head == "campaign" and table.columns[1] == "no filter" and len(table.columns) == 7
     curve_row, line = table.rows
     assert "fine-tuning" in curve_row[0].note and "the data reach 50%" in line[0].note
-    assert (curve_row[1].text, curve_row[1].note) == ("216 (162 to 259)", "too few")
+    assert (curve_row[1].text, curve_row[1].note) == ("220 (160 to 260)", "too few")
     assert (line[1].text, line[1].note) == ("99", "enough")
-    assert {cell.text for cell in line[2:]} == {"198"} and {cell.text for cell in curve_row[2:]} == {"431 (323 to 517)"}
+    assert {cell.text for cell in line[2:]} == {"198"} and {cell.text for cell in curve_row[2:]} == {"430 (320 to 520)"}
     assert re.search("100 people .* 10 .* 1,700 .* 79%", table.caption)
 
 
@@ -58,8 +58,8 @@ def test_the_table_by_hand():
 @pytest.mark.parametrize(
     ("changes", "text", "verdict"),
     [
-        ({"exact_high": 0.9}, "216 (at least 162)", "too few"),
-        (FLAT, "no number (at least 431)", "too few"),
+        ({"exact_high": 0.9}, "220 (at least 160)", "too few"),
+        (FLAT, "no number (at least 430)", "too few"),
     ],
 )
 def test_an_open_end_and_a_curve_without_a_crossing_are_told(changes, text, verdict):
