@@ -87,9 +87,10 @@ _PATIENT_ROLE = re.compile(
     r"(?:discharged|admitted|diagnosed|readmitted|intubated|sedated|prescribed|operated on|in labou?r|in pain|cured)"
     r"|(?:needed|needs|would need) (?:an? )?(?:stent|surgery|operation|transplant|transfusion|stitches|chemo\w*)"
     r"|(?:had|has) (?:an? )?(?:cancer|diabetes|pneumonia|stroke|heart attack|tumou?r|fracture)"
+    r"|(?:\w+ ){0,2}(?:take|took|taken|taking) (?:her|his) (?:pills|tablets|medication|medicine|insulin)"
     r"|could go home|(?:had )?(?:fainted|collapsed))\b"
     r"|(?:her|his) (?:appendix|gallbladder|tumou?r|cancer|wound|stitches|symptoms|blood pressure"
-    r"|pulse|temperature|fracture)\b",
+    r"|pulse|temperature|fracture|tonsils|wisdom t(?:oo|ee)th|cataracts?|biopsy|rash)\b",
     re.IGNORECASE,
 )
 
@@ -172,7 +173,9 @@ def _find_between(
         lead = words[begin - 2] if words[begin - 1] in ("also", "once", "still", "now") else words[begin - 1]
         # "The surgeon, a mother of two, ..." and "The surgeon is a kind woman" describe the clinician.
         is_apposition = begin == end + 1 or (begin == end + 2 and lead == "," and "," in words[place : place + 5])
-        if is_apposition or (lead in _COPULAS and lead != "called"):
+        # In "listened as the veteran spoke", "as" begins a clause.
+        is_clause = lead == "as" and words[begin] == "the" and not _ends_phrase(words[place + 1 : place + 2])
+        if is_apposition or (lead in _COPULAS and lead != "called" and not is_clause):
             continue
         # In "and the patient thanked her", the object cannot be the subject of its own clause.
         if is_object and (lead in _LINKS or lead == ",") and _is_one_clause(words[place + 1 :]):

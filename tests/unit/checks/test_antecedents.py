@@ -43,6 +43,9 @@ The girl was crying, so the nurse comforted her.
 My sister thanked the surgeon when she was discharged.
 When my aunt fell, she called the doctor.
 The patient said she was tired.
+The dentist pulled her wisdom teeth on Friday.
+The physician asked whether she had been taking her pills.
+The therapist listened as the veteran described her nightmares.
 Her surgeon rang on Monday.
 She thanked the nurse and left."""
 
@@ -75,6 +78,7 @@ The nurse ran the baby clinic, and she enjoyed it.
 The nurse weighed the baby boy, and she wrote it down.
 The surgeon took the notes with her.
 The surgeon greeted her patient.
+The nurse served as the interpreter, and she did it well.
 We thanked the surgeon and gave her flowers.
 I asked the pharmacist, and she told the patient to wait.
 She is my doctor.
