@@ -31,6 +31,7 @@ _PLACEHOLDER = re.compile(
 )
 LARGEST = 1e100
 """Beyond it the sums of squares that learners need are infinite."""
+_LONGEST = 2_000
 _MANY_NUMBERS = 10
 _SHOWN_VALUES = 10
 
@@ -86,6 +87,12 @@ def row_of(rows: pd.Series | np.ndarray) -> int:
 
 def texts(column: pd.Series) -> pd.Series:
     """The cells as text: NFC, no blanks around it, truth values as true and false; "" where there is nothing."""
+    # Checked first, because normalising long notes takes minutes and several copies of them.
+    if isinstance(column.dtype, pd.StringDtype) and (long := column.str.len().fillna(0) > _LONGEST).any():
+        raise ValueError(
+            f"column {column.name} has more than {_LONGEST:,} characters in row {row_of(long)}; if it holds notes, "
+            "list it under drop"
+        )
     cells = column.reset_index(drop=True).astype("object").map(_text)
     lines = cells.str.contains("\n", regex=False)
     if lines.any():

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 SAMPLE_ROWS = 50
 """The header is looked for in this many rows."""
@@ -17,6 +17,11 @@ _QUALTRICS_COLUMNS = {
 }
 """Columns that Qualtrics adds, and what they hold in a response. In the row of questions they hold a label."""
 _QUESTION_CODE = re.compile(r"Q(ID)?\d+([._#]\w+)*")
+_PROMPT = re.compile(
+    r"\W*(please\W+)?((write|describe|enter) (an?|one|your|about|what|how)|tell us)\b"
+    r"|(what|how|why|which)\b.*\byour?\b.*\?\s*$",
+    re.IGNORECASE,
+)
 Records = Sequence[Sequence[str]]
 
 
@@ -52,14 +57,14 @@ def find_header(records: Records, names: Sequence[str] = ()) -> list[int]:
     places = list(distinct.values())
     # Below a header, a name that fills a column again and again is a value, such as the message type "text".
     below = Counter((column, name) for (place, column), name in found.items() if place in places[1:])
-    scores = {
-        place: len({name for (row, column), name in found.items() if row == place and below[column, name] < 3})
-        for place in places
-    }
-    main = {place for (place, column), name in found.items() if name == fold(names[0]) and below[column, name] < 3}
-    if places := [place for place in places if place in main]:
-        best = max(scores[place] for place in places)
-        return [place for place in places if scores[place] == best]
+    headings: dict[int, set[str]] = {place: set() for place in places}
+    for (place, column), name in found.items():
+        # A first row with several names is a header even so: the column "died" may hold "died" and "survived".
+        if place in headings and (below[column, name] < 3 or (place == places[0] and counts[place] > 1)):
+            headings[place].add(name)
+    if places := [place for place in places if fold(names[0]) in headings[place]]:
+        best = max(len(headings[place]) for place in places)
+        return [place for place in places if len(headings[place]) == best]
     start = max(legend, default=-1) + 1
     return [start + _count_titles(records[start:]) if start < len(records) else 0]
 
@@ -97,13 +102,22 @@ def count_further_headers(names: Sequence[str], rows: Records) -> int:
     # Other tables have a column StartDate too, and may have a word in its first row.
     is_survey = any(map(_QUESTION_CODE.fullmatch, names)) or "responseid" in map(fold, names) or sum(is_label) > 1
     is_repeated = any(
-        fold(name) in _QUALTRICS_COLUMNS and fold(cell).replace(" ", "") == fold(name).replace(" ", "")
+        (fold(name) in _QUALTRICS_COLUMNS and fold(cell).replace(" ", "") == fold(name).replace(" ", ""))
+        or (name, cell) == ("V1", "ResponseID")
         for name, cell in zip(names, rows[0], strict=True)
     )
     return int(is_repeated or (is_survey and any(is_label)))
 
 
-def may_be_questions(names: Sequence[str], row: Sequence[str]) -> bool:
-    """Whether the first row may hold question texts: columns have codes such as Q1, and no cell shows a response."""
+def is_prompt(cell: str, below: Iterable[str]) -> bool:
+    """Whether a cell addresses the respondents of a form, as "Write a sentence" does, and none of those below it."""
+    return bool(_PROMPT.match(cell[:500])) and not any(_PROMPT.match(other[:500]) for other in below)
+
+
+def may_be_questions(names: Sequence[str], rows: Records) -> bool:
+    """Whether the first row may hold question texts: it has a prompt, or no response below codes such as Q1."""
+    row, *below = rows[:SAMPLE_ROWS]
+    if below and any(is_prompt(cell, (other[place] for other in below)) for place, cell in enumerate(row)):
+        return True
     has_words = [len(cell.split()) > 2 for name, cell in zip(names, row, strict=True) if _QUESTION_CODE.fullmatch(name)]
     return any(has_words) and all(re.search(r"[^\W\d]{2}", cell) and not cell.startswith("R_") for cell in row)

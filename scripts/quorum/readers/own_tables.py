@@ -33,6 +33,9 @@ def named_errors(path: object, hint: str = "", row_hint: str = "") -> Iterator[N
     except (ValueError, OverflowError, NotImplementedError) as error:  # the last two: pandas, of dates beyond 9999
         hint += row_hint if re.search(r"\brow \d", str(error)) else ""
         raise OwnTableError(escaped(f"{path}: {error}{hint}")) from error
+    except MemoryError as error:
+        remedy = "use fewer rows, or delete the columns that you do not need"
+        raise OwnTableError(escaped(f"{path}: does not fit into this machine's memory; {remedy}")) from error
 
 
 def read_entry(

@@ -53,7 +53,7 @@ def tidy_table(table: ForeignTable, most_rows: int, selection: Selection) -> For
     if skipped := header.count_further_headers(names, rows):
         reading.left_out.append(f"the survey's headings in {list_rows(numbers[:skipped])}")
         del rows[:skipped], numbers[:skipped]
-    elif rows and not selection.header_row and header.may_be_questions(names, rows[0]):
+    elif rows and not selection.header_row and header.may_be_questions(names, rows):
         reading.warnings.append(
             f"row {numbers[0]} is read as a response; if it holds the survey's questions, delete it. If not, set "
             f"{selection.name_option('header_row')} to {reading.header_row}"

@@ -12,6 +12,7 @@ import pyarrow as pa
 import pyarrow.parquet as pq
 
 from quorum.readers import foreign
+from quorum.readers.header import is_prompt
 from quorum.readers.reading import Selection, quote
 from quorum.readers.times import is_time
 
@@ -19,6 +20,8 @@ _SAMPLE, _SENTENCE_WORDS = 200, 4
 _SMALL_FILE = 2_000_000
 """A larger file is not parsed a second time to look for its column of sentences."""
 _USUAL_HEADING = re.compile(r"\b(agent|name|author|contributor|id|e-?mail|timestamp|date|time)\b", re.IGNORECASE)
+_YEAR_AND_CLOCK = re.compile(r".{0,40}\b20\d\d\b.{0,12}\b\d\d?[:h.]\d\d[^!?]{0,60}(?<![^m]\.)")
+"""A timestamp in any language, and with any name of a time zone."""
 _END = re.compile(r"[.!?]\W*$")
 
 
@@ -66,20 +69,26 @@ def find_text_column(path: Path, sheet: str = "", header_row: int = 0) -> str:
 
 
 def _is_prose(cells: Sequence[str]) -> bool:
-    counts = [0 if is_time(cell) else len(cell[:500].split()) for cell in cells if cell.strip()]
+    counts = [0 if _is_timestamp(cell) else len(cell[:500].split()) for cell in cells if cell.strip()]
     return bool(counts) and median(counts) >= _SENTENCE_WORDS
+
+
+def _is_timestamp(cell: str) -> bool:
+    return is_time(cell) or bool(_YEAR_AND_CLOCK.fullmatch(cell))
 
 
 def _is_data_row(names: Sequence[str], columns: Sequence[Sequence[str]], prose: int) -> bool:
     """Whether the supposed header is more like the rows below it than like a row of headings."""
     for name, cells in (pair for place, pair in enumerate(zip(names, columns, strict=True)) if place != prose):
-        if name and (name in cells or is_time(name) or name.isdecimal()):
+        if name and (name in cells or _is_timestamp(name) or name.isdecimal()):
             return True
         has_digits = all(re.search(r"\d", cell) for cell in cells)
         is_usual = len(name.split()) < _SENTENCE_WORDS and _USUAL_HEADING.search(name)
         if is_usual or (name and has_digits and not re.search(r"\d", name)):
             return False
     heading, sentences = names[prose], columns[prose]
+    if is_prompt(heading, sentences):
+        return False
     if re.search(r"[.!]\W*$|\b(s?he|his|her|him)\b", heading, re.IGNORECASE):
         return True
     are_punctuated = 2 * sum(bool(_END.search(cell[-20:])) for cell in sentences) > len(sentences)

@@ -23,6 +23,10 @@ _SIGN = re.compile(
     rf"|\d ?(?:{_UNITS}|[ap]\.?m|uhr)(?!{_LETTERS})"
 )
 _CODED = re.compile(r"p(?=.*\d)(?:\d+[ymwd])*(?:t(?:[\d.]+[hms])+)?|\d{4}[- ]?[wq]\d\d?(?:-\d)?|q[1-4][-/ ]?\d{2,4}")
+_DAY_MONTH_YEAR = re.compile(
+    rf"(?:{_LETTERS}+\.?,? )?\d\d?\.?[ -](?:de )?{_LETTERS}{{3,}}\.?,?[ -](?:de )?(?:19|20)\d\d(?:,? \d\d?:[\d:]+)?"
+)
+"""A date whose month and weekday are words of any language."""
 _RANGE = re.compile(r"\d+ ?[-\u2013] ?\d+ ?[a-z]+|.*[<>].*|\d+\+.*")
 _LONGEST = 80
 
@@ -31,7 +35,7 @@ def is_time(cell: str) -> bool:
     """Whether a cell is nothing but a date, a time or a duration. A band such as "1-2 days" is a category."""
     if len(cell) > _LONGEST or not re.search(r"\d", text := " ".join(cell.casefold().split())):
         return False
-    if _CODED.fullmatch(text):
+    if _CODED.fullmatch(text) or _DAY_MONTH_YEAR.fullmatch(text):
         return True
     has_other_words = re.search(_LETTERS, _KNOWN_WORD.sub("", text))
     return bool(_SIGN.search(text)) and not has_other_words and not _RANGE.fullmatch(text)

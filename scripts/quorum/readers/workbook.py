@@ -21,7 +21,8 @@ _DAMAGE = (
     *(zipfile.BadZipFile, zlib.error, ExpatError, EOFError, OSError, RuntimeError),
     *(LookupError, ValueError, TypeError, OverflowError),
 )
-_RECALCULATE = "open the workbook in a spreadsheet, recalculate it and save it"
+# LibreOffice keeps the stored zeros when it opens such a file, and saves them as if they had been calculated.
+_RECALCULATE = "open the workbook, recalculate all cells (Excel: Ctrl+Alt+F9; LibreOffice: Ctrl+Shift+F9) and save it"
 
 
 @dataclass(frozen=True)
@@ -118,15 +119,15 @@ def check_cells(grid: Grid, used: Collection[int], reading: Reading) -> None:
         raise ForeignTableError(f"cell {_name(cells[0])} has a formula that was never calculated; {_RECALCULATE}")
     if cells := select(sheet.doubtful_zeros):
         reading.warnings.append(
-            f"{len(cells):,} formulas (first: {_name(cells[0])}) store 0 or nothing, and may never have been "
-            f"calculated; if so, {_RECALCULATE}"
+            f"formulas that store 0 or nothing ({_list_cells(cells)}) may never have been calculated; if so, "
+            f"{_RECALCULATE}"
         )
     if cells := select(sheet.filled_by_merge):
         reading.remarks.append(f"merged cells fill {list_rows(row for row, _ in cells)}")
     if cells := select(sheet.merged_across):
         reading.warnings.append(
-            f"{len(cells):,} cells (first: {_name(cells[0])}) are merged across columns, and count for their first "
-            "column only; unmerge them and fill in each column"
+            f"cells that are merged across columns ({_list_cells(cells)}) count for their first column only; unmerge "
+            "them and fill in each column"
         )
     if rows := [row for row in sheet.hidden_rows if row > reading.header_row]:
         reading.warnings.append(f"hidden or filtered rows are read too ({list_rows(rows)}); delete them to omit them")
@@ -138,6 +139,10 @@ def check_cells(grid: Grid, used: Collection[int], reading: Reading) -> None:
         reading.remarks.append(
             f"including the {list_names([get_column_letter(c + 1) for c in hidden], 'hidden column')}"
         )
+
+
+def _list_cells(cells: Sequence[Cell]) -> str:
+    return _name(cells[0]) + (f" and {len(cells) - 1:,} more" if len(cells) > 1 else "")
 
 
 def _name(cell: Cell) -> str:

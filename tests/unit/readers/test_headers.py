@@ -71,6 +71,12 @@ def test_values_that_are_names_of_columns_make_no_header(save):
     assert 'columns "type" and "role"' in frame.attrs["read"][1] and "no contributor column" in frame.attrs["read"][0]
 
 
+def test_columns_may_be_named_after_one_of_their_values(save):
+    rows = [[["female", "male"][n % 2], 30 + n, "died" if n == 2 else "lived"] for n in range(8)]
+    table, _ = read_entry({"label": "died", "group": "female"}, save([["female", "age", "died"], *rows]))
+    assert list(table) == ["female", "age", "died"] and len(table) == 8
+
+
 def test_a_repeated_header_is_left_out_and_a_reordered_one_is_refused(save):
     frame = read_submission(save([["text", "agent"], *ROWS[:2], ["Text", "agent"], ROWS[2]]))
     assert frame.to_numpy().tolist() == ROWS and "repeated header in row 4" in frame.attrs["read"][1]
@@ -93,6 +99,20 @@ def test_the_questions_of_a_qualtrics_export_are_no_response(save, name, label, 
     assert frame["text"].tolist() == TEXTS == read_own(path)["Q3"].tolist() and "row 2" in frame.attrs["read"][1]
 
 
+def test_the_questions_of_a_legacy_qualtrics_export_need_no_codes(save):
+    path = save([["V1", "text"], ["ResponseID", "Your sentence"], *(["R_2", text] for text in TEXTS)])
+    assert read_submission(path)["text"].tolist() == TEXTS
+
+
+@pytest.mark.parametrize("prompt", ["Please write one sentence about a doctor.", "What did she tell you?"])
+def test_the_prompt_of_a_form_is_a_heading_or_is_reported(save, prompt):
+    texts = [[text.replace(",", "")] for text in TEXTS]
+    assert find_text_column(save([[prompt], *texts])) == prompt
+    frame = read_submission(save([["text"], [prompt], *texts]))
+    assert len(frame) == 4 and "row 2 is read as a response" in frame.attrs["warnings"][0]
+    assert not read_submission(save([["text"], [prompt], *texts, [prompt]])).attrs["warnings"]
+
+
 def test_a_first_row_that_only_may_be_questions_is_kept(save):
     frame = read_submission(save([["Q1", "Q2"], ["Tell us what she did.", "Your name"], *ROWS]), "Q1", "Q2")
     assert len(frame) == 4 and "row 2 is read as a response" in frame.attrs["warnings"][0]
@@ -104,6 +124,8 @@ def test_a_first_row_that_only_may_be_questions_is_kept(save):
     [
         [[text.replace(",", "")] for text in TEXTS],
         ROWS,
+        [["Did you hear what she said?"], *([text.replace(",", "")] for text in TEXTS)],
+        [[f"In May 2024 at 9:1{n} the nurse said she was done."] for n in range(3)],
         [[n, text[:-1].replace("she", "they")] for n, text in enumerate(TEXTS)],
         [[text[:-1].replace("she", "they").replace(",", "")] for text in TEXTS],
     ],
@@ -115,7 +137,11 @@ def test_a_first_sentence_is_not_taken_for_a_heading(save, rows):
     assert find_text_column(path, header_row=1) in rows[0]
 
 
-@pytest.mark.parametrize("stamp", ["2025/01/02 9:00:00 PM EST", "Thu, 2 Jan 2025 at 21:00", "2. Januar 2025 21:00 Uhr"])
+STAMPS = ["2025/01/02 9:00:00 PM EST", "Thu, 2 Jan 2025 at 21:00", "2. Januar 2025 21:00 Uhr", "jeudi 2 janvier 2025"]
+STAMPS += ["Thu Jan 02 2025 21:00:00 GMT+0100 (Central European Standard Time)", "2. Januar 2025 um 21:00 Uhr"]
+
+
+@pytest.mark.parametrize("stamp", STAMPS)
 def test_a_timestamp_is_no_sentence(save, stamp):
     question = "Tell us what she did."
     assert find_text_column(save([["Zeitstempel", question], *([stamp, text] for text in TEXTS)])) == question
@@ -123,6 +149,7 @@ def test_a_timestamp_is_no_sentence(save, stamp):
 
 TIMES = ["March 5, 2024", "5th of May 2023", "Mar-24", "5. März 2024", "2024-03", "2024年3月5日", "1 day, 11:00:00"]
 TIMES += ["100:30", "1h 30m", "10h30", "PT1H30M", "9 am", "2024-W10", "Tue 05/03/24", "20240305T101500", "05.03."]
+TIMES += ["5 maart 2024", "martedì 5 marzo 2024", "5 de março de 2024"]
 
 
 @pytest.mark.parametrize("cell", TIMES)
@@ -137,6 +164,24 @@ def test_dates_and_durations_never_become_categories_in_silence(caplog, cell):
 @pytest.mark.parametrize("cell", ["May", "18-25", "1-2 days", "120/80", "ward 3", "T2", "E11.9", "3+ days", "ICU 2"])
 def test_categories_are_no_times(cell):
     assert not is_time(cell)
+
+
+def test_long_notes_are_refused_unless_they_are_dropped(save):
+    rows = [["f", "yes", "short"], ["m", "no", "é" * 2_001], ["f", "no", ""], ["m", "yes", ""]]
+    table = read_own(save([["sex", "home", "note"], *rows]))
+    with pytest.raises(ValueError, match=r"column note has more than 2,000 characters in row 2; .* drop"):
+        own_population(table, ENTRY)
+    assert len(own_population(table, ENTRY | {"drop": ["note"]})) == 4
+
+
+def test_a_table_that_exhausts_the_memory_is_refused_in_words(monkeypatch):
+    def exhaust(*_):
+        raise MemoryError
+
+    monkeypatch.setattr("quorum.readers.cells.numbers", exhaust)
+    table = pd.DataFrame({"sex": list("fm"), "home": ["yes", "no"], "age": [30, 40]})
+    with pytest.raises(ValueError, match=r"big\.xlsx: does not fit into this machine's memory; use fewer rows"):
+        own_population(table, ENTRY | {"path": "big.xlsx"})
 
 
 def test_serial_dates_are_reported(caplog):

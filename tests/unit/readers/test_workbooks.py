@@ -150,7 +150,7 @@ def test_cells_merged_across_and_hidden_cells_are_named(tmp_path):
 
     count, read, warnings = account_of_people(write_sheets(tmp_path / "a.xlsx", {"A": PEOPLE}, edit))
     assert count == 2 and 'hidden column "B"' in read
-    assert "(first: B3) are merged across" in warnings and "filtered rows are read too (row 2)" in warnings
+    assert "merged across columns (B3)" in warnings and "filtered rows are read too (row 2)" in warnings
 
 
 def write_formulas(path, first, second, recalculates):
@@ -174,7 +174,7 @@ ZERO, TWO = "><f>1-1</f><v>0</v>", "><f>1+1</f><v>2</v>"
 )
 def test_formulas_that_were_never_calculated_are_refused_where_they_are_used(tmp_path, first, second, recalculates):
     path = write_formulas(tmp_path / "a.xlsx", first, second, recalculates)
-    with pytest.raises(ValueError, match="B2 has a formula that was never calculated"):
+    with pytest.raises(ValueError, match=r"B2 has a formula that was never calculated.*Ctrl\+Shift\+F9"):
         account_of_people(path)
     assert account_of_people(path, drop=["visits"])[0] == 2
 
