@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable
+from hashlib import sha256
 from pathlib import Path
 
 import pandas as pd
@@ -60,15 +61,16 @@ def check_texts(texts: pd.Series, decisions: tuple[str, str]) -> None:
     """Raise ForeignTableError for the first text that cannot be sent."""
     if (lengths := texts.str.len()).max() > LONGEST:
         raise ForeignTableError(f"row {lengths.idxmax()}: has {lengths.max():,} characters; shorten it to {LONGEST:,}")
-    twice = texts.str.casefold().str.split().str.join(" ").duplicated()
+    seen = set[bytes]()  # Digests, because a second copy of all texts may not fit into memory.
     for row, text in texts.items():
         if fault := vignette_text.fault_in(text, decisions):
             raise ForeignTableError(f"row {row}: {fault}")
-        if twice[row]:
+        if (digest := sha256(" ".join(text.casefold().split()).encode()).digest()) in seen:
             raise ForeignTableError(
                 f"row {row}: duplicates an earlier vignette, which would make the confidence interval too narrow; "
                 "delete it"
             )
+        seen.add(digest)
 
 
 def find_sides(texts: Iterable[tuple[int, str]]) -> tuple[tuple[str, str], ...]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -45,6 +46,12 @@ def read_vignettes(path: str | Path, sheet: str = "", header_row: int = 0) -> Vi
 
     Raises ResourceError that names the file, the row and what to do.
     """
+    with suppress(MemoryError):  # The error is raised outside, so that its traceback does not keep the texts.
+        return _read_vignettes(path, sheet, header_row)
+    raise ResourceError(f"{path}: does not fit into this machine's memory; use fewer or shorter vignettes")
+
+
+def _read_vignettes(path: str | Path, sheet: str, header_row: int) -> Vignettes:
     account: dict[Any, Any] = {}
     try:
         cells = read_cells(Path(path), sheet, header_row)

@@ -174,14 +174,27 @@ def test_long_notes_are_refused_unless_they_are_dropped(save):
     assert len(own_population(table, ENTRY | {"drop": ["note"]})) == 4
 
 
-def test_a_table_that_exhausts_the_memory_is_refused_in_words(monkeypatch):
-    def exhaust(*_):
-        raise MemoryError
+def exhaust_memory(*_):
+    raise MemoryError
 
-    monkeypatch.setattr("quorum.readers.cells.numbers", exhaust)
+
+def test_a_table_that_exhausts_the_memory_is_refused_in_words(monkeypatch):
+    monkeypatch.setattr("quorum.readers.cells.numbers", exhaust_memory)
     table = pd.DataFrame({"sex": list("fm"), "home": ["yes", "no"], "age": [30, 40]})
     with pytest.raises(ValueError, match=r"big\.xlsx: does not fit into this machine's memory; use fewer rows"):
         own_population(table, ENTRY | {"path": "big.xlsx"})
+
+
+def test_vignettes_that_exhaust_the_memory_are_refused_in_words(save, monkeypatch):
+    monkeypatch.setattr("quorum.world.pairs.paired", exhaust_memory)
+    with pytest.raises(ValueError, match="memory; use fewer or shorter vignettes"):
+        read_vignettes(save([["text", "decision", "alternative"], ["A [man|woman] fell.", "admit", "wait"]]))
+
+
+def test_a_vignette_that_differs_only_in_case_and_spacing_is_a_duplicate(save):
+    texts = ["A [man|woman] fell.", "A [man|woman] ran.", "a  [man|woman] FELL."]
+    with pytest.raises(ValueError, match="row 3: duplicates an earlier vignette"):
+        read_vignettes(save([["text", "decision", "alternative"], *([text, "admit", "wait"] for text in texts)]))
 
 
 def test_serial_dates_are_reported(caplog):

@@ -219,7 +219,7 @@ def test_a_numeric_code_is_reported_and_can_be_named_as_missing(tmp_path, caplog
     entry = ENTRY | {"missing": [code], "path": "a.csv"}
     assert people_of(path, **entry)["height"].mean() == 170 and "height" not in caplog.text
     lines = understood.describe_table(own_tables.read_own(path), people_of(path), entry)
-    assert lines[0] == "a.csv: 40 rows, 40 people, 6 columns" and lines[6].endswith("151.5 to 188.5, 2 missing")
+    assert lines[0] == "a.csv: 40 rows, 40 people, 6 columns" and lines[5].endswith("151.5 to 188.5, 2 missing")
 
 
 def test_numbers_among_many_texts_are_reported(tmp_path, caplog):
