@@ -78,6 +78,8 @@ def ask_or_exit(
     that were asked for, if known.
     """
     replacing = set(targets) - _BESIDE_THE_STUDY
+    if not Path(results, "tables", "icu.csv").exists():  # The ICU study shares no results with the others.
+        replacing.discard("icu")
     if ANNOUNCED in os.environ or (targets and not replacing):
         return
     try:

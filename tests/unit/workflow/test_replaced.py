@@ -72,6 +72,10 @@ def test_targets_that_replace_nothing_of_the_study_are_not_announced(tmp_path):
     config = load(store("2", tmp_path))
     assert announce(config, tmp_path, ["compare"]) == ""
     assert "fine_tune.loss" in announce(config, tmp_path, ["compare", "report"])
+    assert announce(config, tmp_path, ["icu"]) == ""
+    (tmp_path / "tables").mkdir()
+    (tmp_path / "tables" / "icu.csv").touch()
+    assert "will be replaced" in announce(config, tmp_path, ["icu"])
 
 
 @pytest.mark.slow
