@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
+_MANY = 30
 _FREE_FORM = ("endpoint.extra_body",)
 """Sections whose keys are the user's, so that a missing key is a different value."""
 
@@ -21,6 +22,14 @@ def find_differences(*configs: Mapping[str, Any]) -> dict[str, list[Any]]:
 def list_unshared(*configs: Mapping[str, Any]) -> list[str]:
     """Return the keys and sections that some of the configurations lack."""
     return [key for key, values in _walk("", configs) if ... in values]
+
+
+def list_further(keys: Collection[str]) -> list[str]:
+    """Return the keys that belong to further studies, if there are too many keys to list them all."""
+    from quorum.storage.manifests import STUDIES
+
+    # A quick study differs from the whole one in dozens of settings of studies that neither of them runs.
+    return [key for key in keys if len(keys) > _MANY and key.partition(".")[0] in STUDIES]
 
 
 def overlay(base: Mapping[str, Any], override: Mapping[str, Any]) -> dict[str, Any]:

@@ -17,14 +17,14 @@ from quorum.former import added_keys
 from quorum.former.configuration import of_run
 from quorum.storage.home import HOME
 from quorum.storage.plain import escaped
-from quorum.workflow.differences import find_differences
+from quorum.workflow.differences import find_differences, list_further
 
 ASKS = "QUORUM_ASKS"
 """The environment of a run that is to ask before it replaces results."""
 ANNOUNCED = "QUORUM_ANNOUNCED"
 """The environment of a run whose preview has already announced the changes."""
 STORED = Path("release", "versions", "configuration.yaml")
-_FEW, _MANY = 6, 30
+_FEW = 6
 _AT_NO_COST = ("planner", "first_look")
 _BESIDE_THE_STUDY = {"check_advice", "check_axis", "check_pool", "compare", "estimate", "monitor", "retrieve"}
 """Targets that write none of a study's tables, figures or report."""
@@ -98,7 +98,6 @@ def ask_or_exit(
 
 def _describe_changes(config: Mapping[str, Any], results: str | Path, is_tabular: bool) -> list[str]:
     from quorum.release import versions
-    from quorum.storage.manifests import STUDIES
     from quorum.workflow.consistency import written
     from quorum.workflow.shown import includes_tabular_study
 
@@ -115,8 +114,7 @@ def _describe_changes(config: Mapping[str, Any], results: str | Path, is_tabular
     added = [key for key in changes if key not in recorded]
     files = "the files of its tabular study" if is_tabular else "its files"
     lines = [f"{results} has a finished run with a different configuration: {files} will be replaced."]
-    # A quick study differs from the whole one in dozens of settings of studies that neither of them runs.
-    further = [key for key in changes if len(changes) > _MANY and key.partition(".")[0] in STUDIES]
+    further = list_further(changes)
     for key in (key for key in dict.fromkeys([*added, *changes]) if key not in further):
         new, old = changes[key]
         note = " (that run's release had no such key)" if key in added else ""

@@ -145,4 +145,18 @@ def test_every_differing_setting_is_shown_and_stays_text():
     assert "fine_tune.loss: all in one; completion in two" in text
     assert "<td>fine_tune.loss</td><td>all</td><td>completion</td>" in page and "&lt;b&gt;[common]" in page
     for shown in (text, page):
-        assert "777" in shown and "release: icu" in shown and "rank" not in shown and "\x1b" not in shown
+        assert "777" in shown and "no such key: icu" in shown and "rank" not in shown and "\x1b" not in shown
+
+
+def test_many_settings_of_further_studies_do_not_bury_those_of_the_main_study():
+    configs = {
+        name: {"rivals": {f"key{n}": value for n in range(40)}, "seeds": [value], "collective": {"pool_file": file}}
+        for name, value, file in (("one", 1, ""), ("two", 2, "(left out)"))
+    }
+    assert setting_differences.format_text(configs).splitlines()[1:] == [
+        "  seeds: [1] in one; [2] in two",
+        '  collective.pool_file: "" in one; (a path or address) in two',
+        "  and 40 of the settings of further studies, which the page lists",
+    ]
+    shown, folded = setting_differences.format_html(configs).split("<details>")
+    assert "seeds" in shown and "rivals" not in shown and folded.count("rivals.key") == 40
