@@ -21,6 +21,8 @@ _CAPTIONS = {
     "rejected": "Share of the campaign that each filter rejects",
     "utility_retention": "Utility retained",
 }
+# One long value would otherwise squeeze the other columns until their words break.
+_STYLE = "<style>table { table-layout: fixed; }</style>"
 _MASK = "\ue000"
 
 
@@ -80,7 +82,7 @@ def page(
             for found in conditions
         ]
         parts.append(plain_page.table(caption, ["", *runs], rows))
-    return plain_page.page("Runs side by side", parts)
+    return plain_page.page("Runs side by side", parts, _STYLE)
 
 
 def _name(condition: Mapping[str, Any], counterpart: Campaign | None = None) -> str:
