@@ -271,8 +271,10 @@ def test_an_entry_of_a_list_gets_its_defaults():
     entries = [OWN, OWN | {"name": "long", "person": "id", "series": series}]
     given_config = with_value(TABLES, entries)
     plain, long = checked(given_config)["minority"]["own_tables"]
-    assert plain == OWN | {"missing": [], "drop": [], "person": "", "series": None, "relabel_toward": "favourable"}
-    assert long["series"] == series | {"id": "id", "test": "test", "value": "value"}
+    where = {"sheet": "", "header_row": 0}
+    others = {"missing": [], "drop": [], "person": "", "series": None, "relabel_toward": "favourable"}
+    assert plain == OWN | where | others
+    assert long["series"] == series | where | {"id": "id", "test": "test", "value": "value"}
 
 
 @pytest.mark.parametrize("value", ["sk-proj-CANARY", "gsk_CANARY", "CANARY " * 20])
