@@ -25,7 +25,7 @@ def test_a_run_finishes_if_the_optional_internals_are_gone(unused):
     engine.write_text(renamed, encoding="utf-8")
     done = runs.run(unused, TARGET)
     assert done.returncode == 0 and (unused / TARGET).is_file(), done.stdout
-    assert len(set(re.findall(r"warning: (.*) failed \(AttributeError", done.stdout))) == 6
+    assert len(set(re.findall(r"warning: (.*) failed \(AttributeError", done.stdout))) == 7
 
 
 def test_sigterm_is_handled_while_the_scheduler_holds_its_lock(unused):

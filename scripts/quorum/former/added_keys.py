@@ -107,7 +107,7 @@ def complete(run: dict[str, Any], schema: Mapping[str, Any]) -> None:
                 value = EARLIER_VALUES[key]
                 try:
                     found[name] = value(run) if callable(value) else deepcopy(value)
-                except KeyError:  # A file that was cut down by hand does not say what the run did.
+                except KeyError:  # A file that was shortened manually does not say what the run did.
                     continue
             elif name not in found and is_empty_by_default(key):
                 found[name] = deepcopy(below["default"])
