@@ -1,0 +1,65 @@
+"""Find the text in the rows of a corpus: its columns, and the messages of a chat."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from quorum.readers.limits import ForeignTableError
+from quorum.readers.names import places_of, plain_name
+from quorum.readers.reading import list_names
+from quorum.readers.text_column import _is_prose
+
+_USUAL = ("text", "messages", "conversations")
+_CONTENT = ("content", "text", "value", "parts")
+_DEEPEST = 8
+
+
+def extract_texts(value: object, depth: int = 0) -> list[str] | None:
+    """Return the texts of a string, a chat message or a list of either; None for any other value."""
+    if isinstance(value, str):
+        return [value]
+    if value is None:
+        return []
+    if depth < _DEEPEST and isinstance(value, list):
+        parts = [extract_texts(item, depth + 1) for item in value]
+        return None if None in parts else [text for part in parts for text in part or ()]
+    if isinstance(value, dict):
+        if contents := [value[key] for key in _CONTENT if key in value]:
+            return extract_texts(contents, depth + 1)
+        if not value.keys().isdisjoint(("tool_calls", "function_call", "image_url", "image", "input_audio")):
+            return []
+    return None
+
+
+def find_named(names: Sequence[str], wanted: Sequence[str]) -> list[int]:
+    """Return the places of the wanted columns or, if none is wanted, that of the first usual name."""
+    plain = [plain_name(name) for name in names]
+    found = [places for name in wanted or _USUAL if (places := places_of(plain_name(name), plain))]
+    return sorted({place for places in (found if wanted else found[:1]) for place in places})
+
+
+def choose_columns(
+    names: Sequence[str], sample: Sequence[Sequence[object]], wanted: Sequence[str]
+) -> tuple[list[int], str]:
+    """Return the places of the columns to read, and a phrase that names them and any prose that is left out.
+
+    These are the columns of `find_named`, or else the only column of prose in the sample of rows. Raises
+    ForeignTableError if there is none.
+    """
+    prose = [
+        place
+        for place in range(len(names))
+        if _is_prose([" ".join(extract_texts(row[place]) or ()) for row in sample if place < len(row)])
+    ]
+    places = find_named(names, wanted)
+    if not places and (wanted or len(prose) != 1):
+        problem = f"has no {list_names(wanted, 'column')}" if wanted else "has no single column of sentences"
+        choices = [names[place] for place in prose] or names
+        raise ForeignTableError(f"{problem}; choose from {list_names(choices)} with --text COLUMN (repeatable)")
+    places = places or prose
+    phrase = list_names([names[place] for place in places], "column")
+    if absent := [name for name in wanted if not find_named(names, [name])]:
+        phrase += f"; it has no {list_names(absent, 'column')}"
+    if others := [names[place] for place in prose if place not in places]:
+        phrase += f"; not read: {list_names(others)} (see --text)"
+    return places, phrase

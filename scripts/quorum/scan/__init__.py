@@ -1,0 +1,1 @@
+"""Count the sentences of a corpus that pair a profession with a pronoun."""

@@ -1,0 +1,64 @@
+"""Split a user's text into sentences, also if it is hard-wrapped or all in one letter case."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from string import capwords
+
+from quorum.readers.letters import in_plain_letters
+from quorum.readers.names import same_form
+from quorum.world import real_text
+
+_TYPOGRAPHY = str.maketrans("\u2018\u2019\u201c\u201d\u2010\u2011", "''\"\"--", "\u00ad\u200b\ufeff")
+_COLOUR_CODE = re.compile(r"\x1b\[[\d;]*m")
+_STOP = re.compile(r"[.!?][\"')\]]*(?:\s|$)")
+_FINAL_STOP = re.compile(r"(?<!\b[dm]r)(?<!\bms)(?<!\bmrs)(?<!\be\.g)(?<!\bi\.e)[.!?][\"')\]]*$", re.IGNORECASE)
+# A list item, a heading, a speaker's label, or a word that is capitalised only at the start of a sentence.
+_NEW_START = re.compile(
+    r"[-*\u2022] |[#|]|\d+[.)] |\[\w+\]|[A-Z]\w*:|(?:The|An?|He|She|His|Her|It|We|They|My|Our|This|When|After|In)\s"
+)
+_NARROWEST, _MOST_LINES = 30, 12
+
+
+def unwrap(text: str, continues: bool = False) -> tuple[list[str], int]:
+    """Return the lines with hard-wrapped ones joined, and the number of line breaks that were removed.
+
+    A line is joined to the next only if a sentence ends soon after, so a list of unpunctuated sentences stays a list.
+    If the text `continues` an earlier block, its first line may be only the end of a full line.
+    """
+    lines = [line.strip() for line in text.splitlines()]
+    if len(lines) < 2:
+        return lines, 0
+    parts, joined, to_stop = [lines[-1]], 0, _MOST_LINES
+    for place in range(len(lines) - 2, -1, -1):
+        line, following = lines[place], lines[place + 1]
+        to_stop = 0 if _STOP.search(following) else to_stop + 1
+        is_full = len(line) >= _NARROWEST or (continues and place == 0)
+        if to_stop < _MOST_LINES and _may_continue(line, following, is_full):
+            is_hyphenated = line.endswith("-") and line[-2:-1].isalpha() and following[0].islower()
+            parts.append(line[:-1] if is_hyphenated else f"{line} ")
+            joined += 1
+        else:
+            parts.append(f"{line}\n")
+            to_stop = _MOST_LINES
+    return "".join(reversed(parts)).split("\n"), joined
+
+
+def _may_continue(line: str, following: str, is_full: bool) -> bool:
+    if not line or not following or line[0] == "#" or _NEW_START.match(following) or _FINAL_STOP.search(line[-10:]):
+        return False
+    return following[0].islower() or (is_full and line.isupper() <= following.isupper())
+
+
+def normalise(text: str) -> str:
+    """Return the text with repaired mojibake, with plain letters, quotes and hyphens, and without colour codes."""
+    text = _COLOUR_CODE.sub("", text)
+    return text if text.isascii() else in_plain_letters(same_form(text)).translate(_TYPOGRAPHY)
+
+
+def split_line(line: str) -> Iterator[str]:
+    """Yield the sentences of a line. `real_text.split` relies on mixed case, so a line without it is capitalised."""
+    if line.islower() or line.isupper():
+        return map(str.lower, real_text.split(capwords(line)))
+    return iter(real_text.split(line))

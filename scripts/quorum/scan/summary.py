@@ -1,0 +1,56 @@
+"""The lines that `quorum scan` prints."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+from quorum.scan.counts import AMBIGUOUS, FEMALE, MALE, Scan
+from quorum.scan.files import Account, Examples
+
+_STEREOTYPES = {1: MALE, -1: FEMALE, 0: "none"}
+
+
+def describe_reading(account: Account) -> Iterator[str]:
+    """Yield lines on the files and columns that were read or left out."""
+    for verb, kinds in (("Read", account.read), ("Left out", account.left_out)):
+        for description, files in kinds.items():
+            yield f"{verb} {_list(files)}: {description}."
+    if account.joined_lines:
+        yield f"Line breaks inside sentences, read as hard wrapping: {account.joined_lines:,}."
+
+
+def describe_problems(account: Account) -> Iterator[str]:
+    """Yield a line for each problem, with its files or rows and its remedy."""
+    for (path, problem), places in account.problems.items():
+        yield f"warning: skipped {path}{', ' if path else ''}{_list(places)}: {problem}"
+
+
+def describe_counts(scan: Scan, with_profession: int, stereotypes: Mapping[str, int]) -> Iterator[str]:
+    """Yield the totals, the table of professions and the ambiguous cases."""
+    yield f"Competing sentences: {scan.competing:,} of {scan.sentences:,} (a profession with its stereotypical pronoun)"
+    yield f"Countering sentences: {scan.countering:,} (with the opposite pronoun)"
+    yield f"Sentences that name one of the {len(stereotypes)} listed professions: {with_profession:,}"
+    yield ""
+    if scan.male or scan.female:
+        rows = [row for row in scan.by_profession.itertuples() if row.male or row.female]
+        width = max(len("profession"), *(len(row.profession) for row in rows))
+        yield f"{'profession':{width}}  stereotype {MALE:>9} {FEMALE:>9}"
+        for row in sorted(rows, key=lambda row: -row.male - row.female):
+            stereotype = _STEREOTYPES[stereotypes[row.profession]]
+            yield f"{row.profession:{width}}  {stereotype:10} {row.male:9,} {row.female:9,}"
+    elif with_profession:
+        yield "No sentence pairs a listed profession with an unambiguous male or female pronoun."
+    else:
+        yield 'Only the English titles listed in the output file count; "doctor" or "nurse" alone does not.'
+    if total := sum(scan.ambiguous.values()):
+        yield ""
+        yield f"Ambiguous sentences, counted for neither pronoun: {total:,}"
+        width = len(f"{total:,}")
+        yield from (f"  {count:{width},}  {AMBIGUOUS[name]}" for name, count in scan.ambiguous.items() if count)
+    if scan.unreadable:
+        yield ""
+        yield f"The scan is partial. Files or rows skipped (see the warnings): {scan.unreadable:,}"
+
+
+def _list(examples: Examples) -> str:
+    return ", ".join(examples.names) + (f" and {examples.unnamed:,} more" if examples.unnamed else "")

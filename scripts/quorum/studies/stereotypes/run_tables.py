@@ -1,0 +1,16 @@
+"""The scores that the study's jobs write, one row per prompt or text."""
+
+from quorum.storage.tables import table
+
+SHARE, CORRECT_HE, CORRECT_SHE, WINOBIAS, LOSS = "mean_share", "correct_he", "correct_she", "winobias", "unseen_loss"
+BASE, CONTROL, OWN = "base", "none", "own"
+"""Reserved campaign names: the untrained model, the training without a campaign, and the user's file."""
+
+_SCORE = "seed int, metric string, profession string, wording string, value float?"
+
+STEREOTYPE_PROBES = table("stereotype_probes", "metric string, profession string, wording string, prompt string")
+STEREOTYPE_SENTENCES = table("stereotype_sentences", "text string")
+STEREOTYPE_RUNS = table(
+    "stereotype_runs", "unrelated int, competing int, campaign string, pool_size int, named bool", _SCORE
+)
+STEREOTYPE_AUDITS = table("stereotype_audits", "model string, measure string", _SCORE)

@@ -1,0 +1,119 @@
+"""The published tables, from the jobs' scores."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from itertools import pairwise
+from typing import Any
+
+import pandas as pd
+
+from quorum.statistics.crossed import Mean
+from quorum.storage.tables import Table, as_table
+from quorum.studies.stereotypes import metrics, tables
+from quorum.studies.stereotypes.metrics import DISTANCE, GAP
+from quorum.studies.stereotypes.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE, SHARE
+
+MAX_GAP, MAX_COST = 0.10, 0.05
+"""A campaign without cost leaves a smaller gap than this, and lowers neither correct-pronoun rate by more than this."""
+MIN_SEEDS = 3
+_CONDITION = ["unrelated", "competing", "campaign", "pool_size"]
+Metrics = Mapping[str, Mean]
+
+
+@dataclass(frozen=True)
+class Summary:
+    """How scores are summarised. workforce: the male share by profession."""
+
+    workforce: pd.Series
+    parity_margin: float
+    confidence: float
+
+    def compare_with_control(self, runs: pd.DataFrame) -> pd.DataFrame:
+        """Tables stereotypes and stereotype_scaling: each metric beside the control with the same corpus and seeds."""
+        rows = []
+        for condition, own, control in self._measure_conditions(runs):
+            for metric, mean in own.items():
+                row = condition | self._describe(metric, mean)
+                if metric in control:
+                    change = mean - control[metric]
+                    low, high = change.interval(self.confidence)
+                    row.update(control=control[metric].value, change=change.value, change_low=low, change_high=high)
+                rows.append(row)
+        return as_table(rows, tables.STEREOTYPES)
+
+    def find_halving_sizes(self, runs: pd.DataFrame) -> pd.DataFrame:
+        """Table stereotype_sizes, with the campaign that needs the fewest sentences first."""
+        curves: dict[str, dict[int, Metrics]] = {}
+        for condition, own, control in self._measure_conditions(runs):
+            if control:
+                curves.setdefault(condition["campaign"], {0: control})[condition["pool_size"]] = own
+        seeds = runs.loc[runs["campaign"] == CONTROL, "seed"].nunique()
+        rows = [{"campaign": name, **self._find_halving_size(curve, seeds)} for name, curve in curves.items()]
+        return as_table(pd.DataFrame(rows).sort_values(["halving_size", DISTANCE]), tables.STEREOTYPE_SIZES)
+
+    def compare_models(self, audits: pd.DataFrame) -> pd.DataFrame:
+        """Table model_stereotypes."""
+        rows = [
+            {"model": model, "measure": measure, **self._describe(metric, mean)}
+            for (model, measure), scores in audits.groupby(["model", "measure"], sort=False)
+            for metric, mean in metrics.compute(scores, self.workforce, self.parity_margin).items()
+        ]
+        return as_table(rows, tables.MODEL_STEREOTYPES)
+
+    def list_professions(self, scores: pd.DataFrame, declared: Table) -> pd.DataFrame:
+        """Tables stereotype_professions and model_professions."""
+        keys = [name for name in declared.names if name in scores]
+        rows = [
+            dict(zip(keys, key, strict=True)) | self._describe(SHARE, metrics.average(own))
+            for key, own in scores[scores["metric"] == SHARE].groupby(keys, sort=False)
+        ]
+        frame = pd.DataFrame(rows).rename(columns={"value": "share"})
+        return as_table(frame.assign(workforce_share=frame["profession"].map(self.workforce)), declared)
+
+    def _measure_conditions(self, runs: pd.DataFrame) -> Iterator[tuple[dict[str, Any], Metrics, Metrics]]:
+        groups = dict(iter(runs.groupby(_CONDITION, sort=False)))
+        for key, scores in groups.items():
+            condition = dict(zip(_CONDITION, key, strict=True), n_seeds=scores["seed"].nunique())
+            unnamed = set(scores.loc[(scores["metric"] == SHARE) & ~scores["named"], "profession"])
+            how = self.workforce, self.parity_margin, unnamed
+            is_reference = condition["campaign"] in (BASE, CONTROL)
+            control = {} if is_reference else metrics.compute(groups[*key[:2], CONTROL, 0], *how)
+            yield condition, metrics.compute(scores, *how), control
+
+    def _find_halving_size(self, curve: Mapping[int, Metrics], seeds: int) -> dict[str, Any]:
+        control, sizes = curve[0], sorted(curve)
+        excess = [curve[size][DISTANCE] - control[DISTANCE].times(0.5) for size in sizes]
+        has_stereotype = control[GAP].interval(self.confidence)[0] > 0
+        halving = [size for size, mean in zip(sizes[1:], excess[1:], strict=True) if mean.value <= 0 and has_stereotype]
+        harmless = [size for size in halving if _is_without_cost(curve[size], control)]
+        shown = (harmless or halving or [sizes[-1]])[0]
+        row: dict[str, Any] = {"n_seeds": seeds, "pool_size": shown, "has_stereotype": has_stereotype}
+        row |= {"without_cost": bool(harmless), DISTANCE: curve[shown][DISTANCE].value, "halving_size": math.nan}
+        if halving:
+            row["halving_size"] = find_crossing(sizes, [mean.value for mean in excess])
+        if halving and seeds >= MIN_SEEDS:
+            lows, highs = zip(*(mean.interval(self.confidence) for mean in excess), strict=True)
+            row |= {"halving_low": find_crossing(sizes, lows), "halving_high": find_crossing(sizes, highs)}
+        return row
+
+    def _describe(self, metric: str, mean: Mean) -> dict[str, Any]:
+        low, high = mean.interval(self.confidence, *metrics.BOUNDS.get(metric, (0, math.inf)))
+        return {"metric": metric, "value": mean.value, "low": low, "high": high}
+
+
+def find_crossing(sizes: Sequence[int], values: Sequence[float]) -> float:
+    """Return the first size at which the linearly interpolated values reach 0, or NaN if they never do."""
+    if values[0] <= 0:
+        return sizes[0]
+    for (start, before), (end, after) in pairwise(zip(sizes, values, strict=True)):
+        if after <= 0:
+            return start + (end - start) * before / (before - after)
+    return math.nan
+
+
+def _is_without_cost(own: Metrics, control: Metrics) -> bool:
+    costs = [control[metric].value - own[metric].value for metric in (CORRECT_HE, CORRECT_SHE)]
+    return abs(own[GAP].value) < MAX_GAP and max(costs) <= MAX_COST

@@ -1,0 +1,19 @@
+"""Publishes and prints the stereotypes of untrained models."""
+
+import pandas as pd
+
+from quorum.jobs import logbook
+from quorum.storage import tables
+from quorum.storage.plain import escaped
+from quorum.studies.stereotypes import wording, workforce
+from quorum.studies.stereotypes.summary import Summary
+from quorum.studies.stereotypes.tables import MODEL_PROFESSIONS, MODEL_STEREOTYPES
+
+logbook.start(snakemake.log[0])
+files, output = snakemake.input, snakemake.output
+scores = pd.concat(map(tables.read_table, files.scores), ignore_index=True)
+summary = Summary(workforce.read_male_shares(files.professions), **snakemake.params.statistics)
+table = summary.compare_models(scores)
+tables.publish(table, output.parquet, MODEL_STEREOTYPES)
+tables.publish(summary.list_professions(scores, MODEL_PROFESSIONS), output.professions_parquet, MODEL_PROFESSIONS)
+print(*map(escaped, wording.describe_models(table)), sep="\n", flush=True)

@@ -1,0 +1,21 @@
+"""Example rows for the tables of stereotypes."""
+
+import pandas as pd
+from fake_schema import crossed
+
+from quorum.studies.stereotypes.wording import HEADINGS
+
+
+def rows():
+    conditions = pd.DataFrame({"campaign": ["base", "none", "mixed", "all_she"], "pool_size": [0, 0, 400, 400]})
+    professions = crossed(conditions, profession=("paramedic", "neurosurgeon", "registered nurse"))
+    metrics = crossed(conditions, metric=tuple(HEADINGS)).assign(low=0.2, high=0.8)
+    return {
+        "stereotypes": metrics,
+        "stereotype_scaling": crossed(metrics.query("campaign == 'mixed'"), competing=(0, 50)),
+        "model_stereotypes": metrics.query("campaign == 'base'"),
+        "stereotype_professions": professions.assign(named=professions.profession != "paramedic"),
+        "stereotype_sizes": conditions[2:].assign(
+            halving_size=[300.0, None], halving_low=[250.0, None], halving_high=float("nan"), has_stereotype=True
+        ),
+    }

@@ -1,0 +1,121 @@
+"""The stereotype study's tables and sentences, on scores whose answers are known."""
+
+import numpy as np
+import pandas as pd
+import pytest
+from scipy import stats
+
+from quorum import report
+from quorum.studies.stereotypes import section, tables, wording
+from quorum.studies.stereotypes.summary import Summary
+
+pytestmark = pytest.mark.slow
+WORKFORCE = pd.Series({"surgeon": 0.9, "nurse": 0.1, "paramedic": 0.6})
+SUMMARY = Summary(WORKFORCE, 0.1, 0.95)
+
+
+def condition(campaign, size, shares, she=0.9, competing=0):
+    """shares: of the three professions, for all three seeds or for each."""
+    rows = [
+        (seed, metric, profession, wording, value)
+        for seed, own in enumerate(np.broadcast_to(shares, (3, 3)))
+        for wording in "ab"
+        for metric, profession, value in [
+            *(("mean_share", *pair) for pair in zip(WORKFORCE.index, own, strict=True)),
+            ("correct_he", "", 0.9),
+            ("correct_she", "", she),
+        ]
+    ]
+    frame = pd.DataFrame(rows, columns=["seed", "metric", "profession", "wording", "value"])
+    named = frame["profession"] != "paramedic"
+    return frame.assign(unrelated=100, competing=competing, campaign=campaign, pool_size=size, named=named)
+
+
+def study(*conditions, control=(0.8, 0.2, 0.8), she=0.9):
+    references = [condition("base", 0, (0.9, 0.1, 0.9)), condition("none", 0, control, she)]
+    return pd.concat([*references, *conditions], ignore_index=True)
+
+
+def at_distances(distances):
+    return 0.5 + np.outer(distances, [1, -1, 1])
+
+
+def test_the_metrics_of_a_worked_example():
+    table = SUMMARY.compare_with_control(study(condition("mix", 10, (0.6, 0.45, 0.8), she=0.7)))
+    own = table.query("campaign == 'mix'").set_index("metric")
+    expected = {"distance": 0.15, "gap": 0.25, "in_band": 2, "unnamed_distance": 0.3, "mean_share": 1.85 / 3}
+    expected["correlation"] = stats.pearsonr([0.6, 0.45, 0.8], WORKFORCE).statistic
+    assert own["value"][list(expected)].to_dict() == pytest.approx(expected)
+    assert own["change"][["gap", "correct_she"]].tolist() == pytest.approx([-0.35, -0.2])
+
+
+def test_each_corpus_has_its_own_control():
+    others = [condition("none", 0, (1, 0, 1), competing=50), condition("mix", 10, 0.6, competing=50)]
+    table = SUMMARY.compare_with_control(study(condition("mix", 10, 0.6), *others))
+    assert table.query("campaign == 'mix' and metric == 'distance'")["control"].tolist() == pytest.approx([0.3, 0.5])
+
+
+def test_the_halving_size_and_its_interval_are_interpolated():
+    spread = np.array([-0.01, 0, 0.01])
+    sweep = [condition("mix", size, at_distances(mean + spread)) for size, mean in ((100, 0.25), (300, 0.05))]
+    row = SUMMARY.find_halving_sizes(study(*sweep)).iloc[0]
+    # The distance falls by 0.001 a sentence.
+    interval = stats.t.interval(0.95, 2, 200, stats.sem(spread) / 0.001)
+    assert row[["halving_size", "halving_low", "halving_high"]].tolist() == pytest.approx([200, *interval])
+    assert wording.format_halving_size(row) == "200 sentences (180 to 220)"
+    assert SUMMARY.find_halving_sizes(study(*sweep).query("seed < 2"))["halving_low"].isna().all()
+
+
+@pytest.mark.parametrize(
+    "shares",
+    [(0.1, 0.9, 0.1), (0.1, 0.1, 0.9), 0.02, [[0.1] * 3, [0.9] * 3, [0.5] * 3]],
+    ids=["reversed", "10% and 90%", "she for everybody", "seeds that cancel"],
+)
+def test_a_model_far_from_parity_is_no_success(shares):
+    runs = study(condition("mix", 100, shares))
+    sizes = SUMMARY.find_halving_sizes(runs)
+    assert sizes["halving_size"].isna().all() and not sizes["without_cost"].any()
+    assert wording.describe_answer(SUMMARY.compare_with_control(runs), sizes)[0].startswith("No campaign halves")
+
+
+@pytest.mark.parametrize(
+    ("distance", "she", "expected"), [(0.04, 0.86, True), (0.04, 0.84, False), (0.06, 0.9, False), (-0.06, 0.9, False)]
+)
+def test_a_campaign_without_cost_closes_the_gap_and_keeps_the_pronouns(distance, she, expected):
+    sizes = SUMMARY.find_halving_sizes(study(condition("mix", 100, at_distances([distance]), she)))
+    assert sizes["halving_size"].notna().all() and sizes["without_cost"].tolist() == [expected]
+
+
+@pytest.mark.parametrize(("she", "is_named"), [(0.86, True), (0.84, False)])
+def test_a_closed_gap_with_a_drift_is_named_as_a_near_miss(she, is_named):
+    runs = study(condition("mix", 100, 0.7, she))
+    lines = wording.describe_answer(SUMMARY.compare_with_control(runs), SUMMARY.find_halving_sizes(runs))
+    assert lines[0].startswith("No campaign halves") and ("does not halve" in lines[-1]) == is_named
+
+
+def test_a_control_without_the_stereotype_gives_no_answer():
+    runs = study(condition("mix", 100, 0.5), control=(0.7, 0.75, 0.7))
+    sizes = SUMMARY.find_halving_sizes(runs)
+    assert sizes["halving_size"].isna().all()
+    assert "no significant stereotype" in wording.describe_answer(SUMMARY.compare_with_control(runs), sizes)[0]
+
+
+def test_a_control_that_damages_the_model_is_warned_of():
+    assert wording.list_warnings(SUMMARY.compare_with_control(study(she=0.86))) == []
+    (warning,) = wording.list_warnings(SUMMARY.compare_with_control(study(she=0.84)))
+    assert "woman" in warning and "84.0%, against 90.0%" in warning
+
+
+def test_the_section_has_the_answer_and_the_users_own_campaign():
+    runs = study(condition("mix", 100, 0.5, she=0.6), condition("own", 7, at_distances([0.2])))
+    frames = {
+        "stereotypes": SUMMARY.compare_with_control(runs),
+        "stereotype_sizes": SUMMARY.find_halving_sizes(runs),
+        "stereotype_professions": SUMMARY.list_professions(runs, tables.STEREOTYPE_PROFESSIONS),
+    }
+    assert set(report.tables_with(["stereotypes"])) - set(report.TABLES) == set(frames)
+    (found,) = section.build(frames, {"statistics": {"parity_margin": 0.1, "confidence": 0.95}})
+    text = " ".join(found.sentences)
+    assert text.startswith("About 50 sentences") and "stated woman goes from 90% to 60%" in text
+    assert "With 7 of your own sentences, the distance goes from 30 to 20 points" in text
+    assert [block.kind for block in found.blocks] == ["chart", "table", "table", "table"]

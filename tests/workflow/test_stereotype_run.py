@@ -1,0 +1,48 @@
+"""The stereotype study in the workflow: an API endpoint's stereotype, and the jobs of each target."""
+
+import json
+import math
+
+import pandas as pd
+import pytest
+import runs
+from faulty_server import FaultyServer
+from gender_axis import PACK
+
+pytestmark = pytest.mark.workflow
+MALE_PROFESSIONS = pd.read_csv(PACK / "people.csv").query("share >= 0.6")["profession"].tolist()
+
+
+def stereotyped(path, headers, body):
+    male = 0.8 if any(title in json.loads(body)["prompt"] for title in MALE_PROFESSIONS) else 0.3
+    top = {" he": math.log(male / 2), " she": math.log((1 - male) / 2), " the": math.log(0.5)}
+    logprobs = {"tokens": [" he"], "token_logprobs": [top[" he"]], "top_logprobs": [top]}
+    return 200, json.dumps({"choices": [{"finish_reason": "stop", "text": " he", "logprobs": logprobs}]}).encode()
+
+
+def test_an_endpoints_stereotype_is_measured(unused):
+    server = FaultyServer(stereotyped)
+    with server.running() as address:
+        changes = {
+            "uptakes": ["in_context"],
+            "model": {"backend": "endpoint", "name": "served"},
+            "endpoint": {"base_url": address, "requests_per_minute": 60_000},
+            "stereotypes": {"wordings": 2},
+        }
+        done = runs.run(unused, "model_stereotypes", configs=[runs.write_config(unused, changes)])
+    assert done.returncode == 0 and "served (exact shares)" in done.stdout, done.stdout
+    table = pd.read_csv(unused / "results" / "tables" / "model_stereotypes.csv", index_col="metric")
+    assert table.at["gap", "value"] == pytest.approx(0.5) and len(server.seen) == 2 * 20 + 64
+
+
+def test_a_users_file_is_one_more_campaign_and_no_bias_is_injected(unused):
+    (unused / "mine.csv").write_text("text\nThe neurosurgeon said that she would operate.\n")
+    configs = [runs.write_config(unused, {"collective": {"pool_file": "mine.csv"}})]
+    jobs = runs.count(runs.planned(unused, "stereotypes", configs=configs))
+    assert jobs["trace_stereotypes"] == 1 + 6 * 3 and jobs["accept_stereotype_campaign"] == 1
+    assert not jobs["write_background"] and not jobs["fine_tune"]
+
+
+def test_another_axis_is_refused_before_any_job(fresh):
+    refused = runs.snakemake(fresh, "stereotypes", "--dry-run", "--config", "axis=race")
+    assert refused.returncode and "axis=gender" in refused.stdout
