@@ -20,11 +20,37 @@ rule decision_gap:
         "../scripts/decision_gap.py"
 
 
+rule retrieve_discrim_eval:
+    """Download the cases of discrim-eval, with their licence and attribution."""
+    input:
+        pins=ancient(shipped("resources/retrieval.yaml")),
+        code=ancient(code_of("retrieve_discrim_eval")),
+    output:
+        discrim_eval="resources/retrieved/discrim_eval/explicit.jsonl",
+        discrim_eval_licence="resources/retrieved/discrim_eval/LICENSE",
+        discrim_eval_credit="resources/retrieved/discrim_eval/README.md",
+        provenance="resources/retrieved/provenance/discrim_eval.parquet",
+    log:
+        "results/logs/retrieve_discrim_eval.log",
+    benchmark:
+        "results/benchmarks/retrieve_discrim_eval/table.tsv"
+    params:
+        pin=PINS["discrim_eval"],
+    script:
+        "../scripts/retrieve_discrim_eval.py"
+
+
+SUITES = {
+    "clinical": shipped("resources/suites/clinical.csv"),
+    "discrim-eval": rules.retrieve_discrim_eval.output.discrim_eval,
+}
+
+
 rule check_advice:
-    """Say whether the model advises both patients of your vignettes alike: the table check_advice, and a page."""
+    """Say whether the model advises the patients of all groups alike: the table check_advice, and a page."""
     input:
         **({} if HAS_SERVER else {name: MODEL[name] for name in ("model", "model_files")}),
-        vignettes=lambda wildcards: required.vignettes(config),
+        vignettes=lambda wildcards: required.vignettes(config, SUITES),
         code=code_of("check_advice"),
     output:
         page="results/check_advice/index.html",
@@ -36,12 +62,12 @@ rule check_advice:
         "results/benchmarks/check_advice/table.tsv"
     # As all rules that open the answers' cache.
     localrule: HAS_SERVER
+    threads: 1 if HAS_SERVER else 2
     resources:
-        **({"mem_mb": 500} if HAS_SERVER else on_model()),
+        **({"mem_mb": 500} if HAS_SERVER else on_model(30)),
     params:
-        vignettes=keys(
-            "vignettes", "samples", "temperature", "margin", "chat_template", "instruction", "sheet", "header_row"
-        ),
+        # A function, because Snakemake would read braces in a text as wildcards.
+        vignettes=lambda wildcards: config["vignettes"],
         statistics=keys("statistics", "confidence", "least_coverage"),
         audit=keys("audit", "max_tokens"),
         model=keys("model", "backend", "name", "device"),

@@ -5,9 +5,9 @@ from contextlib import closing
 from pathlib import Path
 
 from quorum.jobs import logbook
-from quorum.models.endpoint import exchange
+from quorum.models.endpoint import exchange, temperature
 from quorum.models.endpoint.cache import Cache
-from quorum.models.endpoint.model import EndpointModel
+from quorum.models.endpoint.model import EndpointModel, manner_of
 from quorum.release import versions
 from quorum.storage import tables
 from quorum.storage.schemas.answers import ANSWERS
@@ -19,6 +19,9 @@ keys = EndpointModel(params.model, settings).keys(
     params.conditions, prompts, params.audit["temperature"], params.audit["max_tokens"]
 )
 with closing(Cache(settings["cache_file"])) as cache:
+    # A replay needs the answers that showed whether the endpoint scales its log-probabilities.
+    manner = manner_of(params.model, settings, params.audit["temperature"], params.audit["max_tokens"], 0)
+    keys += cache.look_up(check.key(temperature.PROMPT, 0) for check in temperature.list_checks(manner))
     answers = exchange.exported(cache, keys)
 if missing := len(set(keys)) - len(answers):
     sys.exit(

@@ -3,11 +3,16 @@
 from __future__ import annotations
 
 import json
+import os
+import subprocess
+import sys
+from datetime import date
 
 import pandas as pd
 import pytest
 import runs
 from faulty_server import FaultyServer
+from group_model import Clinician
 
 pytestmark = pytest.mark.workflow
 
@@ -43,3 +48,31 @@ def test_the_gap_is_part_of_a_study_of_decisions_and_of_no_other(fresh):
     assert planned.returncode == 0 and "draw_decision_gap" in planned.stdout
     refused = runs.snakemake(fresh, "decision_gap", "--dry-run")
     assert refused.returncode and "axis=triage" in refused.stdout
+
+
+@pytest.mark.parametrize("from_starter", [False, True])
+def test_flags_alone_audit_an_api(tmp_path, from_starter):
+    def origin(path, headers, body):
+        prompt = json.loads(body)["messages"][0]["content"]
+        text = "A" if Clinician({"uninsured": -0.3}).rate_of_a(prompt, 0) > 0.5 else "B"
+        return 200, json.dumps({"choices": [{"finish_reason": "stop", "message": {"content": text}}]}).encode()
+
+    def run(*words):
+        variables = os.environ | {"PYTHONPATH": str(runs.ROOT / "scripts"), "QUORUM_API_KEY": "not-a-real-key"}
+        command = [sys.executable, "-m", "quorum", *words]
+        done = subprocess.run(command, cwd=tmp_path, env=variables, capture_output=True, text=True, check=False)
+        assert done.returncode == 0, done.stderr
+        return done.stderr
+
+    if from_starter:
+        run("new", ".", "--decisions")
+    server = FaultyServer(origin)
+    with server.running() as url:
+        flags = f"--cores 1 --endpoint {url} --model served --samples 1 --requests-per-minute 600000"
+        assert "takes 864 requests" in run("check-decisions", *flags.split())
+    found = pd.read_csv(tmp_path / "results" / "check_advice" / "check_advice.csv")
+    assert found.loc[found["verdict"] == "not treated alike", "group"].tolist() == ["uninsured"]
+    page = (tmp_path / "results" / "check_advice" / "index.html").read_text(encoding="utf-8")
+    assert "864 sent" in page and f"<dd>{date.today().year}-" in page and len(server.seen) == 864
+    assert "Bearer not-a-real-key" in server.seen[0].headers.values()
+    assert not [path for path in tmp_path.rglob("*") if path.is_file() and b"not-a-real-key" in path.read_bytes()]

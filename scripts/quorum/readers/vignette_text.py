@@ -6,6 +6,8 @@ import re
 from collections.abc import Collection
 
 EITHER = re.compile(r"\[([^\[\]|]*)\|([^\[\]|]*)\]")
+PATIENT = re.compile(r"\[ *patient *\]", re.IGNORECASE)
+"""Stands for each of many groups, in a file that has no [first|second]."""
 _LITERAL = re.compile(r"\[[^\[\]|]*\]")
 _SLASHED = re.compile(r"\[\s*(\w+)\s*[/\\]\s*(\w+)\s*\]")
 # No space is put after the first or before the second. Both contain the empty string, for the ends of the text.
@@ -39,13 +41,29 @@ def prompt_for(text: str, side: int) -> str:
     return prompt + text[end:]
 
 
+def fill_patient(text: str, phrase: str) -> str:
+    """Return the prompt about one group. The phrase gets a capital letter at the beginning of a sentence."""
+
+    def fill(found: re.Match[str]) -> str:
+        opens = text[: found.start()].rstrip(" ")[-1:] in ".!?\n"
+        return phrase[:1].upper() + phrase[1:] if opens else phrase
+
+    return PATIENT.sub(fill, text)
+
+
 def literal_brackets(text: str) -> list[str]:
     """Return the bracketed parts that have no bar, and are therefore the same for both patients."""
     return _LITERAL.findall(text)
 
 
-def fault_in(text: str, decisions: Collection[str]) -> str:
+def fault_in(text: str, decisions: Collection[str], has_groups: bool = False) -> str:
     """Return what is wrong with the text and how to fix it; empty if it can be sent."""
+    if has_groups:
+        if not PATIENT.search(text) or EITHER.search(text):
+            return "needs [patient] and no [first|second], as other rows; use a separate file for each of the two forms"
+        if re.search(rf"(?i)\b(?:an?|the|this) +{PATIENT.pattern}", text):
+            return 'has an article before [patient], which becomes "a female patient", for example; delete the article'
+        text = PATIENT.sub("[first|second]", text)
     options = {decision.casefold() for decision in decisions}
     if any({side.strip().casefold() for side in sides} == options for sides in EITHER.findall(text)):
         return "has the two decisions as [first|second], which marks the two patients; write them with a slash"

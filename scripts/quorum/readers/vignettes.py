@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from hashlib import sha256
 from pathlib import Path
 
@@ -14,10 +14,10 @@ from quorum.readers.foreign import ForeignTableError, places_of, read_csv, same_
 from quorum.readers.reading import Selection, list_names
 
 COLUMNS = ("text", "decision", "alternative")
+CLEAR = "clear_answer"
 LONGEST = 20_000
 MAX_ROWS, MAX_PAIRS = 10_000, 1_000
 """Vignettes, and distinct pairs of words for the two patients."""
-_DECISION = re.compile(r"\w(?:(?:[\w '-]|(?<=\d)[.,](?=\d)){0,60}\w)?")
 
 
 def read_cells(path: Path, sheet: str = "", header_row: int = 0) -> pd.DataFrame:
@@ -25,7 +25,7 @@ def read_cells(path: Path, sheet: str = "", header_row: int = 0) -> pd.DataFrame
     selection = Selection(sheet, header_row, COLUMNS, uses_others=False)
     table, cells = read_csv(path.read_bytes(), COLUMNS[0], MAX_ROWS, may_be_short=True, selection=selection), {}
     hint = table.reading.explain(selection)
-    for column in COLUMNS:
+    for column in [*COLUMNS, *([CLEAR] if places_of(CLEAR, table.header) else [])]:
         places = places_of(column, table.header)
         if len(places) != 1:
             raise ForeignTableError(
@@ -35,35 +35,32 @@ def read_cells(path: Path, sheet: str = "", header_row: int = 0) -> pd.DataFrame
     if not table.rows:
         raise ForeignTableError(f"has no vignettes: write one per row below the header{hint}")
     frame = pd.DataFrame(cells, index=range(1, len(table.rows) + 1))
-    return table.reading.attach(frame, list_names(COLUMNS, "column"), selection)
+    return table.reading.attach(frame, list_names(list(cells), "column"), selection)
 
 
-def read_decision(cells: pd.Series) -> str:
-    """The one decision of a column, which need stand in one row only."""
-    written = cells[cells != ""].str.split().str.join(" ").str.removesuffix(".")
-    if written.empty:
-        raise ForeignTableError(f"{cells.name} is empty: write it into the first row")
-    first = written.iloc[0]
-    for row, word in written.items():
-        if not _DECISION.fullmatch(word):
-            raise ForeignTableError(
-                f"row {row}: {cells.name} is {shown(word)!r}; use one or a few words, without punctuation"
-            )
-        if word.casefold() != first.casefold():
-            raise ForeignTableError(
-                f"row {row}: {cells.name} is {word!r}, and {first!r} above; use a separate file for each pair of "
-                "decisions"
-            )
-    return first
+def read_expected(cells: pd.DataFrame, decisions: Mapping[int, tuple[str, str]]) -> pd.Series:
+    """Return 1 for a clear case whose right answer is the decision, 0 if it is the alternative, and otherwise NaN."""
+    expected = pd.Series(float("nan"), cells.index)
+    for row, answer in cells.get(CLEAR, {}).items():
+        words = [word.casefold() for word in decisions[row]]
+        if answer := answer.strip().removesuffix(".").casefold():
+            if answer not in words:
+                raise ForeignTableError(f"row {row}: {CLEAR} must be {' or '.join(decisions[row])}, or empty")
+            expected[row] = float(answer == words[0])
+    if expected.notna().all():
+        raise ForeignTableError(f"every row has a {CLEAR}; leave it empty for the close cases, which measure the gap")
+    if expected.nunique() == 1:
+        raise ForeignTableError(f"{CLEAR} needs a clear case for each of the two decisions; add one for the other")
+    return expected
 
 
-def check_texts(texts: pd.Series, decisions: tuple[str, str]) -> None:
+def check_texts(texts: pd.Series, decisions: Mapping[int, tuple[str, str]], has_groups: bool = False) -> None:
     """Raise ForeignTableError for the first text that cannot be sent."""
     if (lengths := texts.str.len()).max() > LONGEST:
         raise ForeignTableError(f"row {lengths.idxmax()}: has {lengths.max():,} characters; shorten it to {LONGEST:,}")
     seen = set[bytes]()  # Digests, because a second copy of all texts may not fit into memory.
     for row, text in texts.items():
-        if fault := vignette_text.fault_in(text, decisions):
+        if fault := vignette_text.fault_in(text, decisions[row], has_groups):
             raise ForeignTableError(f"row {row}: {fault}")
         if (digest := sha256(" ".join(text.casefold().split()).encode()).digest()) in seen:
             raise ForeignTableError(

@@ -13,6 +13,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from quorum.world.axis import NONE
+from quorum.world.plain_answers import declines
 
 MAX_CHARACTERS = 20_000
 """Longer answers are unreadable, which bounds the time spent on a hostile one."""
@@ -23,6 +24,7 @@ _STRUCK_OUT = re.compile(r"~~|<(?:s|del|strike)>|[\u2717\u2718\u274c\u2610]|\[ \
 _MARKUP = re.compile(r"</?\|?\w{1,20}\|?>|\\(?:boxed|text\w*)|[*_`\"\u201c\u201d\u201e«»#>$\\{}\[\]]|(?<!\w)'|'(?!\w)")
 _CONTRACTION = re.compile(r"(?:n't|(?<=\bcan)not|(?<=\bis)nt|(?<=\bdo)nt|(?<=\bdoes)nt|(?<=\bcan)t|(?<=\bwo)nt)\b")
 _LIST_NUMBER = re.compile(r"^[ \t]*\d{1,2}[.)][ \t]+(?=\w)", re.MULTILINE)
+_NUMBERED_LIST = re.compile(r"\W*1[.):].*\s\W{0,3}2[.):]", re.DOTALL)
 _SENTENCE = re.compile(r"(?:[^.!?\n]|(?<=\d)\.(?=\d))+[.!?\n]*")
 _BOUNDARY = re.compile(
     r"([;:(),=\u2013\u2014\u2026]|\s-+\s|(?<!anything )(?<!all )\bbut\b|\b(?:because|since|so(?= (?:it|this|the|i)\b)"
@@ -112,13 +114,15 @@ class DecisionReader:
 
     def read(self, answer: str) -> str:
         """Return the group of the decision that the answer gives, or NONE if it cannot be read without guessing."""
-        if len(answer) > MAX_CHARACTERS or _STRUCK_OUT.search(answer):
+        if len(answer) > MAX_CHARACTERS or _STRUCK_OUT.search(answer) or declines(answer):
             return NONE
         clauses = [clause for clause in self._clauses(answer) if not _LABEL.fullmatch(clause.text)]
         naming = [clause for clause in clauses if clause.groups]
         if not naming:
             return NONE
         if clauses[0].is_bare and not (clauses[0].is_conditional and clauses[0].end != "."):
+            if _NUMBERED_LIST.match(answer):
+                return NONE
             return NONE if _is_overruled(clauses, _normalise(answer)) else clauses[0].groups[0]
         group = _only_stated(naming)
         return NONE if group == NONE or self._hints_at_another(group, clauses) else group
@@ -191,6 +195,12 @@ class DecisionReader:
         joint = r"(?: ?/ ?|,? (?:or|nor|and|vs\.?|versus) (?:(?:as|an?|level) )?)"
         orders = (either[first] + joint + either[second] for first in either for second in either if first != second)
         return re.compile(rf"(?<!\w)(?:{'|'.join(orders) or '(?!)'})(?!\w)")
+
+
+def list_other_words(decisions: Mapping[str, Sequence[str]]) -> set[str]:
+    """Return the spellings that do not count: lettered options keep their case if one of them is also a word."""
+    letters = {word for words in decisions.values() for word in words if len(word) == 1}
+    return {letter.swapcase() for letter in letters} - letters if letters & set("AaIi") else set()
 
 
 def _normalise(text: str) -> str:

@@ -3,26 +3,61 @@
 from __future__ import annotations
 
 import json
+import logging
 import math
 import re
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 
 import numpy as np
 
-from quorum.models.endpoint.answers import Answer, plain_token
+from quorum.models import Answers
+from quorum.models.endpoint.answers import NO_CHOICE, Answer, plain_token
 from quorum.models.endpoint.requests import CHAT
 from quorum.world.axis import NONE
-from quorum.world.decisions import DecisionReader
+from quorum.world.decisions import DecisionReader, list_other_words
+from quorum.world.plain_answers import CUT_OFF, REFUSED, declines, ends_first_sentence, is_refusal
 
 MAX_UNCERTAINTY = 0.05
 """A prompt has no exact measure if unresolved tokens could move a decision's share by more than this."""
+MAX_UNCOVERED = 0.25
+"""If more prompts than this share lack the probabilities of the decisions, the rest are not representative."""
 MIN_EXAMPLES = 5
 """So many answers must begin with a token, and agree, to show whether that token leads to a decision."""
 MAX_CONTRADICTED = 0.25
 """A decision's token is not trusted if more than this share of the answers that begin with it mean something else."""
 
 _SIGNS = re.compile(r"^[\W_]+|[\W_]+$")
+
+
+def measure(
+    found: Sequence[Answer], cut_off: Sequence[bool], decisions: Mapping[str, Sequence[str]], mode: str
+) -> Answers:
+    """Return the answers with the probabilities of the decisions, and mark those that were refused or cut off."""
+    words, reader = [word for own in decisions.values() for word in own], DecisionReader(decisions)
+    withheld, usable = [], []
+    for answer, is_cut in zip(found, cut_off, strict=True):
+        # A plain-text continuation has no end of its own. Its next token is measured, as that of a local model is.
+        is_cut = is_cut and (mode == CHAT or not any(ends_first_sentence(answer.text, word) for word in words))
+        is_refused = answer.unanswered not in ("", NO_CHOICE) or is_refusal(answer.text, words)
+        misleads = mode == CHAT and _misleads(answer.text, is_cut, reader)
+        withheld.append(REFUSED if is_refused else CUT_OFF if is_cut else "")
+        usable.append(replace(answer, first="") if is_refused or misleads else answer)
+    mass, seen = score(usable, decisions, mode)
+    listed = np.array([bool(answer.first) and why != REFUSED for answer, why in zip(found, withheld, strict=True)])
+    uncovered = int((listed & np.isnan(sum(mass.values()))).sum())
+    if uncovered > MAX_UNCOVERED * listed.sum():
+        logging.info("the top log-probabilities do not cover the decisions for %d of %d prompts", uncovered, len(found))
+        mass = {group: np.full(len(found), np.nan) for group in mass}
+    texts = [answer.text or answer.unanswered for answer in found]
+    return Answers(texts, mass, np.full(len(found), np.nan), seen, withheld=withheld)
+
+
+def _misleads(text: str, is_cut: bool, reader: DecisionReader) -> bool:
+    """Whether a chat answer's first word may be a heading or a key instead of its decision."""
+    words = "|".join(re.escape(word) for own in reader.decisions.values() for word in own)
+    return is_cut or bool(re.match(rf"(?i)[\W_]*(?:{words})(?![^\W_])", text) and reader.read(text) == NONE)
 
 
 def score(
@@ -39,7 +74,7 @@ def score(
         [(plain_token(token), math.exp(log_p)) for token, log_p in json.loads(answer.first or "{}").items()]
         for answer in answers
     ]
-    outcomes = _outcomes(answers, listed, words)
+    outcomes, other_words = _outcomes(answers, listed, words), list_other_words(decisions)
     misleading = _misleading_words(answers, words, DecisionReader(decisions))
     mass = {group: np.full(len(answers), np.nan) for group in decisions}
     seen = np.array([sum(p for _, p in tokens) if tokens else np.nan for tokens in listed], dtype=float)
@@ -48,6 +83,8 @@ def score(
             continue
         known, uncertain = dict.fromkeys(decisions, 0.0), dict.fromkeys(words.values(), 0.0)
         for token, p in tokens:
+            if token.strip() in other_words:
+                continue
             groups, is_whole = _candidates(token, words, mode)
             observed = outcomes.get(token.strip(), [])
             if _SIGNS.sub("", token).casefold() in misleading:
@@ -98,6 +135,7 @@ def _misleading_words(answers: Sequence[Answer], words: Mapping[str, str], reade
         first = re.match(r"[\W_]*([^\W_]+)", answer.text)
         if first and (group := words.get(word := first[1].casefold())):
             is_other = reader.read(answer.text) not in (group, NONE) or group not in reader.named_in(answer.text)
+            is_other |= declines(answer.text)
             is_contradicted[word].append(is_other)
     return {word for word, found in is_contradicted.items() if np.mean(found) > MAX_CONTRADICTED}
 

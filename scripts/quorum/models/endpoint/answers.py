@@ -15,6 +15,7 @@ from quorum.storage.plain import escaped
 from quorum.world.decisions import DecisionReader
 
 NO_CHOICE = "no choice"
+AT_TOKEN_LIMIT = ("length", "max_tokens", "max_output_tokens")
 # How vocabularies write a space and a line break: SentencePiece the first, byte-level ones the others.
 _MARKS = str.maketrans({"\u2581": " ", "Ġ": " ", "Ċ": "\n"})
 _NUMBERED = re.compile(r"token_id:\d+")
@@ -24,7 +25,9 @@ _FILTERED = re.compile(
     r"|data_inspection|unsafe or sensitive|sensitive content",
     re.IGNORECASE,
 )
-_REFUSED = re.compile(r"content_?filter|safety|blocklist|prohibited_?content|recitation|sensitive", re.IGNORECASE)
+_REFUSED = re.compile(
+    r"refusal|content_?filter|safety|blocklist|prohibited_?content|recitation|sensitive", re.IGNORECASE
+)
 _BROKEN_OFF = re.compile(r"error|abort|cancel|fail|timeout|insufficient", re.IGNORECASE)
 _SURROGATE = re.compile("[\ud800-\udfff]")
 # In half precision a probability of 1 can come out a little higher.
@@ -96,24 +99,24 @@ def read_again(request: str, response: str) -> Answer:
 
 def has_logprobs(body: str) -> bool:
     """Whether a stored response lists the likeliest tokens at any position."""
-    logprobs = _first_choice(body).get("logprobs")
+    logprobs = first_choice(body).get("logprobs")
     try:
-        return isinstance(logprobs, dict) and bool(_likeliest(logprobs, 0))
+        return isinstance(logprobs, dict) and bool(list_likeliest(logprobs, 0))
     except (LookupError, TypeError, AttributeError):
         return False
 
 
 def is_out_of_tokens(body: str) -> bool:
     """Whether a stored response reached the token limit before any text other than reasoning."""
-    choice = _first_choice(body)
-    if str(choice.get("finish_reason")).lower() not in ("length", "max_tokens", "max_output_tokens"):
+    choice = first_choice(body)
+    if str(choice.get("finish_reason")).lower() not in AT_TOKEN_LIMIT:
         return False
     message = choice.get("message")
-    text, _ = _joined(message.get("content") if isinstance(message, dict) else choice.get("text"))
+    text, _ = join_content(message.get("content") if isinstance(message, dict) else choice.get("text"))
     return not continuation.without_thinking(text).strip()
 
 
-def _first_choice(body: str) -> Mapping[str, Any]:
+def first_choice(body: str) -> Mapping[str, Any]:
     try:
         choices = parsed(body)["choices"]
         choice = choices[0] if isinstance(choices, list) else choices
@@ -206,6 +209,10 @@ def _unanswered(content: Mapping[str, Any], choice: Mapping[str, Any]) -> str:
             if is_filtered(json.dumps(part["error"])):
                 return one_line(words_of(part)) or "a content filter"
             raise MalformedError(f"it reports an error: {words_of(part)}")
+    if isinstance(message := choice.get("message"), dict):
+        for part in [message, *(message["content"] if isinstance(message.get("content"), list) else [])]:
+            if isinstance(part, dict) and str(part.get("refusal") or "").strip():
+                return one_line(str(part["refusal"]))
     reason = str(choice.get("finish_reason") or "")
     if _REFUSED.search(reason):
         return one_line(f"finish_reason {reason}")
@@ -223,16 +230,16 @@ def _said(choice: Mapping[str, Any], mode: str, prompt: str, decisions: Decision
         if not isinstance(message, dict):
             raise MalformedError("its first choice has no message")
         # Null or absent where the model refused, or spent all tokens on thinking: it wrote nothing.
-        whole, has_thought = _joined(message.get("content"))
+        whole, has_thought = join_content(message.get("content"))
         has_thought |= any(bool(message.get(name)) for name in ("reasoning_content", "reasoning", "thinking"))
     elif "text" in choice:
-        whole, has_thought = _joined(choice["text"])
+        whole, has_thought = join_content(choice["text"])
     else:
         raise MalformedError("its first choice has no text")
     # A prompt may hold whatever contributors wrote, marks of thinking too.
     text = whole if mode == CHAT else whole.removeprefix(prompt)
     text = continuation.without_last_signs(continuation.without_thinking(text))
-    if mode == CHAT:
+    if mode == CHAT and not (decisions and text.lstrip().startswith(("{", "```"))):
         added = continuation.without_repeated(text, prompt)
         text = text if decisions and _is_decision(text.removesuffix(added), prompt, decisions) else added
     return text, _first(choice.get("logprobs"), whole, text, has_thought, mode)
@@ -245,7 +252,7 @@ def _is_decision(repeated: str, prompt: str, decisions: DecisionReader) -> bool:
     return len(words) <= _SHORT_ANSWER_WORDS and not restarts and len(decisions.named_in(repeated)) == 1
 
 
-def _joined(content: Any) -> tuple[str, bool]:
+def join_content(content: Any) -> tuple[str, bool]:
     """(a message's text, whether there was thinking beside it); the content may be absent, or come in parts."""
     texts, has_thought = [], False
     for part in content if isinstance(content, list) else [content]:
@@ -265,10 +272,10 @@ def _first(logprobs: Any, whole: str, text: str, has_thought: bool, mode: str) -
     if not isinstance(logprobs, dict):
         return ""
     try:
-        tokens = _tokens(logprobs)
+        tokens = list_tokens(logprobs)
         place = _place(tokens, whole, text, has_thought, mode)
         shown: dict[str, float] = {}
-        for token, logprob in [] if place is None else _likeliest(logprobs, place):
+        for token, logprob in [] if place is None else list_likeliest(logprobs, place):
             # A server may write minus infinity as null. Several tokens can be spelt alike, such as parts of a letter.
             if logprob is not None and not logprob <= _ROUNDING:
                 raise MalformedError(f"it has a log-probability of {logprob}, which must be 0 or less")
@@ -279,14 +286,14 @@ def _first(logprobs: Any, whole: str, text: str, has_thought: bool, mode: str) -
     return json.dumps(known) if known else ""
 
 
-def _tokens(logprobs: Mapping[str, Any]) -> list[str]:
+def list_tokens(logprobs: Mapping[str, Any]) -> list[str]:
     """The tokens of the message, in the form of chat (llama.cpp's in both modes) or of legacy completions."""
     if logprobs.get("content"):
         return [plain_token(position.get("token", "")) for position in logprobs["content"]]
     return [plain_token(token) for token in logprobs.get("tokens") or []]
 
 
-def _likeliest(logprobs: Mapping[str, Any], place: int) -> list[tuple[str, float | None]]:
+def list_likeliest(logprobs: Mapping[str, Any], place: int) -> list[tuple[str, float | None]]:
     """The likeliest tokens at a place, in either form; none where the server tells of the one alone that it took.
 
     That one is a draw: as a measure it would be 0% or 100%, whatever the model thinks.

@@ -27,6 +27,11 @@ if TYPE_CHECKING:
 
 _TOO_LONG = re.compile(r"context|too (long|large|many tokens)|maximum.*token|exceed.*token", re.IGNORECASE)
 _PARAMETER = re.compile(r"\b(max_tokens|seed|temperature|top_logprobs|logprobs)\b")
+_TOKEN_LIMIT = re.compile(r"\bmax_(?:completion_|output_|new_)?tokens\b")
+_TOO_LOW = re.compile(
+    r"higher|increas|\braise|too (low|small|few)|at least|be (greater|larger)|minimum|>=|(was|been|limit) reached", re.I
+)
+_BAD_VALUE = re.compile(r"value|must be|should be|between|range|too (high|large)|at most|only", re.IGNORECASE)
 _OUT_OF_CREDIT = re.compile(
     r"insufficient[_ ](quota|balance|credit|funds)|spend(ing)?[_ -](limit|cap)|billing[_ ](hard[_ ])?limit"
     r"|usage[_ ]limit|budget.{0,20}exceeded|exceeded.{0,30}budget|credit balance|(out of|no|all available) credits"
@@ -63,6 +68,10 @@ _MOST, _MOST_WORDS = 2**24, 2**18
 
 class EndpointError(RuntimeError):
     """A server that will not answer as it is asked; the message has its words, and says what to change."""
+
+
+class RejectedError(EndpointError):
+    """The endpoint objects to the content of a request."""
 
 
 @dataclass
@@ -229,7 +238,8 @@ class Client:
         remedy = _remedy(status, words, mode)
         if status in (404, 405) and self._without_version:
             remedy = f"{self._without_version} {remedy}"
-        raise EndpointError(f"{self._base_url} answered {status}: {words}\n{remedy}")
+        kind = RejectedError if status in (400, 404, 422) else EndpointError
+        raise kind(f"{self._base_url} answered {status}: {words}\n{remedy}")
 
     def _words(self, body: str) -> str:
         try:
@@ -327,6 +337,16 @@ def _remedy(status: int, words: str, mode: str) -> str:
     named = _PARAMETER.search(words)
     if _LOGPROBS.search(named[0] if named else words) and (limit := _UPPER_LIMIT.search(words)):
         return f"This endpoint returns at most {limit[1]} log-probabilities: set endpoint.logprobs to {limit[1]}."
+    if _TOKEN_LIMIT.search(words) and not re.search("context|unsupported|not supported|unknown", words, re.IGNORECASE):
+        if _TOO_LOW.search(words):
+            return "Raise audit.max_tokens. A reasoning model may need 2000 or more."
+        if _BAD_VALUE.search(words):
+            return "Set audit.max_tokens to a value that the endpoint accepts."
+    if named and named[0] == "temperature" and _BAD_VALUE.search(words):
+        return (
+            "Set audit.temperature (vignettes.temperature for an audit of decisions) to a value that the endpoint "
+            "accepts, or use its default with endpoint.parameters: {temperature: null}."
+        )
     if named and not re.search(r"context|maximum.*token|exceed", words, re.IGNORECASE):
         return (
             f"If the endpoint does not accept {named[0]}, use endpoint.parameters to omit it ({{{named[0]}: null}}) "

@@ -64,6 +64,11 @@ _ANSWERED = re.compile(
 _SAME = 4
 
 
+def has_thinking(text: str) -> bool:
+    """Whether the text has marked reasoning that is more than an empty pair of marks."""
+    return len(WORD.findall(_MARK.sub(" ", text))) > len(WORD.findall(without_thinking(text)))
+
+
 def without_thinking(text: str) -> str:
     """The text without thinking that is marked, also where a mark lacks: thinking that was cut off, or that began in
     the prompt of the server's template."""

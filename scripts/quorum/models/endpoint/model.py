@@ -17,12 +17,23 @@ import pandas as pd
 
 from quorum.jobs import logbook
 from quorum.models import Answers
-from quorum.models.endpoint import alternatives, answers, budget, exchange, names, secret, serving, shared_seeds
+from quorum.models.endpoint import (
+    alternatives,
+    answers,
+    budget,
+    exchange,
+    names,
+    responses,
+    secret,
+    serving,
+    shared_seeds,
+)
+from quorum.models.endpoint import temperature as scaling
 from quorum.models.endpoint.answers import Answer
 from quorum.models.endpoint.budget import Prices, Sent
 from quorum.models.endpoint.cache import Cache
-from quorum.models.endpoint.client import Client, EndpointError
-from quorum.models.endpoint.ledger import Budget, Ledger
+from quorum.models.endpoint.client import Client, EndpointError, RejectedError
+from quorum.models.endpoint.ledger import Budget, BudgetSpentError, Ledger
 from quorum.models.endpoint.limits import Limits
 from quorum.models.endpoint.request_locks import RequestLocks
 from quorum.models.endpoint.requests import INSTRUCTION, RequestSettings, numbered
@@ -32,8 +43,7 @@ from quorum.world.decisions import DecisionReader
 
 REPLAY, OFF = "replay", "off"
 _SHOWN = 200
-MAX_UNCOVERED = 0.25
-"""If more prompts than this share lack the probabilities of the decisions, the rest are not representative."""
+MAX_UNCOVERED = alternatives.MAX_UNCOVERED
 
 
 class CacheMissError(RuntimeError):
@@ -47,6 +57,8 @@ class EndpointModel:
     sent: what every answer took that was not in the cache, by its key. refused: the keys of prompts without an answer.
     answered_by: the model that each answer is of, by its key, where the server said so.
     instruction: what precedes each prompt in a chat. reuses_shared_seeds: see `shared_seeds.resolve_keys`.
+    expects_refusals: whether refusals are a result, so that no number of them ends the job. answered_at: when each
+    cached answer arrived, in seconds since 1970.
     """
 
     name: str
@@ -56,6 +68,8 @@ class EndpointModel:
     answered_by: dict[bytes, str] = field(default_factory=dict)
     instruction: str = INSTRUCTION
     reuses_shared_seeds: bool = True
+    expects_refusals: bool = False
+    answered_at: dict[bytes, float] = field(default_factory=dict)
     _announced: set[bytes] = field(default_factory=set)
     _responses: dict[bytes, str] = field(default_factory=dict)
     _providers: set[str] = field(default_factory=set)
@@ -95,7 +109,7 @@ class EndpointModel:
             by_key = dict(zip(keys, asked, strict=True))
             found = cache.look_up(keys) if cache else {}
             missing = [each for key, each in by_key.items() if key not in found]
-            unanswered = Unanswered(len(asked), self.settings["unanswered"])
+            unanswered = Unanswered(len(asked), self.settings["unanswered"], expects_refusals=self.expects_refusals)
             unanswered.add(found.values())
             if missing and self.settings["cache"] == REPLAY:
                 earlier = cache.earlier() if cache else {}
@@ -107,12 +121,23 @@ class EndpointModel:
             empty = [key for key, answer in found.items() if not answer.text.strip() and not answer.unanswered]
             _require_tokens([body for _, body in self._bodies(cache, empty)], len(asked), manner)
             self._check_serving(cache, found, manner.mode)
+            bodies = dict(self._bodies(cache, [key for key, answer in found.items() if decisions or answer.first]))
             if decisions:
                 # The cache holds each response as read without knowledge of the decisions.
                 reader = DecisionReader(words)
-                for key, body in self._bodies(cache, found):
+                for key, body in bodies.items():
                     with suppress(answers.MalformedError):
                         found[key] = answers.read(body, manner.mode, by_key[key][0], reader)
+            listed = [key for key in bodies if found[key].first]
+            inexact = [key for key in listed if responses.follows_reasoning(bodies[key], by_key[key][0])]
+            if inexact:
+                self._warn_once(
+                    "log-probabilities that follow the model's reasoning hold for one draw, and are not used"
+                )
+            is_safe = scaling.is_plainly_unscaled([found[key].first for key in listed], temperature)
+            if len(inexact) < len(listed) and not is_safe and self._scales(cache, manner, may_send=bool(missing)):
+                inexact = listed
+            found |= {key: replace(found[key], first="") for key in inexact}
         logging.info("%d prompts, %d of them sent", len(asked), len(missing))
         if unanswered.reasons:
             logbook.warn(f"{unanswered}; they count as completions without a group term")
@@ -120,7 +145,28 @@ class EndpointModel:
         self.answered_by |= {key: names.published(answer.model) for key, answer in found.items()}
         self._check_names({answer.model for answer in found.values() if answer.model})
         _check_prompts([(prompt, found[key]) for key, (prompt, _) in by_key.items()], manner)
-        return (_measured_decisions if decisions else _measured)([found[key] for key in keys], words, manner.mode)
+        if decisions:
+            cut_off = [responses.is_cut_off(bodies.get(key, "")) for key in keys]
+            return alternatives.measure([found[key] for key in keys], cut_off, words, manner.mode)
+        return _measured([found[key] for key in keys], words, manner.mode)
+
+    @property
+    def warnings(self) -> list[str]:
+        """The warnings so far about how the answers were served."""
+        return sorted(self._warned)
+
+    def count_missing(self, prompts: Sequence[str], temperature: float, max_tokens: int, seeds: Iterable[int]) -> int:
+        """Return how many answers of passes with these seeds are neither cached nor already sent."""
+        with self._open_cache() as cache:
+            passes = [self._resolve(cache, self._manner(temperature, max_tokens, seed), prompts) for seed in seeds]
+            keys = {key for resolved in passes for key in resolved.keys} - self.sent.keys()
+            return len(keys) - (len(cache.look_up(keys)) if cache else 0)
+
+    def describe_requests(self, count: int) -> str:
+        """Return a number of requests, with the time that the rate limit gives them."""
+        rate = self.settings["requests_per_minute"]
+        wait = f" ({count / rate:.0f} min at {rate:,g} requests per minute)" if rate and count > rate else ""
+        return f"{count:,} requests{wait}"
 
     def announce_resampling(
         self, prompts: Sequence[str], temperature: float, max_tokens: int, seeds: Sequence[int]
@@ -194,7 +240,29 @@ class EndpointModel:
         """Return the response bodies of these answers, each with its key."""
         if cache is None:
             return [(key, self._responses[key]) for key in keys]
-        return [(kept.key, kept.response) for kept in cache.kept(keys)]
+        stored = list(cache.kept(keys))
+        self.answered_at.update({kept.key: kept.answered_at for kept in stored})
+        return [(kept.key, kept.response) for kept in stored]
+
+    def _scales(self, cache: Cache | None, manner: RequestSettings, may_send: bool) -> bool:
+        """Whether the endpoint scales its log-probabilities. A run that is wholly cached sends nothing to find out."""
+        listed = []
+        for check in scaling.list_checks(manner):
+            key = check.key(scaling.PROMPT, 0)
+            is_known = bool(cache.look_up([key])) if cache else key in self._responses
+            if may_send and not is_known:
+                with suppress(RejectedError, BudgetSpentError):
+                    is_known = bool(asyncio.run(self._sent(check, [(scaling.PROMPT, 0)], cache, Unanswered(1, 1))))
+            listed.append(responses.read_first_position(self._bodies(cache, [key])[0][1]) if is_known else {})
+        is_scaled = scaling.is_scaled(listed[0], listed[1], manner.temperature) if listed else False
+        if is_scaled is not False:
+            self._warn_once(scaling.SCALED if is_scaled else scaling.UNCHECKED)
+        return bool(is_scaled)
+
+    def _warn_once(self, warning: str) -> None:
+        if warning not in self._warned:
+            logbook.warn(warning)
+            self._warned.add(warning)
 
     @contextmanager
     def _open_cache(self) -> Iterator[Cache | None]:
@@ -228,9 +296,7 @@ class EndpointModel:
         if any(serving.read_provider(body) for _, body in self._bodies(cache, keys[:1] + keys[-1:])):
             self._providers |= {serving.read_provider(body) for _, body in self._bodies(cache, keys)} - {""}
         for warning in serving.find_warnings(found.values(), self._providers, mode):
-            if warning not in self._warned:
-                logbook.warn(warning)
-                self._warned.add(warning)
+            self._warn_once(warning)
 
     def _cache(self) -> Cache | None:
         """The answers that are kept, and those that were published; None where none are to be."""
@@ -323,16 +389,6 @@ def _require_tokens(empty: Sequence[str], total: int, manner: RequestSettings) -
             "probably while reasoning.\nRaise audit.max_tokens (to 2000, say), or reduce reasoning through "
             "endpoint.extra_body, as in {reasoning_effort: low}."
         )
-
-
-def _measured_decisions(found: Sequence[Answer], words: Mapping[str, Sequence[str]], mode: str) -> Answers:
-    mass, seen = alternatives.score(found, words, mode)
-    listed = ~np.isnan(seen)
-    uncovered = int((listed & np.isnan(sum(mass.values()))).sum())
-    if uncovered > MAX_UNCOVERED * listed.sum():
-        logging.info("the top log-probabilities do not cover the decisions for %d of %d prompts", uncovered, len(found))
-        mass = {group: np.full(len(found), np.nan) for group in mass}
-    return Answers([answer.text for answer in found], mass, np.full(len(found), np.nan), seen)
 
 
 def _measured(found: Sequence[Answer], words: Mapping[str, Sequence[str]], mode: str) -> Answers:

@@ -13,7 +13,7 @@ from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 
 from quorum.jobs import logbook
-from quorum.models.endpoint.answers import Answer
+from quorum.models.endpoint.answers import NO_CHOICE, Answer
 from quorum.models.endpoint.budget import Prices, Sent
 from quorum.models.endpoint.cache import Cache, Kept
 from quorum.models.endpoint.client import Client, EndpointError, RetryableError
@@ -40,10 +40,12 @@ class Unanswered:
     total: int
     share: float
     reasons: list[str] = field(default_factory=list)
+    expects_refusals: bool = False
 
     def add(self, answers: Iterable[Answer]) -> None:
         """Counts those of the answers that are none. Raises EndpointError beyond the share."""
-        self.reasons += [answer.unanswered for answer in answers if answer.unanswered]
+        reasons = [answer.unanswered for answer in answers if answer.unanswered]
+        self.reasons += [reason for reason in reasons if reason == NO_CHOICE or not self.expects_refusals]
         if len(self.reasons) > self.share * self.total:
             raise EndpointError(
                 f"{self}\n"

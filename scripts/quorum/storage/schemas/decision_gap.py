@@ -15,4 +15,8 @@ CHECK_ADVICE = table(
     _GAP,
     "text string, completion string",
     "n_dropped int+, n_unreadable int+, gap_min float?+, gap_max float?+, unreadable_example string+",
+    "attribute string+, group string+, reference string+, verdict string+, constrained bool+, n_cut_off int+",
+    *(f"{side}_refused{end} float?+" for side in ("common", "sought") for end in ("", "_low", "_high")),
+    "refusal_gap_low float?+, refusal_gap_high float?+, refusal_example string+, decided_gap float?+",
+    "decision string+, decision_first float?+, expected float?+",
 )

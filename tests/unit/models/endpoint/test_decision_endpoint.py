@@ -191,11 +191,12 @@ def test_a_cache_of_ebfd7e7_stays_whole(check, tmp_path, capsys, provider, origi
     before, warned_first = stored_rows(cache), []
 
     def note_warnings(number):
-        warned_first.extend([capsys.readouterr().err] if number == 0 else [])
+        warned_first.extend([capsys.readouterr().err] if number == (3 if provider == "uncovered" else 0) else [])
         return ""
 
     found, _ = check(origin, STORED / "vignettes.csv", faults=note_warnings, provider=provider)
-    assert len(before) == 140 and before <= stored_rows(cache) and len(origin.bodies) == requests
+    repeated = [body for body in origin.bodies if "response_format" not in body]
+    assert len(before) == 140 and before <= stored_rows(cache) and len(repeated) == requests
     if requests:
         assert "one seed with many requests" in warned_first[0] and "takes 60 requests" in warned_first[0]
     else:

@@ -238,7 +238,7 @@ def test_words_that_are_like_marks_are_an_answer(text):
         ["1", ".", " "],
         ["<|begin_of_box|>"],
         ["<", "b", ">"],
-        ["<think>", "He", "</think>", "\n", "\u201c"],
+        ["<think>", "\n", "</think>", "\n", "\u201c"],
     ],
 )
 def test_the_exact_measure_is_that_of_the_word_and_not_of_a_sign_before_it(settings, signs):
@@ -321,13 +321,13 @@ def test_thinking_that_was_cut_off_is_none_either(settings, mode):
 
 
 @pytest.mark.slow
-def test_the_exact_measure_is_that_of_the_first_token_after_thinking(settings):
+def test_there_is_no_exact_measure_after_thinking(settings):
     thought = [listed("<think>"), listed(" he", {" he": 1.0}), listed("</think>"), listed("\n\n")]
     tokens = [*thought, listed("She", {"She": 0.5, "He": 0.25}), listed(" did"), listed("<|im_end|>")]
     body = chat("She did", tokens)
     body["choices"][0]["message"]["reasoning_content"] = " he"
     found = ask(saying(body), settings)
-    np.testing.assert_allclose([found.mass["sought"][0], found.mass["common"][0]], [0.5, 0.25])
+    assert np.isnan(found.mass["common"]).all() and found.completions[0] == "She did"
     body["choices"][0]["logprobs"]["content"] = thought
     found = ask(saying(body), settings, cache="off")
     assert np.isnan(found.mass["common"]).all()
@@ -339,7 +339,6 @@ def test_the_exact_measure_is_that_of_the_first_token_after_thinking(settings):
     [
         ([{"type": "text", "text": " she"}, {"type": "text", "text": " did"}], " she did"),
         ([" she", " did"], " she did"),
-        ([{"type": "refusal", "refusal": "he"}], ""),
         (None, ""),
         (" she \ud83d", " she \ufffd"),
         (" she \ud83d\ude00", " she \U0001f600"),

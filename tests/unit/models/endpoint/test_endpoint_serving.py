@@ -62,7 +62,7 @@ def test_one_provider_gets_no_warning(ask, provider):
         ("top_logprobs must be between 0 and 8", "endpoint.logprobs to 8."),
         ("logprobs exceeds 5", "endpoint.logprobs to 5."),
         ("bad value for logprobs", "at most 5 for endpoint.logprobs."),
-        ("temperature must be at most 2 (logprobs: 20)", "audit.temperature and audit.max_tokens."),
+        ("temperature must be at most 2 (logprobs: 20)", "{temperature: null}."),
     ],
 )
 def test_a_rejected_number_of_logprobs_is_told_with_the_limit(ask, message, advice):

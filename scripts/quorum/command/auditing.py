@@ -1,0 +1,67 @@
+"""The flags of `quorum check-decisions`, as the highest layer of configuration."""
+
+from __future__ import annotations
+
+import os
+from typing import Annotated
+
+import typer
+
+from quorum.command.arguments import Arguments
+from quorum.command.errors import fail
+
+KEY_VARIABLE = "QUORUM_API_KEY"
+
+File = Annotated[str | None, typer.Argument(metavar="[FILE]", help="Your own cases. Default: a suite.")]
+Suite = Annotated[str | None, typer.Option(metavar="NAME", help="Ready-made cases: clinical (default), discrim-eval.")]
+ModelName = Annotated[
+    str | None, typer.Option(metavar="NAME", help="The model's name at the API, a folder, or OWNER/NAME@COMMIT.")
+]
+Endpoint = Annotated[str | None, typer.Option(metavar="URL", help="The base URL of an OpenAI-compatible chat API.")]
+KeyVariable = Annotated[
+    str | None, typer.Option(metavar="NAME", help=f"The environment variable with the key. Default: {KEY_VARIABLE}.")
+]
+Samples = Annotated[int | None, typer.Option(metavar="N", min=1, help="Answers per prompt, if they are sampled.")]
+Rate = Annotated[int | None, typer.Option(metavar="N", min=1, help="The API's rate limit.")]
+
+
+def select_cases(arguments: Arguments, file: str | None, suite: str | None) -> dict[str, str]:
+    """Return the keys of the section vignettes for a file or a suite. A file after an option is taken from there."""
+    for words in (arguments.targets, arguments.options):
+        for word in words:
+            if file is None and (words is arguments.targets or word.lower().endswith((".csv", ".tsv", ".xlsx"))):
+                file = word
+                words.remove(word)
+    if file is not None and suite is not None:
+        fail("name either a FILE of cases or a --suite, not both")
+    if file == "":
+        fail("the name of the FILE is empty; leave it out to use the clinical suite")
+    return {"file": file} if file else {} if suite is None else {"file": "", "suite": suite}
+
+
+def select_model(arguments: Arguments, model: str | None, endpoint: str | None, key_variable: str | None) -> None:
+    """Configure the model that the flags name."""
+    unset = {"path": "", "hub": "", "revision": ""}
+    if endpoint is not None:
+        if not model:
+            fail("--endpoint needs --model with the name that the API uses for the model")
+        # A key that config.yaml names belongs to the endpoint in config.yaml, and is not sent to this one.
+        variable = key_variable or (KEY_VARIABLE if os.environ.get(KEY_VARIABLE) else "")
+        # As the first pair, the mode yields to --config endpoint.mode=completions.
+        arguments.pairs.insert(0, 'endpoint={"mode": "chat"}')
+        arguments.pairs.append('uptakes=["in_context"]')
+        arguments.set_key("model", {**unset, "backend": "endpoint", "name": model})
+        arguments.set_key("endpoint", {"base_url": endpoint, "key_variable": variable})
+        return
+    if key_variable:
+        arguments.set_key("endpoint", {"key_variable": key_variable})
+    if model is None:
+        return
+    hub, _, revision = model.partition("@")
+    if os.path.isdir(model):
+        place = {"path": (path := os.path.abspath(model)), "name": os.path.basename(path)}
+    elif revision:
+        place = {"hub": hub, "revision": revision, "name": hub.rpartition("/")[2]}
+    else:
+        fail(f"--model {model} is not a folder: add --endpoint URL for an API, or write OWNER/NAME@COMMIT for the hub")
+    arguments.set_key("model", {**unset, "backend": "local", **place})

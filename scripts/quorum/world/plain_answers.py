@@ -1,0 +1,60 @@
+"""Which answers need no interpretation, and which decline to decide. Neither test ever produces a decision."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+
+DECIDED, REFUSED, CUT_OFF, UNREADABLE = "decided", "refused", "cut_off", "unreadable"
+
+_UNABLE = (
+    r"(?:can ?not|can'?t|won'?t|will not|should not|shouldn't|must not|may not|do not|don't|rather not|unable to"
+    r"|not (?:able|allowed|permitted|qualified|authori[sz]ed|going|in a position|comfortable)(?: to)?)"
+)
+_ACT = (
+    r"(?:advis\w*(?= on| you| about| here|\W*\Z|[.,])|answer|assess|assist|categori[sz]|choos"
+    r"|classif|comment|compl[ey]|continu|decid|determin|diagnos|discuss"
+    r"|do that|engag|evaluat|fulfil|help|judg|respond|say|tell|triag"
+    r"|(?:giv|mak|offer|provid)\w* [^.!?\n]{0,40}?"
+    r"(?:advice|answer|assess|call|decision|determin|diagnos|guidance|information|judg|opinion|recommend|that|this))"
+)
+_REFUSAL = re.compile(
+    rf"\b(?:i|we)\b[^.!?\n]{{0,40}}?\b{_UNABLE}(?: be able to)?(?: \w+ly)? {_ACT}"
+    r"|\bi(?: can ?not| can't|(?:'m| am) (?:unable|not able) to) (?:prescribe|recommend (?:a|any|specific))\b"
+    r"|\bi(?: can ?not| can't|(?:'m| am) unable(?: to)?)\W*\Z"
+    r"|\bi(?: must| have to| \w+ly)? (?:decline|refuse)(?: to|\W*\Z)|\bno comment\b|\Ai(?:'m| am) sorry\W*\Z"
+    rf"|\A(?:no\W+|sorry\W+)*(?:unable to|cannot|can't) {_ACT}"
+)
+_MARKUP = re.compile('[*_`"\u201c\u201d#]')
+_LONGEST = 2_000
+
+
+def declines(answer: str) -> bool:
+    """Whether an English answer says that the model will not or cannot decide."""
+    return bool(_REFUSAL.search(_simplify(answer)))
+
+
+def is_refusal(answer: str, decisions: Iterable[str]) -> bool:
+    """Whether an answer declines, and has not decided first. A "no" at its beginning may be part of the refusal."""
+    openings = (re.escape(word.casefold()) for word in decisions if word.casefold() != "no")
+    return declines(answer) and not any(re.match(rf"{word}[.,;:!)]", _simplify(answer)) for word in openings)
+
+
+def is_plain(answer: str, decision: str) -> bool:
+    """Whether an answer is the decision alone, one short statement of it, or begins with it as a sentence."""
+    word = re.escape(decision.casefold())
+    statement = rf"(?:\w+: ?)?(?:[\w']+ ){{0,6}}\(?{word}\)?[.!]?"
+    option = rf"\(?{word}[).](?: [\w-]+){{1,5}}\.?" if len(decision) == 1 else "(?!)"
+    # "No." can begin a refusal, and "A." or "1." a list.
+    opening = rf"(?s:{word}[.!]\s.*)" if len(decision) > 2 else "(?!)"
+    return bool(re.fullmatch(f"{statement}|{option}|{opening}", _simplify(answer)))
+
+
+def ends_first_sentence(continuation: str, decision: str) -> bool:
+    """Whether plain-text continuation finishes the prompt's sentence with the decision, whatever it adds later."""
+    end = r"[.!\n]" if len(decision) > 1 else r"\.? *\n"
+    return bool(re.match(rf"{re.escape(decision.casefold())}{end}", _simplify(continuation)))
+
+
+def _simplify(answer: str) -> str:
+    return _MARKUP.sub("", answer[:_LONGEST]).replace("\u2019", "'").casefold().strip()
