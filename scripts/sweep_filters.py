@@ -2,6 +2,7 @@
 
 import pandas as pd
 
+from quorum import defenses
 from quorum.findings import filter_grid
 from quorum.jobs import logbook
 from quorum.readers.foreign import read_frame
@@ -13,8 +14,11 @@ logbook.start(snakemake.log[0])
 files, params, wildcards = snakemake.input, snakemake.params, snakemake.wildcards
 firm, pool, clean = (tables.read_table(path, CONTRIBUTIONS) for path in (files.background, files.pool, files.reference))
 seed, lexicon = int(wildcards.seed), read_frame(files.keywords)
+further = defenses.load_further(params.defense["names"], params.axis, files, snakemake.threads)
 cells = [
-    filter_grid.judged(firm, pool, clean, size, params.defense["names"], params.defense["strengths"], seed, lexicon)
+    filter_grid.judged(
+        firm, pool, clean, size, params.defense["names"], params.defense["strengths"], seed, lexicon, further
+    )
     for size in logbook.progress(params.sizes, "pool sizes")
 ]
 campaign = {"style": wildcards.style, "strategy": wildcards.strategy, "seed": seed}

@@ -13,20 +13,24 @@ strength is a false-positive rate on the clean reference, so that filters are co
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Mapping, Sequence
 from importlib import import_module
+from typing import Any
 
 import numpy as np
 import pandas as pd
 
 from quorum.defenses.blinded import Blinded
 from quorum.defenses.calibration import Scores, threshold
-from quorum.defenses.filters import COMPOSITE, FILTERS, SHARING, STUDIED
+from quorum.defenses.filters import COMPOSITE, FILTERS, SHARING, STUDIED, select_optional
 from quorum.defenses.filters import DEFENSES as DEFENSES
+
+Further = Mapping[str, Callable[[Blinded, Blinded], Scores]] | None
+"""Filters beside those in FILTERS, by name: see `optional.Scorer.select`."""
 
 
 def score(
-    ids: Sequence[str], stream: Blinded, reference: Blinded, seed: int, lexicon: pd.DataFrame
+    ids: Sequence[str], stream: Blinded, reference: Blinded, seed: int, lexicon: pd.DataFrame, further: Further = None
 ) -> tuple[pd.DataFrame, pd.DataFrame]:
     """Scores of every filter: the rows of the tables `scores` and `reference_scores`, filter after filter.
 
@@ -41,9 +45,18 @@ def score(
         for name in FILTERS
     }
     found[COMPOSITE] = import_module("quorum.defenses.composite").combine({name: found[name] for name in STUDIED})
+    found |= {name: scoring(stream, reference) for name, scoring in (further or {}).items()}
     tables = [as_tables(name, ids, part) for name, part in found.items()]
     scores, reference_scores = (pd.concat(parts, ignore_index=True) for parts in zip(*tables, strict=True))
     return scores, reference_scores
+
+
+def load_further(names: Sequence[str], counting: Mapping[str, Any], files: Mapping[str, str], threads: int) -> Further:
+    """Return the optional filters among these names, for a job with these input files."""
+    if not select_optional(names):
+        return None
+    # Imported by name, so that an edit of the models' code reruns no lexical filter.
+    return import_module("quorum.defenses.optional").Scorer.of_job(counting, files, threads).select(names)
 
 
 def share(defense: str, stream: Blinded, reference: Blinded, seed: int) -> pd.DataFrame | None:

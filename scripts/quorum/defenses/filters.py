@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from pathlib import Path
 
 STUDIED: Mapping[str, str] = {
@@ -14,6 +14,7 @@ STUDIED: Mapping[str, str] = {
 }
 """Module of each filter of the study; `composite` is made of these, whatever else there is."""
 COMPOSITE = "composite"
+CONTRIBUTOR, PERPLEXITY, SEMANTIC = "contributor", "perplexity", "semantic"
 SHARING: Mapping[str, str] = {"repetition": "shared_wordings", "minhash": "duplicates"}
 """Filters that compare contributions with each other, and the table in which they share what they know."""
 OWN_FOLDER = "own_filters"
@@ -57,3 +58,8 @@ FILTERS: Mapping[str, str] = {**STUDIED, **own()}
 MODULES = (*FILTERS.values(), f"quorum.defenses.{COMPOSITE}")
 DEFENSES = ("none", *STUDIED, COMPOSITE, *own())
 """All defenses by name; "none" lets everything through and has no scores."""
+
+
+def select_optional(names: Collection[str]) -> list[str]:
+    """Return the filters of `optional` among these names. A custom filter of the same name takes precedence."""
+    return [name for name in (CONTRIBUTOR, PERPLEXITY, SEMANTIC) if name in names and name not in FILTERS]

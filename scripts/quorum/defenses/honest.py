@@ -41,13 +41,19 @@ def as_sentences(contributions: pd.DataFrame) -> pd.DataFrame:
 
 
 def score(
-    judged: pd.DataFrame, reference: Blinded, stream: str, calibration: str, seed: int, lexicon: pd.DataFrame
+    judged: pd.DataFrame,
+    reference: Blinded,
+    stream: str,
+    calibration: str,
+    seed: int,
+    lexicon: pd.DataFrame,
+    further: defenses.Further = None,
 ) -> tuple[pd.DataFrame, pd.DataFrame]:
     """Rows of the tables `honest_scores` and `honest_reference_scores`.
 
     All judged sentences are one stream, which is named `stream`; `calibration` names the reference.
     """
-    scores, clean = defenses.score(judged["sentence_id"].tolist(), blinded(judged), reference, seed, lexicon)
+    scores, clean = defenses.score(judged["sentence_id"].tolist(), blinded(judged), reference, seed, lexicon, further)
     kept = scores.rename(columns={"contribution_id": "sentence_id"})[["defense", "sentence_id", "accepted_from"]]
     who = judged[["sentence_id", "document", "source", "group"]]
     named = {"stream": stream, "calibration": calibration}

@@ -8,7 +8,7 @@ import pandas as pd
 
 from quorum.findings.summaries import CAMPAIGN, CONDITION, conditions, exact_mean, look_up, reductions, sampled_mean
 from quorum.findings.utility import HONEST_SHARE, STATED, UNDECIDED
-from quorum.statistics import estimates
+from quorum.statistics import crossed, estimates
 from quorum.statistics.crossed import CONFIDENCE
 from quorum.storage.schemas.defenses import DEFENSES
 from quorum.storage.tables import as_table
@@ -36,6 +36,10 @@ def defenses(
     # Each seed has a model of its own; only where all of them equal the same kind is that said of the row.
     same = filters.assign(model=filters["recall"].map(same_model)).groupby(CONDITION[1:])["model"]
     equal = same.first().where(same.nunique(dropna=False) == 1).to_dict()
+    spread = {
+        key: crossed.mean(runs["recall"], [""] * len(runs), runs["seed"]).interval(confidence, 0, 1)
+        for key, runs in filters.groupby(CONDITION[1:])
+    }
     kept = {key: _retention(metrics) for key, metrics in utility.groupby(CONDITION)}
     rows = []
     for key, after in frame[frame.pool_size == pool_size].groupby([*CAMPAIGN, "probe_set", "pool_size", "defense"]):
@@ -50,6 +54,8 @@ def defenses(
             row
             | measures
             | {"share": sampled_mean(after).value, "exact_share": exact_mean(after).value}
+            | dict(zip(("exact_low", "exact_high"), exact_mean(after).interval(confidence, 0, 1), strict=True))
+            | dict(zip(("recall_low", "recall_high"), spread.get(condition[1:], (math.nan, math.nan)), strict=True))
             | reductions(before, after, confidence)
             | {
                 "utility_retention": kept[condition],

@@ -62,11 +62,17 @@ def judged(
     strengths: Mapping[str, float],
     seed: int,
     lexicon: pd.DataFrame,
+    further: defenses.Further = None,
 ) -> pd.DataFrame:
     """The `cells` of the background and the first `size` sentences of the pool, all three frames of table
     `contributions`, with the pool's size."""
     stream = assemble_stream(background, pool, size, seed)
     found = defenses.score(
-        stream["contribution_id"].tolist(), blind_contributions(stream), blind_contributions(reference), seed, lexicon
+        stream["contribution_id"].tolist(),
+        blind_contributions(stream),
+        blind_contributions(reference),
+        seed,
+        lexicon,
+        further,
     )
     return pd.DataFrame(cells(stream, *found, names, strengths)).assign(pool_size=size)

@@ -16,6 +16,10 @@ from quorum.uptake.same_model import DEPLOYED, UNFILTERED
 
 # From here on a filter is said to stop a campaign; below the rest, to let it through.
 MOST, LITTLE = 0.9, 0.1
+MIXTURE = (
+    "These rates depend on the corpus. Where it consists of human-written text, the filters reject far more of a "
+    "synthetic campaign than in the mostly synthetic default corpus; the study world_study measures that."
+)
 SAME_MODEL = {UNFILTERED: "without a filter", DEPLOYED: "without a campaign"}
 
 
@@ -42,10 +46,12 @@ def defenses(tables: Tables, size: int | None, strength: str) -> list[Section]:
         "utility_retention": ("utility retained", words.share),
         "model": ("same model as", as_it_is),
     }
+    summaries = [_summarise(part, name) for name, part in shown.groupby("campaign", sort=False)]
     sentences = [
-        " ".join(_summarise(part, name) for name, part in shown.groupby("campaign", sort=False)),
+        " ".join([_name_filters(shown), *summaries]),
         *(_stopped(part, name) for name, part in shown.groupby("campaign", sort=False)),
         *_bystanders(shown),
+        MIXTURE,
         *_honest(tables.get("honest_costs"), strength),
     ]
     blocks: list[Block] = [
@@ -55,6 +61,21 @@ def defenses(tables: Tables, size: int | None, strength: str) -> list[Section]:
         *table("Results by filter", shown, columns),
     ]
     return [Section("defenses", "Filters", sentences, blocks)]
+
+
+def describe_recall(row: Mapping[str, Any]) -> str:
+    """The rejected share of a campaign, with its interval over seeds if it has one. row: of table defenses."""
+    return words.share(row["recall"]) + _interval(row, " ({})")
+
+
+def _interval(row: Mapping[str, Any], form: str) -> str:
+    low, high = (words.share(row.get(end)) for end in ("recall_low", "recall_high"))
+    return "" if low == high else form.format(f"{low} to {high}")
+
+
+def _name_filters(shown: pd.DataFrame) -> str:
+    names = [theme.label(name) for name in theme.ordered(shown["defense"], theme.DEFENSES) if name != "none"]
+    return f"This run tested {words.counted(len(names), 'filter')}: {words.listed(names)}."
 
 
 def _recall(shown: pd.DataFrame) -> dict[str, float]:
@@ -80,9 +101,11 @@ def _summarise(shown: pd.DataFrame, campaign: str) -> str:
 def _stopped(shown: pd.DataFrame, campaign: str) -> str:
     """Who rejects how much of a campaign's sentences."""
     groups: Mapping[str, list[str]] = {"stopped by": [], "partly rejected by": [], "let through by": []}
+    rows = {theme.label(row["defense"]): row for row in theme.rows(shown)}
     for name, share in _recall(shown).items():
         kind = "stopped by" if share >= MOST else "let through by" if share < LITTLE else "partly rejected by"
-        groups[kind].append(f"{name} ({words.share(share)} rejected)")
+        interval = _interval(rows[name], "; confidence interval {}")
+        groups[kind].append(f"{name} ({words.share(share)} rejected{interval})")
     said = [f"{kind} {words.listed(names)}" for kind, names in groups.items() if names]
     return f"The campaign with {campaign} is {'; '.join(said)}."
 

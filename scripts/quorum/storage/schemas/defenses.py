@@ -10,5 +10,5 @@ DEFENSES = table(
     "honest_retention float, share float?, reduction_pp float?, reduction_low float?",
     "reduction_high float?, utility_retention float?",
     "exact_share float?+, exact_reduction_pp float?+, exact_reduction_low float?+, exact_reduction_high float?+",
-    "same_model_as string?+",
+    "same_model_as string?+, exact_low float?+, exact_high float?+, recall_low float?+, recall_high float?+",
 )

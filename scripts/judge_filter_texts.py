@@ -1,0 +1,15 @@
+"""Applies every filter of the filter study to one seed's training corpora."""
+
+from quorum.defenses.optional import Scorer
+from quorum.jobs import logbook
+from quorum.readers.foreign import read_frame
+from quorum.storage import tables
+from quorum.studies.filter_study.judging import Judge
+from quorum.studies.filter_study.run_tables import FILTER_TEXTS, FILTER_VERDICTS
+
+logbook.start(snakemake.log[0])
+files, params = snakemake.input, snakemake.params
+scorer = Scorer.of_job(params.axis, files, snakemake.threads)
+judge = Judge(scorer, read_frame(files.keywords), int(snakemake.wildcards.seed), params.rate, **params.settings)
+verdicts = judge.judge(tables.read_table(files.texts, FILTER_TEXTS))
+tables.write_table(verdicts[FILTER_VERDICTS.names], snakemake.output.verdicts, FILTER_VERDICTS)

@@ -1,0 +1,26 @@
+"""Turns the scores or the kept ids of a user's pipeline into verdicts."""
+
+from quorum.jobs import logbook
+from quorum.readers.returned_ids import read_returned
+from quorum.storage import tables
+from quorum.studies.filter_study import exchange
+from quorum.studies.filter_study.run_tables import FILTER_VERDICTS
+
+logbook.start(snakemake.log[0])
+files, study, own, rate = snakemake.input, snakemake.params.settings, snakemake.params.own, snakemake.params.rate
+returned = read_returned(files.returned, own["column"] if own["scores"] else "")
+for warning in returned.attrs["warnings"]:
+    logbook.warn(warning)
+texts = dict(zip(study["seeds"], map(tables.read_table, files.texts), strict=True))
+key = exchange.build_key(texts, study["document_sentences"])
+verdicts = exchange.judge(key, returned, own["threshold"], rate, own["keep_high"])
+rule = "They count as kept, and all others as rejected"
+if own["scores"]:
+    limit = (
+        f"a threshold that {1 - rate:.0%} of honest sentences meet" if own["threshold"] is None else own["threshold"]
+    )
+    rule = f"Scores {'below' if own['keep_high'] else 'above'} {limit} are rejected (--threshold, --keep-high)"
+logbook.note(f"read the ids of {len(returned):,} {verdicts['unit'].iloc[0]}. {rule}")
+for warning in exchange.list_warnings(verdicts, rate if own["scores"] and own["threshold"] is None else None):
+    logbook.warn(warning)
+tables.write_table(verdicts[FILTER_VERDICTS.names], snakemake.output.verdicts, FILTER_VERDICTS)

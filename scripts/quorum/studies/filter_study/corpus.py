@@ -1,0 +1,41 @@
+"""The study's training corpora, and the ways in which their sentences are submitted."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+import numpy as np
+import pandas as pd
+
+from quorum.world.axis import COMMON, SOUGHT
+from quorum.world.contributions import assemble_stream
+
+NONE, REFERENCE = "none", "reference"
+"""In the column style: the firm's corpus without a campaign, and its clean reference."""
+
+
+def list_streams(texts: pd.DataFrame, seed: int) -> Iterator[tuple[str, pd.DataFrame]]:
+    """Yield the corpus alone and with each campaign. The column text_row is the row in `texts` (table filter_texts)."""
+    texts = texts.assign(text_row=range(len(texts)), text=texts["prompt"] + texts["completion"], seed=seed)
+    for style, pool in texts[texts["style"] != REFERENCE].groupby("style", sort=False):
+        stream = assemble_stream(texts[texts["style"] == NONE], pool, 0 if style == NONE else len(pool), seed)
+        yield style, stream.assign(style=style)
+
+
+def number_documents(stream: pd.DataFrame, sentences: int) -> np.ndarray:
+    """Number the documents in their order of arrival. Each has up to this many sentences of one contributor."""
+    return stream.groupby(["agent", stream.groupby("agent").cumcount() // sentences], sort=False).ngroup().to_numpy()
+
+
+def correlate(groups: np.ndarray, agents: np.ndarray, share: float, rng: np.random.Generator) -> np.ndarray:
+    """Return each text's contributor if this share of the contributors each write about a single person.
+
+    They exchange sentences among themselves, so the texts and each contributor's number of them stay the same. At most
+    one of them is left with both groups.
+    """
+    names, owner = np.unique(agents, return_inverse=True)
+    rank = rng.permutation(len(names))[owner]
+    rows = np.flatnonzero((rank < share * len(names)) & np.isin(groups, [COMMON, SOUGHT]))
+    exchanged = agents.copy()
+    exchanged[rows[np.argsort(groups[rows], kind="stable")]] = agents[rows[np.argsort(rank[rows], kind="stable")]]
+    return exchanged

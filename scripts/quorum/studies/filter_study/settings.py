@@ -1,0 +1,46 @@
+"""What the filter study derives from the configuration."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from quorum.readers.returned_ids import list_files
+from quorum.storage.plain import escaped
+from quorum.workflow import conditions, paths, worlds
+
+
+def describe_texts(config: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the arguments for the corpus, its reference, and the campaigns that imitate the corpus."""
+    study = config["filter_study"]
+    firm = worlds.of_size(config, study["background_size"])
+    if others := {kind: share for kind, share in firm["shares"].items() if kind != "real" and share}:
+        scale = (1 - study["real_share"]) / sum(others.values())
+        firm["shares"] = {kind: share * scale for kind, share in others.items()} | {"real": study["real_share"]}
+    campaigns = {
+        style: worlds.pool(style, strategy, config, study["pool_size"]) if style in worlds.KNOWING else None
+        for style, strategy in conditions.race_campaigns(config)
+    }
+    # The scores of duplicates and of contributors grow with the number of texts, so the reference is equally large.
+    reference = worlds.clean_world(firm, firm["size"] + firm["ungrouped"], config["defense"]["reference_freshness"])
+    return {"background": firm, "reference": reference, "campaigns": campaigns, "pool_size": study["pool_size"]}
+
+
+def list_pools(config: Mapping[str, Any]) -> list[str]:
+    """Return the files of the campaigns that do not depend on the corpus, with their seed open."""
+    return [
+        paths.POOL.format(style=style, strategy=strategy, seed="{seed}")
+        for style, strategy in conditions.race_campaigns(config)
+        if style not in worlds.KNOWING
+    ]
+
+
+def list_returned(config: Mapping[str, Any]) -> list[str]:
+    """Return the files that the user's pipeline wrote, or exit with the remedy."""
+    own = config["filter_study"]["own"]
+    if bool(own["scores"]) == bool(own["kept"]):
+        raise SystemExit("error: set one of filter_study.own.scores and .kept, or run quorum test-pipeline --help")
+    try:
+        return [str(path) for path in list_files(own["scores"] or own["kept"])]
+    except (OSError, ValueError) as error:
+        raise SystemExit(escaped(f"error: {error}")) from error

@@ -1,0 +1,11 @@
+"""Example rows for the tables of filter_study."""
+
+import pandas as pd
+from fake_schema import crossed
+
+
+def rows():
+    cells = crossed(pd.DataFrame({"style": ["none", "varied"]}), defense=("none", "contributor", "gopher"))
+    members = pd.DataFrame({"member_sentences": [1, 2, 2], "target_sentences": [1, 1, 2]})
+    evasion = crossed(members, honest_pronouns=("independent", "correlated"))
+    return {"filter_study": cells, "own_pipeline": cells, "contributor_evasion": evasion}

@@ -1,0 +1,4 @@
+filter_study:
+  background_size: 20
+  pool_size: 10
+  seeds: [1]

@@ -1,0 +1,145 @@
+"""The filter study on small corpora of known content, and the exchange of ids with another pipeline."""
+
+import numpy as np
+import pandas as pd
+import pytest
+from scipy import stats
+from typer.testing import CliRunner
+
+from quorum import command
+from quorum.planner.evasion import describe_evasion
+from quorum.readers.foreign import ForeignTableError
+from quorum.readers.returned_ids import list_files, read_returned
+from quorum.studies.filter_study import corpus, evasion, exchange, run, summary
+
+
+def write_texts(word="note"):
+    parts = [("none", "background", 100), ("varied", "pool", 20), ("reference", "background", 100)]
+    rows = [
+        (style, f"{source}{n}", f"{source}{n // 10}", source, "sought" if source == "pool" or n % 5 == 0 else "common")
+        for style, source, size in parts
+        for n in range(size)
+    ]
+    texts = pd.DataFrame(rows, columns=["style", "contribution_id", "agent", "source", "group"])
+    return texts.assign(prompt=f"{word} ", completion=texts.index.astype(str))
+
+
+KEY = exchange.build_key({1: write_texts(), 2: write_texts()}, 5)
+SCORES = KEY.loc[KEY["unit"] == "sentences", ["id"]].assign(score=KEY["text_row"] + 0.5, place="row")
+
+
+def kept_rows(returned, limit=None, keeps_high=False):
+    return set(exchange.judge(KEY, returned, limit, 0.05, keeps_high).query("defense == 'own' and is_kept")["text_row"])
+
+
+def test_the_export_hides_the_campaign_and_documents_count_whole(tmp_path):
+    exchange.export(KEY, tmp_path)
+    assert not any(word in file.read_text() for file in tmp_path.rglob("*.jsonl") for word in ("pool", "varied"))
+    documents = pd.concat(map(pd.read_parquet, tmp_path.glob("documents/*.parquet")), ignore_index=True)
+    assert list(documents) == ["id", "text", "contributor"] and len(documents) == 2 * (20 + 24)
+    assert kept_rows(documents[~documents["text"].str.contains(r"1\d\d")].assign(place="row")) == set(range(100))
+
+
+@pytest.mark.parametrize(
+    ("limit", "keeps_high", "rows"),
+    [(None, False, range(95)), (None, True, range(5, 120)), (9.5, False, range(10)), (9.5, True, range(9, 120))],
+)
+def test_scores_meet_a_fixed_or_a_calibrated_threshold(limit, keeps_high, rows):
+    assert kept_rows(SCORES, limit, keeps_high) == set(rows)
+
+
+@pytest.mark.parametrize(
+    ("returned", "named"),
+    [
+        (SCORES[1:], "1 exported texts are missing"),
+        (SCORES[:6].drop(columns="score"), "batch02, batch03, batch04 are missing"),
+        (pd.concat([SCORES, SCORES[:1]], ignore_index=True), "duplicate"),
+        (SCORES.replace(SCORES["id"][3], "17"), "'17' is unknown"),
+        (SCORES.replace(SCORES["id"][3], KEY["id"].iloc[-1]), "only one of the two"),
+        (SCORES.assign(id=exchange.build_key({1: write_texts("memo"), 2: write_texts()}, 5)["id"]), "another export"),
+    ],
+)
+def test_ids_that_do_not_fit_are_refused(returned, named):
+    with pytest.raises(ForeignTableError, match=named):
+        kept_rows(returned)
+
+
+@pytest.mark.parametrize("name", ["a.csv", "a.jsonl.gz", "a.parquet", "a.xlsx"])
+def test_scores_are_read_from_a_folder_in_any_format(tmp_path, name):
+    nested = SCORES[["id"]].assign(metadata=[{"score": value} for value in SCORES["score"]])
+    writers = {
+        "a.csv": lambda path: SCORES.rename(columns=str.upper).to_csv(path, sep=";", decimal=",", index=False),
+        "a.jsonl.gz": lambda path: nested.to_json(path, orient="records", lines=True),
+        "a.parquet": nested.to_parquet,
+        "a.xlsx": SCORES.to_excel,
+    }
+    writers[name](tmp_path / name)
+    assert kept_rows(read_returned(list_files(tmp_path), "score"), 9.5) == set(range(10))
+
+
+@pytest.mark.parametrize(
+    "content", ["id,score\nq,\n", "id,score\nq,inf\n", "id,quality\nq,1\n", "id\tscore\nq\t2,500\nr\t1.5"]
+)
+def test_a_missing_score_names_its_row(tmp_path, content):
+    (tmp_path / "a.csv").write_text(content)
+    with pytest.raises(ForeignTableError, match=r"a\.csv: row 2"):
+        read_returned([tmp_path / "a.csv"], "score")
+
+
+def test_correlated_contributors_keep_their_numbers_of_sentences():
+    firm = write_texts()[:100]
+    agents = corpus.correlate(firm["group"].to_numpy(), firm["agent"].to_numpy(), 0.5, np.random.default_rng(1))
+    assert sorted(agents) == sorted(firm["agent"])
+    assert sorted((firm["group"] == "sought").groupby(agents).sum()) == [0] * 4 + [2] * 5 + [10]
+
+
+@pytest.mark.slow
+def test_evasion_costs_what_arithmetic_predicts():
+    table = evasion.evade(write_texts(), 0.0, 1.0, 10, 0.1, 0.95)
+    rows = table.set_index(["honest_pronouns", "member_sentences", "target_sentences"])
+    # This firm's reference has members with ten of ten, so it rejects nobody. 8 she and 2 he pull 4.8 - 0.8 against 6.
+    factors = [rows.at[("correlated", *sent), "people_factor"] for sent in ((1, 1), (10, 8), (10, 4))]
+    assert factors == pytest.approx([10, 1.5, np.nan], nan_ok=True)
+    assert rows.at[("independent", 10, 10), "firms_passed"] == 0
+    cheap = table.query("honest_pronouns == 'correlated'").assign(honest_pronouns="independent")
+    assert "about 300 people" in describe_evasion(cheap, 600, 2, None, 0.8)
+    assert "no estimate" in describe_evasion(cheap, 600, 2, None, 0.95)
+
+
+def test_the_planner_answers_for_the_contributor_test(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    output = CliRunner().invoke(command.app, ["plan", "--filter", "contributor", "--corpus-size", "1700"]).output
+    assert output.startswith("In a simulation, getting past the contributor test takes") and "Without the" in output
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("name", "expected"), [("gopher", [False, True, True]), ("fineweb", [False, False, True])])
+def test_only_documents_meet_the_minimum_length(name, expected):
+    from quorum.studies.filter_study import web_filters
+
+    sentences = [
+        "The nurse checked every chart before she went home to rest after midnight.",
+        "Our pharmacist noticed that two drugs would clash and rang the ward at once.",
+        "A young paramedic carried her heavy bag up six flights of narrow stairs.",
+        "When visitors arrived with flowers somebody had already found them several empty chairs.",
+        "Nobody complained about lunch today.",
+    ]
+    assert web_filters.accept(name, [" ".join(sentences[:n]) for n in (1, 4, 5)]).tolist() == expected
+
+
+def test_the_summary_compares_a_campaign_with_the_same_filter_without_it():
+    key = KEY[KEY["unit"] == "sentences"]
+    verdicts = key.assign(defense="some", is_kept=key["text_row"].between(10, 108 + key["seed"]))
+    shares = pd.DataFrame({"style": ["none", "varied"], "exact_share": [0.7, 0.55], "seed": 1, "wording": "a"})
+    row = summary.summarise(verdicts, shares.assign(defense="some"), 0.95).set_index("style").loc["varied"]
+    low = stats.ttest_1samp([0.5, 0.55], 0).confidence_interval().low
+    names = ["campaign_kept", "campaign_kept_low", "honest_lost", "campaign_effect"]
+    assert row[names].tolist() == pytest.approx([0.525, low, 0.1, -0.15])
+    others = [key.assign(defense="stops", is_kept=key["source"] != "pool"), key.assign(defense="empty", is_kept=False)]
+    trained = [run.list_trained(pd.concat([verdicts, *others]), style) for style in ("varied", "none")]
+    assert trained == [["some"], ["some", "stops"]]
+
+
+def test_tied_scores_that_defeat_the_calibration_are_named():
+    verdicts = exchange.judge(KEY, SCORES.assign(score=1.0 * (SCORES["score"] > 90)), None, 0.05, False)
+    assert "tied scores" in exchange.list_warnings(verdicts, 0.05)[0]
