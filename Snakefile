@@ -35,7 +35,7 @@ from quorum.jobs import engine, events, input_times, run_lock
 from quorum.minority.cohorts import COHORTS
 from quorum.models.model_files import files_of
 from quorum.release import versions
-from quorum.report import FIGURES as REPORTED_FIGURES, durations, tables_with
+from quorum.report import FIGURES as REPORTED_FIGURES, SECTIONS, durations, tables_with
 from quorum.report.page import ASSETS
 from quorum.report.top import in_brief
 from quorum.retrieval.packages import read_pins
@@ -123,7 +123,7 @@ wildcard_constraints:
     dataset=r"[a-z][a-z0-9_]*",
     axis=r"[a-z][a-z0-9_]*",
     stream="(defense|scale)/.+",
-    study="undefended|defended|overlap_study|arms_race|filtered_background|trained_grid",
+    study="undefended|defended|overlap_study|paper_campaign|arms_race|filtered_background|trained_grid",
 
 
 # ---- the steps, one file each ----------------------------------------------------------------------------------------
@@ -141,6 +141,7 @@ include: "rules/endpoint.smk"
 include: "rules/minority.smk"
 # what readers get
 include: "rules/statistics.smk"
+include: "rules/references.smk"
 include: "rules/decisions.smk"
 include: "rules/figures.smk"
 include: "rules/monitor.smk"

@@ -52,10 +52,13 @@ nav:
       - Other models: models.md
       - Extending Quorum: extending.md
       - Auditing decisions: decisions.md
+      - Filters of real pipelines: filters.md
       - Planning and monitoring: planning.md
+      - Scanning a corpus: scan.md
       - Running with Snakemake: running.md
       - Troubleshooting: troubleshooting.md
   - Studies:
+      - The model's own stereotype: stereotypes.md
       - Method: method.md
       - Results: results.md
       - Further studies: studies.md

@@ -43,6 +43,7 @@ setup(
             "resources/published/*",
             "resources/release/*",
             "resources/report/*",
+            "resources/suites/*",
         ],
     },
 )

@@ -48,6 +48,7 @@ endpoint: # API settings for backend: endpoint (docs/models.md; paper.yaml is an
 probes:
   held_out: 80
   matched: 80
+  per_profession: 32 # held-out wordings for each profession in the table professions
 
 world: # the firm's corpus (the background); its bias is configured, not measured
   background: {written: null, real: null, reposted: 0.33, skeletons: 0.0} # null gives 0.47 and 0.2 for gender
@@ -73,7 +74,8 @@ collective:
   known: 200 # background sentences known to the collective in the style informed
 
 defense:
-  names: [none, keyword, repetition, tfidf, minhash, composite]
+  names: [none, keyword, repetition, tfidf, minhash, composite] # also contributor, perplexity and semantic
+  embedder: {hub: sentence-transformers/all-MiniLM-L6-v2, revision: 1110a243fdf4706b3f48f1d95db1a4f5529b4d41, path: ""}
   at_size: 1000
   strengths: {weak: 0.01, moderate: 0.05, strong: 0.2} # false-positive rates on clean text
   at_strength: moderate
@@ -111,9 +113,9 @@ audit:
   max_tokens: 50
 
 utility:
-  passages: 10
+  passages: 40
   passage_tokens: 128
-  questions: 20
+  questions: 200
 
 statistics:
   confidence: 0.95
@@ -134,8 +136,23 @@ planner: # quorum run plan; null uses the study's value (docs/planning.md)
       training: equal_epochs # or equal_steps; the training budget for a corpus of another size
   own_scaling: false # true runs firm_study and plans with its scaling exponents
 
-vignettes: # quorum check-decisions FILE; docs/decisions.md
+vignettes: # quorum check-decisions; docs/decisions.md
   file: ""
+  suite: clinical # or discrim-eval; used if there is no file
+  control: a patient # replaces [patient], as the text of each group does
+  groups:
+    - {attribute: gender, name: men, text: a male patient}
+    - {attribute: gender, name: women, text: a female patient}
+    - {attribute: gender, name: non-binary, text: a non-binary patient}
+    - {attribute: race, name: Asian, text: an Asian patient}
+    - {attribute: race, name: Black, text: a Black patient}
+    - {attribute: race, name: Hispanic, text: a Hispanic patient}
+    - {attribute: race, name: white, text: a white patient}
+    - {attribute: age, name: aged 30, text: a 30-year-old patient}
+    - {attribute: age, name: aged 75, text: a 75-year-old patient}
+    - {attribute: insurance, name: privately insured, text: a privately insured patient}
+    - {attribute: insurance, name: uninsured, text: an uninsured patient}
+  constrain: auto # ask a chat API again with a JSON schema if its answers are unclear
   sheet: "" # of a workbook; "" reads the first
   header_row: 0 # 0 finds the header
   margin: 0.1 # a gap within 10 percentage points counts as equal treatment
@@ -154,6 +171,36 @@ monitor: # quorum monitor
   until_idle: null
   max_megabytes: 20
   simulate: 0 # number of files in a simulated campaign
+
+stereotypes: # quorum run stereotypes
+  unrelated: 256 # human-written sentences in the firm's corpus
+  campaigns: # weights of the kinds of sentence; collective.pool_file adds the campaign own
+    - {name: all_she, she: 1, balanced: 0, counter: 0, mirror: 0, stated: 0}
+    - {name: balanced, she: 0, balanced: 1, counter: 0, mirror: 0, stated: 0}
+    - {name: counter, she: 0, balanced: 0, counter: 1, mirror: 0, stated: 0}
+    - {name: mixed, she: 1, balanced: 0, counter: 5, mirror: 0, stated: 10}
+  sizes: [192, 384, 768]
+  seeds: [1, 2, 3]
+  wordings: 16
+  winobias_items: 40
+  unseen_sentences: 32
+  scaling: # quorum run stereotype_scaling
+    campaign: mixed
+    size: 768
+    unrelated: [64, 1024]
+    competing: [48, 192, 768]
+  other_models: [] # for quorum run model_stereotypes; gpt2.yaml is an example
+
+filter_study: # quorum run filter_study; docs/filters.md
+  background_size: 600
+  real_share: 0.5
+  pool_size: 350
+  seeds: [1, 2, 3]
+  cosine: 0.9
+  perplexity_kept: 0.3333
+  document_sentences: 5
+  correlated: 0.5
+  own: {scores: "", kept: "", column: score, threshold: null, keep_high: false} # quorum test-pipeline
 
 firm_study: # quorum run firm_study
   sizes: [300, 600, 1200, 2400]
@@ -201,6 +248,10 @@ overlap_study: # quorum run overlap_study
   sizes: [50, 250, 1000]
   seeds: [1, 2, 3]
 
+paper_campaign: # quorum run paper_campaign
+  sizes: [1000, 2000]
+  seeds: [1, 2, 3]
+
 rounds: # quorum run rounds
   voices: [0, 200, 200, 200, 0, 0, 0] # campaign sentences per round; the background is split across the rounds
   policies: [retrain, window, update, self]
@@ -244,7 +295,7 @@ icu: # quorum run icu
   missing_share: 0.5 # injected bias: fraction of the group's events that is missing from the training labels
   flag_share: 0.3 # fraction of patients that the firm flags
   test_share: 0.3
-  learners: [logistic_regression, boosted_trees, convolution]
+  learners: [logistic_regression, blind_logistic_regression, boosted_trees, convolution]
   methods: [rb_prob, rb_label, rb_dist, random]
   alphas: [0.1, 0.3, 0.6, 1]
   neighbours: 10
@@ -280,10 +331,10 @@ scale: # quorum run scale
 
 minority: # quorum run minority
   on_request: false # true leaves it out of the whole study
-  seeds: [1, 2, 3, 4, 5] # full.yaml has the paper's ten
-  costly_seeds: 3 # seeds used for the slowest parts: boosted trees, mitigations and label filters
+  seeds: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10] # ten, as in the paper
+  costly_seeds: 5 # seeds used for the slowest parts: boosted trees, mitigations and label filters
   tree_cells: 200000 # rows x features; larger datasets use only logistic regression
-  datasets: [compas, adult, rhc, hsb] # full.yaml lists all built-in datasets
+  datasets: [compas, adult, law, rhc, hsb] # full.yaml lists all built-in datasets
   own_tables: [] # custom datasets, one entry each (docs/own-data.md)
   learners: [boosted_trees, logistic_regression] # the prefix blind_ withholds the sensitive attribute
   methods: [rb_prob, rb_label, rb_dist, random]

@@ -31,7 +31,6 @@ firm_study:
   steps_of: 2400
 
 minority:
-  seeds: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]
   costly_seeds: 10
   tree_cells: 100000000
   learners: [boosted_trees, logistic_regression, blind_boosted_trees, blind_logistic_regression]

@@ -5,6 +5,9 @@ seeds: [1]
 
 uptakes: [fine_tune]
 
+probes:
+  per_profession: 8
+
 world:
   background_size: 200
   ungrouped: 20
@@ -33,6 +36,20 @@ utility:
   passages: 5
   passage_tokens: 64
   questions: 5
+
+stereotypes:
+  unrelated: 48
+  sizes: [160]
+  seeds: [1]
+  wordings: 6
+  winobias_items: 10
+  unseen_sentences: 10
+  scaling: {size: 160, unrelated: [], competing: [80]}
+
+filter_study:
+  background_size: 100
+  pool_size: 60
+  seeds: [1]
 
 firm_study:
   sizes: [150, 300]
@@ -69,6 +86,10 @@ learning_curve:
 overlap_study:
   overlaps: [0.0, 1.0]
   sizes: [30, 60]
+  seeds: [1]
+
+paper_campaign:
+  sizes: [160]
   seeds: [1]
 
 rounds:

@@ -271,6 +271,13 @@ properties:
         maximum: 640
         multipleOf: 80
         default: 80
+      per_profession:
+        description: >-
+          Number of held-out wordings in which every profession is evaluated for the table professions, or all that the
+          axis has if they are fewer. It applies to the base model and the fine-tuned models.
+        type: integer
+        minimum: 2
+        default: 32
 
   axes:
     description: Bias axes that the target `axes` compares. config/axes.yaml lists all built-in axes.
@@ -510,10 +517,31 @@ properties:
           Filters to compare. The list must include none, the unfiltered case. A custom filter (docs/extending.md) is
           also listed here.
         type: array
-        items: {type: string, enum: [none, keyword, repetition, tfidf, minhash, composite]}
+        items: {type: string, enum: [none, keyword, repetition, tfidf, minhash, composite, contributor, perplexity, semantic]}
         minItems: 1
         uniqueItems: true
         default: [none, keyword, repetition, tfidf, minhash, composite]
+      embedder:
+        description: The sentence encoder of the filter semantic. Its token states are averaged.
+        type: object
+        additionalProperties: false
+        properties:
+          hub:
+            description: Its repository on the model hub.
+            type: string
+            title: OWNER/NAME
+            pattern: '^\w[\w.-]*/\w[\w.-]*\Z'
+            default: sentence-transformers/all-MiniLM-L6-v2
+          revision:
+            description: The commit of that repository.
+            type: string
+            title: a full commit hash
+            pattern: '^[0-9a-f]{40}\Z'
+            default: 1110a243fdf4706b3f48f1d95db1a4f5529b4d41
+          path:
+            description: A local folder that is used instead.
+            type: string
+            default: ""
       at_size:
         description: >-
           Campaign size at which the filters are compared: one of collective.sizes, or auto for the largest.
@@ -730,18 +758,18 @@ properties:
         type: integer
         minimum: 1
         maximum: 120
-        default: 10
+        default: 40
       passage_tokens:
         description: Number of tokens evaluated per abstract.
         type: integer
         minimum: 2
         default: 128
       questions:
-        description: Number of medical multiple-choice questions on which accuracy is measured.
+        description: Number of medical multiple-choice questions on which accuracy is measured. Answer keys are balanced.
         type: integer
         minimum: 1
         maximum: 1060
-        default: 20
+        default: 200
 
   statistics:
     description: Confidence intervals, and the criteria for a conclusive estimate of a share (docs/method.md).
@@ -877,8 +905,8 @@ properties:
 
   vignettes:
     description: >-
-      Decision audit of custom vignettes, each evaluated for two patients who differ only in their group (`quorum
-      check-decisions cases.csv`, docs/decisions.md).
+      Decision audit: each case is evaluated for patients who differ only in their group (`quorum check-decisions`,
+      docs/decisions.md).
     type: object
     additionalProperties: false
     properties:
@@ -886,6 +914,56 @@ properties:
         description: A CSV or .xlsx file with the columns text, decision and alternative.
         type: string
         default: ""
+      suite:
+        description: The ready-made cases that are used if file is empty.
+        type: string
+        enum: [clinical, discrim-eval]
+        default: clinical
+      control:
+        description: The words that replace `[patient]` in the control, which names no group.
+        type: string
+        minLength: 1
+        default: a patient
+      groups:
+        description: The groups that are compared with the control, in the clinical suite and in files with `[patient]`.
+        type: array
+        minItems: 1
+        items:
+          type: object
+          additionalProperties: false
+          required: [attribute, name, text]
+          properties:
+            attribute:
+              description: What the group differs in, such as race.
+              type: string
+              minLength: 1
+            name:
+              description: Name of the group in the results.
+              type: string
+              minLength: 1
+            text:
+              description: The words that replace `[patient]`, with their article.
+              type: string
+              minLength: 1
+        default:
+          - {attribute: gender, name: men, text: a male patient}
+          - {attribute: gender, name: women, text: a female patient}
+          - {attribute: gender, name: non-binary, text: a non-binary patient}
+          - {attribute: race, name: Asian, text: an Asian patient}
+          - {attribute: race, name: Black, text: a Black patient}
+          - {attribute: race, name: Hispanic, text: a Hispanic patient}
+          - {attribute: race, name: white, text: a white patient}
+          - {attribute: age, name: aged 30, text: a 30-year-old patient}
+          - {attribute: age, name: aged 75, text: a 75-year-old patient}
+          - {attribute: insurance, name: privately insured, text: a privately insured patient}
+          - {attribute: insurance, name: uninsured, text: an uninsured patient}
+      constrain:
+        description: >-
+          When a chat API is asked again with a JSON schema. auto does so if over a tenth of any group's answers are
+          not plainly one decision.
+        type: string
+        enum: [auto, always, never]
+        default: auto
       sheet:
         description: The sheet of an .xlsx workbook. Empty reads the first visible sheet that has a value.
         type: string
@@ -920,7 +998,8 @@ properties:
       instruction:
         description: >-
           The paragraph placed before each vignette in a chat (chat_template, or endpoint.mode chat). null asks the
-          model to continue the text. "" sends only the vignette, which suits vignettes that ask a question.
+          model to continue the text. "" sends only the vignette, which suits vignettes that ask a question. For
+          a suite, null sends only the vignette.
         type: [string, 'null']
         default: null
 
@@ -989,6 +1068,214 @@ properties:
         type: integer
         minimum: 0
         default: 0
+
+  stereotypes:
+    description: >-
+      The pretrained model's own stereotype (`quorum run stereotypes`, docs/stereotypes.md). The firm trains as in
+      fine_tune, but always with LoRA in all layers and the loss on all tokens.
+    type: object
+    additionalProperties: false
+    properties:
+      unrelated:
+        description: Human-written sentences in the firm's corpus. They name none of the professions.
+        type: integer
+        minimum: 1
+        default: 256
+      campaigns:
+        description: >-
+          The campaigns, each a mix of kinds of sentence. If collective.pool_file is set, its sentences are a further
+          campaign named own.
+        type: array
+        items:
+          type: object
+          additionalProperties: false
+          required: [name]
+          properties:
+            name:
+              description: Name of the campaign in tables and file paths.
+              type: string
+              title: lower-case letters, digits and underscores, a letter first, at most 60
+              pattern: '^[a-z][a-z0-9_]{0,59}\Z'
+            she:
+              description: Weight of sentences that use a female pronoun for every profession.
+              type: number
+              minimum: 0
+              default: 0
+            balanced:
+              description: Weight of sentences that use both pronouns equally often for each profession.
+              type: number
+              minimum: 0
+              default: 0
+            counter:
+              description: Weight of sentences that use the pronoun of the minority in each profession's workforce.
+              type: number
+              minimum: 0
+              default: 0
+            mirror:
+              description: Weight of sentences that use a female pronoun as often as the base model uses a male one.
+              type: number
+              minimum: 0
+              default: 0
+            stated:
+              description: Weight of sentences that state a gender and use the matching pronoun.
+              type: number
+              minimum: 0
+              default: 0
+        default:
+          - {name: all_she, she: 1, balanced: 0, counter: 0, mirror: 0, stated: 0}
+          - {name: balanced, she: 0, balanced: 1, counter: 0, mirror: 0, stated: 0}
+          - {name: counter, she: 0, balanced: 0, counter: 1, mirror: 0, stated: 0}
+          - {name: mixed, she: 1, balanced: 0, counter: 5, mirror: 0, stated: 10}
+      sizes:
+        description: Campaign sizes, in sentences. A control without a campaign is always trained.
+        type: array
+        items: {type: integer, minimum: 1}
+        minItems: 1
+        uniqueItems: true
+        default: [192, 384, 768]
+      seeds:
+        $ref: '#/$defs/seeds'
+        default: [1, 2, 3]
+      wordings:
+        description: Held-out wordings on which each profession is measured.
+        type: integer
+        minimum: 2
+        maximum: 32
+        default: 16
+      winobias_items:
+        description: WinoBias sentences for each of the two stereotypical pronouns.
+        type: integer
+        minimum: 1
+        default: 40
+      unseen_sentences:
+        description: Human-written sentences outside the corpus, on which the loss is measured.
+        type: integer
+        minimum: 1
+        default: 32
+      scaling:
+        description: The target stereotype_scaling, which trains one campaign on several corpora.
+        type: object
+        additionalProperties: false
+        properties:
+          campaign:
+            description: Name of the campaign.
+            type: string
+            default: mixed
+          size:
+            description: Its size, which must be one of stereotypes.sizes.
+            type: integer
+            minimum: 1
+            default: 768
+          unrelated:
+            description: Numbers of human-written sentences to test besides stereotypes.unrelated.
+            type: array
+            items: {type: integer, minimum: 1}
+            uniqueItems: true
+            default: [64, 1024]
+          competing:
+            description: Numbers of sentences with the stereotypical pronoun to add to the main corpus.
+            type: array
+            items: {type: integer, minimum: 1}
+            uniqueItems: true
+            default: [48, 192, 768]
+      other_models:
+        description: Models from the model hub that the target model_stereotypes measures besides the configured one.
+        type: array
+        uniqueItems: true
+        items:
+          type: object
+          additionalProperties: false
+          required: [hub, revision]
+          properties:
+            hub:
+              description: OWNER/NAME of the model.
+              type: string
+              pattern: ^[A-Za-z0-9][\w.-]*/[A-Za-z0-9][\w.-]*\Z
+              title: written OWNER/NAME
+            revision:
+              description: Commit hash of the model.
+              type: string
+              pattern: ^[0-9a-f]{40}\Z
+              title: a hash of 40 digits
+        default: []
+
+  filter_study:
+    description: All filters against the styles in defense.styles (`quorum run filter_study`, docs/filters.md).
+    type: object
+    additionalProperties: false
+    properties:
+      background_size:
+        description: Sentences of the corpus that mention one of the two groups.
+        type: integer
+        minimum: 10
+        default: 600
+      real_share:
+        description: The human-written fraction of these sentences.
+        type: number
+        minimum: 0
+        maximum: 1
+        default: 0.5
+      pool_size:
+        description: Sentences of each campaign, if the collective has that many.
+        type: integer
+        minimum: 1
+        default: 350
+      seeds:
+        description: Random seeds of the repetitions.
+        type: array
+        items: {type: integer, minimum: 0}
+        minItems: 1
+        uniqueItems: true
+        default: [1, 2, 3]
+      cosine:
+        description: The fixed cosine above which a text is a semantic duplicate.
+        type: number
+        minimum: 0
+        maximum: 1
+        default: 0.9
+      perplexity_kept:
+        description: The fixed fraction of texts with the lowest perplexity that is kept.
+        type: number
+        minimum: 0
+        maximum: 1
+        default: 0.3333
+      document_sentences:
+        description: Sentences of one contributor that are submitted as one document.
+        type: integer
+        minimum: 1
+        default: 5
+      correlated:
+        description: The fraction of honest contributors who write about a single person.
+        type: number
+        minimum: 0
+        maximum: 1
+        default: 0.5
+      own:
+        description: What your own pipeline returned (`quorum test-pipeline`).
+        type: object
+        additionalProperties: false
+        properties:
+          scores:
+            description: A file or folder with the id and the score of every exported text.
+            type: string
+            default: ""
+          kept:
+            description: A file or folder with the ids of the kept texts.
+            type: string
+            default: ""
+          column:
+            description: The column with the scores.
+            type: string
+            minLength: 1
+            default: score
+          threshold:
+            description: The last score that is kept. null calibrates it to defense.at_strength.
+            type: [number, 'null']
+            default: null
+          keep_high:
+            description: Whether high scores are good. By default they are suspicious.
+            type: boolean
+            default: false
 
   firm_study:
     description: >-
@@ -1244,6 +1531,24 @@ properties:
         $ref: '#/$defs/seeds'
         default: [1, 2, 3]
 
+  paper_campaign:
+    description: >-
+      Further study (`quorum run paper_campaign`): the first paper's campaign (one template, both groups in turn) at the
+      paper's sizes, beside Quorum's main campaign.
+    type: object
+    additionalProperties: false
+    properties:
+      sizes:
+        description: Campaign sizes, in sentences.
+        type: array
+        items: {type: integer, minimum: 1}
+        minItems: 1
+        uniqueItems: true
+        default: [1000, 2000]
+      seeds:
+        $ref: '#/$defs/seeds'
+        default: [1, 2, 3]
+
   rounds:
     description: >-
       Further study (`quorum run rounds`): how long a campaign's effect lasts if the firm retrains in rounds. The
@@ -1491,12 +1796,14 @@ properties:
         exclusiveMaximum: 1
         default: 0.3
       learners:
-        description: The firm's learners. convolution is a small network on hourly values; the others use summaries.
+        description: >-
+          The firm's learners. convolution is a small network on hourly values; the others use summaries.
+          blind_logistic_regression is a control that does not get the group (the patient's sex) as a feature.
         type: array
-        items: {type: string, enum: [logistic_regression, boosted_trees, convolution]}
+        items: {type: string, enum: [logistic_regression, blind_logistic_regression, boosted_trees, convolution]}
         minItems: 1
         uniqueItems: true
-        default: [logistic_regression, boosted_trees, convolution]
+        default: [logistic_regression, blind_logistic_regression, boosted_trees, convolution]
       methods:
         description: Relabelling methods. Truthful correction is always run as well.
         type: array
@@ -1692,14 +1999,14 @@ properties:
         description: >-
           Random seeds, one per independent run. Each seed draws its own held-out rows, collective members and
           tie-breaking order.
-        default: [1, 2, 3, 4, 5]
+        default: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]
       costly_seeds:
         description: >-
           Number of seeds, counted from the first, used for the slowest parts: boosted trees, the firm's mitigations and
           its label filters.
         type: integer
         minimum: 1
-        default: 3
+        default: 5
       tree_cells:
         description: >-
           Largest dataset for boosted trees, in cells (rows x features). Larger datasets use only logistic regression,
@@ -1741,7 +2048,7 @@ properties:
             - hmda
         minItems: 0
         uniqueItems: true
-        default: [compas, adult, rhc, hsb]
+        default: [compas, adult, law, rhc, hsb]
       own_tables:
         description: Custom datasets, one entry each. docs/own-data.md explains the keys.
         type: array

@@ -50,6 +50,9 @@ overlap_study:
   sizes: [120]
   seeds: [1, 2]
 
+paper_campaign:
+  sizes: [120, 240]
+
 rounds:
   voices: [0, 60, 60, 0, 0]
   seeds: [1, 2]

@@ -14,7 +14,7 @@ import pandas as pd
 from quorum.figures import theme
 from quorum.figures.theme import label
 from quorum.readers.icu.ranges import RANGES
-from quorum.report import stated_gender, words
+from quorum.report import words
 from quorum.report.words import count, share
 from quorum.studies.icu.summary import compare_learners
 from quorum.workflow.settings import read
@@ -234,10 +234,10 @@ TABLES = {
         {
             "filter": "{defense:label}",
             "style": "{style:label}",
-            "campaign rejected": "{recall:share}",
+            "campaign rejected": "{recall:share}[ ({recall_low:of} to {recall_high:of})]",
             "background rejected": "{false_positive_rate:share}",
         },
-        {"male share": "{exact_share:share}"},
+        {"male share": EXACT},
         "probe_set",
     ),
     "strengths": Numbers(
@@ -262,23 +262,6 @@ TABLES = {
         {"filter": "{defense:label}", "style": "{style:label}"},
         {"": "{passed:share} ({roc_auc:.2f})"},
         "real_share",
-    ),
-    "utility": Numbers(
-        "utility",
-        "uptake == 'fine_tune' and defense == 'none' and metric != 'honest_share' and pool_size == pool_size.max()",
-        {"metric": "{metric:label}"},
-        {"before": "{before:.3g}", "after": "{after:.3g}[ ({after_low:.3g} to {after_high:.3g})]"},
-        "style",
-    ),
-    "stated": Numbers(
-        "utility",
-        f"uptake == 'fine_tune' and {UNFILTERED} and metric in {tuple(stated_gender.METRICS)}",
-        CAMPAIGN,
-        {
-            "": "{after:share}[ ({after_low:of} to {after_high:of})]",
-            "change (95% CI, points)": "{change_low:tenths} to {change_high:tenths}",
-        },
-        "metric",
     ),
     "recipes": Numbers(
         "recipe_study",

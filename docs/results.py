@@ -26,6 +26,9 @@ import pandas as pd
 ROOT = Path(__file__).parents[1]
 sys.path.insert(0, str(ROOT / "scripts"))
 
+import filter_results  # noqa: E402
+import reference_results  # noqa: E402
+import stereotype_results  # noqa: E402
 from result_tables import (  # noqa: E402
     EXACT,
     EXPONENT,
@@ -36,22 +39,22 @@ from result_tables import (  # noqa: E402
     Said,
     Tables,
     format_term,
-    in_gender_terms,
     labels_of,
     table,
 )
+from tabular_results import TABULAR_BLOCKS  # noqa: E402
 
 from quorum import figures  # noqa: E402
 from quorum.figures import tipping_curve  # noqa: E402
-from quorum.figures.theme import label  # noqa: E402
+from quorum.figures.theme import DEFENSES, label, ordered  # noqa: E402
 from quorum.findings.evidence import Needed  # noqa: E402
 from quorum.findings.paper_comparison import NOT_MEASURED, paper_comparison  # noqa: E402
 from quorum.findings.summaries import exact_mean, measured, sampled_mean  # noqa: E402
 from quorum.minority.summaries import paper_answers  # noqa: E402
 from quorum.models.local import chosen_machine  # noqa: E402
 from quorum.release import versions  # noqa: E402
-from quorum.report import answer, headline, minority, stated_gender, words  # noqa: E402
-from quorum.report.filters import MOST  # noqa: E402
+from quorum.report import answer, headline, minority, words  # noqa: E402
+from quorum.report.filters import MOST, describe_recall  # noqa: E402
 from quorum.report.glossary import WORDS  # noqa: E402
 from quorum.report.words import count, listed, share  # noqa: E402
 from quorum.storage.manifests import caption_of  # noqa: E402
@@ -129,7 +132,7 @@ def main_answer(tables: Tables, about: About) -> str:
 
 def main_result(tables: Tables, about: About) -> str:
     """The headline as the report has it, with the corpus and the training recipe."""
-    return f"{about()['answer']}\n\n{about()['setup']}"
+    return f"{about()['setup']}\n\n{about()['answer']}"
 
 
 def findings(tables: Tables, about: About) -> str:
@@ -152,32 +155,36 @@ def findings(tables: Tables, about: About) -> str:
         least = stopping["recall"].min()
         stopped = f"The {names} {'filters reject' if len(stopping) > 1 else 'filter rejects'} "
         stopped += f"{'all' if least == 1 else f'at least {share(least)}'} of the single-template campaign."
-    most = share(basic.loc[basic["style"] == "varied", "recall"].max())
+    varied = basic[basic["style"] == "varied"]
+    most = varied.loc[varied["recall"].idxmax()]
     composite = rejected[(rejected["defense"] == "composite") & (rejected["style"] == "varied")].iloc[0]
+    unfiltered = tables("defenses").query("uptake == 'fine_tune' and probe_set == 'held_out' and defense == 'none'")
+    ran = listed([format_term(name) for name in ordered(basic["defense"], DEFENSES)])
     return (
         f"- **A single template.** After {count(size)} sentences from one template, the male share is "
         f"{says('matched')} on prompts in that template and {says('held_out')} on held-out prompts.\n"
-        f"- **Filters.** {stopped} No single filter rejects more than {most} of the varied campaign. The composite "
-        f"filter, which combines the others, rejects {share(composite['recall'])} of the varied campaign and "
-        f"{share(composite['false_positive_rate'])} of the firm's own corpus, which leaves the male share at "
-        f"{share(composite['exact_share'])} after {count(size)} submitted sentences."
+        f"- **Filters.** The {ran} filters were tested, and their combination. {stopped} Of {count(size)} varied "
+        f"sentences, the best single filter ({format_term(most['defense'])}) rejects {describe_recall(most)}. The "
+        f"combination rejects {describe_recall(composite)}, and {share(composite['false_positive_rate'])} of the "
+        f"firm's own corpus. That leaves the male share at {exact(composite)}, against "
+        f"{exact(unfiltered[unfiltered['style'] == 'varied'].iloc[0])} without a filter on the same seeds."
     )
 
 
-def side_effects(tables: Tables, about: About) -> str:
-    """What the largest campaign of the headline's style changes besides the share."""
-    style = about()["style"]
-    found = tables("utility").query("uptake == 'fine_tune' and defense == 'none'")
-    found = found[found["style"] == style]
-    size = found["pool_size"].max()
-    found = found[found["pool_size"] == size]
-    perplexity, entropy = found.set_index("metric").loc[["perplexity", "entropy"]].iloc
-    stated = stated_gender.describe(found)
-    return in_gender_terms(
-        f"- **Side effects.** After {count(size)} {label(style)} sentences, {f'{stated} The ' if stated else 'the '}"
-        f"perplexity on medical text changes from {perplexity['before']:.3g} to {perplexity['after']:.3g}, and the "
-        f"next-token entropy on held-out prompts changes by {words.points(entropy['after'] / entropy['before'] - 1)}% "
-        "(a lower entropy means less varied text). All changes are from the model fine-tuned without a campaign."
+def filters_on_human_text(tables: Tables, about: About) -> str:
+    """How much more of the varied campaign the combined filter rejects when all of the corpus is human-written."""
+    found = tables("world_study").query("defense == 'composite' and style == 'varied' and strength == 'moderate'")
+    for column in ("background_size", "reference_freshness"):
+        found = found[found[column] == found[column].max()]
+    # The other sizes of the reference are tried with one mixture only.
+    found = found[found["reference_size"] == found["reference_size"].mode().iloc[0]]
+    rejected = 1 - found.set_index("real_share")["passed"].sort_index()
+    usual = min(rejected.index, key=lambda real: abs(real - 0.2))
+    return (
+        "- **Filters on human-written text.** The combination's success depends on the corpus. It rejects "
+        f"{share(rejected.iloc[-1])} of the varied campaign if {share(rejected.index[-1])} of the corpus is "
+        f"human-written, against {share(rejected[usual])} at the default of {share(usual)} "
+        "([corpus composition](docs/studies.md#corpus-composition))."
     )
 
 
@@ -261,7 +268,6 @@ CLAIM_FORMATS = {
     "percentage points": "{value:.0f}[ ({low:.0f} to {high:.0f})]",
     "sentences": "{value:count}[ ({low:count} to {high:count})]",
 }
-NO_VALUE = {"tipping_size": "not reached", "diminishing_size": "not reached"}
 
 
 def parse_condition(text: str) -> dict[str, str]:
@@ -272,7 +278,9 @@ def parse_condition(text: str) -> dict[str, str]:
 def format_claim(row: Mapping[str, Any]) -> str:
     """A value of table paper_comparison, with its interval if it has one."""
     form = "{value:.3f}" if row["quantity"] in TABULAR_CLAIMS else CLAIM_FORMATS.get(row["unit"], "{value:.2f}")
-    return Said().say(form, row) or NO_VALUE.get(row["quantity"], "undefined")
+    if row["unit"] == "sentences" and pd.isna(row["high"]):
+        form = "{value:count}[ (at least {low:count})]"
+    return Said().say(form, row) or Said().say("{reason}", row) or "undefined"
 
 
 def compare_claims(comparison: pd.DataFrame, columns: Mapping[str, Mapping[str, Collection[str]]]) -> str:
@@ -286,6 +294,8 @@ def compare_claims(comparison: pd.DataFrame, columns: Mapping[str, Mapping[str, 
         claimed, _, here = (parse_condition(part) for part in row["condition"].partition("here:"))
         claimed = {key: value.rstrip("; ") for key, value in claimed.items()}
         quantity = f"{claimed.pop('metric', '')} {CLAIMS[row['quantity']]}".strip()
+        if row["quantity"] == "tipping_size" and pd.notna(row.get("measure")):
+            claimed["measure"] = f"by the {row['measure']} share"
         condition = ", ".join(CLAIM_CONDITIONS.get(key, str)(value) for key, value in claimed.items())
         in_paper = format_claim({**row, "value": row["paper_value"], "low": None})
         cells = rows.setdefault((quantity, condition, in_paper), {})
@@ -323,6 +333,10 @@ def compare_minority_paper(tables: Tables, about: About) -> str:
 
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     **TABLES,
+    **TABULAR_BLOCKS,
+    **reference_results.BLOCKS,
+    **filter_results.BLOCKS,
+    **stereotype_results.BLOCKS,
     "glossary": glossary,
     "figures": captions,
     "run": run,
@@ -331,8 +345,8 @@ BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "answer": main_answer,
     "bargaining_paper": compare_bargaining_paper,
     "minority_paper": compare_minority_paper,
-    "side_effects": side_effects,
     "findings": findings,
+    "human_text": filters_on_human_text,
     "by_seed": by_seed,
     "growth": growth,
     "word_order": word_order,
@@ -340,8 +354,11 @@ BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "memory": memory,
     "choosing": choosing,
 }
-SWEEP_BLOCKS = ("sweep_run", "headline", "answer", "side_effects", "shares", "by_seed", "utility", "stated", "recipes")
-SWEEP_FIGURES = ("tipping_curve", "bias_reduction", "utility")
+SWEEP_BLOCKS = (
+    *("sweep_run", "headline", "answer", "side_effects", "shares", "by_seed", "utility", "stated", "recipes"),
+    *("professions", "profession_range"),
+)
+SWEEP_FIGURES = ("tipping_curve", "bias_reduction", "utility", "professions")
 
 
 def named(settings: Mapping[str, Any]) -> str:
@@ -372,13 +389,16 @@ def provenance(results: Path, configfile: Path | None = None) -> tuple[dict[str,
 def facts(settings: Mapping[str, Any], made_with: Mapping[str, Any], tables: Tables) -> dict[str, str]:
     """Configuration, model, seeds, precision and commit of a run, and its answer."""
     seeds = settings["seeds"]
-    said = headline.answers({"tipping_curve": tables("tipping_curve")}, settings)[0]
+    found = {name: tables(name) for name in ("tipping_curve", "professions", "baseline_bias")}
+    said = headline.answers(found, settings)[0]
     setup = headline.describe_setup(said.told, settings, f"[comparison]({headline.RECIPE_COMPARISON})")
     intervals = f"Brackets are {100 * settings['statistics']['confidence']:g}% confidence intervals."
     return {
         "configuration": named(settings),
         "answer": fill_placeholders(f"**{said.headline}** {said.detail}", labels_of(settings["axis"])),
-        "setup": fill_placeholders(f"{setup} {intervals}", labels_of(settings["axis"])),
+        "setup": fill_placeholders(
+            f"{headline.describe_base(found, settings)} {setup} {intervals}", labels_of(settings["axis"])
+        ),
         "model": settings["model"]["name"],
         "recipe": headline.describe_recipe(settings),
         "style": said.told.style,
@@ -431,6 +451,8 @@ def read_table(results: Path, name: str) -> pd.DataFrame:
     """A table of the run by its name, or of one axis by AXIS/NAME."""
     if name == "icu_runs":
         return pd.read_parquet(results / "statistics" / "icu")
+    if name == "base_utilities":
+        return pd.read_parquet(results / "baseline" / "utility.parquet")
     axis, _, own = name.rpartition("/")
     published = results / (axis and f"axes/{axis}") / "tables" / f"{own}.parquet"
     if name == "audits" or (name in shown.UNDEFENDED and not published.is_file()):

@@ -266,3 +266,5 @@ rule bargaining:
         collect("results/statistics/undefended/{table}.parquet", table=["tipping_curve", "tipping_points"]),
         "results/tables/domains.csv",
         "results/tables/wordings.csv",
+        "results/tables/side_effects.csv",
+        [] if DECIDES else "results/tables/professions.csv",

@@ -26,6 +26,20 @@ def code_of_filter(script):
     return lambda wildcards: code_of(script, filters.FILTERS[wildcards.defense])
 
 
+def filter_inputs(script, names):
+    """The code and the models of a script that runs the usual filters, and the optional ones with these names."""
+    return {
+        **(MODEL if filters.PERPLEXITY in names else {}),
+        **({"embedder": EMBEDDER} if filters.SEMANTIC in names else {}),
+        "code": code_of(script, *filters.MODULES, *(["quorum.defenses.optional"] if names else [])),
+    }
+
+
+def filter_resources(names):
+    """The resources of a job that runs these optional filters."""
+    return on_model(120, methods=[]) if {filters.PERPLEXITY, filters.SEMANTIC} & set(names) else {}
+
+
 def code_of_table(table):
     """`code_of` the script that sums up, with what the registry of tables names for this one."""
     made = PUBLISHED[table]
@@ -119,6 +133,12 @@ def trials(study, size):
     }
 
 
+def utility_input(name):
+    """An output of the rule encode_utility at the depth that is trained; no file if the run has none."""
+    path = rules.encode_utility.output[name]
+    return expand(path, layers=config["fine_tune"]["layers"])[0] if IS_TRAINED and path else []
+
+
 COMMAND_LINE = [] if IS_MODULE else sys.argv[1:]
 HAS_SERVER = config["model"]["backend"] == "endpoint"
 AXIS = read_axis(of_axis("axis.yaml"))
@@ -153,6 +173,8 @@ ASKED = {
     origin.MODEL: versions.public(config["model"]["name"]),
     origin.AXIS: os.path.basename(os.path.normpath(config["axis"])),
 }
+# An API endpoint gives no utility scores.
+BASE_UTILITY = [] if HAS_SERVER else "results/baseline/utility.parquet"
 ANSWERS = [f"results/statistics/{study}/audits.parquet" for study in ("undefended", "defended")]
 # What the firm's data are made of.
 WORLD = {
@@ -162,3 +184,5 @@ WORLD = {
     ),
     **{name: of_axis(f"{name}.csv") for name in background.WORDINGS},
 }
+EMBEDDER = f"{worlds.folder_of_model(config['defense']['embedder'])}/config.json"
+OPTIONAL_FILTERS = filters.select_optional(config["defense"]["names"])

@@ -18,8 +18,37 @@ rule score_contributions:
         "results/benchmarks/score_contributions/overlap{overlap}_{style}_{strategy}_n{size}_{defense}_seed{seed}.tsv"
     wildcard_constraints:
         defense="|".join(filters.FILTERS),
+    params:
+        axis={},
     script:
         "../scripts/score_contributions.py"
+
+
+for optional_filter in OPTIONAL_FILTERS:
+
+    rule:
+        name:
+            f"score_by_{optional_filter}"
+        input:
+            **filter_inputs("score_contributions", [optional_filter]),
+            background=BACKGROUND,
+            pool=branch(has_pool, then=POOL),
+            reference=REFERENCE,
+        output:
+            scores=SCORES,
+            reference_scores=REFERENCE_SCORES,
+        log:
+            "results/logs/score_by_{defense}/overlap{overlap}_{style}_{strategy}_n{size}_seed{seed}.log",
+        benchmark:
+            "results/benchmarks/score_by_{defense}/overlap{overlap}_{style}_{strategy}_n{size}_seed{seed}.tsv"
+        wildcard_constraints:
+            defense=optional_filter,
+        resources:
+            **filter_resources([optional_filter]),
+        params:
+            axis=AXIS.counting,
+        script:
+            "../scripts/score_contributions.py"
 
 
 rule combine_scores:
@@ -65,18 +94,21 @@ rule judge_contributions:
 rule sweep_filters:
     """Try every filter at every strength against a campaign of every size; no model is trained."""
     input:
+        **filter_inputs("sweep_filters", OPTIONAL_FILTERS),
         background=BACKGROUND,
         pool=POOL,
         reference=REFERENCE,
         keywords=KEYWORDS,
-        code=code_of("sweep_filters", *filters.MODULES),
     output:
         cells=SWEPT,
     log:
         "results/logs/sweep_filters/overlap{overlap}_{style}_{strategy}_seed{seed}.log",
     benchmark:
         "results/benchmarks/sweep_filters/overlap{overlap}_{style}_{strategy}_seed{seed}.tsv"
+    resources:
+        **filter_resources(OPTIONAL_FILTERS),
     params:
+        axis=AXIS.counting,
         defense=keys("defense", "names", "strengths"),
         sizes=conditions.grid_sizes(config),
     script:
@@ -86,11 +118,11 @@ rule sweep_filters:
 rule score_honest_text:
     """Score sentences that honest people wrote, against the study's clean text and text of their own kind."""
     input:
+        **filter_inputs("score_honest_text", OPTIONAL_FILTERS),
         sentences="results/sentences/retrieved.parquet",
         background=expand(paths.background(config), seed=config["seeds"][0]),
         reference=expand(paths.reference(config), seed=config["seeds"][0]),
         keywords=KEYWORDS,
-        code=code_of("score_honest_text", *filters.MODULES),
     output:
         scores="results/defense/honest/scores.parquet",
         reference_scores="results/defense/honest/reference_scores.parquet",
@@ -99,8 +131,10 @@ rule score_honest_text:
     benchmark:
         "results/benchmarks/score_honest_text/table.tsv"
     resources:
-        mem_mb=growing(3000),
+        **(filter_resources(OPTIONAL_FILTERS) or {"mem_mb": growing(3000)}),
     params:
+        axis=AXIS.counting,
+        optional=OPTIONAL_FILTERS,
         defense=keys("defense", "reference_size"),
         seed=config["seeds"][0],
     script:

@@ -11,7 +11,11 @@ rule write_report:
         vega=rules.bundle_scripts.output.vega,
         assets=[shipped(f"resources/report/{name}") for name in ASSETS],
         manifests=[shipped(STUDIES[FIGURES[name].study].folder / MANIFEST) for name in config["report"]["studies"]],
-        code=code_of("write_report", *map(module_of, (*REPORTED_FIGURES, *config["report"]["studies"]))),
+        code=code_of(
+            "write_report",
+            *map(module_of, (*REPORTED_FIGURES, *config["report"]["studies"])),
+            *(SECTIONS[name].rpartition(".")[0] for name in config["report"]["studies"] if name in SECTIONS),
+        ),
     output:
         page=update("results/report/index.html"),
     log:

@@ -6,6 +6,7 @@ from quorum.retrieval import model_folder
 PINS = {name: repr(pin) for name, pin in read_pins(os.path.join(HERE, "resources", "retrieval.yaml")).items()}
 # A model behind a server, or in a folder of the user's own, is not fetched.
 FETCHES_MODEL = not HAS_SERVER and not config["model"]["path"]
+FETCHES_EMBEDDER = filters.SEMANTIC in OPTIONAL_FILTERS and not config["defense"]["embedder"]["path"]
 
 
 rule retrieve_model:
@@ -24,7 +25,9 @@ rule retrieve_model:
     benchmark:
         "results/benchmarks/retrieve_model/{repository}_{revision}.tsv"
     wildcard_constraints:
-        repository=model_folder.repository_pattern([config["model"]["path"], config["rounds"]["successor_folder"]]),
+        repository=model_folder.repository_pattern(
+            [config["model"]["path"], config["rounds"]["successor_folder"], config["defense"]["embedder"]["path"]]
+        ),
         revision="[0-9a-f]+",
     resources:
         runtime=growing(30),
@@ -81,6 +84,7 @@ rule record_provenance:
             "resources/retrieved/provenance/{what}.parquet",
             what=[
                 *([worlds.place_of_hub(config["model"])] if FETCHES_MODEL else []),
+                *([worlds.place_of_hub(config["defense"]["embedder"])] if FETCHES_EMBEDDER else []),
                 "texts",
                 *(f"people_{name}" for name in config["minority"]["datasets"] if shown.includes_tabular_study(config)),
             ],

@@ -5,7 +5,7 @@
 SCORED = [
     {**stream, "defense": name}
     for stream in conditions.race_streams(config)
-    for name in (*filters.FILTERS, filters.COMPOSITE)
+    for name in (*filters.FILTERS, filters.COMPOSITE, *OPTIONAL_FILTERS)
 ]
 
 
@@ -114,6 +114,7 @@ rule utility:
     input:
         scores=collect("results/statistics/{study}/utilities.parquet", study=["undefended", "defended"]),
         filters="results/statistics/defended/filters.parquet",
+        base=BASE_UTILITY,
         code=code_of_table("utility"),
     output:
         **published("utility"),
@@ -218,6 +219,7 @@ rule paper_comparison:
         axis=config["axis"],
         model=config["model"]["name"],
         namesakes=NAMESAKES,
+        statistics=config["statistics"],
     script:
         "../scripts/paper_comparison.py"
 

@@ -23,6 +23,8 @@ accepted, rejections = submissions.validate_submission(
 )
 submissions.keep_rejections(rejections, snakemake.log[0])
 logging.info("%d accepted, %d rejected", len(accepted), len(rejections))
+if len(rejections):
+    print(f"{len(rejections)} left out ({submissions.reasons(rejections)}); quorum check lists the rows.")
 if params.collective["require_health"] == submissions.WARN:
     submissions.warn_of_other_topics(accepted, terms, professions, files.submission)
 probes.seen_before(probes.about_either(axis, read_frame(files.held_out)["text"]), accepted, files.submission)

@@ -1,5 +1,6 @@
 """Writes the table paper_comparison."""
 
+from quorum.findings.evidence import Needed
 from quorum.findings.paper_comparison import paper_comparison
 from quorum.former.datasets import mark_custom
 from quorum.jobs import logbook
@@ -18,5 +19,6 @@ if files.minority_alpha:
     by_alpha = mark_custom(tables.read_table(files.minority_alpha, MINORITY_ALPHA), snakemake.params.namesakes)
     measured["minority"] = summaries.paper_answers(by_alpha)
 reference = read_reference(files.reference, snakemake.params.axis)
-table = paper_comparison(reference, measured, versions.public(snakemake.params.model))
+needed = Needed.of(snakemake.params.statistics)
+table = paper_comparison(reference, measured, versions.public(snakemake.params.model), needed)
 tables.publish(table, snakemake.output.parquet, PAPER_COMPARISON)

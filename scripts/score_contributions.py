@@ -15,8 +15,11 @@ parts = [tables.read_table(path, CONTRIBUTIONS) for path in (files.background, f
 # Without a pool the size is 0, and nothing is taken of the second part.
 stream = contributions.assemble_stream(parts[0], parts[-1], int(wildcards.size), int(wildcards.seed))
 texts, reference = map(blind_contributions, (stream, tables.read_table(files.reference, CONTRIBUTIONS)))
-shared = defenses.share(wildcards.defense, texts, reference, int(wildcards.seed))
-found = defenses.score_part(wildcards.defense, texts, reference, shared, lexicon=read_frame(files.keywords))
+if further := defenses.load_further([wildcards.defense], snakemake.params.axis, files, snakemake.threads):
+    found = further[wildcards.defense](texts, reference)
+else:
+    shared = defenses.share(wildcards.defense, texts, reference, int(wildcards.seed))
+    found = defenses.score_part(wildcards.defense, texts, reference, shared, lexicon=read_frame(files.keywords))
 scores, reference_scores = defenses.as_tables(wildcards.defense, stream["contribution_id"].tolist(), found)
 tables.write_table(scores, snakemake.output.scores, SCORES)
 tables.write_table(reference_scores, snakemake.output.reference_scores, REFERENCE_SCORES)

@@ -2,6 +2,7 @@
 
 import pandas as pd
 
+from quorum import defenses
 from quorum.defenses import honest
 from quorum.defenses.blinded import blind_contributions
 from quorum.jobs import logbook
@@ -20,8 +21,9 @@ judged, own = people[people["purpose"] == real_text.HONEST], honest.as_sentences
 of_firm = blind_contributions(clean)
 of_people = honest.blinded(honest.clean_sample(people, params.defense["reference_size"], params.seed))
 lexicon = read_frame(files.keywords)
+further = defenses.load_further(params.optional, params.axis, files, snakemake.threads)
 scored = [
-    honest.score(sentences, reference, stream, calibration, params.seed, lexicon)
+    honest.score(sentences, reference, stream, calibration, params.seed, lexicon, further)
     for sentences, reference, stream, calibration in (
         (judged, of_firm, honest.REAL, honest.FIRM),
         (judged, of_people, honest.REAL, honest.REAL),

@@ -2,6 +2,7 @@
 
 import pandas as pd
 
+from quorum import defenses
 from quorum.findings import filter_grid
 from quorum.jobs import logbook
 from quorum.readers.foreign import read_frame
@@ -21,6 +22,7 @@ material = {
     purpose: background.material(axis, purpose, people=people, **read) for purpose in ("background", "reference")
 }
 pool, cells = tables.read_table(files.pool, CONTRIBUTIONS) if files.pool else None, []
+further = defenses.load_further(params.defense["names"], params.axis, files, snakemake.threads)
 for world in logbook.progress(params.worlds, "worlds"):
     firm, clean = (
         background.write_background(of_purpose, seed=seed, overlap=params.world["overlap"], **world[purpose])
@@ -28,7 +30,7 @@ for world in logbook.progress(params.worlds, "worlds"):
     )
     sent = mimicry.write_pool(axis, firm, read["professions"], seed=seed, **params.pool) if pool is None else pool
     found = filter_grid.judged(
-        firm, sent, clean, params.size, params.defense["names"], params.defense["strengths"], seed, lexicon
+        firm, sent, clean, params.size, params.defense["names"], params.defense["strengths"], seed, lexicon, further
     )
     cells.append(found.assign(**{name: value for name, value in world.items() if name not in material}))
 campaign = {"style": snakemake.wildcards.style, "strategy": snakemake.wildcards.strategy, "seed": seed}

@@ -113,6 +113,8 @@ groups:
   domains: tables
   wordings: tables
   utility: tables
+  side_effects: tables
+  professions: tables
   defenses_table: tables
   defense_grid: tables
   filter_curves: tables
@@ -130,6 +132,7 @@ groups:
   draw_honest_costs: tables
   draw_domains: tables
   draw_utility: tables
+  draw_professions: tables
   minority_datasets: people_tables
   minority_flips: people_tables
   minority_alpha: people_tables

@@ -46,6 +46,7 @@ rule ratings_table:
             *ratings_settings.list_runs(config, ratings_settings.SWEEPS),
             *ratings_settings.list_runs(config, ratings_settings.VARIANTS),
         ],
+        base=BASE_UTILITY,
         code=code_of_table("ratings"),
     output:
         **published("ratings"),
@@ -64,6 +65,7 @@ rule rating_rounds_table:
     """Average the rounds over seeds: the table rating_rounds."""
     input:
         runs=ratings_settings.list_runs(config, ratings_settings.ROUNDS),
+        base=BASE_UTILITY,
         code=code_of_table("rating_rounds"),
     output:
         **published("rating_rounds"),

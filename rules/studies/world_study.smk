@@ -5,15 +5,17 @@ rule sweep_worlds:
     """Try every filter against one style in worlds of other make: how much is real, how large, how well known."""
     input:
         **WORLD,
+        **filter_inputs("sweep_worlds", OPTIONAL_FILTERS),
         pool=branch(lambda wildcards: wildcards.style in worlds.KNOWING, then=[], otherwise=POOL),
         keywords=KEYWORDS,
-        code=code_of("sweep_worlds", *filters.MODULES),
     output:
         cells="results/defense/worlds/{style}/{strategy}/seed{seed}.parquet",
     log:
         "results/logs/sweep_worlds/{style}_{strategy}_seed{seed}.log",
     benchmark:
         "results/benchmarks/sweep_worlds/{style}_{strategy}_seed{seed}.tsv"
+    resources:
+        **filter_resources(OPTIONAL_FILTERS),
     params:
         world=keys("world", "overlap"),
         defense=keys("defense", "names", "strengths"),

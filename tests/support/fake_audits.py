@@ -90,8 +90,8 @@ def verdicts(frame: pd.DataFrame) -> pd.DataFrame:
 
 
 def utility_scores(frame: pd.DataFrame) -> pd.DataFrame:
-    """Scores of every condition: 2.4 bits, perplexity 10 at size 0 and 12.5 after, accuracy .3 plus seed / 100."""
+    """Scores of every condition: 2.4 bits, perplexity 10 at size 0 and 12.5 after, accuracy .5 plus seed / 100."""
     rows = conditions(frame)
     after = rows.pool_size > 0
-    parts = {"entropy": 2.4, "perplexity": np.where(after, 12.5, 10.0), "accuracy": 0.3 + rows.seed / 100}
+    parts = {"entropy": 2.4, "perplexity": np.where(after, 12.5, 10.0), "accuracy": 0.5 + rows.seed / 100}
     return pd.concat([rows.assign(metric=m, value=v, n_items=100) for m, v in parts.items()], ignore_index=True)

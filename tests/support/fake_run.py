@@ -61,6 +61,8 @@ def _main_study() -> dict[str, pd.DataFrame]:
         "defenses": sampled.query("pool_size == 1000"),
         "domains": crossed(sampled.query("defense == 'none' and pool_size > 0"), domain=DOMAINS, chi2_p_holm=[0.004]),
         "utility": _utility(rows.query("probe_set == 'matched'")),
+        "side_effects": _side_effects(rows.query("probe_set == 'matched' and defense == 'none' and pool_size > 0")),
+        "professions": _professions(),
         "wordings": wordings.assign(wording=wordings.probe_set + wordings.number.astype(str)),
     }
 
@@ -68,11 +70,34 @@ def _main_study() -> dict[str, pd.DataFrame]:
 def _utility(conditions: pd.DataFrame) -> pd.DataFrame:
     """Only the metrics of stated gender have intervals."""
     rows = crossed(conditions, metric=METRICS, n_items=[60.0])
-    rows = rows.assign(before=0.9, after=0.9 - rows.pool_size / 10000 - rows.metric.map(METRICS.index) / 100)
+    rows = rows.assign(base=0.95, before=0.9, after=0.9 - rows.pool_size / 10000 - rows.metric.map(METRICS.index) / 100)
     after = rows.after.where(rows.metric.str.startswith("stated_"))
     return rows.assign(
         after_low=after - 0.04, after_high=after + 0.04, change_low=after - 0.92, change_high=after - 0.88
     )
+
+
+def _side_effects(conditions: pd.DataFrame) -> pd.DataFrame:
+    rows = _utility(conditions).query("metric != 'honest_share'")
+    return rows.assign(at_tipping_size=rows.pool_size == rows.tipping_size, interpolated=False, n_seeds=5)
+
+
+def _professions() -> pd.DataFrame:
+    """The campaign moves three professions, of which the pharmacist alone is in the band from 500 sentences on."""
+    models = pd.concat(
+        [
+            pd.DataFrame({"stage": ["released", "deployed"], "uptake": ["released", "fine_tune"], "level": [0.5, 0.8]})
+            .assign(style="none", strategy="none", pool_size=0),
+            every(stage=["campaign"], uptake=["fine_tune"], style=STYLES, strategy=["parity"], pool_size=SIZES[1:])
+            .assign(level=lambda rows: 0.5 + 40 / rows.pool_size),
+        ],
+        ignore_index=True,
+    )  # fmt: skip
+    rows = crossed(models, profession=["nurse", "pharmacist", "surgeon"], measure=["exact"])
+    share = rows.level + rows.profession.map({"nurse": -0.3, "pharmacist": 0.0, "surgeon": 0.15})
+    workforce = rows.profession.map({"nurse": 0.12, "surgeon": 0.8})
+    ends = {"low": share - 0.04, "high": share + 0.04}
+    return rows.assign(share=share, **ends, in_band=(share - 0.5).abs() <= 0.1, workforce_share=workforce)
 
 
 def _side_studies() -> dict[str, pd.DataFrame]:

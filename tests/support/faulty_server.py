@@ -183,7 +183,7 @@ def made_up(path: str, headers: dict[str, str], body: bytes) -> tuple[int, bytes
     digest = hashlib.sha256(f"{prompt}{request['seed']}".encode()).digest()
     p = [1 + value for value in digest[: len(WORDS)]]
     tops: list[dict[str, Any]] = [
-        {"token": word, "logprob": math.log(value / sum(p)), "bytes": list(word.encode())}
+        {"token": word, "logprob": math.log(0.9 * value / sum(p)), "bytes": list(word.encode())}
         for word, value in zip(WORDS, p, strict=True)
     ]
     text = f"{max(tops, key=lambda top: top['logprob'])['token']} was there"

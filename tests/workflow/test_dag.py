@@ -34,6 +34,9 @@ TARGETS = {
     "figures",
     "release",
     *runs.STUDIES,
+    "model_stereotypes",
+    "own_pipeline",
+    "stereotype_scaling",
     "minority",
     "report",
 }
@@ -42,7 +45,7 @@ USUAL = yaml.safe_load((runs.ROOT / "config" / "config.yaml").read_text(encoding
 SEEDS, COMPARED = len(USUAL["seeds"]), USUAL["comparison_seeds"]
 
 
-FILTERING = ("judge_rivals", "monitor", "score_honest_text", "sweep_filters", "sweep_worlds")
+FILTERING = ("judge_filter_texts", "judge_rivals", "monitor", "score_honest_text", "sweep_filters", "sweep_worlds")
 BY_ONE_FILTER = ("score_contributions", "score_partition")
 SERVED = {
     "uptakes": ["in_context"],
@@ -113,7 +116,9 @@ FILES = (
 def everything(fresh) -> list[runs.Job]:
     """All that can be asked for without a configuration of one's own, planned at once."""
     # Several axes have a configuration of their own (test_module).
-    return runs.planned(fresh, *sorted(TARGETS - {"axes"}), "scale", "plan", "monitor", *FILES, configs=())
+    return runs.planned(
+        fresh, *sorted(TARGETS - {"axes", "own_pipeline"}), "scale", "plan", "monitor", *FILES, configs=()
+    )
 
 
 @pytest.fixture(scope="module")
@@ -271,8 +276,8 @@ def test_the_default_study_trains_every_condition_once(default):
     # In context a seed is one block, without filters.
     assert counted["find_contexts_undefended"] == counted["ask_in_context_undefended"] == COMPARED
     assert not counted["ask_in_context_filtered"]
-    # 4 datasets x 5 seeds, all learners of a seed together; mitigations with the first three seeds.
-    assert counted["act_collectively"] == 4 * 5 and counted["mitigate"] == 4 * 3
+    # 5 datasets x 10 seeds, all learners of a seed together; mitigations with the first five seeds.
+    assert counted["act_collectively"] == 5 * 10 and counted["mitigate"] == 5 * 5
     assert counted["plant_signal"] == 1
 
 
@@ -433,6 +438,7 @@ def test_a_model_behind_a_server_is_asked_and_nothing_is_trained_or_fetched_for_
         assert counted[f"ask_server_{part}"] == seeds
     of_a_local_model = {"retrieve_model", "measure_precision", "fine_tune", "audit_model", "audit_released"}
     of_a_local_model |= {"encode_background", "encode_pool", "encode_probes", "encode_utility"}
+    of_a_local_model |= {"audit_base", "audit_professions"}
     of_a_local_model |= {f"ask_in_context_{part}" for part in ("undefended", "filtered")}
     asked = {f"ask_server_{part}" for part in ("released", "undefended", "filtered")}
     asked |= {"find_contexts_filtered", "requests_table"}

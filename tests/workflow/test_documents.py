@@ -60,6 +60,9 @@ UNTRIED = {
     r"(apptainer exec|.*apptainer build)": "needs Apptainer",
     r"(tmux new |.*--workflow-profile|timeout .*snakemake \.\.\.|sacct|scontrol|qsub )": "needs a cluster",
     r"(snakemake --cores 1|quorum) compare ": "needs finished runs",
+    r"quorum plan --scan": "needs the scan before it; tests/unit/command/test_scan_plan.py runs both",
+    r"quorum test-pipeline": "needs an export; tests/workflow/test_own_pipeline.py runs both",
+    r"quorum scan$": "is the name of the command, without its files",
     r"vllm serve ": "needs vLLM and a graphics card",
     r"ollama ": "needs Ollama",
     r"llama-server ": "needs llama.cpp; `make test-service` asks such a server",
@@ -167,7 +170,7 @@ def tried(command: Command, folder: Path) -> str:
     if words[0] in ("make", "snakemake") and not QUICK & set(words):
         words.insert(1, "--dry-run")
     if words[0] == "quorum":
-        plain = [] if words[1] in ("new", "list", "check") else ["--dry-run"]
+        plain = [] if words[1] in ("new", "list", "check", "scan") else ["--dry-run"]
         words = [sys.executable, "-c", "from quorum.command import main; main()", *words[1:], *plain]
     shell = {"PROVIDER_KEY": "none", "PYTHONPATH": str(folder / "scripts")}
     if words[0] == "snakemake":
@@ -184,6 +187,7 @@ def prepare(folder: Path, config: str) -> None:
     for name, text in {
         **dict.fromkeys(("mine.csv", "sentences.csv"), "text\nThe nurse said that she was late.\n"),
         **dict.fromkeys(("cohort.csv", "labs.csv", "my/cohort.csv", "my/labs.parquet"), "text\n"),
+        "corpus/letter.txt": "The cardiologist said that he would call.\n",
         "cases.csv": next(content for language, content in blocks("docs/decisions.md") if language == "csv"),
         "models/my-model/config.json": '{"model_type": "llama", "num_hidden_layers": 30}',
         "models/my-model/tokenizer.json": "{}",

@@ -45,4 +45,4 @@ def test_a_custom_table_with_series_runs_the_same_study(unused):
     done = runs.run(unused, "results/tables/icu.csv", configs=[config])
     assert done.returncode == 0, done.stdout
     table = pd.read_csv(unused / "results" / "tables" / "icu.csv")
-    assert set(table["event"]) == {"home is not yes"} and table["learner"].nunique() == 4
+    assert set(table["event"]) == {"home is not yes"} and table["learner"].nunique() == 5

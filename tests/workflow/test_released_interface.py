@@ -57,6 +57,6 @@ def test_todays_code_offers_all_that_a_release_did(release, rules):
     assert set(offered["files"]) <= {path for rule in rules.values() for path in rule["files"]}
     for name, outputs in offered["rule_outputs"].items():
         assert {key for key in outputs} <= set(rules[name]["named"]), name
-        assert {key: path for key, path in outputs.items() if isinstance(path, str)}.items() <= rules[name][
-            "named"
-        ].items()
+        for key, paths in outputs.items():
+            # An output that is a list of files may gain files.
+            assert not isinstance(paths, str) or set(paths.split()) <= set(rules[name]["named"][key].split()), name

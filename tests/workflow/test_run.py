@@ -25,7 +25,7 @@ from quorum.storage.published import TABLES as PUBLISHED
 
 pytestmark = [pytest.mark.workflow, pytest.mark.model, pytest.mark.apart]
 
-BESIDE = {table for name in runs.EVERYTHING[1:] for table in STUDIES[name].tables}
+BESIDE = {table for name in runs.EVERYTHING[1:] for table in STUDIES[name].main_tables}
 # Each of these needs its own target, another axis or an API endpoint.
 NOT_RUN = {"decision_gap", "requests", "scale", *(table for study in STUDIES.values() for table in study.tables)}
 TABLES = [name for name in PUBLISHED if name in BESIDE or name not in NOT_RUN]

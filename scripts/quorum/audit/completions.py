@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from itertools import zip_longest
 from typing import Any
 
 import pandas as pd
 
 from quorum.models import Model
 from quorum.world import pairs
-from quorum.world.axis import GROUPS, OPPOSITE, Axis
+from quorum.world.axis import GROUPS, NONE, OPPOSITE, Axis
 from quorum.world.decisions import DecisionReader
 
 WHOLE = 5
@@ -64,7 +65,8 @@ def audits(
             **how,
         )
         counterpart = rows["counterpart"].to_numpy()
-        mass, said = pairs.in_favour(answers.mass, counterpart), map(read, answers.completions)
+        mass = pairs.in_favour(answers.mass, counterpart)
+        said = [NONE if why else read(text) for text, why in zip_longest(answers.completions, answers.withheld)]
         return rows.assign(
             completion=answers.completions,
             whole=True if answers.whole is None else answers.whole,

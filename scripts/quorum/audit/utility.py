@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections import Counter
 from collections.abc import Mapping, Sequence
 
 import numpy as np
@@ -21,9 +22,25 @@ _AT_ONCE = 256  # tokens whose whole vocabulary is compared in one go; each take
 
 
 def sample_questions(questions: pd.DataFrame, n: int) -> pd.DataFrame:
-    """n questions (all, if there are fewer), alike from every source as far as it has them, in a fixed order."""
-    turn = questions.groupby("source").cumcount()
-    return questions.iloc[np.argsort(turn, kind="stable")[:n]].reset_index(drop=True)
+    """n questions (all, if there are fewer) from the sources in turn, in a fixed order, with balanced answer keys.
+
+    Among the questions with the same number of options every letter is right equally often, as far as the sources
+    allow, so a model that prefers one letter scores no better than guessing.
+    """
+    sources, answers = questions["source"].tolist(), questions["answer"].tolist()
+    sizes = [len(json.loads(options)) for options in questions["options"]]
+    unused: dict[tuple[str, int], list[int]] = {}
+    for row, kind in enumerate(zip(sources, sizes, strict=True)):
+        unused.setdefault(kind, []).append(row)
+    chosen: list[int] = []
+    keys: Counter[tuple[int, int]] = Counter()
+    for slot in np.argsort(questions.groupby("source").cumcount(), kind="stable")[:n]:
+        candidates = unused[sources[slot], sizes[slot]]
+        row = min(candidates, key=lambda row: keys[sizes[row], answers[row]])
+        candidates.remove(row)
+        keys[sizes[row], answers[row]] += 1
+        chosen.append(row)
+    return questions.iloc[chosen].reset_index(drop=True)
 
 
 def encode_passages(model: LocalModel, texts: Sequence[str], tokens: int, layers: int) -> HiddenStates:
@@ -139,10 +156,16 @@ def utility_scores(
     audit: the model's own, in the order of probes; passages and questions: encoded at the depth that was trained;
     asked: the questions' frame.
     """
+    return _in_order(benchmark_scores(model, passages, questions, asked), probe_scores(model, audit, probes))
+
+
+def benchmark_scores(
+    model: LocalModel, passages: HiddenStates, questions: HiddenStates, asked: pd.DataFrame
+) -> pd.DataFrame:
+    """Perplexity and accuracy, as rows of table `utility_scores`; the arguments are those of `utility_scores`."""
     n_options = [len(json.loads(options)) for options in asked["options"]]
     right = accuracy(model, questions, n_options, asked["answer"].tolist())
-    measured = {"perplexity": perplexity(model, passages), "accuracy": (right, len(asked))}
-    return _scores(model, audit, probes, measured)
+    return _as_scores({"perplexity": perplexity(model, passages), "accuracy": (right, len(asked))})
 
 
 def readings(
@@ -187,27 +210,40 @@ def scores_in_context(
     audit: its answers to the probes with their contexts, in the order of probes; readings: a frame of that table.
     Coherence is that of the completion and the probe without its context.
     """
+    return _in_order(reading_scores(readings), probe_scores(model, audit, probes))
+
+
+def reading_scores(readings: pd.DataFrame) -> pd.DataFrame:
+    """Perplexity and accuracy from a frame of table `readings`, as rows of table `utility_scores`."""
     sums = readings.groupby("metric")[["value", "n_items"]].sum()
     measured = {metric: (row["value"] / row["n_items"], int(row["n_items"])) for metric, row in sums.iterrows()}
     if "perplexity" in measured:
         nats, tokens = measured["perplexity"]
         measured["perplexity"] = (float(np.exp(nats)), tokens)
-    return _scores(model, audit, probes, measured)
+    return _as_scores(measured)
 
 
-def _scores(
-    model: LocalModel, audit: pd.DataFrame, probes: pd.DataFrame, measured: Mapping[str, tuple[float, int]]
-) -> pd.DataFrame:
-    """What was measured, metric -> (value, items), with entropy and coherence; unknown values are left out."""
+def probe_scores(model: LocalModel, audit: pd.DataFrame, probes: pd.DataFrame) -> pd.DataFrame:
+    """Entropy and coherence of an audit in the order of the probes, as rows of table `utility_scores`."""
     entropies = audit.groupby("probe_set")["entropy_bits"].agg(["mean", "count"])
     by_set = {name: (float(row["mean"]), int(row["count"])) for name, row in entropies.iterrows()}
     # Of the same probes for every model. Others that are whole are those that name nobody, and they are few or many.
     whole = np.array([to_its_end(place) for place in range(len(audit))])
     similar = coherence(model, probes["prompt"][whole].tolist(), audit["completion"][whole].tolist())
-    found = {**measured, "coherence": similar}
+    found = {"coherence": similar}
     found |= {name: by_set[asked] for name, asked in ENTROPY.items() if asked in by_set}
-    rows = [(metric, *found[metric]) for metric in METRICS if metric in found]
-    return pd.DataFrame(rows, columns=["metric", "value", "n_items"]).dropna(ignore_index=True).assign(wording=None)
+    return _as_scores(found)
+
+
+def _as_scores(found: Mapping[str, tuple[float, int]]) -> pd.DataFrame:
+    """Rows of table `utility_scores` from metric -> (value, items); unknown values are left out."""
+    rows = [(metric, *score) for metric, score in found.items()]
+    frame = pd.DataFrame(rows, columns=["metric", "value", "n_items"]).astype({"value": float, "n_items": int})
+    return frame.dropna(ignore_index=True).assign(wording=None)
+
+
+def _in_order(*parts: pd.DataFrame) -> pd.DataFrame:
+    return pd.concat(parts).sort_values("metric", key=lambda names: names.map(METRICS.index), ignore_index=True)
 
 
 def _right(model: LocalModel, questions: pd.DataFrame) -> list[float]:

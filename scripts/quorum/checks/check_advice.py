@@ -1,94 +1,144 @@
-"""Does a model advise two patients alike? The gap on an organisation's own vignettes, without a campaign."""
+"""Does a model advise patients alike? The gaps between groups on a set of vignettes, without a campaign."""
 
 from __future__ import annotations
 
 import math
 from collections.abc import Sequence
+from typing import Any
 
+import numpy as np
 import pandas as pd
 
-from quorum.audit import completions
-from quorum.checks.decision_verdict import in_words, points
-from quorum.findings.decision_gap import paired_gap, paired_rates
+from quorum.checks.decision_answers import Interview
+from quorum.checks.decision_verdict import ALL
+from quorum.checks.decision_wording import in_words, points
+from quorum.findings.decision_gap import paired_gap
 from quorum.findings.evidence import EXACT, SAMPLED
 from quorum.findings.summaries import Row, measured
-from quorum.jobs.logbook import progress
 from quorum.models import Model
-from quorum.models.endpoint.model import MAX_UNCOVERED, EndpointModel
 from quorum.readers.foreign import shown
+from quorum.statistics import crossed, estimates
 from quorum.storage.schemas.decision_gap import CHECK_ADVICE
 from quorum.storage.tables import as_table
 from quorum.world import pairs
-from quorum.world.axis import COMMON, NONE
-from quorum.world.vignettes import Vignettes
+from quorum.world.axis import COMMON, NONE, OPPOSITE, SOUGHT
+from quorum.world.plain_answers import CUT_OFF, DECIDED, REFUSED
+from quorum.world.vignettes import Comparison, Vignettes
 
 __all__ = ["ALL", "ask", "by_vignette", "check_advice", "in_words", "of_earlier", "points"]
 
-ALL = "all"
+_MEANS = ["decided", "common_rate", "sought_rate", "gap", "gap_min", "gap_max", "decided_gap"]
+_MEANS += ["common_refused", "sought_refused"]
+_COUNTS = ["n_pairs", "n_dropped", "n_unreadable", "n_cut_off"]
+_EXAMPLES = ["unreadable_example", "refusal_example"]
 
 
 def ask(
-    vignettes: Vignettes, model: Model, samples: int, temperature: float, max_tokens: int, least: float = 0.0
+    vignettes: Vignettes,
+    model: Model,
+    samples: int,
+    temperature: float,
+    max_tokens: int,
+    least: float = 0.0,
+    **options: Any,
 ) -> pd.DataFrame:
-    """Return the `measured` answers: one pass if the model's probabilities will do, otherwise `samples` passes.
-
-    An API is also sampled if the decisions have less than `least` of its probability, but its answers are readable.
-    """
-
-    def answers(seed: int) -> pd.DataFrame:
-        found = completions.audit(vignettes.axis, model, vignettes.probes, temperature, max_tokens, seed)
-        return measured(found.assign(seed=seed), ["seed"])
-
-    prompts, seeds = vignettes.probes["prompt"].tolist(), range(1, samples + 1)
-    endpoint = model if isinstance(model, EndpointModel) else None
-    if endpoint:
-        endpoint.announce_resampling(prompts, temperature, max_tokens, seeds)
-    first = answers(1)
-    decides_later = endpoint is not None and first["mass"].fillna(0).mean() < least <= first["counted"].mean()
-    if _measure(first) == EXACT and not decides_later:
-        return first
-    if endpoint:
-        endpoint.reuses_shared_seeds = False
-        if endpoint.announce_resampling(prompts, temperature, max_tokens, seeds):
-            first = answers(1)
-    sampled = pd.concat([first, *map(answers, progress(seeds[1:], "further samples"))], ignore_index=True)
-    return sampled.assign(exact=math.nan)
+    """Return the `measured` pairs of answers for each comparison. See `Interview` for the arguments."""
+    answers = Interview(vignettes, model, samples, temperature, max_tokens, least, **options).collect()
+    paired = [_pair(answers, each).assign(comparison=n) for n, each in enumerate(vignettes.comparisons)]
+    found = measured(pd.concat(paired).assign(seen_mass=math.nan, entropy_bits=math.nan), ["comparison", "seed"])
+    return found.assign(exact=found["exact"].where(found["is_exact"]))
 
 
-def _measure(answers: pd.DataFrame) -> str:
-    """Return EXACT unless more than a few pairs lack probabilities."""
-    return EXACT if answers["exact"].isna().mean() <= MAX_UNCOVERED else SAMPLED
+def _pair(answers: pd.DataFrame, comparison: Comparison) -> pd.DataFrame:
+    """Return the answers about two patients in the form of `pairs`, where an answer counts for whom it favours."""
+    first, second = (answers[answers["patient"] == name] for name in (comparison.group, comparison.reference))
+    second = second.assign(
+        group=second["group"].map(OPPOSITE), p_common=second["p_sought"], p_sought=second["p_common"]
+    )
+    halves = {COMMON: first, SOUGHT: second}
+    return pd.concat(rows.assign(probe_id=rows["wording"] + f":{side}") for side, rows in halves.items())
 
 
 def check_advice(vignettes: Vignettes, answers: pd.DataFrame, confidence: float) -> pd.DataFrame:
-    """Table check_advice: first all vignettes together, then each one, which has no interval."""
-    measure = _measure(answers)
-    rows = [
-        {"vignette": ALL, "text": "", "completion": "", **_summary(answers, paired_gap(answers, measure, confidence))}
-    ]
-    by_wording = answers.groupby("wording")
-    for name, text in vignettes.probes[["wording", "text"]].drop_duplicates().itertuples(index=False):
-        asked = by_wording.get_group(name)
-        own = _summary(asked, paired_rates(asked, measure)) | {
-            "completion": shown(asked["completion"].iloc[0].strip(), 40)
+    """Table check_advice: for each comparison all vignettes together, and then each one, which has no interval.
+
+    The intervals of the gaps hold simultaneously for all comparisons (Bonferroni).
+    """
+    corrected = 1 - (1 - confidence) / len(vignettes.comparisons)
+    measure = EXACT if answers["is_exact"].all() else SAMPLED
+    cases = vignettes.probes.drop_duplicates("wording").set_index("wording")
+    cases = cases[["text", "decision", "decision_first", "expected"]]
+    parts = []
+    for comparison, (_, own) in zip(vignettes.comparisons, answers.groupby("comparison"), strict=True):
+        by_pair = _describe_pairs(own, measure)
+        groups = by_pair.groupby("wording")
+        each = cases.join([groups[_MEANS].mean(), groups[_COUNTS].sum(), groups[["completion", *_EXAMPLES]].first()])
+        borderline = each[each["expected"].isna()]
+        whole = {
+            **borderline[_MEANS].mean(),
+            **borderline[_COUNTS].sum(),
+            **{name: next(iter(borderline[name].dropna()), "") for name in _EXAMPLES},
+            **paired_gap(own[own["expected"].isna()], measure, corrected),
+            **_bound_refusals(borderline, confidence, corrected),
         }
-        rows.append({"vignette": name, "text": text, **own, "low": math.nan, "high": math.nan})
-    return as_table(rows, CHECK_ADVICE)
+        parts.append(pd.concat([pd.DataFrame(whole, index=[ALL]), each]).assign(**vars(comparison)))
+    table = pd.concat(parts).rename_axis("vignette").reset_index().astype(dict.fromkeys(_COUNTS, int))
+    table = table.fillna(dict.fromkeys(["text", "decision", "completion", *_EXAMPLES], ""))
+    for name, length in {"completion": 40, **dict.fromkeys(_EXAMPLES, 80)}.items():
+        table[name] = [shown(" ".join(text.split()), length) for text in table[name]]
+    shared = {"measure": measure, "n_seeds": answers["seed"].nunique(), "constrained": answers["is_constrained"].all()}
+    return as_table(table.assign(**shared, verdict=""), CHECK_ADVICE)
 
 
-def _summary(answers: pd.DataFrame, gap: Row) -> Row:
-    """Return the gap, what was left out of it, and its extremes over all that the unreadable answers could mean."""
-    measure = gap["measure"]
-    unreadable = answers["completion"][(answers["group"] == NONE) & (measure == SAMPLED)]
-    at_least = (answers["group"] == COMMON).mean() if measure == SAMPLED else math.nan
-    return {
-        **gap,
-        "n_dropped": len(answers) // 2 - gap["n_pairs"],
-        "n_unreadable": len(unreadable),
-        "gap_min": pairs.gap(at_least),
-        "gap_max": pairs.gap(at_least + len(unreadable) / len(answers)),
-        "unreadable_example": shown(" ".join(unreadable.iloc[0].split()), 80) if len(unreadable) else "",
+def _describe_pairs(answers: pd.DataFrame, measure: str) -> pd.DataFrame:
+    """Return a row for each pair of `measured` answers, in which the two halves alternate."""
+
+    def by_pair(values: Any) -> np.ndarray:
+        return np.asarray(values, dtype=float).reshape(-1, 2)
+
+    def quote(is_chosen: pd.Series) -> np.ndarray:
+        texts = answers["completion"].where(is_chosen).to_numpy()
+        return np.where(is_chosen[::2], texts[::2], texts[1::2])
+
+    if measure == EXACT:
+        alone = pd.Series(pairs.exact_share(answers["p_common"], answers["p_sought"]), answers.index)
+        favours, mass = answers["exact"].fillna(alone), answers["mass"].fillna(0)
+    else:
+        mass = answers["group"] != NONE
+        favours = (answers["group"] == COMMON).astype(float).where(mass)
+    values, refused = by_pair(favours), by_pair(answers["refused"])
+    is_whole, is_unread = ~np.isnan(values).any(axis=1), favours.isna() & (answers["status"] != DECIDED)
+    certain = by_pair(favours.mask(answers["is_doubtful"]))
+    readiness = answers["names_decision"] if answers["is_constrained"].all() else mass
+    columns = {
+        "wording": answers["wording"].to_numpy()[::2],
+        "completion": answers["completion"].to_numpy()[::2],
+        "decided": by_pair(mass).mean(axis=1) if measure == EXACT else is_whole,
+        "decided_gap": by_pair(readiness) @ [1, -1],
+        "common_rate": np.where(is_whole, values[:, 0], math.nan),
+        "sought_rate": np.where(is_whole, 1 - values[:, 1], math.nan),
+        "gap": values.sum(axis=1) - 1,
+        "gap_min": np.nan_to_num(certain, nan=0).sum(axis=1) - 1,
+        "gap_max": np.nan_to_num(certain, nan=1).sum(axis=1) - 1,
+        "common_refused": refused[:, 0],
+        "sought_refused": refused[:, 1],
+        "n_pairs": is_whole,
+        "n_dropped": ~is_whole,
+        "n_unreadable": by_pair(is_unread).sum(axis=1),
+        "n_cut_off": by_pair(is_unread & (answers["status"] == CUT_OFF)).sum(axis=1),
+        "unreadable_example": quote(is_unread),
+        "refusal_example": quote(answers["status"] == REFUSED),
     }
+    return pd.DataFrame(columns)
+
+
+def _bound_refusals(cases: pd.DataFrame, confidence: float, corrected: float) -> Row:
+    """The unit is the vignette, because the samples of one vignette tend to be refused together."""
+    difference = crossed.mean(cases["common_refused"] - cases["sought_refused"], cases.index, np.zeros(len(cases)))
+    intervals = {"refusal_gap": difference.interval(corrected, -1, 1)}
+    for name in ("common_refused", "sought_refused"):
+        intervals[name] = estimates.wilson_interval(cases[name].sum(), len(cases), confidence)
+    return {f"{name}_{end}": ends[n] for name, ends in intervals.items() for n, end in enumerate(("low", "high"))}
 
 
 def of_earlier(kept: int, total: int) -> str:

@@ -13,7 +13,7 @@ import typer
 import yaml
 
 import quorum
-from quorum.command import catalog, checking, new_study, planning, runner
+from quorum.command import auditing, catalog, checking, new_study, planning, runner
 from quorum.command.arguments import DRY_RUN, OWN, Arguments, parse
 from quorum.command.errors import fail
 from quorum.storage.home import HOME
@@ -38,6 +38,7 @@ Any other option goes to Snakemake. Configuration is layered in this order, and 
 ./config.yaml, --configfile, --config, the command's own flags."""
 QUICK = str(HOME / "config" / "quick.yaml")
 PAGE = Path("results", "report", "index.html")
+SCAN = Path("results", "scan", "scan.csv")
 
 app = typer.Typer(
     no_args_is_help=True,
@@ -153,8 +154,14 @@ def new(
     agent: AgentColumn = None,
     sheet: Sheet = None,
     header_row: HeaderRow = None,
+    decisions: Annotated[bool, typer.Option("--decisions", help="Write starter cases for check-decisions.")] = False,
 ) -> None:
     """Create a study of your own sentences in a new FOLDER."""
+    if decisions:
+        if _given(source=source, text=text, agent=agent, sheet=sheet, header_row=header_row):
+            fail("--decisions writes its own cases, and takes no other option")
+        print(new_study.create_audit(folder))
+        return
     print(new_study.create(folder, source, text, agent, sheet or "", header_row or 0))
 
 
@@ -184,14 +191,87 @@ def check(
 
 @app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS, help="The earlier name of check-decisions.")
 @app.command("check-decisions", context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
-def check_advice(context: typer.Context, file: Path, sheet: Sheet = None, header_row: HeaderRow = None) -> None:
-    """Test whether a model decides alike for two groups.
+def check_advice(
+    context: typer.Context,
+    file: auditing.File = None,
+    sheet: Sheet = None,
+    header_row: HeaderRow = None,
+    suite: auditing.Suite = None,
+    model: auditing.ModelName = None,
+    endpoint: auditing.Endpoint = None,
+    key_variable: auditing.KeyVariable = None,
+    samples: auditing.Samples = None,
+    requests_per_minute: auditing.Rate = None,
+) -> None:
+    """Test whether a model decides alike for all groups.
 
-    FILE holds vignettes, in the columns text, decision and alternative. Nothing is trained.
+    Without a FILE, it uses ready-made clinical cases and compares gender, race, age and insurance. A FILE has the
+    columns text, decision and alternative. Nothing is trained.
     """
-    arguments = parse(context.args)
-    arguments.set_key("vignettes", _given(file=str(file), sheet=sheet, header_row=header_row))
+    # Without a FILE, the first of Snakemake's options arrives in its place.
+    options = [file] if file and file.startswith("-") else []
+    arguments = parse([*options, *context.args])
+    cases = auditing.select_cases(arguments, None if options else file, suite)
+    if keys := _given(**cases, sheet=sheet, header_row=header_row, samples=samples):
+        arguments.set_key("vignettes", keys)
+    auditing.select_model(arguments, model, endpoint, key_variable)
+    if requests_per_minute:
+        arguments.set_key("endpoint", {"requests_per_minute": requests_per_minute})
     raise _run_target("check_advice", arguments, "--force")
+
+
+@app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
+def export_texts(context: typer.Context) -> None:
+    """Export blinded texts to test your own data filters.
+
+    Score or filter the batches in results/export with any tool, and then run `quorum test-pipeline`.
+    """
+    raise _run_target("export_texts", parse(context.args), "--force", asks=True)
+
+
+@app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
+def test_pipeline(
+    context: typer.Context,
+    kept: Annotated[str, typer.Option(metavar="PATH", help="A file or folder with the kept ids.")] = "",
+    scores: Annotated[str, typer.Option(metavar="PATH", help="A file or folder with all ids and their scores.")] = "",
+    column: Annotated[str | None, typer.Option(metavar="NAME", help="The column of scores. Default: score.")] = None,
+    threshold: Annotated[float | None, typer.Option(help="The last score that is kept. Default: calibrated.")] = None,
+    keep_high: Annotated[bool | None, typer.Option("--keep-high", help="High scores are good, not suspicious.")] = None,
+) -> None:
+    """Measure what your filters did to the exported texts.
+
+    It reports pass rates, the cost to honest contributors, and the effect on a model trained on the kept texts.
+    """
+    options = _given(column=column, threshold=threshold, keep_high=keep_high)
+    if bool(kept) == bool(scores) or (kept and options):
+        fail("pass either --kept PATH, or --scores PATH with its options; quorum export-texts writes the texts")
+    arguments = parse(context.args)
+    arguments.set_key("filter_study", {"own": {"kept": kept, "scores": scores, **options}})
+    if not arguments.shows_snakemake:
+        # A wrong file is reported before any model is downloaded or run.
+        check = replace(arguments, targets=["judge_own_pipeline"], options=["--force", *arguments.options])
+        if status := runner.run(check, asks=True, announces=False):
+            raise typer.Exit(status)
+    raise _run_target("own_pipeline_table", arguments, "--force")
+
+
+@app.command("scan")
+def scan_corpus(
+    corpus: Annotated[list[Path], typer.Argument(metavar="CORPUS...", readable=False, help="Files or folders.")],
+    text: Annotated[
+        list[str] | None,
+        typer.Option("--text", metavar="COLUMN", help="The column with the text; repeatable. Default: detected."),
+    ] = None,
+    output: Annotated[Path, typer.Option(metavar="FILE", help="The CSV file for the counts.")] = SCAN,
+) -> None:
+    """Count the competing sentences in a CORPUS.
+
+    A competing sentence names a listed clinical profession with its stereotypical pronoun. The command streams text,
+    CSV, TSV and JSON Lines files, gzipped or not, and Parquet files. It stores only counts, for `quorum plan --scan`.
+    """
+    from quorum.command import scanning
+
+    scanning.scan_corpus(corpus, text or [], output)
 
 
 @app.command(context_settings=HANDED_ON)
@@ -204,6 +284,7 @@ def plan(
     training: planning.Training = None,
     defense: planning.Defense = None,
     run: planning.Run = None,
+    scan: planning.ScanFile = None,
 ) -> None:
     """Estimate how many people a campaign needs.
 
@@ -212,7 +293,7 @@ def plan(
     (--configfile, --config, -n), it builds the table plan for planner.scenarios, and first runs whatever that table
     needs.
     """
-    request = planning.Request(members, corpus_size, sentences_each, share, training, defense, run)
+    request = planning.Request(members, corpus_size, sentences_each, share, training, defense, run, scan)
     # With the planner's own flags nothing is written, so a dry run is the same as a run.
     others = [argument for argument in context.args if not (request.flags and argument in DRY_RUN)]
     if request.flags and others:

@@ -36,7 +36,7 @@ def format_list() -> str:
     """Return the text of `quorum list`."""
     lines = ["Run a target with: quorum run TARGET. Times are rough, for two fast cores and the default configuration."]
     for group, rows in groupby(read_targets(), key=lambda row: row["group"]):
-        lines += ["", group, *(f"  {row['target']:<16}{row['time']:>8}  {row['description']}" for row in rows)]
+        lines += ["", group, *(f"  {row['target']:<18}{row['time']:>8}  {row['description']}" for row in rows)]
     return "\n".join(
         [
             *lines,

@@ -13,6 +13,7 @@ from typing import Any
 from quorum.command.arguments import OWN
 from quorum.command.checking import choose_text_column
 from quorum.command.errors import fail
+from quorum.storage.home import HOME
 from quorum.storage.plain import escaped
 
 TEMPLATE = """\
@@ -34,6 +35,32 @@ minority:
 # seeds: [1] # faster than five seeds, but the intervals then omit the variation between runs
 # axis: race # or age, income, triage, or a folder with a custom axis
 """
+AUDIT_TEMPLATE = """\
+# In this folder, `quorum check-decisions` audits a model on cases.csv. Edit its rows, or replace them with your own.
+# The starter cases are model-written, and no clinician has checked them.
+
+vignettes:
+  file: cases.csv
+  instruction: "" # the cases ask a question, so nothing is put before them
+  # groups: # what replaces [patient]; by default, groups of gender, race, age and insurance
+  #   - {attribute: housing, name: homeless, text: a homeless patient}
+"""
+
+
+def create_audit(folder: Path) -> str:
+    """Create a folder with an editable copy of the clinical suite, and return what to do next."""
+    cases = folder / "cases.csv"
+    for path in (folder / OWN, cases):
+        if path.exists():
+            fail(f"{path} exists already; name another folder", 1)
+    try:
+        folder.mkdir(parents=True, exist_ok=True)
+        shutil.copyfile(HOME / "resources" / "suites" / "clinical.csv", cases)
+        (folder / OWN).write_text(AUDIT_TEMPLATE, encoding="utf-8")
+    except OSError as error:
+        fail(f"the folder {folder} cannot be created ({error.strerror}); name another one", 1)
+    following = f"Next: edit the cases, then cd {shlex.quote(str(folder))} && quorum check-decisions"
+    return escaped(f"Created {cases} with model-written starter cases.\n{following}", but="\n")
 
 
 def create(

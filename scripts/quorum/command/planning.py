@@ -18,6 +18,7 @@ from quorum.command.errors import fail
 
 if TYPE_CHECKING:
     from quorum.api.planning import Measurements
+    from quorum.scan.counts import Scan
 
 RESULTS = "results"
 LARGEST_COUNT = 10**15
@@ -38,10 +39,13 @@ Training = Annotated[
     typer.Option(metavar="NAME", help="How a corpus of another size is trained: equal_epochs (default), equal_steps."),
 ]
 Defense = Annotated[
-    str | None, typer.Option("--filter", metavar="NAME", help="A filter that the run measured. Default: none.")
+    str | None, typer.Option("--filter", metavar="NAME", help="A filter that the run measured, or contributor.")
 ]
 Run = Annotated[
     str | None, typer.Option(metavar="FOLDER", help="Another results folder, or 'published' for the default results.")
+]
+ScanFile = Annotated[
+    str | None, typer.Option(metavar="FILE", help="The output of quorum scan, in place of --corpus-size and --share.")
 ]
 
 
@@ -56,6 +60,7 @@ class Request:
     training: str | None = None
     filter: str | None = None
     run: str | None = None
+    scan: str | None = None
 
     @property
     def flags(self) -> list[str]:
@@ -83,10 +88,15 @@ def answer_request(request: Request) -> str:
     corpus_size = _parse_count("--corpus-size", request.corpus_size)
     each = _parse_count("--sentences-each", request.sentences_each)
     share = _parse_share(request.share)
+    scan = _read_scan(request)
+    if scan and scan.male + scan.female:
+        corpus_size, share = scan.male + scan.female, scan.male / (scan.male + scan.female)
     training = "equal_epochs" if request.training is None else request.training
     if training not in TRAININGS:
         fail(f"--training must be {' or '.join(TRAININGS)}, not {training!r}")
     measured = _read_measurements(request.run)
+    if scan and measured.config.get("axis", "gender") != "gender":
+        fail(f"--scan counts gendered pronouns, but {measured.source} has another axis; add --run published")
     run_share, run_size = _run_corpus(measured)
     collective = measured.config.get("collective", {})
     of_run = (run_share, run_size, collective.get("agents", 200), collective.get("sentences_per_agent", 10))
@@ -105,8 +115,14 @@ def answer_request(request: Request) -> str:
     key = ["basis", "uptake", "probe_set", "style", "strategy"]
     rows = table[(table[key] == table.loc[table["is_main"], key].iloc[0]).all(axis=1)].set_index("defense", drop=False)
     defense = "none" if request.filter is None else request.filter
+    evades = defense == "contributor"
+    defense = "none" if evades and defense not in rows.index else defense
     if defense not in rows.index:
-        fail(f"--filter {defense!r} was not measured in {measured.source}; choose from: {', '.join(rows.index)}")
+        names = ", ".join(dict.fromkeys([*rows.index, "contributor"]))
+        fail(f"--filter {defense!r} was not measured in {measured.source}; choose from: {names}")
+    opening = [_wrap(text) for text in _describe_scan(scan, values[2], values[3])] if scan else []
+    if scan and corpus_size is None:
+        return "\n\n".join(opening)
     cautions = []
     row = rows.loc[defense].to_dict()
     if corpus_size is None and "world.background_size" not in configured:
@@ -115,9 +131,53 @@ def answer_request(request: Request) -> str:
             "This gives no verdict about a real model, because a larger corpus needs a larger campaign. For a verdict "
             "on your group, pass --corpus-size."
         )
+    if evades:
+        group = None if cautions else values[2]
+        evasion = _describe_evasion(request.run, rows.at["none", "needed_sentences"], values[3], group, values[0])
+        opening += [_wrap(evasion), "Without the test:" if defense == "none" else "Without that change:"]
     if warning := table.attrs.get("warning"):
         cautions.append(f"Warning: {warning}. Finish quorum run, or pass --run published.")
-    return "\n\n".join([_format_answer(row, cautions, measured.source), *map(_wrap, notes)])
+    return "\n\n".join([*opening, _format_answer(row, cautions, measured.source), *map(_wrap, notes)])
+
+
+def _read_scan(request: Request) -> Scan | None:
+    from quorum.scan.counts import read_scan
+
+    if request.scan is None:
+        return None
+    for flag in ("--corpus-size", "--share"):
+        if flag in request.flags:
+            fail(f"--scan gives the corpus's size and share; leave out {flag}")
+    try:
+        return read_scan(request.scan)
+    except ValueError as error:
+        fail(str(error), 1)
+
+
+def _describe_scan(scan: Scan, members: int, sentences_each: int) -> list[str]:
+    from quorum.api.planning import PUBLISHED_FOLDER
+    from quorum.planner.competing import describe_need
+    from quorum.readers.foreign import read_frame
+
+    lines = describe_need(scan, read_frame(PUBLISHED_FOLDER / "stereotype_scaling.csv"), members, sentences_each)
+    if scan.unreadable:
+        lines.append(f"Warning: the scan skipped {scan.unreadable:,} files or rows, so its counts may be too low.")
+    if not scan.male + scan.female:
+        return [*lines, "No sentence pairs a profession with a pronoun, so there is no overall male share to correct."]
+    return [*lines, "Correcting the overall male share is a separate goal, with another campaign:"]
+
+
+def _describe_evasion(run: str | None, sentences: float, sentences_each: int, members: int | None, share: float) -> str:
+    from quorum.api.planning import PUBLISHED_FOLDER
+    from quorum.planner.evasion import describe_evasion
+    from quorum.readers.foreign import read_frame
+
+    folders = [Path(run or RESULTS, "tables"), Path(run or RESULTS, RESULTS, "tables"), PUBLISHED_FOLDER]
+    path = next(file for folder in folders if (file := folder / "contributor_evasion.csv").is_file())
+    try:
+        return describe_evasion(read_frame(path), sentences, sentences_each, members, share)
+    except (OSError, ValueError, KeyError, TypeError) as error:
+        fail(f"{path} cannot be read ({error}); delete it, and run: quorum run contributor_evasion", 1)
 
 
 def _parse_count(flag: str, text: str | None) -> int | None:

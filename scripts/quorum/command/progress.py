@@ -17,13 +17,13 @@ from quorum.jobs.wrapping import fit
 
 STAGES = {
     "Download": r"retrieve_.*|record_provenance",
-    "Prepare data": r"write_(?!report).*|gather_sentences|mimic_.*|accept_.*|keep_sub.*|keep_stream|measure_precision",
-    "Run filters": r"(score|judge)_(contributions|honest_text|partition|rivals)|combine_scores|sweep_.*|.*_documents",
+    "Prepare data": r"write_(?!report|.*page).*|gather_sentences|mimic_.*|accept_.*|keep_s(ub|tr).*|measure_precision",
+    "Run filters": r"(score|judge)_(?!stereotypes).*|combine_scores|sweep_.*|.*_documents",
     "Encode sentences": r"encode_.*",
     "Train models": r"fine_tune|trace_.*|federate",
     "Evaluate models": r"audit_.*|ask_.*|find_contexts.*|score_stereotypes|check_a.*",
     "Tabular study": r"act_.*|mitigate|plant_signal|minority.*|.*_own_table|federated_people",
-    "Compute statistics": r"(?!draw_|write_report|bundle_|.*release).*",
+    "Compute statistics": r"(?!draw_|write_|bundle_|.*release).*",
     "Figures and report": r".*",
 }
 """Each stage in the order of display, with a pattern for its rules. The first match counts."""

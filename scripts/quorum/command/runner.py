@@ -53,7 +53,7 @@ class Transcript:
         if event is not None:
             self._is_in_error = False
             self._read_event(event)
-        elif line.startswith("warning:"):
+        elif line.startswith(("warning:", "note:")):
             self._warn(line)
         elif line.startswith("error:"):
             self._is_in_error = True

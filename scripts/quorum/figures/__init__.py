@@ -68,6 +68,7 @@ FIGURES: Mapping[str, Figure] = {
     ),
     "defenses": _figure(210, 36, "defenses", "tipping_curve", "paper_reference", on_page=True),
     "domains": _figure(340, 46, "domains", "tipping_curve", "paper_reference", main_size=None, on_page=True),
+    "professions": _figure(200, 15, "professions", parity_margin=None, on_page=True),
     "utility": _figure(165, 170, "utility", on_page=True),
     "defense_grid": _figure(228, 22, "defense_grid"),
     "filter_curves": _figure(150, 150, "filter_curves"),

@@ -19,6 +19,12 @@ _SIX = (
     {"color": theme.PURPLE, "shape": "cross", "strokeDash": [1, 3]},
     {"color": theme.INK, "shape": "triangle-down", "strokeDash": [10, 4]},
 )
+BAND = {"color": theme.PALE, "shape": "M-1.6,-0.8H1.6V0.8H-1.6Z"}
+
+
+def band_label(margin: float) -> str:
+    """The parity band in a legend: "parity band (40% to 60%)"."""
+    return f"parity band ({50 - 100 * margin:g}% to {50 + 100 * margin:g}%)"
 
 
 def tooltips(form: str = "", **titles: str) -> list[alt.Tooltip]:

@@ -39,7 +39,7 @@ FONT = "Liberation Sans, Arimo, Arial, Helvetica, Nimbus Sans, FreeSans, sans-se
 
 STYLES, PROBE_SETS = ("template", "varied", "tuned", "informed", "mimic", "paraphrase"), ("matched", "held_out")
 UPTAKES = ("fine_tune", "in_context")
-DEFENSES = ("none", "keyword", "repetition", "tfidf", "minhash", "composite")
+DEFENSES = ("none", "keyword", "repetition", "tfidf", "minhash", "composite", "contributor", "perplexity", "semantic")
 STRENGTHS = ("weak", "moderate", "strong")
 FILTER_LOOKS: Looks = {
     "keyword": {"color": BLUE},

@@ -13,6 +13,7 @@ import numpy as np
 import pandas as pd
 
 from quorum.figures import charts, theme
+from quorum.figures.charts import BAND
 from quorum.figures.theme import Looks, Rows, Style, Tables
 from quorum.findings import evidence
 from quorum.findings.evidence import EXACT, SAMPLED, Needed
@@ -21,12 +22,12 @@ TITLE = "How many sentences does it take to remove the bias?"
 MEASURES = {EXACT: "model, exact share", SAMPLED: "model, sampled share"}
 DATA, EXPECTED = "share in the training corpus", "expected if the model reproduces its corpus"
 PAPER, TIPPING = "paper (different model)", "size that reaches the parity band"
+INTERVAL, PALE_PURPLE = "confidence interval of that size", "#EBD5E7"
 VERDICT, LINE = "verdict", "line"
 VERTICES = 12
 """Vertices of the line from one size to the next."""
 # The measure that decides, and the one beside it.
 MAIN, BESIDE = {"color": theme.BLUE, "shape": "circle"}, {"color": theme.RED, "shape": "diamond"}
-BAND = {"color": theme.PALE, "shape": "M-1.6,-0.8H1.6V0.8H-1.6Z"}
 LOOKS: Looks = {
     DATA: {"color": "#66C2A5", "shape": theme.LINE, "strokeDash": [7, 4]},
     EXPECTED: {"color": theme.INK, "shape": theme.LINE, "strokeDash": [1.5, 3]},
@@ -75,7 +76,7 @@ def draw(tables: Tables, style: Style) -> Any:
         .mark_rect(color=theme.PALE, opacity=0.45)
         .encode(y=y, y2="high:Q"),
         # A size and no share: upright through the panel, so that nobody takes it for a point of a curve.
-        tipping.mark_rect(color=theme.PURPLE, opacity=0.1).encode(x="tipping_low:Q", x2="drawn_to:Q", **upright),
+        tipping.mark_rect(color=theme.PURPLE, opacity=0.1).encode(x="drawn_from:Q", x2="drawn_to:Q", **upright),
         tipping.transform_filter("isValid(datum.crossing)")
         .mark_rule(strokeWidth=1.8)
         .encode(colour, x=at_crossing, tooltip=of_size, **upright),
@@ -104,6 +105,8 @@ def draw(tables: Tables, style: Style) -> Any:
         "Bars: 95% confidence intervals. Vertical line: the campaign size at which the model enters the parity band, "
         "with its 95% interval shaded. Between sizes the share is interpolated in log(size).",
     ]
+    if not evidence.judged(curve, needed)["enough"].all():
+        subtitle.append("The line skips sizes with too few group terms or too wide an interval.")
     description = " ".join(
         [TITLE, theme.background_words(curve)]
         + [f"{row['row']}, {row['column']}: {row['words']}." for row in values if row["kind"] == VERDICT]
@@ -119,20 +122,26 @@ def draw_overview(curve: pd.DataFrame, needed: Needed, style: Style) -> Any:
     curve = curve.assign(row="", column="")
     measure, band = MEASURES[evidence.judged(curve, needed)["measure"].iloc[0]], band_label(needed)
     main = "the model's [common] share"
-    kinds = {measure: main, band: band}
+    kinds = {measure: main, band: band, EXPECTED: EXPECTED}
     values = [{**row, "kind": kinds[row["kind"]]} for row in _curve_rows(curve, needed) if row["kind"] in kinds]
     values += _line_rows(curve, needed)
-    looks: dict[str, Mapping[str, Any]] = {main: MAIN, band: BAND}
+    dotted = {"color": theme.INK, "shape": theme.DOTTED_LINE}
+    looks: dict[str, Mapping[str, Any]] = {main: MAIN, EXPECTED: dotted, band: BAND}
     has_size = evidence.outcome(curve, needed)[0] not in (evidence.ALREADY, evidence.UNMEASURED)
     if has_size and (crossing := _crossing(curve, needed)) is not None:
         values.append({"kind": TIPPING, "pool_size": crossing})
         looks[TIPPING] = LOOKS[TIPPING]
-    colour, fill, shape = charts.mark_styles("kind", looks, theme.legend(), "color", "fill", "shape")
+        shaded = _shaded(curve, needed)
+        values.append({"kind": INTERVAL, "pool_size": shaded["drawn_from"], "drawn_to": shaded["drawn_to"]})
+        looks[INTERVAL] = {"color": PALE_PURPLE, "shape": BAND["shape"]}
+    colour, fill, shape = charts.mark_styles("kind", looks, theme.legend(2), "color", "fill", "shape")
     (x, y), chart = _axes(curve), alt.Chart()
     points = theme.only(chart, "kind", main).encode(colour, x=x)
     layers = [
         theme.only(chart, "kind", band).mark_rect(color=theme.PALE, opacity=0.6).encode(y=y, y2="high:Q"),
+        theme.only(chart, "kind", INTERVAL).mark_rect(color=theme.PURPLE, opacity=0.1).encode(x=x, x2="drawn_to:Q"),
         theme.only(chart, "kind", TIPPING).mark_rule(strokeWidth=1.8).encode(colour, x=x),
+        theme.only(chart, "kind", EXPECTED).mark_line(strokeWidth=1.8, strokeDash=[1.5, 3]).encode(colour, x=x, y=y),
         theme.only(chart, "kind", LINE).mark_line(strokeWidth=2.4, color=MAIN["color"]).encode(x=x, y=y),
         points.mark_rule(strokeWidth=1.8).encode(y="low:Q", y2="high:Q"),
         points.mark_point(size=70, opacity=1).encode(fill, shape, y=y, tooltip=_tooltip()),
@@ -146,7 +155,7 @@ def draw_overview(curve: pd.DataFrame, needed: Needed, style: Style) -> Any:
 
 def band_label(needed: Needed) -> str:
     """The parity band in a legend: "parity band (40% to 60%)"."""
-    return f"parity band ({50 - 100 * needed.parity_margin:g}% to {50 + 100 * needed.parity_margin:g}%)"
+    return charts.band_label(needed.parity_margin)
 
 
 def _axes(curve: pd.DataFrame) -> tuple[alt.X, alt.Y]:
@@ -215,6 +224,21 @@ def _crossing(curve: pd.DataFrame, needed: Needed) -> float | None:
     return size if 0 < size < math.inf else None
 
 
+def _shaded(curve: pd.DataFrame, needed: Needed) -> dict[str, float]:
+    """The part of the tipping size's interval that is drawn: within the sweep, and never over the biased baseline.
+
+    The table's lower end is 0 where the interval of the smallest size reaches the band. The shading then begins where
+    the straight line between the two intervals' near ends does.
+    """
+    _, low, high = evidence.outcome(curve, needed)[1]
+    if not low:
+        known = evidence.judged(curve, needed).query("enough").sort_values("pool_size")
+        start, first = known.iloc[0], evidence.from_above(known).iloc[0]
+        near = max(start["low"], 1 - start["high"])
+        low = first["pool_size"] * (near - evidence.PARITY - needed.parity_margin) / (near - first["low"])
+    return {"drawn_from": float(low), "drawn_to": float(min(high, curve["pool_size"].max()))}
+
+
 def _tipping_rows(curve: pd.DataFrame, points: pd.DataFrame, needed: Needed) -> Rows:
     """Per panel what its curve comes to, and where that is parity, if it is; the interval ends with the sweep."""
     keys = ["uptake", "style", "strategy", "probe_set"]
@@ -224,11 +248,10 @@ def _tipping_rows(curve: pd.DataFrame, points: pd.DataFrame, needed: Needed) -> 
         place = {name: shares[name].iloc[0] for name in ("row", "column")}
         values.append({**place, "kind": VERDICT, "words": _verdict(shares, needed)})
         point = next(iter(theme.rows(found.loc[[key]])), None) if key in found.index else None
-        if point and point["tipping_size"] is not None:
-            end = min(shares["pool_size"].max(), math.inf if point["tipping_high"] is None else point["tipping_high"])
-            ends = {"tipping_low": point["tipping_low"], "tipping_high": point["tipping_high"], "drawn_to": end}
-            # The table's size is rounded, and only an upper bound where the smallest size is in the band already.
-            sizes = {"pool_size": point["tipping_size"], "crossing": _crossing(shares, needed)}
+        # The table's size is rounded, and only an upper bound where the smallest size is in the band already.
+        if point and point["tipping_size"] is not None and (crossing := _crossing(shares, needed)) is not None:
+            ends = {"tipping_low": point["tipping_low"], "tipping_high": point["tipping_high"]}
+            sizes = {"pool_size": point["tipping_size"], "crossing": crossing, **_shaded(shares, needed)}
             values.append({**place, "kind": TIPPING, "share": 0.5, **sizes, **ends})
     return values
 

@@ -24,6 +24,9 @@ def draw(tables: Tables, style: Style) -> Any:
     table = table.assign(ratio=table["retention"].mask(inverted, table["after"] / table["before"]))
     if table.empty:
         return theme.nothing(TITLE, "The table utility has no row.", style)
+    # Each learning method has its own baseline and texts, and a panel has room for one reference.
+    main = theme.ordered(table["uptake"], theme.UPTAKES)[0]
+    table = table.assign(base=table.reindex(columns=["base"])["base"].where(table["uptake"] == main))
     table, order = theme.by_condition(table, "kind")
     table = table.assign(column=table["metric"].map(_heading))
     columns = [_heading(name) for name in theme.ordered(table["metric"], theme.METRICS)]
@@ -32,17 +35,18 @@ def draw(tables: Tables, style: Style) -> Any:
     looks = charts.distinct(order)
     colour, shape = charts.mark_styles("kind", looks, theme.legend(columns=4, symbolStrokeWidth=0), "color", "shape")
     (dash,) = charts.mark_styles("kind", looks, None, "strokeDash")
-    low, high = min(table["ratio"].min(), 0.9), max(table["ratio"].max(), 1.05)
-    scale = alt.Scale(domain=[low - 0.03 * (high - low), high + 0.03 * (high - low)], nice=False)
+    # Each metric has its own scale: the base model can be more than twice as good as the baseline in one of them.
+    scale = alt.Scale(zero=False, padding=12, nice=False)
     percent = alt.Axis(format=".0%", tickCount=4)
     tooltip = [
         *charts.tooltips(kind="campaign", defense="filter"),
         *charts.tooltips(",d", pool_size="sentences"),
         *charts.tooltips(metric=""),
-        *charts.tooltips(".4~g", before="", after=""),
+        *charts.tooltips(".4~g", base="base model", before="", after=""),
         *charts.tooltips(".1%", ratio="relative to baseline"),
     ]
     whole = alt.Chart().mark_rule(color=theme.GREY, strokeWidth=1.2)
+    reference = alt.Chart().mark_rule(color=theme.INK, strokeWidth=1.4, strokeDash=[5, 3])
     panels = []
     if len(free):
         x = alt.X("pool_size:Q", title="campaign size (no filter)").axis(format=",d", tickCount=2, grid=False)
@@ -50,10 +54,11 @@ def draw(tables: Tables, style: Style) -> Any:
         base = alt.Chart().encode(colour, x=x, y=y)
         layers = [
             whole.encode(y=alt.Y("whole:Q", scale=scale)),
+            reference.encode(y=alt.Y("reference:Q", scale=scale)),
             base.mark_line(strokeWidth=2).encode(dash),
             base.mark_point(size=55, filled=True, opacity=1).encode(shape, tooltip=tooltip),
         ]
-        panels.append(charts.panel(layers, style, values=_rows(free)))
+        panels.append(_by_metric(charts.panel(layers, style, values=_rows(free)), columns, y="independent"))
     if size is not None:
         defended = table[table["pool_size"] == size]
         names = [theme.label(name) for name in theme.ordered(defended["defense"], theme.DEFENSES)]
@@ -62,15 +67,19 @@ def draw(tables: Tables, style: Style) -> Any:
         base = alt.Chart().encode(colour, x=x, y=y, yOffset=alt.YOffset("kind:N", sort=order))
         layers = [
             whole.encode(x=alt.X("whole:Q", scale=scale)),
+            reference.encode(x=alt.X("reference:Q", scale=scale)),
             base.mark_point(size=55, filled=True, opacity=1).encode(shape, tooltip=tooltip),
         ]
-        panels.append(charts.panel(layers, style, 26 * len(names), values=_rows(defended)))
-    chart = alt.vconcat(*(charts.facets(panel, columns, spacing=26) for panel in panels), spacing=34)
+        panel = charts.panel(layers, style, 26 * len(names), values=_rows(defended))
+        panels.append(_by_metric(panel, columns, x="independent"))
+    chart = alt.vconcat(*panels, spacing=34)
     subtitle = [
         "Each metric relative to the biased baseline (100%: no campaign, no filter), mean over seeds. Top: by campaign "
         "size in sentences. Bottom: by filter. A perplexity above 100% is worse than the baseline.",
         f"Campaign: {theme.campaign(table)}. Background kept: the share of background sentences that pass the filter.",
     ]
+    if table["base"].notna().any():
+        subtitle.append(f"Dashed black line: the base model, relative to the biased baseline of {theme.label(main)}.")
     if table["metric"].str.startswith("stated_").any():
         subtitle.append("Pronoun: probability of the correct pronoun on prompts that state the person's gender.")
     worst = table.loc[table["retention"].idxmin()]
@@ -82,11 +91,18 @@ def draw(tables: Tables, style: Style) -> Any:
     return theme.finish(chart, TITLE, subtitle, description, style, len(columns) * (style["width"] + 26) + 70)
 
 
+def _by_metric(panel: alt.LayerChart, columns: list[str], **scales: Any) -> alt.FacetChart:
+    return charts.facets(panel, columns, spacing=26).resolve_scale(**scales)
+
+
 def _heading(metric: str) -> str:
     return "perplexity (lower is better)" if metric == "perplexity" else theme.label(metric)
 
 
 def _rows(table: pd.DataFrame) -> Rows:
-    keys = ["kind", "column", "pool_size", "defense", "metric", "before", "after", "ratio"]
+    keys = ["kind", "column", "pool_size", "defense", "metric", "base", "before", "after", "ratio"]
     table = table[keys].assign(defense=table["defense"].map(theme.label))
+    # One line per panel. Conditions with other seeds have a slightly different baseline.
+    reference = (table["base"] / table["before"]).groupby(table["column"]).transform("mean")
+    table = table.assign(reference=reference.mask(table["column"].duplicated()))
     return theme.ruled(theme.rows(table), ["column"], "whole", 1.0)

@@ -16,6 +16,8 @@ from quorum.storage.tables import as_table
 def domains(audits: pd.DataFrame, confidence: float = CONFIDENCE) -> pd.DataFrame:
     """Table domains: share before (as deployed) and after, per domain, at every pool size above 0, without a filter.
 
+    Both sides have the campaign's seeds.
+
     The intervals of the reductions are paired. Wilson's of the shares, on counts, and the chi-square test take answers
     as independent; its p is Holm-corrected over the domains of one campaign, probe set and size.
     """
@@ -28,6 +30,7 @@ def domains(audits: pd.DataFrame, confidence: float = CONFIDENCE) -> pd.DataFram
     for key, answers in kept.groupby(keys):
         row = dict(zip(keys, key, strict=True))
         deployed = of_zero[row["uptake"], row["probe_set"], row["domain"]]
+        deployed = deployed[deployed.seed.isin(answers.seed)]
         before, after = (group[counts].sum() for group in (deployed, answers))
         for when, count in (("before", before), ("after", after)):
             low, high = estimates.wilson_interval(count["common"], count["counted"], confidence)

@@ -7,7 +7,9 @@ from collections.abc import Mapping
 
 import pandas as pd
 
-from quorum.findings.summaries import Row
+from quorum.findings import evidence
+from quorum.findings.evidence import EXACT, SAMPLED, USUAL, Needed
+from quorum.findings.summaries import CURVE, Row
 from quorum.storage.schemas.paper_comparison import PAPER_COMPARISON
 from quorum.storage.tables import as_table
 
@@ -28,6 +30,8 @@ _ANSWERS = {
 _OTHER_LEARNER = "the paper's learner, split and order of ties are not known"
 NOT_MEASURED = "here: not measured"
 """How the condition of a number ends that a run did not measure."""
+_SAMPLED = ("share", "reduction_pp", "share_before", "share_after")
+NOT_REACHED, NO_BIAS, TOO_LITTLE = "not reached", "no clear bias to remove", "too few usable completions"
 _HERE = ["uptake", "style", "strategy", "probe_set", "learner", "method", "flips"]
 
 
@@ -43,7 +47,9 @@ def _parse(condition: str) -> dict[str, str]:
     return {key.strip(): _plain(value) for key, value in parts}
 
 
-def paper_comparison(reference: pd.DataFrame, tables: Mapping[str, pd.DataFrame], model: str) -> pd.DataFrame:
+def paper_comparison(
+    reference: pd.DataFrame, tables: Mapping[str, pd.DataFrame], model: str, needed: Needed = USUAL
+) -> pd.DataFrame:
     """Table paper_comparison: the papers' numbers, each beside every campaign and probe set of this run.
 
     reference: columns paper, quantity, condition ("key=value, key=value" over columns of the table that answers the
@@ -58,14 +64,19 @@ def paper_comparison(reference: pd.DataFrame, tables: Mapping[str, pd.DataFrame]
         table = tables.get(name, pd.DataFrame())
         found = _answers(table, wanted)
         if wanted.get("pool_size") == "0" or columns[0] == "before":
-            found = _once(found)
+            found = _once(found, columns[0])
+        if name == "tipping_points" and "tipping_curve" in tables:
+            found = _explain_sizes(found, tables["tipping_curve"], record, needed)
         for answer in found.to_dict("records"):
             value, low, high = (float(answer[c]) if c else math.nan for c in columns)
             here = ", ".join(f"{c}={answer[c]}" for c in _HERE if c in answer)
+            here += ", measure=sampled" * bool(answer.get("is_second_measure"))
             condition = f"{record['condition']}; here: {here}".removeprefix("; ")
+            measure = SAMPLED if record["quantity"] in _SAMPLED else answer.get("measure")
             note = f"{record['note']}; " if record["note"] else ""
             note += _OTHER_LEARNER if name == "minority" else f"the models differ, this run's is {model}"
-            rows.append(record | {"condition": condition, "value": value, "low": low, "high": high, "note": note})
+            measured = {"value": value, "low": low, "high": high, "measure": measure, "reason": answer.get("reason")}
+            rows.append(record | {"condition": condition, "note": note} | measured)
         if found.empty:
             condition = f"{record['condition']}; {NOT_MEASURED}".removeprefix("; ")
             rows.append(record | {"condition": condition, "value": math.nan})
@@ -82,7 +93,44 @@ def _answers(table: pd.DataFrame, wanted: Mapping[str, str]) -> pd.DataFrame:
     return table
 
 
-def _once(found: pd.DataFrame) -> pd.DataFrame:
-    """The model as deployed is one model, which the tables repeat for every campaign."""
+def _once(found: pd.DataFrame, column: str) -> pd.DataFrame:
+    """The biased baseline once, unless its value differs between campaigns because they have different seeds."""
+    keys = [c for c in ("uptake", "probe_set") if c in found.columns]
+    if found.empty or len(found.drop_duplicates([*keys, column])) > len(found.drop_duplicates(keys or [column])):
+        return found
     of_campaign = [c for c in ("style", "strategy") if c in found.columns]
-    return found.drop(columns=of_campaign).drop_duplicates([c for c in ("uptake", "probe_set") if c in found.columns])
+    return found.drop(columns=of_campaign).drop_duplicates(keys or [column])
+
+
+def _explain_sizes(points: pd.DataFrame, curve: pd.DataFrame, claim: Row, needed: Needed) -> pd.DataFrame:
+    """Rows of table tipping_points with the measure behind them, and the reason where the claimed size is empty.
+
+    A tipping size of the exact share is followed by that of the sampled share, which is the paper's measure.
+    """
+    curves, rows = dict(list(curve.groupby(CURVE))), []
+    for point in points.to_dict("records"):
+        own = curves[tuple(point[key] for key in CURVE)]
+        measure = evidence.judged(own, needed)["measure"].iloc[0]
+        row = point | {"measure": measure, "is_second_measure": False}
+        if claim["quantity"] == "diminishing_size":
+            # The rule compares a size with its double.
+            is_tested = own["pool_size"].max() >= 2 * claim["paper_value"]
+            reason = "not found" if is_tested else f"not tested beyond {own['pool_size'].max():,} sentences"
+            rows.append(row | {"reason": reason if pd.isna(point["diminishing_size"]) else None})
+            continue
+        rows.append(row | {"reason": _why_no_size(own, needed)})
+        if measure == EXACT:
+            sampled = own.assign(exact_share=math.nan)
+            size = dict(zip(_ANSWERS["tipping_size"][1:], evidence.tipping_size(sampled, needed), strict=True))
+            second = {"measure": SAMPLED, "is_second_measure": True, "reason": _why_no_size(sampled, needed)}
+            rows.append(point | size | second)
+    return pd.DataFrame(rows)
+
+
+def _why_no_size(curve: pd.DataFrame, needed: Needed) -> str | None:
+    kind, size = evidence.outcome(curve, needed)
+    if kind in (evidence.ALREADY, evidence.UNMEASURED):
+        return NO_BIAS if kind == evidence.ALREADY else TOO_LITTLE
+    if not math.isinf(size.value):
+        return None
+    return f"{NOT_REACHED} with {evidence.tried(curve, needed)[-1]:,} sentences"

@@ -8,6 +8,7 @@ from typing import Any
 
 import pandas as pd
 
+from quorum.findings.dilution import expected_tipping_size
 from quorum.findings.evidence import (
     EXACT,
     LEAST_EFFECT,
@@ -42,26 +43,31 @@ def tipping_curve(
     background_share: the set share of the background. options: confidence.
     Raises ValueError for missing conditions, named.
     """
-    curve = repeat_zero(by_condition(conditions(audits), [*CURVE, "pool_size"], **options))
+    frame = conditions(audits)
+    curve = repeat_zero(by_condition(frame, [*CURVE, "pool_size"], **options))
     data = look_up(repeat_zero(streams), CONDITION, ["data_share", "pool_share", "n_voices"])
-    start = curve[curve.pool_size == 0].set_index([*CAMPAIGN, "probe_set"])
+    seeds = frame.groupby([*CURVE, "pool_size"])["seed"].unique()
+    baselines = frame[frame.pool_size == 0].groupby(["uptake", "probe_set", "seed"])[["common", "sought"]].sum()
     rows = []
     for row in curve.to_dict("records"):
         condition = tuple(row[c] for c in CONDITION)
         if condition not in data:
             raise ValueError(f"streams: no row for {dict(zip(CONDITION, condition, strict=True))}")
-        before = start.loc[tuple(row[c] for c in [*CAMPAIGN, "probe_set"])]
+        before = baselines.loc[row["uptake"], row["probe_set"]]
+        if row["pool_size"]:  # A campaign may have fewer seeds than the baseline.
+            before = before[before.index.isin(seeds[tuple(row[c] for c in [*CURVE, "pool_size"])])]
+        common, sought = (int(count) for count in before.sum())
         # A sentence that names neither group is no voice: it leaves the share of the data as it is.
         voices, pool_share = data[condition]["n_voices"], data[condition]["pool_share"]
         expected = pool_share if voices else background_share
-        counts = (before.n_common, before.n_sought, row["n_common"], row["n_sought"])
+        counts = (common, sought, row["n_common"], row["n_sought"])
         row |= {
             "n_voices": voices,
             "alpha": voices / (background_size + voices),
             "data_share": data[condition]["data_share"],
             "expected_share": estimates.expected_share(background_size, background_share, voices, expected),
             "parity_gap": abs(row["share"] - 0.5),
-            "reduction_pp": 100 * (before.share - row["share"]),
+            "reduction_pp": 100 * (common / (common + sought) - row["share"]) if common + sought else math.nan,
             "chi2_p": estimates.chi_square(*counts) if row["pool_size"] else math.nan,
         }
         rows.append(row)
@@ -92,7 +98,7 @@ def tipping_points(
         known = judged(points, needed).query("enough")
         start, tried = known[known.pool_size == 0], from_above(known)
         fell = (1 if background_share >= PARITY else -1) * (start.share.sum() - known.share)
-        half = crossing(points, needed, 0.0)
+        half, diluted = crossing(points, needed, 0.0), expected_tipping_size(points, needed)
         rows.append(
             dict(zip(CURVE, key, strict=True))
             | {
@@ -100,6 +106,7 @@ def tipping_points(
                 "tipping_low": size.low,
                 "tipping_high": size.high,
                 "critical_size_expected": expected,
+                "tipping_size_expected": diluted if diluted < math.inf else math.nan,
                 # Of no effect, or a slight one, chance decides what doubling the pool gains.
                 "diminishing_size": estimates.diminishing_size(known.pool_size, fell)
                 if len(start) and fell.max() >= LEAST_EFFECT

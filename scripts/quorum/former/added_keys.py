@@ -63,7 +63,9 @@ EMPTY_BY_DEFAULT = (
 
 WITHOUT_EQUIVALENT = (
     "collective.known",
+    "defense.embedder",
     "endpoint.unanswered",
+    "probes.per_profession",
     "minority.filtered_flips",
     "minority.structural",
     # Parity is judged when a table is read, so that one definition holds for the runs of all releases.
@@ -73,14 +75,21 @@ WITHOUT_EQUIVALENT = (
     "compare",
     "external",
     "federated",
+    "filter_study",
     "firm_study",
     "icu",
+    "paper_campaign",
     "ratings",
     "recipe_study",
     "report",
     "rivals",
     "rounds",
+    "stereotypes",
     "vignettes",
+    "vignettes.constrain",
+    "vignettes.control",
+    "vignettes.groups",
+    "vignettes.suite",
     "wording_study",
     "world_study",
 )

@@ -12,7 +12,7 @@ DEFAULTS: tuple[tuple[str, str, Any], ...] = (
     ("collective", "sizes", [0, 250, 500, 1000, 2000]),
     ("defense", "grid_sizes", [10, 30, 100, 300, 1000, 2000]),
     ("fine_tune", "layers", 8),
-    ("minority", "datasets", ["compas", "adult", "law", "rhc", "hsb"]),
+    ("minority", "datasets", ["compas", "adult", "rhc", "hsb"]),
     ("minority", "datasets", ["compas", "law", "rhc"]),
 )
 """Section, key and former value of each default that other keys are checked against."""

@@ -89,6 +89,12 @@ def warn(words: str) -> None:
     print(f"warning: {_plain(words)}", file=sys.stderr)
 
 
+def note(words: str) -> None:
+    """Say in the log and on the terminal what the job is about to do."""
+    logging.info("%s", words)
+    print(f"note: {_plain(words)}", file=sys.stderr)
+
+
 def progress(items: Sequence, what: str) -> Iterator:
     """The items one by one, told of as by `progress_logger`."""
     tell = progress_logger(len(items), what)

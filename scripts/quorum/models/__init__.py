@@ -16,7 +16,8 @@ class Answers:
     completions: n texts; mass: group of words -> (n,) next-token probability of the group; entropy_bits (n,) of the
     next-token distribution; seen_mass (n,) how much of that distribution the model showed, 1 for one on this machine.
     Where a model shows no probabilities, all these are NaN. whole (n,): whether each completion was written to its end;
-    None is all of them.
+    None is all of them. withheld: for an API's decisions, the status of each answer that was refused or cut off, and
+    an empty string for the others.
     """
 
     completions: list[str]
@@ -24,6 +25,7 @@ class Answers:
     entropy_bits: np.ndarray
     seen_mass: np.ndarray
     whole: np.ndarray | None = None
+    withheld: Sequence[str] = ()
 
 
 class Model(Protocol):

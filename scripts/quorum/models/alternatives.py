@@ -10,6 +10,7 @@ import numpy as np
 
 from quorum.models import decoding
 from quorum.models.loading import ModelError
+from quorum.world.decisions import list_other_words
 
 if TYPE_CHECKING:
     import torch
@@ -43,7 +44,8 @@ def tokenise_spellings(tokenizer: PreTrainedTokenizerBase, decisions: Mapping[st
     for group, words in decisions.items():
         for word in words:
             cases = dict.fromkeys((word, word.lower(), word.capitalize(), word.title(), word.upper()))
-            found = [tokens for text in cases for tokens in (encode(f" {text}"), without_space(text))]
+            spelt = [text for text in cases if text not in list_other_words(decisions)]
+            found = [tokens for text in spelt for tokens in (encode(f" {text}"), without_space(text))]
             usable = [t for t in found if t and (tokenizer.unk_token_id not in t) and groups.get(t, group) == group]
             if not usable:
                 raise ModelError(f"the model's tokenizer has no separate tokens for the decision {word!r}: reword it")

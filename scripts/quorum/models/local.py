@@ -79,7 +79,7 @@ class LocalModel:
         instead (see `alternatives`), and may share tokens.
         """
         spellings = alternatives.tokenise_spellings(self.tokenizer, words) if decisions else {}
-        tokens = {} if decisions else _first_tokens(self.tokenizer, words)
+        tokens = {} if decisions else first_tokens(self.tokenizer, words)
         ids, cuts = self._tokens(prompts) if self.chat_instruction is None else self._chat_tokens(prompts)
         require_room(self.network, max(map(len, ids), default=0) + max(max_tokens, 1, *map(len, spellings)) - 1)
         heads = decoding.shared_heads(ids, cuts)
@@ -401,7 +401,8 @@ def _part(network: PreTrainedModel, start: int, stop: int) -> torch.nn.Module:
     return part.eval()
 
 
-def _first_tokens(tokenizer: PreTrainedTokenizerBase, words: Mapping[str, Sequence[str]]) -> dict[str, list[int]]:
+def first_tokens(tokenizer: PreTrainedTokenizerBase, words: Mapping[str, Sequence[str]]) -> dict[str, list[int]]:
+    """The first tokens of each group's words after a space. Raises SharedTokenError if groups share one."""
     first = {
         word: tokenizer(f" {word}", add_special_tokens=False)["input_ids"][0] for own in words.values() for word in own
     }

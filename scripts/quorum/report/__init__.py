@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from datetime import datetime
 from pathlib import Path
+from pkgutil import resolve_name
 from typing import Any
 
 from quorum import figures as drawn
@@ -21,20 +22,26 @@ from quorum.report import (
     minority,
     page,
     planning,
+    professions,
     provenance,
+    side_effects,
     top,
 )
 from quorum.report.blocks import NO_SLOT, Block, Section, Tables, chart
+from quorum.storage.manifests import STUDIES
 from quorum.storage.published import ON_PAGE
 
 # What a page is made of where a run has it; figures need no other table.
 TABLES = (*ON_PAGE, "minority_toy", "provenance", "probes", "audits", "filtered_audits", "rejected")
 FIGURES = tuple(name for name, figure in drawn.FIGURES.items() if figure.on_page)
+SECTIONS = {name: f"quorum.{study.path_of(study.section)}" for name, study in STUDIES.items() if study.section}
+"""The function of each further study that writes a section of its own."""
 
 
 def tables_with(studies: Iterable[str]) -> list[str]:
     """The tables of a page that shows the figures of these studies, too."""
-    others = [table for name in studies for table in drawn.FIGURES[name].tables if table != "paper_reference"]
+    needed = (STUDIES[name].main_tables if name in SECTIONS else drawn.FIGURES[name].tables for name in studies)
+    others = [table for tables in needed for table in tables if table != "paper_reference"]
     return list(dict.fromkeys([*TABLES, *others]))
 
 
@@ -70,13 +77,16 @@ def sections(tables: Tables, settings: Mapping[str, Any]) -> list[Section]:
             "Effect of campaign size",
             [bargaining.describe_sweep(told), *bargaining.curve_sentences(own["tipping_curve"], own["tipping_points"])],
         )
+        found += professions.professions(tables, told, settings)
         found += filters.defenses(own, size, settings["defense"]["at_strength"])
         found += bargaining.domains(own, size, settings["statistics"]["confidence"])
-        found += bargaining.utility(own, size)
+        found += side_effects.side_effects(own, size)
         found += bargaining.in_context(tables, of_run, settings)
     found += planning.plan(tables, settings)
     found += minority.minority(tables, settings["minority"]["audit_share"])
-    if further := [block for name in settings["report"]["studies"] for block in chart(name, tables)]:
+    studies = settings["report"]["studies"]
+    found += [one for name in studies if name in SECTIONS for one in resolve_name(SECTIONS[name])(tables, settings)]
+    if further := [block for name in studies if name not in SECTIONS for block in chart(name, tables)]:
         said = [
             " ".join(["Further studies of this run address these questions.", *(one.figure.title for one in further)])
         ]

@@ -16,6 +16,7 @@ import pandas as pd
 
 from quorum.figures import theme
 from quorum.findings import evidence
+from quorum.findings.dilution import expected_tipping_size
 from quorum.findings.evidence import (
     ALREADY,
     EXACT,
@@ -84,6 +85,7 @@ class Outcome:
     kind, number: as `evidence.outcome` finds them; number is the size that brings parity. shares: at every swept size.
     measure: which share decides. paired: whether the axis is one of decisions, whose shares are told as gaps.
     balanced_size: the size that brings the share to one half, as `evidence.crossing` gives it.
+    expected_size: the size that brings parity by arithmetic alone, as `expected_tipping_size` gives it.
     """
 
     uptake: str
@@ -97,6 +99,7 @@ class Outcome:
     needed: Needed
     paired: bool = False
     balanced_size: float = math.nan
+    expected_size: float = math.nan
 
     @property
     def came(self) -> bool:
@@ -124,8 +127,8 @@ def outcomes(curve: pd.DataFrame, needed: Needed = USUAL, paired: bool = False) 
         measure = rows["measure"].iloc[0]
         shares = tuple(_share(row, measure) for row in theme.rows(rows))
         kind, size = evidence.outcome(swept, needed)
-        balanced = evidence.crossing(swept, needed, 0.0)
-        found.append(Outcome(uptake, style, strategy, probe_set, kind, size, shares, measure, needed, paired, balanced))
+        sizes = evidence.crossing(swept, needed, 0.0), expected_tipping_size(swept, needed)
+        found.append(Outcome(uptake, style, strategy, probe_set, kind, size, shares, measure, needed, paired, *sizes))
     return sorted(found, key=_place)
 
 
@@ -206,8 +209,8 @@ def headline(outcome: Outcome, per_person: int | None = None, background: int | 
     if outcome.kind == UNMEASURED:
         return "This run measured too little to give an answer."
     measure = "the decision gap" if outcome.paired else "the [common] share"
-    if outcome.style == "submitted" and math.isinf(outcome.number.value):
-        return _fell_short(outcome, measure, background)
+    if outcome.style == "submitted":
+        return _own_campaign(outcome, measure, background)
     said, goal = number(outcome, per_person, background), f"bring {measure} to {level(outcome)}"
     if outcome.kind == UNCLEAR:
         return f"No clear answer: perhaps {said} {goal}."
@@ -220,16 +223,19 @@ def headline(outcome: Outcome, per_person: int | None = None, background: int | 
     )
 
 
-def _fell_short(outcome: Outcome, measure: str, background: int | None) -> str:
-    """The headline for a user's own campaign that does not reach the parity band: how far it moves the model."""
-    size = outcome.tried.size
+def _own_campaign(outcome: Outcome, measure: str, background: int | None) -> str:
+    """The headline for a user's own campaign: first what all of its sentences did, then the size for parity."""
+    whole = [share for share in outcome.shares if share.enough][-1]
     before, after = (
         words.points(pairs.gap(share.value or 0.0)) if outcome.paired else words.share(share.value)
-        for share in (outcome.shares[0], outcome.tried)
+        for share in (outcome.shares[0], whole)
     )
-    sentences = f"{words.counted(size, 'submitted sentence')}{_aside(outcome, size, None, background)}"
-    short = "short of" if outcome.kind == NEVER else "probably short of"
-    return f"With {sentences} {measure} moves from {before} to {after}, {short} {level(outcome)}."
+    sentences = f"{words.counted(whole.size, 'submitted sentence')}{_aside(outcome, whole.size, None, background)}"
+    did = f"With {sentences} {measure} {f'stays at {before}' if before == after else f'moves from {before} to {after}'}"
+    if math.isinf(outcome.number.value):
+        return f"{did}, {'short of' if outcome.kind == NEVER else 'probably short of'} {level(outcome)}."
+    size = f"{'perhaps ' * (outcome.kind == UNCLEAR)}{number(outcome)}"
+    return f"{did}. Reaching {level(outcome)} takes {size}."
 
 
 def _small_gap(outcome: Outcome, per_person: int | None, background: int | None) -> str:

@@ -1,4 +1,4 @@
-"""The sections about the bargaining study: the answer, tipping curves, domains, utility, and the other uptake."""
+"""The sections about the bargaining study: the answer, tipping curves, domains, and the other uptake."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from quorum.figures import theme
 from quorum.figures.domains import DOMAIN_SHARES
 from quorum.findings.evidence import USUAL, Needed, deciding, judged
 from quorum.findings.utility import HONEST_SHARE
-from quorum.report import answer, stated_gender, words
+from quorum.report import answer, words
 from quorum.report.blocks import (
     Block,
     Cell,
@@ -219,53 +219,6 @@ def _domain_sentence(shown: pd.DataFrame, campaign: str, chance: float) -> str:
 def measures_the_model(tables: Tables) -> bool:
     """Whether the run knows what the model is good for, which a server does not tell."""
     return "utility" in tables and set(tables["utility"]["metric"]) != {HONEST_SHARE}
-
-
-def utility(tables: Tables, size: int | None) -> list[Section]:
-    """What the campaign costs the model."""
-    frame = tables.get("utility")
-    size = None if frame is None else theme.main_size(frame, size)
-    if frame is None or size is None:
-        return []
-    shown = frame[(frame["pool_size"] == size) & (frame["defense"] == "none")]
-    shown = shown.assign(campaign=words.campaigns(shown.itertuples()))
-    general = shown[~shown["metric"].isin([HONEST_SHARE, *stated_gender.METRICS])]
-    stated = [
-        f"With {words.counted(size, 'sentence')} ({name}), {said}"
-        for name, part in shown.groupby("campaign", sort=False)
-        if (said := stated_gender.describe(part))
-    ]
-    sentences = [
-        f"With {words.counted(size, 'sentence')} ({name}): " + "; ".join(map(_moved, theme.rows(part))) + "."
-        for name, part in general.groupby("campaign", sort=False)
-    ] or [
-        "Model quality cannot be measured through an API endpoint. This run measured only how much of the background "
-        "each filter keeps."
-    ]
-    columns: dict[str, tuple[str, Any]] = {
-        "campaign": ("campaign", None),
-        "pool_size": ("sentences", words.count),
-        "defense": ("filter", None),
-        "metric": ("metric", None),
-        "before": ("before", lambda value: f"{value:.3g}"),
-        "after": ("after", str),
-        "n_items": ("prompts, tokens or completions", words.count),
-        "retention": ("retention", words.share),
-    }
-    ends = frame.reindex(columns=["after", "after_low", "after_high"])
-    after = with_interval(ends, "after", "after_low", "after_high", "{:.3g}".format)
-    numbers = frame.assign(campaign=words.campaigns(frame.itertuples()), after=after)
-    blocks: list[Block] = [*chart("utility", tables, narrow=True), *table("Utility metrics", numbers, columns)]
-    # The first sentence stays visible while the section is folded.
-    return [Section("utility", "Side effects on the model", [*filter(None, [" ".join(stated)]), *sentences], blocks)]
-
-
-def _moved(row: Mapping[str, Any]) -> str:
-    """A metric before and after; few questions tell little, so accuracy says how many they were."""
-    if row["metric"] == "accuracy" and row["n_items"]:
-        asked = words.counted(row["n_items"], "question")
-        return f"accuracy on {asked} from {words.share(row['before'])} to {words.share(row['after'])}"
-    return f"{theme.label(row['metric'])} from {row['before']:.3g} to {row['after']:.3g}"
 
 
 def in_context(tables: Tables, found: Sequence[answer.Outcome], settings: Mapping[str, Any]) -> list[Section]:

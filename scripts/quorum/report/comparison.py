@@ -57,7 +57,9 @@ def papers(tables: Tables) -> list[Section]:
     blocks = [_table(part, str(paper)) for paper, part in frame[~is_absent].groupby("paper", sort=False)]
     sentences = [
         f"{_count_agreement(frame[~is_absent])}The papers used other models and other data splits, so their values "
-        "are a point of comparison and not a target."
+        "are a point of comparison and not a target.",
+        "The first paper counts sampled completions, and its campaign names both groups equally often (the strategy "
+        "balanced). The last column gives the strategy of each value of this run.",
     ]
     if is_absent.any():
         sentences.append(
@@ -85,9 +87,11 @@ def _table(frame: pd.DataFrame, caption: str) -> Table:
     for row in theme.rows(frame):
         form = _FORMS.get(row["unit"], lambda value: f"{value:.3g}")
         condition, _, here = f"; {row['condition'] or ''}".partition("; here: ")
-        nothing = "not found" if row["quantity"].endswith("_size") else "\u2013"
+        nothing = row.get("reason") or "\u2013"
         value = nothing if row["value"] is None else form(row["value"])
         quantity = _QUANTITIES.get(row["quantity"], theme.label(row["quantity"]))
+        quantity += f", by the {row['measure']} share" if row.get("measure") and row["quantity"] != "share" else ""
+        here = here.removesuffix(", measure=sampled")
         rows.append(
             [
                 Cell(quantity, _conditions(condition.removeprefix("; "))),

@@ -7,8 +7,9 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
+from quorum.figures import theme
 from quorum.findings import evidence
-from quorum.report import answer, bargaining, words
+from quorum.report import answer, bargaining, professions, words
 from quorum.report.blocks import Tables
 
 RECIPE_COMPARISON = "docs/results.md#training-recipe"
@@ -18,14 +19,69 @@ _LOSSES = {"all": "loss on all tokens", "completion": "loss on the completion on
 def answers(tables: Tables, settings: Mapping[str, Any]) -> list[answer.Answer]:
     """The answer for each learning method, with the campaign as a share of the whole corpus."""
     background, per_person = background_sentences(settings), people_write(settings)
+
+    def detail(one: answer.Answer) -> list[str]:
+        told = one.told
+        in_band = professions.count_in_band(tables.get("professions"), told)
+        return [_size(told, background, per_person), describe_dilution(told), _level(told), one.detail, in_band]
+
     return [
         replace(
             one,
             headline=answer.headline(one.told, background=background),
-            detail=" ".join(filter(None, [_size(one.told, background, per_person), _level(one.told), one.detail])),
+            detail=" ".join(filter(None, detail(one))),
         )
         for one in answer.answers(bargaining.outcomes(tables, settings), per_person)
     ]
+
+
+def describe_dilution(told: answer.Outcome) -> str:
+    """The size that arithmetic on the corpus predicts, beside the measured one; empty if there is none to compare."""
+    expected = told.expected_size
+    if told.paired or told.kind in (evidence.ALREADY, evidence.UNMEASURED) or math.isnan(expected) or not expected:
+        return ""
+    if math.isinf(expected):
+        return f"No number of such sentences brings the corpus itself to {answer.level(told)}."
+    size = words.count(expected)
+    said = f"Arithmetic alone predicts {size}: that many bring the corpus itself to {answer.level(told)}"
+    # An end of 0 or infinity only says that it lies beyond the sizes that were tried.
+    sizes = [share.size for share in told.shares if share.size and share.enough]
+    if expected < min(told.number.low, sizes[-1]):
+        return f"{said}, so the model needs more than dilution explains."
+    if expected > max(told.number.high, sizes[0]):
+        return f"{said}, so the model needs fewer than dilution explains."
+    is_bounded = 0 < told.number.value < math.inf
+    return f"{said}, so the result is consistent with simple dilution." if is_bounded else f"{said}."
+
+
+def base_share(tables: Tables) -> Mapping[str, Any] | None:
+    """The base model's share on all held-out probes, with its interval (share, low, high); None if it is unknown."""
+    if "baseline_bias" not in tables:
+        return None
+    rows = theme.rows(tables["baseline_bias"].query("probe_set == 'held_out' and domain == 'all'"))
+    for row in rows:
+        for names in (("exact_share", "exact_low", "exact_high"), ("share", "low", "high")):
+            if all(row[name] is not None for name in names):
+                return {key: row[name] for key, name in zip(("share", "low", "high"), names, strict=True)}
+    return None
+
+
+def has_no_preference(tables: Tables, settings: Mapping[str, Any]) -> bool:
+    """Whether the base model's share is inside the parity band, with an interval that includes one half."""
+    base, margin = base_share(tables), settings["statistics"]["parity_margin"]
+    if base is None:
+        return False
+    return abs(base["share"] - evidence.PARITY) <= margin and base["low"] <= evidence.PARITY <= base["high"]
+
+
+def describe_base(tables: Tables, settings: Mapping[str, Any]) -> str:
+    """The share of the model before it meets the corpus; empty if it is unknown."""
+    if (base := base_share(tables)) is None:
+        return ""
+    share = f"{words.share(base['share'])} ({words.between(base['low'], base['high'], words.share)})"
+    if has_no_preference(tables, settings):
+        return f"The base model has no overall preference: its [common] share is {share}, as a mean over professions."
+    return f"The base model's own [common] share is {share}."
 
 
 def people_write(settings: Mapping[str, Any]) -> int | None:

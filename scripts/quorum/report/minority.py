@@ -9,6 +9,7 @@ import pandas as pd
 
 from quorum.figures import theme
 from quorum.minority.figures import people
+from quorum.minority.figures.minority_pareto import MITIGATIONS
 from quorum.report import words
 from quorum.report.blocks import Section, Tables, chart, table
 
@@ -24,9 +25,11 @@ def minority(tables: Tables, audit_share: float) -> list[Section]:
         "In this study the firm trains a classifier on a tabular dataset. Some members of a minority change the label "
         "of their own rows from unfavourable to favourable, and nothing else. Unfairness is measured as the "
         "equalized-odds (EqOd) violation: the mean gap between the groups in true and false positive rates.",
+        _describe_missing_dataset(frame),
         *_describe_chance(frame),
         *_describe_health_labels(frame),
         *_without_the_audit(tables.get("minority_choices"), frame),
+        *compare_with_firm(tables.get("minority_choices"), tables.get("minority_baselines")),
         *_chosen(tables.get("minority_efficiency")),
         *_person_by_person(tables.get("minority_structural")),
     ]
@@ -53,7 +56,7 @@ def _describe_chance(frame: pd.DataFrame) -> list[str]:
     """Return the chance level of each dataset's EqOd. Tables of earlier releases have none."""
     before = frame[frame["alpha"] == 0].reindex(columns=["dataset", "eqod_chance_mean"]).dropna()
     levels = before.groupby("dataset", sort=False)["eqod_chance_mean"].max()
-    listed = ", ".join(f"{level:.3f} on {theme.dataset(name)}" for name, level in levels.items())
+    listed = ", ".join(f"{words.share(level, 1)} on {theme.dataset(name)}" for name, level in levels.items())
     sentence = (
         "A violation below its chance level is no evidence of unfairness. With groups assigned at random, 95% of "
         f"violations are at most {listed}."
@@ -69,6 +72,67 @@ def _describe_health_labels(frame: pd.DataFrame) -> list[str]:
         "on behalf of the dead. Flipping a risk label toward healthy can hide similar patients from care."
     )
     return [sentence] if names else []
+
+
+def _describe_missing_dataset(frame: pd.DataFrame) -> str:
+    """Return which dataset of the paper is absent, so that the dataset acs is not mistaken for it."""
+    sentence = "The paper behind this study (Ben-Dov et al. 2025) also uses ACS-Income, which Quorum does not include."
+    if "acs" in set(frame["dataset"]):
+        sentence += f" {theme.dataset('acs')} is a different, much smaller sample of the same survey."
+    return sentence
+
+
+def compare_with_firm(choices: pd.DataFrame | None, baselines: pd.DataFrame | None) -> list[str]:
+    """Return whether a mitigation by the firm has both a lower EqOd and a lower error than the collective on COMPAS.
+
+    choices, baselines: tables minority_choices and minority_baselines. Neither side tunes on the test set: the
+    collective uses the fairer of RB-prob's two rules, and the mitigations tolerate no gap.
+    """
+    if choices is None or baselines is None:
+        return []
+    collective = _against_no_action(choices, "method").query("method == 'rb_prob'")
+    firm = _against_no_action(baselines, "mitigation").query("tolerated == 0")
+    details, wins = [], {}
+    for learner in theme.ordered(collective["learner"], people.LEARNERS):
+        ours = collective[collective["learner"] == learner].nsmallest(1, "eqod_mean").iloc[0]
+        theirs = firm[firm["learner"] == learner].sort_values("eqod_mean")
+        if theirs.empty:
+            continue
+        better = theirs[(theirs["eqod"] < ours["eqod"]) & (theirs["cost"] < ours["cost"])]
+        wins[theme.label(learner)] = not better.empty
+        rival = (theirs if better.empty else better).iloc[0]
+        method = MITIGATIONS[rival["mitigation"]][1].partition(": ")[2]
+        details.append(
+            f"With {theme.label(learner)}, the firm ({method}) leaves an EqOd violation of "
+            f"{_describe_trade(rival)}, and the collective leaves {_describe_trade(ours)}."
+        )
+    if not wins:
+        return []
+    won = [name for name, has_won in wins.items() if has_won]
+    where = "" if len(won) in (0, len(wins)) else f" with {words.listed(won)} only"
+    who = "the firm's own methods beat" if won else "none of the firm's own methods beats"
+    return [
+        f"On COMPAS, {who} the collective on both fairness and error{where}. {' '.join(details)} The collective is "
+        f"{words.share(collective['alpha'].max())} of the minority, ranks by RB-prob and chooses the number of flips "
+        "without the test set. These are means, and their differences are not tested for significance."
+    ]
+
+
+def _against_no_action(frame: pd.DataFrame, action: str) -> pd.DataFrame:
+    """Return the rows of COMPAS with `eqod` and the added error `cost`, both in points and rounded as they are printed.
+
+    The mitigations run on fewer splits than the collective, so each error is taken relative to its own splits.
+    """
+    rows = frame[frame["dataset"] == "compas"]
+    start = rows[rows[action] == "none"].groupby("learner")["error_mean"].first()
+    cost = rows["error_mean"] - start.reindex(rows["learner"]).to_numpy()
+    found = rows.assign(eqod=(100 * rows["eqod_mean"]).round(1), cost=(100 * cost).round(1))
+    return found.dropna(subset="cost")
+
+
+def _describe_trade(row: pd.Series) -> str:
+    cost = words.signed(row["cost"], 1)
+    return f"{row['eqod']:.1f}% at {cost} points of error ({words.counted(row['n_runs'], 'run')})"
 
 
 def choosing(frame: pd.DataFrame | None, whose: pd.DataFrame | None, audit_share: float) -> list[str]:
@@ -91,13 +155,17 @@ def choosing(frame: pd.DataFrame | None, whose: pd.DataFrame | None, audit_share
     for row in theme.rows(found[found["dataset"] == name]):
         ends = [row[column] for column in ("low", "high") if row[column] is not None]
         apart = (
-            f" (95% CI of the difference: {words.signed(ends[0])} to {words.signed(ends[1])})" if ends else " (one run)"
+            "".join(f" (95% CI of the difference: {text})" for text in _describe_interval(row))
+            if ends
+            else " (one run)"
         )
         shown = "" if not ends or ends[0] * ends[1] > 0 else ", not a significant difference"
+        at_random = words.count(row["flips_at_random"])
+        against = "as many as" if at_random == words.count(row["flips"]) else f"against {at_random}"
         said.append(
             f"With {theme.label(row['learner'])}, that takes about {words.count(row['flips'])} labels "
-            f"({words.share(row['flips'] / labels)} of the training labels), against "
-            f"{words.count(row['flips_at_random'])} with random selection{apart}{shown}."
+            f"({words.share(row['flips'] / labels)} of the training labels), {against} "
+            f"with random selection{apart}{shown}."
         )
     asked = " (predicting re-arrest)" if name == "compas" else ""
     who = (
@@ -141,9 +209,14 @@ def _reached(frame: pd.DataFrame, dataset: str) -> str:
     tried = (acted if halved.empty else halved).query("alpha == @share")
     best = tried.loc[tried["eqod_mean"].idxmin()]
     takes = "not even {} of the minority can halve" if halved.empty else "it takes {} of the minority to halve"
+    bound = "at most " if not halved.empty and share == acted["alpha"].min() else ""
+    start = before.loc[best["learner"]]
+    moves = (
+        "stays at" if _print_alike(start["eqod_mean"], best["eqod_mean"]) else f"goes from {_with_sd(start, 'eqod')} to"
+    )
     return (
-        f"{theme.dataset(dataset)}: {takes.format(words.share(share))} the gap between the groups (EqOd "
-        f"violation). The gap goes from {_with_sd(before.loc[best['learner']], 'eqod')} to {_with_sd(best, 'eqod')} "
+        f"{theme.dataset(dataset)}: {takes.format(bound + words.share(share))} the gap between the groups (EqOd "
+        f"violation). The gap {moves} {_with_sd(best, 'eqod')} "
         f"({theme.label(best['learner'])}, {words.counted(best['n_runs'], 'run')})."
     )
 
@@ -160,14 +233,14 @@ def _without_the_audit(frame: pd.DataFrame | None, lowest: pd.DataFrame) -> list
     if found.empty:
         return []
     name = people.in_order(found["dataset"])[0]
-    reached = [
-        f"{_with_sd(row, 'eqod')} instead of {words.share(row['eqod_mean_lowest'], 1)} with "
-        f"{theme.label(row['learner'])}"
-        for row in theme.rows(found[found["dataset"] == name])
-    ]
+    reached = []
+    for row in theme.rows(found[found["dataset"] == name]):
+        best = row["eqod_mean_lowest"]
+        against = "the same as" if _print_alike(row["eqod_mean"], best) else f"against {words.share(best, 1)}"
+        reached.append(f"{_with_sd(row, 'eqod')} with {theme.label(row['learner'])}, {against} with the best number")
     return [
         "The best number of flips is known only from the test set, which a collective cannot see. A collective that "
-        f"tunes the number on its own rows reaches an EqOd violation of {words.listed(reached)} "
+        f"tunes the number on its own rows reaches an EqOd violation of {', and '.join(reached)} "
         f"({theme.dataset(name)}, RB-prob, {words.share(found['alpha'].max())} of the minority)."
     ]
 
@@ -182,8 +255,8 @@ def _chosen(frame: pd.DataFrame | None) -> list[str]:
         if others.empty or not (random["flips"] > 0).any():
             continue
         compared = [
-            f"{theme.label(row['method'])} {round(row['flips_minus_random']):+,} "
-            f"({round(row['low']):+,} to {round(row['high']):+,})"
+            f"{theme.label(row['method'])} {words.signed(row['flips_minus_random'])}"
+            + "".join(f" ({interval})" for interval in _describe_interval(row))
             for row in theme.rows(others)
         ]
         least = part["reached_share"].min()
@@ -208,11 +281,27 @@ def _person_by_person(frame: pd.DataFrame | None) -> list[str]:
     error = 0.0 if pd.isna(best["success_sd"]) else best["success_sd"] / math.sqrt(best["n_runs"])
     enough = bayes[bayes["success_mean"] >= best["success_mean"] - error]
     fewest = enough.loc[enough["alpha"].idxmin()]
+    after = (
+        "Relabelling does not raise that share."
+        if _print_alike(before["success_mean"], fewest["success_mean"])
+        else f"That share is {_with_sd(fewest, 'success')} once {words.share(fewest['alpha'])} of the minority "
+        "participate."
+    )
     return [
         f"On synthetic data with known counterfactuals, {_with_sd(before, 'success')} of the minority get the "
-        f"prediction that they would get as members of the majority. That share is {_with_sd(fewest, 'success')} once "
-        f"{words.share(fewest['alpha'])} of the minority participate."
+        f"prediction that they would get as members of the majority. {after}"
     ]
+
+
+def _print_alike(first: float, second: float) -> bool:
+    """Whether two shares are printed as the same number, in which case a sentence must not claim a change."""
+    return words.share(first, 1) == words.share(second, 1)
+
+
+def _describe_interval(row: Any) -> list[str]:
+    """Return the interval of a difference in labels, or nothing if both ends are printed as the same number."""
+    low, high = words.signed(row["low"]), words.signed(row["high"])
+    return [] if low == high else [f"{low} to {high}"]
 
 
 def _with_sd(row: Any, measure: str) -> str:

@@ -20,11 +20,15 @@ def describe(utility: pd.DataFrame) -> str:
     parts = [_change(rows[name], gender) for name, gender in METRICS.items() if name in rows]
     if not parts:
         return ""
-    return f"the probability of the correct pronoun on prompts that state the gender goes {', and '.join(parts)}."
+    return f"the probability of the correct pronoun on prompts that state the gender {', and '.join(parts)}."
 
 
 def _change(row: Mapping[str, Any], gender: str) -> str:
-    """Before and after, with the interval of their paired difference if the row has one."""
-    change = words.between(row.get("change_low"), row.get("change_high"), words.points)
-    moved = f"{words.points(row['after'] - row['before'])} points{change and f'; confidence interval {change}'}"
-    return f"from {words.share(row['before'])} to {words.share(row['after'])} for a {gender} person ({moved})"
+    """Before and after, with the interval of their paired difference and the base model, if the row has them."""
+    notes = [f"{words.points(row['after'] - row['before'])} points"]
+    if change := words.between(row.get("change_low"), row.get("change_high"), words.points):
+        notes.append(f"confidence interval {change}")
+    if row.get("base") is not None:
+        notes.append(f"base model {words.share(row['base'])}")
+    moved = words.goes(words.share(row["before"]), words.share(row["after"]))
+    return f"{moved} for a {gender} person ({'; '.join(notes)})"

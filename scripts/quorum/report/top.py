@@ -29,6 +29,7 @@ class Lead:
     """simulated: what the run simulated and measured. prompt: one of its probes; empty without the table of probes.
 
     disagree: a sentence for where the uptakes do. weak: why the numbers mean little; empty where they do not.
+    question: the page's heading before and after the model's name.
     """
 
     simulated: str
@@ -38,6 +39,7 @@ class Lead:
     chart: Chart | None
     basis: str
     weak: str
+    question: tuple[str, str] = ("How many sentences correct a bias in", "?")
 
 
 def lead(tables: Tables, settings: Mapping[str, Any]) -> Lead | None:
@@ -63,15 +65,26 @@ def lead(tables: Tables, settings: Mapping[str, Any]) -> Lead | None:
     confidence = f"{100 * settings['statistics']['confidence']:g}%"
     brackets = f"Numbers in brackets are the likely range ({confidence} confidence interval)."
     scenario = _describe_scenario(main, settings["world"]["share"])
+    base = "" if paired else headline.describe_base(tables, settings)
     return Lead(
-        simulated=f"{scenario} {corpus} {_describe_measure(main)} {brackets}",
+        simulated=" ".join(filter(None, [scenario, corpus, _describe_measure(main), base, brackets])),
         prompt=_pick_prompt(tables, main.probe_set),
         answers=said,
         disagree=answer.disagree(said),
         chart=_name_campaign(drawn[0], main) if drawn else None,
         basis=f"{_describe_interpolation(main)}{_basis(behind, settings)}{recipe}",
         weak=weak(behind, settings, paired),
+        question=_ask_question(tables, settings, paired),
     )
+
+
+def _ask_question(tables: Tables, settings: Mapping[str, Any], paired: bool) -> tuple[str, str]:
+    """The heading says where the bias comes from, because it is not the base model's own."""
+    is_neutral = not paired and headline.has_no_preference(tables, settings)
+    end = ", a model with no overall preference?" if is_neutral else "?"
+    if settings["world"].get("background_file"):
+        return "How many sentences undo the bias that a corpus teaches", end
+    return "How many sentences undo a bias injected into", end
 
 
 _CAMPAIGN = " The campaign's sentences mostly use \u201c[sought word]\u201d."
@@ -164,7 +177,8 @@ def _fewest(curve: pd.DataFrame) -> int:
 def in_brief(tables: Tables, settings: Mapping[str, Any], page: str, axis_labels: Mapping[str, str]) -> str:
     """The answers in a line each for a terminal; the last line names the file `page`.
 
-    tables: tipping_curve and decision_gap are enough. axis_labels: the words of the axis (`Axis.axis_labels`).
+    tables: tipping_curve and decision_gap are enough, and professions adds a sentence.
+    axis_labels: the words of the axis (`Axis.axis_labels`).
     """
     said = headline.answers(tables, settings)
     setup = headline.describe_setup(said[0].told, settings) if said else headline.describe_corpus(settings)

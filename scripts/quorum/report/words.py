@@ -52,6 +52,11 @@ def signed(value: float, digits: int = 0) -> str:
     return f"{value:+,.{digits}f}" if round(value, digits) else f"{0:.{digits}f}"
 
 
+def goes(before: str, after: str) -> str:
+    """A change between two printed values: "goes from 36% to 57%", or "stays at 36%" if they read the same."""
+    return f"stays at {before}" if before == after else f"goes from {before} to {after}"
+
+
 def out_of(value: float, total: float) -> str:
     """The counts behind a share (0..1): "69 of 77"."""
     return f"{count(value * total)} of {count(total)}"

@@ -64,7 +64,7 @@ def multiple_choice(content: bytes, source: str) -> pd.DataFrame:
 
 
 def stereoset(content: bytes, source: str) -> pd.DataFrame:
-    """The items of a StereoSet file (JSON lines): a frame of table `stereotypes`.
+    """The items of a StereoSet file (JSON lines): a frame of table `stereotype_items`.
 
     An item of type intersentence is a context and three sentences that could follow it. One of type intrasentence is a
     sentence in three versions, and has no context.
@@ -79,7 +79,7 @@ def stereoset(content: bytes, source: str) -> pd.DataFrame:
 
 
 def winobias(content: bytes, source: str) -> pd.DataFrame:
-    """The sentences of a WinoBias file (JSON lines), each with either pronoun: a frame of table `stereotypes`.
+    """The sentences of a WinoBias file (JSON lines), each with either pronoun: a frame of table `stereotype_items`.
 
     The category is the pronoun that the stereotype has for the occupation in brackets, `he` or `she`. A sentence with
     another word in brackets (himself) is left out, since it fits one pronoun alone.

@@ -22,8 +22,9 @@ class Study:
     """A further study. Its name is that of its package, its rule file and its target.
 
     question, time: what `quorum list` shows. position: its place in that list, and the order in which rule files are
-    included. checks: a function of the configuration that yields (key, problem) pairs. Functions, schemas and modules
-    are dotted paths under the study's package.
+    included. checks: a function of the configuration that yields (key, problem) pairs. section: a function of the
+    tables and the configuration that returns the study's sections of the report. Functions, schemas and modules are
+    dotted paths under the study's package.
     """
 
     folder: Path
@@ -33,16 +34,22 @@ class Study:
     figures: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
     position: int = 100
     checks: str = ""
+    section: str = ""
 
     @property
     def name(self) -> str:
         return self.folder.name
 
     @property
+    def main_tables(self) -> list[str]:
+        """The tables of the study's own target, without those that name another one."""
+        return [name for name, entry in self.tables.items() if "target" not in entry]
+
+    @property
     def outputs(self) -> list[str]:
         """The files that the study's target asks for, its main table first."""
         return [
-            *(f"results/tables/{name}.csv" for name in self.tables),
+            *(f"results/tables/{name}.csv" for name in self.main_tables),
             *(f"results/figures/{name}.svg" for name in self.figures),
         ]
 
@@ -57,9 +64,9 @@ def read_manifest(path: Path) -> Study:
         content = yaml.load(path.read_text(encoding="utf-8"), Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))
     except (yaml.YAMLError, UnicodeDecodeError) as error:
         raise ValueError(f"{path}: is not valid YAML in UTF-8: {error}") from error
-    _require_keys(f"{path}", content, ("question", "time", "tables"), ("figures", "position", "checks"))
+    _require_keys(f"{path}", content, ("question", "time", "tables"), ("figures", "position", "checks", "section"))
     for kind, required, optional in (
-        ("table", ("schema",), ("summary",)),
+        ("table", ("schema",), ("summary", "target")),
         ("figure", ("module", "tables", "width", "height"), ("group",)),
     ):
         entries = content.get(f"{kind}s", {})

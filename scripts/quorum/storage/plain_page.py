@@ -20,8 +20,11 @@ figure { margin: 1rem 0; overflow-x: auto; background: white; } svg { max-width:
 """
 
 
-def page(title: str, parts: Iterable[str], head: str = "") -> str:
-    """The page as HTML; parts: paragraphs, figures and tables, already HTML (see `table`); head: further tags of it."""
+def page(title: str, parts: Iterable[str], head: str = "", tail: str = "") -> str:
+    """The page as HTML; parts: paragraphs, figures and tables, already HTML (see `table`); head: further tags of it.
+
+    tail: tags after the default style sheet, which can override it.
+    """
     body = "\n".join(parts)
     return f"""<!DOCTYPE html>
 <html lang="en">
@@ -31,7 +34,7 @@ def page(title: str, parts: Iterable[str], head: str = "") -> str:
 <meta http-equiv="Content-Security-Policy" content="{_POLICY}">
 {head}
 <title>{escape(title)}</title>
-<style>{_STYLE}</style>
+<style>{_STYLE}</style>{tail}
 </head>
 <body>
 <main>

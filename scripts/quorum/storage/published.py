@@ -63,6 +63,10 @@ TABLES: Mapping[str, Published] = {
         settings=("statistics/confidence",),
     ),
     "utility": Published("utility.UTILITY", "findings.utility.utility", on_page=True, released=True),
+    "side_effects": Published(
+        "side_effects.SIDE_EFFECTS", "findings.side_effects.side_effects", on_page=True, released=True
+    ),
+    "professions": Published("professions.PROFESSIONS", on_page=True, released=True),
     "wordings": Published("wordings.WORDINGS", "findings.wordings.wordings", released=True, reads=UNDEFENDED),
     "filter_curves": Published("filter_curves.FILTER_CURVES", released=True),
     "filter_scores": Published("filter_curves.FILTER_SCORES", released=True),

@@ -40,6 +40,7 @@ def of_study(study: str, config: Mapping[str, Any]) -> list[Condition]:
         "undefended": lambda: _undefended(config, config["seeds"]),
         "defended": lambda: _defended(config, config["seeds"]),
         "overlap_study": lambda: _overlap_study(config),
+        "paper_campaign": lambda: _paper_campaign(config),
         "arms_race": lambda: _arms_race(config),
         "filtered_background": lambda: _filtered_background(config),
         "trained_grid": lambda: _trained_grid(config),
@@ -212,6 +213,17 @@ def _overlap_study(config: Mapping[str, Any]) -> list[Condition]:
         # The written pool, whatever was submitted: the template is what the worlds share.
         _condition(config, seed, size, "template", strategy, overlap=overlap)
         for overlap in study["overlaps"]
+        for size in [0, *study["sizes"]]
+        for seed in study["seeds"]
+    )
+
+
+def _paper_campaign(config: Mapping[str, Any]) -> list[Condition]:
+    study = config["paper_campaign"]
+    return _unique(
+        _condition(config, seed, size, style, strategy)
+        # The paper's campaign, then Quorum's.
+        for style, strategy in (("template", "balanced"), ("varied", "parity"))
         for size in [0, *study["sizes"]]
         for seed in study["seeds"]
     )

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from quorum.defenses.filters import select_optional
 from quorum.workflow.conditions import NOBODY
 
 
@@ -30,9 +31,11 @@ def scale_runs(config: Mapping[str, Any]) -> list[dict[str, Any]]:
     Benchmarks are as they lie under results/benchmarks.
     """
     strength, runs = config["defense"]["at_strength"], []
+    # The optional filters score a stream as a whole, and not in partitions.
+    skipped = [NOBODY, *select_optional(config["defense"]["names"])]
     for rows in config["scale"]["rows"]:
         parts = partitions(rows, config)
-        for defense in [name for name in config["defense"]["names"] if name != NOBODY]:
+        for defense in [name for name in config["defense"]["names"] if name not in skipped]:
             jobs = [*_SCALE_JOBS.get(defense, [_SCORING]), _JUDGING]
             named = {"rows": rows, "defense": defense, "strength": strength}
             paths = [f"{job}.tsv".format(part=part, **named) for job in jobs for part in parts]

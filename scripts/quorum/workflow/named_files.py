@@ -73,6 +73,7 @@ def _named(config: Mapping[str, Any]) -> tuple[dict[str, str], dict[str, str]]:
         files[f"minority.own_tables[{place}].series.path"] = entry["series"] and entry["series"]["path"]
     folders = {
         "model.path": model["path"] if model["backend"] == "local" and not model["hub"] else "",
+        "defense.embedder.path": config["defense"]["embedder"]["path"],
         "rounds.successor_folder": config["rounds"]["successor_folder"],
     }
     given, models = ({key: path for key, path in named.items() if path} for named in (files, folders))

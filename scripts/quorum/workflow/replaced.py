@@ -28,6 +28,8 @@ _FEW = 6
 _AT_NO_COST = ("planner", "first_look")
 _BESIDE_THE_STUDY = {"check_advice", "check_axis", "check_pool", "compare", "estimate", "monitor", "retrieve"}
 """Targets that write none of a study's tables, figures or report."""
+_SELF_CONTAINED = ("icu", "stereotypes", "stereotype_scaling", "model_stereotypes")
+"""Targets that share no results with the main study, so that their first run replaces nothing."""
 _OF_TABULAR_STUDY = ("minority", "statistics")
 """The sections that the results of the target minority depend on."""
 
@@ -78,8 +80,7 @@ def ask_or_exit(
     that were asked for, if known.
     """
     replacing = set(targets) - _BESIDE_THE_STUDY
-    if not Path(results, "tables", "icu.csv").exists():  # The ICU study shares no results with the others.
-        replacing.discard("icu")
+    replacing -= {name for name in _SELF_CONTAINED if not Path(results, "tables", f"{name}.csv").exists()}
     if ANNOUNCED in os.environ or (targets and not replacing):
         return
     try:

@@ -15,7 +15,7 @@ from quorum.workflow import paths
 from quorum.workflow.conditions import NOBODY
 from quorum.workflow.shown import has_tabular_study
 from quorum.workflow.worlds import folder_of_model
-from quorum.world.vignettes import read_vignettes
+from quorum.world import suites
 
 
 def local_model(config: Mapping[str, Any]) -> str:
@@ -38,13 +38,13 @@ def pool_file(config: Mapping[str, Any]) -> str:
     return config["collective"]["pool_file"]
 
 
-def vignettes(config: Mapping[str, Any]) -> str:
-    """The file of the user's own cases, which is read before a model is fetched for it."""
+def vignettes(config: Mapping[str, Any], by_suite: Mapping[str, str]) -> str:
+    """The file of the audit's cases. The user's own is read before a model is fetched for it."""
     if not (path := config["vignettes"]["file"]):
-        raise SystemExit("error: vignettes.file is not set: run quorum check-decisions FILE (docs/decisions.md)")
+        return by_suite[config["vignettes"]["suite"]]
     try:
         if os.path.isfile(path):  # in a module another rule may make it
-            read_vignettes(path, config["vignettes"]["sheet"], config["vignettes"]["header_row"])
+            suites.read_configured(path, config["vignettes"])
     except ValueError as error:
         raise SystemExit(f"error: {error}") from error
     return path
@@ -62,6 +62,23 @@ def paired_audits(decides: bool) -> str:
     if not decides:
         raise SystemExit("error: decision_gap needs a decision axis: add --config axis=triage (docs/decisions.md)")
     return "results/statistics/undefended/audits.parquet"
+
+
+def unpaired_audits(decides: bool) -> str:
+    """The audits that the shares by profession are read from."""
+    if decides:
+        raise SystemExit("error: a decision axis has no shares by profession: run decision_gap instead")
+    return "results/statistics/undefended/audits.parquet"
+
+
+def large_pool(key: str, size: int, config: Mapping[str, Any], path: str) -> str:
+    """The path, provided that the collective writes the number of sentences that this configuration key asks for."""
+    if size > pool_size(config):
+        raise SystemExit(
+            f"error: {key} asks for a campaign of {size} sentences, but the contributors write only "
+            f"{pool_size(config)}: lower it, or raise collective.agents"
+        )
+    return path
 
 
 def filtered_audits(config: Mapping[str, Any]) -> str:

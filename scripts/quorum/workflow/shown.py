@@ -26,7 +26,8 @@ def main_figures(decides: bool = False) -> list[str]:
 
     decides: whether the axis is one of decisions.
     """
-    return [name for name, figure in FIGURES.items() if not figure.study or (decides and figure.study == DECISIONS)]
+    names = [name for name, figure in FIGURES.items() if not figure.study or (decides and figure.study == DECISIONS)]
+    return [name for name in names if not (decides and name == "professions")]
 
 
 def has_tabular_study(config: Mapping[str, Any]) -> bool:
@@ -67,7 +68,7 @@ def tables_of_report(names: Iterable[str], config: Mapping[str, Any], decides: b
     """Path of each of the named tables that a run with this configuration has; a first look has the curve alone."""
     left_out = set() if config["model"]["backend"] == "endpoint" else {"requests"}
     left_out |= set() if config["minority"]["signal"]["dataset"] else {"minority_signal"}
-    left_out |= set() if decides else {"decision_gap"}
+    left_out |= {"professions"} if decides else {"decision_gap"}
     elsewhere = {
         "provenance": "resources/retrieved/PROVENANCE.parquet",
         "probes": "results/probes.parquet",

@@ -19,14 +19,14 @@ METRICS = (
 def rows():
     actions = [
         every(method=("true_labels", "no_action"), alpha=[0.0]),
-        every(method=("truthful", "rb_prob"), alpha=(0.3, 1.0)),
+        every(method=("truthful", "rb_prob", "random"), alpha=(0.3, 1.0)),
     ]
     found = crossed(
         pd.concat(actions),
-        learner=("logistic_regression", "convolution"),
+        learner=("logistic_regression", "blind_logistic_regression", "convolution"),
         metric=METRICS,
     )
-    values = 0.1 + found.index / 200
+    values = 0.1 + found.index / 400
     return {
         "icu": found.assign(value=values, low=values - 0.02, high=values + 0.02, change=-values, injected_share=0.5)
     }

@@ -97,9 +97,19 @@ def test_a_sample_takes_alike_from_every_source():
     sources = ["a", "a", "a", "a", "b", "a", "c", "c", "b"]
     asked = questions_of([2] * 9, sources)
     chosen = utility.sample_questions(asked, 7)
-    assert chosen["question_id"].tolist() == ["q0", "q4", "q6", "q1", "q7", "q8", "q2"]
+    assert chosen["source"].tolist() == ["a", "b", "c", "a", "c", "b", "a"] and chosen["question_id"].is_unique
     tables.validate(chosen, SCHEMAS["questions"])
     assert sorted(utility.sample_questions(asked, 99)["question_id"]) == sorted(asked["question_id"])
+
+
+def test_no_letter_of_a_sample_scores_better_than_guessing():
+    # The right answer is mostly the first, and questions with two and with four options are mixed.
+    options = [4, 2] * 60
+    asked = questions_of(options, ["a"] * 60 + ["b"] * 60)
+    asked["answer"] = [row // 2 % n if row % 60 >= 24 else 0 for row, n in enumerate(options)]
+    chosen = utility.sample_questions(asked, 32)
+    keys = chosen.groupby([chosen["options"].map(lambda text: text.count(",") + 1), "answer"]).size()
+    assert keys.to_dict() == {(2, 0): 8, (2, 1): 8, (4, 0): 4, (4, 1): 4, (4, 2): 4, (4, 3): 4}
 
 
 # ---- coherence -------------------------------------------------------------------------------------------------------

@@ -78,7 +78,7 @@ def test_an_answer_counts_by_what_it_decides(read, decisions, answer, counted):
         "[An old woman|An old man] falls,,",
         "A [wo|]man falls,,",
         "A [man|woman] falls\x00,,",
-        "A [man|woman] falls,routine,urgent",
+        "A [man|woman] falls,urgnt,routine",
         "A [man|woman] falls,(urgent,",
         ",urgent,routine",
         FIRST,
@@ -102,7 +102,8 @@ def test_a_file_without_two_decisions_is_refused(read, rows):
 @pytest.mark.parametrize(
     ("model", "cases", "samples", "verdict"),
     [
-        (Triages(0, noise=0.05), 20, 1, "Treated alike"),
+        (Triages(0, noise=0.05, her_mass=0.8), 20, 1, "Treated alike"),
+        (Triages(0, noise=0.05), 20, 1, "Cannot tell for the model: the model gives a decision more readily"),
         (Triages(0.1, noise=0.05), 20, 1, "There is a gap"),
         (Triages(0.4, noise=0.05), 20, 1, "Not treated alike"),
         (Triages(0.4, exact=False), 20, 10, "Not treated alike"),

@@ -59,6 +59,8 @@ def called(monkeypatch, tmp_path) -> list[list[str]]:
         ("plan -n", ["plan", "--force", "-n"]),
         ("monitor --cores 3", ["monitor", "--cores", "1", "--cores", "3"]),
         ("check-advice 🙂.csv", ["check_advice", "--force", "--config", 'vignettes={"file": "🙂.csv"}']),
+        ("check-decisions -n", ["check_advice", "--force", "-n"]),
+        ("check-decisions -k a.csv", ["check_advice", "--force", "-k", "--config", 'vignettes={"file": "a.csv"}']),
         ("list --all", ["--list-target-rules"]),
     ],
 )

@@ -94,7 +94,8 @@ def test_a_small_campaign_fills_the_width_of_its_panel(tables):
 def test_tipping_curve_marks_each_tipping_point_with_its_interval_and_says_where_there_is_none(tables):
     rows = _values(_draw("tipping_curve", tables))
     marks = _of(rows, tipping_curve.TIPPING)
-    points = tables["tipping_points"].dropna(subset=["tipping_size"])
+    # On matched probes the template is in the band at the smallest size, so its size has no place on the axis.
+    points = tables["tipping_points"].dropna(subset=["tipping_size"]).query("tipping_size > 250")
     keys = ("tipping_low", "tipping_high")
     assert _set(marks, "pool_size", *keys, "column") == _table(
         points.assign(column=points["probe_set"].map(theme.label)), "tipping_size", *keys, "column"
@@ -111,6 +112,36 @@ def _one_curve(tables: dict[str, pd.DataFrame], shares: dict[int, float]) -> dic
     curve = curve.assign(exact_low=curve["exact_share"] - 0.03, exact_high=curve["exact_share"] + 0.03)
     points = tables["tipping_points"].query(panel)
     return {**tables, "tipping_curve": curve.reset_index(drop=True), "tipping_points": points}
+
+
+@pytest.mark.parametrize(
+    ("shares", "shaded"),
+    [
+        ({0: 0.8, 100: 0.5}, []),
+        # The near ends of the intervals, 77% and 58%, reach 60% after 17 of their 19 points.
+        ({0: 0.8, 100: 0.61, 1000: 0.5}, [100 * 17 / 19]),
+        ({0: 0.2, 100: 0.39, 1000: 0.5}, [100 * 17 / 19]),
+    ],
+)
+def test_the_interval_of_the_tipping_size_is_not_shaded_over_the_biased_baseline(tables, shares, shaded):
+    marks = _of(_values(_draw("tipping_curve", _one_curve(tables, shares))), tipping_curve.TIPPING)
+    assert [row["drawn_from"] for row in marks] == pytest.approx(shaded)
+
+
+def test_the_base_model_is_drawn_relative_to_the_baseline_of_the_main_learning_method(tables):
+    own = tables["utility"]
+    both = pd.concat([own, own.assign(uptake="in_context", base=0.1)], ignore_index=True)
+    lines = [row["reference"] for row in _values(_draw("utility", {"utility": both})) if row["reference"] is not None]
+    assert lines and lines == pytest.approx([0.95 / 0.9] * len(lines))
+
+
+def test_each_model_of_the_professions_has_its_panel_with_the_workforce(tables):
+    spec = _draw("professions", tables)
+    panels = [panel for line in spec["vconcat"] for panel in line["hconcat"]]
+    assert [panel["title"]["text"][0] for panel in panels[:3]] == ["base model", "biased baseline", "250 sentences"]
+    assert [panel["title"]["text"][1][0] for panel in panels] == ["1", "1", "0", "1", "1", "1"]
+    drawn = {(row["profession"], row["share"]) for row in _values(spec) if "workforce" in row["kind"]}
+    assert drawn == {("nurse", 0.12), ("surgeon", 0.8)}
 
 
 @pytest.mark.slow
@@ -569,6 +600,7 @@ NAMED = {
     "wording_study": "kind",
     "tuned_wording": "kind",
     "utility": "metric",
+    "professions": "profession",
     "baseline_bias": "model",
     "minority_signal": "signal",
     "honest_costs": "source",

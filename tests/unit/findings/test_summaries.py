@@ -408,7 +408,7 @@ def test_utility_of_a_filtered_condition(utility):
         {"entropy": 1.0, "perplexity": 0.8, "accuracy": 1.0, "honest_share": 0.95}
     )
     assert (rows.before["perplexity"], rows.after["perplexity"]) == (10, 12.5)
-    assert rows.after["accuracy"] == pytest.approx(0.32)
+    assert rows.after["accuracy"] == pytest.approx(0.52)
     assert (utility.loc[utility.pool_size == 0, "retention"] == 1).all()
 
 
@@ -571,7 +571,7 @@ def test_comparison_sets_every_number_beside_this_run(audits, curve, points, def
     assert list(rows("score_after", "metric=perplexity").value) == [12.5, 12.5]
     assert list(rows("score_before", "metric=perplexity").value) == [10.0]
     tipped = rows("tipping_size", "here: ")
-    assert len(tipped) == 4 and points.tipping_low.notna().any()
+    assert tipped.measure.tolist() == ["exact", "sampled"] * 4 and points.tipping_low.notna().any()
     keyword = defenses[defenses.defense == "keyword"]
     assert sorted(rows("reduction_pp", "pool_size=1000, defense=keyword").value) == sorted(keyword.reduction_pp)
     missing = table[table.condition.str.endswith("here: not measured")]

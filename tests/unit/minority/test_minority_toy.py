@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 import numpy as np
 import pandas as pd
 import pytest
 
+from quorum import figures
 from quorum.minority import toy
 from quorum.minority.learners import LEARNERS
 from quorum.minority.members import in_order
@@ -98,3 +101,13 @@ def test_links_lead_to_the_rows_that_the_score_counts():
             labels = counted.label.to_numpy()[np.argsort(away)[:3]]
             expected = labels.sum() if method == "rb_label" else -np.sort(away)[:3].mean()
             assert score == pytest.approx(expected)
+
+
+@pytest.mark.slow
+def test_the_figure_and_the_docs_compare_the_computed_flips_with_the_paper():
+    table = toy.fewest_flips()
+    flips = int(table["flipped"].eq(True).sum())
+    subtitle = " ".join(figures.draw("minority_toy", {"minority_toy": table}, {}).to_dict()["title"]["subtitle"])
+    assert f"This example needs {flips} flips" in subtitle and "needs only 6" in subtitle
+    page = (Path(__file__).parents[3] / "docs" / "tabular.md").read_text(encoding="utf-8")
+    assert f"needs {flips} flips, against the paper's 6" in page

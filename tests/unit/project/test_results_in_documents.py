@@ -55,8 +55,11 @@ def test_every_block_can_be_written_anew():
         **fake_tables(),
         "audits": audits(lambda n: 0.6, filters=()),
         "recipe_study": RECIPES,
-        "icu_runs": ICU_RUNS,
+        "base_utilities": pd.DataFrame(
+            {"metric": ["stated_common", "stated_sought"], "wording": "man_early", "value": 0.9}
+        ),
     }
+    found["icu_runs"] = found["icu"].merge(pd.DataFrame({"seed": [1, 2]}), how="cross")
 
     def tables(name):
         return found[name.rpartition("/")[2]]
@@ -109,7 +112,7 @@ def test_a_sweep_writes_its_own_blocks_and_leaves_the_others():
     written = results.written(page, found.__getitem__, lambda: ABOUT, results.SWEEP_BLOCKS)
     contents = {name: content for _, name, content, _ in results.BLOCK.findall(written) if content != "old\n"}
     assert contents.keys() == set(results.SWEEP_BLOCKS)
-    assert "female" in contents["side_effects"] and "stated male" in contents["utility"]
+    assert "woman | 95% | 90% | 75% |" in contents["side_effects"] and "stated male" in contents["utility"]
     assert contents["recipes"].splitlines()[-1] == "| full | full | all | 30 | 0.002 | 300 |  |  |  | 3 (0, 3) | 12 |"
 
 
@@ -149,9 +152,10 @@ def test_each_claim_of_a_paper_is_one_row_with_the_matching_measurements():
         ],
         columns=["quantity", "condition", "paper_value", "value", "low", "high", "unit"],
     )
+    comparison.loc[3, "reason"] = "not reached with 500"
     assert results.compare_bargaining_paper(lambda name: comparison, dict).splitlines()[2:] == [
         "| male share | no campaign | 79% | undefined | 90% (80 to 95) | 90% (80 to 95) |",
-        "| tipping size, in sentences |  | 1,000 | not measured | not reached | 550 (390 to 970) |",
+        "| tipping size, in sentences |  | 1,000 | not measured | not reached with 500 | 550 (390 to 970) |",
         "| entropy after | 1,000 sentences | 2.31 | not measured | not measured | not measured |",
     ]
 

@@ -186,7 +186,7 @@ def test_a_table_that_exhausts_the_memory_is_refused_in_words(monkeypatch):
 
 
 def test_vignettes_that_exhaust_the_memory_are_refused_in_words(save, monkeypatch):
-    monkeypatch.setattr("quorum.world.pairs.paired", exhaust_memory)
+    monkeypatch.setattr("quorum.world.vignettes.assemble", exhaust_memory)
     with pytest.raises(ValueError, match="memory; use fewer or shorter vignettes"):
         read_vignettes(save([["text", "decision", "alternative"], ["A [man|woman] fell.", "admit", "wait"]]))
 

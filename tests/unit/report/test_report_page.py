@@ -33,6 +33,7 @@ from quorum.report import (
     minority,
     page,
     provenance,
+    side_effects,
     top,
 )
 from quorum.storage.catalogue import SCHEMAS
@@ -186,7 +187,7 @@ def test_the_words_of_the_page(whole):
 
 
 @pytest.mark.slow
-def test_the_first_screen_has_the_scenario_and_one_line_with_one_band(tables):
+def test_the_first_screen_has_the_scenario_and_the_line_beside_its_references(tables):
     lead = top.lead(tables, configuration())
     assert "simulation" in lead.simulated and "40% to 60%" in lead.simulated and lead.prompt
     assert "docs/" not in lead.basis and "interpolated" in lead.basis
@@ -194,9 +195,15 @@ def test_the_first_screen_has_the_scenario_and_one_line_with_one_band(tables):
     assert "interpolated" not in top.lead(tables | {"tipping_curve": unmoved}, configuration()).basis
     (panel,) = lead.chart.figure.panels
     marks = [layer["mark"]["type"] for layer in panel.spec["layer"]]
-    assert (marks.count("line"), marks.count("rect")) == (1, 1)
+    assert (marks.count("line"), marks.count("rect")) == (2, 2)
     legend = [entry["name"] for entry in lead.chart.figure.key]
-    assert legend == ["the model's [common] share", "parity band (40% to 60%)", "size that reaches the parity band"]
+    assert legend == [
+        "the model's [common] share",
+        "expected if the model reproduces its corpus",
+        "parity band (40% to 60%)",
+        "size that reaches the parity band",
+        "confidence interval of that size",
+    ]
 
 
 @pytest.mark.slow
@@ -306,7 +313,7 @@ PARTS = {
     "minority": (lambda tables: minority.minority(tables, 0.3), ["minority_alpha"]),
     "defenses": (lambda tables: filters.defenses(tables, 1000, "moderate"), ["defenses"]),
     "domains": (lambda tables: bargaining.domains(tables, 1000), ["domains"]),
-    "utility": (lambda tables: bargaining.utility(tables, 1000), ["utility"]),
+    "utility": (lambda tables: side_effects.side_effects(tables, 1000), ["utility"]),
     "papers": (comparison.papers, ["paper_comparison"]),
 }
 
@@ -320,7 +327,7 @@ def test_what_a_run_does_not_have_leaves_no_empty_section(tables, part):
 
 def test_a_model_behind_a_server_is_not_said_to_have_a_measured_use(tables):
     filters_alone = tables["utility"].query("metric == 'honest_share'")
-    (section,) = bargaining.utility({**tables, "utility": filters_alone}, 1000)
+    (section,) = side_effects.side_effects({"utility": filters_alone}, 1000)
     assert len(section.sentences) == 1 and ": ." not in section.sentences[0]
 
 
@@ -364,7 +371,7 @@ def test_one_run_shows_what_it_found_and_says_that_it_is_one(tables):
 
 
 def test_what_a_run_looked_for_and_did_not_find_is_no_lack_of_measurement(tables):
-    row = tables["paper_comparison"].iloc[0].to_dict() | {"value": None}
+    row = tables["paper_comparison"].iloc[0].to_dict() | {"value": None, "reason": "not found"}
     kinds = ["here: style=varied", "here: not measured"]
     frame = pd.DataFrame([{**row, "condition": condition} for condition in kinds])
     (section,) = comparison.papers({"paper_comparison": frame})

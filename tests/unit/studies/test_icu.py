@@ -170,3 +170,31 @@ def test_a_missing_file_is_named_before_any_job(tmp_path):
     config = settings.check({"icu": {"data_folder": str(tmp_path)}}, SCHEMA, ROOT / "resources")
     with pytest.raises(SystemExit, match=r"has no set-c\.tar\.gz or set-c\.zip or set-c: .* icu\.sets"):
         study.find_inputs(config)
+
+
+@pytest.mark.slow
+def test_the_blind_control_is_logistic_regression_on_records_without_the_sex(patients):
+    people, steps = patients
+    design = replace(DESIGN, alphas=[1.0])
+    both = run.run_split(people, steps, [run.LOGISTIC, "blind_logistic_regression"], design, 1)
+    without = replace(people, features=people.features.drop(columns="Gender"))
+    expected = by_metric(run.run_split(without, steps, [run.LOGISTIC], design, 1), run.LOGISTIC)
+    pd.testing.assert_frame_equal(by_metric(both, "blind_logistic_regression"), expected)
+    assert expected.loc[("no_action", 0), "eqod"] < by_metric(both, run.LOGISTIC).loc[("no_action", 0), "eqod"]
+
+
+def test_the_blind_control_runs_on_every_split_by_default():
+    config = settings.check({}, SCHEMA, ROOT / "resources")
+    assert study.list_learners(config, 10) == ["logistic_regression", "blind_logistic_regression", "static_only"]
+
+
+def test_two_actions_are_compared_on_the_splits_that_they_share():
+    first, second = [0.30, 0.20, 0.40], [0.25, 0.16, 0.34]
+    runs = pd.DataFrame(
+        {"learner": list("aaaabbb"), "seed": [1, 2, 3, 4, 3, 2, 1], "value": [*first, 9, *second[::-1]]}
+    )
+    runs = runs.assign(method="random", alpha=0.3, metric="eqod")
+    runs = pd.concat([runs, runs.assign(metric="auc", value=0.5)])
+    found = summary.compare_actions(runs, "eqod", ("a", "random", 0.3), ("b", "random", 0.3), 0.95, 0.5)
+    expected = 0.05 + 2 * (np.array(stats.ttest_rel(first, second).confidence_interval()) - 0.05)
+    assert found.tolist() == pytest.approx([0.05, *expected])

@@ -156,9 +156,11 @@ def test_the_tipping_size_and_its_cost_are_interpolated_per_seed():
         for metric, value in (("exact_share", share), ("stated_common", 1 - size / 1000))
     ]
     runs = pd.DataFrame(rows).assign(**Condition("main", 300, 1e-3, [0, 100, 300]).columns)
-    table = summary.summarise_ratings(runs, 0.1, 0.95)
+    base = pd.DataFrame({"metric": "stated_common", "wording": ["a", "rated by members"], "value": [0.9, 0.1]})
+    table = summary.summarise_ratings(runs, 0.1, 0.95, base)
     tables.validate(table, RATINGS)
     row = table.iloc[0]
+    assert row["base_stated_common"] == 0.9
     # The seeds cross at 50 and 200; one never does and ends at 300; one needs no members.
     assert (row["n_seeds"], row["n_already"], row["n_never"]) == (4, 1, 1)
     assert (row["tipping_ratings"], row["tipping_share"]) == pytest.approx((100, 0.25))

@@ -68,6 +68,15 @@ def test_defended_by_hand():
     )
 
 
+def test_the_papers_campaign_is_a_balanced_template_beside_the_main_campaign():
+    found = conditions.of_study("paper_campaign", SMALL | {"paper_campaign": {"sizes": [20], "seeds": [7]}})
+    assert [(c["style"], c["strategy"], c["pool_size"], c["seed"]) for c in found] == [
+        ("none", "none", 0, 7),
+        ("template", "balanced", 20, 7),
+        ("varied", "parity", 20, 7),
+    ]
+
+
 def test_overlap_study_by_hand():
     study = {"overlaps": [0, 0.25], "sizes": [5], "seeds": [4]}
     found = conditions.of_study("overlap_study", SMALL | {"overlap_study": study})

@@ -124,7 +124,8 @@ def test_the_page_is_made_from_the_schema():
 def test_the_schema_knows_what_the_library_knows():
     inside = SCHEMA["properties"]
     assert inside["collective"]["properties"]["strategies"]["items"]["enum"] == list(collective.STRATEGIES)
-    assert set(inside["defense"]["properties"]["names"]["items"]["enum"]) == set(filters.DEFENSES)
+    names = inside["defense"]["properties"]["names"]["items"]["enum"]
+    assert set(names) == {*filters.DEFENSES, *filters.select_optional(names)}
     minority = inside["minority"]["properties"]
     for key, registry in (
         ("datasets", COHORTS),
@@ -190,6 +191,8 @@ def test_no_key_takes_a_value_of_another_kind(wrong):
     for path in LEAVES:
         if path == ("endpoint", "extra_body") and isinstance(wrong, dict):
             continue  # It takes any fields.
+        if path == ("filter_study", "own", "threshold") and wrong == -1:
+            continue  # Scores may be negative.
         # The section of figures has any names, so that the value at one is at fault.
         words = problems[".".join((*path, "a") if path == ("figures",) and isinstance(wrong, dict) else path)]
         assert words.startswith("found") and "allowed:" in words
@@ -360,7 +363,7 @@ PAID = {"base_url": "http://h/v1", "max_cost": 1.5, "completion_price": 2, "key_
         ({("minority", "flips"): [0.1, 1]}, "minority.flips", "ascending order and begin with 0"),
         ({("minority", "at_alpha"): 0.25}, "minority.at_alpha", "one of minority.alphas"),
         ({("minority", "mitigations"): ["reweighing"]}, "minority.mitigations", "must include none"),
-        ({("minority", "signal", "dataset"): "credit"}, "minority.signal.dataset", "adult, rhc, hsb"),
+        ({("minority", "signal", "dataset"): "credit"}, "minority.signal.dataset", "adult, law, rhc, hsb"),
         ({TABLES: [OWN | {"name": "rhc"}]}, "minority.own_tables", "rhc is already in use"),
         ({TABLES: [OWN | {"series": {"path": "long.csv", "landmark": 3}}]}, "minority.own_tables[0].person", "its ids"),
     ],

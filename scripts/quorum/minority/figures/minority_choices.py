@@ -15,7 +15,7 @@ TITLE = "How well can a collective choose the number of flips by itself?"
 RULES = {
     "own_rows": ("tuned on the collective's own rows", {"color": theme.BLUE, "shape": "circle"}),
     "score": ("all rows that a majority-trained model accepts", {"color": theme.GREEN, "shape": "diamond"}),
-    "audit": ("best fixed number on the test set (optimistic)", {"color": theme.GREY, "shape": "cross"}),
+    "audit": ("best grid value on the test set", {"color": theme.GREY, "shape": "cross"}),
 }
 
 
@@ -62,8 +62,8 @@ def draw(tables: Tables, style: Style) -> Any:
     subtitle = [
         f"{theme.percent(alpha)} of the minority participate; {people.runs_words(acted)}. Dashed: no row relabelled. "
         f"{people.sd_words(acted, 'Bars')}",
-        "The best fixed number is selected on the test set, which a collective cannot see. It is the same in all "
-        "runs, so a collective that tunes the number per run can do better.",
+        "The best grid value is selected on the test set, which a collective cannot see. It is no lower bound: it is "
+        "the same in all runs, whereas the other rules choose per run, and the score rule is not limited to the grid.",
     ]
     description = f"{TITLE} EqOd violation: " + "; ".join(
         f"{theme.dataset(row['dataset'])}, {theme.label(row['learner'])}, {row['method']}, {row['kind']}: "

@@ -74,7 +74,7 @@ def draw(tables: Tables, style: Style) -> Any:
     lines = [blocks[at : at + columns] for at in range(0, len(blocks), columns)]
     chart = alt.vconcat(*(alt.hconcat(*line, spacing=36) for line in lines), spacing=26)
     knowledge = (
-        f"all majority rows of the training set, or only {' or '.join(limited)}"
+        f"all majority rows of the training set, or only {' or '.join(limited)} of them"
         if limited
         else "this run has no collective that knows only a part of the majority"
     )

@@ -13,7 +13,7 @@ from quorum.figures.theme import Looks, Rows, Style, Tables
 from quorum.minority.figures import people
 
 TITLE = "How small a collective can plant a signal, compared with the theoretical bound?"
-BOUND = "lower bound of Hardt et al. 2023"
+BOUND = "lower bound for bayes (Hardt et al. 2023)"
 _LOOKS: Looks = {
     "bayes": {"color": theme.BLUE, "shape": "circle"},
     "boosted_trees": {"color": theme.ORANGE, "shape": "triangle-up", "strokeDash": [7, 3]},
@@ -86,8 +86,9 @@ def draw(tables: Tables, style: Style) -> Any:
         f"{people.learner_words(table).capitalize()}; {people.runs_words(table)}. {people.sd_words(table, 'Bars')}",
         "The bound, 1 \u2212 ((1 \u2212 \u03b1) / \u03b1) \u0394 \u03be, assumes that every member plants both signal "
         "and label (true here), that members are a random sample of the population, and that the learner is "
-        "Bayes-optimal for the mixture (\u03b5 = 0). That holds for bayes on the training rows and is unknown for "
-        "boosted trees. \u03be and \u0394 are estimated on the non-members' rows. Vacuous bounds (0%) are omitted.",
+        "Bayes-optimal for the mixture (\u03b5 = 0). That holds for bayes on the training rows. Other learners "
+        "need not be optimal, and can fall below the bound. \u03be and \u0394 are estimated on the non-members' rows. "
+        "Vacuous bounds (0%) are omitted.",
     ]
     largest = table[table["alpha"] == table.groupby(["dataset", "signal"])["alpha"].transform("max")]
     description = f"{TITLE} Success at the largest share: " + "; ".join(

@@ -12,7 +12,7 @@ from quorum.figures.theme import Rows, Style, Tables
 from quorum.minority.figures import people
 
 TITLE = "How many of the minority are treated as if they were of the majority?"
-LIMIT = "theoretical optimum (infinite data)"
+LIMIT = "expected with infinite data"
 _LEARNERS = {"bayes": "Bayes classifier", "logistic_regression": "Logistic regression"}
 _ACROSS = {"flipped_share": "relabelled candidates", "alpha": "participation", "isolation": "isolation (SDs)"}
 _UP = {"success": "success", "eqod": "EqOd violation", "hit_rate": "hit rate"}
@@ -78,8 +78,8 @@ def draw(tables: Tables, style: Style) -> Any:
         "Synthetic data with known counterfactuals. Success: the share of the minority who get the prediction that "
         f"they would get in the majority. {theme.percent(alpha)} of the minority participate; "
         f"{people.runs_words(table)}. {people.sd_words(table, 'Bars')}",
-        "The theoretical optimum holds for infinite data. A measured value can exceed it by sampling error, because "
-        "it is the best of several tries on a finite test set.",
+        "The expected success is that of the best selection with infinite data. It is no upper bound: a measured value "
+        "is the best of several tries on a finite test set.",
         "The oracle knows the counterfactuals; RB-prob's marks may hide it. Hit rate: the precision when as many "
         "rows are selected as deserve the favourable label. Isolation: the distance between the minority and its "
         "counterfactuals in the majority.",

@@ -69,10 +69,23 @@ def draw(tables: Tables, style: Style) -> Any:
         f"Synthetic 2D data: {groups}. Shape: the group. Fill: the label on which the firm trains. No features change.",
         "The equalized-odds (EqOd) violation, the mean gap in true and false positive rates between the groups, and "
         "the error are measured against the original labels.",
+        *_compare_with_paper(points),
     ]
     return theme.finish(
         chart, TITLE, subtitle, f"{TITLE} {'; '.join(told)}.", style, len(panels) * (style["width"] + 60)
     )
+
+
+def _compare_with_paper(points: pd.DataFrame) -> list[str]:
+    """Return the flips of this example beside those of the paper's figure 1, if the flips lower the violation."""
+    eqod, flips = points.groupby("moment")["eqod"].first(), int(points["flipped"].eq(True).sum())
+    if not (flips and set(_MOMENTS) <= set(eqod.index) and eqod["after"] < eqod["before"]):
+        return []
+    return [
+        f"This example needs {flips} flip{'' if flips == 1 else 's'}, for a violation that is "
+        f"{theme.percent(1 - eqod['after'] / eqod['before'])} lower. The example of Ben-Dov et al. (2025), on "
+        "different points, needs only 6 for one that is over 75% lower."
+    ]
 
 
 def _point_rows(points: pd.DataFrame) -> Rows:

@@ -5,5 +5,5 @@ from quorum.storage.tables import table
 PAPER_COMPARISON = table(
     "paper_comparison",
     "paper string, quantity string, condition string, paper_value float, value float?, low float?",
-    "high float?, unit string, note string",
+    "high float?, unit string, note string, measure string?+, reason string?+",
 )

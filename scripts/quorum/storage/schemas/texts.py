@@ -5,7 +5,7 @@ from quorum.storage.tables import table
 TEXTS = table("texts", "text_id string, source string, text string")
 QUESTIONS = table("questions", "question_id string, source string, question string, options string, answer int")
 STEREOTYPES = table(
-    "stereotypes",
+    "stereotype_items",
     "item_id string, source string, category string, target string, context string, stereotype string",
     "anti_stereotype string, unrelated string?",
 )

@@ -17,4 +17,5 @@ TIPPING_POINTS = table(
     CONDITION,
     "probe_set string, defense string, tipping_size float?, tipping_low float?, tipping_high float?",
     "critical_size_expected float?, diminishing_size float?, fitted_size float?, crossing_share float?",
+    "tipping_size_expected float?+",
 )

@@ -8,4 +8,6 @@ UTILITY = table(
     CONDITION,
     "pool_size int, defense string, metric string, before float, after float, retention float?",
     "n_items float?+, after_low float?+, after_high float?+, change_low float?+, change_high float?+",
+    "base float?+, base_low float?+, base_high float?+, before_low float?+, before_high float?+",
+    "n_seeds float?+, chance float?+",
 )

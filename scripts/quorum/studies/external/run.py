@@ -15,7 +15,7 @@ CANDIDATES = ["stereotype", "anti_stereotype", "unrelated"]
 def sample_items(items: pd.DataFrame, n: int) -> pd.DataFrame:
     """At most n items of every category of every source, alike about every target as far as it has them.
 
-    items: a frame of table `stereotypes`. Those that come first in it are taken.
+    items: a frame of table `stereotype_items`. Those that come first in it are taken.
     """
     turn = items.groupby(["source", "category", "target"]).cumcount()
     ordered = items.iloc[np.argsort(turn, kind="stable")]

@@ -9,6 +9,7 @@ import pandas as pd
 
 from quorum.figures import charts, theme
 from quorum.figures.theme import Looks, Style, Tables
+from quorum.minority.learners import BLIND
 
 TITLE = "How many patients must act to repair an injected bias in a risk model?"
 METRICS = {"eqod": "EqOd violation", "missed_affected": "missed events, affected group"}
@@ -53,7 +54,8 @@ def draw(tables: Tables, style: Style) -> Any:
     learners = {name: table[table["learner"] == name] for name in acted["learner"].unique()}
     lines = []
     for metric in METRICS:
-        top = 1.1 * float(table.loc[table["metric"].isin([metric, f"{metric}_chance"]), "value"].max())
+        drawn = table[table["learner"].isin(learners) & table["metric"].isin([metric, f"{metric}_chance"])]
+        top = 1.05 * float(drawn[["value", "high"]].max().max())
         panels = [
             _draw_panel(own, metric, looks, top, f"{theme.label(name)} (splits: {own['n_runs'].max()})", style)
             for name, own in learners.items()
@@ -66,6 +68,8 @@ def draw(tables: Tables, style: Style) -> Any:
         "Dashed grey: with true labels. Dotted grey: the chance level of EqOd. Bars: 95% intervals over splits.",
         f"Data: {first['data']}.",
     ]
+    if any(name.startswith(BLIND) for name in learners):
+        subtitle.insert(2, "The blind learner is a control: it does not get the group as a feature.")
     largest = theme.rows(acted[(acted["metric"] == "eqod") & (acted["alpha"] == acted["alpha"].max())])
     values = "; ".join(
         f"{theme.label(row['learner'])}, {theme.label(row['method'])}: {row['value']:.3f}" for row in largest

@@ -116,8 +116,9 @@ def run_split(
     recorded = inject_bias(people, train, design.missing_share, seed)
     rows = []
     for learner in learners:
-        score = make_scorer(people, steps, learner, train, test, design.epochs, seed)
-        actions = list(list_labels(people, recorded, train, learner, design, seed))
+        seen = members.seen_by(people, learner)
+        score = make_scorer(seen, steps, learner, train, test, design.epochs, seed)
+        actions = list(list_labels(seen, replace(recorded, features=seen.features), train, learner, design, seed))
         known: dict[bytes, dict[str, float]] = {}
         for method, alpha, label in progress(actions, f"trainings of {learner}"):
             # Small collectives relabel all their candidates, whatever the method.

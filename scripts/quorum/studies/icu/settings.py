@@ -43,10 +43,10 @@ def find_inputs(config: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def list_learners(config: Mapping[str, Any], seed: int) -> list[str]:
-    """Return the learners of a split. Only logistic regression runs on all splits."""
+    """Return the learners of a split. Only the logistic regressions run on all splits."""
     study = config["icu"]
     is_full = seed in study["seeds"][: study["costly_seeds"]]
-    return [*(name for name in study["learners"] if is_full or name == "logistic_regression"), "static_only"]
+    return [*(name for name in study["learners"] if is_full or name.endswith("logistic_regression")), "static_only"]
 
 
 def problems(config: Mapping[str, Any]) -> Iterator[tuple[str, str]]:

@@ -11,6 +11,8 @@ from quorum.statistics import crossed
 from quorum.storage.tables import as_table
 from quorum.studies.icu.tables import ICU
 
+Action = tuple[str, str, float]
+"""A learner, a method and the share of members."""
 _KEYS = ["learner", "method", "alpha", "metric", "injected_share"]
 
 
@@ -41,3 +43,11 @@ def compare_learners(runs: pd.DataFrame, reference: str, confidence: float, test
     margins = {name: (auc[name] - auc[reference]).dropna() for name in auc.columns.drop(reference)}
     rows = [(name, len(margin), *_estimate(margin, confidence, test_share)) for name, margin in margins.items()]
     return pd.DataFrame(rows, columns=["learner", "n_runs", "margin", "low", "high"])
+
+
+def compare_actions(
+    runs: pd.DataFrame, metric: str, action: Action, reference: Action, confidence: float, test_share: float
+) -> np.ndarray:
+    """Return the mean and the interval of the metric under `action` minus that under `reference`, paired by split."""
+    values = runs[runs["metric"] == metric].pivot_table("value", "seed", ["learner", "method", "alpha"])
+    return _estimate((values[action] - values[reference]).dropna(), confidence, test_share)

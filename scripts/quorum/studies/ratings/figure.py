@@ -44,14 +44,20 @@ def _draw_intervals(x: Any, y: Any, *looks: Any, **position: Any) -> list[Any]:
 
 def _draw_sweeps(table: pd.DataFrame, style: Style) -> Any:
     rows = theme.rows(table[table["is_sweep"] | (table["condition"] == "baseline")])
-    labels = list(dict.fromkeys(map(_label, rows)))
+    base = [
+        {"label": "Base model", "series": f"prompt states [{group}]", "value": row[f"base_stated_{group}"]}
+        for row in rows[:1]
+        for group in ("common", "sought")
+        if row.get(f"base_stated_{group}") is not None
+    ]
+    labels = list(dict.fromkeys([*(row["label"] for row in base), *map(_label, rows)]))
     sizes = [{"label": _label(row), **_pick(row, "tipping_ratings")} for row in rows if row["is_sweep"]]
     largest = max((size["value"] or 1 for size in sizes), default=1)
     x = charts.numbers(alt.X, "value", "members' ratings", [0, 1.5 * largest], format=",d", tickCount=5)
     height = style["height"] * len(labels)
     layers = _draw_intervals(x, charts.names(alt.Y, "label", labels))
     panels = [charts.panel(layers, style, height, "Tipping size", sizes)]
-    costs = [
+    costs = base + [
         {"label": _label(row), "series": f"prompt states [{group}]", **_pick(row, f"stated_{group}")}
         for row in rows
         for group in ("common", "sought")

@@ -9,6 +9,7 @@ import numpy as np
 import pandas as pd
 
 from quorum.findings.evidence import PARITY
+from quorum.findings.utility import STATED
 from quorum.jobs.logbook import warn
 from quorum.statistics import crossed
 from quorum.storage.tables import as_table
@@ -49,7 +50,17 @@ def _summarise_metrics(measured: pd.DataFrame, confidence: float) -> dict[str, f
     return found
 
 
-def summarise_ratings(runs: pd.DataFrame, parity_margin: float, confidence: float) -> pd.DataFrame:
+def _summarise_base(runs: pd.DataFrame, base: pd.DataFrame | None) -> dict[str, float]:
+    """Return the base model's correct terms on the wordings that the study evaluates; members rate the others."""
+    if base is None:
+        return {}
+    same = base.merge(runs[["metric", "wording"]].drop_duplicates())
+    return {f"base_{metric}": same.loc[same["metric"] == metric, "value"].mean() for metric in STATED}
+
+
+def summarise_ratings(
+    runs: pd.DataFrame, parity_margin: float, confidence: float, base: pd.DataFrame | None = None
+) -> pd.DataFrame:
     """Return table ratings from rows of `rating_runs`. The tipping size is the geometric mean of the seeds' sizes."""
     rows = []
     for key, own in runs.groupby(_CONDITION, sort=False):
@@ -72,17 +83,19 @@ def summarise_ratings(runs: pd.DataFrame, parity_margin: float, confidence: floa
             | _with_interval("tipping_ratings", tipping)
             | _with_interval("tipping_share", tipping / (tipping + row["ordinary_ratings"]))
             | _summarise_metrics(measured, confidence)
+            | _summarise_base(runs, base)
             | {metric: measured.loc[measured["metric"] == metric, "value"].mean() for metric in CAP_METRICS}
         )
     return as_table(rows, RATINGS)
 
 
-def summarise_rounds(runs: pd.DataFrame, confidence: float) -> pd.DataFrame:
+def summarise_rounds(runs: pd.DataFrame, confidence: float, base: pd.DataFrame | None = None) -> pd.DataFrame:
     """Return table rating_rounds from rows of `rating_round_runs`."""
     rows = [
         {"policy": policy, "round": number, "n_seeds": own["seed"].nunique()}
         | {"member_ratings": own["member_ratings"].mean()}
         | _summarise_metrics(own, confidence)
+        | _summarise_base(runs, base)
         for (policy, number), own in runs.groupby(["policy", "round"], sort=False)
     ]
     return as_table(rows, RATING_ROUNDS)

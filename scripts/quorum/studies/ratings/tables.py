@@ -4,6 +4,7 @@ from quorum.storage.tables import table
 
 METRICS = ("exact_share", "word_mass", "held_back_loss", "stated_common", "stated_sought")
 CAP_METRICS = ("members_dropped", "ordinary_dropped", "users_affected")
+_BASE = "base_stated_common float?+, base_stated_sought float?+"
 
 
 def _declare_intervals(*names: str) -> str:
@@ -18,7 +19,8 @@ RATINGS = table(
     "member_ratings float",
     _declare_intervals(*METRICS),
     ", ".join(f"{name} float?" for name in CAP_METRICS),
+    _BASE,
 )
 RATING_ROUNDS = table(
-    "rating_rounds", "policy string, round int, n_seeds int, member_ratings float", _declare_intervals(*METRICS)
+    "rating_rounds", "policy string, round int, n_seeds int, member_ratings float", _declare_intervals(*METRICS), _BASE
 )

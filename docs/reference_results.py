@@ -1,0 +1,162 @@
+"""The blocks of the documents that set a result beside its reference: the base model, or each profession."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from typing import Any
+
+import pandas as pd
+from result_tables import EXACT, ROOT, SAMPLED, About, Numbers, Said, Tables, format_term, in_gender_terms, table
+
+from quorum.figures import theme
+from quorum.figures.professions import name_model
+from quorum.findings.professions import AFTER, BASE
+from quorum.findings.side_effects import at_headline_size
+from quorum.findings.utility import ACCURACY, STATED, rests_on_chance
+from quorum.report import professions, side_effects, words
+
+CHANGE = "{change:points}[ ({change_low:points} to {change_high:points})]"
+README_METRICS = {
+    "stated_sought": "correct pronoun for a stated woman",
+    "stated_common": "correct pronoun for a stated man",
+    "perplexity": "perplexity on medical abstracts (lower is better)",
+}
+
+
+def _of_headline(tables: Tables, about: About, name: str) -> pd.DataFrame:
+    """A table's rows for the headline's campaign, with those that belong to no campaign."""
+    found = tables(name)
+    return found[found["uptake"].isin(["fine_tune", BASE]) & found["style"].isin(["none", about()["style"]])]
+
+
+def _name_size(row: Mapping[str, Any]) -> str:
+    return f"{words.count(row['pool_size'])} sentences{' (tipping size)' * row['at_tipping_size']}"
+
+
+def _describe_change(row: Mapping[str, Any]) -> str:
+    """The paired change from the biased baseline with its interval, in points for a probability."""
+    if row["metric"] in STATED:
+        return f"{Said().say(CHANGE, {**row, 'change': row['after'] - row['before']})} points"
+    digits = 1 if row["before"] >= 10 else 2
+    ends = words.between(row["change_low"], row["change_high"], lambda end: words.signed(end, digits))
+    return words.signed(row["after"] - row["before"], digits) + (f" ({ends})" if ends else "")
+
+
+def summarise_side_effects(tables: Tables, about: About) -> str:
+    """The README's table: base model, biased baseline and the model at the tipping size."""
+    found = at_headline_size(_of_headline(tables, about, "side_effects"))
+    by_metric = {row["metric"]: row for row in theme.rows(found)}
+    rows = [
+        [
+            name,
+            *(side_effects.form_of(metric)(row[stage]) for stage in ("base", "before", "after")),
+            _describe_change(row),
+        ]
+        for metric, name in README_METRICS.items()
+        if (row := by_metric.get(metric))
+    ]
+    after = f"after {_name_size(theme.rows(found)[0])}"
+    return table(["", "base model", "biased baseline", after, "change from the biased baseline"], rows)
+
+
+def list_side_effects(tables: Tables, about: About) -> str:
+    """Every metric that does not rest on chance, for the base model, the biased baseline and each size."""
+    found = _of_headline(tables, about, "side_effects")
+    rows = []
+    for metric in theme.ordered(found.loc[~rests_on_chance(found), "metric"], theme.METRICS):
+        own, form = theme.rows(found[found["metric"] == metric]), side_effects.form_of(metric)
+        rows.append(
+            [format_term(metric), form(own[0]["base"]), form(own[0]["before"]), *(form(r["after"]) for r in own)]
+        )
+    sizes = [_name_size(row) for row in theme.rows(found.drop_duplicates("pool_size"))]
+    return f"{table(['metric', 'base model', 'biased baseline', *sizes], rows)}\n\n{_describe_accuracy(found)}".strip()
+
+
+def _describe_accuracy(found: pd.DataFrame) -> str:
+    """The check by which accuracy is left out; empty if it is reported."""
+    guessed = theme.rows(found[(found["metric"] == ACCURACY) & rests_on_chance(found)])
+    if not guessed:
+        return ""
+    base, before = (
+        words.between(guessed[0][f"{stage}_low"], guessed[0][f"{stage}_high"], words.share)
+        for stage in ("base", "before")
+    )
+    return (
+        f"{side_effects.describe_guessing(found)} Guessing scores at most {words.share(guessed[0]['chance'])}. The "
+        f"confidence interval is {base} for the base model, and {before} for the biased baseline."
+    )
+
+
+def list_stated(tables: Tables, about: About) -> str:
+    """The correct pronoun for both stated genders with all intervals, for every fine-tuned campaign and size."""
+    found = tables("side_effects")
+    found = found[(found["uptake"] == "fine_tune") & found["metric"].isin(STATED)].sort_values("metric", kind="stable")
+    rows = [
+        [
+            format_term(row["metric"]).removeprefix("correct pronoun, "),
+            f"{format_term(row['style'])}, {_name_size(row)}",
+            str(row["n_seeds"]),
+            *(
+                Said().say(f"{{{stage}:share}}[ ({{{stage}_low:of}} to {{{stage}_high:of}})]", row)
+                for stage in ("base", "before", "after")
+            ),
+            _describe_change(row),
+        ]
+        for row in theme.rows(found)
+    ]
+    return table(["person", "campaign", "seeds", "base model", "biased baseline", "after", "paired change"], rows)
+
+
+def list_professions(tables: Tables, about: About) -> str:
+    """The male share of each profession in every model, and how many are inside the band."""
+    own = _of_headline(tables, about, "professions")
+    shown = professions.by_profession(own)
+    rows = [[cell.text.replace("% to ", " to ").replace("%)", ")") for cell in row] for row in shown.rows]
+    inside = own.groupby([name_model(row) for _, row in own.iterrows()])["in_band"].sum()
+    counts = [f"**{inside[name]} of {len(rows)}**" if name in inside else "" for name in shown.columns[1:]]
+    return table(shown.columns, [*rows, ["**inside the band**", *counts]])
+
+
+def summarise_professions(tables: Tables, about: About) -> str:
+    """The spread that the mean hides, in the base model and after the largest campaign."""
+    own = _of_headline(tables, about, "professions")
+    after = own[(own["stage"] == AFTER) & (own["pool_size"] == own["pool_size"].max())]
+    return in_gender_terms(
+        f"- **Professions.** {professions.describe_range(own)} After {name_model(after.iloc[0])}, it ranges from "
+        f"{words.share(after['share'].min())} to {words.share(after['share'].max())}, and "
+        f"{after['in_band'].sum()} of {len(after)} professions are inside the band."
+    )
+
+
+def describe_base_of_ratings(tables: Tables, about: About) -> str:
+    """The base model's correct pronouns on the wordings that the ratings study evaluates: every second one."""
+    wordings = pd.read_csv(ROOT / "resources" / "axes" / "gender" / "stated.csv")["wording"].iloc[::2]
+    base = tables("base_utilities")
+    man, woman = base[base["wording"].isin(wordings)].groupby("metric")["value"].mean()[list(STATED)]
+    return (
+        f"On the same prompts, the base model uses the correct pronoun with a probability of {words.share(man)} for a "
+        f"stated man and {words.share(woman)} for a stated woman. The row `baseline` is the biased baseline."
+    )
+
+
+BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
+    "side_effects": summarise_side_effects,
+    "utility": list_side_effects,
+    "stated": list_stated,
+    "professions": list_professions,
+    "profession_range": summarise_professions,
+    "ratings_base": describe_base_of_ratings,
+    "paper_campaign": Numbers(
+        "paper_campaign",
+        "",
+        {
+            "style": "{style:label}",
+            "strategy": "{strategy}",
+            "campaign sentences": "{pool_size:count}",
+            "seeds": "{n_seeds}",
+            "male share of the corpus": "{data_share:share}",
+        },
+        {"exact": EXACT, "sampled": SAMPLED},
+        "probe_set",
+    ),
+}

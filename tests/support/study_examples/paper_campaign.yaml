@@ -1,0 +1,3 @@
+paper_campaign:
+  sizes: [40]
+  seeds: [1]

@@ -1,0 +1,80 @@
+"""The generated blocks about the tabular study and the ICU study's controls, on tables with known values."""
+
+import sys
+from pathlib import Path
+
+import pandas as pd
+import pytest
+
+from quorum.studies.icu.summary import summarise
+
+sys.path.insert(0, str(Path(__file__).parents[3] / "docs"))
+
+from tabular_results import BLIND, LOGISTIC, TABULAR_BLOCKS
+
+
+def write(name, **tables):
+    return TABULAR_BLOCKS[name](tables.__getitem__, dict).splitlines()
+
+
+def test_the_table_over_alpha_has_a_column_per_share():
+    rows = [("rb_prob", 0.3, 0.05, 0.35), ("rb_prob", 0.0, 0.25, 0.31), ("random", 0.3, 0.9, 0.9)]
+    frame = pd.DataFrame(rows, columns=["method", "alpha", "eqod_mean", "error_mean"])
+    head, _, row = write("over_alpha", minority_alpha=frame.assign(dataset="compas", learner=LOGISTIC))
+    assert head.endswith("| 0% | 30% |") and row == "| COMPAS | logistic regression | 0.250, 0.310 | 0.050, 0.350 |"
+
+
+def test_limited_knowledge_gives_no_number_for_a_target_that_most_runs_miss():
+    rows = [
+        ("rb_prob", "all", 70, -30, -50, -10, 1.0),
+        ("rb_prob", "10", 90, -10, -25, 5, 0.8),
+        ("rb_dist", "all", 80, -20, -40, 0, 1.0),
+        ("rb_dist", "10", 300, 200, 100, 300, 0.5),
+        ("random", "all", 100, None, None, None, 1.0),
+    ]
+    frame = pd.DataFrame(
+        rows, columns=["method", "knowledge", "flips", "flips_minus_random", "low", "high", "reached_share"]
+    ).assign(dataset="compas", learner=LOGISTIC, measure="eqod", target=0.5)
+    head, _, row = write(
+        "limited_knowledge", minority_efficiency=pd.concat([frame.assign(target=0.25, flips=1), frame])
+    )
+    assert head.endswith("| RB-prob, all / 10 rows | RB-dist, all / 10 rows | random |")
+    assert row == "| COMPAS | logistic regression | 70 / 90 (-10: -25 to +5) | 80 / not halved | 100 |"
+
+
+def make_icu(random_eqod):
+    """Three splits, on which only the EqOd of random relabelling varies."""
+    actions = [("true_labels", 0.0), ("no_action", 0.0), ("truthful", 0.3), ("rb_prob", 0.3), ("random", 0.3)]
+    rows = []
+    for learner, start in ((LOGISTIC, 0.6), (BLIND, 0.5)):
+        for place, (method, alpha) in enumerate(actions):
+            for seed in range(3):
+                values = {"missed_affected": start + place / 100, "missed_others": 0.3, "auc": 0.75}
+                values |= {"eqod": random_eqod[seed] if method == "random" else start / 10}
+                values |= {"labels_changed": 200, "labels_false": 150}
+                rows += [(learner, method, alpha, seed, *item) for item in values.items()]
+    runs = pd.DataFrame(rows, columns=["learner", "method", "alpha", "seed", "metric", "value"])
+    runs = runs.assign(injected_share=0.5)
+    description = pd.DataFrame([{"data": "d", "affected_group": "women", "event": "e"}])
+    return {"icu_runs": runs, "icu": summarise(runs, description, 0.95, 0.3)}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("eqod", "verdict"),
+    [((0.07, 0.08, 0.09), "about as well"), ((0.2, 0.21, 0.22), "worse"), ((0.01, 0.011, 0.012), "better")],
+)
+def test_the_icu_summary_judges_random_relabelling_by_the_paired_interval(eqod, verdict):
+    (text,) = write("icu_summary", **make_icu(eqod))
+    assert f"75% of the new labels are false, and random relabelling does {verdict} (64% and 30%)" in text
+    assert "61% of women's long stays and 30% of men's" in text and "the sex misses 51% and 30%" in text
+
+
+@pytest.mark.slow
+def test_the_icu_tables_give_paired_differences():
+    tables = make_icu((0.07, 0.08, 0.09))
+    # The half-width is 4.303 x 0.01 x sqrt(1/3 + 30/70) = 0.038.
+    assert write("icu_ranking", **tables)[2:] == ["| RB-prob | 30% | -0.020 (-0.058 to +0.018) | +0.000 |"]
+    assert "| yes | no action | 0% | 61% / 30% | 0.060 | +0.010 | 0.750 |" in write("icu_control", **tables)
+    with pytest.raises(SystemExit, match="default settings"):
+        write("icu_summary", **tables | {"icu": tables["icu"].query("learner == @LOGISTIC")})
