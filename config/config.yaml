@@ -254,6 +254,7 @@ paper_campaign: # quorum run paper_campaign
 
 rounds: # quorum run rounds
   voices: [0, 200, 200, 200, 0, 0, 0] # campaign sentences per round; the background is split across the rounds
+  first_round: 2
   policies: [retrain, window, update, self]
   window: 2 # recent rounds that the policies window and self train on
   written: 0.5 # fraction of a round's background that the model generates under the policy self

@@ -1563,6 +1563,13 @@ properties:
         items: {type: integer, minimum: 0}
         minItems: 2
         default: [0, 200, 200, 200, 0, 0, 0]
+      first_round:
+        description: >-
+          How many times as much of the background the first round gets as each later one. The model must learn the
+          bias in that round.
+        type: integer
+        minimum: 1
+        default: 2
       policies:
         description: >-
           Retraining policies. retrain trains from the base model on all rounds so far. window does so on the most

@@ -22,5 +22,6 @@ runs = firm_sizes.trace(
     tables.read_table(files.background, CONTRIBUTIONS),
     collective.about_sought(axis, read_frame(files.professions), read_frame(files.varied), most, seed),
     **params.firms,
+    with_baseline=True,
 )
 tables.write_table(runs.assign(model=params.name), snakemake.output.runs, FIRM_RUNS)

@@ -27,15 +27,19 @@ if files.successor:
     successor = rounds.Successor(
         params.rounds["succeeds_in"], rounds.read_by(newer(), world, texts, schedule.layers), newer
     )
-runs = rounds.in_rounds(
-    world,
-    fresh(files.model),
-    schedule,
-    wildcards.policy,
-    params.rounds["voices"],
-    params.rounds["window"],
-    params.rounds["written"],
-    int(wildcards.seed),
-    successor,
+runs, control = (
+    rounds.in_rounds(
+        world,
+        fresh(files.model),
+        schedule,
+        wildcards.policy,
+        voices,
+        params.rounds["window"],
+        params.rounds["written"],
+        int(wildcards.seed),
+        successor,
+        params.rounds["first_round"],
+    )
+    for voices in (params.rounds["voices"], [0] * len(params.rounds["voices"]))
 )
-tables.write_table(runs, snakemake.output.runs, ROUND_RUNS)
+tables.write_table(runs.assign(control_share=control["exact_share"]), snakemake.output.runs, ROUND_RUNS)

@@ -41,7 +41,7 @@ rule federated_table:
         "results/benchmarks/federated_table/table.tsv"
     params:
         **made_by("federated"),
-        settings={},
+        settings=keys("statistics", "confidence"),
     script:
         "../../scripts/summarise.py"
 

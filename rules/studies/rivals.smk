@@ -62,7 +62,7 @@ rule rivals_table:
         cluster_group("tables")
     params:
         **made_by("rivals"),
-        settings={},
+        settings=keys("statistics", "confidence"),
     script:
         "../../scripts/summarise.py"
 

@@ -5,6 +5,7 @@ ROUNDS = expand(
     policy=config["rounds"]["policies"],
     seed=config["rounds"]["seeds"],
 )
+ROUND_PORTIONS = len(config["rounds"]["voices"]) - 1 + config["rounds"]["first_round"]
 
 
 rule trace_rounds:
@@ -22,9 +23,9 @@ rule trace_rounds:
     benchmark:
         "results/benchmarks/trace_rounds/{policy}_seed{seed}.tsv"
     resources:
-        **on_model(30),
+        **on_model(60),
     params:
-        rounds=keys("rounds", "voices", "window", "written", "succeeds_in"),
+        rounds=keys("rounds", "voices", "first_round", "window", "written", "succeeds_in"),
         axis=AXIS.counting,
         schedule=trainings.whole_schedule(config),
     script:
@@ -46,7 +47,7 @@ rule rounds_table:
         cluster_group("tables")
     params:
         **made_by("rounds"),
-        settings={},
+        settings=keys("statistics", "confidence"),
     script:
         "../../scripts/summarise.py"
 
@@ -65,7 +66,7 @@ rule half_lives:
     params:
         **made_by("half_lives"),
         settings={
-            "background_size": config["world"]["background_size"] / len(config["rounds"]["voices"]),
+            "background_size": config["world"]["background_size"] / ROUND_PORTIONS,
             "background_share": config["world"]["share"],
         },
     script:

@@ -36,6 +36,8 @@ EARLIER_VALUES: Mapping[str, Any] = {
     "fine_tune.method": "lora",
     "fine_tune.loss": "completion",
     "minority.own_tables[].relabel_toward": "favourable",
+    # Added after e8fe0b3c.
+    "rounds.first_round": 1,
 }
 """The value that reproduces the earlier behaviour, or a function that derives it from the stored configuration."""
 

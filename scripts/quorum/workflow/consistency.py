@@ -317,7 +317,7 @@ def written(value: Any) -> str:
         text = value if value and value == value.strip() and not is_float(value) else f'"{value}"'
     else:
         text = str(value)
-    return text if len(text) <= 200 else f"{text[:200]}..."
+    return text if len(text) <= 200 else re.sub(r"(?<= )\w{1,20}$", "", text[:200]) + "..."
 
 
 def is_float(text: str) -> bool:

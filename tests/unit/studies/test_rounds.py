@@ -13,6 +13,7 @@ from fake_schema import every, filled
 from gender_axis import GENDER, PACK
 from hypothesis import given
 from hypothesis import strategies as st
+from scipy.stats import ttest_rel
 from tiny_world import PROMPTS, SCHEDULE, probes
 from worlds import PROFESSIONS, RESOURCES, firm
 
@@ -148,7 +149,7 @@ def test_a_campaign_without_rivals_is_a_training_on_both(fresh, world):
 def in_rounds(shares: dict[int, list[float]]) -> pd.DataFrame:
     """Runs with these shares, by seed and round."""
     rows = every(seed=shares, round=(1, 2, 3)).assign(exact_share=np.concatenate(list(shares.values())))
-    return filled("round_runs", rows, voices=VOICES * len(shares), policy="update")
+    return filled("round_runs", rows, voices=VOICES * len(shares), policy="update", control_share=math.nan)
 
 
 def met(shares: dict[tuple[int, int], float]) -> pd.DataFrame:
@@ -259,3 +260,27 @@ def test_only_the_sentences_that_either_side_sends_are_judged():
     pd.testing.assert_frame_equal(whole, alone)
     found = whole.set_index("defense")
     assert found.rival_rejected["repetition"] > 0.9 > 0.5 > found.rejected["repetition"]
+
+
+def test_a_drift_that_the_control_shares_is_no_effect():
+    # The share rises by 20 points in round 3 with and without the campaign.
+    runs = in_rounds({1: [0.7, 0.4, 0.6], 2: [0.7, 0.38, 0.58], 3: [0.7, 0.45, 0.65]})
+    runs = runs.assign(control_share=[0.7, 0.7, 0.9] * 3)
+    last = round_findings.rounds(runs).iloc[-1]
+    expected = ttest_rel([0.9] * 3, [0.6, 0.58, 0.65]).confidence_interval()
+    assert last[["effect", "effect_low", "effect_high"]].tolist() == pytest.approx([0.29, *expected])
+    assert math.isnan(round_findings.half_lives(runs, 100, 0.8)["half_life"].item())
+
+
+@pytest.mark.slow
+def test_the_first_round_can_be_larger(fresh, world, monkeypatch):
+    sizes = []
+    monkeypatch.setattr(rounds, "learn", lambda model, stream, *_: sizes.append(len(stream)) or model)
+    rounds.in_rounds(world, fresh, SCHEDULE, rounds.UPDATE, [0, 2], 1, 0.0, 3, first_round=2)
+    assert sizes == [6, 3 + 2]
+
+
+def test_rivals_and_noise_are_compared_with_the_undisturbed_campaign():
+    shares = {(0, 0): 0.8, (100, 0): 0.4, (0, 100): 0.95, (100, 100): 0.8, (75, 25): 0.7}
+    table = rival_findings.rivals(met(shares).assign(noise=[0, 0, 0, 0, 0.25]))
+    assert table["rise"].tolist() == pytest.approx([math.nan, math.nan, 0.15, 0.4, 0.3], nan_ok=True)

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import pandas as pd
 
+from quorum.findings.seed_means import estimate_intervals
 from quorum.findings.summaries import over_seeds, sd
+from quorum.statistics.crossed import CONFIDENCE
 from quorum.storage.tables import as_table
 from quorum.studies.federated.tables import FEDERATED, FEDERATED_PEOPLE
 
@@ -12,7 +14,7 @@ _SERVER = ["aggregator", "epsilon", "probe_set"]
 _MEANS = ["exact_share", "effect", "word_mass", "held_back_loss", "heard_different", "heard_members", "heard_others"]
 
 
-def federated(runs: pd.DataFrame) -> pd.DataFrame:
+def federated(runs: pd.DataFrame, confidence: float = CONFIDENCE) -> pd.DataFrame:
     """Table federated: means over seeds.
 
     effect is the share of the same server without a campaign minus the share with it, in the same seed.
@@ -21,7 +23,11 @@ def federated(runs: pd.DataFrame) -> pd.DataFrame:
     alone = runs[runs["joined"] == 0].groupby([*_SERVER, "seed"], dropna=False)["exact_share"].first()
     before = alone.reindex(pd.MultiIndex.from_frame(runs[[*_SERVER, "seed"]])).to_numpy()
     groups = runs.assign(effect=before - runs["exact_share"]).groupby([*_SERVER, "joined"], sort=False, dropna=False)
-    return as_table(over_seeds(groups, _MEANS, exact_sd="exact_share", effect_sd="effect"), FEDERATED)
+    means = over_seeds(groups, _MEANS, exact_sd="exact_share", effect_sd="effect").assign(
+        **estimate_intervals(groups, "exact_share", "exact", confidence),
+        **estimate_intervals(groups, "effect", "effect", confidence, -1),
+    )
+    return as_table(means, FEDERATED)
 
 
 def federated_people(runs: pd.DataFrame) -> pd.DataFrame:

@@ -13,6 +13,7 @@ FEDERATED = table(
     "probe_set string, n_seeds int, exact_share float, exact_sd float?, effect float, effect_sd float?",
     "word_mass float",
     _HEARD,
+    "exact_low float?+, exact_high float?+, effect_low float?+, effect_high float?+",
 )
 _PEOPLE = "clients string, aggregator string, epsilon float?, alpha float"
 FEDERATED_PEOPLE = table(

@@ -47,7 +47,10 @@ def firm_study(runs: pd.DataFrame, parity_margin: float, confidence: float) -> p
                 "firm_study.sizes for the former, larger firm_study.ratios for the latter"
             )
         sizes, times = (np.exp(_mean(values, confidence)) for values in (own["log"], more))
-        rows.append(dict(zip(FIRM_STUDY.names, [*key, len(own), already, never, *sizes, *times], strict=True)))
+        without = runs[(runs[_FIRM] == list(key)).all(axis=1) & (runs["pool_size"] == 0)]
+        baseline = np.clip(_mean(without.groupby("seed")["exact_share"].mean(), confidence), 0, 1)
+        values = [*key, len(own), already, never, *sizes, *times, *baseline]
+        rows.append(dict(zip(FIRM_STUDY.names, values, strict=True)))
     return as_table(rows, FIRM_STUDY)
 
 

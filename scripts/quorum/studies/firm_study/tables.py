@@ -7,6 +7,7 @@ FIRM_STUDY = table(
     "model string, training string, background_size int, n_seeds int, n_already int, n_never int",
     "tipping_size float?, tipping_low float?, tipping_high float?",
     "times_first float?, times_first_low float?, times_first_high float?",
+    "baseline_share float?+, baseline_low float?+, baseline_high float?+",
 )
 FIRM_SCALING = table(
     "firm_scaling",

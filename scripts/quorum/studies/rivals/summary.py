@@ -9,22 +9,31 @@ import numpy as np
 import pandas as pd
 
 from quorum.findings.evidence import LEAST_EFFECT
+from quorum.findings.seed_means import estimate_intervals
 from quorum.findings.summaries import over_seeds
+from quorum.statistics.crossed import CONFIDENCE
 from quorum.storage.tables import as_table
 from quorum.studies.rivals.tables import RIVAL_FILTERS, RIVALS
 
 _MEETING = ["noise", "voices", "rival_voices"]
 
 
-def rivals(runs: pd.DataFrame) -> pd.DataFrame:
+def rivals(runs: pd.DataFrame, confidence: float = CONFIDENCE) -> pd.DataFrame:
     """Table rivals: means over seeds, and what either side loses of its effect because of the other.
 
     A campaign's effect is the distance between the shares with and without it. effect_lost is 1 - (its effect beside
     the rivals) / (its effect alone): 0 where the rivals do not matter, 1 where nothing is left. A campaign with noise
     is compared with as many members who all keep to it.
     """
-    groups = runs.groupby([*_MEETING, "probe_set"], sort=False)
-    table = over_seeds(groups, ["exact_share", "data_share", "word_mass"], exact_sd="exact_share")
+    keys = ["seed", "probe_set", "voices"]
+    alone = runs.query("noise == 0 and rival_voices == 0").set_index(keys)["exact_share"]
+    loyal = runs.assign(voices=runs["voices"] + runs["rival_voices"] * (runs["noise"] > 0))
+    rise = runs["exact_share"] - alone.reindex(pd.MultiIndex.from_frame(loyal[keys])).to_numpy()
+    groups = runs.assign(rise=rise.where(runs["rival_voices"] > 0)).groupby([*_MEETING, "probe_set"], sort=False)
+    table = over_seeds(groups, ["exact_share", "data_share", "word_mass", "rise"], exact_sd="exact_share").assign(
+        **estimate_intervals(groups, "exact_share", "exact", confidence),
+        **estimate_intervals(groups, "rise", "rise", confidence, -1),
+    )
     met = table[table["noise"] == 0]
     share = met.set_index(["probe_set", "voices", "rival_voices"])["exact_share"].to_dict()
     lost = [_lost(row, share) for row in table.to_dict("records")]

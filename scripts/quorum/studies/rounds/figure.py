@@ -16,7 +16,7 @@ from quorum.findings.evidence import LEAST_EFFECT
 TITLE = "How long does a campaign's effect last under repeated training?"
 ALL = 0.9
 """From this share on, all of an effect is said to be gone, and none where no more than the rest is."""
-DATA = "share in the training data (same colour)"
+DATA = "control without a campaign (same colour)"
 _POLICIES = {
     "retrain": "retrain: all rounds, from the base model",
     "window": "window: the last rounds, from the base model",
@@ -26,7 +26,7 @@ _POLICIES = {
 
 
 def draw(tables: Tables, style: Style) -> Any:
-    """Exact share after each round, and that of the data, by what the firm learns; rounds with a campaign are shaded.
+    """Exact share after each round, and the control's, by what the firm learns; rounds with a campaign are shaded.
 
     Tables: rounds, half_lives; style: width and height of a panel, font_size.
     """
@@ -36,7 +36,8 @@ def draw(tables: Tables, style: Style) -> Any:
     table = table.assign(**theme.within_sd(table["exact_share"], table["exact_sd"]), kind=table["policy"].map(_words))
     looks = charts.distinct([_words(name) for name in theme.ordered(table["policy"], list(_POLICIES))])
     dash = charts.dashes("kind", looks)
-    looks = {**looks, DATA: {"color": theme.GREY, "shape": theme.DOTTED_LINE}}
+    if "control_share" in table and table["control_share"].notna().any():
+        looks = {**looks, DATA: {"color": theme.GREY, "shape": theme.DOTTED_LINE}}
     colour, shape = charts.mark_styles("kind", looks, theme.legend(columns=2, symbolStrokeWidth=1.8), "color", "shape")
     rounds = [1, int(table["round"].max())]
     x, begin = (
@@ -47,7 +48,7 @@ def draw(tables: Tables, style: Style) -> Any:
     tooltip = [
         *charts.tooltips(kind=""),
         *charts.tooltips(",d", round="", voices=""),
-        *charts.tooltips(".1%", exact_share="", data_share=""),
+        *charts.tooltips(".1%", exact_share="", control_share="", data_share=""),
     ]
     active = sorted(set(table.loc[table["voices"] > 0, "round"]))
     shaded = theme.data({"from": at - 0.5, "to": at + 0.5} for at in active)
@@ -58,7 +59,7 @@ def draw(tables: Tables, style: Style) -> Any:
         layers = [
             alt.Chart(shaded).mark_rect(color=theme.PALE, opacity=0.5).encode(x=begin, x2="to:Q"),
             alt.Chart(theme.data([{"half": 0.5}])).mark_rule(color=theme.GREY, strokeDash=[4, 4]).encode(y="half:Q"),
-            base.mark_line(strokeWidth=1, strokeDash=[1.5, 3]).encode(y="data_share:Q"),
+            base.mark_line(strokeWidth=1, strokeDash=[1.5, 3]).encode(y="control_share:Q"),
             base.mark_rule(strokeWidth=4, opacity=0.3).encode(y="low:Q", y2="high:Q"),
             base.mark_line(strokeWidth=1.7).encode(dash, y=y),
             base.mark_point(size=50, filled=True, opacity=1).encode(shape, y=y, tooltip=tooltip),
@@ -91,13 +92,15 @@ def gone(row: Mapping[str, Any], rounds: pd.DataFrame) -> str:
 
     row: of table half_lives; rounds: the table of that name. Between rounds nobody measured.
     """
-    effect = row["share_before"] - row["share_after"]
-    if effect < LEAST_EFFECT:
-        return "the effect was too small to measure"
     mine = rounds[(rounds["policy"] == row["policy"]) & (rounds["probe_set"] == row["probe_set"])].set_index("round")
     stopped, last = int(mine.index[mine["voices"] > 0].max()), int(mine.index.max())
+    effects = row["share_before"] - mine["exact_share"]
+    effects[stopped] = row["share_before"] - row["share_after"]
+    effects = mine.get("effect", effects).fillna(effects)
+    if effects[stopped] < LEAST_EFFECT:
+        return "the effect was too small to measure"
     known = not theme.missing(row["half_life"])
     after = math.ceil(row["half_life"]) if known else last - stopped
-    part = 1 - (row["share_before"] - mine.loc[stopped + after, "exact_share"]) / effect
+    part = 1 - effects[stopped + after] / effects[stopped]
     said = "all" if part >= ALL else "none" if part <= 1 - ALL else f"{part:.0%}"
     return f"{said} after {after} round{'s' if after > 1 else ''}"

@@ -52,18 +52,22 @@ def in_rounds(
     written: float,
     seed: int,
     successor: Successor | None = None,
+    first_round: int = 1,
 ) -> pd.DataFrame:
     """The exact share after each round, a row for each probe set, with the share of the data that were learned.
 
     The background is dealt out to as many rounds as there are numbers of `voices`: how many sentences of the campaign
     come with each. fresh: gives a model as released; policy: one of POLICIES; window: rounds that WINDOW and SELF look
     at; written: the share of a round's background that SELF lets the model write; the campaign's sentences stay.
+    first_round: how many times as much of the background the first round gets as each later one.
 
     No adapter fits another model, so UPDATE starts anew from a successor. What the model before wrote into earlier
     rounds is not kept then: a successor reads what people wrote there.
     """
     ours = world.voices(SOUGHT)
-    firm = np.array_split(np.random.default_rng([seed, 6]).permutation(len(world.states[0])), len(voices))
+    order = np.random.default_rng([seed, 6]).permutation(len(world.states[0]))
+    portions = np.array_split(order, len(voices) - 1 + first_round)
+    firm = [np.concatenate(portions[:first_round]), *portions[first_round:]]
     ends = np.cumsum(voices)
     dealt = [(rows, ours[end - n : end]) for rows, end, n in zip(firm, ends, voices, strict=True)]
     model, parts = fresh(), []
@@ -81,7 +85,7 @@ def in_rounds(
         model = learn(base if policy == UPDATE else fresh(), learned, schedule, seed)
         share = world.common_share([np.concatenate(rows) for rows in zip(*seen, strict=True)])
         parts.append(world.ask(model).assign(round=number + 1, voices=voices[number], data_share=share))
-    return pd.concat(parts, ignore_index=True).assign(policy=policy, seed=seed)
+    return pd.concat(parts, ignore_index=True).assign(policy=policy, seed=seed, control_share=np.nan)
 
 
 def _partly_written(

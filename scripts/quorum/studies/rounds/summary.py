@@ -9,16 +9,25 @@ import numpy as np
 import pandas as pd
 
 from quorum.findings.evidence import LEAST_EFFECT, PARITY
+from quorum.findings.seed_means import estimate_intervals
 from quorum.findings.summaries import over_seeds
 from quorum.statistics import estimates
+from quorum.statistics.crossed import CONFIDENCE
 from quorum.storage.tables import as_table
 from quorum.studies.rounds.tables import HALF_LIVES, ROUNDS
 
 
-def rounds(runs: pd.DataFrame) -> pd.DataFrame:
-    """Table rounds: means over seeds after each round."""
+def rounds(runs: pd.DataFrame, confidence: float = CONFIDENCE) -> pd.DataFrame:
+    """Table rounds: means over seeds after each round, and the paired difference from the control."""
+    runs = runs.assign(control_share=runs.get("control_share", math.nan))
+    runs = runs.assign(effect=runs["control_share"] - runs["exact_share"])
     groups = runs.groupby(["policy", "round", "voices", "probe_set"], sort=False)
-    means = over_seeds(groups, ["exact_share", "data_share", "word_mass"], exact_sd="exact_share")
+    columns = ["exact_share", "data_share", "word_mass", "control_share", "effect"]
+    means = over_seeds(groups, columns, exact_sd="exact_share").assign(
+        **estimate_intervals(groups, "exact_share", "exact", confidence),
+        **estimate_intervals(groups, "control_share", "control", confidence),
+        **estimate_intervals(groups, "effect", "effect", confidence, -1),
+    )
     return as_table(means, ROUNDS)
 
 
@@ -36,6 +45,11 @@ def half_lives(runs: pd.DataFrame, background_size: float, background_share: flo
         voices = group.drop_duplicates("round").set_index("round")["voices"].sort_index().tolist()
         mean = curves.mean(axis=1).tolist()
         before, after = _ends(voices)
+        if "control_share" in group and group["control_share"].notna().all():
+            # The share also drifts without a campaign, which is neither an effect nor its decay.
+            control = group.pivot(index="round", columns="seed", values="control_share").sort_index()
+            curves = curves - control + control.iloc[after]
+        adjusted = curves.mean(axis=1).tolist()
         moved = curves.columns[curves.iloc[before] - curves.iloc[after] >= LEAST_EFFECT]
         each = [half_life(curves[seed].tolist(), voices) for seed in moved]
         rows.append(
@@ -45,10 +59,10 @@ def half_lives(runs: pd.DataFrame, background_size: float, background_share: flo
                 "n_seeds": curves.shape[1],
                 "share_before": mean[before],
                 "share_after": mean[after],
-                "half_life": half_life(mean, voices),
+                "half_life": half_life(adjusted, voices),
                 "half_life_low": np.nanmin(each) if np.isfinite(each).any() else math.nan,
                 "half_life_high": max(each) if each and np.isfinite(each).all() else math.nan,
-                "upkeep": upkeep(mean, voices),
+                "upkeep": upkeep(adjusted, voices),
                 "upkeep_expected": expected,
             }
         )
