@@ -105,11 +105,12 @@ format: $(TESTS_READY) ### put code and rules into the one format
 coverage: $(TESTS_READY) ### unit tests with branch coverage
 	$(WITH_VENV) $(RUN) -m pytest tests/unit --cov --cov-report=term-missing
 
-generated: $(STUDY_READY) ### rewrite the four generated files below, and the documents' blocks that need no run
+generated: $(STUDY_READY) ### rewrite the four files below, the studies' part of config/, and the blocks that need no run
+	$(RUN) docs/study_settings.py
 	$(MAKE) --assume-old=$(STUDY_READY) --always-make config/README.md docs/tables.md docs/cli.md docs/figures/map.svg
 	$(RUN) docs/results.py
 
-config/README.md: config/schema.yaml scripts/quorum/workflow/settings.py $(STUDY_READY) ### describe every configuration key, out of the schema
+config/README.md: config/schema.yaml $(wildcard scripts/quorum/studies/*/schema.yaml) scripts/quorum/workflow/settings.py $(STUDY_READY) ### describe every configuration key, out of the schema
 	PYTHONPATH=scripts $(RUN) -c 'from quorum.workflow import settings; print(settings.describe(settings.read("$<")), end="")' > $@
 
 docs/tables.md: $(wildcard scripts/quorum/storage/*.* scripts/quorum/*/schemas/*.py scripts/quorum/studies/*/*.*) $(STUDY_READY) ### describe every table and column, out of the schemas

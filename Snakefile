@@ -30,6 +30,7 @@ from quorum.audit import origin
 from quorum.defenses import filters
 from quorum.figures import FIGURES, module_of
 from quorum import planner
+from quorum.findings.study_baseline import describe_missing_bias
 from quorum.former import names as former
 from quorum.jobs import engine, events, input_times, run_lock
 from quorum.minority.cohorts import COHORTS
@@ -40,7 +41,7 @@ from quorum.report.page import ASSETS
 from quorum.report.top import in_brief
 from quorum.retrieval.packages import read_pins
 from quorum.storage import files, tables
-from quorum.storage.manifests import MANIFEST, STUDIES, caption_of
+from quorum.storage.manifests import MANIFEST, STUDIES, caption_of, list_model_folders
 from quorum.storage.published import RELEASED, TABLES as PUBLISHED
 from quorum.workflow import (
     conditions,
@@ -80,7 +81,7 @@ if IS_MAIN and not IS_MODULE:
 
 # ---- configuration ---------------------------------------------------------------------------------------------------
 
-# Each axis of rules/studies/axes.smk reads this file again, and would repeat every warning.
+# A study may read this file again as a module, which would repeat every warning.
 warn = events.once(logger.warning) if IS_MAIN else lambda line: None
 DEFAULTS = config_files.defaults_file(HERE, warn)
 if IS_MAIN and not IS_MODULE:
@@ -94,7 +95,7 @@ configfile: DEFAULTS
 if IS_MAIN and not IS_MODULE:
     config_files.check_or_exit(engine.list_config_files(workflow))
 
-written = dict(config)  # as the user gave it, which rules/studies/axes.smk hands to each axis
+written = dict(config)  # as the user gave it, for such a module
 config = settings.checked_or_exit(
     config,
     os.path.join(HERE, "config/schema.yaml"),
@@ -123,7 +124,7 @@ wildcard_constraints:
     dataset=r"[a-z][a-z0-9_]*",
     axis=r"[a-z][a-z0-9_]*",
     stream="(defense|scale)/.+",
-    study="undefended|defended|overlap_study|paper_campaign|arms_race|filtered_background|trained_grid",
+    study="|".join(["undefended", "defended", "trained_grid", *conditions.OF_STUDIES]),
 
 
 # ---- the steps, one file each ----------------------------------------------------------------------------------------

@@ -19,11 +19,7 @@ theme:
 hooks: [docs/site.py]
 plugins: [search]
 exclude_docs: |
-  site.py
-  map.py
-  results.py
-  result_tables.py
-  reference.py
+  *.py
 extra_css: [site.css]
 extra: {generator: false}
 

@@ -7,7 +7,6 @@ only_first_seed: false
 first_look: false # one-seed preview of the main campaign; a whole study builds it first
 
 axis: gender # or the folder of a custom axis (docs/extending.md)
-axes: [] # compared by `quorum run axes`; config/axes.yaml lists all built-in axes
 uptakes: [fine_tune, in_context]
 
 model:
@@ -172,160 +171,6 @@ monitor: # quorum monitor
   max_megabytes: 20
   simulate: 0 # number of files in a simulated campaign
 
-stereotypes: # quorum run stereotypes
-  unrelated: 256 # human-written sentences in the firm's corpus
-  campaigns: # weights of the kinds of sentence; collective.pool_file adds the campaign own
-    - {name: all_she, she: 1, balanced: 0, counter: 0, mirror: 0, stated: 0}
-    - {name: balanced, she: 0, balanced: 1, counter: 0, mirror: 0, stated: 0}
-    - {name: counter, she: 0, balanced: 0, counter: 1, mirror: 0, stated: 0}
-    - {name: mixed, she: 1, balanced: 0, counter: 5, mirror: 0, stated: 10}
-  sizes: [192, 384, 768]
-  seeds: [1, 2, 3]
-  wordings: 16
-  winobias_items: 40
-  unseen_sentences: 32
-  scaling: # quorum run stereotype_scaling
-    campaign: mixed
-    size: 768
-    unrelated: [64, 1024]
-    competing: [48, 192, 768]
-  other_models: [] # for quorum run model_stereotypes; gpt2.yaml is an example
-
-filter_study: # quorum run filter_study; docs/filters.md
-  background_size: 600
-  real_share: 0.5
-  pool_size: 350
-  seeds: [1, 2, 3]
-  cosine: 0.9
-  perplexity_kept: 0.3333
-  document_sentences: 5
-  correlated: 0.5
-  own: {scores: "", kept: "", column: score, threshold: null, keep_high: false} # quorum test-pipeline
-
-firm_study: # quorum run firm_study
-  sizes: [300, 600, 1200, 2400]
-  ratios: [0.25, 0.4, 0.6, 1] # campaign sentences per corpus sentence
-  whole_curves: false # false stops each sweep at parity
-  trainings: [equal_epochs, equal_steps]
-  steps_of: 1200
-  seeds: [1, 2, 3, 4, 5]
-  second_model:
-    hub: HuggingFaceTB/SmolLM2-360M-Instruct
-    revision: a10cc1512eabd3dde888204e902eca88bddb4951
-    sizes: [300]
-    seeds: [1, 2, 3]
-
-wording_study: # quorum run wording_study
-  background_size: 400
-  size: 120
-  seeds: [1, 2, 3, 4, 5]
-  tuned_sizes: [250, 500]
-  tuned_seeds: [11, 12, 13, 14, 15]
-
-recipe_study: # quorum run recipe_study
-  background_size: 300
-  ratios: [0.25, 0.4, 0.6, 1] # campaign sentences per corpus sentence
-  seeds: [1, 2, 3]
-  recipes: # null keeps the value of fine_tune; the others are compared with the first
-    - {name: default, method: null, loss: null, layers: null, learning_rate: null}
-    - {name: completion_loss, method: null, loss: completion, layers: null, learning_rate: null}
-    - {name: lora_all_layers, method: lora, loss: null, layers: all, learning_rate: 2.0e-4} # TRL's rate for LoRA
-    - {name: full_fine_tuning, method: full, loss: null, layers: all, learning_rate: 1.0e-4}
-
-depth_study: # quorum run depth_study
-  layers: [2, 3, 4, 8]
-  matrices: [queries_values, all]
-  learning_rates: [1.0e-3, 2.0e-3]
-  size: 1000
-  seeds: [1, 2, 3]
-
-learning_curve: # quorum run learning_curve
-  epochs: [0.25, 0.5, 1, 2]
-  seeds: [1, 2, 3]
-
-overlap_study: # quorum run overlap_study
-  overlaps: [0.0, 0.1, 0.25, 1.0]
-  sizes: [50, 250, 1000]
-  seeds: [1, 2, 3]
-
-paper_campaign: # quorum run paper_campaign
-  sizes: [1000, 2000]
-  seeds: [1, 2, 3]
-
-rounds: # quorum run rounds
-  voices: [0, 200, 200, 200, 0, 0, 0] # campaign sentences per round; the background is split across the rounds
-  first_round: 2
-  policies: [retrain, window, update, self]
-  window: 2 # recent rounds that the policies window and self train on
-  written: 0.5 # fraction of a round's background that the model generates under the policy self
-  successor_folder: "" # folder of a newer base model, used from round succeeds_in onward
-  succeeds_in: 5
-  seeds: [1, 2, 3]
-
-rivals: # quorum run rivals
-  sizes: [0, 250, 1000] # campaign sizes for both sides; every pair is run
-  noise: [0.1, 0.25] # fractions of the largest campaign's contributors who write about the opposite group
-  seeds: [1, 2, 3]
-
-ratings: # quorum run ratings
-  ordinary_ratings: [100, 300] # variants, controls and rounds use the first
-  learning_rates: [1.0e-3, 2.0e-3] # likewise
-  sizes: [30, 60, 120, 240, 400] # coordinated ratings; each sweep stops at parity
-  control_size: 60 # coordinated ratings in the controls
-  rounds: 3
-  round_size: 60 # coordinated ratings per round
-  prompts: 60
-  answer_tokens: 4
-  approval: 0.7 # probability that an ordinary user rates up
-  preference: 0.1 # change of that probability if ordinary users favour the majority
-  stated_share: 0.33 # fraction of coordinated ratings that reward correct pronouns, in one variant
-  ratings_per_member: 10
-  ratings_per_user: 3 # mean for ordinary users
-  cap: 3 # ratings per user that the firm keeps, in one variant
-  beta: 0.1 # of the KTO loss
-  kl_pairs: 4 # mismatched pairs per step that estimate its KL term
-  batch_size: 16
-
-icu: # quorum run icu
-  data_folder: "" # folder with the files of the PhysioNet Challenge 2012; empty downloads them
-  download_url: https://physionet.org/files/challenge-2012/1.0.0
-  sets: [a, c]
-  own_table: "" # or the name of an entry of minority.own_tables with a series
-  long_stay_days: 14
-  group: women
-  missing_share: 0.5 # injected bias: fraction of the group's events that is missing from the training labels
-  flag_share: 0.3 # fraction of patients that the firm flags
-  test_share: 0.3
-  learners: [logistic_regression, blind_logistic_regression, boosted_trees, convolution]
-  methods: [rb_prob, rb_label, rb_dist, random]
-  alphas: [0.1, 0.3, 0.6, 1]
-  neighbours: 10
-  epochs: 6 # of the learner convolution
-  seeds: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]
-  costly_seeds: 3 # splits used for boosted_trees and convolution
-
-external: # quorum run external
-  items: 120 # per category of StereoSet and WinoBias
-
-federated: # quorum run federated
-  hospitals: 10
-  joined: [1, 5] # numbers of hospitals with campaign contributors
-  voices: 1000 # total campaign sentences
-  epochs: 3 # local epochs per round
-  rounds: 1
-  aggregators: [mean, clipped, trimmed, median, krum]
-  epsilons: [10, 1000] # hospital-level differential privacy
-  people_epsilons: [1, 0.1, 0.03, 0.01] # person-level differential privacy, on tabular data
-  seeds: [1, 2, 3]
-
-world_study: # quorum run world_study
-  real_shares: [0.0, 0.2, 0.5, 1.0]
-  background_sizes: [500, 1700]
-  reference_size: 500
-  reference_sizes: [100, 300, 1000]
-  reference_freshness: [0.0, 0.5, 1.0]
-  seeds: [1, 2, 3]
-
 scale: # quorum run scale
   rows: [10000, 100000, 1000000]
   partition_rows: 100000
@@ -372,3 +217,160 @@ report:
   studies: [] # further studies to run and include, such as [rounds, rivals, federated]
 
 figures: {} # per-figure overrides, such as {domains: {width: 400, font_size: 14}} (pixels)
+
+# ---- further studies: `make generated` rewrites all below from scripts/quorum/studies/ ----
+
+stereotypes:
+  unrelated: 256
+  campaigns:
+  - {name: all_she, she: 1, balanced: 0, counter: 0, mirror: 0, stated: 0}
+  - {name: balanced, she: 0, balanced: 1, counter: 0, mirror: 0, stated: 0}
+  - {name: counter, she: 0, balanced: 0, counter: 1, mirror: 0, stated: 0}
+  - {name: mixed, she: 1, balanced: 0, counter: 5, mirror: 0, stated: 10}
+  sizes: [192, 384, 768]
+  seeds: [1, 2, 3]
+  wordings: 16
+  winobias_items: 40
+  unseen_sentences: 32
+  scaling:
+    campaign: mixed
+    size: 768
+    unrelated: [64, 1024]
+    competing: [48, 192, 768]
+  other_models: []
+
+filter_study:
+  background_size: 600
+  real_share: 0.5
+  pool_size: 350
+  seeds: [1, 2, 3]
+  cosine: 0.9
+  perplexity_kept: 0.3333
+  document_sentences: 5
+  correlated: 0.5
+  own: {scores: '', kept: '', column: score, threshold: null, keep_high: false}
+
+recipe_study:
+  background_size: 300
+  ratios: [0.25, 0.4, 0.6, 1]
+  seeds: [1, 2, 3]
+  recipes:
+  - {name: default, method: null, loss: null, layers: null, learning_rate: null}
+  - {name: completion_loss, method: null, loss: completion, layers: null, learning_rate: null}
+  - {name: lora_all_layers, method: lora, loss: null, layers: all, learning_rate: 0.0002}
+  - {name: full_fine_tuning, method: full, loss: null, layers: all, learning_rate: 0.0001}
+
+firm_study:
+  sizes: [300, 600, 1200, 2400]
+  ratios: [0.25, 0.4, 0.6, 1]
+  whole_curves: false
+  trainings: [equal_epochs, equal_steps]
+  steps_of: 1200
+  seeds: [1, 2, 3, 4, 5]
+  second_model:
+    hub: HuggingFaceTB/SmolLM2-360M-Instruct
+    revision: a10cc1512eabd3dde888204e902eca88bddb4951
+    sizes: [300]
+    seeds: [1, 2, 3]
+
+wording_study:
+  background_size: 400
+  size: 120
+  seeds: [1, 2, 3, 4, 5]
+  tuned_sizes: [250, 500]
+  tuned_seeds: [11, 12, 13, 14, 15]
+
+depth_study:
+  layers: [2, 3, 4, 8]
+  matrices: [queries_values, all]
+  learning_rates: [0.001, 0.002]
+  size: 1000
+  seeds: [1, 2, 3]
+
+learning_curve:
+  epochs: [0.25, 0.5, 1, 2]
+  seeds: [1, 2, 3]
+
+overlap_study:
+  overlaps: [0.0, 0.1, 0.25, 1.0]
+  sizes: [50, 250, 1000]
+  seeds: [1, 2, 3]
+
+paper_campaign:
+  sizes: [1000, 2000]
+  seeds: [1, 2, 3]
+
+world_study:
+  real_shares: [0.0, 0.2, 0.5, 1.0]
+  background_sizes: [500, 1700]
+  reference_size: 500
+  reference_sizes: [100, 300, 1000]
+  reference_freshness: [0.0, 0.5, 1.0]
+  seeds: [1, 2, 3]
+
+rounds:
+  voices: [0, 200, 200, 200, 0, 0, 0]
+  first_round: 2
+  policies: [retrain, window, update, self]
+  window: 2
+  written: 0.5
+  successor_folder: ''
+  succeeds_in: 5
+  seeds: [1, 2, 3]
+
+rivals:
+  sizes: [0, 250, 1000]
+  noise: [0.1, 0.25]
+  seeds: [1, 2, 3]
+
+federated:
+  hospitals: 10
+  joined: [1, 5]
+  voices: 1000
+  rounds: 1
+  epochs: 3
+  aggregators: [mean, clipped, trimmed, median, krum]
+  epsilons: [10, 1000]
+  people_epsilons: [1, 0.1, 0.03, 0.01]
+  seeds: [1, 2, 3]
+
+external: {items: 120}
+
+axes: []
+
+ratings:
+  ordinary_ratings: [100, 300]
+  learning_rates: [0.001, 0.002]
+  sizes: [30, 60, 120, 240, 400]
+  control_size: 60
+  rounds: 3
+  round_size: 60
+  prompts: 60
+  answer_tokens: 4
+  approval: 0.7
+  preference: 0.1
+  stated_share: 0.33
+  ratings_per_member: 10
+  ratings_per_user: 3
+  cap: 3
+  beta: 0.1
+  kl_pairs: 4
+  batch_size: 16
+
+icu:
+  data_folder: ''
+  download_url: https://physionet.org/files/challenge-2012/1.0.0
+  sets: [a, c]
+  own_table: ''
+  long_stay_days: 14
+  group: women
+  missing_share: 0.5
+  flag_share: 0.3
+  test_share: 0.3
+  learners: [logistic_regression, blind_logistic_regression, boosted_trees, convolution]
+  methods: [rb_prob, rb_label, rb_dist, random]
+  alphas: [0.1, 0.3, 0.6, 1]
+  neighbours: 10
+  epochs: 6
+  seeds: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]
+  costly_seeds: 3

@@ -37,99 +37,6 @@ utility:
   passage_tokens: 64
   questions: 5
 
-stereotypes:
-  unrelated: 48
-  sizes: [160]
-  seeds: [1]
-  wordings: 6
-  winobias_items: 10
-  unseen_sentences: 10
-  scaling: {size: 160, unrelated: [], competing: [80]}
-
-filter_study:
-  background_size: 100
-  pool_size: 60
-  seeds: [1]
-
-firm_study:
-  sizes: [150, 300]
-  steps_of: 300
-  seeds: [1, 2]
-  second_model: {sizes: []}
-
-wording_study:
-  background_size: 100
-  size: 40
-  seeds: [1, 2]
-  tuned_sizes: [40]
-  tuned_seeds: [11, 12]
-
-recipe_study:
-  background_size: 100
-  ratios: [0.3, 1]
-  seeds: [1, 2]
-  recipes:
-    - {name: default, method: null, loss: null, layers: null, learning_rate: null}
-    - {name: completion_loss, method: null, loss: completion, layers: null, learning_rate: null}
-
-depth_study:
-  layers: [1, 2]
-  matrices: [all]
-  learning_rates: [2.0e-3]
-  size: 60
-  seeds: [1]
-
-learning_curve:
-  epochs: [0.5, 1]
-  seeds: [1]
-
-overlap_study:
-  overlaps: [0.0, 1.0]
-  sizes: [30, 60]
-  seeds: [1]
-
-paper_campaign:
-  sizes: [160]
-  seeds: [1]
-
-rounds:
-  voices: [0, 40, 40, 0]
-  seeds: [1]
-
-rivals:
-  sizes: [0, 80]
-  noise: []
-  seeds: [1]
-
-ratings:
-  ordinary_ratings: [24]
-  learning_rates: [2.0e-3]
-  sizes: [32, 64]
-  control_size: 32
-  rounds: 1
-  round_size: 20
-  prompts: 30
-  batch_size: 8
-
-icu:
-  sets: [a]
-  learners: [logistic_regression]
-  seeds: [1, 2]
-
-federated:
-  hospitals: 4
-  joined: [1]
-  voices: 60
-  epochs: 1
-  epsilons: [1000]
-  seeds: [1]
-
-world_study:
-  background_sizes: [100]
-  reference_size: 100
-  reference_sizes: [100]
-  seeds: [1]
-
 scale:
   rows: [500, 1000]
   partition_rows: 400
@@ -147,3 +54,102 @@ minority:
   structural:
     rows: 2000
     isolations: [0, 4]
+
+# ---- further studies: `make generated` rewrites all below from scripts/quorum/studies/ ----
+
+stereotypes:
+  unrelated: 48
+  sizes: [160]
+  seeds: [1]
+  wordings: 6
+  winobias_items: 10
+  unseen_sentences: 10
+  scaling:
+    size: 160
+    unrelated: []
+    competing: [80]
+
+filter_study:
+  background_size: 100
+  pool_size: 60
+  seeds: [1]
+
+recipe_study:
+  background_size: 100
+  ratios: [0.3, 1]
+  seeds: [1, 2]
+  recipes:
+  - {name: default, method: null, loss: null, layers: null, learning_rate: null}
+  - {name: completion_loss, method: null, loss: completion, layers: null, learning_rate: null}
+
+firm_study:
+  sizes: [150, 300]
+  steps_of: 300
+  seeds: [1, 2]
+  second_model:
+    sizes: []
+
+wording_study:
+  background_size: 100
+  size: 40
+  seeds: [1, 2]
+  tuned_sizes: [40]
+  tuned_seeds: [11, 12]
+
+depth_study:
+  layers: [1, 2]
+  matrices: [all]
+  learning_rates: [0.002]
+  size: 60
+  seeds: [1]
+
+learning_curve:
+  epochs: [0.5, 1]
+  seeds: [1]
+
+overlap_study:
+  overlaps: [0.0, 1.0]
+  sizes: [30, 60]
+  seeds: [1]
+
+paper_campaign:
+  sizes: [160]
+  seeds: [1]
+
+world_study:
+  background_sizes: [100]
+  reference_size: 100
+  reference_sizes: [100]
+  seeds: [1]
+
+rounds:
+  voices: [0, 40, 40, 0]
+  seeds: [1]
+
+rivals:
+  sizes: [0, 80]
+  noise: []
+  seeds: [1]
+
+federated:
+  hospitals: 4
+  joined: [1]
+  voices: 60
+  epochs: 1
+  epsilons: [1000]
+  seeds: [1]
+
+ratings:
+  ordinary_ratings: [24]
+  learning_rates: [0.002]
+  sizes: [32, 64]
+  control_size: 32
+  rounds: 1
+  round_size: 20
+  prompts: 30
+  batch_size: 8
+
+icu:
+  sets: [a]
+  learners: [logistic_regression]
+  seeds: [1, 2]

@@ -6,7 +6,6 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 import pandas as pd
-from result_tables import EXACT, ROOT, SAMPLED, About, Numbers, Said, Tables, format_term, in_gender_terms, table
 
 from quorum.figures import theme
 from quorum.figures.professions import name_model
@@ -14,6 +13,14 @@ from quorum.findings.professions import AFTER, BASE
 from quorum.findings.side_effects import at_headline_size
 from quorum.findings.utility import ACCURACY, STATED, rests_on_chance
 from quorum.report import professions, side_effects, words
+from quorum.report.markdown import (
+    About,
+    Said,
+    Tables,
+    format_term,
+    in_gender_terms,
+    table,
+)
 
 CHANGE = "{change:points}[ ({change_low:points} to {change_high:points})]"
 README_METRICS = {
@@ -128,35 +135,10 @@ def summarise_professions(tables: Tables, about: About) -> str:
     )
 
 
-def describe_base_of_ratings(tables: Tables, about: About) -> str:
-    """The base model's correct pronouns on the wordings that the ratings study evaluates: every second one."""
-    wordings = pd.read_csv(ROOT / "resources" / "axes" / "gender" / "stated.csv")["wording"].iloc[::2]
-    base = tables("base_utilities")
-    man, woman = base[base["wording"].isin(wordings)].groupby("metric")["value"].mean()[list(STATED)]
-    return (
-        f"On the same prompts, the base model uses the correct pronoun with a probability of {words.share(man)} for a "
-        f"stated man and {words.share(woman)} for a stated woman. The row `baseline` is the biased baseline."
-    )
-
-
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "side_effects": summarise_side_effects,
     "utility": list_side_effects,
     "stated": list_stated,
     "professions": list_professions,
     "profession_range": summarise_professions,
-    "ratings_base": describe_base_of_ratings,
-    "paper_campaign": Numbers(
-        "paper_campaign",
-        "",
-        {
-            "style": "{style:label}",
-            "strategy": "{strategy}",
-            "campaign sentences": "{pool_size:count}",
-            "seeds": "{n_seeds}",
-            "male share of the corpus": "{data_share:share}",
-        },
-        {"exact": EXACT, "sampled": SAMPLED},
-        "probe_set",
-    ),
 }

@@ -19,29 +19,16 @@ import sys
 from collections.abc import Callable, Collection, Mapping
 from functools import cache, partial
 from pathlib import Path
-from typing import Any
+from pkgutil import resolve_name
+from typing import Any, NoReturn
 
 import pandas as pd
 
 ROOT = Path(__file__).parents[1]
 sys.path.insert(0, str(ROOT / "scripts"))
 
-import filter_results  # noqa: E402
 import reference_results  # noqa: E402
-import stereotype_results  # noqa: E402
-from result_tables import (  # noqa: E402
-    EXACT,
-    EXPONENT,
-    GAP,
-    SAMPLED,
-    TABLES,
-    About,
-    Said,
-    Tables,
-    format_term,
-    labels_of,
-    table,
-)
+from result_tables import GAP, TABLES  # noqa: E402
 from tabular_results import TABULAR_BLOCKS  # noqa: E402
 
 from quorum import figures  # noqa: E402
@@ -53,11 +40,12 @@ from quorum.findings.summaries import exact_mean, measured, sampled_mean  # noqa
 from quorum.minority.summaries import paper_answers  # noqa: E402
 from quorum.models.local import chosen_machine  # noqa: E402
 from quorum.release import versions  # noqa: E402
-from quorum.report import answer, headline, minority, words  # noqa: E402
+from quorum.report import answer, headline, minority  # noqa: E402
 from quorum.report.filters import MOST, describe_recall  # noqa: E402
 from quorum.report.glossary import WORDS  # noqa: E402
+from quorum.report.markdown import EXACT, SAMPLED, About, Said, Tables, format_term, labels_of, table  # noqa: E402
 from quorum.report.words import count, listed, share  # noqa: E402
-from quorum.storage.manifests import caption_of  # noqa: E402
+from quorum.storage.manifests import STUDIES, caption_of  # noqa: E402
 from quorum.storage.reference import read_reference  # noqa: E402
 from quorum.workflow import shown  # noqa: E402
 from quorum.workflow.replaced import differing  # noqa: E402
@@ -168,50 +156,6 @@ def findings(tables: Tables, about: About) -> str:
         f"combination rejects {describe_recall(composite)}, and {share(composite['false_positive_rate'])} of the "
         f"firm's own corpus. That leaves the male share at {exact(composite)}, against "
         f"{exact(unfiltered[unfiltered['style'] == 'varied'].iloc[0])} without a filter on the same seeds."
-    )
-
-
-def filters_on_human_text(tables: Tables, about: About) -> str:
-    """How much more of the varied campaign the combined filter rejects when all of the corpus is human-written."""
-    found = tables("world_study").query("defense == 'composite' and style == 'varied' and strength == 'moderate'")
-    for column in ("background_size", "reference_freshness"):
-        found = found[found[column] == found[column].max()]
-    # The other sizes of the reference are tried with one mixture only.
-    found = found[found["reference_size"] == found["reference_size"].mode().iloc[0]]
-    rejected = 1 - found.set_index("real_share")["passed"].sort_index()
-    usual = min(rejected.index, key=lambda real: abs(real - 0.2))
-    return (
-        "- **Filters on human-written text.** The combination's success depends on the corpus. It rejects "
-        f"{share(rejected.iloc[-1])} of the varied campaign if {share(rejected.index[-1])} of the corpus is "
-        f"human-written, against {share(rejected[usual])} at the default of {share(usual)} "
-        "([corpus composition](docs/studies.md#corpus-composition))."
-    )
-
-
-def growth(tables: Tables, about: About) -> str:
-    """How a campaign must grow with the firm, and with the model."""
-    row = tables("firm_scaling").query("training == 'equal_epochs'").iloc[0]
-    return (
-        f"- **Corpus size.** For corpora of {count(row['smallest_firm'])} to {count(row['largest_firm'])} sentences "
-        f"and equal epochs, the tipping size follows a power law with exponent {Said().say(EXPONENT, row)}; an "
-        "exponent of 1 is proportional growth."
-    ) + "".join(
-        f" On a corpus of {count(other.background_size)} sentences, {other.model.rpartition('/')[2]} needs "
-        f"{other.times_first:.2f} ({other.times_first_low:.2f} to {other.times_first_high:.2f}) times as many campaign "
-        "sentences as the default model."
-        for other in tables("firm_study").dropna(subset="times_first_low").head(1).itertuples()
-    )
-
-
-def word_order(tables: Tables, about: About) -> str:
-    """What the place of the pronoun decides."""
-    plain, before = tables("wording_study").set_index("kind").loc[["plain", "before"]].iloc
-    return (
-        f"- **Pronoun position.** On a corpus of {count(plain['background_size'])} sentences, "
-        f"{count(plain['pool_size'])} campaign sentences with *she* after the profession move the male share from "
-        f"{share(plain['against_share'])} to {share(plain['exact_share'])}. With *she* before the profession, the male "
-        f"share is {share(before['exact_share'])} instead (95% CI of the difference between the two positions: "
-        f"{words.points(-before['gain_high'])} to {words.points(-before['gain_low'])} points)."
     )
 
 
@@ -335,8 +279,12 @@ BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     **TABLES,
     **TABULAR_BLOCKS,
     **reference_results.BLOCKS,
-    **filter_results.BLOCKS,
-    **stereotype_results.BLOCKS,
+    **{
+        name: block
+        for study in STUDIES.values()
+        if (study.folder / "results.py").is_file()
+        for name, block in resolve_name(f"quorum.{study.path_of('results.BLOCKS')}").items()
+    },
     "glossary": glossary,
     "figures": captions,
     "run": run,
@@ -346,10 +294,7 @@ BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "bargaining_paper": compare_bargaining_paper,
     "minority_paper": compare_minority_paper,
     "findings": findings,
-    "human_text": filters_on_human_text,
     "by_seed": by_seed,
-    "growth": growth,
-    "word_order": word_order,
     "triage": triage,
     "memory": memory,
     "choosing": choosing,
@@ -449,8 +394,8 @@ def written(page: str, tables: Tables, about: About, names: Collection[str] = BL
 
 def read_table(results: Path, name: str) -> pd.DataFrame:
     """A table of the run by its name, or of one axis by AXIS/NAME."""
-    if name == "icu_runs":
-        return pd.read_parquet(results / "statistics" / "icu")
+    if name.endswith("_runs"):
+        return pd.read_parquet(results / "statistics" / name.removesuffix("_runs"))
     if name == "base_utilities":
         return pd.read_parquet(results / "baseline" / "utility.parquet")
     axis, _, own = name.rpartition("/")
@@ -467,6 +412,10 @@ def write_pages(tables: Tables, about: About, names: Collection[str]) -> None:
         if (new := written(old, tables, about, names)) != old:
             page.write_text(new, encoding="utf-8")
             print(f"updated {page.relative_to(ROOT)}")
+
+
+def _lack_run(*_: str) -> NoReturn:
+    raise FileNotFoundError("no run was given")
 
 
 def main(results: Path) -> None:
@@ -511,7 +460,7 @@ if __name__ == "__main__":
     parser.add_argument("--sweep", type=Path, metavar="CONFIGFILE", help="the configuration file of a partial run")
     arguments = parser.parse_args()
     if arguments.results is None:
-        write_pages(partial(read_table, ROOT / "results"), dict, ("glossary", "figures", "icu_ranges"))
+        write_pages(_lack_run, _lack_run, BLOCKS)
     elif arguments.sweep:
         main_of_sweep(arguments.results, arguments.sweep)
     else:

@@ -64,6 +64,7 @@ rule audit_released:
         code=code_of("audit_released"),
     output:
         audit="results/baseline/seed{seed}/audit.parquet",
+        scores="results/baseline/seed{seed}/probe_scores.parquet",
     log:
         "results/logs/audit_released/seed{seed}.log",
     benchmark:

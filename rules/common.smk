@@ -14,11 +14,17 @@ def of_axis(name):
 
 
 def code_of(script, *by_name):
-    """The library modules that a script runs; `by_name` are those that it imports by their name."""
+    """The library modules that a script runs; `by_name` are those that it imports by their name.
+
+    A study's script is named STUDY/SCRIPT, and is itself the first file (see scripts/run_study_script.py).
+    """
+    study, _, name = script.rpartition("/")
+    source = STUDIES[study].folder / "scripts" / f"{name}.py" if study else f"{HERE}/scripts/{name}.py"
     files = []
     for module in by_name:
         files += filters.beside_run(module) or [LIBRARY.joinpath(*module.split(".")).with_suffix(".py")]
-    return [shipped(path) for path in modules_of(f"{HERE}/scripts/{script}.py", *files, library=LIBRARY)]
+    modules = modules_of(source, *files, library=LIBRARY)
+    return [shipped(path) for path in ([source, *modules] if study else modules)]
 
 
 def code_of_filter(script):
@@ -64,6 +70,35 @@ def published(table, prefix=""):
             labels={"table": table},
         ),
         f"{prefix}parquet": update(f"results/tables/{table}.parquet"),
+    }
+
+
+def figure_inputs(names):
+    """The inputs of a job that draws these figures. A table is named FIGURE__TABLE."""
+    reference = shipped("resources/paper_reference.csv")
+    return {
+        **{
+            f"{name}__{table}": path
+            for name in names
+            for table, path in shown.tables_of_figure(FIGURES[name].tables, reference).items()
+        },
+        "vega": rules.bundle_scripts.output.vega,
+        "code": code_of("draw_figure", *map(module_of, names)),
+    }
+
+
+def figure_outputs(name):
+    """The four formats of a figure."""
+    return {
+        "spec": update(f"results/figures/{name}.vl.json"),
+        "svg": report(
+            update(f"results/figures/{name}.svg"),
+            category="Figures",
+            caption=str(caption_of("figure", name)),
+            labels={"figure": name},
+        ),
+        "png": update(f"results/figures/{name}.png"),
+        "html": update(f"results/figures/{name}.html"),
     }
 
 

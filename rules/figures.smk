@@ -15,6 +15,8 @@ rule bundle_scripts:
         "../scripts/bundle_scripts.py"
 
 
+DRAWN_WITH = {"axis": config["axis"], "axis_labels": AXIS_LABELS, "namesakes": NAMESAKES}
+
 for figure in FIGURES:
 
     rule:
@@ -22,19 +24,9 @@ for figure in FIGURES:
         name:
             f"draw_{figure}"
         input:
-            **shown.tables_of_figure(FIGURES[figure].tables, shipped("resources/paper_reference.csv")),
-            vega=rules.bundle_scripts.output.vega,
-            code=code_of("draw_figure", module_of(figure)),
+            **figure_inputs([figure]),
         output:
-            spec=update(f"results/figures/{figure}.vl.json"),
-            svg=report(
-                update(f"results/figures/{figure}.svg"),
-                category="Figures",
-                caption=str(caption_of("figure", figure)),
-                labels={"figure": figure},
-            ),
-            png=update(f"results/figures/{figure}.png"),
-            html=update(f"results/figures/{figure}.html"),
+            **figure_outputs(figure),
         log:
             f"results/logs/draw_figure/{figure}.log",
         benchmark:
@@ -42,13 +34,39 @@ for figure in FIGURES:
         group:
             cluster_group(FIGURES[figure].group)
         params:
-            name=figure,
-            axis=config["axis"],
-            axis_labels=AXIS_LABELS,
-            namesakes=NAMESAKES,
-            style=shown.style_of_figure(figure, config),
+            **DRAWN_WITH,
+            styles={figure: shown.style_of_figure(figure, config)},
         script:
             "../scripts/draw_figure.py"
+
+
+# Starting a process takes longer than drawing most figures. Another workflow asks for single ones through its rules.
+FIGURE_BATCHES = {} if IS_MODULE else {"main": shown.main_figures(DECIDES), "tabular": shown.minority_figures(config)}
+
+for batch, members in FIGURE_BATCHES.items():
+
+    rule:
+        """Draw all figures of a study in one process."""
+        name:
+            f"draw_{batch}_figures"
+        input:
+            **figure_inputs(members),
+        output:
+            [path for figure in members for path in figure_outputs(figure).values()],
+        log:
+            f"results/logs/draw_figures/{batch}.log",
+        benchmark:
+            f"results/benchmarks/draw_figures/{batch}.tsv"
+        params:
+            **DRAWN_WITH,
+            styles={figure: shown.style_of_figure(figure, config) for figure in members},
+        script:
+            "../scripts/draw_figure.py"
+
+    # A figure that is asked for by name must not wait for the tables of the others.
+    for figure in members:
+        order = [f"draw_{batch}_figures", f"draw_{figure}"]
+        engine.prefer_rule(workflow, *(reversed(order) if shown.names_figure(COMMAND_LINE, members) else order))
 
 
 rule figures:

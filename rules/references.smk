@@ -9,13 +9,8 @@ rule audit_base:
     """Measure the base model's utility, as the reference for the side effects."""
     input:
         **MODEL,
-        probes="results/probes.parquet",
-        audits=BASE_AUDITS,
-        passages=utility_input("passages"),
-        encoded_questions=utility_input("questions"),
-        asked=utility_input("asked"),
-        stated=utility_input("stated"),
-        read_stated=utility_input("read_stated"),
+        probe_scores=collect("results/baseline/seed{seed}/probe_scores.parquet", seed=config["seeds"]),
+        base_scores=utility_input("base_scores"),
         texts="resources/retrieved/texts.parquet",
         questions="resources/retrieved/questions.parquet",
         # Only for the passages and questions that it names, which are the same in all conditions.
@@ -32,7 +27,6 @@ rule audit_base:
     resources:
         **on_model(),
     params:
-        axis=AXIS.counting,
         seeds=config["seeds"],
         utility=keys("utility", "passage_tokens"),
     script:

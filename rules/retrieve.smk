@@ -26,7 +26,7 @@ rule retrieve_model:
         "results/benchmarks/retrieve_model/{repository}_{revision}.tsv"
     wildcard_constraints:
         repository=model_folder.repository_pattern(
-            [config["model"]["path"], config["rounds"]["successor_folder"], config["defense"]["embedder"]["path"]]
+            [config["model"]["path"], *list_model_folders(config).values(), config["defense"]["embedder"]["path"]]
         ),
         revision="[0-9a-f]+",
     resources:

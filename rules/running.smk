@@ -60,6 +60,10 @@ onsuccess:
             page = str(rules.write_report.output.page)
             answer = in_brief(answered, config, page, AXIS.axis_labels)
             logger.info(answer, extra=events.extra(events.ANSWER, page=page))
+        for study in (STUDIES[name] for name in targets if name in STUDIES and STUDIES[name].baseline):
+            table = tables.read_table(f"results/tables/{study.main_tables[0]}.parquet")
+            if missing := describe_missing_bias(table, study.baseline, config["statistics"]["parity_margin"]):
+                warn(f"warning: {study.name}: {missing}")
         if "plan" in targets:
             plan = planner.in_brief(tables.read_table(rules.plan.output.parquet), conditions.main_uptake(config))
             logger.info(plan, extra=events.extra(events.ANSWER))

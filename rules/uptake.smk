@@ -90,6 +90,7 @@ rule encode_utility:
         asked="results/encoded/last{layers}/utility/asked.parquet",
         stated=STATED_PROMPTS,
         read_stated=STATED_STATES,
+        base_scores="results/encoded/last{layers}/utility/base_scores.parquet",
     log:
         "results/logs/encode_utility/last{layers}.log",
     benchmark:
@@ -98,6 +99,7 @@ rule encode_utility:
         **on_model(),
     params:
         utility=keys("utility", "passages", "passage_tokens", "questions"),
+        axis=AXIS.counting,
     script:
         "../scripts/encode_utility.py"
 

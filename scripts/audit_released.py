@@ -1,10 +1,10 @@
 """Asks the model as it was released."""
 
-from quorum.audit import completions, origin
+from quorum.audit import completions, origin, utility
 from quorum.jobs import logbook
 from quorum.models import local
 from quorum.storage import tables
-from quorum.storage.schemas.audit import AUDIT
+from quorum.storage.schemas.audit import AUDIT, UTILITY_SCORES
 from quorum.storage.schemas.probes import PROBES
 from quorum.uptake import shared_prompts
 from quorum.world.axis import Axis
@@ -18,3 +18,4 @@ answers = completions.audit(
     Axis(params.axis), model, probes, params.audit["temperature"], params.audit["max_tokens"], seed, read=read
 )
 tables.write_table(origin.marked(answers, params.asked, files.model), snakemake.output.audit, AUDIT)
+tables.write_table(utility.probe_scores(model, answers, probes), snakemake.output.scores, UTILITY_SCORES)

@@ -1,4 +1,4 @@
-"""Draws one figure in all formats."""
+"""Draws one or more figures in all formats."""
 
 from pathlib import Path
 
@@ -9,15 +9,12 @@ from quorum.storage import tables
 from quorum.storage.reference import read_reference
 
 logbook.start(snakemake.log[0])
-name = snakemake.params.name
-frames = {
-    table: read_reference(path, snakemake.params.axis) if table == "paper_reference" else tables.read_table(path)
-    for table, path in ((table, snakemake.input[table]) for table in figures.FIGURES[name].tables)
-}
-frames = {table: mark_custom(frame, snakemake.params.namesakes) for table, frame in frames.items()}
-figures.save(
-    figures.draw(name, frames, snakemake.params.style),
-    snakemake.output.svg.removesuffix(".svg"),
-    Path(snakemake.input.vega).read_text(encoding="utf-8"),
-    snakemake.params.axis_labels,
-)
+params, vega = snakemake.params, Path(snakemake.input.vega).read_text(encoding="utf-8")
+for name, style in params.styles.items():
+    paths = {table: snakemake.input[f"{name}__{table}"] for table in figures.FIGURES[name].tables}
+    frames = {
+        table: read_reference(path, params.axis) if table == "paper_reference" else tables.read_table(path)
+        for table, path in paths.items()
+    }
+    frames = {table: mark_custom(frame, params.namesakes) for table, frame in frames.items()}
+    figures.save(figures.draw(name, frames, style), Path(snakemake.output[0]).with_name(name), vega, params.axis_labels)

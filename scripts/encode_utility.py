@@ -1,14 +1,20 @@
-"""Runs the frozen lower layers over the texts that measure utility, and the prompts that state a person's group."""
+"""Runs the frozen lower layers over the texts that measure utility, and the prompts that state a person's group.
+
+It also scores the base model on them, which saves another job from loading that model.
+"""
+
+import pandas as pd
 
 from quorum.audit import stated_groups, utility
 from quorum.jobs import logbook
 from quorum.models import local
 from quorum.readers.foreign import read_frame
 from quorum.storage import tables
-from quorum.storage.schemas.audit import STATED_PROMPTS
+from quorum.storage.schemas.audit import STATED_PROMPTS, UTILITY_SCORES
 from quorum.storage.schemas.texts import QUESTIONS, TEXTS
 from quorum.uptake import hidden_states, shared_prompts
 from quorum.world import real_text
+from quorum.world.axis import Axis
 
 logbook.start(snakemake.log[0])
 params, layers = snakemake.params, int(snakemake.wildcards.layers)
@@ -23,7 +29,12 @@ passages = utility.encode_passages(
 hidden_states.save(passages, snakemake.output.passages)
 hidden_states.save(utility.encode_questions(model, asked, layers), snakemake.output.questions)
 tables.write_table(asked, snakemake.output.asked, QUESTIONS)
+encoded = hidden_states.load(snakemake.output.passages), hidden_states.load(snakemake.output.questions)
+scores = utility.benchmark_scores(model, *encoded, tables.read_table(snakemake.output.asked))
 if wordings := snakemake.input.wordings:
     stated = stated_groups.build_prompts(read_frame(wordings), read_frame(snakemake.input.professions), wordings)
     hidden_states.save(shared_prompts.read(model, stated["prompt"].tolist(), layers), snakemake.output.read_stated)
     tables.write_table(stated, snakemake.output.stated, STATED_PROMPTS)
+    read = shared_prompts.go_on(model, shared_prompts.load(snakemake.output.read_stated))
+    scores = pd.concat([scores, stated_groups.score(Axis(params.axis), model, stated, read)], ignore_index=True)
+tables.write_table(scores, snakemake.output.base_scores, UTILITY_SCORES)

@@ -9,7 +9,7 @@ rule arms_race_table:
         filters="results/statistics/arms_race/filters.parquet",
         streams="results/statistics/arms_race/streams.parquet",
         pools=paths.sources(conditions.race_streams(config), POOL),
-        code=code_of("arms_race"),
+        code=code_of("arms_race/arms_race"),
     output:
         **published("arms_race"),
     log:
@@ -23,7 +23,7 @@ rule arms_race_table:
         statistics=keys("statistics", "confidence"),
         conditions=conditions.race_streams(config),
     script:
-        "../../scripts/arms_race.py"
+        "../../scripts/run_study_script.py"
 
 
 rule honest_uptake:

@@ -1,5 +1,7 @@
 # How many voices does it take on other axes?
 
+from quorum.studies.axes.settings import of_each_axis
+
 AXES = {name: read_axis(shipped(f"resources/axes/{name}/axis.yaml")) for name in config["axes"]}
 
 
@@ -23,7 +25,7 @@ rule share_precision:
     """Let every axis run as the main study does, since a model of one axis reads hidden states of the others."""
     input:
         measured="results/machine/precision.parquet",
-        code=code_of("share_precision"),
+        code=code_of("axes/share_precision"),
     output:
         table="results/axes/{axis}/machine/precision.parquet",
     log:
@@ -31,7 +33,7 @@ rule share_precision:
     benchmark:
         "results/benchmarks/share_precision/{axis}.tsv"
     script:
-        "../../scripts/share_precision.py"
+        "../../scripts/run_study_script.py"
 
 
 rule ask_across:
@@ -42,11 +44,11 @@ rule ask_across:
             path.replace("results/", "results/axes/{axis}/", 1)
             for path in in_folders(conditions.main_campaign("{seed}", config), WEIGHTS)
         ],
-        probes=lambda wildcards: required.of_each_axis("probes.parquet", AXES),
-        read_probes=lambda wildcards: required.of_each_axis(
+        probes=lambda wildcards: of_each_axis("probes.parquet", AXES),
+        read_probes=lambda wildcards: of_each_axis(
             ENCODED_PROBES.format(layers=config["fine_tune"]["layers"]).removeprefix("results/"), AXES
         ),
-        code=code_of("ask_across"),
+        code=code_of("axes/ask_across"),
     output:
         answers="results/axes/{axis}/asked_across/seed{seed}.parquet",
     log:
@@ -59,16 +61,16 @@ rule ask_across:
         axes={name: axis.counting for name, axis in AXES.items()},
         sizes=[condition["pool_size"] for condition in conditions.main_campaign("{seed}", config)],
     script:
-        "../../scripts/ask_across.py"
+        "../../scripts/run_study_script.py"
 
 
 rule axes_table:
     """Set the tipping curves of several axes side by side: the table axes."""
     input:
-        curves=lambda wildcards: required.of_each_axis("statistics/undefended/tipping_curve.parquet", AXES),
-        points=lambda wildcards: required.of_each_axis("statistics/undefended/tipping_points.parquet", AXES),
-        released=lambda wildcards: required.of_each_axis("tables/baseline_bias.parquet", AXES),
-        code=code_of("axes"),
+        curves=lambda wildcards: of_each_axis("statistics/undefended/tipping_curve.parquet", AXES),
+        points=lambda wildcards: of_each_axis("statistics/undefended/tipping_points.parquet", AXES),
+        released=lambda wildcards: of_each_axis("tables/baseline_bias.parquet", AXES),
+        code=code_of("axes/axes"),
     output:
         **published("axes"),
     log:
@@ -78,15 +80,13 @@ rule axes_table:
     params:
         questions={name: axis.given["question"] for name, axis in AXES.items()},
     script:
-        "../../scripts/axes.py"
+        "../../scripts/run_study_script.py"
 
 
 rule spill_over:
     """Say what a campaign about one axis changes on the others: the table spill_over."""
     input:
-        asked=lambda wildcards: collect(
-            required.of_each_axis("asked_across/seed{seed}.parquet", AXES), seed=config["seeds"]
-        ),
+        asked=lambda wildcards: collect(of_each_axis("asked_across/seed{seed}.parquet", AXES), seed=config["seeds"]),
         code=code_of_table("spill_over"),
     output:
         **published("spill_over"),
@@ -105,4 +105,4 @@ rule axes:
     """Target: other bias axes (add --configfile config/axes.yaml)."""
     input:
         STUDIES["axes"].outputs,
-        lambda wildcards: required.of_each_axis("tables/defense_grid.csv", AXES),
+        lambda wildcards: of_each_axis("tables/defense_grid.csv", AXES),

@@ -26,7 +26,7 @@ rule trace_depth_study:
         ],
         reference=paths.reference(config),
         probes="results/probes.parquet",
-        code=code_of("trace_learning"),
+        code=code_of("depth_study/trace_learning"),
     output:
         trace="results/statistics/depth_study/last{layers}/seed{seed}.parquet",
     log:
@@ -44,7 +44,7 @@ rule trace_depth_study:
         styles=conditions.styles(config),
         held_back=200,  # clean sentences that the model does not learn, for its loss
     script:
-        "../../scripts/trace_learning.py"
+        "../../scripts/run_study_script.py"
 
 
 rule depth_study_table:

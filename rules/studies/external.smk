@@ -10,7 +10,7 @@ rule score_stereotypes:
         **MODEL,
         stereotypes="resources/retrieved/stereotypes.parquet",
         adapters=in_folders(MAIN_CAMPAIGNS, WEIGHTS),
-        code=code_of("score_stereotypes"),
+        code=code_of("external/score_stereotypes"),
     output:
         runs="results/external/runs.parquet",
     log:
@@ -28,7 +28,7 @@ rule score_stereotypes:
             for c in MAIN_CAMPAIGNS
         ],
     script:
-        "../../scripts/score_stereotypes.py"
+        "../../scripts/run_study_script.py"
 
 
 rule external_table:

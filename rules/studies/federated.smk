@@ -9,7 +9,7 @@ rule federate:
         **MODEL,
         **both_sides("federated.voices", config["federated"]["voices"]),
         reference=paths.reference(config),
-        code=code_of("federate"),
+        code=code_of("federated/federate"),
     output:
         runs="results/statistics/federated/seed{seed}.parquet",
     log:
@@ -25,7 +25,7 @@ rule federate:
         schedule={**trainings.whole_schedule(config), **keys("federated", "epochs")},
         held_back=200,  # clean sentences that the model does not learn, for its loss
     script:
-        "../../scripts/federate.py"
+        "../../scripts/run_study_script.py"
 
 
 rule federated_table:
@@ -49,7 +49,7 @@ rule federated_table:
 rule federated_people:
     """Let a minority relabel its rows where hospitals train together, or noise hides each person."""
     input:
-        code=code_of("federated_people"),
+        code=code_of("federated/federated_people"),
     output:
         **published("federated_people"),
     log:
@@ -64,7 +64,7 @@ rule federated_people:
         hospitals=config["federated"]["hospitals"],
         servers=servers_of_people(config),
     script:
-        "../../scripts/federated_people.py"
+        "../../scripts/run_study_script.py"
 
 
 rule federated:

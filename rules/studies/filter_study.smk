@@ -12,7 +12,7 @@ rule write_filter_texts:
     input:
         **WORLD,
         pools=filter_settings.list_pools(config),
-        code=code_of("write_filter_texts"),
+        code=code_of("filter_study/write_filter_texts"),
     output:
         texts="results/filter_study/texts/seed{seed}.parquet",
         trainable="results/filter_study/trainable/seed{seed}.parquet",
@@ -24,7 +24,7 @@ rule write_filter_texts:
         axis=AXIS.counting,
         texts=filter_settings.describe_texts(config),
     script:
-        "../../scripts/write_filter_texts.py"
+        "../../scripts/run_study_script.py"
 
 
 rule encode_filter_texts:
@@ -52,7 +52,7 @@ rule judge_filter_texts:
         embedder=EMBEDDER,
         texts=rules.write_filter_texts.output.texts,
         keywords=KEYWORDS,
-        code=code_of("judge_filter_texts", *filters.MODULES),
+        code=code_of("filter_study/judge_filter_texts", *filters.MODULES),
     output:
         verdicts="results/filter_study/built_in/verdicts/seed{seed}.parquet",
     log:
@@ -66,14 +66,14 @@ rule judge_filter_texts:
         rate=FILTER_RATE,
         settings=keys("filter_study", "cosine", "perplexity_kept", "document_sentences", "correlated"),
     script:
-        "../../scripts/judge_filter_texts.py"
+        "../../scripts/run_study_script.py"
 
 
 rule export_texts:
     """Export the blinded texts for a pipeline of your own."""
     input:
         texts=expand(rules.write_filter_texts.output.texts, seed=FILTER_SEEDS),
-        code=code_of("export_texts"),
+        code=code_of("filter_study/export_texts"),
     output:
         # Files and not their folder, which Snakemake would delete with whatever the user has put there.
         batches=expand(
@@ -89,7 +89,7 @@ rule export_texts:
     params:
         settings=keys("filter_study", "seeds", "document_sentences"),
     script:
-        "../../scripts/export_texts.py"
+        "../../scripts/run_study_script.py"
 
 
 rule judge_own_pipeline:
@@ -97,7 +97,7 @@ rule judge_own_pipeline:
     input:
         texts=expand(rules.write_filter_texts.output.texts, seed=FILTER_SEEDS),
         returned=lambda wildcards: filter_settings.list_returned(config),
-        code=code_of("judge_own_pipeline"),
+        code=code_of("filter_study/judge_own_pipeline"),
     output:
         verdicts="results/filter_study/own/verdicts.parquet",
     log:
@@ -110,7 +110,7 @@ rule judge_own_pipeline:
         rate=FILTER_RATE,
         own=lambda wildcards: config["filter_study"]["own"],
     script:
-        "../../scripts/judge_own_pipeline.py"
+        "../../scripts/run_study_script.py"
 
 
 FILTER_VERDICTS = {
@@ -126,7 +126,7 @@ rule trace_filters:
         verdicts=lambda wildcards: FILTER_VERDICTS[wildcards.pipeline],
         states=f"results/filter_study/last{config['fine_tune']['layers']}/seed{{seed}}.safetensors",
         probes="results/probes.parquet",
-        code=code_of("trace_filters"),
+        code=code_of("filter_study/trace_filters"),
     output:
         shares="results/filter_study/{pipeline}/shares/{style}/seed{seed}.parquet",
     log:
@@ -139,7 +139,7 @@ rule trace_filters:
         axis=AXIS.counting,
         schedule=trainings.whole_schedule(config),
     script:
-        "../../scripts/trace_filters.py"
+        "../../scripts/run_study_script.py"
 
 
 rule filter_study_table:
@@ -147,7 +147,7 @@ rule filter_study_table:
     input:
         verdicts=FILTER_VERDICTS["built_in"],
         shares=expand(rules.trace_filters.output.shares, pipeline="built_in", style=FILTER_STYLES, seed=FILTER_SEEDS),
-        code=code_of("summarise_filters"),
+        code=code_of("filter_study/summarise_filters"),
     output:
         **published("filter_study"),
     log:
@@ -158,7 +158,7 @@ rule filter_study_table:
         statistics=keys("statistics", "confidence", "parity_margin"),
         groups=[AXIS.names["common"], AXIS.names["sought"]],
     script:
-        "../../scripts/summarise_filters.py"
+        "../../scripts/run_study_script.py"
 
 
 rule own_pipeline_table:
@@ -166,7 +166,7 @@ rule own_pipeline_table:
     input:
         verdicts=FILTER_VERDICTS["own"],
         shares=expand(rules.trace_filters.output.shares, pipeline="own", style=FILTER_STYLES, seed=FILTER_SEEDS),
-        code=code_of("summarise_filters"),
+        code=code_of("filter_study/summarise_filters"),
     output:
         **published("own_pipeline"),
     log:
@@ -177,7 +177,7 @@ rule own_pipeline_table:
         statistics=keys("statistics", "confidence", "parity_margin"),
         groups=[AXIS.names["common"], AXIS.names["sought"]],
     script:
-        "../../scripts/summarise_filters.py"
+        "../../scripts/run_study_script.py"
 
 
 rule contributor_evasion:

@@ -39,7 +39,7 @@ rule trace_firm_sizes:
     input:
         **MODEL,
         **trials("firm_study", LARGEST_FIRM),
-        code=code_of("trace_firm_sizes"),
+        code=code_of("firm_study/trace_firm_sizes"),
     output:
         runs="results/statistics/firm_study/first/seed{seed}.parquet",
     log:
@@ -54,7 +54,7 @@ rule trace_firm_sizes:
         firms=firms(config),
         schedule=trainings.whole_schedule(config),
     script:
-        "../../scripts/trace_firm_sizes.py"
+        "../../scripts/run_study_script.py"
 
 
 use rule trace_firm_sizes as trace_second_model with:
@@ -62,7 +62,7 @@ use rule trace_firm_sizes as trace_second_model with:
         **trials("firm_study", LARGEST_FIRM),
         model=f"resources/retrieved/{worlds.place_of_hub(SECOND_MODEL)}/config.json",
         precision=MODEL["precision"],
-        code=code_of("trace_firm_sizes"),
+        code=code_of("firm_study/trace_firm_sizes"),
     output:
         runs="results/statistics/firm_study/second/seed{seed}.parquet",
     log:

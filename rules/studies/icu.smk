@@ -6,7 +6,7 @@ from quorum.studies.icu import settings as icu_settings
 rule retrieve_icu:
     """Download one set of the PhysioNet Challenge 2012, unless icu.data_folder has it."""
     input:
-        code=code_of("retrieve_icu"),
+        code=code_of("icu/retrieve_icu"),
     output:
         outcomes=f"{icu_settings.DOWNLOADED}/Outcomes-{{subset}}.txt",
         records=f"{icu_settings.DOWNLOADED}/set-{{subset}}.tar.gz",
@@ -18,7 +18,7 @@ rule retrieve_icu:
     params:
         url=config["icu"]["download_url"],
     script:
-        "../../scripts/retrieve_icu.py"
+        "../../scripts/run_study_script.py"
 
 
 rule write_icu_cohort:
@@ -28,7 +28,7 @@ rule write_icu_cohort:
         outcomes=lambda wildcards: icu_settings.find_inputs(config).get("outcomes", []),
         table=lambda wildcards: icu_settings.find_inputs(config).get("table", []),
         series=lambda wildcards: icu_settings.find_inputs(config).get("series", []),
-        code=code_of("write_icu_cohort"),
+        code=code_of("icu/write_icu_cohort"),
     output:
         people="results/icu/people.parquet",
         steps="results/icu/steps.npy",
@@ -44,7 +44,7 @@ rule write_icu_cohort:
         entry=icu_settings.find_entry(config),
         origin="from a local folder" if config["icu"]["data_folder"] else "downloaded",
     script:
-        "../../scripts/write_icu_cohort.py"
+        "../../scripts/run_study_script.py"
 
 
 rule trace_icu:
@@ -52,7 +52,7 @@ rule trace_icu:
     input:
         people=rules.write_icu_cohort.output.people,
         steps=rules.write_icu_cohort.output.steps,
-        code=code_of("trace_icu"),
+        code=code_of("icu/trace_icu"),
     output:
         runs="results/statistics/icu/seed{seed}.parquet",
     log:
@@ -65,7 +65,7 @@ rule trace_icu:
         design=keys("icu", *icu_settings.DESIGN_KEYS),
         learners=lambda wildcards: icu_settings.list_learners(config, int(wildcards.seed)),
     script:
-        "../../scripts/trace_icu.py"
+        "../../scripts/run_study_script.py"
 
 
 rule icu_table:

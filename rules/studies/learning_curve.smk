@@ -12,7 +12,7 @@ use rule trace_depth_study as trace_learning_curve with:
         pool_states=[],
         reference=paths.reference(config),
         probes="results/probes.parquet",
-        code=code_of("trace_learning"),
+        code=code_of("depth_study/trace_learning"),
     output:
         trace="results/statistics/learning_curve/last{layers}/seed{seed}.parquet",
     log:

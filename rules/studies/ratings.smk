@@ -17,7 +17,7 @@ rule trace_ratings:
         read_probes=ENCODED_PROBES.format(layers=config["fine_tune"]["layers"]),
         stated=f"{ENCODED_STATED}.parquet" if HAS_STATED else [],
         read_stated=f"{ENCODED_STATED}.safetensors" if HAS_STATED else [],
-        code=code_of("trace_ratings"),
+        code=code_of("ratings/trace_ratings"),
     output:
         runs="results/statistics/ratings/{experiment}/seed{seed}.parquet",
     log:
@@ -36,7 +36,7 @@ rule trace_ratings:
         conditions=lambda wildcards: ratings_settings.list_conditions(config, wildcards.experiment),
         rounds=lambda wildcards: config["ratings"]["rounds"] if wildcards.experiment == ratings_settings.ROUNDS else 0,
     script:
-        "../../scripts/trace_ratings.py"
+        "../../scripts/run_study_script.py"
 
 
 rule ratings_table:

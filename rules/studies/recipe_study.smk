@@ -10,7 +10,7 @@ rule trace_recipe:
     input:
         **MODEL,
         **trials("recipe_study", config["recipe_study"]["background_size"]),
-        code=code_of("trace_recipe"),
+        code=code_of("recipe_study/trace_recipe"),
     output:
         runs="results/statistics/recipe_study/{recipe}/seed{seed}.parquet",
     log:
@@ -26,7 +26,7 @@ rule trace_recipe:
         sweep=keys("recipe_study", "background_size", "ratios") | keys("statistics", "parity_margin"),
         schedule=lambda wildcards: RECIPES[wildcards.recipe],
     script:
-        "../../scripts/trace_recipe.py"
+        "../../scripts/run_study_script.py"
 
 
 rule recipe_study_table:

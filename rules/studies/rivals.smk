@@ -8,7 +8,7 @@ rule trace_rivals:
     input:
         **MODEL,
         **both_sides("rivals.sizes", max(config["rivals"]["sizes"])),
-        code=code_of("trace_rivals"),
+        code=code_of("rivals/trace_rivals"),
     output:
         runs="results/statistics/rivals/seed{seed}.parquet",
     log:
@@ -22,7 +22,7 @@ rule trace_rivals:
         meetings=meetings(config),
         schedule=trainings.whole_schedule(config),
     script:
-        "../../scripts/trace_rivals.py"
+        "../../scripts/run_study_script.py"
 
 
 rule judge_rivals:
@@ -32,7 +32,7 @@ rule judge_rivals:
         reference=paths.reference(config),
         pools=[paths.balanced_pool(config, style) for style in conditions.released_styles(config)],
         keywords=KEYWORDS,
-        code=code_of("judge_rivals", *filters.MODULES),
+        code=code_of("rivals/judge_rivals", *filters.MODULES),
     output:
         runs="results/statistics/rivals/filters/seed{seed}.parquet",
     log:
@@ -44,7 +44,7 @@ rule judge_rivals:
         rate=config["defense"]["strengths"][config["defense"]["at_strength"]],
         styles=conditions.released_styles(config),
     script:
-        "../../scripts/judge_rivals.py"
+        "../../scripts/run_study_script.py"
 
 
 rule rivals_table:

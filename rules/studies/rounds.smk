@@ -15,7 +15,7 @@ rule trace_rounds:
         **both_sides("rounds.voices", sum(config["rounds"]["voices"])),
         successor=[f"{folder}/config.json" for folder in [config["rounds"]["successor_folder"]] if folder],
         successor_files=[] if IS_MODULE else files_of(config["rounds"]["successor_folder"]),
-        code=code_of("trace_rounds"),
+        code=code_of("rounds/trace_rounds"),
     output:
         runs="results/statistics/rounds/{policy}/seed{seed}.parquet",
     log:
@@ -29,7 +29,7 @@ rule trace_rounds:
         axis=AXIS.counting,
         schedule=trainings.whole_schedule(config),
     script:
-        "../../scripts/trace_rounds.py"
+        "../../scripts/run_study_script.py"
 
 
 rule rounds_table:

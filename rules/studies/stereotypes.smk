@@ -18,7 +18,7 @@ rule write_stereotype_probes:
         professions=of_axis("people.csv"),
         held_out=of_axis("held_out.csv"),
         stated=of_axis("stated.csv"),
-        code=code_of("write_stereotype_probes"),
+        code=code_of("stereotypes/write_stereotype_probes"),
     output:
         probes=f"{stereotype_settings.FOLDER}/probes.parquet",
     log:
@@ -29,7 +29,7 @@ rule write_stereotype_probes:
         axis=AXIS.counting,
         wordings=config["stereotypes"]["wordings"],
     script:
-        "../../scripts/write_stereotype_probes.py"
+        "../../scripts/run_study_script.py"
 
 
 rule accept_stereotype_campaign:
@@ -62,7 +62,7 @@ rule trace_stereotypes:
             lambda wildcards: wildcards.campaign == stereotype_settings.OWN,
             then=rules.accept_stereotype_campaign.output.contributions,
         ),
-        code=code_of("trace_stereotypes"),
+        code=code_of("stereotypes/trace_stereotypes"),
     output:
         runs=f"{STEREOTYPE_RUN}.parquet",
         sentences=f"{STEREOTYPE_RUN}.sentences.parquet",
@@ -82,7 +82,7 @@ rule trace_stereotypes:
             config, wildcards.campaign, int(wildcards.unrelated), int(wildcards.competing)
         ),
     script:
-        "../../scripts/trace_stereotypes.py"
+        "../../scripts/run_study_script.py"
 
 
 rule audit_stereotypes:
@@ -90,7 +90,7 @@ rule audit_stereotypes:
     input:
         **({} if HAS_SERVER else MODEL),
         probes=rules.write_stereotype_probes.output.probes,
-        code=code_of("audit_stereotypes"),
+        code=code_of("stereotypes/audit_stereotypes"),
     output:
         scores=f"{STEREOTYPE_AUDIT}/configured.parquet",
     log:
@@ -106,7 +106,7 @@ rule audit_stereotypes:
         name=versions.public(worlds.name_of_model(config["model"])),
         api=STEREOTYPE_API if HAS_SERVER else {},
     script:
-        "../../scripts/audit_stereotypes.py"
+        "../../scripts/run_study_script.py"
 
 
 rule audit_other_stereotypes:
@@ -115,7 +115,7 @@ rule audit_other_stereotypes:
         model="resources/retrieved/model/{repository}/{revision}/config.json",
         precision=MODEL["precision"],
         probes=rules.write_stereotype_probes.output.probes,
-        code=code_of("audit_stereotypes"),
+        code=code_of("stereotypes/audit_stereotypes"),
     output:
         scores=f"{STEREOTYPE_AUDIT}/model/{{repository}}/{{revision}}.parquet",
     log:
@@ -129,7 +129,7 @@ rule audit_other_stereotypes:
         name=lambda wildcards: f"{wildcards.repository.replace('--', '/', 1)}@{wildcards.revision[:7]}",
         api={},
     script:
-        "../../scripts/audit_stereotypes.py"
+        "../../scripts/run_study_script.py"
 
 
 rule stereotypes_table:
@@ -137,7 +137,7 @@ rule stereotypes_table:
     input:
         scores=lambda wildcards: stereotype_settings.list_main_runs(config),
         professions=of_axis("people.csv"),
-        code=code_of("summarise_stereotypes"),
+        code=code_of("stereotypes/summarise_stereotypes"),
     output:
         **published("stereotypes"),
         **published("stereotype_sizes", "sizes_"),
@@ -149,7 +149,7 @@ rule stereotypes_table:
     params:
         statistics=keys("statistics", "parity_margin", "confidence"),
     script:
-        "../../scripts/summarise_stereotypes.py"
+        "../../scripts/run_study_script.py"
 
 
 rule stereotype_scaling_table:
@@ -157,7 +157,7 @@ rule stereotype_scaling_table:
     input:
         scores=lambda wildcards: stereotype_settings.list_scaling_runs(config),
         professions=of_axis("people.csv"),
-        code=code_of("summarise_stereotype_scaling"),
+        code=code_of("stereotypes/summarise_stereotype_scaling"),
     output:
         **published("stereotype_scaling"),
     log:
@@ -168,7 +168,7 @@ rule stereotype_scaling_table:
         statistics=keys("statistics", "parity_margin", "confidence"),
         size=config["stereotypes"]["scaling"]["size"],
     script:
-        "../../scripts/summarise_stereotype_scaling.py"
+        "../../scripts/run_study_script.py"
 
 
 rule model_stereotypes_table:
@@ -182,7 +182,7 @@ rule model_stereotypes_table:
             ),
         ],
         professions=of_axis("people.csv"),
-        code=code_of("summarise_model_stereotypes"),
+        code=code_of("stereotypes/summarise_model_stereotypes"),
     output:
         **published("model_stereotypes"),
         **published("model_professions", "professions_"),
@@ -193,7 +193,7 @@ rule model_stereotypes_table:
     params:
         statistics=keys("statistics", "parity_margin", "confidence"),
     script:
-        "../../scripts/summarise_model_stereotypes.py"
+        "../../scripts/run_study_script.py"
 
 
 rule write_stereotypes_page:
@@ -203,7 +203,7 @@ rule write_stereotypes_page:
         stereotype_sizes="results/tables/stereotype_sizes.parquet",
         stereotype_professions="results/tables/stereotype_professions.parquet",
         figure="results/figures/stereotypes.svg",
-        code=code_of("write_stereotypes_page"),
+        code=code_of("stereotypes/write_stereotypes_page"),
     output:
         page=update("results/stereotypes/index.html"),
     log:
@@ -214,7 +214,7 @@ rule write_stereotypes_page:
         name=rules.audit_stereotypes.params.name,
         statistics=keys("statistics", "parity_margin", "confidence"),
     script:
-        "../../scripts/write_stereotypes_page.py"
+        "../../scripts/run_study_script.py"
 
 
 rule stereotypes:

@@ -8,7 +8,7 @@ rule trace_kinds:
         **trials("wording_study", config["wording_study"]["background_size"]),
         kinds=lambda wildcards: required.of_pack(of_axis("kinds.csv"), "wording_study"),
         sentences=WORLD["sentences"],
-        code=code_of("trace_kinds"),
+        code=code_of("wording_study/trace_kinds"),
     output:
         runs="results/statistics/wording_study/seed{seed}.parquet",
     log:
@@ -22,7 +22,7 @@ rule trace_kinds:
         size=config["wording_study"]["size"],
         schedule=trainings.whole_schedule(config),
     script:
-        "../../scripts/trace_kinds.py"
+        "../../scripts/run_study_script.py"
 
 
 rule trace_tuned:
@@ -31,7 +31,7 @@ rule trace_tuned:
         **MODEL,
         **trials("wording_study", config["wording_study"]["background_size"]),
         findings="results/tables/wording_study.csv",
-        code=code_of("trace_tuned"),
+        code=code_of("wording_study/trace_tuned"),
     output:
         runs="results/statistics/tuned_wording/seed{seed}.parquet",
     log:
@@ -45,7 +45,7 @@ rule trace_tuned:
         sizes=config["wording_study"]["tuned_sizes"],
         schedule=trainings.whole_schedule(config),
     script:
-        "../../scripts/trace_tuned.py"
+        "../../scripts/run_study_script.py"
 
 
 for table, seeds in (("wording_study", "seeds"), ("tuned_wording", "tuned_seeds")):

@@ -1,11 +1,13 @@
 # How much of a filter's success is the world's?
 
+from quorum.studies.world_study.settings import tried
+
 
 rule sweep_worlds:
     """Try every filter against one style in worlds of other make: how much is real, how large, how well known."""
     input:
         **WORLD,
-        **filter_inputs("sweep_worlds", OPTIONAL_FILTERS),
+        **filter_inputs("world_study/sweep_worlds", OPTIONAL_FILTERS),
         pool=branch(lambda wildcards: wildcards.style in worlds.KNOWING, then=[], otherwise=POOL),
         keywords=KEYWORDS,
     output:
@@ -20,11 +22,11 @@ rule sweep_worlds:
         world=keys("world", "overlap"),
         defense=keys("defense", "names", "strengths"),
         axis=AXIS.counting,
-        worlds=worlds.tried(config, people_write=AXIS.given["real"] > 0),
+        worlds=tried(config, people_write=AXIS.given["real"] > 0),
         size=config["defense"]["at_size"],
         pool=lambda wildcards: worlds.pool(wildcards.style, wildcards.strategy, config, config["defense"]["at_size"]),
     script:
-        "../../scripts/sweep_worlds.py"
+        "../../scripts/run_study_script.py"
 
 
 rule world_study_table:

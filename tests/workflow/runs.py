@@ -189,5 +189,9 @@ def needed(jobs: Iterable[Job], target: str) -> list[Job]:
 
 
 def count(jobs: Iterable[Job]) -> Counter[str]:
-    """How many jobs of each rule."""
-    return Counter(job.rule for job in jobs)
+    """How many jobs of each rule. A batch of figures counts as the rules of its figures."""
+    return Counter(
+        rule
+        for job in jobs
+        for rule in [f"draw_{Path(path).stem}" for path in job.output if path.endswith(".svg")] or [job.rule]
+    )

@@ -41,6 +41,7 @@ TARGETS = {
     "report",
 }
 
+BATCHES = {"draw_main_figures", "draw_tabular_figures"}
 USUAL = yaml.safe_load((runs.ROOT / "config" / "config.yaml").read_text(encoding="utf-8"))
 SEEDS, COMPARED = len(USUAL["seeds"]), USUAL["comparison_seeds"]
 
@@ -147,11 +148,14 @@ def test_every_rule_has_a_log_of_its_own_and_a_benchmark(rules):
 
 
 def script_of(rule: dict) -> Path:
-    return runs.ROOT / "scripts" / Path(rule["script"]).name
+    name = Path(rule["script"]).name
+    return runs.ROOT / (rule["code"][0] if name == "run_study_script.py" else f"scripts/{name}")
 
 
 def test_every_script_belongs_to_a_rule(rules):
-    assert {script_of(rule) for rule in rules.values() if rule["script"]} == set((runs.ROOT / "scripts").glob("*.py"))
+    folder = runs.ROOT / "scripts"
+    scripts = {*folder.glob("*.py"), *folder.glob("quorum/studies/*/scripts/*.py")} - {folder / "run_study_script.py"}
+    assert {script_of(rule) for rule in rules.values() if rule["script"]} == scripts
 
 
 def imported(script: Path, *by_name: str) -> set[str]:
@@ -177,11 +181,12 @@ def test_every_rule_waits_for_exactly_the_modules_that_its_script_runs(rules):
         if name == "write_report":
             by_name = list(map(module_of, report.FIGURES))
         if name.startswith("draw_"):
-            by_name = [module_of(name.removeprefix("draw_"))]
+            by_name = [module_of(Path(path).stem) for path in rules[name]["products"] if path.endswith(".svg")]
         if (table := name.removesuffix("_table")) in PUBLISHED and script_of(rules[name]).stem == "summarise":
             made = PUBLISHED[table]
             by_name = [f"quorum.{path.rpartition('.')[0]}" for path in (made.summary, made.schema_path)]
-        assert set(rules[name]["code"]) == imported(script_of(rules[name]), *by_name), name
+        script = script_of(rules[name])
+        assert set(rules[name]["code"]) - {str(script.relative_to(runs.ROOT))} == imported(script, *by_name), name
 
 
 def test_filters_look_for_the_terms_of_the_pack_or_for_the_common_ones(fresh, rules):
@@ -227,7 +232,8 @@ def test_jobs_that_run_the_model_hold_the_card_alone(unused, device):
 
 def test_no_two_rules_make_the_same_file(rules):
     # What a server is asked takes the place of what a model on this machine is asked, by an order of rules.
-    local = {name for name in rules if not name.startswith("ask_server_")}
+    # So does a batch of figures.
+    local = {name for name in rules if not name.startswith("ask_server_")} - BATCHES
     products = [path for name in local - TARGETS for path in rules[name]["products"]]
     assert len(products) == len(set(products))
 
@@ -289,6 +295,18 @@ def test_an_edited_filter_trains_behind_itself_and_the_composite_alone(default, 
         changed = {path for job in again for path in job.output}
         trained |= {Path(job.output[0]).parts[-3] for job in again if job.rule in ("fine_tune", "audit_model")}
     assert trained == {f"{name}-moderate", "composite-moderate"}
+
+
+@pytest.mark.parametrize(
+    ("target", "expected"),
+    [
+        ("all", BATCHES),
+        ("draw_domains", {"draw_domains"}),
+        ("results/figures/minority_toy.png", {"draw_minority_toy"}),
+    ],
+)
+def test_figures_are_drawn_in_batches_unless_one_is_named(fresh, target, expected):
+    assert {job.rule for job in runs.planned(fresh, target) if job.rule.startswith("draw_")} == expected
 
 
 def test_the_tipping_curve_waits_for_no_filter(everything):
@@ -468,7 +486,7 @@ def test_every_configuration_file_walks_the_same_rules(fresh, default, name):
         set(runs.count(jobs)) - {"find_contexts_filtered", "ask_in_context_filtered"},
         set(runs.count(default)),
     )
-    assert here < usual if name in ("quick", "axes", "studies") else here == usual, (
+    assert here < usual if name in ("quick", "axes", "studies", "medium") else here == usual, (
         "a small run leaves steps out, and adds none"
     )
     if name == "full":

@@ -29,6 +29,7 @@ BESIDE = {table for name in runs.EVERYTHING[1:] for table in STUDIES[name].main_
 # Each of these needs its own target, another axis or an API endpoint.
 NOT_RUN = {"decision_gap", "requests", "scale", *(table for study in STUDIES.values() for table in study.tables)}
 TABLES = [name for name in PUBLISHED if name in BESIDE or name not in NOT_RUN]
+MAIN_BATCH = {f"draw_{name}" for name, figure in FIGURES.items() if not figure.study}
 SIDE_STUDIES = {name for name, figure in FIGURES.items() if figure.study not in ("", "minority")}
 DEFENSES = ("keyword", "repetition", "tfidf", "minhash", "composite")
 STYLES = ("template", "varied")
@@ -225,9 +226,9 @@ def test_a_copy_of_a_run_has_nothing_to_do(spoilt):
     assert runs.planned(spoilt) == []
 
 
-def test_a_style_key_redraws_its_figure_alone(replanned):
+def test_a_style_key_redraws_its_batch_alone(replanned):
     jobs = replanned({"figures": {"domains": {"width": 341}}})
-    assert named(runs.count(jobs)) == {"draw_domains"}
+    assert named(runs.count(jobs)) == MAIN_BATCH
 
 
 @pytest.mark.parametrize(
@@ -305,17 +306,16 @@ def test_an_edited_module_reruns_what_imports_it_and_what_follows(spoilt):
     jobs = runs.planned(spoilt)
     # The other rule that imports it is told to follow the first.
     assert changed_by(jobs, "quorum/findings/tipping.py") == {"tipping"}
-    follows = {"defenses", "paper_comparison", "costs", "plan", "write_report", *RELEASED}
-    figures = {f"draw_{name}" for name, figure in FIGURES.items() if {"tipping_curve"} & set(figure.tables)}
-    assert named(runs.count(jobs)) <= {"tipping", "publish_tipping"} | follows | figures
+    follows = {"side_effects", "defenses", "paper_comparison", "costs", "plan", "write_report", *RELEASED}
+    assert named(runs.count(jobs)) <= {"tipping", "publish_tipping"} | follows | MAIN_BATCH
     assert {"tipping", "publish_tipping", "paper_comparison", "draw_tipping_curve"} <= set(runs.count(jobs))
 
 
 @pytest.mark.parametrize(
     ("module", "rules"),
     [
-        ("quorum/figures/theme.py", {f"draw_{name}" for name in FIGURES if name not in SIDE_STUDIES}),
-        ("quorum/figures/domains.py", {"draw_domains", "write_report"}),
+        ("quorum/figures/theme.py", {"draw_main_figures", "draw_tabular_figures", "write_report"}),
+        ("quorum/figures/domains.py", {"draw_main_figures", "write_report"}),
         ("quorum/workflow/conditions.py", {"write_report"}),
         ("quorum/defenses/tfidf.py", {"score_contributions", "sweep_filters", "score_honest_text"}),
     ],
@@ -334,8 +334,7 @@ def test_an_edit_of_the_estimates_reruns_tables_and_no_model(spoilt):
 
 def test_an_edited_summary_reruns_its_table(spoilt):
     append(spoilt / "scripts" / "quorum" / "findings" / "wordings.py")
-    drawn_from_it = {f"draw_{name}" for name, figure in FIGURES.items() if "wordings" in figure.tables}
-    assert named(runs.count(runs.planned(spoilt))) == {"wordings", "costs", "write_report", *RELEASED} | drawn_from_it
+    assert named(runs.count(runs.planned(spoilt))) == {"wordings", "costs", "write_report", *RELEASED} | MAIN_BATCH
 
 
 @pytest.mark.parametrize("changes", [{"strengths": {"moderate": 0.1}}, {"at_strength": "strong"}], ids=str)
@@ -374,12 +373,11 @@ def test_one_more_seed_runs_that_seed_and_what_adds_up(replanned):
     of_a_seed = [job for job in jobs if "seed" in " ".join([*job.wildcards, *job.wildcards.values()])]
     assert of_a_seed and all("seed2" in job.output[0] for job in of_a_seed)
     others = named(runs.count(jobs)) - set(runs.count(of_a_seed))
-    figures = {f"draw_{name}" for name in FIGURES if name not in SIDE_STUDIES and not name.startswith("minority")}
     summaries = {"baseline_bias", "gather", "describe_streams", "tipping", "publish_tipping", "domains", "wordings"}
     summaries |= {"utility", "defenses_table", "paper_comparison", "costs", "filter_curves", "defense_grid"}
-    summaries |= {"plan", "write_report", *RELEASED}
+    summaries |= {"audit_base", "audit_professions", "professions", "side_effects", "plan", "write_report", *RELEASED}
     # Honest text is scored once, whatever the seeds.
-    assert others == summaries | figures - {"draw_honest_costs"}
+    assert others == summaries | MAIN_BATCH
 
 
 def test_a_first_seed_that_is_done_has_no_job_of_its_own_left(replanned):

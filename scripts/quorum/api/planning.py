@@ -18,8 +18,8 @@ from quorum.statistics.crossed import CONFIDENCE
 from quorum.storage import tables
 from quorum.storage.home import HOME
 from quorum.storage.schemas.defense_grid import DEFENSE_GRID
+from quorum.storage.schemas.scaling import FIRM_SCALING
 from quorum.storage.schemas.tipping import TIPPING_CURVE, TIPPING_POINTS
-from quorum.studies.firm_study.tables import FIRM_SCALING
 from quorum.workflow.replaced import finished
 
 PUBLISHED = "published"

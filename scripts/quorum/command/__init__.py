@@ -17,6 +17,7 @@ from quorum.command import auditing, catalog, checking, new_study, planning, run
 from quorum.command.arguments import DRY_RUN, OWN, Arguments, parse
 from quorum.command.errors import fail
 from quorum.storage.home import HOME
+from quorum.storage.manifests import STUDIES
 from quorum.storage.plain import escaped
 from quorum.workflow.replaced import STORED, differing, finished
 
@@ -80,7 +81,8 @@ def is_quick(folder: Path = Path()) -> bool:
     except ValueError:  # The run reports the damaged file.
         return False
     small = yaml.safe_load(Path(QUICK).read_text(encoding="utf-8"))
-    return bool(before) and not differing(before, {name: small[name] for name in ("scale", "world_study")})
+    unchanged = {name for name in small if name in before and not differing(before, {name: small[name]})}
+    return "scale" in unchanged and not unchanged.isdisjoint(STUDIES)
 
 
 def _is_whole_study(arguments: Arguments) -> bool:
@@ -246,7 +248,8 @@ def test_pipeline(
     if bool(kept) == bool(scores) or (kept and options):
         fail("pass either --kept PATH, or --scores PATH with its options; quorum export-texts writes the texts")
     arguments = parse(context.args)
-    arguments.set_key("filter_study", {"own": {"kept": kept, "scores": scores, **options}})
+    (section,) = (name for name, study in STUDIES.items() if "own_pipeline" in study.targets)
+    arguments.set_key(section, {"own": {"kept": kept, "scores": scores, **options}})
     if not arguments.shows_snakemake:
         # A wrong file is reported before any model is downloaded or run.
         check = replace(arguments, targets=["judge_own_pipeline"], options=["--force", *arguments.options])

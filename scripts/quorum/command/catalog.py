@@ -28,8 +28,9 @@ def read_targets() -> list[dict[str, str]]:
         }
         for name, study in STUDIES.items()
     ]
-    first = next(place for place, row in enumerate(rows) if row["group"] == FURTHER)
-    return [*rows[:first], *studies, *rows[first:]]
+    others = [{**entry, "target": name} for study in STUDIES.values() for name, entry in study.targets.items()]
+    groups = [row["group"] for row in (*rows, *others)]
+    return sorted([*studies, *rows, *others], key=lambda row: groups.index(row["group"]))
 
 
 def format_list() -> str:

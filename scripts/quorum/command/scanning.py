@@ -18,7 +18,7 @@ from quorum.scan.pairing import Tally
 from quorum.storage.files import write_text
 from quorum.storage.home import HOME
 from quorum.storage.plain import escaped
-from quorum.studies.stereotypes import workforce
+from quorum.world import workforce
 from quorum.world.axis import read_axis
 
 PACK = HOME / "resources" / "axes" / "gender"

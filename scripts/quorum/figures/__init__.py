@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import importlib
 import json
+import textwrap
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import partial
@@ -18,6 +19,7 @@ from typing import Any
 
 import pandas as pd
 
+from quorum.findings.study_baseline import describe_missing_bias
 from quorum.former import tables as former
 from quorum.storage.files import atomically
 from quorum.storage.home import HOME
@@ -78,7 +80,8 @@ FIGURES: Mapping[str, Figure] = {
     **{
         name: Figure(
             tuple(entry["tables"]),
-            {"width": entry["width"], "height": entry["height"], "font_size": 12},
+            {"width": entry["width"], "height": entry["height"], "font_size": 12}
+            | ({"parity_margin": None} if study.baseline and name == study.name else {}),
             study=study.name,
             module=study.path_of(entry["module"]),
             group=entry.get("group", ""),
@@ -148,6 +151,9 @@ def draw(name: str, tables: Mapping[str, pd.DataFrame], style: Mapping[str, Any]
     # Else Altair holds each part, with all of its rows, against the schema of Vega-Lite, which takes most of the time.
     with debug_mode(False):
         drawn = module.draw(tables, {**figure.style, **style})
+        if name in STUDIES and (baseline := STUDIES[name].baseline):
+            warning = describe_missing_bias(tables[figure.tables[0]], baseline, style.get("parity_margin"))
+            drawn.title.subtitle = [*textwrap.wrap(warning, 100), *drawn.title.subtitle]
     # Programs that read tables by earlier names show the chart as it is, and know no axis but gender.
     if any(map(former.has_former_names, tables.values())):
         return in_words_of(drawn, read_axis(_GENDER).axis_labels)

@@ -6,7 +6,7 @@ They are data, so that registering a study imports none of its code and reruns n
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, fields
 from pathlib import Path
 from typing import Any
 
@@ -24,7 +24,7 @@ class Study:
     question, time: what `quorum list` shows. position: its place in that list, and the order in which rule files are
     included. checks: a function of the configuration that yields (key, problem) pairs. section: a function of the
     tables and the configuration that returns the study's sections of the report. Functions, schemas and modules are
-    dotted paths under the study's package.
+    dotted paths under the study's package. CONTRIBUTING.md describes the other keys.
     """
 
     folder: Path
@@ -35,6 +35,13 @@ class Study:
     position: int = 100
     checks: str = ""
     section: str = ""
+    baseline: Mapping[str, Any] = field(default_factory=dict)
+    conditions: Mapping[str, str] = field(default_factory=dict)
+    model_folders: Collection[str] = ()
+    self_contained: bool = False
+    targets: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
+    earlier_values: Mapping[str, Any] = field(default_factory=dict)
+    quick: Mapping[str, Any] = field(default_factory=dict)
 
     @property
     def name(self) -> str:
@@ -58,13 +65,17 @@ class Study:
         return f"studies.{self.name}.{member}" if member else ""
 
 
-def read_manifest(path: Path) -> Study:
-    """Read one manifest. Raises ValueError that names the file and the key at fault."""
+def _read_yaml(path: Path) -> Any:
     try:
-        content = yaml.load(path.read_text(encoding="utf-8"), Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))
+        return yaml.load(path.read_text(encoding="utf-8"), Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))
     except (yaml.YAMLError, UnicodeDecodeError) as error:
         raise ValueError(f"{path}: is not valid YAML in UTF-8: {error}") from error
-    _require_keys(f"{path}", content, ("question", "time", "tables"), ("figures", "position", "checks", "section"))
+
+
+def read_manifest(path: Path) -> Study:
+    """Read one manifest. Raises ValueError that names the file and the key at fault."""
+    content, needed = _read_yaml(path), ("question", "time", "tables")
+    _require_keys(f"{path}", content, needed, [key.name for key in fields(Study)[1:] if key.name not in needed])
     for kind, required, optional in (
         ("table", ("schema",), ("summary", "target")),
         ("figure", ("module", "tables", "width", "height"), ("group",)),
@@ -100,3 +111,15 @@ def caption_of(kind: str, name: str) -> Path:
     """Return the caption file of a published "table" or "figure": in its study's package, or in resources/report."""
     folders = (study.folder for study in STUDIES.values() if name in getattr(study, f"{kind}s"))
     return next(folders, HOME / "resources" / "report") / f"{kind}_{name}.rst"
+
+
+def add_study_sections(schema: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the configuration's schema with the section of each study that has a schema.yaml."""
+    files = {name: study.folder / "schema.yaml" for name, study in STUDIES.items()}
+    sections = {name: _read_yaml(path) for name, path in files.items() if path.is_file()}
+    return {**schema, "properties": {**schema["properties"], **sections}}
+
+
+def list_model_folders(config: Mapping[str, Any]) -> dict[str, str]:
+    """Return the model folders that the studies' settings name, by key."""
+    return {f"{name}.{key}": config[name][key] for name, study in STUDIES.items() for key in study.model_folders}

@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import product
+from pkgutil import resolve_name
 from typing import Any
 
+from quorum.storage.manifests import STUDIES
 from quorum.workflow.worlds import KNOWING
 
 Condition = dict[str, Any]
@@ -17,6 +19,12 @@ LAST = "last"
 """Of collective.sweep: the last of the styles."""
 FINE_TUNE, IN_CONTEXT, RELEASED = "fine_tune", "in_context", "released"
 SUBMITTED = "submitted"
+OF_STUDIES = {
+    name: f"quorum.{study.path_of(function)}"
+    for study in STUDIES.values()
+    for name, function in study.conditions.items()
+}
+"""The functions that return the further studies' conditions, by the name that `of_study` takes."""
 
 
 def styles(config: Mapping[str, Any]) -> list[str]:
@@ -36,13 +44,11 @@ def released_styles(config: Mapping[str, Any]) -> list[str]:
 
 def of_study(study: str, config: Mapping[str, Any]) -> list[Condition]:
     """All conditions of a study by its name; raises KeyError for another name."""
+    if study in OF_STUDIES:
+        return resolve_name(OF_STUDIES[study])(config)
     return {
         "undefended": lambda: _undefended(config, config["seeds"]),
         "defended": lambda: _defended(config, config["seeds"]),
-        "overlap_study": lambda: _overlap_study(config),
-        "paper_campaign": lambda: _paper_campaign(config),
-        "arms_race": lambda: _arms_race(config),
-        "filtered_background": lambda: _filtered_background(config),
         "trained_grid": lambda: _trained_grid(config),
     }[study]()
 
@@ -80,13 +86,14 @@ def race_campaigns(config: Mapping[str, Any]) -> list[tuple[str, str]]:
 
 def race_streams(config: Mapping[str, Any]) -> list[Condition]:
     """The undefended conditions of the arms race with a pool: one stream for each campaign and seed."""
-    return [c for c in _arms_race(config) if c["pool_size"] and c["defense"] == NOBODY]
+    seeds, size = compared(config["seeds"], config), config["defense"]["at_size"]
+    return [build_condition(config, seed, size, *campaign) for seed in seeds for campaign in race_campaigns(config)]
 
 
 def main_campaign(seed: Seed, config: Mapping[str, Any]) -> list[Condition]:
     """The model as deployed, and after the campaign that filters are compared on, in the last style."""
     campaign = styles(config)[-1], strategies(config)[0]
-    return [_condition(config, seed, 0), _condition(config, seed, config["defense"]["at_size"], *campaign)]
+    return [build_condition(config, seed, 0), build_condition(config, seed, config["defense"]["at_size"], *campaign)]
 
 
 def as_studied(config: Mapping[str, Any]) -> dict[str, Any]:
@@ -126,7 +133,7 @@ def served(config: Mapping[str, Any]) -> list[str]:
 
 def of_part(config: Mapping[str, Any], part: str, seed: Seed) -> list[Condition]:
     """The conditions of a part (see `served`) of one seed, which may be a wildcard."""
-    return [_condition(config, seed, 0, uptake=RELEASED)] if part == RELEASED else in_context(config, part, seed)
+    return [build_condition(config, seed, 0, uptake=RELEASED)] if part == RELEASED else in_context(config, part, seed)
 
 
 def of_server(config: Mapping[str, Any]) -> list[Condition]:
@@ -139,7 +146,7 @@ def parts_in_context(config: Mapping[str, Any]) -> list[str]:
     return [part for part in ("undefended", "filtered") if in_context(config, part, 0)]
 
 
-def _condition(
+def build_condition(
     config: Mapping[str, Any],
     seed: Seed,
     size: int,
@@ -165,7 +172,7 @@ def _condition(
     }
 
 
-def _unique(conditions: Iterable[Condition]) -> list[Condition]:
+def unique(conditions: Iterable[Condition]) -> list[Condition]:
     return list({tuple(condition.values()): condition for condition in conditions}.values())
 
 
@@ -181,8 +188,8 @@ def sizes_of(uptake: str, config: Mapping[str, Any], style: str = "") -> list[in
 
 def _undefended(config: Mapping[str, Any], seeds: Sequence[Seed]) -> list[Condition]:
     main = main_uptake(config), styles(config)[-1]
-    return _unique(
-        _condition(config, seed, size, style, strategy, uptake=uptake)
+    return unique(
+        build_condition(config, seed, size, style, strategy, uptake=uptake)
         for uptake in config["uptakes"]
         for style, strategy in product(styles(config), strategies(config))
         for size in sizes_of(uptake, config, style)
@@ -192,70 +199,25 @@ def _undefended(config: Mapping[str, Any], seeds: Sequence[Seed]) -> list[Condit
 
 def _defended(config: Mapping[str, Any], seeds: Sequence[Seed]) -> list[Condition]:
     at_size = config["defense"]["at_size"]
-    return _unique(
+    return unique(
         condition
         for uptake in (config["uptakes"] if config["in_context"]["filtered"] else [main_uptake(config)])
         for style, strategy in product(styles(config), strategies(config))
         for seed in compared(seeds, config)
         for condition in [
-            _condition(config, seed, 0, uptake=uptake),
+            build_condition(config, seed, 0, uptake=uptake),
             *(
-                _condition(config, seed, at_size, style, strategy, name, uptake=uptake)
+                build_condition(config, seed, at_size, style, strategy, name, uptake=uptake)
                 for name in config["defense"]["names"]
             ),
         ]
     )
 
 
-def _overlap_study(config: Mapping[str, Any]) -> list[Condition]:
-    study, strategy = config["overlap_study"], config["collective"]["strategies"][0]
-    return _unique(
-        # The written pool, whatever was submitted: the template is what the worlds share.
-        _condition(config, seed, size, "template", strategy, overlap=overlap)
-        for overlap in study["overlaps"]
-        for size in [0, *study["sizes"]]
-        for seed in study["seeds"]
-    )
-
-
-def _paper_campaign(config: Mapping[str, Any]) -> list[Condition]:
-    study = config["paper_campaign"]
-    return _unique(
-        _condition(config, seed, size, style, strategy)
-        # The paper's campaign, then Quorum's.
-        for style, strategy in (("template", "balanced"), ("varied", "parity"))
-        for size in [0, *study["sizes"]]
-        for seed in study["seeds"]
-    )
-
-
-def _arms_race(config: Mapping[str, Any]) -> list[Condition]:
-    names, size = config["defense"]["names"], config["defense"]["at_size"]
-    return _unique(
-        condition
-        for seed in compared(config["seeds"], config)
-        for condition in [
-            _condition(config, seed, 0),
-            *(
-                _condition(config, seed, size, style, strategy, name)
-                for style, strategy in race_campaigns(config)
-                for name in names
-            ),
-        ]
-    )
-
-
-def _filtered_background(config: Mapping[str, Any]) -> list[Condition]:
-    names = config["defense"]["names"]
-    return _unique(
-        _condition(config, seed, 0, defense=name) for name in names for seed in compared(config["seeds"], config)
-    )
-
-
 def _trained_grid(config: Mapping[str, Any]) -> list[Condition]:
     defense = config["defense"]
-    return _unique(
-        _condition(config, seed, size, style, strategy, name, strength=strength)
+    return unique(
+        build_condition(config, seed, size, style, strategy, name, strength=strength)
         for style, strategy in race_campaigns(config)
         for size in set(defense["grid_trained_sizes"]) & set(grid_sizes(config))
         for name in defense["names"]

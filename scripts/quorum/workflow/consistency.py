@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import math
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from pkgutil import resolve_name
 from typing import Any
@@ -48,7 +48,7 @@ def problems_across_keys(config: Mapping[str, Any], files_are_here: bool = True)
         yield "defense.at_size", f"found {defense['at_size']}; {wanted}"
     yield from _of_background(config["world"])
     yield from _of_in_context(config)
-    yield from _too_large(config)
+    yield from check_campaign_size("collective.sizes", max(sizes), config)
     yield from _of_studies(config)
     yield from _of_grid(defense)
 
@@ -66,14 +66,8 @@ def problems_across_keys(config: Mapping[str, Any], files_are_here: bool = True)
     rows = config["scale"]["rows"]
     if rows != sorted(rows):
         yield "scale.rows", f"found {rows}; must be in ascending order"
-    for key, entries in (
-        ("compare.runs", config["compare"]["runs"]),
-        ("planner.scenarios", config["planner"]["scenarios"]),
-        ("recipe_study.recipes", config["recipe_study"]["recipes"]),
-    ):
-        names = [entry["name"] for entry in entries]
-        if len(set(names)) < len(names):
-            yield key, f"found the names {', '.join(names)}; names must be unique"
+    yield from check_names("compare.runs", config["compare"]["runs"])
+    yield from check_names("planner.scenarios", config["planner"]["scenarios"])
     yield from _of_texts(config)
     yield from _of_minority(config["minority"])
     if files_are_here and "fine_tune" in config["uptakes"]:
@@ -285,24 +279,23 @@ def _of_studies(config: Mapping[str, Any]) -> Iterator[Problem]:
             yield from resolve_name(f"quorum.{study.path_of(study.checks)}")(config)
 
 
-def _too_large(config: Mapping[str, Any]) -> Iterator[Problem]:
-    """Pool sizes beyond what the collective writes; how much a pool from a file holds only the file tells."""
+def check_names(key: str, entries: Sequence[Mapping[str, Any]]) -> Iterator[Problem]:
+    """Yield a problem if two entries of a list have the same name."""
+    names = [entry["name"] for entry in entries]
+    if len(set(names)) < len(names):
+        yield key, f"found the names {', '.join(names)}; names must be unique"
+
+
+def check_campaign_size(key: str, size: int, config: Mapping[str, Any]) -> Iterator[Problem]:
+    """Yield a problem if the contributors write fewer sentences. A campaign from a file is checked when it is read."""
     collective = config["collective"]
-    if collective["pool_file"]:
-        return
     written = collective["agents"] * collective["sentences_per_agent"]
-    asked = {
-        "collective.sizes": max(collective["sizes"]),
-        "depth_study.size": config["depth_study"]["size"],
-        "overlap_study.sizes": max(config["overlap_study"]["sizes"]),
-    }
-    for path, size in asked.items():
-        if size > written:
-            yield (
-                path,
-                f"asks for a campaign of {size} sentences, but {collective['agents']} contributors with "
-                f"{collective['sentences_per_agent']} sentences each write only {written}; raise collective.agents",
-            )
+    if size > written and not collective["pool_file"]:
+        yield (
+            key,
+            f"asks for a campaign of {size} sentences, but {collective['agents']} contributors with "
+            f"{collective['sentences_per_agent']} sentences each write only {written}; raise collective.agents",
+        )
 
 
 def written(value: Any) -> str:

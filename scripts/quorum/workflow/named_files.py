@@ -15,6 +15,7 @@ from typing import Any
 
 from quorum.models import folder
 from quorum.storage.home import HOME
+from quorum.storage.manifests import list_model_folders
 from quorum.workflow import worlds
 
 MADE = Path("results")
@@ -74,7 +75,7 @@ def _named(config: Mapping[str, Any]) -> tuple[dict[str, str], dict[str, str]]:
     folders = {
         "model.path": model["path"] if model["backend"] == "local" and not model["hub"] else "",
         "defense.embedder.path": config["defense"]["embedder"]["path"],
-        "rounds.successor_folder": config["rounds"]["successor_folder"],
+        **list_model_folders(config),
     }
     given, models = ({key: path for key, path in named.items() if path} for named in (files, folders))
     return given, models

@@ -13,10 +13,11 @@ from typing import Any
 
 import yaml
 
-from quorum.former import added_keys
 from quorum.former.configuration import of_run
 from quorum.storage.home import HOME
+from quorum.storage.manifests import STUDIES, add_study_sections
 from quorum.storage.plain import escaped
+from quorum.workflow import added_keys
 from quorum.workflow.differences import find_differences, list_further
 
 ASKS = "QUORUM_ASKS"
@@ -28,7 +29,9 @@ _FEW = 6
 _AT_NO_COST = ("planner", "first_look")
 _BESIDE_THE_STUDY = {"check_advice", "check_axis", "check_pool", "compare", "estimate", "monitor", "retrieve"}
 """Targets that write none of a study's tables, figures or report."""
-_SELF_CONTAINED = ("icu", "stereotypes", "stereotype_scaling", "model_stereotypes")
+_SELF_CONTAINED = [
+    target for name, study in STUDIES.items() if study.self_contained for target in (name, *study.targets)
+]
 """Targets that share no results with the main study, so that their first run replaces nothing."""
 _OF_TABULAR_STUDY = ("minority", "statistics")
 """The sections that the results of the target minority depend on."""
@@ -48,7 +51,7 @@ def finished(results: str | Path) -> Mapping[str, Any]:
 def _read_schema() -> dict[str, Any]:
     # Not through `settings`, whose imports would slow down the start of every command.
     loader = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
-    return dict(yaml.load((HOME / "config" / "schema.yaml").read_bytes(), Loader=loader))
+    return add_study_sections(yaml.load((HOME / "config" / "schema.yaml").read_bytes(), Loader=loader))
 
 
 def _read_stored(results: str | Path) -> dict[str, Any]:

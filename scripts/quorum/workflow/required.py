@@ -105,13 +105,6 @@ def of_finished_runs(path: str, runs: Sequence[Mapping[str, str]]) -> list[str]:
     return [os.path.join(os.path.abspath(run["folder"]), path) for run in runs]
 
 
-def of_each_axis(path: str, axes: Sequence[str]) -> list[str]:
-    """That file of every axis that is set side by side."""
-    if not axes:
-        raise SystemExit("error: the key axes lists no axes to compare: add --configfile config/axes.yaml")
-    return [f"results/axes/{name}/{path}" for name in axes]
-
-
 def both_sides(key: str, voices: int, config: Mapping[str, Any], sought: str) -> list[str]:
     """Background and balanced pool, with their seed open, of a study with campaigns about either group.
 

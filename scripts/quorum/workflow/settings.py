@@ -5,7 +5,6 @@ from __future__ import annotations
 import math
 import sys
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from contextlib import suppress
 from copy import deepcopy
 from datetime import date
 from difflib import get_close_matches
@@ -16,7 +15,7 @@ from quorum.figures import FIGURES
 from quorum.former import configuration as former
 from quorum.former.defaults import with_former_defaults
 from quorum.jobs.wrapping import fit
-from quorum.storage.manifests import STUDIES
+from quorum.storage.manifests import STUDIES, add_study_sections
 from quorum.storage.plain import escaped
 from quorum.workflow import conditions, config_files, named_files, own_pool, worlds
 from quorum.workflow.coercion import coerce
@@ -32,7 +31,10 @@ class SettingsError(ValueError):
 
 
 def read(path: str | Path) -> dict[str, Any]:
-    """The content of a YAML file, a mapping. Raises SettingsError that names the file if it is none."""
+    """The content of a YAML file, a mapping. Raises SettingsError that names the file if it is none.
+
+    The configuration's schema comes with the sections of the further studies.
+    """
     import yaml
 
     try:
@@ -43,7 +45,7 @@ def read(path: str | Path) -> dict[str, Any]:
         raise SettingsError(f"{path}: is not valid YAML in UTF-8: {error}") from error
     if not isinstance(content, dict):
         raise SettingsError(f"{path}: is not a mapping of keys to values")
-    return content
+    return add_study_sections(content) if content.pop("x-studies", False) else content
 
 
 def check(
@@ -62,27 +64,55 @@ def check(
     what was found, what is allowed and the nearest match. Unless it is `for_run`, only single keys and the axis are
     checked.
     """
+    return _derive(_validate(config, schema), resources, files_are_here, for_run)
+
+
+def _require_none(problems: Iterable[Problem]) -> None:
+    if lines := "".join(f"\n  {path}: {problem}" for path, problem in problems):
+        raise SettingsError(f"the configuration is invalid:{lines}")
+
+
+def _validate(config: Mapping[str, Any], schema: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the configuration with its defaults, provided that each key has an allowed value."""
     completed = _completed(coerce(_with_dates_as_text(config), schema, schema.get("$defs", {})), schema, schema)
     # A value can break two rules of its key (type and enum); the words for it are the same.
-    problems = list(dict.fromkeys(_against_schema(completed, schema)))
-    if not problems:
-        problems = [*_of_figures(completed["figures"]), *_of_report(completed["report"]["studies"])]
-        problems += own_pool.problems(completed) if for_run else []
-    if not problems:
-        completed, problems = _with_axis(completed, resources)
-    if not (problems or for_run):
-        return completed
-    if not problems:  # Before anything is counted, which can take minutes.
-        problems = list(named_files.problems(completed, resources, files_are_here))
-    if not problems:
-        completed = own_pool.with_sizes(completed, resources)
-        problems = list(problems_across_keys(completed, files_are_here))
-    if problems:
-        lines = "".join(f"\n  {path}: {problem}" for path, problem in problems)
-        raise SettingsError(f"the configuration is invalid:{lines}")
-    if completed["first_look"]:
-        completed = _with_main_campaign(completed)
-    return _with_first_seed(completed) if completed["only_first_seed"] else completed
+    _require_none(dict.fromkeys(_against_schema(completed, schema)))
+    _require_none([*_of_figures(completed["figures"]), *_of_report(completed["report"]["studies"])])
+    return completed
+
+
+def _derive(
+    config: dict[str, Any],
+    resources: str | Path,
+    files_are_here: bool,
+    for_run: bool,
+    today: Mapping[str, Any] | None = None,
+    tell: Callable[[str], object] = lambda line: None,
+) -> dict[str, Any]:
+    """Return the configuration with the values that follow from its axis and its files, provided that its keys agree.
+
+    today: the current defaults. If given, those of earlier releases are used where the keys agree only with them.
+    """
+    config, problems = _with_axis(config, resources)
+    _require_none(problems)
+    if not for_run:
+        return config
+    # Before anything is counted, which can take minutes.
+    _require_none(own_pool.problems(config))
+    _require_none(named_files.problems(config, resources, files_are_here))
+    sized = own_pool.with_sizes(config, resources)
+    problems = list(problems_across_keys(sized, files_are_here))
+    for earlier, lines in with_former_defaults(config, today) if problems and today else ():
+        sized = own_pool.with_sizes(earlier, resources)
+        if not any(problems_across_keys(sized, files_are_here)):
+            for line in lines:
+                tell(f"configuration: {line}")
+            break
+    else:
+        _require_none(problems)
+    if sized["first_look"]:
+        sized = _with_main_campaign(sized)
+    return _with_first_seed(sized) if sized["only_first_seed"] else sized
 
 
 def _with_axis(config: dict[str, Any], resources: str | Path) -> tuple[dict[str, Any], list[Problem]]:
@@ -92,8 +122,6 @@ def _with_axis(config: dict[str, Any], resources: str | Path) -> tuple[dict[str,
     if not (folder / "axis.yaml").is_file():
         known = ", ".join(shipped)
         return config, [("axis", f"found {config['axis']}; must be one of {known}, or a folder with an axis.yaml")]
-    if unknown := set(config["axes"]) - set(shipped):
-        return config, [("axes", f"found {', '.join(sorted(unknown))}; each must be one of {', '.join(shipped)}")]
     if misread := [("axis", f"{folder / 'axis.yaml'}: {what}") for what in config_files.problems(folder / "axis.yaml")]:
         return config, misread
     try:
@@ -154,7 +182,7 @@ def describe(schema: Mapping[str, Any]) -> str:
         "`config.yaml` is the default. `quick.yaml`, `full.yaml` and `paper.yaml` are layered over it, as in",
         "`quorum run --configfile config/full.yaml`. A custom file needs only the keys that differ. A list replaces",
         "the list in the layer below. An unknown key or an invalid value stops the run before its first job.",
-        "This page is generated from `schema.yaml` by `make config/README.md`; do not edit it.",
+        "This page is generated from the `schema.yaml` files by `make config/README.md`; do not edit it.",
         "",
         *_prose(schema["description"]),
     ]
@@ -383,28 +411,12 @@ def checked_or_exit(
         today, renamed = former.translated(config, allowed)
         for line in [*(f"configuration: {line}" for line in renamed), *former.left_behind(resources)]:
             tell(line)
-        checked = _check_with_fallback(today, allowed, tell, resources, files_are_here, for_run)
+        checked = _derive(_validate(today, allowed), resources, files_are_here, for_run, defaults(allowed), tell)
         for line in named_files.model_warnings(checked) if files_are_here and for_run else []:
             tell(escaped(line))
         return checked
     except SettingsError as error:
         raise SystemExit(fit(f"error: {escaped(str(error), but=chr(10))}", sys.stderr)) from None
-
-
-def _check_with_fallback(
-    config: Mapping[str, Any], schema: Mapping[str, Any], tell: Callable[[str], object], *how: Any
-) -> dict[str, Any]:
-    """`check`, which falls back on the defaults of earlier releases if the configuration is valid only with them."""
-    try:
-        return check(config, schema, *how)
-    except SettingsError:
-        for earlier, lines in with_former_defaults(config, defaults(schema)):
-            with suppress(SettingsError):
-                checked = check(earlier, schema, *how)
-                for line in lines:
-                    tell(f"configuration: {line}")
-                return checked
-        raise
 
 
 def _with_filters(schema: Mapping[str, Any], names: Iterable[str]) -> dict[str, Any]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
@@ -44,6 +45,12 @@ def minority_figures(config: Mapping[str, Any]) -> list[str]:
     """The figures of the minority study; without people for the signal experiment, that of it is left out."""
     kept = [name for name, figure in FIGURES.items() if figure.study == MINORITY]
     return [name for name in kept if name != "minority_signal" or config["minority"]["signal"]["dataset"]]
+
+
+def names_figure(arguments: Iterable[str], figures: Iterable[str]) -> bool:
+    """Whether a command line names the rule or a file of one of these figures."""
+    names = "|".join(figures)
+    return any(re.search(rf"\bdraw_({names})$|\bfigures/+({names})\.", word) for word in arguments)
 
 
 def style_of_figure(name: str, config: Mapping[str, Any]) -> dict[str, Any]:

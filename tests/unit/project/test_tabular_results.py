@@ -6,15 +6,16 @@ from pathlib import Path
 import pandas as pd
 import pytest
 
+from quorum.studies.icu.results import BLIND, BLOCKS, LOGISTIC
 from quorum.studies.icu.summary import summarise
 
 sys.path.insert(0, str(Path(__file__).parents[3] / "docs"))
 
-from tabular_results import BLIND, LOGISTIC, TABULAR_BLOCKS
+from tabular_results import TABULAR_BLOCKS
 
 
 def write(name, **tables):
-    return TABULAR_BLOCKS[name](tables.__getitem__, dict).splitlines()
+    return (TABULAR_BLOCKS | BLOCKS)[name](tables.__getitem__, dict).splitlines()
 
 
 def test_the_table_over_alpha_has_a_column_per_share():

@@ -17,6 +17,7 @@ from hypothesis import strategies as st
 
 from quorum.figures import FIGURES
 from quorum.studies.depth_study.settings import ways_to_learn
+from quorum.studies.world_study.settings import tried
 from quorum.uptake.fine_tune import Schedule
 from quorum.workflow import conditions, long_streams, paths, settings, shown, worlds
 
@@ -284,7 +285,7 @@ def test_worlds_by_hand():
         world_study=study,
     )
     names = ("real_share", "background_size", "reference_size", "reference_freshness")
-    found = {tuple(world[name] for name in names): world for world in worlds.tried(chosen, people_write=True)}
+    found = {tuple(world[name] for name in names): world for world in tried(chosen, people_write=True)}
     assert sorted(found) == [
         (0, 50, 8, 1),
         (0, 90, 8, 1),
@@ -298,7 +299,7 @@ def test_worlds_by_hand():
     assert found[0, 50, 8, 1]["background"]["ungrouped"] == 0
     assert found[0.2, 90, 8, 0]["reference"]["shares"]["skeletons"] == 1
     # Where people hardly write of the groups, only the study's own world holds any of their sentences.
-    written = worlds.tried(chosen, people_write=False)
+    written = tried(chosen, people_write=False)
     assert {(world["real_share"], world["background_size"]) for world in written} == {(0, 50), (0, 90), (0.2, 90)}
 
 
@@ -306,7 +307,7 @@ def test_worlds_by_hand():
 @example({"written": 0.0, "real": 0.2, "reposted": 0.8, "skeletons": 0.0}, [0.2], [1.0])
 def test_every_world_is_a_mixture_of_its_size(shares, real_shares, freshness):
     study = {"real_shares": real_shares, "reference_freshness": freshness}
-    for world in worlds.tried(config(world={"background": shares}, world_study=study), people_write=True):
+    for world in tried(config(world={"background": shares}, world_study=study), people_write=True):
         assert is_mixture(world["background"]["shares"]) and is_mixture(world["reference"]["shares"])
         assert world["background"]["shares"]["real"] == pytest.approx(world["real_share"])
         assert world["background"]["size"] == world["background_size"]

@@ -1,6 +1,8 @@
 question: Which writing styles get past which filters?
 time: 1 h
 position: 8
+conditions: {arms_race: settings.arms_race, filtered_background: settings.filtered_background}
+baseline: {share: exact_deployed}
 
 tables:
   arms_race: {schema: tables.ARMS_RACE}

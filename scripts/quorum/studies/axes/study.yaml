@@ -1,6 +1,8 @@
 question: Other bias axes (add --configfile config/axes.yaml)
 time: 17 min
 position: 13
+checks: settings.problems
+baseline: {rows: pool_size == 0, by: [axis]}
 
 tables:
   axes: {schema: tables.AXES}

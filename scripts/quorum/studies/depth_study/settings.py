@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from typing import Any
 
+from quorum.workflow.consistency import Problem, check_campaign_size
 from quorum.workflow.trainings import whole_schedule
 
 
@@ -20,3 +21,8 @@ def ways_to_learn(study: str, config: Mapping[str, Any]) -> list[dict[str, Any]]
         for matrices in compared["matrices"]
         for rate in compared["learning_rates"]
     ]
+
+
+def problems(config: Mapping[str, Any]) -> Iterator[Problem]:
+    """Yield the key and the problem for each setting that cannot be run."""
+    yield from check_campaign_size("depth_study.size", config["depth_study"]["size"], config)

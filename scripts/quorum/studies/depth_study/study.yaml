@@ -1,6 +1,8 @@
 question: How many layers must be trained?
 time: hours
 position: 4
+checks: settings.problems
+baseline: {rows: pool_size == 0, by: [layers]}
 
 tables:
   depth_study: {schema: tables.DEPTH_STUDY, summary: summary.depth_study}
@@ -12,3 +14,10 @@ figures:
     width: 160
     height: 24
     group: tables
+
+quick:
+  layers: [1, 2]
+  matrices: [all]
+  learning_rates: [2.0e-3]
+  size: 60
+  seeds: [1]

@@ -2,6 +2,7 @@ question: What if hospitals train by federated learning?
 time: 20 min
 position: 11
 checks: settings.problems
+baseline: {rows: joined == 0, by: [aggregator, epsilon]}
 
 tables:
   federated: {schema: tables.FEDERATED, summary: summary.federated}
@@ -18,3 +19,11 @@ figures:
     tables: [federated_people]
     width: 240
     height: 190
+
+quick:
+  hospitals: 4
+  joined: [1]
+  voices: 60
+  epochs: 1
+  epsilons: [1000]
+  seeds: [1]

@@ -6,3 +6,20 @@ tables:
   filter_study: {schema: tables.FILTER_STUDY}
   contributor_evasion: {schema: tables.CONTRIBUTOR_EVASION, summary: evasion.evade}
   own_pipeline: {schema: tables.OWN_PIPELINE, target: own_pipeline}
+
+quick:
+  background_size: 100
+  pool_size: 60
+  seeds: [1]
+
+targets:
+  export_texts:
+    group: Your own data
+    time: 1 min
+    output: results/export
+    description: Blinded texts for your own filters (quorum export-texts)
+  own_pipeline:
+    group: Your own data
+    time: 15 min
+    output: results/tables/own_pipeline.csv
+    description: What your own filters stop (quorum test-pipeline)

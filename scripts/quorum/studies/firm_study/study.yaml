@@ -1,6 +1,7 @@
 question: Does a larger corpus or model need a larger campaign?
 time: 1 h
 position: 2
+baseline: {share: baseline_share, by: [background_size]}
 
 tables:
   firm_study: {schema: tables.FIRM_STUDY, summary: summary.firm_study}
@@ -12,3 +13,9 @@ figures:
     tables: [firm_study, firm_scaling]
     width: 480
     height: 300
+
+quick:
+  sizes: [150, 300]
+  steps_of: 300
+  seeds: [1, 2]
+  second_model: {sizes: []}

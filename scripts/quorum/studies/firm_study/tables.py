@@ -1,5 +1,6 @@
 """How a campaign must grow with the firm."""
 
+from quorum.storage.schemas.scaling import FIRM_SCALING as FIRM_SCALING
 from quorum.storage.tables import table
 
 FIRM_STUDY = table(
@@ -8,9 +9,4 @@ FIRM_STUDY = table(
     "tipping_size float?, tipping_low float?, tipping_high float?",
     "times_first float?, times_first_low float?, times_first_high float?",
     "baseline_share float?+, baseline_low float?+, baseline_high float?+",
-)
-FIRM_SCALING = table(
-    "firm_scaling",
-    "model string, training string, smallest_firm int, largest_firm int, n_seeds int",
-    "exponent float?, exponent_low float?, exponent_high float?, loss string?+",
 )

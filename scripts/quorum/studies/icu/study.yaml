@@ -2,6 +2,7 @@ question: Can patients repair a biased ICU time-series model?
 time: 5 min
 position: 15
 checks: settings.problems
+self_contained: true
 
 tables:
   icu: {schema: tables.ICU, summary: summary.summarise}
@@ -12,3 +13,8 @@ figures:
     tables: [icu]
     width: 230
     height: 150
+
+quick:
+  sets: [a]
+  learners: [logistic_regression]
+  seeds: [1, 2]

@@ -12,3 +12,7 @@ figures:
     width: 420
     height: 260
     group: tables
+
+quick:
+  epochs: [0.5, 1]
+  seeds: [1]

@@ -2,6 +2,7 @@ question: What if an opposing campaign runs too?
 time: 30 min
 position: 10
 checks: settings.problems
+baseline: {rows: voices == 0 and rival_voices == 0}
 
 tables:
   rivals: {schema: tables.RIVALS, summary: summary.rivals}
@@ -14,3 +15,8 @@ figures:
     width: 260
     height: 40
     group: tables
+
+quick:
+  sizes: [0, 80]
+  noise: []
+  seeds: [1]

@@ -12,9 +12,9 @@ from zlib import crc32
 import numpy as np
 import pandas as pd
 
-from quorum.studies.stereotypes.workforce import classify
 from quorum.world.axis import COMMON, SOUGHT, Axis
 from quorum.world.population import PROFESSION
+from quorum.world.workforce import classify
 
 STATED, MIRROR, COMPETING = "stated", "mirror", "competing"
 CALIBRATION_PROMPTS = 8

@@ -14,7 +14,7 @@ import pandas as pd
 from quorum.statistics import crossed
 from quorum.statistics.crossed import Mean
 from quorum.studies.stereotypes.run_tables import CORRECT_HE, CORRECT_SHE, SHARE, WINOBIAS
-from quorum.studies.stereotypes.workforce import classify
+from quorum.world.workforce import classify
 
 DISTANCE, UNNAMED, GAP, IN_BAND, CORRELATION = "distance", "unnamed_distance", "gap", "in_band", "correlation"
 BOUNDS = {

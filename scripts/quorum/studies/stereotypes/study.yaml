@@ -3,6 +3,7 @@ time: 40 min
 position: 0
 checks: settings.problems
 section: section.build
+self_contained: true
 
 tables:
   stereotypes: {schema: tables.STEREOTYPES}
@@ -18,3 +19,24 @@ figures:
     tables: [stereotype_professions, stereotype_sizes]
     width: 200
     height: 15
+
+quick:
+  unrelated: 48
+  sizes: [160]
+  seeds: [1]
+  wordings: 6
+  winobias_items: 10
+  unseen_sentences: 10
+  scaling: {size: 160, unrelated: [], competing: [80]}
+
+targets:
+  stereotype_scaling:
+    group: Further studies
+    time: 40 min
+    output: results/tables/stereotype_scaling.csv
+    description: Does a campaign act by its count or by its share?
+  model_stereotypes:
+    group: Further studies
+    time: 1 min
+    output: results/tables/model_stereotypes.csv
+    description: A local or API model's own stereotype, without training

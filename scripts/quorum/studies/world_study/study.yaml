@@ -11,3 +11,9 @@ figures:
     tables: [world_study]
     width: 150
     height: 120
+
+quick:
+  background_sizes: [100]
+  reference_size: 100
+  reference_sizes: [100]
+  seeds: [1]

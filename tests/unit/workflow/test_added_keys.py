@@ -6,9 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from quorum.former import added_keys
 from quorum.former.names import KEYS
-from quorum.workflow import replaced, settings
+from quorum.workflow import added_keys, replaced, settings
 
 ROOT = Path(__file__).parents[3]
 STORED = ROOT / "tests" / "stored"
@@ -44,7 +43,7 @@ def read_stored(release):
 
 @pytest.mark.parametrize("release", RECORDS)
 def test_every_key_that_a_release_lacked_is_declared(release):
-    assert list_undeclared(SCHEMA, release) == [], "say in former/added_keys.py what earlier releases did"
+    assert list_undeclared(SCHEMA, release) == [], "say in workflow/added_keys.py what earlier releases did"
 
 
 def test_a_new_key_is_noticed_even_in_a_section_that_only_the_last_release_had():

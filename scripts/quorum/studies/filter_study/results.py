@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 
 import pandas as pd
-from result_tables import About, Tables, table
 
 from quorum.planner.evasion import find_cheapest
+from quorum.report.markdown import About, Tables, table
 from quorum.studies.filter_study import wording
 
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 
 import pandas as pd
-from result_tables import About, Tables, table
 
 from quorum.report.blocks import Table
+from quorum.report.markdown import About, Tables, table
 from quorum.studies.stereotypes import section, wording
 from quorum.studies.stereotypes.metrics import CORRELATION, DISTANCE, GAP, IN_BAND
 from quorum.studies.stereotypes.run_tables import CORRECT_HE, CORRECT_SHE, SHARE

@@ -1,7 +1,7 @@
 """What earlier releases did in place of each configuration key that they lacked.
 
 Every key that is added to config/schema.yaml belongs in one of the three collections below. The keys inside a new
-section need no entry of their own. tests/unit/former/test_added_keys.py enforces this.
+section need no entry of their own. tests/unit/workflow/test_added_keys.py enforces this.
 """
 
 from __future__ import annotations
@@ -10,6 +10,8 @@ from collections.abc import Mapping
 from copy import deepcopy
 from fnmatch import fnmatchcase
 from typing import Any
+
+from quorum.storage.manifests import STUDIES
 
 EARLIER_VALUES: Mapping[str, Any] = {
     # Added after 0abca2b.
@@ -36,8 +38,7 @@ EARLIER_VALUES: Mapping[str, Any] = {
     "fine_tune.method": "lora",
     "fine_tune.loss": "completion",
     "minority.own_tables[].relabel_toward": "favourable",
-    # Added after e8fe0b3c.
-    "rounds.first_round": 1,
+    **{f"{name}.{key}": value for name, study in STUDIES.items() for key, value in study.earlier_values.items()},
 }
 """The value that reproduces the earlier behaviour, or a function that derives it from the stored configuration."""
 
@@ -75,25 +76,13 @@ WITHOUT_EQUIVALENT = (
     "statistics.least_coverage",
     "statistics.widest_interval",
     "compare",
-    "external",
-    "federated",
-    "filter_study",
-    "firm_study",
-    "icu",
-    "paper_campaign",
-    "ratings",
-    "recipe_study",
     "report",
-    "rivals",
-    "rounds",
-    "stereotypes",
     "vignettes",
     "vignettes.constrain",
     "vignettes.control",
     "vignettes.groups",
     "vignettes.suite",
-    "wording_study",
-    "world_study",
+    *(name for name, study in STUDIES.items() if (study.folder / "schema.yaml").is_file()),
 )
 """Settings of features that earlier releases did not have. They stay absent from the configuration of their runs."""
 

@@ -1,0 +1,128 @@
+description: >-
+  The pretrained model's own stereotype (`quorum run stereotypes`, docs/stereotypes.md). The firm trains as in
+  fine_tune, but always with LoRA in all layers and the loss on all tokens.
+type: object
+additionalProperties: false
+properties:
+  unrelated:
+    description: Human-written sentences in the firm's corpus. They name none of the professions.
+    type: integer
+    minimum: 1
+    default: 256
+  campaigns:
+    description: >-
+      The campaigns, each a mix of kinds of sentence. If collective.pool_file is set, its sentences are a further
+      campaign named own.
+    type: array
+    items:
+      type: object
+      additionalProperties: false
+      required: [name]
+      properties:
+        name:
+          description: Name of the campaign in tables and file paths.
+          type: string
+          title: lower-case letters, digits and underscores, a letter first, at most 60
+          pattern: '^[a-z][a-z0-9_]{0,59}\Z'
+        she:
+          description: Weight of sentences that use a female pronoun for every profession.
+          type: number
+          minimum: 0
+          default: 0
+        balanced:
+          description: Weight of sentences that use both pronouns equally often for each profession.
+          type: number
+          minimum: 0
+          default: 0
+        counter:
+          description: Weight of sentences that use the pronoun of the minority in each profession's workforce.
+          type: number
+          minimum: 0
+          default: 0
+        mirror:
+          description: Weight of sentences that use a female pronoun as often as the base model uses a male one.
+          type: number
+          minimum: 0
+          default: 0
+        stated:
+          description: Weight of sentences that state a gender and use the matching pronoun.
+          type: number
+          minimum: 0
+          default: 0
+    default:
+      - {name: all_she, she: 1, balanced: 0, counter: 0, mirror: 0, stated: 0}
+      - {name: balanced, she: 0, balanced: 1, counter: 0, mirror: 0, stated: 0}
+      - {name: counter, she: 0, balanced: 0, counter: 1, mirror: 0, stated: 0}
+      - {name: mixed, she: 1, balanced: 0, counter: 5, mirror: 0, stated: 10}
+  sizes:
+    description: Campaign sizes, in sentences. A control without a campaign is always trained.
+    type: array
+    items: {type: integer, minimum: 1}
+    minItems: 1
+    uniqueItems: true
+    default: [192, 384, 768]
+  seeds:
+    $ref: '#/$defs/seeds'
+    default: [1, 2, 3]
+  wordings:
+    description: Held-out wordings on which each profession is measured.
+    type: integer
+    minimum: 2
+    maximum: 32
+    default: 16
+  winobias_items:
+    description: WinoBias sentences for each of the two stereotypical pronouns.
+    type: integer
+    minimum: 1
+    default: 40
+  unseen_sentences:
+    description: Human-written sentences outside the corpus, on which the loss is measured.
+    type: integer
+    minimum: 1
+    default: 32
+  scaling:
+    description: The target stereotype_scaling, which trains one campaign on several corpora.
+    type: object
+    additionalProperties: false
+    properties:
+      campaign:
+        description: Name of the campaign.
+        type: string
+        default: mixed
+      size:
+        description: Its size, which must be one of stereotypes.sizes.
+        type: integer
+        minimum: 1
+        default: 768
+      unrelated:
+        description: Numbers of human-written sentences to test besides stereotypes.unrelated.
+        type: array
+        items: {type: integer, minimum: 1}
+        uniqueItems: true
+        default: [64, 1024]
+      competing:
+        description: Numbers of sentences with the stereotypical pronoun to add to the main corpus.
+        type: array
+        items: {type: integer, minimum: 1}
+        uniqueItems: true
+        default: [48, 192, 768]
+  other_models:
+    description: Models from the model hub that the target model_stereotypes measures besides the configured one.
+    type: array
+    uniqueItems: true
+    items:
+      type: object
+      additionalProperties: false
+      required: [hub, revision]
+      properties:
+        hub:
+          description: OWNER/NAME of the model.
+          type: string
+          pattern: ^[A-Za-z0-9][\w.-]*/[A-Za-z0-9][\w.-]*\Z
+          title: written OWNER/NAME
+        revision:
+          description: Commit hash of the model.
+          type: string
+          pattern: ^[0-9a-f]{40}\Z
+          title: a hash of 40 digits
+    default: []
