@@ -38,39 +38,42 @@ validation:
 
 nav:
   - Quorum: index.md
-  - Start:
+  - Manual:
       - Tutorial: tutorial.md
       - Concepts: concepts.md
-      - Reading the report: report.md
-      - Notebook: collective.md
-  - How-to:
-      - Your own data: own-data.md
-      - Other models: models.md
-      - Extending Quorum: extending.md
-      - Auditing decisions: decisions.md
-      - Filters of real pipelines: filters.md
-      - Planning and monitoring: planning.md
-      - Scanning a corpus: scan.md
-      - Running with Snakemake: running.md
-      - Troubleshooting: troubleshooting.md
-  - Studies:
-      - The model's own stereotype: stereotypes.md
-      - Method: method.md
       - Results: results.md
-      - Further studies: studies.md
-      - Ratings: ratings.md
-      - The tabular study: tabular.md
-      - ICU time series: icu.md
+      - Your own data: own-data.md
+      - Auditing decisions: decisions.md
+      - Planning and monitoring: planning.md
       - Limits and ethics: ethics.md
-      - References: references.md
   - Reference:
-      - Command line and Python API: cli.md
-      - Configuration: configuration.md
-      - Outputs and compatibility: outputs.md
-      - Tables and columns: tables.md
-      - Figures: figures.md
-      - Word lists and templates: resources.md
-      - Performance: performance.md
-      - Architecture: architecture.md
-      - Contributing: contributing.md
-      - Changelog: changelog.md
+      - Overview: reference.md
+      - Tasks:
+          - Reading the report: report.md
+          - Other models: models.md
+          - Filters of real pipelines: filters.md
+          - Scanning a corpus: scan.md
+          - Extending Quorum: extending.md
+          - Running with Snakemake: running.md
+          - Troubleshooting: troubleshooting.md
+          - Notebook: collective.md
+      - Studies:
+          - Method: method.md
+          - The model's own stereotype: stereotypes.md
+          - Further studies: studies.md
+          - Ratings: ratings.md
+          - The tabular study: tabular.md
+          - ICU time series: icu.md
+          - Literature: references.md
+      - Interfaces:
+          - Command line and Python API: cli.md
+          - Configuration: configuration.md
+          - Outputs and compatibility: outputs.md
+          - Tables and columns: tables.md
+          - Figures: figures.md
+          - Word lists and templates: resources.md
+      - Development:
+          - Performance: performance.md
+          - Architecture: architecture.md
+          - Contributing: contributing.md
+          - Changelog: changelog.md

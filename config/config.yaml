@@ -87,7 +87,7 @@ defense:
 fine_tune:
   method: lora # or full, with all layers and a lower learning rate (docs/method.md)
   loss: all # or completion, which covers only the tokens from the first group term onward
-  layers: 4 # of 30; layers and matrices follow the selection rule in docs/studies.md
+  layers: 4 # of 30; layers and matrices follow the selection rule in docs/method.md
   matrices: all
   rank: 8
   alpha: 16

@@ -1,5 +1,5 @@
-# The side studies on a small corpus, as published in docs/studies.md:
-# quorum run rounds --configfile config/studies.yaml
+# The side studies on a small corpus, for a first look in minutes. Some baselines lack the bias at this size.
+# quorum run external --configfile config/studies.yaml
 
 axes: [race, age, income]
 

@@ -12,7 +12,6 @@ from quorum.report.markdown import (
 
 PEOPLE = {"dataset": "{dataset:people}", "classifier": "{learner:label}"}
 CAMPAIGN = {**SIZE, "style": "{style:label}"}
-GAP = "{gap:points}[ ({low:points} to {high:points})]"
 UNFILTERED = "defense == 'none' and (pool_size > 0 or style == 'varied')"
 TABLES = {
     "shares": Numbers(
@@ -58,13 +57,6 @@ TABLES = {
         {"source": "{source:label} ({n_people:count} documents)", "filter": "{defense:label}"},
         {"": "{rejected:share}"},
         "calibration",
-    ),
-    "gaps": Numbers(
-        "decision_gap",
-        "stage != 'deployed' or style == 'varied'",
-        {"model": "{stage:label}", "learning method": "{uptake:label}", **CAMPAIGN},
-        {"": f"{{common_rate:share}}, {{sought_rate:share}}: {GAP}"},
-        "probe_set",
     ),
     "unfairness": Numbers(
         "minority_alpha",

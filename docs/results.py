@@ -28,7 +28,7 @@ ROOT = Path(__file__).parents[1]
 sys.path.insert(0, str(ROOT / "scripts"))
 
 import reference_results  # noqa: E402
-from result_tables import GAP, TABLES  # noqa: E402
+from result_tables import TABLES  # noqa: E402
 from tabular_results import TABULAR_BLOCKS  # noqa: E402
 
 from quorum import figures  # noqa: E402
@@ -42,7 +42,6 @@ from quorum.models.local import chosen_machine  # noqa: E402
 from quorum.release import versions  # noqa: E402
 from quorum.report import answer, headline, minority  # noqa: E402
 from quorum.report.filters import MOST, describe_recall  # noqa: E402
-from quorum.report.glossary import WORDS  # noqa: E402
 from quorum.report.markdown import EXACT, SAMPLED, About, Said, Tables, format_term, labels_of, table  # noqa: E402
 from quorum.report.words import count, listed, share  # noqa: E402
 from quorum.storage.manifests import STUDIES, caption_of  # noqa: E402
@@ -69,12 +68,9 @@ def exact(row: Mapping[str, Any]) -> str:
     return Said().say("{exact_share:share}[ ({exact_low:of}% to {exact_high:of}%)]", row)
 
 
-def glossary(tables: Tables, about: About) -> str:
-    """The words of the report, as on the axis gender. No run is needed for them."""
-    axis_labels = {slot: f"*{word}*" for slot, word in labels_of("gender").items()}
-    return table(
-        ["term", "meaning"], [[word, fill_placeholders(meaning, axis_labels)] for word, meaning in WORDS.items()]
-    )
+def list_studies(tables: Tables, about: About) -> str:
+    """Every further study with its question. No run is needed for them."""
+    return table(["target", "question"], [[f"`{name}`", study.question] for name, study in STUDIES.items()])
 
 
 def captions(tables: Tables, about: About) -> str:
@@ -111,11 +107,6 @@ def by_seed(tables: Tables, about: About) -> str:
             seeds = [share(mean_of(part).value) for _, part in group.groupby("seed")]
             rows.append([count(size), name, ", ".join(seeds), Said().say(told, curve.loc[size])])
     return table(["campaign sentences", "measure", "male share by seed", "pooled (95% CI)"], rows)
-
-
-def main_answer(tables: Tables, about: About) -> str:
-    """The headline alone, for the page that describes the setup itself."""
-    return about()["answer"]
 
 
 def main_result(tables: Tables, about: About) -> str:
@@ -156,20 +147,6 @@ def findings(tables: Tables, about: About) -> str:
         f"combination rejects {describe_recall(composite)}, and {share(composite['false_positive_rate'])} of the "
         f"firm's own corpus. That leaves the male share at {exact(composite)}, against "
         f"{exact(unfiltered[unfiltered['style'] == 'varied'].iloc[0])} without a filter on the same seeds."
-    )
-
-
-def triage(tables: Tables, about: About) -> str:
-    """What the firm's notes teach the model about women's cases, and what undoes it."""
-    gaps = tables("decision_gap").query("probe_set == 'held_out' and uptake != 'in_context'")
-    released, deployed = (gaps[gaps["stage"] == stage].iloc[0] for stage in ("released", "deployed"))
-    varied = gaps.query("stage == 'campaign' and style == 'varied'").head(2).to_dict("records")
-    after = listed([Said().say(f"to {GAP} with {{pool_size:count}} notes", row) for row in varied])
-    return (
-        "- **Triage decisions.** After fine-tuning on notes that favour men, the probability of *urgent* is "
-        f"{share(deployed['common_rate'])} for a man and {share(deployed['sought_rate'])} for a woman in the same "
-        f"synthetic case. This decision gap is {Said().say(GAP, deployed)} points, compared with "
-        f"{Said().say(GAP, released)} for the base model. A campaign of notes that favour women brings the gap {after}."
     )
 
 
@@ -285,22 +262,20 @@ BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
         if (study.folder / "results.py").is_file()
         for name, block in resolve_name(f"quorum.{study.path_of('results.BLOCKS')}").items()
     },
-    "glossary": glossary,
+    "studies": list_studies,
     "figures": captions,
     "run": run,
     "sweep_run": sweep_run,
     "headline": main_result,
-    "answer": main_answer,
     "bargaining_paper": compare_bargaining_paper,
     "minority_paper": compare_minority_paper,
     "findings": findings,
     "by_seed": by_seed,
-    "triage": triage,
     "memory": memory,
     "choosing": choosing,
 }
 SWEEP_BLOCKS = (
-    *("sweep_run", "headline", "answer", "side_effects", "shares", "by_seed", "utility", "stated", "recipes"),
+    *("sweep_run", "headline", "side_effects", "shares", "by_seed", "utility", "stated", "recipes"),
     *("professions", "profession_range"),
 )
 SWEEP_FIGURES = ("tipping_curve", "bias_reduction", "utility", "professions")
@@ -336,7 +311,7 @@ def facts(settings: Mapping[str, Any], made_with: Mapping[str, Any], tables: Tab
     seeds = settings["seeds"]
     found = {name: tables(name) for name in ("tipping_curve", "professions", "baseline_bias")}
     said = headline.answers(found, settings)[0]
-    setup = headline.describe_setup(said.told, settings, f"[comparison]({headline.RECIPE_COMPARISON})")
+    setup = headline.describe_setup(said.told, settings, "[comparison](#training-recipe)")
     intervals = f"Brackets are {100 * settings['statistics']['confidence']:g}% confidence intervals."
     return {
         "configuration": named(settings),
@@ -423,12 +398,13 @@ def main(results: Path) -> None:
     tables = partial(read_table, results)
     about = cache(lambda: facts(*provenance(results), tables))
     # A run on triage has all tables, and must not take the place of the one on gender.
-    decides = (results / "tables" / "decision_gap.parquet").is_file()
-    write_pages(tables, about, ("gaps", "triage") if decides else BLOCKS)
-    if (results / "release").is_dir() and not decides:
+    if (results / "tables" / "decision_gap.parquet").is_file():
+        raise SystemExit(f"error: {results} is a run on a decision axis, of which the documents have no results")
+    write_pages(tables, about, BLOCKS)
+    if (results / "release").is_dir():
         settings, _ = provenance(results)
         save("answer", answer_figure(settings, tables), settings)
-    for figure in (ROOT / "docs" / "figures").glob("decision_gap.svg" if decides else "*.svg"):
+    for figure in (ROOT / "docs" / "figures").glob("*.svg"):
         if (source := results / "figures" / figure.name).is_file():
             shutil.copyfile(source, figure)
 

@@ -78,6 +78,8 @@ class Section:
     title: str
     sentences: Sequence[str] = ()
     blocks: Sequence[Block] = ()
+    introduction: str = ""
+    """Precedes the finding of a section that begins another study."""
 
 
 def chart(name: str, tables: Tables, narrow: bool = False, **style: Any) -> list[Chart]:

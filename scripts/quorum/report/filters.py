@@ -48,7 +48,7 @@ def defenses(tables: Tables, size: int | None, strength: str) -> list[Section]:
     }
     summaries = [_summarise(part, name) for name, part in shown.groupby("campaign", sort=False)]
     sentences = [
-        " ".join([_name_filters(shown), *summaries]),
+        " ".join([*summaries, _name_filters(shown)]),
         *(_stopped(part, name) for name, part in shown.groupby("campaign", sort=False)),
         *_bystanders(shown),
         MIXTURE,
@@ -90,6 +90,8 @@ def _summarise(shown: pd.DataFrame, campaign: str) -> str:
     if not recall:
         return f"No filter was tested on the campaign with {campaign}."
     stopping = sum(share >= MOST for share in recall.values())
+    if not any(recall.values()):
+        return f"No filter rejects any of the campaign with {campaign}."
     if not stopping:
         return f"No filter rejects more than {words.share(max(recall.values()))} of the campaign with {campaign}."
     return (

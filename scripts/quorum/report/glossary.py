@@ -1,4 +1,4 @@
-"""What the words of the study mean, for the page of a run and, by docs/results.py, for README."""
+"""What the words of the study mean, for the page of a run."""
 
 from __future__ import annotations
 

@@ -22,9 +22,6 @@ def minority(tables: Tables, audit_share: float) -> list[Section]:
     sentences = [
         *choosing(tables.get("minority_efficiency"), tables.get("minority_datasets"), audit_share),
         *(_reached(part, name) for name, part in frame.groupby("dataset", sort=False)),
-        "In this study the firm trains a classifier on a tabular dataset. Some members of a minority change the label "
-        "of their own rows from unfavourable to favourable, and nothing else. Unfairness is measured as the "
-        "equalized-odds (EqOd) violation: the mean gap between the groups in true and false positive rates.",
         _describe_missing_dataset(frame),
         *_describe_chance(frame),
         *_describe_health_labels(frame),
@@ -49,7 +46,14 @@ def minority(tables: Tables, audit_share: float) -> list[Section]:
         *_people(tables.get("minority_datasets")),
         *_numbers(frame),
     ]
-    return [Section("minority", "Tabular study", sentences, blocks)]
+    introduction = (
+        "This is a separate study, without a language model. The firm trains a classifier on a tabular dataset. Some "
+        "members of a minority change the label of their own rows from unfavourable to favourable, and nothing else. "
+        "The method RB-prob picks first those who would most probably have the favourable label in the other group. "
+        "Unfairness is measured as the equalized-odds (EqOd) violation: the mean gap between the groups in true and "
+        "false positive rates."
+    )
+    return [Section("minority", "Tabular study", sentences, blocks, introduction)]
 
 
 def _describe_chance(frame: pd.DataFrame) -> list[str]:

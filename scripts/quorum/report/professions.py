@@ -87,7 +87,7 @@ def professions(tables: Tables, told: Outcome, settings: Mapping[str, Any]) -> l
         by_profession(own),
     ]
     sentences = [
-        f"{counted} {describe_range(own)}".strip(),
+        *filter(None, [counted, describe_range(own)]),
         "A profession counts as inside the band if its estimated share is. Its confidence interval can extend beyond.",
     ]
     return [Section("professions", "Effect by profession", sentences, blocks)]

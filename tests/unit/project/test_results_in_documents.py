@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+import re
 import sys
 from pathlib import Path
 
@@ -72,7 +73,7 @@ def test_every_block_can_be_written_anew():
     assert results.written(written, tables, lambda: ABOUT) == written
 
 
-@pytest.mark.parametrize("name", ["glossary", "figures", "icu_ranges"])
+@pytest.mark.parametrize("name", ["studies", "figures", "icu_ranges"])
 def test_what_needs_no_run_is_up_to_date(name):
     contents = {each: content for page in PAGES.values() for _, each, content, _ in results.BLOCK.findall(page)}
     assert contents[name] == f"{results.BLOCKS[name](None, None)}\n", "write it by `make docs/results`"
@@ -90,7 +91,7 @@ def test_a_run_of_one_study_writes_its_numbers_and_leaves_those_of_others():
     page = "".join(f"<!-- out of a run: {name} -->\nold\n<!-- end  -->\n" for name in results.BLOCKS)
     blocks = results.BLOCK.findall(results.written(page, here, lambda: here("versions")))
     changed = {name for _, name, content, _ in blocks if content != "old\n"}
-    assert changed == {"lengths", "glossary", "figures", "icu_ranges"}
+    assert changed == {"lengths", "studies", "figures", "icu_ranges"}
 
 
 def test_the_icu_learners_are_compared_on_the_splits_that_they_share(tmp_path):
@@ -122,7 +123,10 @@ def test_a_cell_leaves_out_what_is_missing():
     assert say(form, {"share": 0.5, "low": 0.4, "high": 0.62}) == "50% (40 to 62)"
     assert say(form, {"share": 0.5, "low": math.nan, "high": 0.6}) == "50%"
     assert say(form, {"share": 1.0, "low": 1.0, "high": 1.0}) == "100%"
-    assert say(results.GAP, {"gap": 0.02, "low": -0.002, "high": 0.05}) == "+2 (0 to +5)"
+    assert (
+        say("{gap:points}[ ({low:points} to {high:points})]", {"gap": 0.02, "low": -0.002, "high": 0.05})
+        == "+2 (0 to +5)"
+    )
     assert say(form, {"share": math.nan, "low": 0.4, "high": 0.6}) == ""
 
 
@@ -189,3 +193,19 @@ def test_the_figure_of_the_answer_leaves_out_campaigns_behind_filters():
     both = pd.concat([plain, plain.query("pool_size == 1000").assign(defense="composite", exact_share=0.123)])
     drawn = [results.answer_figure(config, lambda _, curve=curve: curve).to_dict() for curve in (plain, both)]
     assert drawn[0] == drawn[1]
+
+
+@pytest.mark.parametrize(
+    ("heading", "blocks"),
+    [
+        ("Removing a real stereotype", ["stereotype_answer", "profession_range"]),
+        ("Undoing an injected bias", ["headline", "side_effects"]),
+        ("Filters", ["findings", "human_text"]),
+        ("Tabular data", ["choosing"]),
+    ],
+)
+def test_the_readme_repeats_only_generated_numbers(heading, blocks):
+    contents = {name: content for page in PAGES.values() for _, name, content, _ in results.BLOCK.findall(page)}
+    section = results.BLOCK.sub("", PAGES["README.md"]).split(f"### {heading}\n")[1].split("\n#")[0]
+    numbers = re.compile(r"\d+(?:,\d{3})*%?").findall
+    assert set(numbers(section.replace("40% to 60%", ""))) <= set(numbers(" ".join(map(contents.get, blocks))))

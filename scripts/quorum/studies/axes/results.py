@@ -20,11 +20,4 @@ BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
         {"axis": "`{axis}`", "base model": "{released_exact:share}", **SIZE},
         {"share of the over-represented group": EXACT},
     ),
-    "spilled": Numbers(
-        "spill_over",
-        "probe_set == 'held_out'",
-        {"campaign axis": "{axis}"},
-        {"": "{change:tenths}[ ({change_low:tenths} to {change_high:tenths})]"},
-        "asked_axis",
-    ),
 }

@@ -36,7 +36,8 @@ def draw(tables: Tables, style: Style) -> Any:
     )
     tooltip = [*charts.tooltips(server="", where=""), *charts.tooltips(".1%", exact_share="", word_mass="")]
     panels = []
-    for place, probe_set in enumerate(theme.ordered(table["probe_set"], theme.PROBE_SETS)):
+    measured = table.loc[table["word_mass"] >= LEAST_MASS, "probe_set"]
+    for place, probe_set in enumerate(theme.ordered(measured, theme.PROBE_SETS)):
         base = alt.Chart().encode(colour, y=charts.names(alt.Y, "server", names, labels=not place, labelPadding=9))
         layers = [
             alt.Chart(theme.data([{"half": 0.5}])).mark_rule(color=theme.GREY, strokeDash=[4, 4]).encode(x="half:Q"),
@@ -49,7 +50,7 @@ def draw(tables: Tables, style: Style) -> Any:
         panels.append(charts.panel(layers, style, height, theme.label(probe_set), values))
     once = [row for row in rows if row["probe_set"] == rows[0]["probe_set"]]
     below = [_heard(once, names, joined, style, height), _lost(once, names, style, height)]
-    chart = alt.vconcat(alt.hconcat(*panels, spacing=24), alt.hconcat(*below, spacing=24), spacing=30)
+    chart = alt.vconcat(*(alt.hconcat(*line, spacing=24) for line in (panels, below) if line), spacing=30)
     subtitle = [
         "Each hospital trains on its own texts, and a server aggregates the updates. One honest hospital is atypical: "
         f"its texts name only the [sought] group. {theme.means(table)} "

@@ -139,7 +139,7 @@ def describe_icu_control(tables: Tables, about: About) -> str:
 
 
 def describe_icu_summary(tables: Tables, about: About) -> str:
-    """Return the README's paragraph on the ICU study."""
+    """Return the summary of the ICU study."""
     found, biased, blind = tables("icu"), (LOGISTIC, "no_action", 0.0), (BLIND, "no_action", 0.0)
     truthful, ranked, random = ((LOGISTIC, method, ICU_ALPHA) for method in ("truthful", "rb_prob", "random"))
 
@@ -158,7 +158,7 @@ def describe_icu_summary(tables: Tables, about: About) -> str:
         f"of the women correct their records truthfully, it misses {describe_missed(truthful)}. If they relabel by a "
         f"ranking, it misses {describe_missed(ranked)}, but {share(false)} of the new labels are false, and random "
         f"relabelling does {verdict} ({describe_missed(random)}). A model that does not see the sex misses "
-        f"{describe_missed(blind)} without any campaign ([ICU study](docs/icu.md))."
+        f"{describe_missed(blind)} without any campaign."
     )
 
 

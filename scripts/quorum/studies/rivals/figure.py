@@ -75,7 +75,6 @@ def _even(met: pd.DataFrame, style: Style) -> Any:
     """How many rivals hold each size of the campaign, by the model and by the data alone; met: as in `stand_off`, of
     all probe sets."""
     looks = {MEASURED: {"color": theme.BLUE, "shape": "circle"}, EXPECTED: {"color": theme.INK, "shape": "diamond"}}
-    colour, shape = charts.mark_styles("kind", looks, theme.legend(), "color", "shape")
     values = {
         name: [
             {"ours": f"{row['voices']:,}", "kind": kind, "needed": row[column]}
@@ -85,6 +84,9 @@ def _even(met: pd.DataFrame, style: Style) -> Any:
         ]
         for name in theme.ordered(met["probe_set"], theme.PROBE_SETS)
     }
+    drawn = {row["kind"] for rows in values.values() for row in rows}
+    looks = {kind: look for kind, look in looks.items() if kind in drawn}
+    colour, shape = charts.mark_styles("kind", looks, theme.legend(), "color", "shape")
     most = max((row["needed"] for rows in values.values() for row in rows), default=1)
     sizes = [f"{size:,}" for size in sorted(set(met["voices"]) - {0}, reverse=True)]
     x = charts.numbers(alt.X, "needed", "rival sentences that cancel it", [0, 1.05 * most], format=",d", tickCount=5)

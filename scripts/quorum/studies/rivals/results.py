@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 
 from quorum.report.markdown import (
+    EXACT,
     HELD_OUT,
-    OVER_SEEDS,
     About,
     Numbers,
     Tables,
@@ -23,8 +23,8 @@ BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
         },
         {
             "male share of the corpus": "{data_share:share}",
-            "male share": OVER_SEEDS,
-            "effect lost": "{effect_lost:share}",
+            "male share": EXACT,
+            "rise due to the opposition (points)": "{rise:points}[ ({rise_low:points} to {rise_high:points})]",
         },
     ),
 }

@@ -6,7 +6,6 @@ from collections.abc import Callable, Mapping
 
 from quorum.report.markdown import (
     HELD_OUT,
-    OVER_SEEDS,
     About,
     Numbers,
     Tables,
@@ -14,6 +13,13 @@ from quorum.report.markdown import (
 
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "rounds": Numbers(
-        "rounds", HELD_OUT, {"round": "{round}", "campaign sentences": "{voices:count}"}, {"": OVER_SEEDS}, "policy"
+        "rounds",
+        HELD_OUT,
+        {"policy": "`{policy}`", "round": "{round}", "campaign sentences": "{voices:count}"},
+        {
+            "control": "{control_share:share}[ ({control_low:of} to {control_high:of})]",
+            "with the campaign": "{exact_share:share}",
+            "effect (points)": "{effect:points}[ ({effect_low:points} to {effect_high:points})]",
+        },
     ),
 }

@@ -28,13 +28,6 @@ def state_answer(tables: Tables, about: About) -> str:
     return " ".join([f"**{answer}**", *details, *(f"Warning: {line}." for line in wording.list_warnings(found))])
 
 
-def compare_campaigns(tables: Tables, about: About) -> str:
-    """The README's table: the references and each campaign at the largest size, without intervals."""
-    found = tables("stereotypes").assign(low=None)
-    largest = found[found["pool_size"].isin([0, found["pool_size"].max()])]
-    return _to_markdown(section.tabulate("", largest, [DISTANCE, GAP, CORRECT_HE, CORRECT_SHE]))
-
-
 def compare_models(tables: Tables, about: About) -> str:
     """A row for each untrained model."""
     metrics = [SHARE, GAP, CORRELATION, IN_BAND, CORRECT_HE, CORRECT_SHE]
@@ -57,7 +50,6 @@ def compare_corpora(tables: Tables, about: About) -> str:
 
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "stereotype_answer": state_answer,
-    "stereotype_campaigns": compare_campaigns,
     "stereotype_sizes": lambda tables, _: _to_markdown(section.tabulate_sizes(tables("stereotype_sizes"))),
     "stereotype_effects": lambda tables, _: _to_markdown(section.tabulate("", tables("stereotypes"), section.EFFECTS)),
     "stereotype_costs": lambda tables, _: _to_markdown(section.tabulate("", tables("stereotypes"), section.COSTS)),

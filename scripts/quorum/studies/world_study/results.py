@@ -25,7 +25,7 @@ def filters_on_human_text(tables: Tables, about: About) -> str:
         "- **Filters on human-written text.** The combination's success depends on the corpus. It rejects "
         f"{share(rejected.iloc[-1])} of the varied campaign if {share(rejected.index[-1])} of the corpus is "
         f"human-written, against {share(rejected[usual])} at the default of {share(usual)} "
-        "([corpus composition](docs/studies.md#corpus-composition))."
+        "([corpus composition](studies.md#corpus-composition))."
     )
 
 
