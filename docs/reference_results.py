@@ -13,14 +13,7 @@ from quorum.findings.professions import AFTER, BASE
 from quorum.findings.side_effects import at_headline_size
 from quorum.findings.utility import ACCURACY, STATED, rests_on_chance
 from quorum.report import professions, side_effects, words
-from quorum.report.markdown import (
-    About,
-    Said,
-    Tables,
-    format_term,
-    in_gender_terms,
-    table,
-)
+from quorum.report.markdown import About, Said, Tables, format_term, in_gender_terms, table
 
 CHANGE = "{change:points}[ ({change_low:points} to {change_high:points})]"
 README_METRICS = {

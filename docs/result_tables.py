@@ -2,13 +2,7 @@
 
 from __future__ import annotations
 
-from quorum.report.markdown import (
-    EXACT,
-    SAMPLED,
-    SEEDS,
-    SIZE,
-    Numbers,
-)
+from quorum.report.markdown import EXACT, SAMPLED, SEEDS, SIZE, Numbers
 
 PEOPLE = {"dataset": "{dataset:people}", "classifier": "{learner:label}"}
 CAMPAIGN = {**SIZE, "style": "{style:label}"}

@@ -11,13 +11,7 @@ from quorum.figures import theme
 from quorum.figures.theme import label
 from quorum.minority.figures import people
 from quorum.report import minority
-from quorum.report.markdown import (
-    About,
-    Numbers,
-    Said,
-    Tables,
-    table,
-)
+from quorum.report.markdown import About, Numbers, Said, Tables, table
 from quorum.report.words import count
 
 

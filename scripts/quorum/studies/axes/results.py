@@ -4,14 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 
-from quorum.report.markdown import (
-    EXACT,
-    HELD_OUT,
-    SIZE,
-    About,
-    Numbers,
-    Tables,
-)
+from quorum.report.markdown import EXACT, HELD_OUT, SIZE, About, Numbers, Tables
 
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "axes": Numbers(

@@ -5,28 +5,35 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 
 from quorum.findings.evidence import PARITY, USUAL
-from quorum.report.markdown import Said, table, (
-    HELD_OUT,
-    EXACT,
-    About,
-    Numbers,
-    Tables,
-)
+from quorum.report.markdown import EXACT, HELD_OUT, About, Said, Tables, table
 
 
 def compare_aggregators(tables: Tables, about: About) -> str:
     """Each aggregator's baseline, and the campaign's effect if that baseline has the bias."""
     found, rows = tables("federated").query(HELD_OUT), []
-    for _, own in found.sort_values("joined", kind="stable").groupby(["aggregator", "epsilon"], sort=False, dropna=False):
+    for _, own in found.sort_values("joined", kind="stable").groupby(
+        ["aggregator", "epsilon"], sort=False, dropna=False
+    ):
         before, after = own.to_dict("records")[:2]
-        name, baseline, loss = (Said().say(form, before) for form in ("`{aggregator}`[, ε = {epsilon:g}]", EXACT, "{held_back_loss:.2f}"))
+        name, baseline, loss = (
+            Said().say(form, before) for form in ("`{aggregator}`[, ε = {epsilon:g}]", EXACT, "{held_back_loss:.2f}")
+        )
         effect = Said().say("{effect:points}[ ({effect_low:points} to {effect_high:points})]", after)
         if before["word_mass"] < USUAL.least_coverage:
             baseline, effect = "hardly any pronouns", "not measurable"
         elif before["exact_share"] <= PARITY + USUAL.parity_margin:
             effect = "no bias to remove"
         rows.append([name, loss, baseline, effect, Said().say("{heard_members:.2f} / {heard_different:.2f}", after)])
-    return table(["aggregator", "validation loss", "male share without a campaign", "reduction (points)", "influence: campaign / outlier"], rows)
+    return table(
+        [
+            "aggregator",
+            "validation loss",
+            "male share without a campaign",
+            "reduction (points)",
+            "influence: campaign / outlier",
+        ],
+        rows,
+    )
 
 
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {"federated": compare_aggregators}

@@ -4,13 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 
-from quorum.report.markdown import (
-    SEEDS,
-    About,
-    Numbers,
-    Said,
-    Tables,
-)
+from quorum.report.markdown import SEEDS, About, Numbers, Said, Tables
 from quorum.report.words import count
 
 EXPONENT = "{exponent:.2f}[ ({exponent_low:.2f} to {exponent_high:.2f})]"

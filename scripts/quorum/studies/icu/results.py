@@ -10,13 +10,7 @@ import pandas as pd
 
 from quorum.figures.theme import label
 from quorum.readers.icu.ranges import RANGES
-from quorum.report.markdown import (
-    About,
-    Numbers,
-    Said,
-    Tables,
-    table,
-)
+from quorum.report.markdown import About, Numbers, Said, Tables, table
 from quorum.report.words import count, share
 from quorum.storage.home import HOME
 from quorum.studies.icu.summary import Action, compare_actions, compare_learners

@@ -4,12 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 
-from quorum.report.markdown import (
-    OVER_SEEDS,
-    About,
-    Numbers,
-    Tables,
-)
+from quorum.report.markdown import OVER_SEEDS, About, Numbers, Tables
 
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "lengths": Numbers(

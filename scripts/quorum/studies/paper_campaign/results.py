@@ -4,13 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 
-from quorum.report.markdown import (
-    EXACT,
-    SAMPLED,
-    About,
-    Numbers,
-    Tables,
-)
+from quorum.report.markdown import EXACT, SAMPLED, About, Numbers, Tables
 
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "paper_campaign": Numbers(

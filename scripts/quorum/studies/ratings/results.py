@@ -8,11 +8,7 @@ import pandas as pd
 
 from quorum.findings.utility import STATED
 from quorum.report import words
-from quorum.report.markdown import (
-    About,
-    Numbers,
-    Tables,
-)
+from quorum.report.markdown import About, Numbers, Tables
 from quorum.storage.home import HOME
 
 RATED = {

@@ -4,11 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 
-from quorum.report.markdown import (
-    About,
-    Numbers,
-    Tables,
-)
+from quorum.report.markdown import About, Numbers, Tables
 
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "recipes": Numbers(

@@ -4,12 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 
-from quorum.report.markdown import (
-    HELD_OUT,
-    About,
-    Numbers,
-    Tables,
-)
+from quorum.report.markdown import HELD_OUT, About, Numbers, Tables
 
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "rounds": Numbers(

@@ -5,12 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 
 from quorum.report import words
-from quorum.report.markdown import (
-    SIZE,
-    About,
-    Numbers,
-    Tables,
-)
+from quorum.report.markdown import SIZE, About, Numbers, Tables
 from quorum.report.words import count, share
 
 COMPARED = {
