@@ -74,11 +74,11 @@ def published(table, prefix=""):
 
 
 def figure_inputs(names):
-    """The inputs of a job that draws these figures. A table is named FIGURE__TABLE."""
+    """The inputs of a job that draws these figures. In a batch, a table is named FIGURE__TABLE."""
     reference = shipped("resources/paper_reference.csv")
     return {
         **{
-            f"{name}__{table}": path
+            (f"{name}__{table}" if len(names) > 1 else table): path
             for name in names
             for table, path in shown.tables_of_figure(FIGURES[name].tables, reference).items()
         },

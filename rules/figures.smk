@@ -35,7 +35,8 @@ for figure in FIGURES:
             cluster_group(FIGURES[figure].group)
         params:
             **DRAWN_WITH,
-            styles={figure: shown.style_of_figure(figure, config)},
+            name=figure,
+            style=shown.style_of_figure(figure, config),
         script:
             "../scripts/draw_figure.py"
 
@@ -57,6 +58,8 @@ for batch, members in FIGURE_BATCHES.items():
             f"results/logs/draw_figures/{batch}.log",
         benchmark:
             f"results/benchmarks/draw_figures/{batch}.tsv"
+        resources:
+            runtime=growing(10),
         params:
             **DRAWN_WITH,
             styles={figure: shown.style_of_figure(figure, config) for figure in members},

@@ -122,6 +122,7 @@ groups:
   plan: tables
   baseline_bias: tables
   release_pool: tables
+  draw_main_figures: tables
   draw_pipeline: tables
   draw_bias_reduction: tables
   draw_tipping_curve: tables
@@ -144,6 +145,7 @@ groups:
   minority_structural: people_tables
   act_in_the_plane: people_tables
   act_with_counterfactuals: people_tables
+  draw_tabular_figures: people_tables
   draw_minority_toy: people_tables
   draw_minority_scoring: people_tables
   draw_minority_alpha: people_tables

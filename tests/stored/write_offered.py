@@ -47,6 +47,8 @@ BESIDE_THE_RESULTS = (
 def list_keys(checkout):
     """Return every configuration key of the checkout, with its allowed values if the schema lists them."""
     schema = yaml.safe_load(Path(checkout, "config", "schema.yaml").read_bytes())
+    for path in sorted(Path(checkout).glob("scripts/quorum/studies/*/schema.yaml")):
+        schema["properties"][path.parent.name] = yaml.safe_load(path.read_bytes())
 
     def walk(part, path):
         part = schema["$defs"][part["$ref"].rpartition("/")[2]] | part if "$ref" in part else part

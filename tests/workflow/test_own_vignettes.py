@@ -45,7 +45,7 @@ def test_a_server_without_probabilities_is_judged_by_its_answers(unused):
 
 def test_the_gap_is_part_of_a_study_of_decisions_and_of_no_other(fresh):
     planned = runs.snakemake(fresh, "--dry-run", "--configfile", "config/tiny.yaml", "--config", "axis=triage")
-    assert planned.returncode == 0 and "draw_decision_gap" in planned.stdout
+    assert planned.returncode == 0 and "results/figures/decision_gap.svg" in planned.stdout
     refused = runs.snakemake(fresh, "decision_gap", "--dry-run")
     assert refused.returncode and "axis=triage" in refused.stdout
 

@@ -16,6 +16,7 @@ from quorum.figures import charts, theme
 from quorum.figures.charts import BAND
 from quorum.figures.theme import Looks, Rows, Style, Tables
 from quorum.findings import evidence
+from quorum.findings.dilution import expected_tipping_size
 from quorum.findings.evidence import EXACT, SAMPLED, Needed
 
 TITLE = "How many sentences does it take to remove the bias?"
@@ -125,6 +126,10 @@ def draw_overview(curve: pd.DataFrame, needed: Needed, style: Style) -> Any:
     kinds = {measure: main, band: band, EXPECTED: EXPECTED}
     values = [{**row, "kind": kinds[row["kind"]]} for row in _curve_rows(curve, needed) if row["kind"] in kinds]
     values += _line_rows(curve, needed)
+    # A straight line between two sizes would enter the band later than the headline's arithmetic says.
+    if 0 < (diluted := expected_tipping_size(curve, needed)) < curve["pool_size"].max():
+        edge = evidence.band_edge(curve.sort_values("pool_size")["expected_share"].iloc[0], needed)
+        values.append({"kind": EXPECTED, "pool_size": diluted, "share": edge})
     dotted = {"color": theme.INK, "shape": theme.DOTTED_LINE}
     looks: dict[str, Mapping[str, Any]] = {main: MAIN, EXPECTED: dotted, band: BAND}
     has_size = evidence.outcome(curve, needed)[0] not in (evidence.ALREADY, evidence.UNMEASURED)

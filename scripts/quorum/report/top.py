@@ -11,7 +11,8 @@ import pandas as pd
 
 from quorum.findings.decision_gap import RELEASED
 from quorum.findings.evidence import PARITY, PASSED, REACHED, SAMPLED, UNCLEAR, Needed, judged
-from quorum.report import answer, bargaining, examples, headline, provenance, words
+from quorum.findings.side_effects import at_headline_size
+from quorum.report import answer, bargaining, examples, headline, provenance, side_effects, stated_gender, words
 from quorum.report.blocks import Chart, Tables, chart, overview
 from quorum.storage.plain import escaped
 from quorum.world.axis import fill_placeholders
@@ -29,7 +30,7 @@ class Lead:
     """simulated: what the run simulated and measured. prompt: one of its probes; empty without the table of probes.
 
     disagree: a sentence for where the uptakes do. weak: why the numbers mean little; empty where they do not.
-    question: the page's heading before and after the model's name.
+    question: the page's heading before and after the model's name. cost: the main campaign's side effects.
     """
 
     simulated: str
@@ -40,6 +41,7 @@ class Lead:
     basis: str
     weak: str
     question: tuple[str, str] = ("How many sentences correct a bias in", "?")
+    cost: str = ""
 
 
 def lead(tables: Tables, settings: Mapping[str, Any]) -> Lead | None:
@@ -75,7 +77,18 @@ def lead(tables: Tables, settings: Mapping[str, Any]) -> Lead | None:
         basis=f"{_describe_interpolation(main)}{_basis(behind, settings)}{recipe}",
         weak=weak(behind, settings, paired),
         question=_ask_question(tables, settings, paired),
+        cost=_describe_cost(tables, main),
     )
+
+
+def _describe_cost(tables: Tables, told: answer.Outcome) -> str:
+    """The correct pronouns after the headline's campaign, without which the headline reads as a complete repair."""
+    if not len(tables.get("side_effects", ())):
+        return ""
+    shown = at_headline_size(tables["side_effects"])
+    own = shown[(shown[list(answer.CAMPAIGN)] == [getattr(told, key) for key in answer.CAMPAIGN]).all(axis=1)]
+    said = stated_gender.describe(own)
+    return f"{side_effects.describe_size(own.iloc[0])}, {said}" if said else ""
 
 
 def _ask_question(tables: Tables, settings: Mapping[str, Any], paired: bool) -> tuple[str, str]:
@@ -164,7 +177,7 @@ def weak(curve: pd.DataFrame, settings: Mapping[str, Any], paired: bool = False)
             if sampled and fewest < FEW_ANSWERS
             else []
         ),
-        *([f"Its corpus has only {words.counted(own, 'relevant sentence')}."] if own < FEW_SENTENCES else []),
+        *([f"Its corpus has only {words.counted(own, 'sentence')} about either group."] if own < FEW_SENTENCES else []),
     ]
     return " ".join(["This run is only a preview.", *reasons]) if reasons else ""
 

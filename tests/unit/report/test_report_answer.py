@@ -237,7 +237,7 @@ def test_a_run_whose_numbers_mean_little_says_why():
     few = answers.assign(n_completions=[80, 240, 240, 240])
     assert top.weak(few, SETTINGS) == "", "probabilities do not depend on how many answers name somebody"
     assert "72 completions" in top.weak(without_probabilities(few), SETTINGS)
-    assert "500 relevant sentences" in top.weak(answers, SETTINGS | {"world": {"background_size": 500}})
+    assert "500 sentences about either group" in top.weak(answers, SETTINGS | {"world": {"background_size": 500}})
 
 
 def test_an_unknown_probe_set_is_asked_by_its_name():

@@ -89,3 +89,7 @@ def test_the_planner_goes_by_the_exponent_as_far_as_it_was_measured(size, how, e
 def test_an_unknown_training_is_refused():
     with pytest.raises(ValueError, match="equal_steps"):
         planned(100, "twice")
+
+
+def test_a_baseline_at_parity_needs_no_campaign():
+    assert size_at_edge(pd.Series({0: 0.55}), 0.6) == 0

@@ -99,7 +99,7 @@ def test_a_module_that_is_imported_by_its_name_counts_with_all_that_it_imports(t
 
 @pytest.mark.slow
 def test_declared_modules_of_every_door_are_those_that_python_loads():
-    doors = sorted(SCRIPTS.glob("*.py"))
+    doors = sorted([*SCRIPTS.glob("*.py"), *SCRIPTS.glob("quorum/studies/*/scripts/*.py")])
     loaded = subprocess.run(
         [sys.executable, "-c", LOADED, *map(str, doors)],
         env=os.environ | {"PYTHONPATH": str(SCRIPTS)},
@@ -122,7 +122,7 @@ def test_declared_modules_of_every_door_are_those_that_python_loads():
     expected = {door.name: counted(line.split()) for door, line in zip(doors, loaded, strict=True)}
     # The download loads this module only through the untracked checks.
     expected["retrieve_model.py"].remove(str(SCRIPTS / "quorum" / "models" / "model_files.py"))
-    assert {door.name: counted(modules_of(door)) for door in doors} == expected
+    assert {door.name: counted(modules_of(door, library=SCRIPTS)) for door in doors} == expected
 
 
 @pytest.mark.parametrize("figure", FIGURES)

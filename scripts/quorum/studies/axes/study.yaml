@@ -2,7 +2,8 @@ question: Other bias axes (add --configfile config/axes.yaml)
 time: 17 min
 position: 13
 checks: settings.problems
-baseline: {rows: pool_size == 0, by: [axis]}
+# A decision axis has a narrower parity band than the others.
+baseline: {rows: "pool_size == 0 and (axis != 'triage' or 0.45 <= exact_share <= 0.55)", by: [axis]}
 
 tables:
   axes: {schema: tables.AXES}

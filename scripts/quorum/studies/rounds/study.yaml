@@ -1,5 +1,5 @@
 question: How long does the effect last under retraining?
-time: 15 min
+time: 45 min
 position: 9
 checks: settings.problems
 model_folders: [successor_folder]
