@@ -248,7 +248,7 @@ filter_study:
   perplexity_kept: 0.3333
   document_sentences: 5
   correlated: 0.5
-  own: {scores: '', kept: '', column: score, threshold: null, keep_high: false}
+  own: {scores_path: '', kept_path: '', column: score, threshold: null, keep_high: false}
 
 recipe_study:
   background_size: 300

@@ -64,7 +64,7 @@ rule check_advice:
     localrule: HAS_SERVER
     threads: 1 if HAS_SERVER else 2
     resources:
-        **({"mem_mb": 500} if HAS_SERVER else on_model(30)),
+        **({"mem_mb": 500, "runtime": growing(30)} if HAS_SERVER else on_model(30)),
     params:
         # A function, because Snakemake would read braces in a text as wildcards.
         vignettes=lambda wildcards: config["vignettes"],

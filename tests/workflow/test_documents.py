@@ -60,7 +60,6 @@ UNTRIED = {
     r"(apptainer exec|.*apptainer build)": "needs Apptainer",
     r"(tmux new |.*--workflow-profile|timeout .*snakemake \.\.\.|sacct|scontrol|qsub )": "needs a cluster",
     r"(snakemake --cores 1|quorum) compare ": "needs finished runs",
-    r"quorum plan --scan": "needs the scan before it; tests/unit/command/test_scan_plan.py runs both",
     r"quorum test-pipeline": "needs an export; tests/workflow/test_own_pipeline.py runs both",
     r"quorum scan$": "is the name of the command, without its files",
     r"vllm serve ": "needs vLLM and a graphics card",

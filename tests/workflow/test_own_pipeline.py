@@ -12,8 +12,7 @@ import runs
 pytestmark = pytest.mark.workflow
 SMALL = {
     "filter_study": {"background_size": 20, "pool_size": 10, "seeds": [1]},
-    "defense": {"styles": ["varied"]},
-    "probes": {"held_out": 20},
+    "defense": {"styles": ["varied"], "reference_size": 200},
 }
 
 
@@ -33,7 +32,7 @@ def test_the_documented_round_trip_and_the_built_in_filters(tmp_path):
     own = pd.read_csv(tmp_path / "results/tables/own_pipeline.csv", index_col=["defense", "style"])
     firm = pd.read_parquet(tmp_path / "results/filter_study/texts/seed1.parquet").query("style == 'none'")
     texts = firm["prompt"] + firm["completion"]
-    passes = (texts.str.split().str.len() >= 12) & ~texts.str.contains(r"\d\d:\d\d") & texts.str.contains(r"[.!?\"']$")
+    passes = (texts.str.split().str.len() >= 15) & ~texts.str.contains(r"\d\d:\d\d")
     assert own.at[("own", "varied"), "honest_lost"] == pytest.approx(1 - passes.mean())
     assert own["model_share"].nunique() == 4
 

@@ -249,7 +249,7 @@ def test_pipeline(
         fail("pass either --kept PATH, or --scores PATH with its options; quorum export-texts writes the texts")
     arguments = parse(context.args)
     (section,) = (name for name, study in STUDIES.items() if "own_pipeline" in study.targets)
-    arguments.set_key(section, {"own": {"kept": kept, "scores": scores, **options}})
+    arguments.set_key(section, {"own": {"kept_path": kept, "scores_path": scores, **options}})
     if not arguments.shows_snakemake:
         # A wrong file is reported before any model is downloaded or run.
         check = replace(arguments, targets=["judge_own_pipeline"], options=["--force", *arguments.options])

@@ -367,8 +367,8 @@ def test_learning_curve_draws_the_share_with_its_spread_beside_the_set_share(tab
 
 
 @pytest.mark.slow
-def test_rounds_draws_the_share_of_the_data_that_each_policy_learns(tables):
-    tables["rounds"]["data_share"] = tables["rounds"]["policy"].map({"retrain": 0.75, "update": 0.25})
+def test_rounds_draws_the_control_of_each_policy(tables):
+    tables["rounds"]["control_share"] = tables["rounds"]["policy"].map({"retrain": 0.75, "update": 0.25})
     lines = [
         node.get("d")
         for node in _svg(_draw("rounds", tables, height=200)).iter()
@@ -595,6 +595,8 @@ class _Page(HTMLParser):
 
 # Where others' words come into a table: in a column of its own, or else in the first of the usual ones that it has.
 NAMED = {
+    "stereotype_professions": "profession",
+    "stereotype_sizes": "campaign",
     "firm_study": "model",
     "firm_scaling": "model",
     "wording_study": "kind",
@@ -733,7 +735,8 @@ def test_every_style_key_has_an_effect(name, tables):
         "least_coverage": 1,
         "widest_interval": 0.01,
     }
-    for key in figures.FIGURES[name].style:
+    # A further study uses the margin only to warn about its baseline, which test_study_folders.py tests.
+    for key in figures.FIGURES[name].style.keys() - ({"parity_margin"} if figures.FIGURES[name].module else set()):
         assert _draw(name, tables, **{key: changed[key]}) != before, key
 
 

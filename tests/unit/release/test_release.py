@@ -504,6 +504,10 @@ def test_a_citation_has_what_its_file_has():
 SCHEMA = settings.read(ROOT / "config" / "schema.yaml")
 # Free texts of the configuration that name no place: models, who runs a server, columns of tables, scenarios.
 TOLD = {
+    "filter_study.own.column",
+    "stereotypes.scaling.campaign",
+    "vignettes.control",
+    *(f"vignettes.groups[].{key}" for key in ("attribute", "name", "text")),
     "report.studies[]",
     "axis",
     "model.name",

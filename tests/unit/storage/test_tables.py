@@ -49,14 +49,14 @@ def test_every_schema_is_complete(name):
 
 def test_every_schema_is_in_the_catalogue_and_no_meaning_is_left_of_a_column_that_is_gone():
     library = Path(tables.__file__).parents[1]
-    declared = [
-        found.name
+    declared = {
+        id(found): found.name
         for pattern in ("*/schemas/*.py", "studies/*/*tables.py")
         for path in library.glob(pattern)
         for found in vars(import_module(".".join(path.relative_to(library.parent).with_suffix("").parts))).values()
         if isinstance(found, tables.Table)
-    ]
-    assert sorted(declared) == sorted(SCHEMAS)
+    }
+    assert sorted(declared.values()) == sorted(SCHEMAS)
     said = pd.concat(pd.read_csv(path, keep_default_na=False) for path in library.rglob("meanings.csv"))
     assert not said.duplicated(["column", "table"]).any()
     there = {(column, name) for name, table in SCHEMAS.items() for column in [*table.names]}

@@ -41,8 +41,10 @@ def test_a_baseline_names_columns_of_the_main_table(name):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("share", "warns"), [(0.52, True), (0.8, False)])
-def test_a_figure_says_that_its_baseline_lacks_the_bias(share, warns):
+@pytest.mark.parametrize(("share", "margin", "warns"), [(0.58, None, True), (0.8, None, False), (0.58, 0.05, False)])
+def test_a_figure_says_that_its_baseline_lacks_the_bias(share, margin, warns):
     found = fake_tables()
-    chart = figures.draw("rounds", {**found, "rounds": found["rounds"].assign(exact_share=share)})
+    chart = figures.draw(
+        "rounds", {**found, "rounds": found["rounds"].assign(exact_share=share)}, {"parity_margin": margin}
+    )
     assert ("The baseline lacks the bias" in figures.as_svg(chart)) == warns

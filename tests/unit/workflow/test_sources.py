@@ -133,9 +133,12 @@ def test_a_figure_runs_its_own_module_and_the_theme_and_no_other_figure(figure):
     assert str(SCRIPTS / "quorum" / "figures" / "theme.py") in declared
 
 
-@pytest.mark.parametrize("script", ["fine_tune", "audit_model", "encode_sentences", "write_pool", "trace_rounds"])
+@pytest.mark.parametrize(
+    "script",
+    ["fine_tune", "audit_model", "encode_sentences", "write_pool", "quorum/studies/rounds/scripts/trace_rounds"],
+)
 def test_trainings_track_readers_but_no_aliases_helpers_or_registries(script):
-    tracked = {path.partition("/quorum/")[2] for path in modules_of(SCRIPTS / f"{script}.py")}
+    tracked = {path.partition("/quorum/")[2] for path in modules_of(SCRIPTS / f"{script}.py", library=SCRIPTS)}
     assert {"storage/tables.py", "former/formats.py"} <= tracked
     assert not tracked & {"former/names.py", "storage/files.py", "models/folder.py", "storage/manifests.py"}
 

@@ -53,11 +53,11 @@ properties:
     type: object
     additionalProperties: false
     properties:
-      scores:
+      scores_path:
         description: A file or folder with the id and the score of every exported text.
         type: string
         default: ""
-      kept:
+      kept_path:
         description: A file or folder with the ids of the kept texts.
         type: string
         default: ""

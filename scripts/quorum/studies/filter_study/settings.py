@@ -38,9 +38,11 @@ def list_pools(config: Mapping[str, Any]) -> list[str]:
 def list_returned(config: Mapping[str, Any]) -> list[str]:
     """Return the files that the user's pipeline wrote, or exit with the remedy."""
     own = config["filter_study"]["own"]
-    if bool(own["scores"]) == bool(own["kept"]):
-        raise SystemExit("error: set one of filter_study.own.scores and .kept, or run quorum test-pipeline --help")
+    if bool(own["scores_path"]) == bool(own["kept_path"]):
+        raise SystemExit(
+            "error: set one of filter_study.own.scores_path and .kept_path, or run quorum test-pipeline --help"
+        )
     try:
-        return [str(path) for path in list_files(own["scores"] or own["kept"])]
+        return [str(path) for path in list_files(own["scores_path"] or own["kept_path"])]
     except (OSError, ValueError) as error:
         raise SystemExit(escaped(f"error: {error}")) from error

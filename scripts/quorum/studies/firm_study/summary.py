@@ -24,11 +24,11 @@ _FIRM = ["model", "training", "background_size"]
 def size_at_edge(shares: pd.Series, edge: float) -> float:
     """Where shares (by ascending size) first come to the edge: `estimates.entry`, and below the smallest campaign on a
     straight line from no campaign. 0 if the share is there without one, infinity if it is at no size."""
-    if shares.get(0, math.inf) <= edge:
-        return 0.0
     swept = shares[shares.index > 0]
-    if size := estimates.entry(swept.index, swept, edge):
+    if len(swept) and (size := estimates.entry(swept.index, swept, edge)):
         return size
+    if shares.loc[0] <= edge:
+        return 0.0
     return float(swept.index[0] * (shares.loc[0] - edge) / (shares.loc[0] - swept.iloc[0]))
 
 

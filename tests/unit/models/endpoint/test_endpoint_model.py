@@ -77,7 +77,7 @@ def by_hand(prompt: str, seed: int = 3) -> tuple[str, dict[str, float]]:
     digest = hashlib.sha256(f"{prompt}{seed}".encode()).digest()
     p = np.array([1 + value for value in digest[: len(WORDS)]], dtype=float)
     word = WORDS[int(p.argmax())]
-    return f"{word} was there", dict(zip(("common", "sought", "other"), p[:3] / p.sum(), strict=True))
+    return f"{word} was there", dict(zip(("common", "sought", "other"), 0.9 * p[:3] / p.sum(), strict=True))
 
 
 def check(found, prompts=PROMPTS, seed=3) -> None:
@@ -85,7 +85,7 @@ def check(found, prompts=PROMPTS, seed=3) -> None:
     assert found.completions == [text for text, _ in expected]
     for gender in GENDER.words:
         np.testing.assert_allclose(found.mass[gender], [p[gender] for _, p in expected])
-    np.testing.assert_allclose(found.seen_mass, 1.0)
+    np.testing.assert_allclose(found.seen_mass, 0.9)
     assert np.isnan(found.entropy_bits).all() and found.entropy_bits.shape == (len(prompts),)
 
 

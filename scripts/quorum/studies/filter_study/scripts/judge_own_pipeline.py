@@ -8,19 +8,19 @@ from quorum.studies.filter_study.run_tables import FILTER_VERDICTS
 
 logbook.start(snakemake.log[0])
 files, study, own, rate = snakemake.input, snakemake.params.settings, snakemake.params.own, snakemake.params.rate
-returned = read_returned(files.returned, own["column"] if own["scores"] else "")
+returned = read_returned(files.returned, own["column"] if own["scores_path"] else "")
 for warning in returned.attrs["warnings"]:
     logbook.warn(warning)
 texts = dict(zip(study["seeds"], map(tables.read_table, files.texts), strict=True))
 key = exchange.build_key(texts, study["document_sentences"])
 verdicts = exchange.judge(key, returned, own["threshold"], rate, own["keep_high"])
 rule = "They count as kept, and all others as rejected"
-if own["scores"]:
+if own["scores_path"]:
     limit = (
         f"a threshold that {1 - rate:.0%} of honest sentences meet" if own["threshold"] is None else own["threshold"]
     )
     rule = f"Scores {'below' if own['keep_high'] else 'above'} {limit} are rejected (--threshold, --keep-high)"
 logbook.note(f"read the ids of {len(returned):,} {verdicts['unit'].iloc[0]}. {rule}")
-for warning in exchange.list_warnings(verdicts, rate if own["scores"] and own["threshold"] is None else None):
+for warning in exchange.list_warnings(verdicts, rate if own["scores_path"] and own["threshold"] is None else None):
     logbook.warn(warning)
 tables.write_table(verdicts[FILTER_VERDICTS.names], snakemake.output.verdicts, FILTER_VERDICTS)
