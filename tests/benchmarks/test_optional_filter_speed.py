@@ -8,12 +8,13 @@ import multiprocessing
 import re
 from concurrent.futures import ProcessPoolExecutor
 from pathlib import Path
+from time import process_time
 
 import numpy as np
 import plain_scores
 import pytest
 import torch
-from conftest import QUICK, ROOT, people, timed
+from conftest import QUICK, ROOT, people
 from gender_axis import GENDER
 from released_model import FOLDER
 from transformers import AutoTokenizer, LlamaConfig, LlamaForCausalLM
@@ -33,6 +34,12 @@ def encoder(tmp_path_factory):
     named, folder = settings.read(ROOT / "config" / "config.yaml")["defense"]["embedder"], tmp_path_factory.mktemp("e")
     hub.retrieve(named["hub"], named["revision"], folder)
     return folder
+
+
+def timed(work):
+    """CPU seconds, which equal wall time on one thread and depend less on other load during the long cases."""
+    start = process_time()
+    return work(), process_time() - start
 
 
 def draw_texts(count):

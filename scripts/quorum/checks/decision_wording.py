@@ -137,7 +137,7 @@ def describe_exclusions(table: pd.DataFrame, lists_refusals: bool = True) -> lis
 def describe_checks(table: pd.DataFrame) -> list[str]:
     """Say how the answers were measured, and whether the model responds to the cases."""
     whole, cases = table.iloc[0], Responsiveness(table[table["vignette"] != ALL])
-    how, unit = f"{whole['n_seeds']} sampled answers each", "the pairs of answers"
+    how, unit = f"{whole['n_seeds']} sampled answer{'s' * (int(whole['n_seeds']) != 1)} each", "the pairs of answers"
     if whole["measure"] == EXACT:
         how, unit = "exact probabilities", "the model's probability"
     answered, total = (rows["vignette"].nunique() for rows in (cases.borderline, _select_cases(table)))
