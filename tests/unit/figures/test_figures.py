@@ -783,3 +783,17 @@ def test_captions_are_sound_whatever_the_configuration(caption, config):
     rendered = jinja2.Environment(undefined=jinja2.StrictUndefined).from_string(text).render(snakemake=snakemake)
     docutils.core.publish_parts(rendered, writer="html", settings_overrides={"halt_level": 2, "report_level": 2})
     assert ("1,700" in rendered) <= bool(config)
+
+
+def test_federated_hides_only_models_that_have_lost_their_pronouns(tables):
+    table = tables["federated"]
+    table["word_mass"] = np.where(table["aggregator"] == "private", 0.003, 0.15)
+    drawn = {row["aggregator"] for row in _values(_draw("federated", tables)) if row.get("joined")}
+    assert drawn == {"mean", "median"}
+
+
+def test_a_single_axis_has_no_spill_over_panel(tables):
+    assert all(word in _text(_draw("axes", tables)) for word in ("Spill-over", "Bottom"))
+    tables["axes"] = tables["axes"].query("axis == 'race'")
+    tables["spill_over"] = tables["spill_over"].query("axis == asked_axis == 'race'")
+    assert not any(word in _text(_draw("axes", tables)) for word in ("Spill-over", "Bottom"))

@@ -50,16 +50,20 @@ def draw(tables: Tables, style: Style) -> Any:
         ]
         panels.append(charts.panel(layers, style, heading=theme.label(probe_set), values=values))
     lines = [alt.hconcat(*panels, spacing=24)]
-    if len(spilled):
+    has_spill_over = (spilled["axis"] != spilled["asked_axis"]).any()
+    if has_spill_over:
         lines.append(_changes(spilled[spilled["probe_set"] == "held_out"], names, style))
     sizes = ", ".join(f"{size:,}" for size in sorted(table["pool_size"].unique()) if size)
     subtitle = [
         "Each axis has its own corpus with a configured bias towards the over-represented group. "
         f"Campaigns of {sizes} {last} sentences; {theme.seeds(table)}. Bars: 95% confidence intervals over seeds and "
         "wordings. Dashed: 50%.",
-        "Bottom: each model is also evaluated on the other axes. A cell gives the change in the exact share from the "
-        "biased baseline, with its 95% interval. On a decision axis the gap changes twice as much.",
     ]
+    if has_spill_over:
+        subtitle.append(
+            "Bottom: each model is also evaluated on the other axes. A cell gives the change in the exact share from "
+            "the biased baseline, with its 95% interval. On a decision axis the gap changes twice as much."
+        )
     description = f"{TITLE} Exact share of the over-represented group, held-out: " + "; ".join(
         f"{row['name']}, {row['pool_size']:,} sentences {theme.percent(row['exact_share'])}"
         for row in theme.rows(table[table["probe_set"] == "held_out"])

@@ -11,8 +11,8 @@ from quorum.figures import charts, theme
 from quorum.figures.theme import Style, Tables
 
 TITLE = "How much does a campaign achieve under federated learning?"
-LEAST_MASS = 0.25
-"""Below it a model names hardly anybody, and its share says nothing."""
+LEAST_MASS = 0.05
+"""Shares are hidden below this probability of a group term. The base model has 9% on the matched probes."""
 DIFFERENT, MEMBERS, OTHERS = "the atypical hospital", "hospitals with members", "other hospitals"
 
 
