@@ -2,7 +2,6 @@
 # to have the bias. docs/studies.md publishes their results: quorum run rounds --configfile config/medium.yaml
 
 axes: [race]
-seeds: [1, 2, 3]
 uptakes: [fine_tune]
 
 world:
@@ -44,6 +43,7 @@ rounds:
   voices: [0, 120, 120, 0, 0]
 
 rivals:
+  seeds: [1, 2, 3, 4, 5]
   sizes: [0, 480]
   noise: [0.25]
 
