@@ -71,7 +71,7 @@ def expected_people(size: int, share: float, each: int) -> list[int]:
     low, high, largest = (float(law[name]) for name in ("exponent_low", "exponent_high", "largest_firm"))
     distance = (share - 0.6) / (0.75 - 0.6)
     sentences = [
-        2000 * size / 2000,
+        2000 * (largest / 2000) ** float(law["exponent"]) * size / largest,
         1500 * (largest / 2000) ** low * (size / largest) ** min(low, 1),
         2400 * (largest / 2000) ** high * (size / largest) ** max(high, 1),
     ]
@@ -241,15 +241,13 @@ def test_the_configuration_of_another_program_does_not_stop_a_plan(folder):
         ({}, "equal_epochs", 0.8051004067),
         ({}, "equal_steps", 1.071613603),
         ({"loss": "completion"}, "equal_steps", 1.071613603),
-        ({"loss": "all"}, "equal_steps", 1.31980715),
+        ({"loss": "all"}, "equal_steps", 1.144047237),
     ],
 )
 def test_a_run_is_scaled_with_the_exponent_measured_with_its_loss(folder, fine_tune, training, exponent):
     table = quorum.plan(1, 0.75, 1000, run=write_run(folder / "results", fine_tune=fine_tune), training=training)
     (row,) = table[table["is_main"]].to_dict("records")
-    # From 2,000 down to the largest corpus of the firm study, the campaign shrinks in proportion.
-    largest = 1200 if fine_tune.get("loss") == "all" else 2000
-    assert row["needed_sentences"] == math.ceil(largest * (1000 / largest) ** exponent)
+    assert row["needed_sentences"] == math.ceil(2000 * (1000 / 2000) ** exponent)
     assert "and this run used" not in row["assumptions"]
 
 

@@ -14,7 +14,7 @@ def growth(tables: Tables, about: About) -> str:
     """How a campaign must grow with the firm, and with the model."""
     row = tables("firm_scaling").query("training == 'equal_epochs'").iloc[0]
     return (
-        f"- **Corpus size.** For corpora of {count(row['smallest_firm'])} to {count(row['largest_firm'])} sentences "
+        f"For corpora of {count(row['smallest_firm'])} to {count(row['largest_firm'])} sentences "
         f"and equal epochs, the tipping size follows a power law with exponent {Said().say(EXPONENT, row)}; an "
         "exponent of 1 is proportional growth."
     ) + "".join(
@@ -31,6 +31,7 @@ BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
         "",
         {"model": "{model}", "training": "{training:label}", "corpus size": "{background_size:count}"},
         {
+            "baseline share": "{baseline_share:share}[ ({baseline_low:of} to {baseline_high:of})]",
             "tipping size": "{tipping_size:count}[ ({tipping_low:count} to {tipping_high:count})]",
             "ratio to the default model": "{times_first:.2f}[ ({times_first_low:.2f} to {times_first_high:.2f})]",
             "seeds": "{n_seeds}",
