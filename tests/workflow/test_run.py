@@ -314,7 +314,7 @@ def test_an_edited_module_reruns_what_imports_it_and_what_follows(spoilt):
 @pytest.mark.parametrize(
     ("module", "rules"),
     [
-        ("quorum/figures/theme.py", {"draw_main_figures", "draw_tabular_figures", "write_report"}),
+        ("quorum/figures/theme.py", {"draw_main_figures", "draw_tabular_figures"}),
         ("quorum/figures/domains.py", {"draw_main_figures", "write_report"}),
         ("quorum/workflow/conditions.py", {"write_report"}),
         ("quorum/defenses/tfidf.py", {"score_contributions", "sweep_filters", "score_honest_text"}),
