@@ -45,7 +45,7 @@ def side_effects(tables: Tables, size: int | None) -> list[Section]:
         if len(others):
             general.append(f"{when}: {'; '.join(map(_describe_change, theme.rows(others)))}.")
     # The first sentence stays visible while the section is folded.
-    sentences = [*filter(None, [" ".join(stated)]), *general, *filter(None, [describe_guessing(shown)])]
+    sentences = [*stated, *general, *filter(None, [describe_guessing(shown)])]
     blocks: list[Block] = [
         *_table("Side effects without a filter", shown, folded=False),
         *chart("utility", tables, narrow=True),

@@ -74,7 +74,7 @@ def test_the_side_effects_name_the_base_model_and_leave_out_an_accuracy_at_chanc
         tables[name] = frame.assign(retention=frame["retention"].mask(frame["metric"] == "accuracy"))
     (section,) = side_effects.side_effects(tables, 1000)
     assert section.sentences[0].startswith("At the tipping size of 250 sentences")
-    assert section.sentences[0].count("base model 95%") == 4
+    assert [sentence.count("base model 95%") for sentence in section.sentences[:2]] == [2, 2]
     assert "Accuracy is not reported" in section.sentences[-2]
     for block in (block for block in section.blocks if block.kind == "table"):
         assert "base model" in block.columns and not any(cell.text == "accuracy" for row in block.rows for cell in row)
