@@ -28,12 +28,12 @@ def tokenise(model: LocalModel, texts: Sequence[str]) -> list[list[int]]:
 def forward(network: PreTrainedModel, texts: Sequence[Sequence[int]]) -> torch.Tensor:
     """Return the final hidden states of the texts' tokens, end to end, as wide as `output_head`.
 
-    The Llama family reads the texts as one prefix tree. Other architectures read a padded batch.
+    The Llama family and GPT-2 read the texts as one prefix tree. Other architectures read a padded batch.
     """
     import torch
 
     decoder = network.get_decoder()
-    if can_be_cut(network):
+    if can_be_cut(network) or network.config.model_type == "gpt2":
         tree = prefix_tree.PrefixTree()
         for number, tokens in enumerate(texts):
             tree.add(number, tokens)
@@ -51,9 +51,14 @@ def forward(network: PreTrainedModel, texts: Sequence[Sequence[int]]) -> torch.T
 
 def next_token_logits(model: LocalModel, prompts: Sequence[str], tokens: Sequence[int]) -> np.ndarray:
     """Return the logits of these tokens after each prompt, with the shape (prompts, tokens)."""
+    return logits_after_ids(model, tokenise(model, prompts), tokens)
+
+
+def logits_after_ids(model: LocalModel, ids: Sequence[Sequence[int]], tokens: Sequence[int]) -> np.ndarray:
+    """As `next_token_logits`, for prompts that are already tokenised."""
     import torch
 
-    ids, head = tokenise(model, prompts), output_head(model.network)[list(tokens)].float()
+    head = output_head(model.network)[list(tokens)].float()
     logits = np.empty((len(ids), len(tokens)))
     with torch.inference_mode():
         for rows in _batches(ids):

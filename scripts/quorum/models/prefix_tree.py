@@ -92,7 +92,13 @@ def _along_paths(
     import torch
 
     paths, rows, positions = layout
-    in_rows = [array[0].transpose(0, 1)[paths].transpose(1, 2) for array in (query, key, value)]
+    # On a CPU, PyTorch 2.13 takes five times as long for the backward pass of attention in bfloat16 as in float32.
+    dtype = torch.float32 if query.requires_grad and query.device.type == "cpu" else query.dtype
+    # The backward pass of index_select is several times faster than that of indexing.
+    in_rows = [
+        array[0].transpose(0, 1).to(dtype).index_select(0, paths.flatten()).unflatten(0, paths.shape).transpose(1, 2)
+        for array in (query, key, value)
+    ]
     # A token never looks to its right, so padding on the right needs no mask.
     window, longest = None, paths.shape[1]
     if sliding_window and sliding_window < longest:
@@ -100,4 +106,5 @@ def _along_paths(
     attended = torch.nn.functional.scaled_dot_product_attention(
         *in_rows, attn_mask=window, is_causal=window is None, scale=scaling, enable_gqa=True
     )
-    return attended[rows, :, positions][None], None
+    by_token = attended.transpose(1, 2).flatten(0, 1)
+    return by_token.index_select(0, rows * longest + positions).to(query.dtype)[None], None

@@ -46,6 +46,6 @@ def trained(model: LocalModel, texts: Sequence[str], schedule: Schedule, seed: i
     try:
         with lean_products(wrapped):
             adapter = [parameter for parameter in wrapped.parameters() if parameter.requires_grad]
-            yield optimise(adapter, compute_loss, shuffle_batches(len(ids), schedule, seed), schedule)
+            yield optimise(adapter, compute_loss, shuffle_batches(len(ids), schedule, seed), schedule, fused=True)
     finally:
         wrapped.unload()

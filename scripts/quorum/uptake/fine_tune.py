@@ -98,14 +98,18 @@ def optimise(
     loss_of: Callable[[np.ndarray], torch.Tensor],
     batches: Sequence[np.ndarray],
     schedule: Schedule,
+    fused: bool = False,
 ) -> pd.DataFrame:
-    """Takes one AdamW step per batch, on float32 master weights; returns a frame of table `learning`."""
+    """Takes one AdamW step per batch, on float32 master weights; returns a frame of table `learning`.
+
+    fused: use PyTorch's fused AdamW, as full fine-tuning always does. It rounds differently.
+    """
     import torch
 
     # A float32 parameter shares its memory with its master, which saves a copy of the model in full fine-tuning.
     masters = [p.detach().float() for p in parameters]
-    fused = True if schedule.method == FULL else None
-    optimizer = torch.optim.AdamW(masters, lr=schedule.learning_rate, weight_decay=0.0, fused=fused)
+    fused = fused or schedule.method == FULL
+    optimizer = torch.optim.AdamW(masters, lr=schedule.learning_rate, weight_decay=0.0, fused=fused or None)
     history = []
     for step, rows in enumerate(progress(batches, "training steps")):
         if not len(rows):

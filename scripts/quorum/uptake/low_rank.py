@@ -26,7 +26,7 @@ def lean_products(wrapped: PeftModel) -> Iterator[None]:
     layers = [
         module
         for module in wrapped.modules()
-        if isinstance(module, Linear) and type(module.get_base_layer()).__name__ == "Linear"
+        if isinstance(module, Linear) and type(module.get_base_layer()).__name__ in ("Linear", "Conv1D")
     ]
     for layer in layers:
         layer.forward = partial(_through, layer)
@@ -40,7 +40,8 @@ def lean_products(wrapped: PeftModel) -> Iterator[None]:
 def _through(layer: Linear, x: torch.Tensor) -> torch.Tensor:
     base, (name,) = layer.get_base_layer(), layer.active_adapters
     down, up = layer.lora_A[name].weight, layer.lora_B[name].weight
-    return _adapted_linear().apply(x, base.weight, base.bias, down, up, layer.scaling[name])
+    weight = base.weight.T if layer.fan_in_fan_out else base.weight  # GPT-2 stores its matrices transposed.
+    return _adapted_linear().apply(x, weight, base.bias, down, up, layer.scaling[name])
 
 
 @cache
