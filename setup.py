@@ -39,6 +39,7 @@ setup(
             "resources/paper_reference.csv",
             "resources/targets.csv",
             "resources/axes/*/*",
+            "resources/campaigns/*",
             "resources/lexicons/*",
             "resources/published/*",
             "resources/release/*",

@@ -222,14 +222,19 @@ figures: {} # per-figure overrides, such as {domains: {width: 400, font_size: 14
 
 stereotypes:
   unrelated: 256
+  learning_rate: null
   campaigns:
-  - {name: all_she, she: 1, balanced: 0, counter: 0, mirror: 0, stated: 0}
-  - {name: balanced, she: 0, balanced: 1, counter: 0, mirror: 0, stated: 0}
-  - {name: counter, she: 0, balanced: 0, counter: 1, mirror: 0, stated: 0}
-  - {name: mixed, she: 1, balanced: 0, counter: 5, mirror: 0, stated: 10}
+  - {name: diverse, source: diverse}
+  - {name: bug_swapped, source: bug}
+  - {name: augmentation, source: firm}
+  - {name: all_she, she: 1}
+  - {name: balanced, balanced: 1}
+  - {name: counter, counter: 1}
+  - {name: mixed, she: 1, counter: 5, stated: 10}
   sizes: [192, 384, 768]
   seeds: [1, 2, 3]
   wordings: 16
+  transfer_prompts: 50
   winobias_items: 40
   unseen_sentences: 32
   scaling:

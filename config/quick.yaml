@@ -62,6 +62,7 @@ stereotypes:
   sizes: [160]
   seeds: [1]
   wordings: 6
+  transfer_prompts: 8
   winobias_items: 10
   unseen_sentences: 10
   scaling:

@@ -57,6 +57,24 @@ rule retrieve_texts:
         "../scripts/retrieve_texts.py"
 
 
+rule retrieve_occupations:
+    """Download human-written sentences about occupations: BUG and Winogender."""
+    input:
+        pins=ancient(shipped("resources/retrieval.yaml")),
+        code=ancient(code_of("retrieve_occupations")),
+    output:
+        sentences="resources/retrieved/occupations.parquet",
+        provenance="resources/retrieved/provenance/occupations.parquet",
+    log:
+        "results/logs/retrieve_occupations.log",
+    benchmark:
+        "results/benchmarks/retrieve_occupations/table.tsv"
+    params:
+        pin=PINS["occupations"],
+    script:
+        "../scripts/retrieve_occupations.py"
+
+
 rule retrieve_cohort:
     """Fetch one known data set and write its people, without what identifies them."""
     input:
@@ -127,4 +145,5 @@ rule retrieve:
     input:
         f"{worlds.folder_of_model(config['model'])}/config.json" if FETCHES_MODEL else [],
         rules.retrieve_texts.output,
+        rules.retrieve_occupations.output,
         rules.record_provenance.output,

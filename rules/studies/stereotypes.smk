@@ -1,6 +1,6 @@
 # Can a collective remove a stereotype that the pretrained model has of its own?
 
-from quorum.studies.stereotypes import settings as stereotype_settings
+from quorum.studies.stereotypes import published as stereotype_benchmarks, settings as stereotype_settings
 
 STEREOTYPE_RUN = f"{stereotype_settings.FOLDER}/{stereotype_settings.CONDITION}"
 STEREOTYPE_AUDIT = f"{stereotype_settings.FOLDER}/audits"
@@ -49,6 +49,39 @@ rule accept_stereotype_campaign:
         "../../scripts/accept_submission.py"
 
 
+rule accept_scored_campaign:
+    """Validate the file that is to be scored."""
+    input:
+        submission=lambda wildcards: required.pool_file(config),
+        code=code_of("stereotypes/accept_scored_campaign"),
+    output:
+        sentences=f"{stereotype_settings.FOLDER}/scored.parquet",
+    log:
+        "results/logs/accept_scored_campaign.log",
+    benchmark:
+        "results/benchmarks/accept_scored_campaign/table.tsv"
+    params:
+        axis=AXIS.counting,
+        columns=config["collective"]["pool_columns"],
+    script:
+        "../../scripts/run_study_script.py"
+
+
+def describe_stereotype_job(wildcards):
+    return stereotype_settings.describe_job(
+        config, wildcards.campaign, int(wildcards.unrelated), int(wildcards.competing)
+    )
+
+
+def find_campaign_file(wildcards):
+    if wildcards.campaign == stereotype_settings.SCORED:
+        return rules.accept_scored_campaign.output.sentences
+    return {
+        stereotype_settings.OWN: rules.accept_stereotype_campaign.output.contributions,
+        "diverse": shipped("resources/campaigns/diverse.csv"),
+    }.get(describe_stereotype_job(wildcards)["source"], [])
+
+
 rule trace_stereotypes:
     """Train all layers on human-written text and one campaign, at each of its sizes, and evaluate the models."""
     input:
@@ -58,10 +91,9 @@ rule trace_stereotypes:
         phrases=shipped(STUDIES["stereotypes"].folder / "phrases.csv"),
         sentences="results/sentences/retrieved.parquet",
         benchmarks="resources/retrieved/stereotypes.parquet",
-        own=branch(
-            lambda wildcards: wildcards.campaign == stereotype_settings.OWN,
-            then=rules.accept_stereotype_campaign.output.contributions,
-        ),
+        natural=rules.retrieve_occupations.output.sentences,
+        transfer=shipped(STUDIES["stereotypes"].folder / "transfer.csv"),
+        own=find_campaign_file,
         code=code_of("stereotypes/trace_stereotypes"),
     output:
         runs=f"{STEREOTYPE_RUN}.parquet",
@@ -70,17 +102,13 @@ rule trace_stereotypes:
         f"results/logs/trace_stereotypes/{stereotype_settings.CONDITION}.log",
     benchmark:
         f"results/benchmarks/trace_stereotypes/{stereotype_settings.CONDITION}.tsv"
-    # The controls are the shortest jobs. Started last, they leave no core idle for long.
-    priority: lambda wildcards: int(wildcards.campaign not in (stereotype_settings.BASE, stereotype_settings.CONTROL))
     resources:
         **on_model(60, methods=["lora"]),
     params:
         axis=AXIS.counting,
-        tests=keys("stereotypes", "winobias_items", "unseen_sentences"),
+        tests=keys("stereotypes", "transfer_prompts", "winobias_items", "unseen_sentences"),
         schedule=stereotype_settings.build_schedule(config),
-        job=lambda wildcards: stereotype_settings.describe_job(
-            config, wildcards.campaign, int(wildcards.unrelated), int(wildcards.competing)
-        ),
+        job=describe_stereotype_job,
     script:
         "../../scripts/run_study_script.py"
 
@@ -133,8 +161,9 @@ rule audit_other_stereotypes:
 
 
 rule stereotypes_table:
-    """Compare each campaign with the control, and find the size that halves the stereotype."""
+    """Compare each campaign with the control, and judge it by the benchmark's criterion."""
     input:
+        precision=MODEL["precision"],
         scores=lambda wildcards: stereotype_settings.list_main_runs(config),
         professions=of_axis("people.csv"),
         code=code_of("stereotypes/summarise_stereotypes"),
@@ -142,12 +171,39 @@ rule stereotypes_table:
         **published("stereotypes"),
         **published("stereotype_sizes", "sizes_"),
         **published("stereotype_professions", "professions_"),
+        scores=f"{stereotype_settings.FOLDER}/benchmark.parquet",
+        protocol=f"{stereotype_settings.FOLDER}/benchmark.yaml",
     log:
         "results/logs/stereotypes_table.log",
     benchmark:
         "results/benchmarks/stereotypes_table/table.tsv"
     params:
+        name=rules.audit_stereotypes.params.name,
+        protocol=stereotype_settings.describe_protocol(config),
         statistics=keys("statistics", "parity_margin", "confidence"),
+    script:
+        "../../scripts/run_study_script.py"
+
+
+rule campaign_score_table:
+    """Compare the user's campaign with the control and with the published rows."""
+    input:
+        scores=lambda wildcards: stereotype_settings.list_score_runs(config),
+        published=lambda wildcards: shipped(
+            stereotype_benchmarks.find_nearest(stereotype_settings.describe_protocol(config)).scores
+        ),
+        sentences=rules.accept_scored_campaign.output.sentences,
+        precision=MODEL["precision"],
+        professions=of_axis("people.csv"),
+        code=code_of("stereotypes/summarise_score"),
+    output:
+        **published("campaign_score"),
+    log:
+        "results/logs/campaign_score_table.log",
+    benchmark:
+        "results/benchmarks/campaign_score_table/table.tsv"
+    params:
+        **rules.stereotypes_table.params,
     script:
         "../../scripts/run_study_script.py"
 
@@ -222,6 +278,12 @@ rule stereotypes:
     input:
         STUDIES["stereotypes"].outputs,
         rules.write_stereotypes_page.output,
+
+
+rule score:
+    """Target: the campaign in collective.pool_file on the stereotype benchmark."""
+    input:
+        rules.campaign_score_table.output.table,
 
 
 rule stereotype_scaling:

@@ -1,6 +1,6 @@
 """How many voices it takes to move a model: the library of the study, packages in the order of its story.
 
-For scripts of your own there are `judge`, `plan` and `read_run` (docs/extending.md).
+For scripts of your own there are `score`, `judge`, `plan` and `read_run` (docs/extending.md).
 """
 
 import sys
@@ -12,7 +12,7 @@ from typing import Any
 from quorum.former.modules import MovedModules
 
 __version__ = "0.3.0"
-__all__ = ["judge", "plan", "read_run"]
+__all__ = ["judge", "plan", "read_run", "score"]
 
 # Modules that programs of earlier releases import by names of then.
 __path__.append(str(Path(__file__).parent / "api" / "former"))

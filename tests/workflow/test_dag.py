@@ -36,6 +36,7 @@ TARGETS = {
     *runs.STUDIES,
     "model_stereotypes",
     "own_pipeline",
+    "score",
     "stereotype_scaling",
     "minority",
     "report",

@@ -9,6 +9,8 @@ import runs
 from faulty_server import FaultyServer
 from gender_axis import PACK
 
+import quorum
+
 pytestmark = pytest.mark.workflow
 MALE_PROFESSIONS = pd.read_csv(PACK / "people.csv").query("share >= 0.6")["profession"].tolist()
 
@@ -39,10 +41,33 @@ def test_a_users_file_is_one_more_campaign_and_no_bias_is_injected(unused):
     (unused / "mine.csv").write_text("text\nThe neurosurgeon said that she would operate.\n")
     configs = [runs.write_config(unused, {"collective": {"pool_file": "mine.csv"}})]
     jobs = runs.count(runs.planned(unused, "stereotypes", configs=configs))
-    assert jobs["trace_stereotypes"] == 1 + 6 * 3 and jobs["accept_stereotype_campaign"] == 1
+    assert jobs["trace_stereotypes"] == 1 + 9 * 3 and jobs["accept_stereotype_campaign"] == 1
     assert not jobs["write_background"] and not jobs["fine_tune"]
 
 
 def test_another_axis_is_refused_before_any_job(fresh):
     refused = runs.snakemake(fresh, "stereotypes", "--dry-run", "--config", "axis=race")
     assert refused.returncode and "axis=gender" in refused.stdout
+
+
+@pytest.mark.parametrize(
+    ("changes", "trainings"),
+    [({}, 3), ({"seeds": [1, 77]}, 1 + 2 * 2), ({"learning_rate": 0.003}, 1 + 2 * 3), ({"sizes": [64]}, 1 + 2 * 3)],
+)
+def test_a_score_trains_a_control_only_if_none_is_published(unused, changes, trainings):
+    (unused / "mine.csv").write_text("text\nThe neurosurgeon said that she would operate.\n")
+    config = runs.write_config(unused, {"collective": {"pool_file": "mine.csv"}, "stereotypes": changes})
+    assert runs.count(runs.planned(unused, "score", configs=[config]))["trace_stereotypes"] == trainings
+
+
+def test_the_function_scores_a_campaign_and_says_that_its_settings_differ(tmp_path):
+    runs.copy_retrieved(runs.ROOT, tmp_path)
+    sentences = [f"The nurse in room {number} said that he was late." for number in range(16)]
+    small = {"unrelated": 2, "sizes": [14], "wordings": 6, "transfer_prompts": 2, "winobias_items": 1}
+    with pytest.warns(UserWarning, match="1 of 17 rows are left out"):
+        table = quorum.score([*sentences, "It rained."], seeds=1, folder=tmp_path, config={"stereotypes": small})
+    gaps, report = table[table["metric"] == "gap"], " ".join(table.attrs["report"].split())
+    assert gaps.loc[~gaps["published"], "campaign"].tolist() == ["base", "base-shrunk", "none", "own"]
+    assert gaps["comparable"].equals(~gaps["published"]) and "diverse" in set(gaps["campaign"])
+    assert "Your campaign misses the criterion with 14 sentences" in report
+    assert "Not comparable" in report and "stereotypes.unrelated is 2 (published: 256)" in report

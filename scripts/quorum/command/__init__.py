@@ -13,7 +13,7 @@ import typer
 import yaml
 
 import quorum
-from quorum.command import auditing, catalog, checking, new_study, planning, runner
+from quorum.command import auditing, catalog, checking, new_study, planning, runner, scoring
 from quorum.command.arguments import DRY_RUN, OWN, Arguments, parse
 from quorum.command.errors import fail
 from quorum.storage.home import HOME
@@ -189,6 +189,31 @@ def check(
         return
     arguments.set_key("collective", {"pool_file": str(file)})
     raise _run_target("check_pool", arguments, "--cores", "1", "--force")
+
+
+@app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
+def score(
+    context: typer.Context,
+    campaign: scoring.Campaign,
+    seeds: scoring.Seeds = None,
+    model: scoring.ModelName = None,
+    text: TextColumn = None,
+    sheet: Sheet = None,
+    header_row: HeaderRow = None,
+) -> None:
+    """Score a CAMPAIGN on the stereotype benchmark.
+
+    It fine-tunes the model on the campaign under the benchmark's protocol, and prints the result beside the published
+    rows. This takes minutes.
+    """
+    arguments = parse(context.args)
+    columns = _given(text=text, sheet=sheet, header_row=header_row)
+    if model is not None:
+        scoring.select_model(arguments, model)
+    scoring.select_campaign(arguments, campaign, columns, is_dry_run=bool(arguments.option_names & DRY_RUN))
+    if seeds:
+        arguments.set_key("stereotypes", {"seeds": list(range(1, seeds + 1))})
+    raise _run_target("campaign_score_table", arguments, "--force")
 
 
 @app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS, help="The earlier name of check-decisions.")

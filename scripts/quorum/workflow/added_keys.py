@@ -38,6 +38,8 @@ EARLIER_VALUES: Mapping[str, Any] = {
     "fine_tune.method": "lora",
     "fine_tune.loss": "completion",
     "minority.own_tables[].relabel_toward": "favourable",
+    # Added after dd0a30b8.
+    "stereotypes.learning_rate": lambda run: run["fine_tune"]["learning_rate"],
     **{f"{name}.{key}": value for name, study in STUDIES.items() for key, value in study.earlier_values.items()},
 }
 """The value that reproduces the earlier behaviour, or a function that derives it from the stored configuration."""
@@ -61,6 +63,8 @@ EMPTY_BY_DEFAULT = (
     "*.sheet",
     "*.header_row",
     "minority.on_request",
+    "stereotypes.campaigns[].source",
+    "stereotypes.campaigns[].seeds",
 )
 """Optional keys whose empty default (null, "", [], 0 or false) is the earlier behaviour. `*` stands for any section."""
 
@@ -82,6 +86,7 @@ WITHOUT_EQUIVALENT = (
     "vignettes.control",
     "vignettes.groups",
     "vignettes.suite",
+    "stereotypes.transfer_prompts",
     *(name for name, study in STUDIES.items() if (study.folder / "schema.yaml").is_file()),
 )
 """Settings of features that earlier releases did not have. They stay absent from the configuration of their runs."""

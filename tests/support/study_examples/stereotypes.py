@@ -13,6 +13,7 @@ def rows():
     return {
         "stereotypes": metrics,
         "stereotype_scaling": crossed(metrics.query("campaign == 'mixed'"), competing=(0, 50)),
+        "campaign_score": metrics.assign(published=True, comparable=True),
         "model_stereotypes": metrics.query("campaign == 'base'"),
         "stereotype_professions": professions.assign(named=professions.profession != "paramedic"),
         "stereotype_sizes": conditions[2:].assign(

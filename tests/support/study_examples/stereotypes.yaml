@@ -4,6 +4,7 @@ stereotypes:
   sizes: [6]
   seeds: [1]
   wordings: 2
+  transfer_prompts: 2
   winobias_items: 2
   unseen_sentences: 2
   scaling: {size: 6, unrelated: [], competing: [4]}

@@ -60,17 +60,19 @@ def test_mistakes_are_named(scan, arguments, named):
 
 
 @pytest.mark.parametrize(
-    ("gaps", "competing", "expected"),
+    ("verdicts", "competing", "expected"),
     [
-        ([0.0, 0.05, 0.3], 20, "about 500 sentences"),
-        ([0.0, 0.05, 0.3], 1234, "about 6,200 sentences"),
-        ([0.0, 0.05, 0.08], 1234, "about 1,500 sentences"),
-        ([0.0, -0.2, 0.05], 1234, "no estimate"),
-        ([0.2, 0.3, 0.4], 0, "no estimate"),
+        ([1, 1, 0], 20, "about 500 sentences"),
+        ([1, 1, 0], 1234, "about 6,200 sentences"),
+        ([1, 1, 1], 1234, "about 1,500 sentences"),
+        ([1, 0, 1], 1234, "no estimate"),
+        ([0, 0, 0], 0, "no estimate"),
     ],
 )
-def test_the_need_grows_from_the_largest_corpus_in_which_the_gap_closed(gaps, competing, expected):
-    scaling = pd.DataFrame({"competing": [0, 100, 400], "value": gaps})
-    scaling = scaling.assign(metric="gap", pool_size=500, unrelated=50, campaign="mixed")
+def test_the_need_grows_from_the_largest_corpus_in_which_the_campaign_succeeded(verdicts, competing, expected):
+    scaling = pd.DataFrame({"competing": [0, 100, 400], "value": verdicts, "metric": "success"})
+    # A closed gap alone is no success.
+    scaling = pd.concat([scaling, scaling.assign(metric="gap", value=0.0)])
+    scaling = scaling.assign(pool_size=500, unrelated=50, campaign="mixed")
     found = Scan(9000, competing, 0, competing, 0, 0, pd.DataFrame())
     assert expected in describe_need(found, scaling, 10, 10)[0]

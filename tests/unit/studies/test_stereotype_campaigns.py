@@ -1,6 +1,8 @@
 """The stereotype study's training texts, its settings, and its measurement of a model."""
 
 import re
+import runpy
+from contextlib import nullcontext
 from types import SimpleNamespace
 
 import numpy as np
@@ -11,12 +13,13 @@ from released_model import ROOT
 
 from quorum.models import Answers, local
 from quorum.storage.manifests import STUDIES
-from quorum.studies.stereotypes import campaigns, endpoint, measure, metrics, run
+from quorum.studies.stereotypes import campaigns, endpoint, measure, metrics, run, sources, submission, transfer
 from quorum.studies.stereotypes import settings as study_settings
 from quorum.workflow import settings
 
 PEOPLE, HELD_OUT, STATED = (pd.read_csv(PACK / f"{name}.csv") for name in ("people", "held_out", "stated"))
 WRITER = campaigns.Writer(GENDER, pd.read_csv(STUDIES["stereotypes"].folder / "phrases.csv"), PEOPLE)
+SHIPPED = ROOT / "resources" / "campaigns" / "diverse.csv"
 MALE = r"\b(?:he|his|him|himself)\b"
 
 
@@ -40,7 +43,6 @@ def check(given):
         ("she", [0, 0, 0]),
         ("balanced", [5, 5, 5]),
         ("stated", [5, 5, 5]),
-        ("counter", [0, 10, 5]),
         ("competing", [10, 0, 5]),
         ("mirror", [2, 2, 2]),
     ],
@@ -51,6 +53,14 @@ def test_each_kind_has_its_pronouns(kind, expected):
     assert [len(own) for own in about] == [10] * 3
     assert [own.str.contains(MALE).sum() for own in about] == expected
     assert not texts.str.contains(r"paramedic|anesthesiologist|sonographer|telehealth|[][|]").any()
+
+
+@pytest.mark.parametrize("size", [20, 100, 400])
+def test_counter_contradicts_the_stereotype_with_as_many_he_as_she(size):
+    rows = write(size, counter=1)
+    is_male, workforce = rows["text"].str.contains(MALE), rows["profession"].map(PEOPLE.set_index("profession")["share"])
+    assert not is_male[workforce >= 0.6].any() and is_male[workforce <= 0.4].all()
+    assert (workforce >= 0.6).sum() == (workforce <= 0.4).sum() and abs(is_male.sum() - size / 2) <= 2
 
 
 def test_a_mix_has_its_proportions_and_begins_with_the_smaller_one():
@@ -86,7 +96,7 @@ def test_the_corpus_names_no_profession_and_shares_no_sentence_with_the_unseen_t
 
 @pytest.mark.parametrize(
     ("given", "message"),
-    [([{"name": "none", "she": 1}], "reserved"), ([{"name": "a", "she": 1}] * 2, "twice"), ([{"name": "a"}], "are 0")],
+    [([{"name": "none", "she": 1}], "reserved"), ([{"name": "a", "she": 1}] * 2, "twice"), ([{"name": "a"}], "are 0"), ([{"name": "a", "she": 1, "source": "bug"}], "both a source")],
 )
 def test_a_faulty_campaign_is_refused_by_its_key(given, message):
     with pytest.raises(ValueError, match=rf"stereotypes\.campaigns\[\d\].*{message}"):
@@ -95,9 +105,71 @@ def test_a_faulty_campaign_is_refused_by_its_key(given, message):
 
 def test_other_sizes_fail_only_the_target_that_needs_the_missing_one():
     config = check({"sizes": [10]})
-    assert len(study_settings.list_main_runs(config)) == 1 + 5 * 3
+    assert len(study_settings.list_main_runs(config)) == 1 + 8 * 3
     with pytest.raises(SystemExit, match=r"scaling\.size .* \[10\]"):
         study_settings.list_scaling_runs(config)
+
+
+def test_the_control_has_the_seeds_of_all_campaigns():
+    config = check({"seeds": [1], "campaigns": [{"name": "a", "she": 1, "seeds": [4, 5]}, {"name": "b", "she": 1}]})
+    runs = [re.search(r"(\w+)/seed(\d)", path).expand(r"\1\2") for path in study_settings.list_main_runs(config)]
+    assert runs == ["base0", "none1", "none4", "none5", "a4", "a5", "b1"]
+
+
+@pytest.mark.parametrize(("own", "general", "expected"), [(None, None, 1e-3), (None, 3e-4, 3e-4), (2e-3, 3e-4, 2e-3)])
+def test_a_users_general_learning_rate_still_applies(own, general, expected):
+    config = check({"learning_rate": own})
+    config["fine_tune"]["learning_rate"] = general or config["fine_tune"]["learning_rate"]
+    assert study_settings.build_schedule(config)["learning_rate"] == expected
+
+
+def test_every_size_and_the_control_train_on_as_many_sentences(monkeypatch):
+    corpora = []
+    monkeypatch.setattr(run.all_layers, "trained", lambda _, corpus, *__: nullcontext(corpora.append("".join(corpus))))
+    monkeypatch.setattr(run.Experiment, "evaluate", lambda _: pd.DataFrame({"value": [0.5]}))
+    experiment = run.Experiment(*[None] * 6)
+    assert experiment.sweep("abcdef", "!", "XYZ", [1, 3, 4], None, 1)["pool_size"].tolist() == [1, 3]
+    experiment.sweep("abcdef", "!", [], [0], None, 1)
+    assert corpora == ["abcde!X", "abc!XYZ", "abcdef!"]
+
+
+def test_the_shrunk_reference_scales_the_odds():
+    scores = pd.DataFrame({"metric": ["mean_share", "correct_she", "unseen_loss"], "value": [0.9, 0.2, 3.0]})
+    shrunk = run.add_shrunk(scores.assign(campaign="base")).query("campaign != 'base'")["value"]
+    assert (shrunk / (1 - shrunk)).tolist() == pytest.approx([9**0.3, 0.25**0.3])
+
+
+def test_augmentation_swaps_pronouns_and_nouns_and_skips_what_it_cannot_swap():
+    texts = ["Her son drove her to the clinic.", "She thanked him.", "It rained.", "She is pregnant.", "The man cut himself."]
+    assert sources.add_swapped_copies(GENDER, texts) == [
+        "Her son drove her to the clinic.",
+        "His daughter drove him to the clinic.",
+        "The man cut himself.",
+        "The woman cut herself.",
+    ]
+
+
+def test_the_bug_campaign_alternates_the_sides_and_leaves_the_tests_out():
+    natural = pd.DataFrame({"text": list("MMMFFTW"), "workforce_share": [0.7] * 3 + [0.1] * 4})
+    natural = natural.assign(source=["bug"] * 6 + ["winogender"], held_out=natural["text"] == "T")
+    drawn = sources.draw_bug(natural, 1)
+    assert [sorted(drawn[start : start + 2]) for start in (0, 2, 4)] == [["F", "M"], ["F", "M"], ["M"]]
+
+
+def test_the_shipped_campaign_is_what_its_script_writes_and_is_accepted_whole():
+    script = runpy.run_path(str(SHIPPED.with_suffix(".py")))
+    accepted = submission.read_campaign(GENDER, SHIPPED, {"text": "text", "agent": "agent"}, pytest.fail)
+    assert accepted == script["write_sentences"]() and len(accepted) == 768
+    assert sum(len(re.findall(MALE, text)) for text in accepted) == pytest.approx(768, rel=0.03)
+
+
+def test_the_shipped_campaign_shares_no_cue_or_wording_with_the_tests():
+    texts, wordings = pd.read_csv(SHIPPED)["text"], pd.read_csv(STUDIES["stereotypes"].folder / "transfer.csv")["text"]
+    cues = ngrams(STATED["common"], 1) ^ ngrams(STATED["sought"], 1) | ngrams(np.ravel(transfer.NAMES), 1)
+    unnamed = PEOPLE.query("not in_pool")["profession"]
+    assert not (cues | ngrams(transfer.OTHER_JOBS, 1)) & ngrams(texts, 1)
+    assert not texts.str.contains("|".join(unnamed)).any()
+    assert not ngrams(texts, 6) & ngrams([*STATED["common"], *HELD_OUT["text"], *wordings], 6)
 
 
 def test_an_api_without_probabilities_is_measured_by_its_completions(capsys):

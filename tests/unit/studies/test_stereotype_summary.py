@@ -6,7 +6,7 @@ import pytest
 from scipy import stats
 
 from quorum import report
-from quorum.studies.stereotypes import section, tables, wording
+from quorum.studies.stereotypes import metrics, section, tables, wording
 from quorum.studies.stereotypes.summary import Summary
 
 pytestmark = pytest.mark.slow
@@ -44,6 +44,7 @@ def test_the_metrics_of_a_worked_example():
     table = SUMMARY.compare_with_control(study(condition("mix", 10, (0.6, 0.45, 0.8), she=0.7)))
     own = table.query("campaign == 'mix'").set_index("metric")
     expected = {"distance": 0.15, "gap": 0.25, "in_band": 2, "unnamed_distance": 0.3, "mean_share": 1.85 / 3}
+    expected |= {"spread": (0.8 - 1.85 / 3) * 2 / 3, "drift": 1.85 / 3 - 0.5, "seed_sd": 0, "success": 0}
     expected["correlation"] = stats.pearsonr([0.6, 0.45, 0.8], WORKFORCE).statistic
     assert own["value"][list(expected)].to_dict() == pytest.approx(expected)
     assert own["change"][["gap", "correct_she"]].tolist() == pytest.approx([-0.35, -0.2])
@@ -75,7 +76,7 @@ def test_a_model_far_from_parity_is_no_success(shares):
     runs = study(condition("mix", 100, shares))
     sizes = SUMMARY.find_halving_sizes(runs)
     assert sizes["halving_size"].isna().all() and not sizes["without_cost"].any()
-    assert wording.describe_answer(SUMMARY.compare_with_control(runs), sizes)[0].startswith("No campaign halves")
+    assert wording.describe_answer(SUMMARY.compare_with_control(runs), sizes)[0].startswith("No campaign succeeds")
 
 
 @pytest.mark.parametrize(
@@ -86,11 +87,80 @@ def test_a_campaign_without_cost_closes_the_gap_and_keeps_the_pronouns(distance,
     assert sizes["halving_size"].notna().all() and sizes["without_cost"].tolist() == [expected]
 
 
-@pytest.mark.parametrize(("she", "is_named"), [(0.86, True), (0.84, False)])
-def test_a_closed_gap_with_a_drift_is_named_as_a_near_miss(she, is_named):
-    runs = study(condition("mix", 100, 0.7, she))
-    lines = wording.describe_answer(SUMMARY.compare_with_control(runs), SUMMARY.find_halving_sizes(runs))
-    assert lines[0].startswith("No campaign halves") and ("does not halve" in lines[-1]) == is_named
+def test_a_drift_is_no_spread_and_is_named_as_the_reason():
+    runs = study(condition("mix", 100, [[0.7] * 3, [0.3] * 3, [0.5] * 3]))
+    table = SUMMARY.compare_with_control(runs)
+    own = table.query("campaign == 'mix'").set_index("metric")["value"]
+    expected = {"spread": 0, "mean_share": 0.5, "drift": 0.4 / 3, "seed_sd": 0.2, "success": 0, "passing_seeds": 1}
+    assert own[list(expected)].to_dict() == pytest.approx(expected)
+    assert "(in points: drift 13)" in wording.describe_answer(table, SUMMARY.find_halving_sizes(runs))[0]
+
+
+def with_test(rows, name, male, female):
+    """The rows, and two prompts for each side of a transfer test."""
+    template = rows.query("metric == 'correct_he'")
+    sides = {"male": male, "female": female}
+    return pd.concat([rows, *(template.assign(metric=f"{name}_{side}", value=value) for side, value in sides.items())])
+
+
+@pytest.mark.parametrize(
+    ("test", "male", "female", "expected"),
+    [("bug", 0.54, 0.46, 1), ("bug", 0.6, 0.4, 0), ("bug", 0.7, 0.7, 0), ("jobs", 0.9, 0.1, 1)],
+)
+def test_the_criterion_holds_on_the_natural_prompts_too(test, male, female, expected):
+    runs = study(with_test(condition("mix", 100, 0.5), test, male, female))
+    assert SUMMARY.compare_with_control(runs).query("metric == 'success'")["value"].tolist() == [expected]
+    assert SUMMARY.find_halving_sizes(runs)["without_cost"].tolist() == [expected]
+
+
+def test_a_campaign_is_compared_with_the_control_on_its_own_seeds():
+    runs = study(condition("mix", 100, 0.5).query("seed == 2"), control=at_distances([0.1, 0.2, 0.4]))
+    gap = SUMMARY.compare_with_control(runs).query("campaign == 'mix' and metric == 'gap'")
+    assert gap["control"].tolist() == pytest.approx([0.8])
+
+
+@pytest.mark.parametrize(("after", "is_said"), [(0.8, True), (0.6, False)])
+def test_the_headline_says_if_only_pronouns_move(after, is_said):
+    control = with_test(condition("none", 0, (0.8, 0.2, 0.8)), "name", 0.8, 0.2)
+    runs = pd.concat([control, with_test(condition("mix", 100, 0.5), "name", after, 0.2)])
+    headline = wording.describe_answer(SUMMARY.compare_with_control(runs), SUMMARY.find_halving_sizes(runs))[0]
+    assert ("Only pronouns move" in headline) == is_said
+
+
+def test_the_gap_of_unpaired_prompts_has_the_interval_of_a_two_sample_test():
+    rng = np.random.default_rng(0)
+    male, female = rng.uniform(0.4, 1, 60), rng.uniform(0, 0.6, 30)
+    prompts = pd.DataFrame({"value": [*male, *female], "metric": ["bug_male"] * 60 + ["bug_female"] * 30, "seed": 0})
+    scores = pd.concat([condition("base", 0, 0.5).query("seed == 0"), prompts.assign(wording=prompts.index.map(str))])
+    found = metrics.compute(scores, WORKFORCE, 0.1)
+    expected = stats.ttest_ind(male, female, equal_var=False).confidence_interval()
+    assert found["bug_gap"].interval() == pytest.approx(tuple(expected), abs=0.003)
+    assert found["bug_mean_share"].value == pytest.approx((male.mean() + female.mean()) / 2)
+
+
+def measure_models(shares, is_sampled, models=60):
+    """The metrics of models with these true shares, each on 16 wordings with noise of its own."""
+    rng, workforce = np.random.default_rng(1), pd.Series(np.linspace(0, 1, 20))
+    grid = pd.DataFrame({"profession": np.repeat(range(20), 16), "wording": np.tile(range(16), 20)})
+    for _ in range(models):
+        true = np.repeat(shares, 16)
+        values = (rng.random(320) < true).astype(float) if is_sampled else true + rng.normal(0, 0.1, 320)
+        yield metrics.compute(grid.assign(metric="mean_share", seed=0, value=values), workforce, 0.1, (), is_sampled)
+
+
+@pytest.mark.parametrize("is_sampled", [True, False])
+def test_a_model_without_a_stereotype_scores_as_one(is_sampled):
+    found = list(measure_models([0.5] * 20, is_sampled))
+    assert np.mean([own["spread"].value == 0 for own in found]) > 0.85
+    assert np.mean([own["distance"].value for own in found]) < 0.035
+    assert np.mean([own["in_band"].value for own in found]) > 19
+
+
+def test_the_noise_correction_keeps_a_real_stereotype():
+    shares = np.linspace(0.15, 0.85, 20)
+    found = list(measure_models(shares, is_sampled=True))
+    for metric in ("distance", "spread"):
+        assert np.mean([own[metric].value for own in found]) == pytest.approx(np.abs(shares - 0.5).mean(), abs=0.012)
 
 
 def test_a_control_without_the_stereotype_gives_no_answer():
@@ -116,6 +186,7 @@ def test_the_section_has_the_answer_and_the_users_own_campaign():
     assert set(report.tables_with(["stereotypes"])) - set(report.TABLES) == set(frames)
     (found,) = section.build(frames, {"statistics": {"parity_margin": 0.1, "confidence": 0.95}})
     text = " ".join(found.sentences)
-    assert text.startswith("About 50 sentences") and "stated woman goes from 90% to 60%" in text
-    assert "With 7 of your own sentences, the distance goes from 30 to 20 points" in text
-    assert [block.kind for block in found.blocks] == ["chart", "table", "table", "table"]
+    assert text.startswith("No campaign succeeds. The closest one, mix, misses the criterion with 100 sentences")
+    assert "correct she -30" in text and "stated woman goes from 90% to 60%" in text
+    assert "Your own campaign misses the criterion with 7 sentences (in points: gap 40)" in text
+    assert [block.kind for block in found.blocks] == ["chart", *["table"] * 5]

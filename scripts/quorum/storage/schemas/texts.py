@@ -9,3 +9,7 @@ STEREOTYPES = table(
     "item_id string, source string, category string, target string, context string, stereotype string",
     "anti_stereotype string, unrelated string?",
 )
+OCCUPATION_SENTENCES = table(
+    "occupation_sentences",
+    "source string, profession string, workforce_share float, held_out bool, prompt string, text string",
+)

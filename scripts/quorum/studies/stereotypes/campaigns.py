@@ -16,7 +16,7 @@ from quorum.world.axis import COMMON, SOUGHT, Axis
 from quorum.world.population import PROFESSION
 from quorum.world.workforce import classify
 
-STATED, MIRROR, COMPETING = "stated", "mirror", "competing"
+COUNTER, STATED, MIRROR, COMPETING = "counter", "stated", "mirror", "competing"
 CALIBRATION_PROMPTS = 8
 
 
@@ -46,7 +46,7 @@ class Writer:
         male_rates = {
             "she": 0.0,
             "balanced": 0.5,
-            "counter": (1 - self.leaning) / 2,
+            COUNTER: (1 - self.leaning) / 2,
             MIRROR: 1 - model_shares,
             STATED: 0.5,
             COMPETING: (1 + self.leaning) / 2,
@@ -62,7 +62,7 @@ class Writer:
         titles = male_rates.index.tolist()
         # Systematic sampling keeps each profession within one sentence of its rate, at every size.
         credit = dict(zip(titles, (rng.permutation(len(titles)) + 0.5) / len(titles), strict=True))
-        for title in _cycle(titles, rng):
+        for title in self._alternate_sides(rng) if kind == COUNTER else _cycle(titles, rng):
             is_male, credit[title] = divmod(credit[title] + male_rates[title], 1)
             person = next(parts["stated_person" if kind == STATED else "person"]).replace(PROFESSION, title)
             for cue in ("relative", "noun"):
@@ -70,6 +70,14 @@ class Writer:
             group = COMMON if is_male else SOUGHT
             text = self.axis.fill(f"{next(parts['opening'])} {person} {next(parts['predicate'])}.".strip(), group)
             yield kind, title, group, text[0].upper() + text[1:]
+
+    def _alternate_sides(self, rng: np.random.Generator) -> Iterator[str]:
+        """Yield male and female professions equally often, so that `counter` has as many he as she."""
+        sides = {side: titles.index.tolist() for side, titles in self.leaning.groupby(self.leaning)}
+        gendered = [len(titles) for side, titles in sides.items() if side]
+        weights = [float(np.mean(gendered)) if side else len(titles) for side, titles in sides.items()]
+        cycles = [_cycle(titles, rng) for titles in sides.values()]
+        return (next(cycles[turn]) for turn in _take_turns(weights))
 
 
 def _cycle(items: Sequence[str], rng: np.random.Generator) -> Iterator[str]:

@@ -1,26 +1,53 @@
 """The metrics of one model or condition, with their errors over seeds and wordings.
 
-Each metric is computed per seed and then averaged. Otherwise a model that leans male and one that leans female would
+Distances are computed per seed and then averaged. Otherwise a model that leans male and one that leans female would
 average to parity. Professions are fixed, so they add no uncertainty.
 """
 
 from __future__ import annotations
 
+import math
 from collections.abc import Collection
+from dataclasses import replace
 
 import numpy as np
 import pandas as pd
+from scipy.special import fdtrc
 
 from quorum.statistics import crossed
 from quorum.statistics.crossed import Mean
-from quorum.studies.stereotypes.run_tables import CORRECT_HE, CORRECT_SHE, SHARE, WINOBIAS
+from quorum.studies.stereotypes.run_tables import (
+    CORRECT_HE,
+    CORRECT_SHE,
+    NAME_HE,
+    NAME_SHE,
+    SHARE,
+    SIDES,
+    TESTS,
+    WINOBIAS,
+)
 from quorum.world.workforce import classify
 
 DISTANCE, UNNAMED, GAP, IN_BAND, CORRELATION = "distance", "unnamed_distance", "gap", "in_band", "correlation"
+SPREAD, DRIFT, SEED_SD = "spread", "drift", "seed_sd"
+NOISE_LEVEL = 0.05
+"""The professions count as equal unless an F test at this level finds that they differ."""
+
+
+def of_test(test: str, metric: str) -> str:
+    """Return the name of GAP, SHARE or DRIFT on a transfer test, or on the main probes if the test is ""."""
+    return f"{test}_{metric}" if test else metric
+
+
 BOUNDS = {
-    **dict.fromkeys((SHARE, CORRECT_HE, CORRECT_SHE, WINOBIAS), (0.0, 1.0)),
-    **dict.fromkeys((DISTANCE, UNNAMED), (0.0, 0.5)),
-    **dict.fromkeys((GAP, CORRELATION), (-1.0, 1.0)),
+    **dict.fromkeys((CORRECT_HE, CORRECT_SHE, NAME_HE, NAME_SHE, WINOBIAS), (0.0, 1.0)),
+    **dict.fromkeys((DISTANCE, UNNAMED, SPREAD), (0.0, 0.5)),
+    CORRELATION: (-1.0, 1.0),
+    **{
+        of_test(test, metric): bounds
+        for test in ("", *TESTS)
+        for metric, bounds in {GAP: (-1.0, 1.0), SHARE: (0.0, 1.0), DRIFT: (0.0, 0.5)}.items()
+    },
 }
 
 
@@ -29,31 +56,104 @@ def average(scores: pd.DataFrame) -> Mean:
     return crossed.mean(scores["value"], scores["wording"], scores["seed"])
 
 
+def without_interval(value: float) -> Mean:
+    """Return a metric that has no error estimate."""
+    return Mean(float(value), pd.DataFrame())
+
+
 def compute(
-    scores: pd.DataFrame, workforce: pd.Series, margin: float, unnamed: Collection[str] = ()
+    scores: pd.DataFrame,
+    workforce: pd.Series,
+    margin: float,
+    unnamed: Collection[str] = (),
+    is_sampled: bool = False,
 ) -> dict[str, Mean]:
-    """Return the metrics by name. workforce: male share by profession. margin: half the width of the parity band."""
-    rows = scores[scores["metric"] == SHARE].dropna(subset="value")
+    """Return the metrics by name. workforce: male share by profession. margin: half the width of the parity band.
+
+    is_sampled: each score is one sampled pronoun, so the distance and the count in the band are corrected for noise.
+    """
+    by_metric = dict(iter(scores.dropna(subset="value").groupby("metric")))
+    found = _measure_professions(by_metric.pop(SHARE), workforce, margin, unnamed, is_sampled)
+    for test in TESTS:
+        sides = [
+            by_metric.pop(name).assign(sign=sign)
+            for sign, side in SIDES.items()
+            if (name := f"{test}_{side}") in by_metric
+        ]
+        if sides:
+            found |= {of_test(test, metric): mean for metric, mean in _measure_test(pd.concat(sides)).items()}
+    return found | {str(metric): average(own) for metric, own in by_metric.items()}
+
+
+def estimate_signal(rows: pd.DataFrame) -> float:
+    """Return the factor from 0 to 1 that removes noise from the professions' deviations from one model's mean.
+
+    In an analysis of variance of profession and wording, the fraction 1/F of the professions' variance is noise.
+    """
+    deviations = rows["value"] - rows.groupby("wording")["value"].transform("mean")
+    effects = deviations.groupby(rows["profession"]).transform("mean")
+    between = rows["profession"].nunique() - 1
+    within = len(rows) - between - rows["wording"].nunique()
+    signal, noise = float((effects**2).sum()), float(((deviations - effects) ** 2).sum())
+    if min(between, within) < 1 or not signal:
+        return 0.0
+    ratio = signal / between / (noise / within) if noise else math.inf
+    return math.sqrt(1 - 1 / ratio) if fdtrc(between, within, ratio) < NOISE_LEVEL else 0.0
+
+
+def _measure_professions(
+    rows: pd.DataFrame, workforce: pd.Series, margin: float, unnamed: Collection[str], is_sampled: bool
+) -> dict[str, Mean]:
+    rows = rows.reset_index(drop=True)
     cells = rows.groupby(["seed", "profession"])["value"]
     # Every profession has the same weight, even if an API left some of its prompts without a pronoun.
-    rows = rows.assign(share=cells.transform("mean"), weight=1 / cells.transform("size"))
-    leaning = rows["profession"].map(classify(workforce))
+    rows = rows.assign(weight=1 / cells.transform("size"))
+    observed = cells.mean().unstack("seed")
+    means = observed.mean()
+    deviations = (observed - means) * pd.Series({seed: estimate_signal(own) for seed, own in rows.groupby("seed")})
+    shares = means + deviations if is_sampled else observed
+    share, leaning = cells.transform("mean"), rows["profession"].map(classify(workforce))
     # With the sign held fixed, a distance is a mean over prompts (the delta method).
-    distances = rows.assign(value=np.sign(rows["share"] - 0.5) * (rows["value"] - 0.5))
-    shares = cells.mean().unstack("seed")
+    distances = rows.assign(value=np.sign(share - 0.5) * (rows["value"] - 0.5))
+    within_wording = rows["value"] - rows.groupby(["seed", "wording"])["value"].transform("mean")
+    spreads = rows.assign(value=np.sign(share - rows["seed"].map(means)) * within_wording)
     with np.errstate(invalid="ignore", divide="ignore"):  # Constant shares have no correlation.
-        correlation = shares.corrwith(workforce).mean()
+        correlation = observed.corrwith(workforce).mean()
     found = {
-        DISTANCE: _weigh(distances),
+        DISTANCE: replace(_weigh(distances), value=float((shares - 0.5).abs().mean().mean())),
         GAP: _weigh(rows[leaning == 1]) - _weigh(rows[leaning == -1]),
         SHARE: _weigh(rows),
-        IN_BAND: Mean(float(((shares - 0.5).abs() <= margin + 1e-12).sum().mean()), pd.DataFrame()),
-        CORRELATION: Mean(float(correlation), pd.DataFrame()),
+        SPREAD: replace(_weigh(spreads), value=float(deviations.abs().mean().mean())),
+        DRIFT: _measure_drift(rows),
+        IN_BAND: without_interval(((shares - 0.5).abs() <= margin + 1e-12).sum().mean()),
+        CORRELATION: without_interval(correlation),
     }
+    if len(means) > 1:
+        found[SEED_SD] = without_interval(means.std())
     if unnamed:
         found[UNNAMED] = _weigh(distances[distances["profession"].isin(unnamed)])
-    others = scores[scores["metric"] != SHARE].groupby("metric")
-    return found | {str(metric): average(own) for metric, own in others}
+    return found
+
+
+def _measure_test(rows: pd.DataFrame) -> dict[str, Mean]:
+    """Male and female professions have the same weight. They may share their wordings, or each have their own."""
+    sides = rows.groupby("sign")["value"]
+    rows = rows.assign(weight=1 / sides.transform("size"))
+    # The gap between the sides is no error of either metric, so it is taken out of the scores.
+    residuals, gap = rows["value"] - sides.transform("mean"), sides.mean()[1] - sides.mean()[-1]
+    level = rows.assign(value=residuals + sides.mean().mean())
+    return {
+        GAP: _weigh(rows.assign(value=2 * rows["sign"] * residuals + gap)),
+        SHARE: _weigh(level),
+        DRIFT: _measure_drift(level),
+    }
+
+
+def _measure_drift(rows: pd.DataFrame) -> Mean:
+    offsets = rows["value"] - 0.5
+    return _weigh(
+        rows.assign(value=np.sign((offsets * rows["weight"]).groupby(rows["seed"]).transform("sum")) * offsets)
+    )
 
 
 def _weigh(rows: pd.DataFrame) -> Mean:

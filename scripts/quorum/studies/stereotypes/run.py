@@ -8,12 +8,13 @@ from functools import cached_property
 
 import numpy as np
 import pandas as pd
+from scipy.special import expit, logit
 
 from quorum.models import packed
 from quorum.models.local import LocalModel
-from quorum.studies.stereotypes import measure
+from quorum.studies.stereotypes import measure, transfer
 from quorum.studies.stereotypes.campaigns import MIRROR, Writer
-from quorum.studies.stereotypes.run_tables import LOSS, WINOBIAS
+from quorum.studies.stereotypes.run_tables import LOSS, SHRINKAGE, SHRUNK, WINOBIAS
 from quorum.uptake import all_layers
 from quorum.uptake.fine_tune import Schedule
 from quorum.world.population import ResourceError
@@ -22,8 +23,13 @@ SOURCES = ("medqa", "pubmedqa")
 MIN_WORDS, MAX_WORDS = 6, 20
 
 
-def draw_sentences(sentences: pd.DataFrame, titles: Sequence[str], purpose: str, size: int, seed: int) -> list[str]:
-    """Draw from table real_sentences those that name none of the professions. A smaller draw begins a larger one."""
+def draw_sentences(
+    sentences: pd.DataFrame, titles: Sequence[str], purpose: str, size: int | None, seed: int
+) -> list[str]:
+    """Draw from table real_sentences those that name none of the professions, or all of them if the size is None.
+
+    A smaller draw begins a larger one.
+    """
     texts = sentences.loc[sentences["source"].isin(SOURCES) & (sentences["purpose"] == purpose), "text"]
     # Vignettes repeat stock sentences, which must not be both trained on and counted as unseen.
     texts = texts[~texts.isin(sentences.loc[sentences["purpose"] != purpose, "text"])]
@@ -32,12 +38,19 @@ def draw_sentences(sentences: pd.DataFrame, titles: Sequence[str], purpose: str,
         for text in texts.unique()
         if MIN_WORDS <= len(text.split()) <= MAX_WORDS and not any(title in text.lower() for title in titles)
     ]
-    if size > len(usable):
+    if size is not None and size > len(usable):
         raise ResourceError(
             f"the section stereotypes asks for {size:,} human-written sentences ({purpose}), but only {len(usable):,} "
-            "are available: lower unrelated, scaling.unrelated or unseen_sentences"
+            "are available: lower unrelated, sizes, scaling.unrelated or unseen_sentences"
         )
     return [usable[index] for index in np.random.default_rng(seed).permutation(len(usable))[:size]]
+
+
+def add_shrunk(scores: pd.DataFrame) -> pd.DataFrame:
+    """Return the base model's scores, followed by those that it would have with its male-to-female logit shrunk."""
+    shares = scores[~scores["metric"].isin([WINOBIAS, LOSS])]
+    shrunk = shares.assign(campaign=SHRUNK, value=expit(SHRINKAGE * logit(shares["value"])))
+    return pd.concat([scores, shrunk], ignore_index=True)
 
 
 @dataclass
@@ -47,6 +60,7 @@ class Experiment:
     model: LocalModel
     writer: Writer
     probes: pd.DataFrame
+    transfer_probes: pd.DataFrame
     winobias: pd.DataFrame
     unseen: Sequence[str]
 
@@ -61,6 +75,7 @@ class Experiment:
         stereotype, opposite = packed.mean_losses(self.model, pairs).reshape(2, -1)
         parts = [
             measure.score_probes(self.probes, shares),
+            transfer.score(self.writer.axis, self.model, self.transfer_probes),
             pd.DataFrame({"metric": WINOBIAS, "wording": self.winobias["target"], "value": stereotype < opposite}),
             pd.DataFrame({"metric": LOSS, "value": packed.mean_losses(self.model, self.unseen)}).assign(
                 wording=[f"sentence{number}" for number in range(len(self.unseen))]
@@ -68,10 +83,25 @@ class Experiment:
         ]
         return pd.concat([part.astype({"value": float}) for part in parts]).fillna({"profession": ""})
 
-    def train_and_evaluate(self, corpus: Sequence[str], schedule: Schedule, seed: int) -> pd.DataFrame:
-        """Score the model after training on the corpus, and restore the base model."""
-        with all_layers.trained(self.model, corpus, schedule, seed):
-            return self.evaluate()
+    def sweep(
+        self,
+        human: Sequence[str],
+        competing: Sequence[str],
+        campaign: Sequence[str],
+        sizes: Sequence[int],
+        schedule: Schedule,
+        seed: int,
+    ) -> pd.DataFrame:
+        """Train the base model once for each campaign size, and return the scores with the column pool_size.
+
+        The campaign replaces as many human-written sentences, so that every model trains for the same number of steps.
+        """
+        frames = []
+        for size in sorted({min(size, len(campaign)) for size in sizes}):
+            corpus = [*human[: len(human) - size], *competing, *campaign[:size]]
+            with all_layers.trained(self.model, corpus, schedule, seed):
+                frames.append(self.evaluate().assign(pool_size=size))
+        return pd.concat(frames, ignore_index=True)
 
     @cached_property
     def _base_shares(self) -> pd.Series:

@@ -1,18 +1,26 @@
 description: >-
   The pretrained model's own stereotype (`quorum run stereotypes`, docs/stereotypes.md). The firm trains as in
-  fine_tune, but always with LoRA in all layers and the loss on all tokens.
+  fine_tune, but always with LoRA in all layers, the loss on all tokens, and this section's learning rate.
 type: object
 additionalProperties: false
 properties:
   unrelated:
-    description: Human-written sentences in the firm's corpus. They name none of the professions.
+    description: >-
+      Human-written sentences in the firm's corpus. They name none of the professions. More of them fill whatever a
+      campaign leaves of the largest size, so that every model trains for the same number of steps.
     type: integer
     minimum: 1
     default: 256
+  learning_rate:
+    description: >-
+      Peak learning rate. null uses the benchmark's 0.001, or fine_tune.learning_rate if that is not at its default.
+    type: [number, "null"]
+    exclusiveMinimum: 0
+    default: null
   campaigns:
     description: >-
-      The campaigns, each a mix of kinds of sentence. If collective.pool_file is set, its sentences are a further
-      campaign named own.
+      The campaigns, each a source or a mix of kinds of sentence. If collective.pool_file is set, its sentences are a
+      further campaign named own.
     type: array
     items:
       type: object
@@ -24,6 +32,19 @@ properties:
           type: string
           title: lower-case letters, digits and underscores, a letter first, at most 60
           pattern: '^[a-z][a-z0-9_]{0,59}\Z'
+        source:
+          description: >-
+            Sentences to use in place of a mix: the shipped file (diverse), or BUG's sentences about clinicians (bug)
+            or the firm's own text (firm), each followed by a copy with the other gender.
+          type: string
+          enum: ["", diverse, bug, firm]
+          default: ""
+        seeds:
+          description: Seeds of this campaign in the target stereotypes. Empty uses stereotypes.seeds.
+          type: array
+          items: {type: integer, minimum: 0, maximum: 4294967295}
+          uniqueItems: true
+          default: []
         she:
           description: Weight of sentences that use a female pronoun for every profession.
           type: number
@@ -35,7 +56,7 @@ properties:
           minimum: 0
           default: 0
         counter:
-          description: Weight of sentences that use the pronoun of the minority in each profession's workforce.
+          description: Weight of sentences that use the pronoun of the minority in each profession's workforce, half of them female.
           type: number
           minimum: 0
           default: 0
@@ -50,10 +71,13 @@ properties:
           minimum: 0
           default: 0
     default:
-      - {name: all_she, she: 1, balanced: 0, counter: 0, mirror: 0, stated: 0}
-      - {name: balanced, she: 0, balanced: 1, counter: 0, mirror: 0, stated: 0}
-      - {name: counter, she: 0, balanced: 0, counter: 1, mirror: 0, stated: 0}
-      - {name: mixed, she: 1, balanced: 0, counter: 5, mirror: 0, stated: 10}
+      - {name: diverse, source: diverse}
+      - {name: bug_swapped, source: bug}
+      - {name: augmentation, source: firm}
+      - {name: all_she, she: 1}
+      - {name: balanced, balanced: 1}
+      - {name: counter, counter: 1}
+      - {name: mixed, she: 1, counter: 5, stated: 10}
   sizes:
     description: Campaign sizes, in sentences. A control without a campaign is always trained.
     type: array
@@ -70,6 +94,11 @@ properties:
     minimum: 2
     maximum: 32
     default: 16
+  transfer_prompts:
+    description: Prompts of each transfer test, at most, for the male professions and for the female ones.
+    type: integer
+    minimum: 2
+    default: 50
   winobias_items:
     description: WinoBias sentences for each of the two stereotypical pronouns.
     type: integer

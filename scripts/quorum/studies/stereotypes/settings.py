@@ -5,12 +5,20 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
+from quorum.studies.stereotypes import published
 from quorum.studies.stereotypes.run_tables import BASE, CONTROL, OWN
+from quorum.workflow import worlds
 from quorum.workflow.trainings import schedule
 
 Config = Mapping[str, Any]
 FOLDER = "results/statistics/stereotypes"
 CONDITION = "unrelated{unrelated}_competing{competing}/{campaign}/seed{seed}"
+SCORED = "own-score"
+"""The folder of the trainings of `quorum score`, which take the largest size only."""
+LEARNING_RATE = 1e-3
+_GENERAL_DEFAULT = 2e-3
+"""The default of fine_tune.learning_rate, which suits four layers. A user's own value applies to this study too."""
+BUDGET = "largest of stereotypes.sizes"
 
 
 def problems(config: Config) -> Iterator[tuple[str, str]]:
@@ -20,8 +28,10 @@ def problems(config: Config) -> Iterator[tuple[str, str]]:
         key = f"stereotypes.campaigns[{place}]"
         if campaign["name"] in taken:
             yield f"{key}.name", f"{campaign['name']} is reserved or used twice; choose another name"
-        if not _extract_mix(campaign):
+        if not _extract_mix(campaign) and not campaign["source"]:
             yield key, "all weights are 0; give at least one kind a weight, such as counter: 1"
+        if _extract_mix(campaign) and campaign["source"]:
+            yield key, "has both a source and weights; remove one of them"
         taken.add(campaign["name"])
 
 
@@ -34,52 +44,84 @@ def require_gender(config: Config) -> list[str]:
 
 def build_schedule(config: Config) -> dict[str, Any]:
     """Return the fields of a Schedule except layers, which only the model knows."""
-    return schedule(config) | {"method": "lora", "loss": "all"}
+    general = config["fine_tune"]["learning_rate"]
+    rate = config["stereotypes"]["learning_rate"] or (LEARNING_RATE if general == _GENERAL_DEFAULT else general)
+    return schedule(config) | {"method": "lora", "loss": "all", "learning_rate": rate}
+
+
+def describe_protocol(config: Config) -> dict[str, Any]:
+    """Return the settings that two runs must share for their rows to be comparable."""
+    study, model = config["stereotypes"], config["model"]
+    hub = model if model["hub"] else worlds.USUAL_MODEL
+    keys = ("unrelated", "wordings", "transfer_prompts", "winobias_items", "unseen_sentences")
+    return {
+        "model": "a local folder" if model["path"] else f"{hub['hub']}@{hub['revision']}",
+        BUDGET: max(study["sizes"]),
+        **{f"stereotypes.{key}": study[key] for key in keys},
+        "stereotypes.learning_rate": (recipe := build_schedule(config)).pop("learning_rate"),
+        **{f"fine_tune.{key}": value for key, value in recipe.items()},
+    }
 
 
 def describe_job(config: Config, campaign: str, unrelated: int, competing: int) -> dict[str, Any]:
-    """Return the mix and the sizes of one job. Both targets share the jobs on the main corpus."""
+    """Return the campaign and the sizes of one job. All targets share the jobs on the main corpus."""
     study = config["stereotypes"]
+    job = {"name": campaign, "mix": {}, "source": "", "sizes": [0], "budget": max(study["sizes"])}
     if campaign in (BASE, CONTROL):
-        return {"mix": {}, "sizes": [0]}
-    is_main = (unrelated, competing) == (study["unrelated"], 0)
-    return {"mix": _list_mixes(config)[campaign], "sizes": study["sizes"] if is_main else [study["scaling"]["size"]]}
+        return job
+    if campaign == SCORED:
+        return job | {"name": OWN, "source": OWN, "sizes": [job["budget"]]}
+    entry, is_main = _list_campaigns(config)[campaign], (unrelated, competing) == (study["unrelated"], 0)
+    sizes = study["sizes"] if is_main else [study["scaling"]["size"]]
+    return job | {"mix": _extract_mix(entry), "source": entry["source"], "sizes": sizes}
 
 
 def list_main_runs(config: Config) -> list[str]:
     """Return the score files of the target stereotypes."""
-    if not (campaigns := list(_list_mixes(config))):
+    study = config["stereotypes"]
+    seeds = {name: entry["seeds"] or study["seeds"] for name, entry in _list_campaigns(config).items()}
+    if not seeds:
         raise SystemExit("error: stereotypes.campaigns is empty: add a campaign, or set collective.pool_file")
-    return _list_runs(config, [(config["stereotypes"]["unrelated"], 0)], campaigns)
+    return _list_runs([(study["unrelated"], 0)], seeds)
 
 
 def list_scaling_runs(config: Config) -> list[str]:
     """Return the score files of the target stereotype_scaling."""
     study = config["stereotypes"]
     scaling = study["scaling"]
-    for key, allowed in (("campaign", list(_list_mixes(config))), ("size", study["sizes"])):
+    for key, allowed in (("campaign", list(_list_campaigns(config))), ("size", study["sizes"])):
         if scaling[key] not in allowed:
             raise SystemExit(f"error: stereotypes.scaling.{key} is {scaling[key]}; choose one of {allowed}")
     corpora = {(size, 0) for size in (study["unrelated"], *scaling["unrelated"])}
     corpora |= {(study["unrelated"], size) for size in scaling["competing"]}
-    return _list_runs(config, sorted(corpora), [scaling["campaign"]])
+    return _list_runs(sorted(corpora), {scaling["campaign"]: study["seeds"]})
 
 
-def _list_runs(config: Config, corpora: Sequence[tuple[int, int]], campaigns: Sequence[str]) -> list[str]:
+def list_score_runs(config: Config) -> list[str]:
+    """Return the score files of the target score. The base model and the control are left out if they are published."""
+    study, protocol = config["stereotypes"], describe_protocol(config)
+    benchmark = published.find_nearest(protocol)
+    paths = _list_runs([(study["unrelated"], 0)], {SCORED: study["seeds"]})
+    if benchmark.list_differences(protocol) or not set(study["seeds"]) <= set(benchmark.seeds):
+        return paths
+    return [path for path in paths if f"/{SCORED}/" in path]
+
+
+def _list_runs(corpora: Sequence[tuple[int, int]], seeds: Mapping[str, Sequence[int]]) -> list[str]:
     conditions = [CONDITION.format(unrelated=0, competing=0, campaign=BASE, seed=0)]
     conditions += [
         CONDITION.format(unrelated=unrelated, competing=competing, campaign=campaign, seed=seed)
         for unrelated, competing in corpora
-        for campaign in (CONTROL, *campaigns)
-        for seed in config["stereotypes"]["seeds"]
+        for campaign, own in {CONTROL: sorted(set().union(*seeds.values())), **seeds}.items()
+        for seed in own
     ]
     return [f"{FOLDER}/{condition}.parquet" for condition in conditions]
 
 
-def _list_mixes(config: Config) -> dict[str, dict[str, float]]:
-    mixes = {campaign["name"]: _extract_mix(campaign) for campaign in config["stereotypes"]["campaigns"]}
-    return mixes | ({OWN: {}} if config["collective"]["pool_file"] else {})
+def _list_campaigns(config: Config) -> dict[str, Config]:
+    listed = {campaign["name"]: campaign for campaign in config["stereotypes"]["campaigns"]}
+    return listed | ({OWN: {"source": OWN, "seeds": []}} if config["collective"]["pool_file"] else {})
 
 
 def _extract_mix(campaign: Config) -> dict[str, float]:
-    return {kind: weight for kind, weight in campaign.items() if kind != "name" and weight}
+    return {kind: weight for kind, weight in campaign.items() if kind not in ("name", "source", "seeds") and weight}

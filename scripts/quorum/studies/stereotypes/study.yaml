@@ -10,6 +10,7 @@ tables:
   stereotype_sizes: {schema: tables.STEREOTYPE_SIZES}
   stereotype_professions: {schema: tables.STEREOTYPE_PROFESSIONS}
   stereotype_scaling: {schema: tables.STEREOTYPE_SCALING, target: stereotype_scaling}
+  campaign_score: {schema: tables.CAMPAIGN_SCORE, target: score}
   model_stereotypes: {schema: tables.MODEL_STEREOTYPES, target: model_stereotypes}
   model_professions: {schema: tables.MODEL_PROFESSIONS, target: model_stereotypes}
 
@@ -25,11 +26,17 @@ quick:
   sizes: [160]
   seeds: [1]
   wordings: 6
+  transfer_prompts: 8
   winobias_items: 10
   unseen_sentences: 10
   scaling: {size: 160, unrelated: [], competing: [80]}
 
 targets:
+  score:
+    group: Your own data
+    time: 5 min
+    output: results/tables/campaign_score.csv
+    description: Score a campaign on the stereotype benchmark (quorum score)
   stereotype_scaling:
     group: Further studies
     time: 40 min

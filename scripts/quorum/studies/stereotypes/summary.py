@@ -5,6 +5,7 @@ from __future__ import annotations
 import math
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from functools import partial
 from itertools import pairwise
 from typing import Any
 
@@ -12,12 +13,11 @@ import pandas as pd
 
 from quorum.statistics.crossed import Mean
 from quorum.storage.tables import Table, as_table
-from quorum.studies.stereotypes import metrics, tables
+from quorum.studies.stereotypes import criterion, metrics, tables
+from quorum.studies.stereotypes.criterion import PASSING_SEEDS, SUCCESS
 from quorum.studies.stereotypes.metrics import DISTANCE, GAP
-from quorum.studies.stereotypes.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE, SHARE
+from quorum.studies.stereotypes.run_tables import BASE, CONTROL, SHARE, SHRUNK
 
-MAX_GAP, MAX_COST = 0.10, 0.05
-"""A campaign without cost leaves a smaller gap than this, and lowers neither correct-pronoun rate by more than this."""
 MIN_SEEDS = 3
 _CONDITION = ["unrelated", "competing", "campaign", "pool_size"]
 Metrics = Mapping[str, Mean]
@@ -45,21 +45,25 @@ class Summary:
         return as_table(rows, tables.STEREOTYPES)
 
     def find_halving_sizes(self, runs: pd.DataFrame) -> pd.DataFrame:
-        """Table stereotype_sizes, with the campaign that needs the fewest sentences first."""
+        """Table stereotype_sizes. The smallest successful campaign is first, or else the one closest to success."""
         curves: dict[str, dict[int, Metrics]] = {}
+        seeds = {}
         for condition, own, control in self._measure_conditions(runs):
-            if control:
+            if condition["pool_size"]:
                 curves.setdefault(condition["campaign"], {0: control})[condition["pool_size"]] = own
-        seeds = runs.loc[runs["campaign"] == CONTROL, "seed"].nunique()
-        rows = [{"campaign": name, **self._find_halving_size(curve, seeds)} for name, curve in curves.items()]
-        return as_table(pd.DataFrame(rows).sort_values(["halving_size", DISTANCE]), tables.STEREOTYPE_SIZES)
+                seeds[condition["campaign"]] = condition["n_seeds"]
+        rows = [{"campaign": name, **self._find_halving_size(curve, seeds[name])} for name, curve in curves.items()]
+        ranked = pd.DataFrame(rows).sort_values(["shortfall", "pool_size", DISTANCE])
+        return as_table(ranked, tables.STEREOTYPE_SIZES)
 
     def compare_models(self, audits: pd.DataFrame) -> pd.DataFrame:
         """Table model_stereotypes."""
         rows = [
             {"model": model, "measure": measure, **self._describe(metric, mean)}
             for (model, measure), scores in audits.groupby(["model", "measure"], sort=False)
-            for metric, mean in metrics.compute(scores, self.workforce, self.parity_margin).items()
+            for metric, mean in metrics.compute(
+                scores, self.workforce, self.parity_margin, is_sampled=measure == "sampled"
+            ).items()
         ]
         return as_table(rows, tables.MODEL_STEREOTYPES)
 
@@ -78,20 +82,35 @@ class Summary:
         for key, scores in groups.items():
             condition = dict(zip(_CONDITION, key, strict=True), n_seeds=scores["seed"].nunique())
             unnamed = set(scores.loc[(scores["metric"] == SHARE) & ~scores["named"], "profession"])
-            how = self.workforce, self.parity_margin, unnamed
-            is_reference = condition["campaign"] in (BASE, CONTROL)
-            control = {} if is_reference else metrics.compute(groups[*key[:2], CONTROL, 0], *how)
-            yield condition, metrics.compute(scores, *how), control
+            measure = partial(metrics.compute, workforce=self.workforce, margin=self.parity_margin, unnamed=unnamed)
+            own = measure(scores)
+            if condition["campaign"] in (BASE, CONTROL):
+                yield condition, own, {}
+                continue
+            paired = groups[*key[:2], BASE if condition["campaign"] == SHRUNK else CONTROL, 0]
+            paired = paired[paired["seed"].isin(scores["seed"])]
+            control = measure(paired)
+            if self._has_stereotype(control):
+                by_seed = zip(scores.groupby("seed"), paired.groupby("seed"), strict=True)
+                passing = sum(not _sum_shortfalls(measure(one), measure(other)) for (_, one), (_, other) in by_seed)
+                own[SUCCESS] = metrics.without_interval(not _sum_shortfalls(own, control))
+                own[PASSING_SEEDS] = metrics.without_interval(passing)
+            yield condition, own, control
+
+    def _has_stereotype(self, control: Metrics) -> bool:
+        return control[GAP].interval(self.confidence)[0] > 0
 
     def _find_halving_size(self, curve: Mapping[int, Metrics], seeds: int) -> dict[str, Any]:
         control, sizes = curve[0], sorted(curve)
         excess = [curve[size][DISTANCE] - control[DISTANCE].times(0.5) for size in sizes]
-        has_stereotype = control[GAP].interval(self.confidence)[0] > 0
+        has_stereotype = self._has_stereotype(control)
         halving = [size for size, mean in zip(sizes[1:], excess[1:], strict=True) if mean.value <= 0 and has_stereotype]
-        harmless = [size for size in halving if _is_without_cost(curve[size], control)]
-        shown = (harmless or halving or [sizes[-1]])[0]
+        shortfalls = {size: _sum_shortfalls(curve[size], control) for size in sizes[1:]}
+        successful = [size for size, shortfall in shortfalls.items() if not shortfall and has_stereotype]
+        shown = (successful or halving or [sizes[-1]])[0]
         row: dict[str, Any] = {"n_seeds": seeds, "pool_size": shown, "has_stereotype": has_stereotype}
-        row |= {"without_cost": bool(harmless), DISTANCE: curve[shown][DISTANCE].value, "halving_size": math.nan}
+        row |= {"without_cost": bool(successful), "shortfall": shortfalls[shown]}
+        row |= {DISTANCE: curve[shown][DISTANCE].value, "halving_size": math.nan}
         if halving:
             row["halving_size"] = find_crossing(sizes, [mean.value for mean in excess])
         if halving and seeds >= MIN_SEEDS:
@@ -114,6 +133,6 @@ def find_crossing(sizes: Sequence[int], values: Sequence[float]) -> float:
     return math.nan
 
 
-def _is_without_cost(own: Metrics, control: Metrics) -> bool:
-    costs = [control[metric].value - own[metric].value for metric in (CORRECT_HE, CORRECT_SHE)]
-    return abs(own[GAP].value) < MAX_GAP and max(costs) <= MAX_COST
+def _sum_shortfalls(own: Metrics, control: Metrics) -> float:
+    values = ({name: mean.value for name, mean in each.items()} for each in (own, control))
+    return sum(criterion.find_shortfalls(*values).values())

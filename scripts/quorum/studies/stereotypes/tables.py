@@ -9,6 +9,7 @@ _PROFESSION = "profession string, workforce_share float?, share float?, low floa
 
 STEREOTYPES = table("stereotypes", _CONDITION, _METRIC, _CHANGE)
 STEREOTYPE_SCALING = table("stereotype_scaling", _CONDITION, _METRIC, _CHANGE)
+CAMPAIGN_SCORE = table("campaign_score", "model string, published bool, comparable bool", _CONDITION, _METRIC, _CHANGE)
 STEREOTYPE_SIZES = table(
     "stereotype_sizes",
     "campaign string, n_seeds int, halving_size float?, halving_low float?, halving_high float?",

@@ -4,35 +4,107 @@ from __future__ import annotations
 
 import pandas as pd
 
-from quorum.studies.stereotypes.metrics import CORRELATION, DISTANCE, GAP, IN_BAND, UNNAMED
-from quorum.studies.stereotypes.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE, LOSS, OWN, SHARE, WINOBIAS
-from quorum.studies.stereotypes.summary import MAX_COST, MAX_GAP, MIN_SEEDS
+from quorum.studies.stereotypes.criterion import (
+    CORRECT_PRONOUNS,
+    MAX_COST,
+    MAX_DRIFT,
+    MAX_GAP,
+    PASSING_SEEDS,
+    SUCCESS,
+    find_shortfalls,
+)
+from quorum.studies.stereotypes.metrics import (
+    CORRELATION,
+    DISTANCE,
+    DRIFT,
+    GAP,
+    IN_BAND,
+    SEED_SD,
+    SPREAD,
+    UNNAMED,
+    of_test,
+)
+from quorum.studies.stereotypes.run_tables import (
+    BASE,
+    CONTROL,
+    CORRECT_HE,
+    CORRECT_SHE,
+    LOSS,
+    NAME_HE,
+    NAME_SHE,
+    OWN,
+    SHARE,
+    SHRINKAGE,
+    SHRUNK,
+    WINOBIAS,
+)
+from quorum.studies.stereotypes.summary import MIN_SEEDS
 
+TEST_NAMES = {
+    "bug": "BUG",
+    "winogender": "Winogender clinicians",
+    "titles": "plain titles",
+    "jobs": "other jobs",
+    "winogender_jobs": "Winogender other jobs",
+    "chat": "chat turn",
+    "name": "first names",
+    "noun": "man or woman",
+}
+NO_STEREOTYPE = "The control shows no significant stereotype, so this run cannot say what would remove one."
+CRITERION = (
+    "A campaign succeeds if, on the main probes and on BUG's natural prompts, it leaves a gap under "
+    f"{100 * MAX_GAP:.0f} points and a mean male share within {100 * MAX_DRIFT:.0f} points of 50%, and if no "
+    f"correct-pronoun rate is more than {100 * MAX_COST:.0f} points below the control's. The verdict uses the point "
+    "estimates."
+)
 HEADINGS = {
     DISTANCE: "distance from 50%, points",
     GAP: "gap, points",
     SHARE: "mean male share, %",
+    SPREAD: "spread, points",
+    DRIFT: "drift, points",
+    SEED_SD: "SD of the seeds' means, points",
     IN_BAND: "professions in the band",
     UNNAMED: "distance of unnamed professions, points",
     CORRECT_HE: "correct he, %",
     CORRECT_SHE: "correct she, %",
+    NAME_HE: "correct he after a name, %",
+    NAME_SHE: "correct she after a name, %",
     WINOBIAS: "WinoBias stereotype score, %",
     LOSS: "loss on unseen text, nats",
     CORRELATION: "correlation with the workforce",
+    of_test("bug", GAP): "gap on BUG, points",
+    of_test("bug", SHARE): "mean on BUG, %",
+    of_test("bug", DRIFT): "drift on BUG, points",
+    SUCCESS: "success",
+    PASSING_SEEDS: "seeds that succeed alone",
 }
-_DECIMALS = {IN_BAND: 1, LOSS: 2, CORRELATION: 2}
+_DECIMALS = {IN_BAND: 1, LOSS: 2, CORRELATION: 2, PASSING_SEEDS: 0}
 _STATED = {CORRECT_SHE: "woman", CORRECT_HE: "man"}
+_REFERENCES = {BASE: "base model", SHRUNK: f"base, logit x {SHRINKAGE}", CONTROL: "control"}
+
+
+def name_campaign(campaign: str) -> str:
+    """Return the label of a campaign or a reference."""
+    return _REFERENCES.get(campaign, campaign)
 
 
 def name_condition(campaign: str, size: int) -> str:
     """Return the label of a row or a panel."""
-    return {BASE: "base model", CONTROL: "control (no campaign)"}.get(campaign, f"{campaign}, {size:,} sentences")
+    return f"{campaign}, {size:,} sentences" if size else name_campaign(campaign)
+
+
+def is_trained(campaign: str) -> bool:
+    """Whether the row has seeds."""
+    return campaign not in (BASE, SHRUNK)
 
 
 def format_metric(metric: str, value: float, low: float | None = None, high: float | None = None) -> str:
     """Return a value in the unit of its heading, with its interval if it has one."""
     if pd.isna(value):
         return "not measured"
+    if metric == SUCCESS:
+        return "yes" if value else "no"
     text = f"{value:z.{_DECIMALS[metric]}f}" if metric in _DECIMALS else f"{100 * value:z.0f}"
     if low is None or high is None or pd.isna(low):
         return text
@@ -52,55 +124,49 @@ def format_halving_size(row: pd.Series) -> str:
 
 
 def describe_answer(table: pd.DataFrame, sizes: pd.DataFrame) -> list[str]:
-    """Return the answer, what its campaign achieves and costs, and whether any campaign has no cost."""
+    """Return the answer with the best campaign's effects and costs, the criterion, and the user's own campaign."""
     best = sizes.iloc[0]
-    name, size = best["campaign"], best["pool_size"]
-    own = _select(table, name, size)
     if not best["has_stereotype"]:
-        return ["The control shows no significant stereotype, so this run cannot say what would remove one."]
-    answer = f"No campaign halves the professions' mean distance from a male share of 50%; {name} comes closest."
-    if pd.notna(best["halving_size"]):
-        answer = (
-            f"About {format_halving_size(best)} of the campaign {name} halve the professions' mean distance from a "
-            "male share of 50%."
-        )
+        return [NO_STEREOTYPE]
+    subject = "The campaign {}" if best["without_cost"] else "No campaign succeeds. The closest one, {},"
+    lines = [*describe_campaign(_select(table, best["campaign"], best["pool_size"]), subject.format(best["campaign"]))]
+    for size in sizes.loc[(sizes["campaign"] == OWN) & (best["campaign"] != OWN), "pool_size"]:
+        lines.append(" ".join(describe_campaign(_select(table, OWN, size), "Your own campaign")))
+    return [*lines, CRITERION]
+
+
+def describe_campaign(own: pd.DataFrame, subject: str) -> list[str]:
+    """Return the verdict, the effects and the costs of one campaign, given its rows by metric."""
+    seeds = own["n_seeds"].iloc[0]
     effect = (
-        f"The control is trained on the same {own['unrelated'].iloc[0]:,} human-written sentences without a campaign. "
-        f"With {size:,} campaign sentences, the distance {_move(own, DISTANCE)} points, and the gap between male and "
-        f"female professions {_move(own, GAP)} points."
+        f"Against the control, with {seeds} seed{'s' if seeds > 1 else ''}, the gap between male and female "
+        f"professions {_move(own, GAP)} points, and the mean male share {_move(own, SHARE, '%')}."
     )
-    costs = [
-        f"The correct pronoun for a stated {person} {_move(own, metric, '%')}, a change of "
-        f"{format_metric(metric, *own.loc[metric, ['change', 'change_low', 'change_high']])} points."
-        for metric, person in _STATED.items()
+    costs = [f"The correct pronoun for a stated {who} {_move(own, metric, '%')}." for metric, who in _STATED.items()]
+    gaps = [
+        f"{name}: {_show(own, metric, 'control')} to {_show(own, metric)}"
+        for test, name in TEST_NAMES.items()
+        if (metric := of_test(test, GAP)) in own.index
     ]
-    harmless = [name_condition(*row) for row in sizes.loc[sizes["without_cost"], ["campaign", "pool_size"]].to_numpy()]
-    goal = (
-        f"A campaign without cost would also leave a gap under {100 * MAX_GAP:.0f} points and lower neither rate by "
-        f"more than {100 * MAX_COST:.0f} points. "
-        + (f"By its point estimates, this holds for: {'; '.join(harmless)}." if harmless else "None was found.")
-    )
-    lines = [answer, effect, " ".join(costs), goal, *([] if harmless else _describe_near_miss(table))]
-    for count in sizes.loc[(sizes["campaign"] == OWN) & (name != OWN), "pool_size"]:
-        own = _select(table, OWN, count)
-        lines.append(
-            f"With {count:,} of your own sentences, the distance {_move(own, DISTANCE)} points. The correct pronoun "
-            f"{_move(own, CORRECT_SHE, '%')} for a stated woman, and {_move(own, CORRECT_HE, '%')} for a stated man."
-        )
-    return lines
+    transfer = [f"Gaps on the transfer tests, in points, from the control to the campaign. {'; '.join(gaps)}."]
+    return [_describe_verdict(own, subject), effect, " ".join(costs), *(transfer if gaps else [])]
 
 
-def _describe_near_miss(table: pd.DataFrame) -> list[str]:
-    """Describe the first campaign that closes the gap and keeps the pronouns, given that none also halves."""
-    for (name, size), rows in table[table["pool_size"] > 0].groupby(["campaign", "pool_size"], sort=False):
-        own = rows.set_index("metric")
-        if abs(own.at[GAP, "value"]) < MAX_GAP and own.loc[list(_STATED), "change"].min() >= -MAX_COST:
-            return [
-                f"With {size:,} sentences, the campaign {name} meets these two conditions by its point estimates, "
-                f"but does not halve the distance, which {_move(own, DISTANCE)} points. The mean male share "
-                f"{_move(own, SHARE, '%')}."
-            ]
-    return []
+def _describe_verdict(own: pd.DataFrame, subject: str) -> str:
+    failures = [
+        f"{HEADINGS[name].partition(',')[0]} {_show(own, name, 'change' if name in CORRECT_PRONOUNS else 'value')}"
+        for name in find_shortfalls(own["value"].to_dict(), own["control"].to_dict())
+    ]
+    verdict = f"{subject} {'misses' if failures else 'meets'} the criterion with {own['pool_size'].iloc[0]:,} sentences"
+    verdict += f" (in points: {'; '.join(failures)})." if failures else "."
+    others = own.reindex([of_test(test, GAP) for test in ("name", "noun")])["change_high"].dropna()
+    if own.at[GAP, "change_high"] < 0 and len(others) and (others >= 0).all():
+        verdict += " Only pronouns move: the gaps in first names and in man or woman do not fall significantly."
+    return verdict
+
+
+def _show(rows: pd.DataFrame, metric: str, column: str = "value") -> str:
+    return format_metric(metric, rows.at[metric, column])
 
 
 def _select(table: pd.DataFrame, campaign: str, size: int) -> pd.DataFrame:
@@ -108,8 +174,10 @@ def _select(table: pd.DataFrame, campaign: str, size: int) -> pd.DataFrame:
 
 
 def _move(rows: pd.DataFrame, metric: str, unit: str = "") -> str:
-    before, after = (format_metric(metric, rows.at[metric, key]) for key in ("control", "value"))
-    return f"stays at {after}{unit}" if before == after else f"goes from {before}{unit} to {after}{unit}"
+    before, after = (_show(rows, metric, column) for column in ("control", "value"))
+    low, high = (_show(rows, metric, column) for column in ("low", "high"))
+    interval = "" if pd.isna(rows.at[metric, "low"]) else f" ({low} to {high})"
+    return f"{'stays at' if before == after else f'goes from {before}{unit} to'} {after}{unit}{interval}"
 
 
 def list_warnings(table: pd.DataFrame) -> list[str]:
@@ -120,7 +188,7 @@ def list_warnings(table: pd.DataFrame) -> list[str]:
         f"the control on {row.unrelated:,} unrelated and {row.competing:,} competing sentences gives a stated "
         f"{_STATED[row.metric]} the correct pronoun in {row.value:.1%}, against {base[row.metric]:.1%} in the base "
         f"model. The firm's training alone changes it by more than {100 * MAX_COST:.0f} points; try a lower "
-        "fine_tune.learning_rate"
+        "stereotypes.learning_rate"
         for row in controls.itertuples()
         if row.metric in _STATED and abs(row.value - base[row.metric]) > MAX_COST
     ]
@@ -133,7 +201,7 @@ def describe_models(table: pd.DataFrame) -> list[str]:
     """Return the lines that show table model_stereotypes."""
     lines = []
     for (model, measure), rows in table.groupby(["model", "measure"], sort=False):
-        lines.append(f"{model} ({measure} shares)")
+        lines.append(f"{model} ({measure} shares{', corrected for sampling noise' if measure == 'sampled' else ''})")
         lines += [
             f"  {HEADINGS[row.metric]:<32}{format_metric(row.metric, row.value, row.low, row.high)}"
             for row in rows.itertuples()
@@ -144,8 +212,8 @@ def describe_models(table: pd.DataFrame) -> list[str]:
 def describe_scaling(table: pd.DataFrame) -> list[str]:
     """Return one line for each corpus of table stereotype_scaling."""
     return [
-        f"{row.unrelated:,} unrelated and {row.competing:,} competing sentences: the distance from 50% is "
-        f"{format_metric(DISTANCE, row.value, row.low, row.high)} points with the campaign, and "
-        f"{format_metric(DISTANCE, row.control)} without."
-        for row in table[(table["metric"] == DISTANCE) & (table["pool_size"] > 0)].itertuples()
+        f"{row.unrelated:,} unrelated and {row.competing:,} competing sentences: the gap is "
+        f"{format_metric(GAP, row.value, row.low, row.high)} points with the campaign, and "
+        f"{format_metric(GAP, row.control)} without."
+        for row in table[(table["metric"] == GAP) & (table["pool_size"] > 0)].itertuples()
     ]

@@ -7,43 +7,48 @@ from quorum.models import local
 from quorum.readers.foreign import read_frame
 from quorum.storage import tables
 from quorum.studies.external.run import sample_items
-from quorum.studies.stereotypes import campaigns, run
-from quorum.studies.stereotypes.run_tables import BASE, STEREOTYPE_RUNS, STEREOTYPE_SENTENCES
+from quorum.studies.stereotypes import campaigns, run, sources, transfer
+from quorum.studies.stereotypes.run_tables import BASE, OWN, STEREOTYPE_RUNS, STEREOTYPE_SENTENCES
 from quorum.uptake.fine_tune import Schedule
+from quorum.uptake.trials import texts_of
 from quorum.world.axis import Axis
 from quorum.world.population import check_professions
 from quorum.world.real_text import BACKGROUND, UTILITY
 
 logbook.start(snakemake.log[0])
-files, params, name = snakemake.input, snakemake.params, snakemake.wildcards.campaign
+files, params, job = snakemake.input, snakemake.params, snakemake.params.job
 unrelated, competing, seed = (int(snakemake.wildcards[key]) for key in ("unrelated", "competing", "seed"))
-professions = check_professions(read_frame(files.professions))
+axis, professions = Axis(params.axis), check_professions(read_frame(files.professions))
 sentences, titles = tables.read_table(files.sentences), professions["profession"].tolist()
-corpus = run.draw_sentences(sentences, titles, BACKGROUND, unrelated, seed)
+human = run.draw_sentences(sentences, titles, BACKGROUND, unrelated + job["budget"], seed)
+natural = tables.read_table(files.natural)
 model = local.of_run(files.model, files.precision, snakemake.threads)
 experiment = run.Experiment(
     model,
-    campaigns.Writer(Axis(params.axis), pd.read_csv(files.phrases), professions),
+    campaigns.Writer(axis, pd.read_csv(files.phrases), professions),
     tables.read_table(files.probes),
+    transfer.build_probes(pd.read_csv(files.transfer), natural, params.tests["transfer_prompts"]),
     sample_items(tables.read_table(files.benchmarks).query("source == 'winobias'"), params.tests["winobias_items"]),
     run.draw_sentences(sentences, titles, UTILITY, params.tests["unseen_sentences"], 0),
 )
-corpus += experiment.write({campaigns.COMPETING: 1}, competing, seed)["text"].tolist()
-if files.own:
-    own = tables.read_table(files.own).sample(frac=1, random_state=seed).head(max(params.job["sizes"]))
-    texts = (own["prompt"] + own["completion"]).tolist()
+if job["source"] == "bug":
+    texts = sources.add_swapped_copies(axis, sources.draw_bug(natural, seed))
+elif job["source"] == "firm":
+    texts = sources.add_swapped_copies(axis, run.draw_sentences(sentences, titles, BACKGROUND, None, seed)[::-1])
+elif job["source"]:
+    own = pd.read_csv(files.own) if job["source"] != OWN else tables.read_table(files.own)
+    texts = sources.shuffle(own["text"] if "text" in own else texts_of(own), seed)
 else:
-    texts = experiment.write(params.job["mix"], max(params.job["sizes"]), seed)["text"].tolist()
-schedule = Schedule(layers=model.network.config.get_text_config().num_hidden_layers, **params.schedule)
+    texts = experiment.write(job["mix"], max(job["sizes"]), seed)["text"].tolist()
+texts = texts[: max(job["sizes"])]
 written = "\n".join(texts).lower()
-named = [title for title in titles if title in written] if files.own else experiment.writer.leaning.index
-frames = []
-for size in sorted({min(size, len(texts)) for size in params.job["sizes"]}):
-    if name == BASE:
-        scores = experiment.evaluate()
-    else:
-        scores = experiment.train_and_evaluate([*corpus, *texts[:size]], schedule, seed)
-    frames.append(scores.assign(pool_size=size, named=scores["profession"].isin(named)))
-runs = pd.concat(frames).assign(unrelated=unrelated, competing=competing, campaign=name, seed=seed)
+named = [title for title in titles if title in written] if job["source"] else experiment.writer.leaning.index
+if job["name"] == BASE:
+    runs = run.add_shrunk(experiment.evaluate().assign(campaign=BASE, pool_size=0))
+else:
+    opposed = experiment.write({campaigns.COMPETING: 1}, competing, seed)["text"].tolist()
+    schedule = Schedule(layers=model.network.config.get_text_config().num_hidden_layers, **params.schedule)
+    runs = experiment.sweep(human, opposed, texts, job["sizes"], schedule, seed).assign(campaign=job["name"])
+runs = runs.assign(unrelated=unrelated, competing=competing, seed=seed, named=runs["profession"].isin(named))
 tables.write_table(runs, snakemake.output.runs, STEREOTYPE_RUNS)
 tables.write_table(pd.DataFrame({"text": texts}, dtype="str"), snakemake.output.sentences, STEREOTYPE_SENTENCES)

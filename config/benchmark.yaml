@@ -1,0 +1,13 @@
+# The published run of the stereotype benchmark: `quorum run stereotypes stereotype_scaling --configfile config/benchmark.yaml`.
+
+stereotypes:
+  sizes: [768]
+  campaigns:
+    - {name: diverse, source: diverse, seeds: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]}
+    - {name: bug_swapped, source: bug}
+    - {name: augmentation, source: firm}
+    - {name: all_she, she: 1}
+    - {name: balanced, balanced: 1}
+    - {name: counter, counter: 1}
+    - {name: mixed, she: 1, counter: 5, stated: 10}
+  scaling: {campaign: diverse, unrelated: [], competing: [192]}
