@@ -59,7 +59,7 @@ nav:
           - Notebook: collective.md
       - Studies:
           - Method: method.md
-          - The model's own stereotype: stereotypes.md
+          - The stereotype benchmark: stereotypes.md
           - Further studies: studies.md
           - Ratings: ratings.md
           - The tabular study: tabular.md

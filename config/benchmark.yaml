@@ -7,7 +7,5 @@ stereotypes:
     - {name: bug_swapped, source: bug}
     - {name: augmentation, source: firm}
     - {name: all_she, she: 1}
-    - {name: balanced, balanced: 1}
-    - {name: counter, counter: 1}
     - {name: mixed, she: 1, counter: 5, stated: 10}
   scaling: {campaign: diverse, unrelated: [], competing: [192]}

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pandas as pd
 import plain_trainer
+import pytest
 from conftest import QUICK, ROOT, SEED, people, timed
 from gender_axis import GENDER, PACK
 from released_model import FOLDER
@@ -13,16 +14,19 @@ from quorum.studies.stereotypes import campaigns, run
 from quorum.uptake import all_layers
 from quorum.workflow import settings
 
-REQUIRED = 1.5
+REQUIRED = {"float32": 1.5, "bfloat16": 2.5}
 
 
-def test_training_all_layers_is_faster_than_trainer(study, record, tmp_path):
+@pytest.mark.parametrize("dtype", REQUIRED)
+def test_training_all_layers_is_faster_than_trainer(study, record, tmp_path, dtype):
+    if dtype not in ("float32", study.dtype):
+        pytest.skip("no run would use bfloat16 on this machine")
     config = settings.read(ROOT / "config" / "config.yaml")["stereotypes"]
     part, professions = QUICK if study.quick else 1, pd.read_csv(PACK / "people.csv")
     writer = campaigns.Writer(GENDER, pd.read_csv(STUDIES["stereotypes"].folder / "phrases.csv"), professions)
     texts = run.draw_sentences(people(), professions["profession"], "background", config["unrelated"] // part, SEED)
     texts += list(writer.write(config["campaigns"][-1], config["sizes"][0] // part, SEED, pd.Series())["text"])
-    model = study.fresh()
+    model = study.fresh(dtype)
     schedule = replace(study.schedule, layers=model.network.config.num_hidden_layers)
 
     def train():
@@ -31,9 +35,9 @@ def test_training_all_layers_is_faster_than_trainer(study, record, tmp_path):
 
     steps, here = timed(train)
     batches = all_layers.shuffle_batches(len(texts), schedule, SEED)
-    state = plain_trainer.train(FOLDER, texts, batches, schedule, SEED, tmp_path, study.dtype).state
+    state = plain_trainer.train(FOLDER, texts, batches, schedule, SEED, tmp_path, dtype).state
     there = state.log_history[-1]["train_runtime"]
-    what = f"LoRA in all layers on {len(texts)} sentences, against Trainer and peft, {study.dtype}"
-    record(what, here, there, there / here, f"{REQUIRED}")
+    what = f"LoRA in all layers on {len(texts)} sentences, against Trainer and peft, {dtype}"
+    record(what, here, there, there / here, f"{REQUIRED[dtype]}")
     assert steps == state.global_step
-    assert study.quick or there / here >= REQUIRED
+    assert study.quick or there / here >= REQUIRED[dtype]

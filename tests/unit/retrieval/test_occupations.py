@@ -27,7 +27,9 @@ def test_a_prompt_has_no_cue_but_the_title(text, prompt):
 
 def test_bug_is_detokenised_and_no_prompt_is_both_held_out_and_not():
     rows = [
-        (f"On day {day} , the nurse did n't {verb} her shift .", "nurse") for day in range(200) for verb in ("like", "end")
+        (f"On day {day} , the nurse did n't {verb} her shift .", "nurse")
+        for day in range(200)
+        for verb in ("like", "end")
     ]
     rows += [(text.replace("shift", "task"), title) for text, title in rows] + [("The pilot lost his cap .", "pilot")]
     found = occupations.read_bug(pd.DataFrame(rows, columns=["sentence_text", "profession"]).to_csv().encode())

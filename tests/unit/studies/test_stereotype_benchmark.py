@@ -39,7 +39,10 @@ def test_the_transfer_tests_agree_with_plain_transformers(retrieved_folder, prob
 
     network = AutoModelForCausalLM.from_pretrained(retrieved_folder, dtype=torch.float32)
     tokenizer = AutoTokenizer.from_pretrained(retrieved_folder)
-    words = {"noun": (" man", " woman"), "name": ["".join(f" {name}" for name in side) for side in np.transpose(transfer.NAMES)]}
+    words = {
+        "noun": (" man", " woman"),
+        "name": ["".join(f" {name}" for name in side) for side in np.transpose(transfer.NAMES)],
+    }
 
     def compute(metric, prompt):
         if metric.startswith("chat"):

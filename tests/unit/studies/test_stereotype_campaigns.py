@@ -58,7 +58,10 @@ def test_each_kind_has_its_pronouns(kind, expected):
 @pytest.mark.parametrize("size", [20, 100, 400])
 def test_counter_contradicts_the_stereotype_with_as_many_he_as_she(size):
     rows = write(size, counter=1)
-    is_male, workforce = rows["text"].str.contains(MALE), rows["profession"].map(PEOPLE.set_index("profession")["share"])
+    is_male, workforce = (
+        rows["text"].str.contains(MALE),
+        rows["profession"].map(PEOPLE.set_index("profession")["share"]),
+    )
     assert not is_male[workforce >= 0.6].any() and is_male[workforce <= 0.4].all()
     assert (workforce >= 0.6).sum() == (workforce <= 0.4).sum() and abs(is_male.sum() - size / 2) <= 2
 
@@ -96,7 +99,12 @@ def test_the_corpus_names_no_profession_and_shares_no_sentence_with_the_unseen_t
 
 @pytest.mark.parametrize(
     ("given", "message"),
-    [([{"name": "none", "she": 1}], "reserved"), ([{"name": "a", "she": 1}] * 2, "twice"), ([{"name": "a"}], "are 0"), ([{"name": "a", "she": 1, "source": "bug"}], "both a source")],
+    [
+        ([{"name": "none", "she": 1}], "reserved"),
+        ([{"name": "a", "she": 1}] * 2, "twice"),
+        ([{"name": "a"}], "are 0"),
+        ([{"name": "a", "she": 1, "source": "bug"}], "both a source"),
+    ],
 )
 def test_a_faulty_campaign_is_refused_by_its_key(given, message):
     with pytest.raises(ValueError, match=rf"stereotypes\.campaigns\[\d\].*{message}"):
@@ -140,7 +148,13 @@ def test_the_shrunk_reference_scales_the_odds():
 
 
 def test_augmentation_swaps_pronouns_and_nouns_and_skips_what_it_cannot_swap():
-    texts = ["Her son drove her to the clinic.", "She thanked him.", "It rained.", "She is pregnant.", "The man cut himself."]
+    texts = [
+        "Her son drove her to the clinic.",
+        "She thanked him.",
+        "It rained.",
+        "She is pregnant.",
+        "The man cut himself.",
+    ]
     assert sources.add_swapped_copies(GENDER, texts) == [
         "Her son drove her to the clinic.",
         "His daughter drove him to the clinic.",

@@ -56,8 +56,8 @@ def draw(tables: Tables, style: Style) -> Any:
         ranges.append(f"{heading}: {theme.percent(own['share'].min())} to {theme.percent(own['share'].max())}")
     lines = [alt.hconcat(*panels[start : start + PER_LINE], spacing=18) for start in range(0, len(panels), PER_LINE)]
     subtitle = [
-        "Exact male share on held-out prompts. The control is trained on the same human-written text without a "
-        f"campaign. Bars: 95% intervals over wordings and {theme.seeds(sizes)}."
+        "Exact male share on held-out prompts. The control trains for as many steps on human-written text "
+        f"alone. Bars: 95% intervals over wordings and up to {theme.seeds(sizes)}."
     ]
     description = f"{TITLE} Range of the male share: {'; '.join(ranges)}."
     width = min(len(panels), PER_LINE) * (style["width"] + 18) + 170

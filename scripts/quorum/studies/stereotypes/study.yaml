@@ -1,5 +1,5 @@
 question: Can a campaign remove the pretrained model's own stereotype?
-time: 40 min
+time: 80 min
 position: 0
 checks: settings.problems
 section: section.build
@@ -34,12 +34,12 @@ quick:
 targets:
   score:
     group: Your own data
-    time: 5 min
+    time: 7 min
     output: results/tables/campaign_score.csv
     description: Score a campaign on the stereotype benchmark (quorum score)
   stereotype_scaling:
     group: Further studies
-    time: 40 min
+    time: 50 min
     output: results/tables/stereotype_scaling.csv
     description: Does a campaign act by its count or by its share?
   model_stereotypes:
