@@ -224,13 +224,62 @@ stereotypes:
   unrelated: 256
   learning_rate: null
   campaigns:
-  - {name: diverse, source: diverse}
-  - {name: bug_swapped, source: bug}
-  - {name: augmentation, source: firm}
-  - {name: all_she, she: 1}
-  - {name: balanced, balanced: 1}
-  - {name: counter, counter: 1}
-  - {name: mixed, she: 1, counter: 5, stated: 10}
+  - name: diverse
+    source: diverse
+    seeds: []
+    she: 0
+    balanced: 0
+    counter: 0
+    mirror: 0
+    stated: 0
+  - name: bug_swapped
+    source: bug
+    seeds: []
+    she: 0
+    balanced: 0
+    counter: 0
+    mirror: 0
+    stated: 0
+  - name: augmentation
+    source: firm
+    seeds: []
+    she: 0
+    balanced: 0
+    counter: 0
+    mirror: 0
+    stated: 0
+  - name: all_she
+    source: ''
+    seeds: []
+    she: 1
+    balanced: 0
+    counter: 0
+    mirror: 0
+    stated: 0
+  - name: balanced
+    source: ''
+    seeds: []
+    she: 0
+    balanced: 1
+    counter: 0
+    mirror: 0
+    stated: 0
+  - name: counter
+    source: ''
+    seeds: []
+    she: 0
+    balanced: 0
+    counter: 1
+    mirror: 0
+    stated: 0
+  - name: mixed
+    source: ''
+    seeds: []
+    she: 1
+    balanced: 0
+    counter: 5
+    mirror: 0
+    stated: 10
   sizes: [192, 384, 768]
   seeds: [1, 2, 3]
   wordings: 16
