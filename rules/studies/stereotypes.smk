@@ -67,21 +67,6 @@ rule accept_scored_campaign:
         "../../scripts/run_study_script.py"
 
 
-def describe_stereotype_job(wildcards):
-    return stereotype_settings.describe_job(
-        config, wildcards.campaign, int(wildcards.unrelated), int(wildcards.competing)
-    )
-
-
-def find_campaign_file(wildcards):
-    if wildcards.campaign == stereotype_settings.SCORED:
-        return rules.accept_scored_campaign.output.sentences
-    return {
-        stereotype_settings.OWN: rules.accept_stereotype_campaign.output.contributions,
-        "diverse": shipped("resources/campaigns/diverse.csv"),
-    }.get(describe_stereotype_job(wildcards)["source"], [])
-
-
 rule trace_stereotypes:
     """Train all layers on human-written text and one campaign, at each of its sizes, and evaluate the models."""
     input:
@@ -93,7 +78,11 @@ rule trace_stereotypes:
         benchmarks="resources/retrieved/stereotypes.parquet",
         natural=rules.retrieve_occupations.output.sentences,
         transfer=shipped(STUDIES["stereotypes"].folder / "transfer.csv"),
-        own=find_campaign_file,
+        own=lambda wildcards: {
+            stereotype_settings.SCORED: rules.accept_scored_campaign.output.sentences,
+            stereotype_settings.OWN: rules.accept_stereotype_campaign.output.contributions,
+            "diverse": shipped("resources/campaigns/diverse.csv"),
+        }.get(stereotype_settings.find_source(config, wildcards.campaign), []),
         code=code_of("stereotypes/trace_stereotypes"),
     output:
         runs=f"{STEREOTYPE_RUN}.parquet",
@@ -108,7 +97,9 @@ rule trace_stereotypes:
         axis=AXIS.counting,
         tests=keys("stereotypes", "transfer_prompts", "winobias_items", "unseen_sentences"),
         schedule=stereotype_settings.build_schedule(config),
-        job=describe_stereotype_job,
+        job=lambda wildcards: stereotype_settings.describe_job(
+            config, wildcards.campaign, int(wildcards.unrelated), int(wildcards.competing)
+        ),
     script:
         "../../scripts/run_study_script.py"
 

@@ -76,6 +76,12 @@ def describe_job(config: Config, campaign: str, unrelated: int, competing: int) 
     return job | {"mix": _extract_mix(entry), "source": entry["source"], "sizes": sizes}
 
 
+def find_source(config: Config, campaign: str) -> str:
+    """Return where a job's sentences come from: a campaign's source, or else the job's name."""
+    listed = _list_campaigns(config)
+    return listed[campaign]["source"] if campaign in listed else campaign
+
+
 def list_main_runs(config: Config) -> list[str]:
     """Return the score files of the target stereotypes."""
     study = config["stereotypes"]
