@@ -198,7 +198,7 @@ def test_the_figure_of_the_answer_leaves_out_campaigns_behind_filters():
 @pytest.mark.parametrize(
     ("heading", "blocks"),
     [
-        ("Removing a real stereotype", ["stereotype_answer", "stereotype_rows", "stereotype_gpt2", "profession_range"]),
+        ("Removing a real stereotype", ["stereotype_answer", "stereotype_gpt2", "profession_range"]),
         ("Undoing an injected bias", ["headline", "side_effects"]),
         ("Filters", ["findings", "human_text"]),
         ("Tabular data", ["choosing"]),
