@@ -25,7 +25,7 @@ def score(
     folder: str | Path = ".",
     config: Mapping[str, Any] | None = None,
 ) -> pd.DataFrame:
-    """Score a campaign on the stereotype benchmark, as `quorum score` does, and return the table campaign_score.
+    """Score a campaign on the stereotype benchmark, as the command does, and return the table campaign_score.
 
     campaign: the sentences, a file of them, or "diverse" for the shipped campaign. seeds: their number, by default 3.
     model: "gpt2", a folder, or OWNER/NAME@COMMIT. folder: where the downloads and results go; a second call there
