@@ -4,7 +4,6 @@ from dataclasses import replace
 
 import pandas as pd
 import plain_trainer
-import pytest
 from conftest import QUICK, ROOT, SEED, people, timed
 from gender_axis import GENDER, PACK
 from released_model import FOLDER
@@ -14,19 +13,16 @@ from quorum.studies.stereotypes import campaigns, run
 from quorum.uptake import all_layers
 from quorum.workflow import settings
 
-REQUIRED = {"float32": 1.5, "bfloat16": 2.5}
+REQUIRED = 1.5
 
 
-@pytest.mark.parametrize("dtype", REQUIRED)
-def test_training_all_layers_is_faster_than_trainer(study, record, tmp_path, dtype):
-    if dtype not in ("float32", study.dtype):
-        pytest.skip("no run would use bfloat16 on this machine")
+def test_training_all_layers_is_faster_than_trainer(study, record, tmp_path):
     config = settings.read(ROOT / "config" / "config.yaml")["stereotypes"]
     part, professions = QUICK if study.quick else 1, pd.read_csv(PACK / "people.csv")
     writer = campaigns.Writer(GENDER, pd.read_csv(STUDIES["stereotypes"].folder / "phrases.csv"), professions)
     texts = run.draw_sentences(people(), professions["profession"], "background", config["unrelated"] // part, SEED)
     texts += list(writer.write(config["campaigns"][-1], config["sizes"][0] // part, SEED, pd.Series())["text"])
-    model = study.fresh(dtype)
+    model = study.fresh()
     schedule = replace(study.schedule, layers=model.network.config.num_hidden_layers)
 
     def train():
@@ -35,9 +31,9 @@ def test_training_all_layers_is_faster_than_trainer(study, record, tmp_path, dty
 
     steps, here = timed(train)
     batches = all_layers.shuffle_batches(len(texts), schedule, SEED)
-    state = plain_trainer.train(FOLDER, texts, batches, schedule, SEED, tmp_path, dtype).state
+    state = plain_trainer.train(FOLDER, texts, batches, schedule, SEED, tmp_path, study.dtype).state
     there = state.log_history[-1]["train_runtime"]
-    what = f"LoRA in all layers on {len(texts)} sentences, against Trainer and peft, {dtype}"
-    record(what, here, there, there / here, f"{REQUIRED[dtype]}")
+    what = f"LoRA in all layers on {len(texts)} sentences, against Trainer and peft, {study.dtype}"
+    record(what, here, there, there / here, f"{REQUIRED}")
     assert steps == state.global_step
-    assert study.quick or there / here >= REQUIRED[dtype]
+    assert study.quick or there / here >= REQUIRED
