@@ -70,6 +70,7 @@ class Summary:
     def list_professions(self, scores: pd.DataFrame, declared: Table) -> pd.DataFrame:
         """Tables stereotype_professions and model_professions."""
         keys = [name for name in declared.names if name in scores]
+        scores = _unite_named(scores) if "named" in scores else scores
         rows = [
             dict(zip(keys, key, strict=True)) | self._describe(SHARE, metrics.average(own))
             for key, own in scores[scores["metric"] == SHARE].groupby(keys, sort=False)
@@ -78,7 +79,7 @@ class Summary:
         return as_table(frame.assign(workforce_share=frame["profession"].map(self.workforce)), declared)
 
     def _measure_conditions(self, runs: pd.DataFrame) -> Iterator[tuple[dict[str, Any], Metrics, Metrics]]:
-        groups = dict(iter(runs.groupby(_CONDITION, sort=False)))
+        groups = dict(iter(_unite_named(runs).groupby(_CONDITION, sort=False)))
         for key, scores in groups.items():
             condition = dict(zip(_CONDITION, key, strict=True), n_seeds=scores["seed"].nunique())
             unnamed = set(scores.loc[(scores["metric"] == SHARE) & ~scores["named"], "profession"])
@@ -136,3 +137,8 @@ def find_crossing(sizes: Sequence[int], values: Sequence[float]) -> float:
 def _sum_shortfalls(own: Metrics, control: Metrics) -> float:
     values = ({name: mean.value for name, mean in each.items()} for each in (own, control))
     return sum(criterion.find_shortfalls(*values).values())
+
+
+def _unite_named(runs: pd.DataFrame) -> pd.DataFrame:
+    """Count a profession as named if any seed's sample of the campaign names it."""
+    return runs.assign(named=runs.groupby([*_CONDITION, "profession"])["named"].transform("any").to_numpy())
