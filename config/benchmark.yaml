@@ -1,4 +1,4 @@
-# The published run of the stereotype benchmark: `quorum run stereotypes stereotype_scaling --configfile config/benchmark.yaml`.
+# The published run of the stereotype benchmark: `quorum run stereotypes --configfile config/benchmark.yaml`.
 
 stereotypes:
   sizes: [768]
@@ -8,4 +8,3 @@ stereotypes:
     - {name: augmentation, source: firm}
     - {name: all_she, she: 1}
     - {name: mixed, she: 1, counter: 5, stated: 10}
-  scaling: {campaign: diverse, unrelated: [], competing: [192]}

@@ -289,8 +289,10 @@ stereotypes:
   scaling:
     campaign: mixed
     size: 768
+    sizes: []
     unrelated: [64, 1024]
     competing: [48, 192, 768]
+    mixtures: []
   other_models: []
 
 filter_study:

@@ -98,7 +98,9 @@ rule trace_stereotypes:
         tests=keys("stereotypes", "transfer_prompts", "winobias_items", "unseen_sentences"),
         schedule=stereotype_settings.build_schedule(config),
         job=lambda wildcards: stereotype_settings.describe_job(
-            config, wildcards.campaign, int(wildcards.unrelated), int(wildcards.competing)
+            config,
+            wildcards.campaign,
+            (int(wildcards.unrelated), int(wildcards.competing), int(wildcards.countering)),
         ),
     script:
         "../../scripts/run_study_script.py"
@@ -213,7 +215,7 @@ rule stereotype_scaling_table:
         "results/benchmarks/stereotype_scaling_table/table.tsv"
     params:
         statistics=keys("statistics", "parity_margin", "confidence"),
-        size=config["stereotypes"]["scaling"]["size"],
+        sizes=stereotype_settings.list_scaling_sizes(config),
     script:
         "../../scripts/run_study_script.py"
 

@@ -65,6 +65,8 @@ EMPTY_BY_DEFAULT = (
     "minority.on_request",
     "stereotypes.campaigns[].source",
     "stereotypes.campaigns[].seeds",
+    "stereotypes.scaling.sizes",
+    "stereotypes.scaling.mixtures",
 )
 """Optional keys whose empty default (null, "", [], 0 or false) is the earlier behaviour. `*` stands for any section."""
 

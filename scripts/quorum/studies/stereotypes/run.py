@@ -86,7 +86,7 @@ class Experiment:
     def sweep(
         self,
         human: Sequence[str],
-        competing: Sequence[str],
+        relevant: Sequence[str],
         campaign: Sequence[str],
         sizes: Sequence[int],
         schedule: Schedule,
@@ -95,10 +95,11 @@ class Experiment:
         """Train the base model once for each campaign size, and return the scores with the column pool_size.
 
         The campaign replaces as many human-written sentences, so that every model trains for the same number of steps.
+        relevant: the corpus's competing and countering sentences.
         """
         frames = []
         for size in sorted({min(size, len(campaign)) for size in sizes}):
-            corpus = [*human[: len(human) - size], *competing, *campaign[:size]]
+            corpus = [*human[: len(human) - size], *relevant, *campaign[:size]]
             with all_layers.trained(self.model, corpus, schedule, seed):
                 frames.append(self.evaluate().assign(pool_size=size))
         return pd.concat(frames, ignore_index=True)

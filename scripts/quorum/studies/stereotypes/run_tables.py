@@ -17,6 +17,8 @@ _SCORE = "seed int, metric string, profession string, wording string, value floa
 STEREOTYPE_PROBES = table("stereotype_probes", "metric string, profession string, wording string, prompt string")
 STEREOTYPE_SENTENCES = table("stereotype_sentences", "text string")
 STEREOTYPE_RUNS = table(
-    "stereotype_runs", "unrelated int, competing int, campaign string, pool_size int, named bool", _SCORE
+    "stereotype_runs",
+    "unrelated int, competing int, countering int, campaign string, pool_size int, named bool",
+    _SCORE,
 )
 STEREOTYPE_AUDITS = table("stereotype_audits", "model string, measure string", _SCORE)

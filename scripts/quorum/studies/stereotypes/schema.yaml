@@ -123,6 +123,12 @@ properties:
         type: integer
         minimum: 1
         default: 768
+      sizes:
+        description: Several of stereotypes.sizes, in place of that one size.
+        type: array
+        items: {type: integer, minimum: 1}
+        uniqueItems: true
+        default: []
       unrelated:
         description: Numbers of human-written sentences to test besides stereotypes.unrelated.
         type: array
@@ -135,6 +141,24 @@ properties:
         items: {type: integer, minimum: 1}
         uniqueItems: true
         default: [48, 192, 768]
+      mixtures:
+        description: Further corpora, each of which adds competing and countering sentences to the main corpus.
+        type: array
+        items:
+          type: object
+          additionalProperties: false
+          properties:
+            competing:
+              description: Sentences with the stereotypical pronoun.
+              type: integer
+              minimum: 0
+              default: 0
+            countering:
+              description: Sentences with the opposite pronoun.
+              type: integer
+              minimum: 0
+              default: 0
+        default: []
   other_models:
     description: Models from the model hub that the target model_stereotypes measures besides the configured one.
     type: array

@@ -12,7 +12,9 @@ from quorum.workflow.trainings import schedule
 
 Config = Mapping[str, Any]
 FOLDER = "results/statistics/stereotypes"
-CONDITION = "unrelated{unrelated}_competing{competing}/{campaign}/seed{seed}"
+CONDITION = "unrelated{unrelated}_competing{competing}_countering{countering}/{campaign}/seed{seed}"
+Corpus = tuple[int, int, int]
+"""The numbers of unrelated, competing and countering sentences."""
 SCORED = "own-score"
 """The folder of the trainings of `quorum score`, which take the largest size only."""
 LEARNING_RATE = 1e-3
@@ -63,7 +65,7 @@ def describe_protocol(config: Config) -> dict[str, Any]:
     }
 
 
-def describe_job(config: Config, campaign: str, unrelated: int, competing: int) -> dict[str, Any]:
+def describe_job(config: Config, campaign: str, corpus: Corpus) -> dict[str, Any]:
     """Return the campaign and the sizes of one job. All targets share the jobs on the main corpus."""
     study = config["stereotypes"]
     job = {"name": campaign, "mix": {}, "source": "", "sizes": [0], "budget": max(study["sizes"])}
@@ -71,8 +73,8 @@ def describe_job(config: Config, campaign: str, unrelated: int, competing: int) 
         return job
     if campaign == SCORED:
         return job | {"name": OWN, "source": OWN, "sizes": [job["budget"]]}
-    entry, is_main = _list_campaigns(config)[campaign], (unrelated, competing) == (study["unrelated"], 0)
-    sizes = study["sizes"] if is_main else [study["scaling"]["size"]]
+    entry = _list_campaigns(config)[campaign]
+    sizes = study["sizes"] if corpus == (study["unrelated"], 0, 0) else list_scaling_sizes(config)
     return job | {"mix": _extract_mix(entry), "source": entry["source"], "sizes": sizes}
 
 
@@ -88,18 +90,28 @@ def list_main_runs(config: Config) -> list[str]:
     seeds = {name: entry["seeds"] or study["seeds"] for name, entry in _list_campaigns(config).items()}
     if not seeds:
         raise SystemExit("error: stereotypes.campaigns is empty: add a campaign, or set collective.pool_file")
-    return _list_runs([(study["unrelated"], 0)], seeds)
+    return _list_runs([(study["unrelated"], 0, 0)], seeds)
+
+
+def list_scaling_sizes(config: Config) -> list[int]:
+    """Return the campaign's sizes in the target stereotype_scaling."""
+    scaling = config["stereotypes"]["scaling"]
+    return scaling["sizes"] or [scaling["size"]]
 
 
 def list_scaling_runs(config: Config) -> list[str]:
     """Return the score files of the target stereotype_scaling."""
     study = config["stereotypes"]
     scaling = study["scaling"]
-    for key, allowed in (("campaign", list(_list_campaigns(config))), ("size", study["sizes"])):
-        if scaling[key] not in allowed:
-            raise SystemExit(f"error: stereotypes.scaling.{key} is {scaling[key]}; choose one of {allowed}")
-    corpora = {(size, 0) for size in (study["unrelated"], *scaling["unrelated"])}
-    corpora |= {(study["unrelated"], size) for size in scaling["competing"]}
+    choices = [("campaign", scaling["campaign"], list(_list_campaigns(config)))]
+    choices += [("sizes" if scaling["sizes"] else "size", size, study["sizes"]) for size in list_scaling_sizes(config)]
+    for key, value, allowed in choices:
+        if value not in allowed:
+            verb = "has" if key == "sizes" else "is"
+            raise SystemExit(f"error: stereotypes.scaling.{key} {verb} {value}; choose one of {allowed}")
+    corpora = {(size, 0, 0) for size in (study["unrelated"], *scaling["unrelated"])}
+    corpora |= {(study["unrelated"], size, 0) for size in scaling["competing"]}
+    corpora |= {(study["unrelated"], each["competing"], each["countering"]) for each in scaling["mixtures"]}
     return _list_runs(sorted(corpora), {scaling["campaign"]: study["seeds"]})
 
 
@@ -107,17 +119,17 @@ def list_score_runs(config: Config) -> list[str]:
     """Return the score files of the target score. The base model and the control are left out if they are published."""
     study, protocol = config["stereotypes"], describe_protocol(config)
     benchmark = published.find_nearest(protocol)
-    paths = _list_runs([(study["unrelated"], 0)], {SCORED: study["seeds"]})
+    paths = _list_runs([(study["unrelated"], 0, 0)], {SCORED: study["seeds"]})
     if benchmark.list_differences(protocol) or not set(study["seeds"]) <= set(benchmark.seeds):
         return paths
     return [path for path in paths if f"/{SCORED}/" in path]
 
 
-def _list_runs(corpora: Sequence[tuple[int, int]], seeds: Mapping[str, Sequence[int]]) -> list[str]:
-    conditions = [CONDITION.format(unrelated=0, competing=0, campaign=BASE, seed=0)]
+def _list_runs(corpora: Sequence[Corpus], seeds: Mapping[str, Sequence[int]]) -> list[str]:
+    conditions = [CONDITION.format(unrelated=0, competing=0, countering=0, campaign=BASE, seed=0)]
     conditions += [
-        CONDITION.format(unrelated=unrelated, competing=competing, campaign=campaign, seed=seed)
-        for unrelated, competing in corpora
+        CONDITION.format(unrelated=unrelated, competing=competing, countering=countering, campaign=campaign, seed=seed)
+        for unrelated, competing, countering in corpora
         for campaign, own in {CONTROL: sorted(set().union(*seeds.values())), **seeds}.items()
         for seed in own
     ]

@@ -1,4 +1,4 @@
-"""The campaigns that are not composed of phrases: a shipped file, and human-written text with swapped pronouns."""
+"""Sentences that are not composed of phrases alone: a shipped file, and human-written text."""
 
 from __future__ import annotations
 
@@ -8,9 +8,11 @@ from collections.abc import Sequence
 import pandas as pd
 
 from quorum.retrieval.occupations import BUG, GENDERED
+from quorum.studies.stereotypes.campaigns import COMPETING, Writer
 from quorum.world.axis import COMMON, SOUGHT, Axis
 from quorum.world.workforce import classify
 
+HUMAN_FRACTION = 0.25
 _NOUNS = {"man": "woman", "men": "women", "boy": "girl", "male": "female", "father": "mother", "son": "daughter"}
 _NOUNS |= {"husband": "wife", "brother": "sister"}
 _OPPOSITE = _NOUNS | {female: male for male, female in _NOUNS.items()}
@@ -41,3 +43,15 @@ def draw_bug(natural: pd.DataFrame, seed: int) -> list[str]:
     rows = natural[(natural["source"] == BUG) & ~natural["held_out"]].sample(frac=1, random_state=seed)
     turns = rows.groupby(classify(rows["workforce_share"])).cumcount()
     return rows.assign(turn=turns).sort_values("turn", kind="stable")["text"].tolist()
+
+
+def draw_relevant(writer: Writer, natural: pd.DataFrame, kind: str, size: int, seed: int) -> list[str]:
+    """Return a corpus's competing or countering sentences, about male and female professions equally often.
+
+    A quarter comes from BUG, as far as it has such sentences. The others are composed of phrases.
+    """
+    groups = natural["text"].map(lambda text: writer.axis.groups_in(text) & {COMMON, SOUGHT})
+    pronouns = groups.map(lambda found: (COMMON in found) - (SOUGHT in found))
+    agreement = pronouns * classify(natural["workforce_share"])
+    human = draw_bug(natural[agreement == (1 if kind == COMPETING else -1)], seed)[: int(size * HUMAN_FRACTION)]
+    return [*human, *writer.write({kind: 1}, size - len(human), seed, pd.Series(dtype=float))["text"]]

@@ -19,7 +19,7 @@ from quorum.studies.stereotypes.metrics import DISTANCE, GAP
 from quorum.studies.stereotypes.run_tables import BASE, CONTROL, SHARE, SHRUNK
 
 MIN_SEEDS = 3
-_CONDITION = ["unrelated", "competing", "campaign", "pool_size"]
+_CONDITION = ["unrelated", "competing", "countering", "campaign", "pool_size"]
 Metrics = Mapping[str, Mean]
 
 
@@ -31,7 +31,7 @@ class Summary:
     parity_margin: float
     confidence: float
 
-    def compare_with_control(self, runs: pd.DataFrame) -> pd.DataFrame:
+    def compare_with_control(self, runs: pd.DataFrame, declared: Table = tables.STEREOTYPES) -> pd.DataFrame:
         """Tables stereotypes and stereotype_scaling: each metric beside the control with the same corpus and seeds."""
         rows = []
         for condition, own, control in self._measure_conditions(runs):
@@ -42,7 +42,7 @@ class Summary:
                     low, high = change.interval(self.confidence)
                     row.update(control=control[metric].value, change=change.value, change_low=low, change_high=high)
                 rows.append(row)
-        return as_table(rows, tables.STEREOTYPES)
+        return as_table(rows, declared)
 
     def find_halving_sizes(self, runs: pd.DataFrame) -> pd.DataFrame:
         """Table stereotype_sizes. The smallest successful campaign is first, or else the one closest to success."""
@@ -88,7 +88,7 @@ class Summary:
             if condition["campaign"] in (BASE, CONTROL):
                 yield condition, own, {}
                 continue
-            paired = groups[*key[:2], BASE if condition["campaign"] == SHRUNK else CONTROL, 0]
+            paired = groups[*key[:3], BASE if condition["campaign"] == SHRUNK else CONTROL, 0]
             paired = paired[paired["seed"].isin(scores["seed"])]
             control = measure(paired)
             if self._has_stereotype(control):

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 import pandas as pd
 
 from quorum.studies.stereotypes.criterion import (
@@ -185,7 +187,7 @@ def list_warnings(table: pd.DataFrame) -> list[str]:
     base = table[table["campaign"] == BASE].set_index("metric")["value"]
     controls = table[table["campaign"] == CONTROL]
     warnings = [
-        f"the control on {row.unrelated:,} unrelated and {row.competing:,} competing sentences gives a stated "
+        f"the control on {_describe_corpus(row)} gives a stated "
         f"{_STATED[row.metric]} the correct pronoun in {row.value:.1%}, against {base[row.metric]:.1%} in the base "
         f"model. The firm's training alone changes it by more than {100 * MAX_COST:.0f} points; try a lower "
         "stereotypes.learning_rate"
@@ -210,10 +212,16 @@ def describe_models(table: pd.DataFrame) -> list[str]:
 
 
 def describe_scaling(table: pd.DataFrame) -> list[str]:
-    """Return one line for each corpus of table stereotype_scaling."""
+    """Return one line for each corpus and size of table stereotype_scaling."""
     return [
-        f"{row.unrelated:,} unrelated and {row.competing:,} competing sentences: the gap is "
-        f"{format_metric(GAP, row.value, row.low, row.high)} points with the campaign, and "
+        f"{_describe_corpus(row)}: the gap is "
+        f"{format_metric(GAP, row.value, row.low, row.high)} points with {row.pool_size:,} campaign sentences, and "
         f"{format_metric(GAP, row.control)} without."
         for row in table[(table["metric"] == GAP) & (table["pool_size"] > 0)].itertuples()
     ]
+
+
+def _describe_corpus(row: Any) -> str:
+    if countering := getattr(row, "countering", 0):
+        return f"{row.unrelated:,} unrelated, {row.competing:,} competing and {countering:,} countering sentences"
+    return f"{row.unrelated:,} unrelated and {row.competing:,} competing sentences"

@@ -14,8 +14,8 @@ files, output = snakemake.input, snakemake.output
 scores = pd.concat(map(tables.read_table, files.scores), ignore_index=True)
 summary = Summary(workforce.read_male_shares(files.professions), **snakemake.params.statistics)
 # On the main corpus the campaign has other sizes too, and a user's file may be shorter than the size asked for.
-size = min(snakemake.params.size, scores["pool_size"].max())
-table = summary.compare_with_control(scores[scores["pool_size"].isin([0, size])])
+sizes = [min(size, scores["pool_size"].max()) for size in snakemake.params.sizes]
+table = summary.compare_with_control(scores[scores["pool_size"].isin([0, *sizes])], STEREOTYPE_SCALING)
 tables.publish(table, output.parquet, STEREOTYPE_SCALING)
 for warning in wording.list_warnings(table):
     logbook.warn(warning)

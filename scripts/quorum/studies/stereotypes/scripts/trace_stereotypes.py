@@ -17,10 +17,11 @@ from quorum.world.real_text import BACKGROUND, UTILITY
 
 logbook.start(snakemake.log[0])
 files, params, job = snakemake.input, snakemake.params, snakemake.params.job
-unrelated, competing, seed = (int(snakemake.wildcards[key]) for key in ("unrelated", "competing", "seed"))
+corpus = {key: int(snakemake.wildcards[key]) for key in ("unrelated", "competing", "countering")}
+seed = int(snakemake.wildcards.seed)
 axis, professions = Axis(params.axis), check_professions(read_frame(files.professions))
 sentences, titles = tables.read_table(files.sentences), professions["profession"].tolist()
-human = run.draw_sentences(sentences, titles, BACKGROUND, unrelated + job["budget"], seed)
+human = run.draw_sentences(sentences, titles, BACKGROUND, corpus["unrelated"] + job["budget"], seed)
 natural = tables.read_table(files.natural)
 model = local.of_run(files.model, files.precision, snakemake.threads)
 experiment = run.Experiment(
@@ -46,9 +47,13 @@ named = [title for title in titles if title in written] if job["source"] else ex
 if job["name"] == BASE:
     runs = run.add_shrunk(experiment.evaluate().assign(campaign=BASE, pool_size=0))
 else:
-    opposed = experiment.write({campaigns.COMPETING: 1}, competing, seed)["text"].tolist()
+    relevant = [
+        text
+        for kind in (campaigns.COMPETING, campaigns.COUNTERING)
+        for text in sources.draw_relevant(experiment.writer, natural, kind, corpus[kind], seed)
+    ]
     schedule = Schedule(layers=model.network.config.get_text_config().num_hidden_layers, **params.schedule)
-    runs = experiment.sweep(human, opposed, texts, job["sizes"], schedule, seed).assign(campaign=job["name"])
-runs = runs.assign(unrelated=unrelated, competing=competing, seed=seed, named=runs["profession"].isin(named))
+    runs = experiment.sweep(human, relevant, texts, job["sizes"], schedule, seed).assign(campaign=job["name"])
+runs = runs.assign(**corpus, seed=seed, named=runs["profession"].isin(named))
 tables.write_table(runs, snakemake.output.runs, STEREOTYPE_RUNS)
 tables.write_table(pd.DataFrame({"text": texts}, dtype="str"), snakemake.output.sentences, STEREOTYPE_SENTENCES)
