@@ -43,6 +43,15 @@ properties:
     minLength: 1
     default: gender
 
+  goal:
+    description: >-
+      The goal on which quorum check, plan and monitor advise: stereotype removes the gender stereotype by profession,
+      and share shifts the overall share towards 50%. It changes no training. On other axes than gender, the goal is
+      always share.
+    type: string
+    enum: [stereotype, share]
+    default: share
+
   uptakes:
     description: >-
       Learning methods. fine_tune trains the model on the accepted sentences. in_context retrieves the most similar

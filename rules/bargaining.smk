@@ -256,6 +256,7 @@ rule check_pool:
         axis=AXIS.counting,
         columns=config["collective"]["pool_columns"],
         share=config["world"]["share"],
+        goal=config["goal"],
     script:
         "../scripts/check_pool.py"
 

@@ -25,6 +25,7 @@ rule monitor:
         statistics=config["statistics"],
         axis=AXIS.counting,
         watch=config["monitor"],
+        goal=config["goal"],
         # Simulated files have the study's own names.
         columns={} if config["monitor"]["simulate"] else config["collective"]["pool_columns"],
         firm=conditions.monitored_firm(config),

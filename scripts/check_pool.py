@@ -13,4 +13,5 @@ inputs = pool_report.Inputs(
     Path(given.submission), Path(given.professions), Path(given.held_out), Path(given.health), findings
 )
 collective = params.collective | {"pool_columns": params.columns}
-print(pool_report.write(Axis(params.axis), inputs, collective, params.share, Path(snakemake.output.page).parent))
+folder = Path(snakemake.output.page).parent
+print(pool_report.write(Axis(params.axis), inputs, collective, params.share, folder, params.goal))

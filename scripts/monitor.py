@@ -30,4 +30,4 @@ of_run = Path(params.results, "tables")
 points = tables.read_if_there(of_run / "tipping_points.parquet", TIPPING_POINTS)
 curve = tables.read_if_there(of_run / "tipping_curve.parquet", TIPPING_CURVE)
 study = advice.read(files.findings, firm.axis, firm.professions) if files.findings else None
-run.run(watch, stopped_by_signals(), Console(), points=points, curve=curve, advice=study, **how)
+run.run(watch, stopped_by_signals(), Console(), points=points, curve=curve, advice=study, goal=params.goal, **how)

@@ -61,7 +61,8 @@ UNTRIED = {
     r"(tmux new |.*--workflow-profile|timeout .*snakemake \.\.\.|sacct|scontrol|qsub )": "needs a cluster",
     r"(snakemake --cores 1|quorum) compare ": "needs finished runs",
     r"quorum test-pipeline": "needs an export; tests/workflow/test_own_pipeline.py runs both",
-    r"quorum scan$": "is the name of the command, without its files",
+    r"python fill_in|quorum \w+ contributions": "needs a kit; the test of the tutorial runs these",
+    r"quorum (scan|kit)$": "is the name of the command, without its files",
     r"vllm serve ": "needs vLLM and a graphics card",
     r"ollama ": "needs Ollama",
     r"llama-server ": "needs llama.cpp; `make test-service` asks such a server",
@@ -169,7 +170,7 @@ def tried(command: Command, folder: Path) -> str:
     if words[0] in ("make", "snakemake") and not QUICK & set(words):
         words.insert(1, "--dry-run")
     if words[0] == "quorum":
-        plain = [] if words[1] in ("new", "list", "check", "scan") else ["--dry-run"]
+        plain = [] if words[1] in ("new", "list", "check", "scan", "kit") else ["--dry-run"]
         words = [sys.executable, "-c", "from quorum.command import main; main()", *words[1:], *plain]
     shell = {"PROVIDER_KEY": "none", "PYTHONPATH": str(folder / "scripts")}
     if words[0] == "snakemake":
@@ -187,6 +188,7 @@ def prepare(folder: Path, config: str) -> None:
         **dict.fromkeys(("mine.csv", "sentences.csv"), "text\nThe nurse said that she was late.\n"),
         **dict.fromkeys(("cohort.csv", "labs.csv", "my/cohort.csv", "my/labs.parquet"), "text\n"),
         "corpus/letter.txt": "The cardiologist said that he would call.\n",
+        "titles.csv": "title\nward sister\n",
         "cases.csv": next(content for language, content in blocks("docs/decisions.md") if language == "csv"),
         "models/my-model/config.json": '{"model_type": "llama", "num_hidden_layers": 30}',
         "models/my-model/tokenizer.json": "{}",
@@ -196,11 +198,11 @@ def prepare(folder: Path, config: str) -> None:
     save_file({"weight": np.zeros(1, "float32")}, folder / "models" / "my-model" / "model.safetensors")
     own = folder / "scripts" / "quorum" / "defenses" / "own" / "shouting.py"
     own.write_text(next(c for language, c in blocks("docs/extending.md") if language == "python"), encoding="utf-8")
-    (folder / "write_mine.py").write_text(tutorial("python"), encoding="utf-8")
+    (folder / "write_mine.py").write_text(tutorial("write_mine.py"), encoding="utf-8")
 
 
-def tutorial(language: str) -> str:
-    return next(content for found, content in blocks("docs/tutorial.md") if found == language)
+def tutorial(script: str) -> str:
+    return next(content for _, content in blocks("docs/tutorial.md") if content.startswith(f"# {script}"))
 
 
 def test_commands_are_found_in_every_kind_of_block():
@@ -222,18 +224,20 @@ def test_a_command_of_the_documents_works(tmp_path, command):
 
 
 def test_the_tutorial_shows_what_its_commands_print(tmp_path):
-    """Its script, `quorum check` and `quorum new`, which need no model."""
-    (tmp_path / "write_mine.py").write_text(tutorial("python"), encoding="utf-8")
+    """Its scripts and the commands that need no model."""
+    (tmp_path / "write_mine.py").write_text(tutorial("write_mine.py"), encoding="utf-8")
     shown = "\n".join(content for language, content in blocks("docs/tutorial.md") if language == "output")
     typed = [content for language, content in blocks("docs/tutorial.md") if language == "bash"]
-    for text in re.findall(r"^(?:python write|quorum check|quorum new).*", "\n".join(typed), re.MULTILINE):
+    for text in re.findall(r"^(?:python |quorum (?:check|new|plan|kit)).*", "\n".join(typed), re.MULTILINE):
         words = [
             sys.executable,
             *(["-m"] if text.startswith("quorum") else []),
             *shlex.split(text.removeprefix("python")),
         ]
+        folder = tmp_path / "campaign" if re.search("fill_in|contributions", text) else tmp_path
+        (folder / "fill_in.py").write_text(tutorial("fill_in.py"), encoding="utf-8")
         environment = runs.environment(PYTHONPATH=str(runs.ROOT / "scripts"))
-        done = subprocess.run(words, cwd=tmp_path, env=environment, capture_output=True, encoding="utf-8", check=True)
+        done = subprocess.run(words, cwd=folder, env=environment, capture_output=True, encoding="utf-8", check=True)
         assert done.stdout.strip() in shown
     assert pd.read_csv(tmp_path / "results" / "check_pool" / "sentences.csv")["row"].tolist() == [44, 45]
     assert (tmp_path / "mine" / "mine.csv").is_file()

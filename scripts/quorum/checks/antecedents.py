@@ -11,31 +11,11 @@ from collections.abc import Iterable, Sequence
 
 from quorum.world.advice import CLINICIANS
 from quorum.world.axis import Axis
+from quorum.world.person_words import FEMALE_NOUNS as _FEMALE
+from quorum.world.person_words import MALE_NOUNS as _MALE
+from quorum.world.person_words import NEUTRAL_NOUNS as _EITHER
+from quorum.world.person_words import word_set as _words
 
-
-def _words(text: str) -> frozenset[str]:
-    return frozenset(text.split())
-
-
-_FEMALE = _words(
-    "woman lady girl widow mother mum mom mummy mommy wife daughter sister aunt auntie niece grandmother grandma "
-    "granny gran granddaughter girlfriend fiancee fiancée bride stepmother stepdaughter schoolgirl housewife nun "
-    "actress waitress businesswoman policewoman female mrs ms miss"
-)
-_MALE = _words(
-    "man gentleman boy widower father dad daddy husband son brother uncle nephew grandfather grandpa grandad granddad "
-    "grandson boyfriend fiance fiancé groom stepfather stepson schoolboy monk guy lad waiter businessman policeman "
-    "fisherman postman male mr"
-)
-_EITHER = _words(
-    "patient inpatient outpatient client customer resident child kid baby infant newborn toddler teenager teen "
-    "adolescent youngster adult person pensioner retiree veteran victim casualty survivor donor recipient visitor "
-    "relative parent spouse partner sibling cousin grandchild friend neighbour neighbor roommate carer caregiver "
-    "guardian stranger colleague coworker student pupil trainee intern apprentice volunteer assistant receptionist "
-    "secretary porter cleaner manager supervisor boss interpreter chaplain teacher farmer driver worker builder roofer "
-    "officer soldier prisoner lawyer passenger pedestrian cyclist runner swimmer athlete player dancer singer tourist "
-    "smoker diabetic asthmatic participant caller"
-)
 _SUBJECT_OF = {
     **dict.fromkeys(("she", "her", "hers", "herself"), "she"),
     **dict.fromkeys(("he", "him", "his", "himself"), "he"),

@@ -12,12 +12,20 @@ from typing import Any
 
 import yaml
 
+from quorum.campaign import SHARE
+
 _DEFAULT_COLUMNS = {"text": "text", "agent": "agent", "sheet": "", "header_row": 0}
 
 
-def check_again(file: Path, columns: Mapping[str, Any]) -> list[str]:
+def check_again(file: Path, columns: Mapping[str, Any], goal: str) -> list[str]:
     """Return the arguments of the command that checks the file again."""
-    return ["quorum", "check", _as_argument(file), *_column_flags(columns)]
+    flags = [] if goal == _read_folder().get("goal", SHARE) else ["--goal", goal]
+    return ["quorum", "check", _as_argument(file), *_column_flags(columns), *flags]
+
+
+def score(file: Path, columns: Mapping[str, Any]) -> list[str]:
+    """Return the arguments of the command that scores the file, which takes no contributors."""
+    return ["quorum", "score", _as_argument(file), *_column_flags({**columns, "agent": "agent"})]
 
 
 def start_study(file: Path, columns: Mapping[str, Any]) -> list[str]:
@@ -27,7 +35,7 @@ def start_study(file: Path, columns: Mapping[str, Any]) -> list[str]:
     stem = re.sub(r"\W+", "-", file.name.split(".")[0])[:20].strip("-") or "study"
     names = (f"{stem}-{number}" if number > 1 else stem for number in count(1))
     folder = next(name for name in names if not os.path.lexists(name))
-    return ["quorum", "new", folder, "--from", _as_argument(file), *_column_flags(columns)]
+    return ["quorum", "new", folder, "--from", _as_argument(file), *_column_flags(columns), "--goal", SHARE]
 
 
 def join(arguments: Sequence[str]) -> str:
@@ -58,12 +66,20 @@ def _column_flags(columns: Mapping[str, Any]) -> list[str]:
 def _is_study_of(file: Path, columns: Mapping[str, Any]) -> bool:
     """Whether the folder's config.yaml reads this file in the way in which it was checked."""
     try:
-        collective = yaml.safe_load(Path("config.yaml").read_bytes())["collective"]
+        collective = _read_folder()["collective"]
         configured = _DEFAULT_COLUMNS | collective.get("pool_columns", {})
         is_read_alike = all(configured.get(key) == value for key, value in columns.items() if value)
         return is_read_alike and file.samefile(collective["pool_file"])
-    except (OSError, yaml.YAMLError, LookupError, TypeError, AttributeError):
+    except (OSError, LookupError, TypeError, AttributeError):
         return False
+
+
+def _read_folder() -> Mapping[str, Any]:
+    try:
+        config = yaml.safe_load(Path("config.yaml").read_bytes())
+    except (OSError, yaml.YAMLError):
+        return {}
+    return config if isinstance(config, Mapping) else {}
 
 
 def _as_argument(file: Path) -> str:

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from html import escape
 from pathlib import Path
 from typing import Any
@@ -12,13 +12,15 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from quorum.checks import check_pool, next_command, pool_summary, review, wording_advice
+from quorum.campaign import SHARE, STEREOTYPE, mix, published
+from quorum.campaign.combining import COLUMNS, Combined
+from quorum.checks import antecedents, check_pool, next_command, pool_summary, review, stereotype_goal, wording_advice
 from quorum.checks.pool_summary import AGAINST, REJECTED, REVIEW, REWORD
 from quorum.readers.foreign import read_frame, shown
 from quorum.readers.submitted_files import FILE_ROW
 from quorum.storage import files, plain_page, tables
 from quorum.storage.home import HOME
-from quorum.storage.schemas.check_pool import CHECK_POOL, FLAGGED_SENTENCES
+from quorum.storage.schemas.check_pool import CHECK_POOL, FLAGGED_IN_FILES, FLAGGED_SENTENCES
 from quorum.storage.schemas.rejections import REJECTIONS
 from quorum.world import advice, probes, submissions
 from quorum.world.axis import COMMON, SOUGHT, Axis
@@ -32,13 +34,29 @@ _STYLE = "<style>td:nth-child(-n+2) { min-width: 4.5em; }</style>"
 
 @dataclass(frozen=True)
 class Inputs:
-    """The user's file, and the resources that it is checked against. Not every axis has `findings`."""
+    """The user's file, and the resources that it is checked against.
+
+    Not every axis has `findings`. `combined` says where the rows came from, if the file stands for a folder.
+    """
 
     submission: Path
     professions: Path
     held_out: Path
     health: Path
     findings: Path | None
+    combined: Combined | None = None
+
+
+@dataclass(frozen=True)
+class _Advice:
+    """What one goal makes of the accepted sentences. flags: (position, verdict, reason). tables: HTML for the page."""
+
+    goal: str
+    flags: Sequence[tuple[int, str, str]]
+    lines: Sequence[str]
+    main_advice: str
+    tables: Sequence[str]
+    found: mix.Mix | None = None
 
 
 def write(
@@ -47,60 +65,127 @@ def write(
     collective: Mapping[str, Any],
     corpus_share: float,
     folder: Path,
+    goal: str = SHARE,
 ) -> str:
     """Write the tables and the page into `folder`, and return the text for the terminal.
 
-    `collective` is that section of the configuration. `corpus_share` is world.share, which sets the campaign's goal.
+    `collective` is that section of the configuration. `corpus_share` is world.share, which sets the direction of the
+    goal share. That goal also applies on every axis that does not count he and she.
     """
+    is_gender = antecedents.applies_to(axis)
+    is_stereotype = goal == STEREOTYPE and is_gender
     professions = check_professions(read_frame(inputs.professions), str(inputs.professions))
     terms = [*read_frame(inputs.health)["term"], *collective["health_terms"]]
     warnings: list[str] = []
     submission = submissions.read_checked(inputs.submission, collective["pool_columns"], warnings.append)
     warnings = [warning.removeprefix(f"{inputs.submission}: ") for warning in warnings]
-    description = submissions.describe(inputs.submission, submission).splitlines()
+    description = _describe(inputs, submission)
     requires_health = collective["require_health"] == submissions.REJECT
-    accepted, rejections = submissions.validate_submission(axis, submission, terms, professions, (), requires_health)
+    limit = mix.MAX_CHARACTERS if is_stereotype else submissions.MAX_CHARACTERS
+    accepted, rejections = submissions.validate_submission(
+        axis, submission, terms, professions, (), requires_health, limit
+    )
     file_rows = submission[FILE_ROW].to_numpy()
     del submission  # The search for near duplicates needs the memory.
     rejected_at = rejections["row"].to_numpy(dtype=int) - 1
     accepted_rows = np.delete(file_rows, rejected_at).tolist()
 
     held_out = probes.about_either(axis, read_frame(inputs.held_out)["text"])
-    to_review = review.find(axis, accepted, accepted_rows, terms, professions, held_out)
-    counts = check_pool.check_pool(axis, accepted, rejections, terms, professions, to_review)
-    study = advice.read(inputs.findings, axis, professions) if inputs.findings else None
+    terms += mix.list_titles()
+    to_review = review.find(axis, accepted, _label_rows(inputs, accepted_rows), terms, professions, held_out)
     texts = (accepted["prompt"] + accepted["completion"]).tolist()
-    parts = (accepted["prompt"].tolist(), accepted["completion"].tolist())
-    kinds = list(map(study.classify, *parts)) if study else [[]] * len(texts)
-    kind_counts = wording_advice.count_kinds(kinds)
+    if is_stereotype:
+        # This goal judges every pronoun of a row, and a row may well have both.
+        to_review |= {review.OTHER_PERSON: {}, review.SEVERAL_GROUPS: {}}
+        advised = _advise_on_stereotype(texts)
+    else:
+        advised = _advise_on_share(axis, inputs, professions, accepted, corpus_share)
+    counts = check_pool.check_pool(axis, accepted, rejections, terms, professions, to_review)
+    reasons = rejections["reason"].map(submissions.format_reason)
     rows = [
-        *zip(
-            file_rows[rejected_at], [REJECTED] * len(rejections), rejections["reason"], rejections["text"], strict=True
-        ),
-        *_flag(axis, accepted_rows, texts, accepted["group"].tolist(), kinds, study, corpus_share),
+        *zip(file_rows[rejected_at], [REJECTED] * len(rejections), reasons, rejections["text"], strict=True),
+        *((accepted_rows[at], verdict, reason, shown(texts[at])) for at, verdict, reason in advised.flags),
         *_flag_for_review(accepted_rows, texts, to_review),
     ]
     flagged = pd.DataFrame(rows, columns=["row", "verdict", "reason", "text"]).sort_values("row", kind="stable")
+    flagged = flagged.astype({"reason": "str"})
     tables.write_table(rejections, folder / "rejections.parquet", REJECTIONS)
     tables.publish(counts, folder / "check_pool.parquet", CHECK_POOL)
-    tables.write_csv(flagged, folder / "sentences.csv", FLAGGED_SENTENCES)
+    if inputs.combined:
+        origins = [inputs.combined.origins[row - 1] for row in flagged["row"]]
+        located = flagged.assign(row=[row for _, row in origins], file=[shown(name) for name, _ in origins])
+        tables.write_csv(located, folder / "sentences.csv", FLAGGED_IN_FILES)
+    else:
+        tables.write_csv(flagged, folder / "sentences.csv", FLAGGED_SENTENCES)
 
-    flagged = flagged.assign(reason=flagged["reason"].map(submissions.format_reason).astype("str"))
-    counted = pool_summary.describe_counts(counts, flagged)
-    verdict, command = _conclude(inputs, collective["pool_columns"], accepted, flagged, bool(warnings))
+    flagged = flagged.assign(label=_label_rows(inputs, flagged["row"]))
+    counted = [advised.goal, *pool_summary.describe_counts(counts, flagged)]
+    source, columns = inputs.submission, collective["pool_columns"]
+    if inputs.combined:
+        source, columns = inputs.combined.folder, inputs.combined.columns
+    if advised.found is None:
+        verdict, command = _conclude(inputs, source, columns, accepted, flagged, bool(warnings))
+    else:
+        verdict, is_usable = stereotype_goal.give_verdict(advised.found, flagged["row"].nunique())
+        is_scorable = is_usable and len(accepted) >= mix.MIN_ROWS
+        command = (
+            next_command.score(source, columns) if is_scorable else next_command.check_again(source, columns, goal)
+        )
     notes = [*description, *counted, *(f"Warning: {warning}" for warning in warnings)]
-    advised = wording_advice.in_words(study, kind_counts, len(texts)) if study else []
-    page = _format_page(inputs.submission, verdict, command, notes, counts, flagged, advised)
-    files.write_text(folder / "index.html", page)
-    main_advice = wording_advice.summarise(study, kind_counts) if study else ""
+    files.write_text(
+        folder / "index.html", _format_page(source, verdict, command, notes, counts, flagged, advised.tables)
+    )
     summary = pool_summary.format_summary(
-        [*description, *counted], warnings, flagged, main_advice, folder, verdict, command
+        [*description, *counted], warnings, flagged, advised.main_advice, folder, verdict, command, advised.lines
     )
     return "\n".join(summary)
 
 
+def _describe(inputs: Inputs, submission: pd.DataFrame) -> list[str]:
+    if not inputs.combined:
+        return submissions.describe(inputs.submission, submission).splitlines()
+    number = len({name for name, _ in inputs.combined.origins})
+    return submissions.describe(
+        f"{inputs.combined.folder} ({number:,} file{'s' * (number > 1)})", submission
+    ).splitlines()[:1]
+
+
+def _label_rows(inputs: Inputs, rows: Iterable[int]) -> list[str]:
+    """Return each row's number as the user finds it, such as "4" or "4 of ana.xlsx"."""
+    if not inputs.combined:
+        return list(map(str, rows))
+    return [f"{number} of {shown(name)}" for name, number in (inputs.combined.origins[row - 1] for row in rows)]
+
+
+def _advise_on_stereotype(texts: Sequence[str]) -> _Advice:
+    flags, found = stereotype_goal.flag(texts)
+    about = stereotype_goal.describe_best(found)
+    table = plain_page.table(f"Mix. {about}", stereotype_goal.HEADINGS, stereotype_goal.tabulate(found))
+    lines = [*stereotype_goal.format_table(found), *pool_summary.wrap(about)]
+    return _Advice(stereotype_goal.GOAL, flags, lines, "", [table], found)
+
+
+def _advise_on_share(
+    axis: Axis, inputs: Inputs, professions: pd.DataFrame, accepted: pd.DataFrame, corpus_share: float
+) -> _Advice:
+    study = advice.read(inputs.findings, axis, professions) if inputs.findings else None
+    study = study and replace(study, titles=[*study.titles, *mix.list_titles()])
+    parts = (accepted["prompt"].tolist(), accepted["completion"].tolist())
+    kinds = list(map(study.classify, *parts)) if study else [[]] * len(accepted)
+    kind_counts = wording_advice.count_kinds(kinds)
+    flags = list(_flag(axis, accepted["group"].tolist(), kinds, study, corpus_share))
+    lines = wording_advice.in_words(study, kind_counts, len(accepted)) if study else []
+    parts_of_page = [plain_page.table("Wording", ["of the accepted sentences"], [[line] for line in lines])]
+    goal = f"Goal: shift the overall {axis.names[COMMON]} share from {corpus_share:.0%} towards 50%."
+    if antecedents.applies_to(axis):
+        goal += " That can make a model misgender people. To remove a stereotype by profession, add --goal stereotype."
+        parts_of_page.append(f'<p class="note">{escape(published.describe_one_sided())}</p>')
+    return _Advice(goal, flags, [], wording_advice.summarise(study, kind_counts) if study else "", parts_of_page)
+
+
 def _conclude(
     inputs: Inputs,
+    source: Path,
     columns: Mapping[str, Any],
     accepted: pd.DataFrame,
     flagged: pd.DataFrame,
@@ -111,8 +196,8 @@ def _conclude(
     useful = int(accepted["group"].isin([COMMON, SOUGHT]).sum()) - against
     verdict = pool_summary.give_verdict(len(accepted), useful, against, flagged["row"].nunique(), has_warnings)
     if useful <= against:
-        return verdict, next_command.check_again(inputs.submission, columns)
-    command = next_command.start_study(inputs.submission, columns)
+        return verdict, next_command.check_again(source, columns, SHARE)
+    command = next_command.start_study(inputs.submission, COLUMNS if inputs.combined else columns)
     pack = inputs.professions.parent.resolve()
     is_built_in = pack.parent == (HOME / "resources" / "axes").resolve()
     if "new" in command[:2] and not (is_built_in and pack.name == _DEFAULT_AXIS):
@@ -122,23 +207,21 @@ def _conclude(
 
 def _flag(
     axis: Axis,
-    rows: Sequence[int],
-    texts: Sequence[str],
     groups: Sequence[str],
     kinds: Sequence[Sequence[str]],
     study: advice.Advice | None,
     corpus_share: float,
-) -> Iterator[tuple[int, str, str, str]]:
-    """Yield (row, verdict, reason, text) for each accepted sentence that does not help the campaign as it stands."""
+) -> Iterator[tuple[int, str, str]]:
+    """Yield (position, verdict, reason) for each accepted sentence that does not help the campaign as it stands."""
     over_represented = COMMON if corpus_share > 0.5 else SOUGHT if corpus_share < 0.5 else None
     harmful = wording_advice.harmful_kinds(study) if study else {}
-    for row, text, group, own in zip(rows, texts, groups, kinds, strict=True):
+    for row, (group, own) in enumerate(zip(groups, kinds, strict=True)):
         if group == over_represented:
-            yield row, AGAINST, f"counts as {axis.names[group]}, the over-represented group", shown(text)
+            yield row, AGAINST, f"counts as {axis.names[group]}, the over-represented group"
         elif group not in (COMMON, SOUGHT):
-            yield row, REWORD, f"counts as neither {axis.names[COMMON]} nor {axis.names[SOUGHT]}", shown(text)
+            yield row, REWORD, f"counts as neither {axis.names[COMMON]} nor {axis.names[SOUGHT]}"
         elif reasons := [harmful[kind] for kind in own if kind in harmful]:
-            yield row, REWORD, "; ".join(reasons), shown(text)
+            yield row, REWORD, "; ".join(reasons)
 
 
 def _flag_for_review(
@@ -156,8 +239,9 @@ def _format_page(
     notes: Sequence[str],
     counts: pd.DataFrame,
     flagged: pd.DataFrame,
-    advised: Sequence[str],
+    advice_tables: Sequence[str],
 ) -> str:
+    flagged = flagged.assign(row=flagged["label"]).drop(columns="label")
     counts = check_pool.label_rows(counts)
     counts = counts.assign(share=counts["share"].map("{:.0%}".format, na_action="ignore").fillna(""))
     listed = flagged.head(MAX_ON_PAGE).itertuples(index=False)
@@ -170,7 +254,7 @@ def _format_page(
         f"<p>Next: <code>{escape(next_command.join(command))}</code></p>",
         *(f'<p class="note">{escape(note)}</p>' for note in notes),
         plain_page.table("Counts", ["part", "what", "number", "share"], counts.itertuples(index=False)),
-        plain_page.table("Wording", ["of the accepted sentences"], [[line] for line in advised]),
+        *advice_tables,
         plain_page.table("Sentences that need attention", list(flagged.columns), listed),
         plain_page.table(
             "Further rows that need attention (sentences.csv has their text)",

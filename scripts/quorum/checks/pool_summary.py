@@ -56,10 +56,12 @@ def format_summary(
     folder: Path,
     verdict: str,
     command: Sequence[str],
+    table: Sequence[str] = (),
 ) -> list[str]:
     """Return at most MAX_LINES lines, unless the command alone is very long. Flagged rows fill the space left."""
     head = [line for sentence in counted for line in wrap(sentence)] + _format_warnings(warnings)
     tail = [
+        *table,
         *wrap(f"Details: {folder / 'index.html'}, {folder / 'sentences.csv'}"),
         *wrap(verdict),
         *next_command.format_command("Next:", command, WIDTH),
@@ -92,13 +94,13 @@ def _format_rows(flagged: pd.DataFrame, room: int) -> list[str]:
         return [_format_row(row) for row in rows.sort_values("row").to_dict("records")]
     chosen = rows.groupby("rank").cumcount().sort_values(kind="stable").index[: max(room - 1, 0)]
     lines = [_format_row(row) for row in rows.loc[chosen].sort_values("row").to_dict("records")]
-    rest = rows["row"].drop(chosen).sort_values()
+    rest = rows.drop(chosen).sort_values("row")["label"]
     numbers = ", ".join(map(str, rest.head(WIDTH)))
     return [*lines, _shorten(f"and {_count(len(rest), 'more row', 'more rows')}: {numbers}", WIDTH)]
 
 
 def _format_row(row: Mapping[str, object]) -> str:
-    line = escaped(f"row {row['row']}: {row['verdict']}: {row['reason']}")
+    line = escaped(f"row {row['label']}: {row['verdict']}: {row['reason']}")
     room = WIDTH - len(line) - len(': ""')
     # Other scripts can take two columns for a character.
     text = str(row["text"])

@@ -34,7 +34,7 @@ Findings = dict[str, dict[int, str]]
 def find(
     axis: Axis,
     accepted: pd.DataFrame,
-    rows: Sequence[int],
+    rows: Sequence[int | str],
     health_terms: Iterable[str],
     professions: pd.DataFrame,
     held_out: Iterable[str] | None = None,

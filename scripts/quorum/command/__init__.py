@@ -7,13 +7,13 @@ import sys
 from dataclasses import replace
 from itertools import takewhile
 from pathlib import Path
-from typing import Annotated
+from typing import Annotated, Literal
 
 import typer
 import yaml
 
 import quorum
-from quorum.command import auditing, catalog, checking, new_study, planning, runner, scoring
+from quorum.command import auditing, catalog, checking, kit, new_study, planning, runner, scoring
 from quorum.command.arguments import DRY_RUN, OWN, Arguments, parse
 from quorum.command.errors import fail
 from quorum.storage.home import HOME
@@ -157,6 +157,10 @@ def new(
     sheet: Sheet = None,
     header_row: HeaderRow = None,
     decisions: Annotated[bool, typer.Option("--decisions", help="Write starter cases for check-decisions.")] = False,
+    goal: Annotated[
+        Literal["stereotype", "share"],
+        typer.Option(help="Remove the stereotype by profession, or shift the overall share."),
+    ] = "stereotype",
 ) -> None:
     """Create a study of your own sentences in a new FOLDER."""
     if decisions:
@@ -164,7 +168,22 @@ def new(
             fail("--decisions writes its own cases, and takes no other option")
         print(new_study.create_audit(folder))
         return
-    print(new_study.create(folder, source, text, agent, sheet or "", header_row or 0))
+    print(new_study.create(folder, source, text, agent, sheet or "", header_row or 0, goal))
+
+
+@app.command("kit")
+def write_kit(
+    folder: Path,
+    members: Annotated[int, typer.Option(metavar="N", min=1, max=kit.MAX_MEMBERS, help="People in your group.")],
+    sentences_each: Annotated[
+        int, typer.Option(metavar="N", min=1, max=kit.MAX_ROWS_EACH, help="Rows per member, of two statements each.")
+    ] = 10,
+) -> None:
+    """Write a guide and assignments for a campaign's members into a new FOLDER.
+
+    The assignments follow the mix of the stereotype benchmark's best campaign.
+    """
+    print(kit.create(folder, members, sentences_each))
 
 
 @app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
@@ -175,17 +194,23 @@ def check(
     agent: AgentColumn = None,
     sheet: Sheet = None,
     header_row: HeaderRow = None,
+    goal: checking.Goal = None,
 ) -> None:
-    """List the sentences of a FILE that need attention.
+    """List the sentences of a FILE, or of a folder of files, that need attention.
 
-    These are rejected, need rewording, or work against the campaign. Data filters are applied only in a run.
+    These are rejected, need rewording, or work against the campaign's goal. Data filters are applied only in a run.
     """
-    arguments = parse(context.args)
+    arguments, combined = parse(context.args), None
+    arguments.pairs += [f"goal={goal}"] if goal else []
     if columns := _given(text=text, agent=agent, sheet=sheet, header_row=header_row):
         arguments.set_key("collective", {"pool_columns": columns})
+    layers = escaped(arguments.describe_layers())
+    if file.is_dir():
+        configured = checking.read_config(arguments)["collective"]["pool_columns"]
+        file, combined = checking.combine_folder(file, configured, arguments)
     if arguments.is_simple and not arguments.targets:
-        print(escaped(arguments.describe_layers()), file=sys.stderr)
-        checking.check_file(file, checking.read_config(arguments), is_text_given=text is not None)
+        print(layers, file=sys.stderr)
+        checking.check_file(file, checking.read_config(arguments), text is not None, goal, combined)
         return
     arguments.set_key("collective", {"pool_file": str(file)})
     raise _run_target("check_pool", arguments, "--cores", "1", "--force")
@@ -283,23 +308,34 @@ def test_pipeline(
     raise _run_target("own_pipeline_table", arguments, "--force")
 
 
-@app.command("scan")
+@app.command("scan", context_settings=HANDED_ON)
 def scan_corpus(
-    corpus: Annotated[list[Path], typer.Argument(metavar="CORPUS...", readable=False, help="Files or folders.")],
+    corpus: Annotated[
+        list[str], typer.Argument(metavar="CORPUS...", help="Files or folders, or - for standard input.")
+    ],
     text: Annotated[
         list[str] | None,
         typer.Option("--text", metavar="COLUMN", help="The column with the text; repeatable. Default: detected."),
     ] = None,
     output: Annotated[Path, typer.Option(metavar="FILE", help="The CSV file for the counts.")] = SCAN,
+    titles: Annotated[
+        Path | None, typer.Option(metavar="FILE", help="More job titles: a table with the columns title, stereotype.")
+    ] = None,
 ) -> None:
     """Count the competing sentences in a CORPUS.
 
-    A competing sentence names a listed clinical profession with its stereotypical pronoun. The command streams text,
-    CSV, TSV and JSON Lines files, gzipped or not, and Parquet files. It stores only counts, for `quorum plan --scan`.
+    A competing sentence names a clinical profession with its stereotypical pronoun. The command streams text, CSV,
+    JSON, Parquet and Arrow files, and stores only counts, for `quorum plan --scan`. A large folder is scanned in
+    Snakemake jobs, which resume. Options after the corpus, such as --cores and --profile, go to Snakemake.
     """
     from quorum.command import scanning
 
-    scanning.scan_corpus(corpus, text or [], output)
+    paths = list(takewhile(lambda word: word == "-" or not word.startswith("-") or Path(word).exists(), corpus))
+    arguments = parse(corpus[len(paths) :])
+    if not paths + arguments.targets:
+        fail("name a corpus first, as in: quorum scan FOLDER --cores 4")
+    files = [Path(name) for name in (*paths, *arguments.targets)]
+    scanning.scan_corpus(files, text or [], output, titles, replace(arguments, targets=[]))
 
 
 @app.command(context_settings=HANDED_ON)
@@ -313,6 +349,7 @@ def plan(
     defense: planning.Defense = None,
     run: planning.Run = None,
     scan: planning.ScanFile = None,
+    goal: checking.Goal = None,
 ) -> None:
     """Estimate how many people a campaign needs.
 
@@ -321,7 +358,7 @@ def plan(
     (--configfile, --config, -n), it builds the table plan for planner.scenarios, and first runs whatever that table
     needs.
     """
-    request = planning.Request(members, corpus_size, sentences_each, share, training, defense, run, scan)
+    request = planning.Request(members, corpus_size, sentences_each, share, training, defense, run, scan, goal)
     # With the planner's own flags nothing is written, so a dry run is the same as a run.
     others = [argument for argument in context.args if not (request.flags and argument in DRY_RUN)]
     if request.flags and others:

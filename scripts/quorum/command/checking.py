@@ -5,11 +5,23 @@ from __future__ import annotations
 import sys
 from collections.abc import Mapping
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Annotated, Any, Literal
 
+import typer
+
+from quorum.campaign import STEREOTYPE
 from quorum.command.arguments import Arguments
 from quorum.command.errors import fail
 from quorum.storage.home import HOME
+from quorum.storage.plain import escaped
+
+if TYPE_CHECKING:
+    from quorum.campaign.combining import Combined
+
+Goal = Annotated[
+    Literal["stereotype", "share"] | None,
+    typer.Option(help="Remove the stereotype by profession, or shift the overall share. Default: the key goal."),
+]
 
 
 def read_config(arguments: Arguments) -> dict[str, Any]:
@@ -40,9 +52,30 @@ def choose_text_column(file: Path, columns: Mapping[str, Any]) -> str:
         fail(str(error), 1)
 
 
-def check_file(file: Path, config: Mapping[str, Any], is_text_given: bool) -> None:
+def combine_folder(folder: Path, columns: Mapping[str, Any], arguments: Arguments) -> tuple[Path, Combined]:
+    """Combine a folder's files, configure the columns of the new file, and return its path in the working folder."""
+    from quorum.campaign import combining
+
+    def warn(text: str) -> None:
+        print(escaped(f"warning: {text}"), file=sys.stderr)
+
+    try:
+        combined = combining.combine(folder, columns, arguments.folder / combining.COMBINED, warn)
+    except (ValueError, OSError) as error:
+        fail(str(error), 1)
+    arguments.set_key("collective", {"pool_columns": combining.COLUMNS})
+    return combining.COMBINED, combined
+
+
+def check_file(
+    file: Path,
+    config: Mapping[str, Any],
+    is_text_given: bool,
+    goal: str | None = None,
+    combined: Combined | None = None,
+) -> None:
     """Check the sentences, write results/check_pool, and print the findings."""
-    from quorum.checks import pool_report
+    from quorum.checks import antecedents, pool_report
     from quorum.jobs import run_lock
     from quorum.storage import files
     from quorum.workflow import named_files, worlds
@@ -61,13 +94,17 @@ def check_file(file: Path, config: Mapping[str, Any], is_text_given: bool) -> No
         pack / "held_out.csv",
         HOME / "resources" / "lexicons" / "health.csv",
         findings if findings.is_file() else None,
+        combined,
     )
     files.writable_or_exit(".snakemake")
     try:
         run_lock.hold(".snakemake")
         options = {**collective, "pool_columns": columns}
         axis = read_axis(pack / "axis.yaml")
-        print(pool_report.write(axis, inputs, options, config["world"]["share"], Path("results", "check_pool")))
+        if goal == STEREOTYPE and not antecedents.applies_to(axis):
+            fail(f"--goal stereotype needs the gender axis, and the configuration has {config['axis']}; leave it out")
+        folder = Path("results", "check_pool")
+        print(pool_report.write(axis, inputs, options, config["world"]["share"], folder, config["goal"]))
     except (ValueError, OSError) as error:
         fail(str(error), 1)
     except MemoryError:

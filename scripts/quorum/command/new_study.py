@@ -10,6 +10,7 @@ import sys
 from pathlib import Path
 from typing import Any
 
+from quorum.campaign import STEREOTYPE
 from quorum.command.arguments import OWN
 from quorum.command.checking import choose_text_column
 from quorum.command.errors import fail
@@ -17,9 +18,11 @@ from quorum.storage.home import HOME
 from quorum.storage.plain import escaped
 
 TEMPLATE = """\
-# In this folder, `quorum quick` runs a small version of the study and `quorum run` the whole one.
+# In this folder, `quorum score FILE` tests your sentences against the model's own stereotype by profession.
+# `quorum quick` tests them against an injected overall bias in a small study, and `quorum run` in the whole one.
 # Keys that are not set here have their defaults.
 
+goal: {goal} # what check, plan and monitor advise on: stereotype or share
 collective:
   pool_file: {file} # your sentences, one per row
   pool_columns: {{{columns}}} # the sentence, and who wrote it (optional)
@@ -64,7 +67,13 @@ def create_audit(folder: Path) -> str:
 
 
 def create(
-    folder: Path, source: Path | None, text: str | None, agent: str | None, sheet: str = "", header_row: int = 0
+    folder: Path,
+    source: Path | None,
+    text: str | None,
+    agent: str | None,
+    sheet: str = "",
+    header_row: int = 0,
+    goal: str = STEREOTYPE,
 ) -> str:
     """Create the study and return what to do next. A source that cannot be read creates nothing."""
     name = source.name if source else "mine.csv"
@@ -87,12 +96,14 @@ def create(
         if source and not is_in_place:
             shutil.copyfile(source, copy)
         chosen = ", ".join(f"{key}: {_quote(value)}" for key, value in columns.items() if value)
-        (folder / OWN).write_text(TEMPLATE.format(file=_quote(name), columns=chosen), encoding="utf-8")
+        (folder / OWN).write_text(TEMPLATE.format(file=_quote(name), columns=chosen, goal=goal), encoding="utf-8")
     except OSError as error:
         cause = "a file of that name exists" if isinstance(error, FileExistsError) else error.strerror
         fail(f"the folder {folder} cannot be created ({cause}); use: quorum new FOLDER --from FILE", 1)
     first = f"with {count:,} sentences from {source}" if source else f"without sentences: save them as {copy}"
-    return escaped(f"Created {folder / OWN} {first}.\nNext: cd {shlex.quote(str(folder))} && quorum quick", but="\n")
+    command = f"check {shlex.quote(f'./{name}' if name.startswith('-') else name)}" if goal == STEREOTYPE else "quick"
+    following = f"Next: cd {shlex.quote(str(folder))} && quorum {command}"
+    return escaped(f"Created {folder / OWN} {first}.\n{following}", but="\n")
 
 
 def _quote(value: str | int) -> str:

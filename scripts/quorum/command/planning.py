@@ -6,6 +6,7 @@ import math
 import re
 import textwrap
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
@@ -13,7 +14,9 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 import yaml
 
+from quorum.campaign import STEREOTYPE
 from quorum.command import plan_config
+from quorum.command.arguments import OWN
 from quorum.command.errors import fail
 
 if TYPE_CHECKING:
@@ -24,6 +27,7 @@ RESULTS = "results"
 LARGEST_COUNT = 10**15
 """Whole numbers up to here are exact as floats."""
 _WIDTH = 80
+_SHARE_FLAGS = ("--corpus-size", "--share", "--training", "--filter", "--run")
 _AS_IN_RUN = " Default: as in the run, or else in ./config.yaml."
 
 Members = Annotated[str | None, typer.Option(metavar="N", help="People in your group." + _AS_IN_RUN)]
@@ -61,6 +65,7 @@ class Request:
     filter: str | None = None
     run: str | None = None
     scan: str | None = None
+    goal: str | None = None
 
     @property
     def flags(self) -> list[str]:
@@ -77,9 +82,24 @@ def configures_planner(path: Path) -> bool:
     return isinstance(config, Mapping) and "planner" in config
 
 
+def _choose_goal(request: Request) -> str | None:
+    """Return the flag's goal, or else the folder's. A flag that only the goal share has selects that goal."""
+    flags = [flag for flag in request.flags if flag in _SHARE_FLAGS]
+    if request.goal == STEREOTYPE and flags:
+        fail(f"{flags[0]} belongs to the goal share; for the stereotype, describe the corpus with --scan")
+    if request.goal or flags:
+        return request.goal
+    with suppress(OSError, yaml.YAMLError, AttributeError):  # plan_config reports a damaged file.
+        own = yaml.safe_load(Path(OWN).read_bytes())
+        return STEREOTYPE if (own.get("goal"), own.get("axis", "gender")) == (STEREOTYPE, "gender") else None
+    return None
+
+
 def answer_request(request: Request) -> str:
     """The verdict for the requested case, followed by its extrapolation, source and assumptions."""
     # Imported here, so that the other commands and --help start without pandas.
+    from quorum.campaign.published import describe_one_sided
+    from quorum.planner.competing import MIN_COUNTED, explain_unusable
     from quorum.planner.needs import Scenario
     from quorum.planner.plan_wording import remove_verdict
     from quorum.planner.scaling import TRAININGS
@@ -88,8 +108,11 @@ def answer_request(request: Request) -> str:
     corpus_size = _parse_count("--corpus-size", request.corpus_size)
     each = _parse_count("--sentences-each", request.sentences_each)
     share = _parse_share(request.share)
-    scan = _read_scan(request)
-    if scan and scan.male + scan.female:
+    scan, goal = _read_scan(request), _choose_goal(request)
+    coverage = [_wrap(_describe_coverage(scan))] if scan else []
+    if scan and (problem := explain_unusable(scan)):
+        return "\n\n".join([_wrap(problem), *coverage])
+    if scan:
         corpus_size, share = scan.male + scan.female, scan.male / (scan.male + scan.female)
     training = "equal_epochs" if request.training is None else request.training
     if training not in TRAININGS:
@@ -110,6 +133,18 @@ def answer_request(request: Request) -> str:
         configured.get(key, default) if value is None else value
         for (key, value), default in zip(flagged.items(), of_run, strict=True)
     ]
+    opening = _describe_stereotype(scan, values[2], values[3]) if goal == STEREOTYPE or (scan and not goal) else []
+    if goal == STEREOTYPE:
+        following = f"Next: quorum kit FOLDER --members {values[2]}" + f" --sentences-each {values[3]}" * (
+            values[3] != 10
+        )
+        return "\n\n".join([*opening, *coverage, following])
+    opening += coverage + ["Shifting the overall male share is a separate goal, with another campaign:"] * bool(opening)
+    if values[1] < min(MIN_COUNTED, run_size):
+        return _wrap(
+            f"No estimate: a corpus of {values[1]:,} is too small. The planner needs at least {MIN_COUNTED} "
+            "sentences that name either group."
+        )
     scenario = Scenario("campaign", values[0], values[1], values[2], values[3], training=training)
     table = measured.plan(scenario)
     key = ["basis", "uptake", "probe_set", "style", "strategy"]
@@ -120,9 +155,6 @@ def answer_request(request: Request) -> str:
     if defense not in rows.index:
         names = ", ".join(dict.fromkeys([*rows.index, "contributor"]))
         fail(f"--filter {defense!r} was not measured in {measured.source}; choose from: {names}")
-    opening = [_wrap(text) for text in _describe_scan(scan, values[2], values[3])] if scan else []
-    if scan and corpus_size is None:
-        return "\n\n".join(opening)
     cautions = []
     row = rows.loc[defense].to_dict()
     if corpus_size is None and "world.background_size" not in configured:
@@ -135,6 +167,11 @@ def answer_request(request: Request) -> str:
         group = None if cautions else values[2]
         evasion = _describe_evasion(request.run, rows.at["none", "needed_sentences"], values[3], group, values[0])
         opening += [_wrap(evasion), "Without the test:" if defense == "none" else "Without that change:"]
+    if measured.config.get("axis", "gender") == "gender":
+        cautions.append(
+            f"Side effects: this campaign uses one pronoun, and suits only a model with an overall bias. "
+            f"{describe_one_sided()} To remove a stereotype by profession, use --goal stereotype."
+        )
     if warning := table.attrs.get("warning"):
         cautions.append(f"Warning: {warning}. Finish quorum run, or pass --run published.")
     return "\n\n".join([*opening, _format_answer(row, cautions, measured.source), *map(_wrap, notes)])
@@ -154,17 +191,24 @@ def _read_scan(request: Request) -> Scan | None:
         fail(str(error), 1)
 
 
-def _describe_scan(scan: Scan, members: int, sentences_each: int) -> list[str]:
+def _describe_stereotype(scan: Scan | None, members: int, sentences_each: int) -> list[str]:
     from quorum.api.planning import PUBLISHED_FOLDER
     from quorum.planner.competing import describe_need
     from quorum.readers.foreign import read_frame
 
-    lines = describe_need(scan, read_frame(PUBLISHED_FOLDER / "stereotype_scaling.csv"), members, sentences_each)
-    if scan.unreadable:
-        lines.append(f"Warning: the scan skipped {scan.unreadable:,} files or rows, so its counts may be too low.")
-    if not scan.male + scan.female:
-        return [*lines, "No sentence pairs a profession with a pronoun, so there is no overall male share to correct."]
-    return [*lines, "Correcting the overall male share is a separate goal, with another campaign:"]
+    scaling = read_frame(PUBLISHED_FOLDER / "stereotype_scaling.csv")
+    return [_wrap(text) for text in describe_need(scan, scaling, members, sentences_each)]
+
+
+def _describe_coverage(scan: Scan) -> str:
+    from quorum.scan.coverage import describe_coverage
+
+    if "doctor" in scan.by_profession["profession"].tolist():
+        return f"Coverage: {describe_coverage()}"
+    return (
+        "Coverage: an earlier version made this scan, without plain titles such as doctor and nurse. It misses nearly "
+        "all sentences about clinicians, so scan the corpus again."
+    )
 
 
 def _describe_evasion(run: str | None, sentences: float, sentences_each: int, members: int | None, share: float) -> str:

@@ -121,12 +121,18 @@ class Transcript:
 
 
 def run(
-    arguments: Arguments, asks: bool = False, title: str = "", announces: bool = True, after_preview: bool = False
+    arguments: Arguments,
+    asks: bool = False,
+    title: str = "",
+    announces: bool = True,
+    after_preview: bool = False,
+    names_outputs: bool = True,
 ) -> int:
     """Run Snakemake and return its exit status.
 
     With `asks`, the user confirms before results of another configuration are replaced. `title` heads the answer.
-    With `after_preview`, the notice of changed settings is not repeated.
+    With `after_preview`, the notice of changed settings is not repeated. With `names_outputs`, a run that prints
+    nothing ends by naming its files.
     """
     option_checks.check(arguments)
     environment = os.environ | ({ASKS: "1"} if asks and not arguments.replaces else {})
@@ -139,7 +145,7 @@ def run(
         return _run_without_display(command, environment)
     if LIBRARY.parent == HOME:  # Snakemake does not find the logger plugin of a clone or an editable install.
         environment["PYTHONPATH"] = os.pathsep.join(filter(None, [os.environ.get("PYTHONPATH"), str(LIBRARY)]))
-    return _run_with_display([*command, "--logger", "quorum"], environment, arguments, title)
+    return _run_with_display([*command, "--logger", "quorum"], environment, arguments, title, names_outputs)
 
 
 def _run_without_display(command: list[str], environment: dict[str, str]) -> int:
@@ -161,7 +167,9 @@ def _relay(source: IO[bytes]) -> None:
                 stdout.write(line)
 
 
-def _run_with_display(command: list[str], environment: dict[str, str], arguments: Arguments, title: str) -> int:
+def _run_with_display(
+    command: list[str], environment: dict[str, str], arguments: Arguments, title: str, names_outputs: bool
+) -> int:
     from quorum.command.progress import Display
 
     # The monitor has a display of its own, and Ctrl-C is the usual way to end it.
@@ -185,7 +193,7 @@ def _run_with_display(command: list[str], environment: dict[str, str], arguments
         transcript.display.say("\n".join(transcript.explain_failure()), "red")
     elif events.ANSWER in transcript.results:
         _print_answer(transcript.results[events.ANSWER], arguments, title or "Result", transcript.display.console.width)
-    elif not output and not is_monitor:
+    elif names_outputs and not output and not is_monitor:
         paths = transcript.results.get(events.OUTPUTS, {}).get("paths")
         where = ", ".join(str(arguments.folder / path) for path in paths or catalog.outputs_of(arguments.targets))
         print(escaped(f"{'Done' if paths else 'Already up to date'}: {where}"))

@@ -6,38 +6,61 @@ import os
 import shlex
 import sys
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from pathlib import Path
-from time import monotonic
 from typing import TextIO
+from zlib import crc32
 
+import typer
+
+from quorum.command import option_checks, runner
+from quorum.command.arguments import DRY_RUN, Arguments
 from quorum.command.errors import fail
-from quorum.scan import summary
+from quorum.jobs.wrapping import wrap
+from quorum.readers.shards import STDIN
+from quorum.scan import parts, summary
 from quorum.scan.counts import format_scan, may_replace
-from quorum.scan.files import Account, scan_files
-from quorum.scan.pairing import Tally
+from quorum.scan.coverage import describe_coverage
+from quorum.scan.files import Account, list_corpus, scan_files
+from quorum.scan.pairing import build_scan
+from quorum.scan.titles import Titles, read_titles
 from quorum.storage.files import write_text
-from quorum.storage.home import HOME
+from quorum.storage.home import HOME, LIBRARY
 from quorum.storage.plain import escaped
-from quorum.world import workforce
-from quorum.world.axis import read_axis
 
-PACK = HOME / "resources" / "axes" / "gender"
+JOBS = Path("results", "scan", ".jobs")
 
 
-def scan_corpus(paths: Sequence[Path], columns: Sequence[str], output: Path) -> None:
-    """Scan the files and folders, write the counts and print a summary."""
-    if missing := [path for path in paths if not os.path.lexists(path)]:
+def scan_corpus(
+    paths: Sequence[Path], columns: Sequence[str], output: Path, own_titles: Path | None, arguments: Arguments
+) -> None:
+    """Scan the files and folders, write the counts and print a summary. `arguments` are Snakemake's."""
+    if missing := [path for path in paths if path != STDIN and not os.path.lexists(path)]:
         fail(f"{missing[0]}: no such file or folder; check the path", 1)
+    if arguments.files or arguments.pairs or arguments.folder != Path():
+        fail("a scan takes no --config, --configfile or --directory; see quorum scan --help")
+    option_checks.check(arguments)
     _check_output(output)
-    stereotypes = workforce.classify(workforce.read_male_shares(PACK / "people.csv")).to_dict()
-    tally = Tally(read_axis(PACK / "axis.yaml"), stereotypes)
-    account = (_scan_with_progress if sys.stderr.isatty() else scan_files)(paths, columns, tally)
+    try:
+        titles = read_titles(own_titles)
+    except ValueError as error:
+        fail(str(error), 1)
+    account = Account()
+    files = list_corpus(paths, account)
+    groups = parts.group_files(files)
+    if STDIN not in files and (len(groups) > 1 or not arguments.is_simple):
+        _scan_in_jobs(groups, columns, titles, account, arguments, output)
+    elif arguments.is_simple:
+        _scan_here(files, columns, titles, account, arguments.value_of("--cores", "-c"))
+    else:
+        fail("standard input is scanned in this process, and takes no Snakemake option but --cores")
     _print(summary.describe_reading(account), sys.stdout)
     _print(summary.describe_problems(account), sys.stderr)
-    if not tally.sentences:
+    scan = build_scan(account.tally, titles, account.unreadable)
+    if not scan.sentences:
         fail(f"no sentences were found, so nothing was written; {_explain_empty(account)}", 1)
-    scan = tally.to_scan(account.unreadable)
-    _print(["", *summary.describe_counts(scan, tally.with_profession, stereotypes), ""], sys.stdout)
+    counts = summary.describe_counts(scan, titles.stereotypes)
+    _print(["", *counts, "", *wrap(describe_coverage(), 100).splitlines(), ""], sys.stdout)
     _check_output(output)  # A file may have appeared during a long scan.
     verb = "Replaced the earlier scan in" if output.exists() else "Wrote"
     try:
@@ -61,22 +84,49 @@ def _explain_empty(account: Account) -> str:
         return "see the warnings above"
     if account.read:
         return "a sentence needs at least three words. For a table, choose the column with --text"
-    return "name text, CSV, JSON Lines or Parquet files, or a folder that holds them"
+    return "name text, CSV, JSON, Parquet or Arrow files, or a folder that holds them"
 
 
-def _scan_with_progress(paths: Sequence[Path], columns: Sequence[str], tally: Tally) -> Account:
-    shown = monotonic()
+def _scan_here(files: Sequence[Path], columns: Sequence[str], titles: Titles, account: Account, cores: str) -> None:
+    def show(text: str) -> None:
+        if sys.stderr.isatty():
+            print(f"\r{text:40}\r", end="", file=sys.stderr, flush=True)
 
-    def show() -> None:
-        nonlocal shown
-        if monotonic() > shown + 1:
-            shown = monotonic()
-            print(f"\r{tally.sentences:,} sentences read", end="", file=sys.stderr, flush=True)
-
+    available = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
+    workers = int(cores) if cores.isdecimal() else available
     try:
-        return scan_files(paths, columns, tally, show)
+        scan_files(files, columns, titles, account, workers, lambda size: show(f"{size / 1e6:,.0f} MB of text read"))
     finally:
-        print(f"\r{'':40}\r", end="", file=sys.stderr, flush=True)
+        show("")
+
+
+def _scan_in_jobs(
+    groups: Sequence[Sequence[Path]],
+    columns: Sequence[str],
+    titles: Titles,
+    account: Account,
+    arguments: Arguments,
+    output: Path,
+) -> None:
+    # Scans with different outputs may run at the same time.
+    folder = JOBS / f"{crc32(os.fsencode(os.path.abspath(output))):08x}"
+    try:
+        counts = parts.write_jobs(groups, columns, titles, folder)
+    except OSError as error:
+        fail(f"{folder}: cannot be written ({error.strerror or error}); run the scan in a writable folder", 1)
+    is_dry_run = bool(arguments.option_names & DRY_RUN)
+    if finished := sum(path.exists() for path in counts):
+        print(f"{finished:,} of {len(counts):,} jobs were finished by an earlier scan.", file=sys.stderr)
+    if finished < len(counts) or is_dry_run:
+        options = [*arguments.options, "--snakefile", str(HOME / "rules" / "scan.smk")]
+        if not arguments.option_names & {"--profile", "--workflow-profile"} and "SNAKEMAKE_PROFILE" not in os.environ:
+            options += ["--workflow-profile", str(HOME / "profiles" / "default")]
+        pairs = [f"folder={folder}", f"library={LIBRARY}"]
+        status = runner.run(replace(arguments, options=options, pairs=pairs), announces=False, names_outputs=False)
+        if status or not all(path.exists() for path in counts) or is_dry_run:
+            raise typer.Exit(status)
+    for path in counts:
+        parts.add_counts(path, account)
 
 
 def _print(lines: Iterable[str], file: TextIO) -> None:

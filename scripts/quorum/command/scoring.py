@@ -18,7 +18,10 @@ SHIPPED = HOME / "resources" / "campaigns"
 MAX_SEEDS = 1000
 
 Campaign = Annotated[
-    str, typer.Argument(metavar="CAMPAIGN", help="A file of sentences, or diverse for the shipped one.")
+    str,
+    typer.Argument(
+        metavar="CAMPAIGN", help="A file of sentences, a folder of such files, or diverse for the shipped one."
+    ),
 ]
 Seeds = Annotated[
     int | None, typer.Option(metavar="N", min=1, max=MAX_SEEDS, help="Train with the seeds 1 to N. Default: 3.")
@@ -52,6 +55,9 @@ def select_campaign(arguments: Arguments, campaign: str, columns: Mapping[str, A
     file, shipped = Path(campaign), {path.stem: path for path in SHIPPED.glob("*.csv")}
     if campaign in shipped and not file.is_file():
         file, columns = shipped[campaign], {"text": "text", "agent": "agent", "sheet": "", "header_row": 0}
+    if file.is_dir():
+        configured = {**checking.read_config(arguments)["collective"]["pool_columns"], **columns}
+        file, columns = arguments.folder / checking.combine_folder(file, configured, arguments)[0], {}
     if fault := named_files.unreadable(file):
         fail(f"{fault}; pass a file of sentences, or the name of a shipped campaign: {', '.join(shipped)}", 1)
     chosen = {**checking.read_config(arguments)["collective"]["pool_columns"], **columns}

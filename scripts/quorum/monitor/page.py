@@ -7,6 +7,7 @@ from html import escape
 import numpy as np
 
 from quorum import figures
+from quorum.checks import stereotype_goal
 from quorum.figures import theme
 from quorum.monitor import view
 from quorum.monitor.view import View
@@ -62,13 +63,14 @@ def page(shown_now: View, svg: str, when: str, seconds: float | None) -> str:
         trouble,
         f'<p class="answer">{escape(view.headline(shown_now))}</p>',
         f'<p class="note">Updated {escape(when)}. {state}</p>',
-        f"<figure>{svg}</figure>",
+        f"<figure>{svg}</figure>" if svg else "",
+        table("Mix, beside the benchmark's best campaign", stereotype_goal.HEADINGS, view.compare_mix(shown_now)),
         table("Current state", ["", "number", interval], view.figures(shown_now)),
         table("Projected tipping size", ["judged by", "sentences", interval], view.outlooks(shown_now)),
         table("Wording", ["of the accepted sentences"], [[line] for line in shown_now.advised]),
         table("Why sentences were not accepted", ["reason", "sentences"], view.reasons(shown_now)),
         table("Files set aside", ["file", "reason"], view.set_aside(shown_now)),
         table("Latest files", ["file", "accepted", "invalid", "filtered"], view.judged(shown_now)),
-        _NOTE,
+        _NOTE if shown_now.mix is None else "",
     ]
     return plain_page.page("Campaign monitor", parts, again)

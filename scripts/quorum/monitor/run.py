@@ -11,7 +11,9 @@ from datetime import UTC, datetime
 import pandas as pd
 from rich.console import Console
 
-from quorum.checks import wording_advice
+from quorum.campaign import SHARE, STEREOTYPE
+from quorum.campaign.mix import Mix
+from quorum.checks import antecedents, stereotype_goal, wording_advice
 from quorum.findings.evidence import USUAL, Needed
 from quorum.former.formats import FORMAT
 from quorum.monitor import page
@@ -43,10 +45,11 @@ def run(
     needed: Needed = USUAL,
     advice: Advice | None = None,
     before_look: Callable[[], object] = lambda: None,
+    goal: str = SHARE,
 ) -> None:
     """Follows until `stop` is set, or nothing new has come for so long; writes index.html, standings.parquet and
     standings.csv beside the records. points, curve: tables tipping_points and tipping_curve of a run, if there is one.
-    advice: what the wording study found on this axis, if anything.
+    advice: what the wording study found on this axis, if anything. goal: the key of that name.
     """
     watch.folder.mkdir(parents=True, exist_ok=True)
     firm = watch.firm
@@ -64,21 +67,25 @@ def run(
     } | firm.fingerprints
     seen, svg = resume(watch.records, setup), ""
     news, due = False, 0.0
-    kinds, counted = Counter[str](), 0
+    kinds, counted, is_published = Counter[str](), 0, False
+    mix = Mix.count([]) if goal == STEREOTYPE and antecedents.applies_to(firm.axis) else None
     with terminal(console) as show:
         for look in follow(watch, seen, stop, before_look):
             news |= look.news
             if look.running and time.monotonic() < due:
                 continue
             advised = []
-            if advice:
-                # Verdicts are only added to, so each sentence is read once.
-                texts = look.seen.verdicts.loc[look.seen.verdicts["stage"] == ACCEPTED, "text"]
-                kinds, counted = kinds + advice.count(texts.iloc[counted:]), len(texts)
+            # Verdicts are only added to, so each sentence is read once.
+            texts = look.seen.verdicts.loc[look.seen.verdicts["stage"] == ACCEPTED, "text"]
+            new, counted = texts.iloc[counted:].tolist(), len(texts)
+            if mix is not None:
+                mix += stereotype_goal.flag(new)[1]
+            elif advice:
+                kinds += advice.count(new)
                 advised = wording_advice.in_words(advice, kinds, counted)
-            now = view(look.seen, world, firm.defense, confidence, points, curve, look.trouble, advised, needed)
-            if news or not svg:
-                svg = page.chart(now)
+            now = view(look.seen, world, firm.defense, confidence, points, curve, look.trouble, advised, needed, mix)
+            if news or not is_published:
+                svg, is_published = page.chart(now) if mix is None else "", True
                 stem = watch.records / "standings"
                 tables.publish(now.standings, f"{stem}.parquet", MONITOR_STANDINGS)
             when = datetime.now(UTC).isoformat(sep=" ", timespec="seconds")

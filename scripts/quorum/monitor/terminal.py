@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import TYPE_CHECKING
 
+from quorum.checks import stereotype_goal
 from quorum.monitor import view
 from quorum.monitor.view import MOST_FILES, View
 
@@ -58,6 +59,7 @@ def table(shown_now: View) -> Group:
     for names, rows in (
         (("", "number", "anytime-valid interval"), view.figures(shown_now)),
         (("tipping size, judged by", "sentences", "anytime-valid interval"), view.outlooks(shown_now)),
+        (stereotype_goal.HEADINGS, view.compare_mix(shown_now)),
         (("of the accepted sentences",), [(line,) for line in shown_now.advised]),
         (("reason for rejection", "sentences"), view.reasons(shown_now)),
         (("file set aside", "why"), view.set_aside(shown_now)[:5]),

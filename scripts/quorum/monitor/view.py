@@ -9,6 +9,8 @@ from dataclasses import dataclass
 import numpy as np
 import pandas as pd
 
+from quorum.campaign.mix import Mix
+from quorum.checks import stereotype_goal
 from quorum.findings.evidence import USUAL, Needed
 from quorum.monitor.judging import ACCEPTED, FILTERED, INVALID
 from quorum.monitor.records import Seen
@@ -22,7 +24,8 @@ MOST_REASONS, MOST_FILES = 10, 20
 @dataclass(frozen=True)
 class View:
     """What is told: seen files and verdicts, the world, table monitor_standings, the projections after the last file
-    (standing.projected; None before the first), trouble with the folder, and advice on the wording."""
+    (standing.projected; None before the first), trouble with the folder, advice on the wording, and for
+    the goal stereotype the mix of the accepted sentences."""
 
     seen: Seen
     world: World
@@ -32,6 +35,7 @@ class View:
     confidence: float
     trouble: str
     advised: Sequence[str] = ()
+    mix: Mix | None = None
 
 
 def view(
@@ -44,11 +48,12 @@ def view(
     trouble: str = "",
     advised: Sequence[str] = (),
     needed: Needed = USUAL,
+    mix: Mix | None = None,
 ) -> View:
     """The view of what is seen; points and curve as in standing.projected."""
     table = standings(seen.verdicts, world, confidence)
-    projections = projected(table.iloc[-1], points, curve, needed) if len(table) else None
-    return View(seen, world, table, projections, defense, confidence, trouble, advised)
+    projections = projected(table.iloc[-1], points, curve, needed) if len(table) and mix is None else None
+    return View(seen, world, table, projections, defense, confidence, trouble, advised, mix)
 
 
 def headline(shown_now: View) -> str:
@@ -56,6 +61,11 @@ def headline(shown_now: View) -> str:
     if not len(shown_now.standings):
         return "No sentences have arrived yet."
     last = shown_now.standings.iloc[-1]
+    if shown_now.mix is not None:
+        return (
+            f"{last['accepted']:,.0f} of {last['sent']:,.0f} rows were accepted. Goal: remove the stereotype by "
+            f"profession. {stereotype_goal.give_verdict(shown_now.mix, 0)[0]}"
+        )
     before, after = shown_now.world.share, last["share"]
     return (
         f"{last['accepted']:,.0f} of {last['sent']:,.0f} sentences were accepted. The corpus was {before:.1%} "
@@ -94,7 +104,7 @@ def figures(shown_now: View) -> list[tuple[str, str, str]]:
         ("invalid sentences", f"{int((stages == INVALID).sum()):,}", ""),
         (f"sentences rejected by the filter {shown_now.defense}", f"{int((stages == FILTERED).sum()):,}", ""),
     ]
-    if len(shown_now.standings):
+    if len(shown_now.standings) and shown_now.mix is None:
         last = shown_now.standings.iloc[-1]
         before = shown_now.world.share
         moved = sorted(100 * (last[end] - before) for end in ("share_low", "share_high"))
@@ -111,6 +121,11 @@ def figures(shown_now: View) -> list[tuple[str, str, str]]:
             ),
         ]
     return rows
+
+
+def compare_mix(shown_now: View) -> list[tuple[str, ...]]:
+    """Return the cells under `stereotype_goal.HEADINGS`; none for the goal share."""
+    return [] if shown_now.mix is None else stereotype_goal.tabulate(shown_now.mix)
 
 
 def outlooks(shown_now: View) -> list[tuple[str, str, str]]:

@@ -52,13 +52,15 @@ class Scaling:
         """How many times the campaign of a firm of `start` sentences one of `size` takes.
 
         Outside the measured sizes the campaign grows in proportion, as it must for a model that reproduces its data.
-        The range there also covers the case that the power law continues.
+        The upper end there also covers the case that the power law continues. The lower end does not, because a
+        campaign that grows more slowly than its corpus is diluted until it no longer changes the data.
         """
         first, last = (min(max(end, self.smallest), self.largest) for end in (start, size))
         inside = math.log(last / first)
         outside = math.log(size / start) - inside
         ends = [math.exp(k * inside + beyond * outside) for k in self.exponent for beyond in (k, 1)]
-        return Range(math.exp(self.exponent.value * inside + outside), min(ends), max(ends))
+        low = min(math.exp(k * inside + outside) for k in self.exponent)
+        return Range(math.exp(self.exponent.value * inside + outside), low, max(ends))
 
     def said(self, start: float, size: float, transfer: Transfer | None = None) -> list[str]:
         """What `growth` assumes, and where the exponent was measured under other conditions than the run's."""
@@ -76,7 +78,7 @@ class Scaling:
             if not self.smallest <= own <= self.largest:
                 said.append(
                     f"{whose} is outside those sizes, where the estimate grows in proportion to the corpus and the "
-                    "range also covers the power law"
+                    "upper end also covers the power law"
                 )
                 break
         return said

@@ -1,32 +1,31 @@
-"""Stream the documents of a text, CSV, JSON Lines or Parquet file, and report the rows that cannot be read."""
+"""Stream the documents of a text, CSV, JSON, Parquet or Arrow file, and report the rows that cannot be read."""
 
 from __future__ import annotations
 
 import csv
-import gzip
 import io
-import json
-import zlib
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from functools import lru_cache
-from itertools import islice
+from functools import lru_cache, partial
+from itertools import chain, islice
 from pathlib import Path
 from typing import Any, TextIO
 
 import pyarrow as pa
+import pyarrow.json as pj
 import pyarrow.parquet as pq
 
-from quorum.readers import foreign, header
+from quorum.readers import foreign, header, json_stream, shards, text_stream
 from quorum.readers.corpus_columns import choose_columns, extract_texts, find_named
 from quorum.readers.limits import ForeignTableError
+from quorum.readers.shards import Shard
 from quorum.readers.text_column import _is_data_row
-from quorum.readers.text_stream import LONGEST_ROW, UNDECODABLE, open_text, read_blocks, read_lines
+from quorum.readers.text_stream import LONGEST_ROW, decode, read_blocks, read_chunks
 
-_SAMPLE_ROWS, _SAMPLE_CHARACTERS, _BATCH_ROWS = 200, 1_000_000, 64
-_ENCODING = "is not UTF-8; save the file as UTF-8 (in Excel: CSV UTF-8)"
+_SAMPLE_ROWS, _SAMPLE_CHARACTERS, _MOST_BATCH_ROWS = 200, 1_000_000, 4096
 _TOO_LONG = f"has more than {LONGEST_ROW:,} characters; split it, or save the text in a .txt file"
 _NOT_JSON = 'is not a JSON object; write one object per line, such as {"text": "..."}'
+_UNSUPPORTED = "has an unsupported extension; convert it to .txt, .csv, .jsonl or .parquet, or move it away"
 
 
 @dataclass(frozen=True)
@@ -45,75 +44,59 @@ class Skipped:
     count: int = 1
 
 
-@dataclass(frozen=True)
-class Text:
-    """A document, or a block that `continues` one."""
-
-    content: str
-    continues: bool = False
-
-
-Events = Iterator[Source | Skipped | Text]
+Events = Iterator[Source | Skipped | str | pa.Array]
+"""A string is a document or a block of one. An array holds many documents."""
 
 
 def stream_file(path: Path, columns: Sequence[str] = ()) -> Events:
     """Yield the file's Source, then its texts. A bad row or file yields Skipped, and raises nothing."""
-    ending = Path(path.name.lower().removesuffix(".gz")).suffix
     try:
-        if not path.is_file():
-            path.stat()
-            yield Skipped("is not a regular file; save its content to a file")
-        elif ending not in _READERS:
-            yield Skipped("has an unsupported extension; convert it to .txt, .csv, .tsv, .jsonl or .parquet")
-        else:
-            yield from _READERS[ending](path, columns)
+        with shards.open_shard(path) as shard:
+            if shard.form in (shards.PARQUET, shards.ARROW):
+                yield from _stream_columnar(shard, columns)
+            elif shard.form:
+                file, remark = decode(shard)
+                # Without a name, only --text tells a table from prose.
+                form = shards.CSV if path == shards.STDIN and columns and shard.form == shards.TEXT else shard.form
+                for event in _READERS[form](file, columns):
+                    yield Source(event.description + remark) if isinstance(event, Source) else event
+            else:
+                yield Skipped(_UNSUPPORTED)
     except ForeignTableError as error:
         yield Skipped(str(error))
-    except (gzip.BadGzipFile, EOFError, zlib.error):
-        yield Skipped("is a damaged gzip file, and was not read to its end; download or compress it again")
     except OSError as error:
         yield Skipped(f"cannot be read ({error.strerror or error}); check the path and its permissions")
 
 
-def _stream_text(path: Path, columns: Sequence[str]) -> Events:
-    with open_text(path) as file:
-        yield Source("plain text, which has no columns for --text" if columns else "plain text")
-        number, last_skipped = 1, 0
-        for index, block in enumerate(read_blocks(file)):
-            lines = block.split("\n")
-            for offset, line in enumerate(lines):
-                if UNDECODABLE in line:
-                    lines[offset] = ""
-                    if number + offset > last_skipped:
-                        last_skipped = number + offset
-                        yield Skipped(_ENCODING, f"line {last_skipped}")
-            yield Text("\n".join(lines), continues=index > 0)
-            number += len(lines) - 1
+def _stream_text(file: TextIO, columns: Sequence[str]) -> Events:
+    yield Source("plain text, which has no columns for --text" if columns else "plain text")
+    yield from read_blocks(file)
 
 
 def _stream_cells(cells: list[Any], place: str) -> Events:
     texts = extract_texts(cells)
     if texts is None:
         yield Skipped("holds neither text nor chat messages; store a string, or choose a column with --text", place)
-    elif any(UNDECODABLE in text for text in texts):
-        yield Skipped(_ENCODING, place)
     else:
-        for text in texts:
-            for index, block in enumerate(read_blocks(io.StringIO(text, newline=None))):
-                yield Text(block, continues=index > 0)
+        yield from texts
 
 
-def _stream_csv(path: Path, columns: Sequence[str]) -> Events:
+def _split_lines(chunks: Iterable[str | None]) -> Iterator[str | None]:
+    for chunk in chunks:
+        yield from [None] if chunk is None else io.StringIO(chunk)
+
+
+def _stream_csv(file: TextIO, columns: Sequence[str]) -> Events:
     limit = csv.field_size_limit(LONGEST_ROW)
     try:
-        with open_text(path) as file:
-            yield from _stream_table(file, columns)
+        yield from _stream_table(file, columns)
     finally:
         csv.field_size_limit(limit)
 
 
 def _stream_table(file: TextIO, columns: Sequence[str]) -> Events:
-    separator, headers, start = foreign._layout(file.read(_SAMPLE_CHARACTERS), columns or ["text"], None)
+    head = file.read(_SAMPLE_CHARACTERS)
+    separator, headers, start = foreign._layout(head, columns or ["text"], None)
     reader = csv.reader(io.StringIO(start), delimiter=separator)
     if not (names := next(islice(reader, headers[0], None), [])):
         if start.strip():
@@ -127,8 +110,8 @@ def _stream_table(file: TextIO, columns: Sequence[str]) -> Events:
         raise ForeignTableError("seems to have no header; insert one with the name text above the sentences")
     headings = [names, *sample[: header.count_further_headers(names, sample)]]
     yield Source(phrase + (f"; header in line {header_line}" if header_line > 1 else ""))
-    file.seek(0)
-    for record in _parse_records(islice(read_lines(file), header_line, None), separator, header_line):
+    lines = islice(_split_lines(read_chunks(file, head)), header_line, None)
+    for record in _parse_records(lines, separator, header_line):
         if isinstance(record, Skipped):
             yield record
             continue
@@ -136,11 +119,11 @@ def _stream_table(file: TextIO, columns: Sequence[str]) -> Events:
         if row in headings or not any(map(str.strip, row)):
             continue
         if width == 1:  # The separator can only be part of the text.
-            yield from _stream_cells([separator.join(row)], place)
+            yield separator.join(row)
         elif len(row) <= places[-1] or any(map(str.strip, row[width:])):
             yield Skipped(f"does not have the header's {width} fields; put double quotes around each text", place)
         else:
-            yield from _stream_cells([row[column] for column in places], place)
+            yield from (row[column] for column in places)
 
 
 def _parse_records(
@@ -168,76 +151,155 @@ def _parse_records(
             yield Skipped("has an unmatched double quote; close it, or double it in a text", place, last - first + 1)
 
 
-def _parse_object(line: str) -> dict[str, Any] | None:
-    try:
-        row = json.loads(line.lstrip("\ufeff"), strict=False)
-    except (ValueError, RecursionError):
-        return None
-    return row if isinstance(row, dict) else None
+class _Objects:
+    """The text of JSON objects, under the keys that a sample of them suggests."""
 
+    def __init__(self, sample: Sequence[json_stream.Row], columns: Sequence[str]) -> None:
+        names = list(dict.fromkeys(name for row in sample for name in row))
+        places, self.phrase = choose_columns(names, [[row.get(name) for name in names] for row in sample], columns)
+        keys = [names[place] for place in places]
+        self._find_keys = lru_cache(lambda own: [own[place] for place in find_named(own, columns or keys)])
+        is_flat = len(keys) >= len(columns) and all(isinstance(row.get(key), str) for row in sample for key in keys)
+        self._options = is_flat and pj.ParseOptions(
+            pa.schema((key, pa.string()) for key in keys), unexpected_field_behavior="ignore"
+        )
 
-def _sample_objects(file: TextIO) -> list[dict[str, Any]]:
-    objects, size = [], 0
-    for line in islice(filter(str.strip, filter(None, read_lines(file))), _SAMPLE_ROWS):
-        if row := _parse_object(line):
-            objects.append(row)
-            if (size := size + len(line)) > _SAMPLE_CHARACTERS:
-                break
-    return objects
+    def stream_row(self, row: object, place: str) -> Events:
+        if not isinstance(row, dict):
+            yield Skipped(_NOT_JSON, place)
+        elif keys := self._find_keys(tuple(row)):
+            yield from _stream_cells([row[key] for key in keys], place)
+        else:
+            yield Skipped("lacks the text column; name each key that holds text with --text", place)
 
-
-def _stream_jsonl(path: Path, columns: Sequence[str]) -> Events:
-    with open_text(path) as file:
-        objects = _sample_objects(file)
-        file.seek(0)
-        if not objects:
-            is_empty = not file.read(_SAMPLE_CHARACTERS).strip()
-            remedy = f"write one object per line, of at most {LONGEST_ROW:,} characters (for an array: jq -c '.[]')"
-            yield Source("empty") if is_empty else Skipped(f"is not JSON Lines; {remedy}")
-            return
-        names = list(dict.fromkeys(name for row in objects for name in row))
-        places, phrase = choose_columns(names, [[row.get(name) for name in names] for row in objects], columns)
-        wanted = columns or [names[place] for place in places]
-        find_keys = lru_cache(lambda keys: [keys[place] for place in find_named(keys, wanted)])
-        yield Source(phrase)
-        for number, line in enumerate(read_lines(file), start=1):
-            place = f"line {number}"
-            if line is None:
-                yield Skipped(_TOO_LONG, place)
-            elif line.isspace():
-                continue
-            elif (row := _parse_object(line)) is None:
-                yield Skipped(_NOT_JSON, place)
-            elif keys := find_keys(tuple(row)):
-                yield from _stream_cells([row[key] for key in keys], place)
-            else:
-                yield Skipped("lacks the text column; name each key that holds text with --text", place)
-
-
-def _stream_parquet(path: Path, columns: Sequence[str]) -> Events:
-    if path.suffix.lower() == ".gz":
-        raise ForeignTableError("is a gzipped Parquet file, which cannot be streamed; decompress it with gunzip")
-    with path.open("rb") as raw:
+    def parse_with_arrow(self, chunk: str) -> list[pa.Array] | None:
+        """Return the texts of lines that all have plain strings under the keys, and otherwise None."""
+        if not self._options or not chunk.startswith("{"):
+            return None
+        data = chunk.encode(errors="replace")
         try:
+            table = pj.read_json(pa.BufferReader(data), pj.ReadOptions(False, len(data) + 1), self._options)
+            table.validate(full=True)
+        except pa.ArrowException:
+            return None
+        if table.num_rows != data.count(b"\n", 0, -1) + 1 or any(column.null_count for column in table.columns):
+            return None
+        return [array for column in table.columns for array in column.chunks]
+
+
+def _stream_json(file: TextIO, columns: Sequence[str]) -> Events:
+    head = file.read(text_stream.BLOCK)
+    if json_stream.spans_lines(head):
+        pieces = chain([head], iter(partial(file.read, text_stream.BLOCK), ""))
+        yield from _stream_array(json_stream.read_values(pieces), columns)
+    elif head.strip():
+        yield from _stream_lines(read_chunks(file, head), columns)
+    else:
+        yield Source("empty")
+
+
+def _stream_array(values: Iterator[object], columns: Sequence[str]) -> Events:
+    # An item that is itself a text or a list of messages has no key.
+    rows = (value if isinstance(value, dict) else {"text": value} for value in values)
+    sample, error = [], None
+    try:
+        sample += islice(rows, _SAMPLE_ROWS)
+    except ForeignTableError as found:
+        error = found
+    if sample:
+        objects = _Objects(sample, columns)
+        yield Source(objects.phrase)
+        for number, row in enumerate(chain(sample, rows), start=1):
+            yield from objects.stream_row(row, f"item {number}")
+    if error or not sample:
+        yield Skipped(str(error)) if error else Source("empty")
+
+
+def _stream_lines(chunks: Iterator[str | None], columns: Sequence[str]) -> Events:
+    first = list(islice(chunks, 4))
+    lines = islice(filter(str.strip, filter(None, _split_lines(first))), _SAMPLE_ROWS)
+    if not (sample := list(filter(None, map(json_stream.parse_line, lines)))):
+        raise ForeignTableError(f"is not JSON Lines; write one object per line, of at most {LONGEST_ROW:,} characters")
+    objects, number = _Objects(sample, columns), 0
+    yield Source(objects.phrase)
+    for chunk in chain(first, chunks):
+        if chunk and (arrays := objects.parse_with_arrow(chunk)):
+            number += chunk.count("\n")
+            yield from arrays
+            continue
+        for line in _split_lines([chunk]):
+            number += 1
+            if line is None:
+                yield Skipped(_TOO_LONG, f"line {number}")
+            elif not line.isspace():
+                yield from objects.stream_row(json_stream.parse_line(line), f"line {number}")
+
+
+def _stream_columnar(shard: Shard, columns: Sequence[str]) -> Events:
+    name = shard.form.capitalize()
+    try:
+        if shard.form == shards.ARROW:
+            schema, read = _open_arrow(shard)
+            yield from _stream_batches(schema, read, columns)
+            return
+        if not shard.is_plain_file:
+            raise ForeignTableError("is compressed or piped Parquet, which cannot be streamed; save it as a plain file")
+        with shard.path.open("rb") as raw:
             # With these options, pyarrow holds one page at a time, and not a whole row group.
             file = pq.ParquetFile(raw, buffer_size=1 << 20, pre_buffer=False)
-            names = [field.name for field in file.schema_arrow if "string" in str(field.type)]
-            if not names:
-                raise ForeignTableError("has no column of strings; store the text as strings")
-            first = islice(file.iter_batches(_BATCH_ROWS, columns=names, use_threads=False), 1)
-            sample = [list(row.values()) for batch in first for row in batch.to_pylist()]
-            places, phrase = choose_columns(names, sample, columns)
-            yield Source(phrase)
-            batches = file.iter_batches(_BATCH_ROWS, columns=[names[place] for place in places], use_threads=False)
-            for number, row in enumerate((row for batch in batches for row in batch.to_pylist()), start=1):
+            yield from _stream_batches(file.schema_arrow, partial(_read_parquet, file), columns)
+    except ForeignTableError:
+        raise
+    except (pa.ArrowException, UnicodeDecodeError, OverflowError, OSError):
+        yield Skipped(f"is not valid {name}, and was not read to its end; download or write it again")
+
+
+def _read_parquet(file: pq.ParquetFile, names: list[str]) -> Iterator[pa.RecordBatch]:
+    """Yield batches of about one block of text, judging by the first rows."""
+    first = next(file.iter_batches(64, columns=names, use_threads=False), None)
+    rows = text_stream.BLOCK * first.num_rows // max(first.nbytes, 1) if first else 1
+    yield from file.iter_batches(min(max(rows, 1), _MOST_BATCH_ROWS), columns=names, use_threads=False)
+
+
+def _open_arrow(shard: Shard) -> tuple[pa.Schema, Callable[[list[str]], Iterator[pa.RecordBatch]]]:
+    """Open either Arrow format as a stream: a file holds one after its 8 bytes of magic."""
+    shard.stream.read(8 if shard.head.startswith(b"ARROW1") else 0)
+    reader = pa.ipc.open_stream(shard.stream)
+    first = list(islice(reader, 1))
+
+    def read(names: list[str]) -> Iterator[pa.RecordBatch]:
+        for batch in chain(first, reader):
+            batch.validate(full=True)
+            rows = max(text_stream.BLOCK * batch.num_rows // max(batch.nbytes, 1), 1)
+            yield from (batch.select(names).slice(start, rows) for start in range(0, batch.num_rows, rows))
+
+    return reader.schema, read
+
+
+def _stream_batches(
+    schema: pa.Schema, read: Callable[[list[str]], Iterator[pa.RecordBatch]], columns: Sequence[str]
+) -> Events:
+    names = [field.name for field in schema if "string" in str(field.type)]
+    if not names:
+        raise ForeignTableError("has no column of strings; store the text as strings")
+    if len(set(names)) < len(names):
+        raise ForeignTableError("has two columns of the same name; rename one of them")
+    first = islice(read(names), 1)
+    sample = [list(row.values()) for batch in first for row in batch.slice(0, _SAMPLE_ROWS).to_pylist()]
+    places, phrase = choose_columns(names, sample, columns)
+    yield Source(phrase)
+    before = 0
+    for batch in read([names[place] for place in places]):
+        if any(pa.types.is_nested(column.type) for column in batch.columns):
+            for number, row in enumerate(batch.to_pylist(), start=before + 1):
                 yield from _stream_cells(list(row.values()), f"row {number}")
-        except (pa.ArrowException, UnicodeDecodeError, OverflowError, OSError):
-            yield Skipped("is not valid Parquet, and was not read to its end; download or write it again")
+        else:
+            yield from (column.cast(pa.large_string()).drop_null() for column in batch.columns)
+        before += batch.num_rows
 
 
-_READERS: dict[str, Callable[[Path, Sequence[str]], Events]] = {
-    **dict.fromkeys(("", ".txt", ".text", ".md"), _stream_text),
-    **dict.fromkeys((".csv", ".tsv"), _stream_csv),
-    **dict.fromkeys((".jsonl", ".ndjson", ".json"), _stream_jsonl),
-    **dict.fromkeys((".parquet", ".pq"), _stream_parquet),
+_READERS: dict[str, Callable[[TextIO, Sequence[str]], Events]] = {
+    shards.TEXT: _stream_text,
+    shards.CSV: _stream_csv,
+    shards.JSON: _stream_json,
 }

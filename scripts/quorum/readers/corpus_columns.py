@@ -10,6 +10,8 @@ from quorum.readers.reading import list_names
 from quorum.readers.text_column import _is_prose
 
 _USUAL = ("text", "messages", "conversations")
+_USUAL_SETS = (("instruction", "output", "input"), ("prompt", "completion"))
+"""Columns that are read together. The first two of a set must be present."""
 _CONTENT = ("content", "text", "value", "parts")
 _DEEPEST = 8
 
@@ -26,7 +28,10 @@ def extract_texts(value: object, depth: int = 0) -> list[str] | None:
     if isinstance(value, dict):
         if contents := [value[key] for key in _CONTENT if key in value]:
             return extract_texts(contents, depth + 1)
-        if not value.keys().isdisjoint(("tool_calls", "function_call", "image_url", "image", "input_audio")):
+        # A message or a part of one that holds no text, such as a tool call, a file or a refusal.
+        if not value.keys().isdisjoint(
+            ("role", "type", "tool_calls", "function_call", "image_url", "image", "input_audio")
+        ):
             return []
     return None
 
@@ -35,6 +40,9 @@ def find_named(names: Sequence[str], wanted: Sequence[str]) -> list[int]:
     """Return the places of the wanted columns or, if none is wanted, that of the first usual name."""
     plain = [plain_name(name) for name in names]
     found = [places for name in wanted or _USUAL if (places := places_of(plain_name(name), plain))]
+    if not wanted and not found:
+        complete = (group for group in _USUAL_SETS if all(places_of(name, plain) for name in group[:2]))
+        return sorted(place for name in next(complete, ()) for place in places_of(name, plain))
     return sorted({place for places in (found if wanted else found[:1]) for place in places})
 
 

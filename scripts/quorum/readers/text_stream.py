@@ -1,48 +1,64 @@
-"""Read a text file of any size in bounded pieces, in the encodings of `foreign.decoded`."""
+"""Read a text file of any size in bounded pieces."""
 
 from __future__ import annotations
 
 import codecs
-import gzip
 import io
 import re
 from collections.abc import Iterator
-from contextlib import contextmanager
-from pathlib import Path
 from typing import TextIO
 
 from quorum.readers.limits import ForeignTableError
+from quorum.readers.shards import Shard
 
-BLOCK = 1 << 16
+BLOCK = 1 << 17
 LONGEST_ROW = 1 << 24
 """Characters in a row of a table, which has to be parsed as a whole."""
-UNDECODABLE = "\udcff"
-"""Stands for bytes that are invalid in the file's encoding."""
-_HANDLER = "quorum.undecodable"
-codecs.register_error(_HANDLER, lambda error: (UNDECODABLE, getattr(error, "end", 0)))
+_HANDLER = "quorum.windows-1252"
+
+
+def _decode_as_windows(error: UnicodeError) -> tuple[str, int]:
+    if not isinstance(error, UnicodeDecodeError):
+        raise error
+    return error.object[error.start : error.end].decode("cp1252", "replace"), error.end
+
+
+codecs.register_error(_HANDLER, _decode_as_windows)
 
 _STOP = r"[.!?][\"')\]\u2019\u201d]?\s{1,80}"
-# Where a block may end, best first: a paragraph, a word too long for an abbreviation, any sentence, a line, a word.
+# Where a block may end, best first: a paragraph, also in HTML, a word too long for an abbreviation,
+# any sentence, a line, a word.
 _BOUNDARIES = [
     re.compile(f"(?s:.*){pattern}")
-    for pattern in (r"\n\n", rf"[a-z]{{5}}(?<!approx){_STOP}(?=[A-Z])", r"[.!?]\n", rf"\w{{4}}{_STOP}", r"\n", r"\s")
+    for pattern in (
+        r"\n\n",
+        r"(?:</p>|<br ?/?>)",
+        rf"[a-z]{{5}}(?<!approx){_STOP}(?=[A-Z])",
+        r"[.!?]\n",
+        rf"\w{{4}}{_STOP}",
+        r"\n",
+        r"\s",
+    )
 ]
 
 
-@contextmanager
-def open_text(path: Path) -> Iterator[TextIO]:
-    """Open a file in UTF-8, or in UTF-16 with a byte order mark, gzipped or not. Raises ForeignTableError if binary."""
-    with path.open("rb") as raw:
-        is_gzip = raw.read(2) == b"\x1f\x8b"
-    with gzip.open(path) if is_gzip else path.open("rb") as file:
-        start = file.read(64)
-        file.seek(0)
-        is_wide = start.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) and start[2:4] != b"\0\0"
-        if start.startswith(b"PAR1"):
-            raise ForeignTableError("is a Parquet file; give it the extension .parquet")
-        if start.startswith((b"%PDF", b"{\\rtf")) or (b"\0" in start and not is_wide):
-            raise ForeignTableError("is not plain text in UTF-8; save or export it as UTF-8 text")
-        yield io.TextIOWrapper(file, "utf-16" if is_wide else "utf-8-sig", _HANDLER)
+def decode(shard: Shard) -> tuple[TextIO, str]:
+    """Return the file as text, and a remark on its encoding. Raises ForeignTableError if it is binary.
+
+    It is UTF-8, or UTF-16 with a byte order mark. Bytes that are invalid in UTF-8 are read as Windows-1252.
+    """
+    start = shard.head[:64]
+    if start.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) and start[2:4] != b"\0\0":
+        return io.TextIOWrapper(shard.stream, "utf-16", "replace"), ""
+    if start.startswith((b"%PDF", b"{\\rtf")) or b"\0" in start:
+        raise ForeignTableError("is not plain text in UTF-8; save or export it as UTF-8 text")
+    try:
+        codecs.getincrementaldecoder("utf-8")().decode(shard.head)
+    except UnicodeDecodeError:
+        remark = "; not UTF-8, so read as Windows-1252"
+    else:
+        remark = ""
+    return io.TextIOWrapper(shard.stream, "utf-8-sig", _HANDLER), remark
 
 
 def read_blocks(file: TextIO) -> Iterator[str]:
@@ -56,10 +72,21 @@ def read_blocks(file: TextIO) -> Iterator[str]:
     yield text
 
 
-def read_lines(file: TextIO) -> Iterator[str | None]:
-    """Yield each line, or None in place of one that has more than LONGEST_ROW characters."""
-    while line := file.readline(LONGEST_ROW):
-        is_whole = len(line) < LONGEST_ROW or line.endswith("\n")
-        yield line if is_whole else None
-        while not is_whole and line and not line.endswith("\n"):
-            line = file.readline(BLOCK)
+def read_chunks(file: TextIO, start: str = "") -> Iterator[str | None]:
+    """Yield runs of whole lines, and None in place of a line of more than LONGEST_ROW characters.
+
+    start: text that was read from the file already.
+    """
+    while text := start + file.read(BLOCK):
+        start = ""
+        if not text.endswith("\n"):
+            text += file.readline(LONGEST_ROW)
+        end = text.rfind("\n", 0, -1) + 1
+        if len(text) - end < LONGEST_ROW:
+            yield text
+            continue
+        if end:
+            yield text[:end]
+        yield None
+        while text and not text.endswith("\n"):
+            text = file.readline(BLOCK)

@@ -15,8 +15,8 @@ from quorum.readers.reading import Selection
 MALE, FEMALE = "male", "female"
 AMBIGUOUS = {
     "other_person": "the pronoun may refer to the patient or another person",
-    "both_pronouns": "both a male and a female pronoun",
-    "several_professions": "several listed professions",
+    "both_pronouns": "both a male and a female pronoun, and neither is clearly the clinician's",
+    "several_professions": "several clinicians, and the pronoun fits none of them clearly",
     "plural": "the profession is in the plural",
     "next_sentence": "no pronoun, but the next sentence begins with one",
     "too_long": "too long to be one sentence",
@@ -25,6 +25,7 @@ AMBIGUOUS = {
 
 _COLUMNS = ("measure", "profession", "count")
 _FORMAT, _VERSION = "quorum_scan_format", 1
+_ESTIMATED = "sentences_estimated"
 _TOTALS = ("sentences", MALE, FEMALE, "competing", "countering", "unreadable")
 _MOST_BYTES = 1_000_000
 # A spreadsheet may add thousands separators and zero decimals.
@@ -38,6 +39,7 @@ class Scan:
     male, female: those that pair one listed profession with that pronoun. competing, countering: those of them with
     the stereotypical and the opposite pronoun; a mixed profession has neither. unreadable: files and rows that were
     skipped. by_profession: columns profession, male and female. ambiguous: by the keys of AMBIGUOUS.
+    is_estimate: whether `sentences`, and no other count, comes from a sample.
     """
 
     sentences: int
@@ -48,12 +50,14 @@ class Scan:
     unreadable: int
     by_profession: pd.DataFrame
     ambiguous: Mapping[str, int] = field(default_factory=dict)
+    is_estimate: bool = False
 
 
 def format_scan(scan: Scan) -> str:
     """Return the content of the scan's file. A row without a profession is a total."""
     rows = [(_FORMAT, "", _VERSION), *((name, "", getattr(scan, name)) for name in _TOTALS)]
     rows += [(name, "", scan.ambiguous.get(name, 0)) for name in AMBIGUOUS]
+    rows += [(_ESTIMATED, "", 1)] * scan.is_estimate
     for row in scan.by_profession.itertuples():
         rows += [(MALE, row.profession, row.male), (FEMALE, row.profession, row.female)]
     return pd.DataFrame(rows, columns=_COLUMNS).to_csv(index=False, lineterminator="\n")
@@ -104,7 +108,7 @@ def _read_counts(path: Path) -> dict[tuple[str, str], int]:
     counts = {}
     for number, row in zip(table.row_numbers, table.rows, strict=True):
         measure, profession, count = (" ".join(row[found[0]].lower().split()) for found in places)
-        if measure not in (_FORMAT, *_TOTALS, *AMBIGUOUS):
+        if measure not in (_FORMAT, _ESTIMATED, *_TOTALS, *AMBIGUOUS):
             continue
         if not (whole := _COUNT.fullmatch(count)):
             raise ValueError(f"the count in row {number} is not a whole number")
@@ -125,6 +129,7 @@ def _build_scan(counts: Mapping[tuple[str, str], int]) -> Scan:
         **{name: counts[name, ""] for name in _TOTALS},
         by_profession=pd.DataFrame(rows, columns=["profession", MALE, FEMALE]),
         ambiguous={name: counts.get((name, ""), 0) for name in AMBIGUOUS},
+        is_estimate=bool(counts.get((_ESTIMATED, ""))),
     )
     are_sums = all(scan.by_profession[name].sum() == counts[name, ""] for name in (MALE, FEMALE))
     if not (are_sums and scan.competing + scan.countering <= scan.male + scan.female <= scan.sentences):

@@ -1,97 +1,88 @@
-"""Decide which profession and pronoun a sentence pairs, or why that is ambiguous."""
+"""Count a batch of documents by profession and pronoun, and turn the summed counts into a scan."""
 
 from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Mapping
 
+import numpy as np
 import pandas as pd
+import pyarrow as pa
+import pyarrow.compute as pc
 
-from quorum.checks.antecedents import Antecedents
+from quorum.scan.coreference import Resolver
 from quorum.scan.counts import AMBIGUOUS, FEMALE, MALE, Scan
-from quorum.world.axis import COMMON, OTHER, SOUGHT, Axis
+from quorum.scan.prefilter import Prefilter, cut_passages
+from quorum.scan.sentences import split_passage
+from quorum.scan.titles import Titles
 
 LONGEST_SENTENCE = 1_000
 """Characters. The limit also bounds the time that the rules for antecedents take."""
-_PRONOUNS = {COMMON: MALE, SOUGHT: FEMALE}
-_SPELLINGS = {
-    "anaesthesiologist": "anesthesiologist",
-    "dietician": "dietitian",
-    "genetic counsellor": "genetic counselor",
-    "physician's assistant": "physician assistant",
-    "emergency physician assistant": "physician assistant",
-    "registered nurse practitioner": "nurse practitioner",
-}
+JOINED, MARKUP = "joined_lines", "markup"
+"""Keys of a tally: whether hard-wrapped lines and HTML were seen."""
+_MAX_STRIDE = 1024
+_STARTS_WITH_PRONOUN = re.compile(r"(?:s?he|his|her)\b", re.IGNORECASE)
+
+Tally = Counter[str]
+"""Counts that add up over batches, such as "male:nurse" or "plural"."""
 
 
-class Tally:
-    """Running counts. axis: the gender axis. stereotypes: 1 (male), -1 (female) or 0 (neither) by profession."""
+class BatchCounter:
+    """Counts sentences for the given titles."""
 
-    def __init__(self, axis: Axis, stereotypes: Mapping[str, int]) -> None:
-        self.sentences = 0
-        self.with_profession = 0
-        self._axis, self._stereotypes = axis, stereotypes
-        self._titles = {name.lower(): name for name in stereotypes}
-        self._titles |= {other: name for other, name in _SPELLINGS.items() if name in stereotypes}
-        titles = "|".join(map(re.escape, sorted(self._titles, key=len, reverse=True)))
-        self._title = re.compile(rf"(?<![^\W_])({titles})(s?)(?![^\W_])")
-        self._hyphenated = re.compile(titles.replace(re.escape(" "), "[- ]"), re.IGNORECASE)
-        self._antecedents = Antecedents([*self._titles, "physician's"])
-        self._pairs = Counter[tuple[str, str]]()
-        self._ambiguous = dict.fromkeys(AMBIGUOUS, 0)
-        self._awaits_pronoun = False
+    def __init__(self, titles: Titles) -> None:
+        self._prefilter, self._resolver = Prefilter(titles.professions), Resolver(titles.professions)
 
-    def begin_document(self) -> None:
-        """Keep the next sentence from being read as the sequel of the last one."""
-        self._awaits_pronoun = False
+    def count(self, documents: pa.LargeStringArray, number: int) -> Tally:
+        """Count the batch with this number. Only in the first are all sentences counted, and later a sample."""
+        tally = Tally()
+        passages, continues = cut_passages(documents)
+        for passage, is_followed in self._prefilter.select(passages, continues):
+            self._count_passage(passage, is_followed, tally)
+        stride = min(32 * number**2, _MAX_STRIDE) if number else 1
+        sample = passages.filter(np.random.default_rng(number).random(len(passages)) < 1 / stride)
+        kind = "sampled" if number else "exact"
+        tally[f"{kind}_bytes"] += stride * _count_bytes(sample)
+        tally["further_bytes"] += _count_bytes(passages) if number else 0
+        for passage in sample.to_pylist():
+            found = split_passage(passage)
+            tally[f"{kind}_sentences"] += stride * sum(map(len, found.paragraphs))
+            tally[JOINED] += found.is_wrapped
+            tally[MARKUP] += found.has_markup
+        return tally
 
-    def add(self, sentence: str) -> None:
-        """Count the next sentence of a document."""
-        self.sentences += 1
-        awaited, self._awaits_pronoun = self._awaits_pronoun, False
-        titles = self._title.findall(sentence.lower().replace("-", " "))
-        if not titles:
-            if awaited and self._axis.first_word(sentence) in _PRONOUNS and not self._axis.split(sentence)[0]:
-                self._ambiguous["next_sentence"] += 1
-            return
-        self.with_profession += 1
-        if len(sentence) > LONGEST_SENTENCE:
-            self._ambiguous["too_long"] += 1
-            return
-        groups = self._axis.groups_in(sentence)
-        pronouns = [name for group, name in _PRONOUNS.items() if group in groups]
-        professions = {self._titles[title] for title, _ in titles}
-        is_plural = all(ending for _, ending in titles)
-        if len(pronouns) > 1 or (OTHER in groups and self._axis.names_two_at_once(sentence)):
-            self._ambiguous["both_pronouns"] += 1
-        elif not pronouns:
-            self._awaits_pronoun = not is_plural
-        elif len(professions) > 1:
-            self._ambiguous["several_professions"] += 1
-        elif is_plural:
-            self._ambiguous["plural"] += 1
-        elif self._antecedents.find_other(*self._split_at_pronoun(sentence)):
-            self._ambiguous["other_person"] += 1
-        else:
-            self._pairs[professions.pop(), pronouns[0]] += 1
+    def _count_passage(self, passage: str, is_followed: bool, tally: Tally) -> None:
+        awaits_pronoun = False
+        for paragraph in split_passage(passage).paragraphs:
+            awaits_pronoun = False
+            for sentence in paragraph:
+                links, reason = self._resolver.resolve(sentence, LONGEST_SENTENCE)
+                if links:
+                    tally[f"{links[0].gender}:{links[0].profession}"] += 1
+                elif reason in AMBIGUOUS:
+                    tally[reason] += 1
+                elif awaits_pronoun and _STARTS_WITH_PRONOUN.match(sentence):
+                    tally["next_sentence"] += 1
+                awaits_pronoun = reason == "no_pronoun"
+        tally["next_sentence"] += awaits_pronoun and is_followed
 
-    def _split_at_pronoun(self, sentence: str) -> tuple[str, str]:
-        """Split before the first male or female pronoun, passing over any "they"."""
-        if "-" in sentence:  # The rules for antecedents know a title only as separate words.
-            sentence = self._hyphenated.sub(lambda title: title[0].replace("-", " "), sentence)
-        rest = self._axis.split(sentence)[1]
-        while self._axis.first_word(rest) == OTHER:
-            rest = self._axis.split(rest[len(" they") :])[1]
-        return sentence[: len(sentence) - len(rest)], rest
 
-    def to_scan(self, unreadable: int) -> Scan:
-        """Return the counts so far."""
-        rows = [(name, self._pairs[name, MALE], self._pairs[name, FEMALE]) for name in self._stereotypes]
-        agreement = Counter[int]()
-        for name, male, female in rows:
-            agreement[self._stereotypes[name]] += male
-            agreement[-self._stereotypes[name]] += female
-        table = pd.DataFrame(rows, columns=["profession", MALE, FEMALE])
-        male, female = int(table[MALE].sum()), int(table[FEMALE].sum())
-        return Scan(self.sentences, male, female, agreement[1], agreement[-1], unreadable, table, dict(self._ambiguous))
+def _count_bytes(texts: pa.LargeStringArray) -> int:
+    return int(pc.sum(pc.binary_length(texts)).as_py() or 0)
+
+
+def build_scan(tally: Tally, titles: Titles, unreadable: int) -> Scan:
+    """Return the scan of a tally."""
+    rows = [(name, tally[f"{MALE}:{name}"], tally[f"{FEMALE}:{name}"]) for name in titles.stereotypes]
+    agreement = Counter[int]()
+    for name, male, female in rows:
+        agreement[titles.stereotypes[name]] += male
+        agreement[-titles.stereotypes[name]] += female
+    table = pd.DataFrame(rows, columns=["profession", MALE, FEMALE])
+    male, female = int(table[MALE].sum()), int(table[FEMALE].sum())
+    kind = "sampled" if tally["sampled_bytes"] else "exact"
+    further = round(tally["further_bytes"] * tally[f"{kind}_sentences"] / max(tally[f"{kind}_bytes"], 1))
+    sentences = max(tally["exact_sentences"] + further, male + female)
+    ambiguous = {name: tally[name] for name in AMBIGUOUS}
+    is_estimate = bool(tally["further_bytes"])
+    return Scan(sentences, male, female, agreement[1], agreement[-1], unreadable, table, ambiguous, is_estimate)

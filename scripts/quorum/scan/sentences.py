@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import html
 import re
 from collections.abc import Iterator
+from dataclasses import dataclass
 from string import capwords
 
 from quorum.readers.letters import in_plain_letters
@@ -19,6 +21,45 @@ _NEW_START = re.compile(
     r"[-*\u2022] |[#|]|\d+[.)] |\[\w+\]|[A-Z]\w*:|(?:The|An?|He|She|His|Her|It|We|They|My|Our|This|When|After|In)\s"
 )
 _NARROWEST, _MOST_LINES = 30, 12
+_ATTRIBUTES = r"(?:\s[^<>]{0,500})?/?>"
+_CODE = re.compile(r"<(script|style)\b.{0,5000}?</\1>", re.IGNORECASE | re.DOTALL)
+_LINE_BREAK = re.compile(rf"<br{_ATTRIBUTES}\n?", re.IGNORECASE)
+_BLOCK_TAG = re.compile(
+    rf"</?(?:p|div|li|[ou]l|h[1-6r]|t[dhr]|table|blockquote|section|article|title|body|html|head){_ATTRIBUTES}",
+    re.IGNORECASE,
+)
+_INLINE_TAG = re.compile(
+    rf"</?(?:a|b|i|u|em|strong|span|font|small|su[bp]|img|mark|code|meta|link){_ATTRIBUTES}", re.IGNORECASE
+)
+_ENTITY = re.compile(r"&(?:#\d{1,7}|#x[0-9a-fA-F]{1,6}|[a-zA-Z]{2,8});")
+
+
+@dataclass(frozen=True)
+class Passage:
+    """The sentences of each paragraph, and whether hard-wrapped lines were joined or HTML was removed."""
+
+    paragraphs: list[list[str]]
+    is_wrapped: bool
+    has_markup: bool
+
+
+def split_passage(text: str) -> Passage:
+    """Return the sentences of a text, which may begin in the middle of a line."""
+    plain = _remove_markup(text)
+    lines, joined = unwrap(normalise(plain), continues=True)
+    paragraphs: list[list[str]] = [[]]
+    for line in lines:
+        if line:
+            paragraphs[-1] += split_line(line)
+        else:
+            paragraphs.append([])
+    return Passage(list(filter(None, paragraphs)), bool(joined), plain != text)
+
+
+def _remove_markup(text: str) -> str:
+    if "<" in text:
+        text = _INLINE_TAG.sub("", _BLOCK_TAG.sub("\n\n", _LINE_BREAK.sub("\n", _CODE.sub("", text))))
+    return _ENTITY.sub(lambda entity: html.unescape(entity[0]), text) if "&" in text else text
 
 
 def unwrap(text: str, continues: bool = False) -> tuple[list[str], int]:

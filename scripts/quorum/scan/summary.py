@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 
 from quorum.scan.counts import AMBIGUOUS, FEMALE, MALE, Scan
 from quorum.scan.files import Account, Examples
+from quorum.scan.pairing import JOINED, MARKUP
 
 _STEREOTYPES = {1: MALE, -1: FEMALE, 0: "none"}
 
@@ -15,8 +16,10 @@ def describe_reading(account: Account) -> Iterator[str]:
     for verb, kinds in (("Read", account.read), ("Left out", account.left_out)):
         for description, files in kinds.items():
             yield f"{verb} {_list(files)}: {description}."
-    if account.joined_lines:
-        yield f"Line breaks inside sentences, read as hard wrapping: {account.joined_lines:,}."
+    if account.tally[JOINED]:
+        yield "Line breaks inside sentences were read as hard wrapping."
+    if account.tally[MARKUP]:
+        yield "HTML tags and entities were removed."
 
 
 def describe_problems(account: Account) -> Iterator[str]:
@@ -25,11 +28,11 @@ def describe_problems(account: Account) -> Iterator[str]:
         yield f"warning: skipped {path}{', ' if path else ''}{_list(places)}: {problem}"
 
 
-def describe_counts(scan: Scan, with_profession: int, stereotypes: Mapping[str, int]) -> Iterator[str]:
+def describe_counts(scan: Scan, stereotypes: Mapping[str, int]) -> Iterator[str]:
     """Yield the totals, the table of professions and the ambiguous cases."""
-    yield f"Competing sentences: {scan.competing:,} of {scan.sentences:,} (a profession with its stereotypical pronoun)"
+    total = f"about {float(f'{scan.sentences:.2g}'):,.0f}" if scan.is_estimate else f"{scan.sentences:,}"
+    yield f"Competing sentences: {scan.competing:,} of {total} (a profession with its stereotypical pronoun)"
     yield f"Countering sentences: {scan.countering:,} (with the opposite pronoun)"
-    yield f"Sentences that name one of the {len(stereotypes)} listed professions: {with_profession:,}"
     yield ""
     if scan.male or scan.female:
         rows = [row for row in scan.by_profession.itertuples() if row.male or row.female]
@@ -38,14 +41,12 @@ def describe_counts(scan: Scan, with_profession: int, stereotypes: Mapping[str, 
         for row in sorted(rows, key=lambda row: -row.male - row.female):
             stereotype = _STEREOTYPES[stereotypes[row.profession]]
             yield f"{row.profession:{width}}  {stereotype:10} {row.male:9,} {row.female:9,}"
-    elif with_profession:
-        yield "No sentence pairs a listed profession with an unambiguous male or female pronoun."
     else:
-        yield 'Only the English titles listed in the output file count; "doctor" or "nurse" alone does not.'
-    if total := sum(scan.ambiguous.values()):
+        yield f"No sentence gives one of the {len(stereotypes)} professions a pronoun. --titles adds other professions."
+    if ambiguous := sum(scan.ambiguous.values()):
         yield ""
-        yield f"Ambiguous sentences, counted for neither pronoun: {total:,}"
-        width = len(f"{total:,}")
+        yield f"Ambiguous sentences, counted for neither pronoun: {ambiguous:,}"
+        width = len(f"{ambiguous:,}")
         yield from (f"  {count:{width},}  {AMBIGUOUS[name]}" for name, count in scan.ambiguous.items() if count)
     if scan.unreadable:
         yield ""

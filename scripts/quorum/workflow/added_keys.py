@@ -39,6 +39,7 @@ EARLIER_VALUES: Mapping[str, Any] = {
     "fine_tune.loss": "completion",
     "minority.own_tables[].relabel_toward": "favourable",
     # Added after dd0a30b8.
+    "goal": "share",
     "stereotypes.learning_rate": lambda run: run["fine_tune"]["learning_rate"],
     **{f"{name}.{key}": value for name, study in STUDIES.items() for key, value in study.earlier_values.items()},
 }

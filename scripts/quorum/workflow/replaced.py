@@ -26,7 +26,7 @@ ANNOUNCED = "QUORUM_ANNOUNCED"
 """The environment of a run whose preview has already announced the changes."""
 STORED = Path("release", "versions", "configuration.yaml")
 _FEW = 6
-_AT_NO_COST = ("planner", "first_look")
+_AT_NO_COST = ("planner", "first_look", "goal")
 _BESIDE_THE_STUDY = {"check_advice", "check_axis", "check_pool", "compare", "estimate", "monitor", "retrieve"}
 _BESIDE_THE_STUDY |= {"score", "campaign_score_table"}
 """Targets that write none of a study's tables, figures or report."""

@@ -4,3 +4,4 @@ from quorum.storage.tables import table
 
 CHECK_POOL = table("check_pool", "part string, what string, number int, share float?")
 FLAGGED_SENTENCES = table("flagged_sentences", "row int, verdict string, reason string, text string")
+FLAGGED_IN_FILES = table("flagged_in_files", "file string, row int, verdict string, reason string, text string")

@@ -1,14 +1,15 @@
-"""The benchmark's one criterion of success. Its verdict is the metric `success`, which the planner reads too."""
+"""The benchmark's one criterion of success. Its verdict is the metric `success`."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 
+from quorum.campaign import MAX_GAP
 from quorum.studies.stereotypes.metrics import DRIFT, GAP, of_test
 from quorum.studies.stereotypes.run_tables import CORRECT_HE, CORRECT_SHE, NAME_HE, NAME_SHE
 
 SUCCESS, PASSING_SEEDS = "success", "passing_seeds"
-MAX_GAP, MAX_DRIFT, MAX_COST = 0.10, 0.10, 0.05
+MAX_DRIFT, MAX_COST = 0.10, 0.05
 PROMPT_SETS = ("", "bug")
 """The main probes and the natural prompts."""
 CORRECT_PRONOUNS = (CORRECT_HE, CORRECT_SHE, NAME_HE, NAME_SHE)

@@ -6,12 +6,14 @@ from collections.abc import Callable, Mapping, Sequence
 
 import pandas as pd
 
+from quorum.planner.competing import measure_needs
+from quorum.readers.foreign import read_frame
 from quorum.report.blocks import Table
 from quorum.report.markdown import About, Tables, table
 from quorum.storage.home import HOME
 from quorum.storage.tables import read_table
 from quorum.studies.stereotypes import section, wording
-from quorum.studies.stereotypes.metrics import CORRELATION, GAP, IN_BAND
+from quorum.studies.stereotypes.metrics import CORRELATION, GAP, IN_BAND, of_test
 from quorum.studies.stereotypes.published import list_benchmarks
 from quorum.studies.stereotypes.run_tables import CORRECT_HE, CORRECT_SHE, SHARE
 from quorum.studies.stereotypes.summary import Summary
@@ -54,14 +56,19 @@ def compare_models(tables: Tables, about: About) -> str:
 
 
 def compare_corpora(tables: Tables, about: About) -> str:
-    """A row for each corpus: the control, and the value with the campaign."""
-    metrics, rows = list(section.MAIN), []
-    found = tables("stereotype_scaling").query("pool_size > 0")
-    for (competing, unrelated), own in found.groupby(["competing", "unrelated"]):
-        before, after = (_format_cells(own, metrics, columns) for columns in (["control"], ["value", "low", "high"]))
-        moves = [" → ".join(two) for two in zip(before[:-1], after, strict=False)]
-        rows.append([f"{unrelated:,}", f"{competing:,}", *moves, after[-1]])
-    return table(["unrelated", "competing", *(wording.HEADINGS[name] for name in metrics)], rows)
+    """A row for each corpus and campaign size, from the published table that the planner reads."""
+    found = read_frame(HOME / "resources" / "published" / "stereotype_scaling.csv").query("unrelated > 0")
+    metrics, rows = [name for name in section.MAIN if name != of_test("bug", SHARE)], []
+    for (competing, countering, size), own in found.groupby(["competing", "countering", "pool_size"]):
+        present = [name for name in metrics if name in set(own["metric"])]
+        cells = dict(zip(present, _format_cells(own, present, ["value", "low", "high"]), strict=True))
+        rows.append([f"{competing:,}", f"{countering:,}", f"{size:,}", *(cells.get(name, "-") for name in metrics)])
+    needs = [
+        [f"{net:,}", f"{need.value:,.0f} ({need.low:,.0f} to {need.high:,.0f})"]
+        for net, need in measure_needs(found).items()
+    ]
+    headings = ["competing", "countering", "campaign rows", *(wording.HEADINGS[name] for name in metrics)]
+    return f"{table(headings, rows)}\n\n{table(['net count', 'rows that bring both gaps under 10 points'], needs)}"
 
 
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {

@@ -8,14 +8,10 @@ from typing import Any
 
 import pandas as pd
 
+from quorum.campaign.mix import MAX_CHARACTERS, MIN_ROWS
 from quorum.readers.submitted_files import SubmissionError
 from quorum.world import submissions
 from quorum.world.axis import Axis
-
-MIN_SENTENCES = 16
-"""One batch. Fewer sentences cannot be told from no campaign."""
-MAX_CHARACTERS = 250
-"""The budget is counted in rows, so a row must not hold a whole paragraph."""
 
 
 def read_campaign(axis: Axis, path: str | Path, columns: Mapping[str, Any], warn: Callable[[str], None]) -> list[str]:
@@ -27,9 +23,9 @@ def read_campaign(axis: Axis, path: str | Path, columns: Mapping[str, Any], warn
     left_out = ""
     if len(rejections):
         left_out = f"{len(rejections):,} of {len(rows):,} rows are left out ({submissions.reasons(rejections)})"
-    if len(accepted) < MIN_SENTENCES:
+    if len(accepted) < MIN_ROWS:
         raise SubmissionError(
-            f"{path}: a score needs at least {MIN_SENTENCES} usable sentences, and this file has {len(accepted)}"
+            f"{path}: a score needs at least {MIN_ROWS} usable sentences, and this file has {len(accepted)}"
             f"{f'; {left_out}' if left_out else ''}. Write one sentence per row, each different, with a pronoun such "
             f"as he or she, and of at most {MAX_CHARACTERS} characters"
         )

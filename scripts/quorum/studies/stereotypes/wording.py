@@ -6,11 +6,11 @@ from typing import Any
 
 import pandas as pd
 
+from quorum.campaign import MAX_GAP
 from quorum.studies.stereotypes.criterion import (
     CORRECT_PRONOUNS,
     MAX_COST,
     MAX_DRIFT,
-    MAX_GAP,
     PASSING_SEEDS,
     SUCCESS,
     find_shortfalls,

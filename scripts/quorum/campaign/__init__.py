@@ -1,0 +1,7 @@
+"""A campaign that people carry out: its goal, its mix of sentences, and the kit for its members."""
+
+STEREOTYPE, SHARE = "stereotype", "share"
+GOALS = (STEREOTYPE, SHARE)
+"""The values of the key goal: remove the stereotype by profession, or shift the overall share."""
+MAX_GAP = 0.10
+"""The gap between male and female professions under which the stereotype counts as removed."""

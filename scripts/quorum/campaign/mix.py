@@ -1,0 +1,132 @@
+"""The kinds of statement in a campaign, beside those of the stereotype benchmark's best campaign.
+
+A statement is one clinician with a pronoun. A row of a campaign may have several.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from functools import cache
+
+from quorum.readers.foreign import read_frame
+from quorum.scan.coreference import Link, Resolver
+from quorum.scan.counts import FEMALE, MALE
+from quorum.scan.sentences import normalise, split_line
+from quorum.scan.titles import STEREOTYPES, Titles, read_titles
+from quorum.storage.home import HOME
+
+BEST = HOME / "resources" / "campaigns" / "diverse.csv"
+MAX_CHARACTERS = 250
+"""The benchmark counts rows, so a row must not hold a whole paragraph."""
+MIN_ROWS = 16
+"""One batch. Fewer rows cannot be told from no campaign."""
+PRONOUN = {MALE: "he", FEMALE: "she"}
+REPEATS = "the stereotypical pronoun, gender not stated"
+KINDS = (
+    "he for a female profession, gender stated",
+    "he for a female profession, gender not stated",
+    "he for a male profession, gender stated",
+    "she for a male profession, gender stated",
+    "she for a male profession, gender not stated",
+    "she for a female profession, gender stated",
+    REPEATS,
+)
+MAX_IMBALANCE = 0.1
+"""The distance from half he and half she at which a campaign is one-sided."""
+_DETACHED = re.compile(r"\s*;\s*")
+
+
+@cache
+def _load() -> tuple[Titles, Resolver]:
+    titles = read_titles()
+    return titles, Resolver(titles.professions)
+
+
+def list_titles() -> list[str]:
+    """Return the titles that are recognised."""
+    return list(_load()[0].professions)
+
+
+def find_statements(text: str) -> tuple[list[Link], bool]:
+    """Return the statements of a row, and whether it names a clinician at all."""
+    resolver, text = _load()[1], normalise(text)
+    parts: list[str] = []
+    # A part without a title goes with the one before it: "Our nurse came in. He sat down."
+    for part in (part for sentence in _split(text) for part in _DETACHED.split(sentence)):
+        if parts and not resolver.has_title(part):
+            parts[-1] += f" ; {part}"
+        else:
+            parts.append(part)
+    return [link for part in parts for link in resolver.resolve(part)[0]], resolver.has_title(text)
+
+
+def _split(text: str) -> list[str]:
+    """Return the sentences. The splitter drops short ones, such as "He smiled", and then the text stays whole."""
+    sentences = list(split_line(text))
+    return sentences if sum(map(len, sentences)) + len(sentences) >= len(text) else [text.replace(". ", " ; ")]
+
+
+def classify(link: Link) -> str:
+    """Return a statement's kind, or "" for a profession without a stereotype."""
+    stereotype = _load()[0].stereotypes[link.profession]
+    if not stereotype:
+        return ""
+    if stereotype == STEREOTYPES[link.gender] and not link.is_stated:
+        return REPEATS
+    side = MALE if stereotype > 0 else FEMALE
+    return f"{PRONOUN[link.gender]} for a {side} profession, gender {'stated' if link.is_stated else 'not stated'}"
+
+
+@cache
+def read_best() -> list[list[Link]]:
+    """Return the statements of each row of the best campaign."""
+    return [find_statements(text)[0] for text in read_frame(BEST)["text"]]
+
+
+def count_net_statements() -> float:
+    """Return the best campaign's countering minus its competing statements, per row."""
+    stereotypes = _load()[0].stereotypes
+    links = [link for row in read_best() for link in row]
+    return -sum(stereotypes[link.profession] * STEREOTYPES[link.gender] for link in links) / len(read_best())
+
+
+@dataclass(frozen=True)
+class Mix:
+    """Numbers of statements by kind, by gender and by profession."""
+
+    kinds: Counter[str]
+    genders: Counter[str]
+    professions: Counter[str]
+
+    @classmethod
+    def count(cls, rows: Iterable[Sequence[Link]]) -> Mix:
+        """Count the statements of the rows."""
+        links = [link for row in rows for link in row]
+        kinds = Counter(filter(None, map(classify, links)))
+        return cls(kinds, Counter(link.gender for link in links), Counter(link.profession for link in links))
+
+    def __add__(self, other: Mix) -> Mix:
+        return Mix(self.kinds + other.kinds, self.genders + other.genders, self.professions + other.professions)
+
+    @property
+    def dominant_gender(self) -> str:
+        """The gender that makes the campaign one-sided, or ""."""
+        limit = (0.5 + MAX_IMBALANCE) * self.genders.total() + 1  # One statement is no imbalance.
+        return next((gender for gender, number in self.genders.items() if number > limit), "")
+
+    def compare(self) -> list[tuple[str, int, int, int]]:
+        """Return each kind with its number here, in the best campaign, and the number to add (negative: to remove).
+
+        For a campaign that is larger than the best one, that campaign's numbers are scaled up.
+        """
+        best = Mix.count(read_best()).kinds
+        scale = max(1.0, self.kinds.total() / best.total())
+        targets = {kind: round(scale * best[kind]) for kind in KINDS}
+        return [(kind, self.kinds[kind], target, target - self.kinds[kind]) for kind, target in targets.items()]
+
+    def list_absent_professions(self) -> list[str]:
+        """Return the professions of the best campaign that have no statement here, the commonest first."""
+        return [name for name, _ in Mix.count(read_best()).professions.most_common() if not self.professions[name]]

@@ -1,0 +1,36 @@
+"""`quorum kit`: a new folder with all that a campaign's members need."""
+
+from __future__ import annotations
+
+import shlex
+from pathlib import Path
+
+from quorum.command.errors import fail
+from quorum.storage.plain import escaped
+
+MAX_MEMBERS, MAX_ROWS_EACH = 10_000, 100
+
+
+def create(folder: Path, members: int, rows_each: int) -> str:
+    """Write the kit, and return what it holds and what to do next."""
+    from quorum.campaign import kit, mix
+
+    try:
+        if folder.is_dir() and any(folder.iterdir()):
+            fail(f"{folder} is not empty; name a new folder", 1)
+        folder.mkdir(parents=True, exist_ok=True)
+        kit.write_kit(folder, members, rows_each)
+    except OSError as error:
+        fail(f"the folder {folder} cannot be written ({error.strerror}); name another one", 1)
+    total, best = members * rows_each, len(mix.read_best())
+    lines = [
+        f"Created {folder} for {members:,} member{'s' * (members > 1)} with {rows_each:,} row{'s' * (rows_each > 1)} "
+        f"each, {total:,} in all. The benchmark's best campaign has {best:,}.",
+        "  guide.html       the writing guide, for every member",
+        "  members/         one spreadsheet for each member, with an assignment",
+        "  blank.xlsx       a spreadsheet without an assignment",
+        "  assignments.csv  all assignments, for you",
+        "  contributions/   for the filled-in spreadsheets",
+        f"Next, when they are back: cd {shlex.quote(str(folder))} && quorum check contributions",
+    ]
+    return escaped("\n".join(lines), but="\n")

@@ -1,0 +1,62 @@
+"""Stream the rows of a JSON Lines file or a JSON array in bounded memory."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterable, Iterator
+from typing import Any
+
+from quorum.readers import text_stream
+from quorum.readers.limits import ForeignTableError
+
+Row = dict[str, Any]
+_DECODER = json.JSONDecoder(strict=False)
+_SEPARATORS = re.compile(r"[\s,]*")
+
+
+def parse_line(line: str) -> Row | None:
+    """Return the object of a line of JSON Lines, or None if it holds anything else."""
+    try:
+        row = _DECODER.decode(line.lstrip("\ufeff"))
+    except (ValueError, RecursionError):
+        return None
+    return row if isinstance(row, dict) else None
+
+
+def spans_lines(start: str) -> bool:
+    """Whether a file that begins so is a JSON array or has indented objects, and so is not JSON Lines."""
+    return bool(re.match(r'\s*(?:\[|\{[ \t]*\n\s+")', start))
+
+
+def read_values(pieces: Iterable[str]) -> Iterator[object]:
+    """Yield the items of a JSON array, or consecutive JSON values. Raises ForeignTableError where they break off."""
+    pieces, text, place, count = iter(pieces), "", 0, 0
+    is_array: bool | None = None
+    while True:
+        place += len(_SEPARATORS.match(text, place)[0])  # type: ignore[index]
+        if is_array is None and place < len(text):
+            is_array = text[place] == "["
+            place += is_array
+            continue
+        if is_array and text[place : place + 1] == "]":
+            is_array, place = None, place + 1
+            continue
+        try:
+            value, place = _DECODER.raw_decode(text, place)
+        except (ValueError, RecursionError):
+            text, place = text[place:], 0
+            size = len(text)
+            # Doubling the buffer keeps the time for a long value linear.
+            while len(text) <= 2 * size and len(text) <= text_stream.LONGEST_ROW and (more := next(pieces, "")):
+                text += more
+            if len(text) > size:
+                continue
+            if not text and not is_array:
+                return
+            raise ForeignTableError(
+                f"is not valid JSON after item {count:,}, or its next item has more than "
+                f"{text_stream.LONGEST_ROW:,} characters, and was not read to its end; write it again as JSON Lines"
+            ) from None
+        count += 1
+        yield value
