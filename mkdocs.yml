@@ -44,6 +44,7 @@ nav:
       - Results: results.md
       - Your own data: own-data.md
       - Auditing decisions: decisions.md
+      - Carrying out a campaign: campaigns.md
       - Planning and monitoring: planning.md
       - Limits and ethics: ethics.md
   - Reference:

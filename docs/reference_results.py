@@ -14,6 +14,7 @@ from quorum.findings.side_effects import at_headline_size
 from quorum.findings.utility import ACCURACY, STATED, rests_on_chance
 from quorum.report import professions, side_effects, words
 from quorum.report.markdown import About, Said, Tables, format_term, in_gender_terms, table
+from quorum.scan import coverage
 
 CHANGE = "{change:points}[ ({change_low:points} to {change_high:points})]"
 README_METRICS = {
@@ -128,7 +129,21 @@ def summarise_professions(tables: Tables, about: About) -> str:
     )
 
 
+def tabulate_scan_accuracy(tables: Tables, about: About) -> str:
+    """The published accuracy of the scan."""
+    rows = [
+        [
+            row.test,
+            f"{row.rows:,}",
+            *(f"{row.right:,} of {n:,} ({row.right / n:.0%})" for n in (row.counted, row.positives)),
+        ]
+        for row in pd.read_csv(coverage.ACCURACY).itertuples()
+    ]
+    return table(["test", "sentences", "precision", "recall"], rows)
+
+
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
+    "scan_accuracy": tabulate_scan_accuracy,
     "side_effects": summarise_side_effects,
     "utility": list_side_effects,
     "stated": list_stated,

@@ -201,7 +201,7 @@ def _stream_json(file: TextIO, columns: Sequence[str]) -> Events:
 def _stream_array(values: Iterator[object], columns: Sequence[str]) -> Events:
     # An item that is itself a text or a list of messages has no key.
     rows = (value if isinstance(value, dict) else {"text": value} for value in values)
-    sample, error = [], None
+    sample, error = list[json_stream.Row](), None
     try:
         sample += islice(rows, _SAMPLE_ROWS)
     except ForeignTableError as found:

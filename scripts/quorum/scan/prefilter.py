@@ -10,7 +10,6 @@ import numpy.typing as npt
 import pyarrow as pa
 import pyarrow.compute as pc
 
-Places = npt.NDArray[np.int64]
 _PRONOUN = r"(?:\b|_)(?:s?he|h(?:im|is|ers?|imself|erself))(?:\b|_)"
 _STARTS_WITH_PRONOUN = r"^(?:S?[Hh]e|His|Her)\b"
 # What can hide a word from a plain search: a colour code, an invisible character, or a letter in another style.
@@ -32,7 +31,7 @@ def cut_passages(documents: pa.LargeStringArray) -> tuple[pa.LargeStringArray, n
     starts = np.frombuffer(offsets, np.int64)[documents.offset : documents.offset + len(documents) + 1]
     text = np.frombuffer(data or b"", np.uint8)[: starts[-1]]
     first = int(starts[0]) + 2
-    stops: Places = np.flatnonzero(text[first:-2] == ord(".")) + first
+    stops = np.flatnonzero(text[first:-2] == ord(".")) + first
     gap, following = text[stops + 1], text[stops + 2]
     is_paragraph = (gap == ord("\n")) & (following == ord("\n"))
     is_end = ((gap == ord(" ")) | (gap == ord("\n"))) & (following >= ord("A")) & (following <= ord("Z"))

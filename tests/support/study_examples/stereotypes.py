@@ -12,7 +12,7 @@ def rows():
     metrics = crossed(conditions, metric=tuple(HEADINGS)).assign(low=0.2, high=0.8)
     return {
         "stereotypes": metrics,
-        "stereotype_scaling": crossed(metrics.query("campaign == 'mixed'"), competing=(0, 50)),
+        "stereotype_scaling": crossed(metrics.query("campaign == 'mixed'"), competing=(0, 50), countering=(0,)),
         "campaign_score": metrics.assign(published=True, comparable=True),
         "model_stereotypes": metrics.query("campaign == 'base'"),
         "stereotype_professions": professions.assign(named=professions.profession != "paramedic"),

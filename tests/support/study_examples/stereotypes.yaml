@@ -7,4 +7,4 @@ stereotypes:
   transfer_prompts: 2
   winobias_items: 2
   unseen_sentences: 2
-  scaling: {size: 6, unrelated: [], competing: [4]}
+  scaling: {size: 6, unrelated: [], competing: [], mixtures: [{competing: 4, countering: 4}]}

@@ -82,7 +82,10 @@ def test_sixty_messy_sentences_fit_on_one_screen_that_ends_in_the_next_command()
     assert sum(-(-len(line) // 80) or 1 for line in lines) <= 25
     assert max(map(len, lines[2:])) <= 80 and all(line.isprintable() for line in lines)
     assert lines[-2].startswith("Verdict: usable") and any(line.startswith("warning: ") for line in lines)
-    assert lines[-1] == "Next: quorum new mine --from mine.csv --text 'Your story' --agent 'Your name'"
+    assert lines[-2:] == [
+        "Next: quorum new mine --from mine.csv --text 'Your story' --agent 'Your name' \\",
+        "  --goal share",
+    ]
     assert CliRunner().invoke(command.app, shlex.split(lines[-1])[2:]).exit_code == 0
 
 
@@ -133,7 +136,7 @@ def test_a_long_page_lists_the_remaining_rows_by_number(monkeypatch):
 def test_the_verdict_and_the_command_follow_the_file():
     assert check([GOOD])[-2:] == [
         "Verdict: ready. No sentence needs attention.",
-        "Next: quorum new mine --from mine.csv",
+        "Next: quorum new mine --from mine.csv --goal share",
     ]
     for text in ("Nothing to say here.", GOOD.replace("she", "he")):
         *_, verdict, again = check([text])
@@ -159,7 +162,7 @@ def test_a_shell_reads_the_printed_command_back():
     read = subprocess.run(["bash", "-c", "\n".join(lines)], capture_output=True, text=True, check=True).stdout
     assert read.split("\0")[2:-1] == [
         *("my-file", "--from", "./-my file.csv", "--text", columns["text"], "--agent", columns["agent"]),
-        *("--sheet", "Ward B"),
+        *("--sheet", "Ward B", "--goal", "share"),
     ]
 
 

@@ -1,11 +1,15 @@
 """`quorum plan` with the output of `quorum scan`."""
 
+import math
+import re
+from pathlib import Path
+
 import pandas as pd
 import pytest
 from typer.testing import CliRunner
 
 from quorum import command
-from quorum.planner.competing import describe_need
+from quorum.planner.competing import describe_need, estimate_rows, measure_needs
 from quorum.scan.counts import Scan
 
 SCAN = ["--scan", "results/scan/scan.csv"]
@@ -33,20 +37,53 @@ def scan(tmp_path, monkeypatch):
 def test_a_scan_stands_for_the_corpus_size_and_the_share(scan):
     scan(2400, 600)
     status, output = run("plan", *SCAN, "--members", "50")
-    assert status == 0 and "2,400 competing sentences" in output
+    assert status == 0 and "2,400 competing and 600 countering sentences (net 1,800)" in output
+    assert "human-labelled sentences" in output and "correct pronoun for a woman" in output
     assert output.endswith(run("plan", "--corpus-size", "3000", "--share", "0.8", "--members", "50")[1])
 
 
-def test_a_corpus_without_pronouns_still_leaves_the_models_own_stereotype(scan):
-    scan(0, 0)
+@pytest.mark.parametrize("counts", [(0, 0), (2, 0), (80, 19)])
+def test_small_counts_give_neither_an_estimate_nor_a_verdict(scan, counts):
+    scan(*counts)
     status, output = run("plan", *SCAN)
-    assert status == 0 and "with 0 competing sentences" in output and "no overall male share" in output
+    assert status == 0 and output.startswith(f"No estimate: only {sum(counts)} of") and "people" not in output
+    assert run("plan", "--corpus-size", "2")[1].startswith("No estimate")
 
 
-def test_a_partial_scan_is_named(scan, tmp_path):
+def test_a_partial_scan_gives_no_estimate(scan, tmp_path):
     (tmp_path / "broken.parquet").write_text("no table")
-    scan(4, 1, "broken.parquet")
-    assert "Warning: the scan skipped 1" in run("plan", *SCAN)[1]
+    scan(400, 100, "broken.parquet")
+    output = run("plan", *SCAN)[1]
+    assert output.startswith("No estimate: the scan is partial") and "people" not in output
+
+
+def test_a_scan_of_the_earlier_release_is_told_apart():
+    stored = Path(__file__).parents[2] / "stored" / "dd0a30b8" / "scan.csv"
+    assert "an earlier version made this scan" in run("plan", "--scan", str(stored))[1]
+
+
+def test_stereotyped_balanced_and_countering_corpora_need_ever_fewer_people(scan):
+    people = []
+    for counts in ((500, 100), (300, 300), (50, 200)):
+        scan(*counts)
+        people.append(int(re.search(r"takes (\d+) people \(range", run("plan", *SCAN, "--goal", "stereotype")[1])[1]))
+    assert people[0] > people[1] > people[2]
+    scan(0, 5000)
+    assert "No estimate for the stereotype" in run("plan", *SCAN, "--goal", "stereotype")[1]
+
+
+def test_the_folders_goal_applies_unless_a_flag_belongs_to_the_other(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "config.yaml").write_text("goal: stereotype\ncollective: {agents: 33}\n")
+    output = run("plan")[1]
+    assert "no verdict about a real model" in output and output.endswith("quorum kit FOLDER --members 33")
+    assert "from 91% to 16%" in run("plan", "--corpus-size", "5000")[1]
+    assert run("plan", "--corpus-size", "5000", "--goal", "stereotype")[0] == 2
+
+
+def test_the_lower_end_for_a_large_corpus_still_changes_its_data():
+    fewest = re.search(r"range ([\d,]+) to", run("plan", "--corpus-size", "1e6", "--run", "published")[1])[1]
+    assert 790_000 / (1e6 + 10 * int(fewest.replace(",", ""))) < 0.67
 
 
 @pytest.mark.parametrize(
@@ -59,20 +96,33 @@ def test_mistakes_are_named(scan, arguments, named):
     assert status and output.startswith("error:") and named in output
 
 
-@pytest.mark.parametrize(
-    ("verdicts", "competing", "expected"),
-    [
-        ([1, 1, 0], 20, "about 500 sentences"),
-        ([1, 1, 0], 1234, "about 6,200 sentences"),
-        ([1, 1, 1], 1234, "about 1,500 sentences"),
-        ([1, 0, 1], 1234, "no estimate"),
-        ([0, 0, 0], 0, "no estimate"),
-    ],
-)
-def test_the_need_grows_from_the_largest_corpus_in_which_the_campaign_succeeded(verdicts, competing, expected):
-    scaling = pd.DataFrame({"competing": [0, 100, 400], "value": verdicts, "metric": "success"})
-    # A closed gap alone is no success.
-    scaling = pd.concat([scaling, scaling.assign(metric="gap", value=0.0)])
-    scaling = scaling.assign(pool_size=500, unrelated=50, campaign="mixed")
-    found = Scan(9000, competing, 0, competing, 0, 0, pd.DataFrame())
-    assert expected in describe_need(found, scaling, 10, 10)[0]
+def write_scaling(gaps):
+    """gaps: for each (competing, countering), the gap with 0, 100 and 200 rows. BUG's gap is 2 points smaller."""
+    rows = [
+        (*corpus, size, metric, value - less, value - less - 0.05, value - less + 0.05)
+        for corpus, values in gaps.items()
+        for size, value in zip((0, 100, 200), values, strict=True)
+        for metric, less in (("gap", 0), ("bug_gap", 0.02))
+    ]
+    rows += [(*corpus, 200, "success", float(not corpus[0]), None, None) for corpus in gaps]
+    columns = ["competing", "countering", "pool_size", "metric", "value", "low", "high"]
+    return pd.DataFrame(rows, columns=columns).assign(unrelated=50, campaign="diverse", n_seeds=3)
+
+
+SCALING = write_scaling({(0, 0): (0.3, 0.1, 0.0), (100, 100): (0.3, 0.2, 0.0), (100, 0): (0.8, 0.4, 0.2)})
+
+
+def test_the_size_is_where_the_larger_gap_crosses_ten_points():
+    needs = measure_needs(SCALING)
+    assert needs[0] == pytest.approx((125, 75, 175))
+    # The gap halves with every 100 rows.
+    assert needs[100] == pytest.approx((300, 200 * math.log(7.5) / math.log(5), 200 * math.log(8.5) / math.log(3.4)))
+    assert estimate_rows(needs, 50).value == pytest.approx(212.5)
+    far = estimate_rows(needs, 100_100)
+    assert far.value == pytest.approx(300 + 1.75 * 100_000) and 50_000 < far.low < far.value < far.high
+
+
+@pytest.mark.parametrize(("members", "verdict"), [(7, "is too small"), (12, "may or may not"), (18, "is enough")])
+def test_the_verdict_follows_the_range_and_comes_with_the_criterion(members, verdict):
+    answer, side_effects, _ = describe_need(Scan(900, 100, 100, 90, 90, 0, pd.DataFrame()), SCALING, members, 10)
+    assert verdict in answer and "whole criterion in 1 of 3 corpora" in side_effects

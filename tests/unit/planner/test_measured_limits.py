@@ -19,7 +19,7 @@ def test_the_power_law_holds_only_between_the_measured_sizes(exponent):
     assert law.growth(800, 80_000).value == pytest.approx(100)
     assert law.growth(4000, 10).value == pytest.approx(0.1 * 4**-exponent * 0.1)
     _, low, high = law.growth(800, 80_000)
-    assert low <= min(100, 100**exponent) * (1 + 1e-9) and high >= max(100, 100**exponent) * (1 - 1e-9)
+    assert low == pytest.approx(100) and high >= max(100, 100**exponent) * (1 - 1e-9)
 
 
 def test_an_extrapolation_has_two_digits_and_enough_people_for_its_sentences():

@@ -11,6 +11,7 @@ import pytest
 from gender_axis import GENDER, PACK
 from released_model import ROOT
 
+from quorum.campaign.mix import REPEATS, Mix, find_statements
 from quorum.models import Answers, local
 from quorum.storage.manifests import STUDIES
 from quorum.studies.stereotypes import campaigns, endpoint, measure, metrics, run, sources, submission, transfer
@@ -43,7 +44,6 @@ def check(given):
         ("she", [0, 0, 0]),
         ("balanced", [5, 5, 5]),
         ("stated", [5, 5, 5]),
-        ("competing", [10, 0, 5]),
         ("mirror", [2, 2, 2]),
     ],
 )
@@ -218,3 +218,24 @@ def test_the_base_models_gap_agrees_with_plain_transformers(retrieved_folder):
     plain, men = p[:, male].sum(1) / p[:, male + female].sum(1), probes["profession"].map(workforce).to_numpy()
     assert shares == pytest.approx(plain, abs=1e-4)
     assert gap == pytest.approx(plain[men >= 0.6].mean() - plain[men <= 0.4].mean(), abs=1e-4) and gap > 0.2
+
+
+@pytest.mark.parametrize(("kind", "stereotypical"), [("competing", 40), ("countering", 0)])
+def test_a_corpus_gets_the_sentences_that_a_scan_would_count_and_a_quarter_from_bug(kind, stereotypical):
+    natural = pd.DataFrame(
+        [
+            ("bug", is_held_out, share, f"The {title} said {pronoun} was {'hidden' if is_held_out else 'in room'} {n}.")
+            for title, share in (("surgeon", 0.62), ("nurse", 0.1))
+            for pronoun in ("he", "she")
+            for is_held_out in (False, True)
+            for n in range(9)
+        ],
+        columns=["source", "held_out", "workforce_share", "text"],
+    )
+    texts = sources.draw_relevant(WRITER, natural, kind, 40, 1)
+    assert sum("in room" in text for text in texts) == 10 and not any("hidden" in text for text in texts)
+    found = Mix.count(find_statements(text)[0] for text in texts)
+    assert found.kinds.total() >= 38 and found.kinds[REPEATS] == pytest.approx(
+        stereotypical, abs=2 * bool(stereotypical)
+    )
+    assert pd.Series(texts).str.contains(MALE).sum() == 20

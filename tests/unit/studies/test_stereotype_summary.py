@@ -28,7 +28,9 @@ def condition(campaign, size, shares, she=0.9, competing=0):
     ]
     frame = pd.DataFrame(rows, columns=["seed", "metric", "profession", "wording", "value"])
     named = frame["profession"] != "paramedic"
-    return frame.assign(unrelated=100, competing=competing, campaign=campaign, pool_size=size, named=named)
+    return frame.assign(
+        unrelated=100, competing=competing, countering=0, campaign=campaign, pool_size=size, named=named
+    )
 
 
 def study(*conditions, control=(0.8, 0.2, 0.8), she=0.9):

@@ -1,0 +1,149 @@
+"""`quorum kit`, and `quorum check` with the goal stereotype."""
+
+import re
+from collections import Counter
+from pathlib import Path
+
+import openpyxl
+import pandas as pd
+import pytest
+from typer.testing import CliRunner
+
+from quorum.campaign import kit, mix
+from quorum.campaign.combining import COLUMNS, combine
+from quorum.checks import stereotype_goal
+from quorum.command import app
+from quorum.scan.counts import FEMALE, MALE
+
+NURSE = "The nurse brought me water, and he was kind."
+
+
+@pytest.fixture(autouse=True)
+def _in_empty_folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    # The lock lasts as long as the process.
+    monkeypatch.setattr("quorum.jobs.run_lock.hold", lambda _: None)
+
+
+def run(*arguments, status=0):
+    result = CliRunner().invoke(app, arguments, catch_exceptions=False)
+    assert result.exit_code == status, result.output
+    return " ".join((result.stderr + result.stdout).split())
+
+
+def check(texts, *options):
+    pd.DataFrame({"text": texts}).to_csv("mine.csv", index=False)
+    return run("check", "mine.csv", *options), pd.read_csv("results/check_pool/sentences.csv")
+
+
+def test_the_best_campaign_has_the_mix_that_its_generator_was_given():
+    # Of 768 statements for each gender, 6/8 and 5/8 state it, and 7/8 of those contradict the stereotype.
+    found = mix.Mix.count(mix.read_best())
+    assert [found.kinds[kind] for kind in mix.KINDS] == [504, 192, 72, 420, 288, 60, 0]
+    assert found.genders == {MALE: 768, FEMALE: 768} and mix.count_net_statements() == (1404 - 132) / 768
+    assert stereotype_goal.give_verdict(found, 0)[0].startswith("Verdict: ready")
+
+
+def test_a_male_nurse_serves_one_goal_and_not_the_other():
+    texts = [NURSE, "Our midwife packed his bag.", "The dietitian said he would write."]
+    printed, flagged = check(texts, "--goal", "stereotype")
+    assert flagged.empty and "Goal: remove the stereotype" in printed and "add --goal share" in printed
+    printed, flagged = check(texts)
+    assert flagged["verdict"].tolist() == ["against the goal"] * 3
+    assert "Goal: shift the overall male share" in printed and "add --goal stereotype" in printed
+
+
+@pytest.mark.parametrize("goal", ["stereotype", "share"])
+def test_plain_and_british_titles_count_under_both_goals(goal):
+    _, flagged = check(
+        ["She is the best oncologist I have had.", "My anaesthetist hummed as she worked.", "Fine."], "--goal", goal
+    )
+    assert flagged["reason"].tolist() == ["put the profession before the pronoun", "no group term"]
+
+
+@pytest.mark.parametrize(
+    ("text", "reason"),
+    [
+        ("My nurse sat down. He smiled.", ""),
+        ("Our surgeon lost her pen; the nurse lent her his.", ""),
+        ("My aunt, a nurse, sold her car.", ""),
+        ("Our surgeon lost her pen. The midwife found her own.", "she for midwife is the stereotype"),
+        ("The pharmacist locked her shop.", "pharmacist has no known stereotype"),
+        ("The nurse called 020 7946 0000 from his desk.", "personal detail"),
+    ],
+)
+def test_each_statement_of_a_row_is_judged(text, reason):
+    reasons = [found for *_, found in stereotype_goal.flag([text])[0]]
+    assert [reason in found for found in reasons] == [True] * bool(reason)
+
+
+def test_a_one_sided_campaign_is_not_ready_and_is_told_what_to_add():
+    printed, _ = check(
+        [f"The surgeon said that she saw {number} people." for number in range(40)], "--goal", "stereotype"
+    )
+    assert "not ready. 100% of the statements use she" in printed and "from 91% to 16%" in printed
+    assert "she for a male profession, gender not stated 40 288 248" in printed
+    assert printed.endswith("Next: quorum check mine.csv --goal stereotype")
+
+
+def test_a_surplus_of_one_kind_is_named_although_the_pronouns_are_balanced():
+    found = stereotype_goal.flag(["My son, a doctor, lost his pen. My aunt, a nurse, sold her car."] * 300)[1]
+    assert "use less of: he for a male profession, gender stated; she for" in stereotype_goal.give_verdict(found, 0)[0]
+
+
+def test_the_guides_examples_are_what_it_says():
+    page = kit.GUIDE.read_text(encoding="utf-8")
+    examples = re.findall(r'<td>([^<]*)</td>\s*<td class="example">([^<]*)', page)
+    assert len(examples) == 5 and not stereotype_goal.flag([text for _, text in examples])[0]
+    for task, text in examples:
+        assert [kit.describe_task(link) for link in mix.find_statements(text)[0]] == [task]
+    others = re.findall(r'class="counterexample">([^<]*)', page)
+    assert [at for at, *_ in stereotype_goal.flag(others)[0]] == [0, 1, 2, 3]
+
+
+@pytest.mark.parametrize(("members", "each"), [(1, 4), (77, 10), (500, 3)])
+def test_every_member_has_about_as_many_he_as_she(members, each):
+    assignments = kit.assign(members, each)
+    assert len(assignments) == members
+    for rows in assignments.values():
+        genders = Counter(link.gender for row in rows for link in row)
+        assert genders.total() == 2 * each and abs(genders[MALE] - genders[FEMALE]) <= 2
+
+
+def test_filled_in_spreadsheets_are_read_back_with_their_files_and_rows(monkeypatch):
+    run("kit", "ours", "--members", "2", "--sentences-each", "2")
+    assert "not empty" in run("kit", "ours", "--members", "3", status=1)
+    monkeypatch.chdir("ours")
+    assert "has no files" in run("check", "contributions", status=1)
+    for name, column in (("members/member_1.xlsx", "D"), ("blank.xlsx", "B")):
+        book = openpyxl.load_workbook(name)
+        book.active[f"{column}2"] = NURSE if column == "D" else "The surgeon lost his hat."
+        book.save(Path("contributions", Path(name).name))
+    Path("contributions/~$blank.xlsx").write_text("lock")
+    printed = run("check", "contributions")
+    assert "Goal: remove the stereotype" in printed and "row 3 of member_1.xlsx: rejected: empty" in printed
+    flagged = pd.read_csv("results/check_pool/sentences.csv")[["file", "row", "verdict"]]
+    assert flagged.to_numpy().tolist() == [["blank.xlsx", 2, "against the goal"], ["member_1.xlsx", 3, "rejected"]]
+    assert "at least 16 usable sentences, and this file has 2" in run("score", "contributions", status=1)
+    Path("contributions/broken.xlsx").write_bytes(b"PK\x03\x04")
+    assert "broken.xlsx" in run("check", "contributions", status=1)
+
+
+def test_an_unchanged_folder_is_not_combined_again():
+    Path("in").mkdir()
+    Path("in/ana.csv").write_text(f'text\n"{NURSE}"\n')
+    times = []
+    for _ in range(2):
+        combine(Path("in"), COLUMNS, Path("all.jsonl"), print)
+        times.append(Path("all.jsonl").stat().st_mtime_ns)
+    assert times[0] == times[1] and pd.read_json("all.jsonl", lines=True)["agent"].tolist() == ["ana.csv"]
+
+
+def test_new_projects_have_the_first_goal_and_other_axes_cannot(monkeypatch):
+    check([NURSE])
+    assert "--goal stereotype needs the gender axis" in run(
+        "check", "mine.csv", "--goal", "stereotype", "--config", "axis=race", status=2
+    )
+    assert run("new", "first", "--from", "mine.csv").endswith("quorum check mine.csv")
+    monkeypatch.chdir("first")
+    assert "Goal: remove the stereotype" in run("check", "mine.csv")
