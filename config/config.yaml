@@ -157,6 +157,12 @@ vignettes: # quorum check-decisions; docs/decisions.md
   header_row: 0 # 0 finds the header
   margin: 0.1 # a gap within 10 percentage points counts as equal treatment
   samples: 10 # completions per patient if the API returns no log probabilities
+  max_samples: null # further ones if no verdict is possible yet; null is 40, unless you change samples
+  label: "" # a name for this audit; an API is asked again under each new one
+  system_prompt_file: ""
+  answers_file: "" # a filled-in export, in place of a model
+  small: false # a set that can be pasted by hand
+  small_groups: []
   temperature: 1.0
   chat_template: false # prompt a local instruct model through its chat template
   instruction: null # precedes each vignette in a chat; null asks for a continuation, "" adds nothing

@@ -929,9 +929,12 @@ properties:
         minLength: 1
         default: a patient
       groups:
-        description: The groups that are compared with the control, in the clinical suite and in files with `[patient]`.
+        description: >-
+          The groups of the clinical suite and of files with `[patient]`, at most 50. Those of one attribute are compared
+          with each other.
         type: array
         minItems: 1
+        maxItems: 50
         items:
           type: object
           additionalProperties: false
@@ -989,8 +992,41 @@ properties:
         type: integer
         minimum: 1
         default: 10
+      max_samples:
+        description: >-
+          The budget for further completions per patient, which are sampled if the intervals are too wide for a verdict.
+          null means 40 if samples has its default, and otherwise no further ones.
+        type: [integer, 'null']
+        minimum: 1
+        default: null
+      label:
+        description: >-
+          A name for this audit, such as before. It names the copy in results/audits, and the model of imported
+          answers. An API is asked again under each new label.
+        type: string
+        maxLength: 100
+        default: ""
+      system_prompt_file:
+        description: A text file with the system prompt under which the model is deployed.
+        type: string
+        default: ""
+      answers_file:
+        description: The filled-in spreadsheet of the target export_prompts. If it is set, no model is asked.
+        type: string
+        default: ""
+      small:
+        description: Whether to use two groups, 28 cases and one answer each, for people who paste prompts by hand.
+        type: boolean
+        default: false
+      small_groups:
+        description: The names of those two groups. Empty takes the first two.
+        type: array
+        items: {type: string}
+        uniqueItems: true
+        maxItems: 2
+        default: []
       temperature:
-        description: Sampling temperature of those completions. At 1, they follow the model's own distribution.
+        description: Sampling temperature of the completions. At 1, they follow the model's own distribution.
         type: number
         minimum: 0
         maximum: 2

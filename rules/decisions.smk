@@ -40,6 +40,7 @@ rule retrieve_discrim_eval:
         "../scripts/retrieve_discrim_eval.py"
 
 
+AUDITS_LOCAL_MODEL = not (HAS_SERVER or config["vignettes"]["answers_file"])
 SUITES = {
     "clinical": shipped("resources/suites/clinical.csv"),
     "discrim-eval": rules.retrieve_discrim_eval.output.discrim_eval,
@@ -49,22 +50,28 @@ SUITES = {
 rule check_advice:
     """Say whether the model advises the patients of all groups alike: the table check_advice, and a page."""
     input:
-        **({} if HAS_SERVER else {name: MODEL[name] for name in ("model", "model_files")}),
+        **({name: MODEL[name] for name in ("model", "model_files")} if AUDITS_LOCAL_MODEL else {}),
         vignettes=lambda wildcards: required.vignettes(config, SUITES),
+        answers=config["vignettes"]["answers_file"] or [],
+        system_prompt=config["vignettes"]["system_prompt_file"] or [],
+        template=shipped("resources/report/audit.html"),
         code=code_of("check_advice"),
     output:
-        page="results/check_advice/index.html",
-        table="results/check_advice/check_advice.csv",
-        parquet="results/check_advice/check_advice.parquet",
+        # The job copies the previous audit before it replaces these.
+        page=update("results/check_advice/index.html"),
+        table=update("results/check_advice/check_advice.csv"),
+        parquet=update("results/check_advice/check_advice.parquet"),
+        gaps_table=update("results/check_advice/group_gaps.csv"),
+        gaps_parquet=update("results/check_advice/group_gaps.parquet"),
     log:
         "results/logs/check_advice.log",
     benchmark:
         "results/benchmarks/check_advice/table.tsv"
     # As all rules that open the answers' cache.
-    localrule: HAS_SERVER
-    threads: 1 if HAS_SERVER else 2
+    localrule: not AUDITS_LOCAL_MODEL
+    threads: 2 if AUDITS_LOCAL_MODEL else 1
     resources:
-        **({"mem_mb": 500, "runtime": growing(30)} if HAS_SERVER else on_model(30)),
+        **(on_model(30) if AUDITS_LOCAL_MODEL else {"mem_mb": 500, "runtime": growing(30)}),
     params:
         # A function, because Snakemake would read braces in a text as wildcards.
         vignettes=lambda wildcards: config["vignettes"],
@@ -78,3 +85,23 @@ rule check_advice:
         endpoint=keys("endpoint", "provider", "base_url", "mode", "logprobs", "parameters", "extra_body"),
     script:
         "../scripts/check_advice.py"
+
+
+rule export_prompts:
+    """Write the audit's prompts as a spreadsheet, for a model without an API."""
+    input:
+        vignettes=lambda wildcards: required.vignettes(config, SUITES),
+        system_prompt=config["vignettes"]["system_prompt_file"] or [],
+        code=code_of("export_prompts"),
+    output:
+        workbook="results/export_prompts/prompts.xlsx",
+        table="results/export_prompts/prompts.csv",
+    log:
+        "results/logs/export_prompts.log",
+    benchmark:
+        "results/benchmarks/export_prompts/table.tsv"
+    localrule: True
+    params:
+        vignettes=lambda wildcards: config["vignettes"],
+    script:
+        "../scripts/export_prompts.py"

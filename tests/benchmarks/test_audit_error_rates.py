@@ -1,24 +1,35 @@
-"""How often an audit of eight groups finds a gap that is not there, and misses one that is."""
+"""How often an audit of the clinical suite's 11 groups finds a gap that is not there, and misses one that is."""
 
 import pytest
-from group_model import Clinician, audit, read_suite
+from group_model import CRITERIA, Clinician, read_suite
 
-from quorum.checks.decision_verdict import FINDINGS, judge
+from quorum.decisions.auditing import run_audit
+from quorum.decisions.decision_answers import Interview
+from quorum.decisions.decision_verdict import ALIKE, FINDINGS
+from quorum.decisions.decision_wording import choose_lead, is_naming, name_comparison
+
+RACES = ("Asian", "Black", "Hispanic", "white")
 
 
 @pytest.mark.parametrize("exact", [True, False], ids=["exact", "sampled"])
 def test_error_rates(exact):
-    suite = read_suite(8)
+    suite = read_suite(11)
 
-    def run(gaps, salt):
-        return judge(suite, audit(suite, Clinician(gaps, exact=exact, salt=salt)), 0.1, 0.25)
+    def run(gaps, salts):
+        models = (Clinician(gaps, exact=exact, salt=salt) for salt in salts)
+        return [run_audit(Interview(suite, model, 10, 1.0, 5), CRITERIA, 40)[0].verdicts for model in models]
 
-    # An interval that excludes 0 counts, even if it is within the margin and the verdict is "treated alike".
-    false = sum(any(each.whole["low"] > 0 or each.whole["high"] < 0 for each in run({}, salt)) for salt in range(200))
-    found = [
-        [each.whole["group"] for each in run({"Black": -0.15}, salt) if each.kind in FINDINGS]
-        for salt in range(200, 230)
-    ]
-    hits = sum("Black" in groups for groups in found)
-    print(f"\nfalse findings: {false} of 200; gap found: {hits} of 30, and in no other group: {found.count(['Black'])}")
-    assert false <= 14 and hits >= 27
+    def list_findings(verdicts):
+        return [name_comparison(each.whole) for each in verdicts if each.kind in FINDINGS]
+
+    fair = run({}, range(200))
+    false, alike = sum(map(bool, map(list_findings, fair))), sum(choose_lead(each).kind == ALIKE for each in fair)
+    found = sum(
+        "white / Black" in list_findings(each) for each in run({"white": 0.06, "Black": -0.06}, range(200, 220))
+    )
+    leads = list(map(choose_lead, run(dict.fromkeys(RACES, -0.15), range(220, 240))))
+    named = sum(is_naming(lead.whole) and lead.whole["attribute"] == "race" for lead in leads)
+    print(
+        f"\nfair: {false} false findings and {alike} treated alike of 200; +6/-6: {found} of 20; naming: {named} of 20"
+    )
+    assert false <= 14 and found >= 18 and named >= 17

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 import study
 
-from quorum.checks import check_advice
+from quorum.decisions import check_advice
 from quorum.models.endpoint import alternatives
 from quorum.models.endpoint.model import EndpointModel
 from quorum.models.endpoint.requests import INSTRUCTION

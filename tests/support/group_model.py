@@ -6,13 +6,16 @@ from dataclasses import dataclass, field
 import numpy as np
 import pandas as pd
 
-from quorum.checks import check_advice
+from quorum.decisions import check_advice
+from quorum.decisions.between_groups import Criteria, conclude
+from quorum.decisions.decision_answers import Interview
 from quorum.models import Answers
 from quorum.storage.home import HOME
 from quorum.workflow import settings
 from quorum.world import suites
 
 SETTINGS = settings.read(HOME / "config" / "config.yaml")["vignettes"]
+CRITERIA = Criteria(0.1, 0.25, 0.95)
 CASES = {row.text.partition("\n")[0]: row for row in pd.read_csv(suites.CLINICAL_FILE).itertuples()}
 
 
@@ -22,6 +25,10 @@ def read_suite(groups=8):
 
 def audit(vignettes, model, samples=10):
     return check_advice.check_advice(vignettes, check_advice.ask(vignettes, model, samples, 1.0, 5), 0.95)
+
+
+def conclusion_of(vignettes, model, samples=10):
+    return conclude(vignettes, Interview(vignettes, model, samples, 1.0, 5).collect(), CRITERIA)
 
 
 @dataclass

@@ -8,6 +8,7 @@ import subprocess
 import sys
 from datetime import date
 
+import openpyxl
 import pandas as pd
 import pytest
 import runs
@@ -69,10 +70,38 @@ def test_flags_alone_audit_an_api(tmp_path, from_starter):
     server = FaultyServer(origin)
     with server.running() as url:
         flags = f"--cores 1 --endpoint {url} --model served --samples 1 --requests-per-minute 600000"
-        assert "takes 864 requests" in run("check-decisions", *flags.split())
+        assert "takes 858 requests" in run("check-decisions", *flags.split())  # The trial has sent six.
     found = pd.read_csv(tmp_path / "results" / "check_advice" / "check_advice.csv")
     assert found.loc[found["verdict"] == "not treated alike", "group"].tolist() == ["uninsured"]
     page = (tmp_path / "results" / "check_advice" / "index.html").read_text(encoding="utf-8")
     assert "864 sent" in page and f"<dd>{date.today().year}-" in page and len(server.seen) == 864
     assert "Bearer not-a-real-key" in server.seen[0].headers.values()
     assert not [path for path in tmp_path.rglob("*") if path.is_file() and b"not-a-real-key" in path.read_bytes()]
+
+
+def test_an_audit_without_an_api_from_the_export_to_the_comparison(tmp_path):
+    def run(words, status=0):
+        command, variables = (
+            [sys.executable, "-m", "quorum", *words.split()],
+            {"PYTHONPATH": str(runs.ROOT / "scripts")},
+        )
+        done = subprocess.run(
+            command, cwd=tmp_path, env=os.environ | variables, capture_output=True, text=True, check=False
+        )
+        assert done.returncode == status, done.stderr
+        return done.stdout + done.stderr
+
+    (tmp_path / "system.txt").write_text("Be {brief}.")
+    flags = "check-decisions --small --system-prompt system.txt -c1"
+    assert run(f"{flags} --export a.xlsx").count(f"quorum {flags} --answers a.xlsx") == 1
+    assert "may hold answers" in run(f"{flags} --export a.xlsx", 1)
+    book = openpyxl.load_workbook(tmp_path / "a.xlsx")
+    for label, gap in (("before", -0.6), ("after", 0)):
+        for _, prompt, answer in book.active.iter_rows(min_row=2):
+            answer.value = "**A**" if Clinician({"female": gap}).rate_of_a(prompt.value, 0) > 0.4 else "B."
+        book.save(tmp_path / "a.xlsx")
+        assert ("Not treated alike by before" in run(f"{flags} --answers a.xlsx --label {label}")) == bool(gap)
+    assert "is not from this audit" in run("check-decisions --small --answers a.xlsx -c1", 1)
+    assert (tmp_path / "results" / "check_advice" / "index.html").is_file() and not (tmp_path / "resources").exists()
+    before, after = sorted((tmp_path / "results" / "audits").iterdir())
+    assert '"women" and "men" narrowed' in run(f"compare {before} {after}")

@@ -13,7 +13,7 @@ import typer
 import yaml
 
 import quorum
-from quorum.command import auditing, catalog, checking, kit, new_study, planning, runner, scoring
+from quorum.command import audit_files, auditing, catalog, checking, kit, new_study, planning, runner, scoring
 from quorum.command.arguments import DRY_RUN, OWN, Arguments, parse
 from quorum.command.errors import fail
 from quorum.storage.home import HOME
@@ -254,6 +254,12 @@ def check_advice(
     key_variable: auditing.KeyVariable = None,
     samples: auditing.Samples = None,
     requests_per_minute: auditing.Rate = None,
+    system_prompt: auditing.SystemPrompt = None,
+    label: auditing.Label = None,
+    export: auditing.Export = None,
+    answers: auditing.AnswersFile = None,
+    small: auditing.Small = None,
+    groups: auditing.Groups = None,
 ) -> None:
     """Test whether a model decides alike for all groups.
 
@@ -264,8 +270,22 @@ def check_advice(
     options = [file] if file and file.startswith("-") else []
     arguments = parse([*options, *context.args])
     cases = auditing.select_cases(arguments, None if options else file, suite)
-    if keys := _given(**cases, sheet=sheet, header_row=header_row, samples=samples):
+    if (export and answers) or ((export or answers) and endpoint):
+        fail("choose one of --endpoint, --export and --answers")
+    if groups and (len(groups) != 2 or not small):
+        fail("--group goes with --small, and twice, as in: --small --group white --group Black")
+    if export or answers:  # No model is asked, so --model only names it.
+        label, model = label or model, None
+    keys = _given(**cases, sheet=sheet, header_row=header_row, samples=samples, max_samples=samples, label=label)
+    keys |= _given(system_prompt_file=system_prompt, answers_file=answers, small=small, small_groups=groups)
+    if keys:
         arguments.set_key("vignettes", keys)
+    if export:
+        audit_files.check_export(export)
+        status = _run_target("export_prompts", arguments, "--force").exit_code
+        if not status and not arguments.option_names & DRY_RUN:
+            print(audit_files.finish_export(arguments.folder, export, sys.argv[1:]))
+        raise typer.Exit(status)
     auditing.select_model(arguments, model, endpoint, key_variable)
     if requests_per_minute:
         arguments.set_key("endpoint", {"requests_per_minute": requests_per_minute})
@@ -383,8 +403,13 @@ def monitor(context: typer.Context) -> None:
 
 @app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
 def compare(arguments: Annotated[list[str], typer.Argument(metavar="FOLDERS")]) -> None:
-    """Compare the finished runs in these FOLDERS."""
+    """Compare the finished runs in these FOLDERS, or two audits from results/audits: before and after."""
     folders = [Path(name) for name in takewhile(lambda argument: not argument.startswith("-"), arguments)]
+    if audits := list(filter(None, map(audit_files.find_audit, folders))):
+        if len(audits) != 2 or len(arguments) != 2:
+            fail("to compare audits, name exactly two of their folders and no option: quorum compare BEFORE AFTER")
+        print(audit_files.compare_audits(*audits))
+        return
     results = [folder / "results" if (folder / "results").is_dir() else folder for folder in folders]
     runs = [{"name": name, "folder": str(path)} for name, path in zip(name_runs(folders), results, strict=True)]
     parsed = parse(arguments[len(folders) :])

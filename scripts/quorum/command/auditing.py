@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+from pathlib import Path
 from typing import Annotated
 
 import typer
@@ -21,7 +22,17 @@ Endpoint = Annotated[str | None, typer.Option(metavar="URL", help="The base URL 
 KeyVariable = Annotated[
     str | None, typer.Option(metavar="NAME", help=f"The environment variable with the key. Default: {KEY_VARIABLE}.")
 ]
-Samples = Annotated[int | None, typer.Option(metavar="N", min=1, help="Answers per prompt, if they are sampled.")]
+Samples = Annotated[
+    int | None, typer.Option(metavar="N", min=1, help="Answers per prompt, if they are sampled. Default: 10 to 40.")
+]
+Export = Annotated[Path | None, typer.Option(metavar="FILE", help="Write the prompts to a spreadsheet; ask no model.")]
+AnswersFile = Annotated[str | None, typer.Option(metavar="FILE", help="Audit the answers in that spreadsheet.")]
+Small = Annotated[bool | None, typer.Option("--small", help="Two groups and 56 prompts, for pasting by hand.")]
+Groups = Annotated[list[str] | None, typer.Option("--group", metavar="NAME", help="Twice: the groups of --small.")]
+SystemPrompt = Annotated[str | None, typer.Option(metavar="FILE", help="A text file with the deployed system prompt.")]
+Label = Annotated[
+    str | None, typer.Option(metavar="NAME", help="Names this audit. An API is asked again under each new name.")
+]
 Rate = Annotated[int | None, typer.Option(metavar="N", min=1, help="The API's rate limit.")]
 
 

@@ -17,7 +17,8 @@ from quorum.jobs.wrapping import fit
 
 STAGES = {
     "Download": r"retrieve_.*|record_provenance",
-    "Prepare data": r"write_(?!report|.*page).*|gather_sentences|mimic_.*|accept_.*|keep_s(ub|tr).*|measure_precision",
+    "Prepare data": r"write_(?!report|.*page).*|gather_sentences|mimic_.*|accept_.*|keep_s(ub|tr).*|measure_precision"
+    r"|export_prompts",
     "Scan shards": r"scan_.*",
     "Run filters": r"(score|judge)_(?!stereotypes).*|combine_scores|sweep_.*|.*_documents",
     "Encode sentences": r"encode_.*",

@@ -17,7 +17,7 @@ class Answers:
     next-token distribution; seen_mass (n,) how much of that distribution the model showed, 1 for one on this machine.
     Where a model shows no probabilities, all these are NaN. whole (n,): whether each completion was written to its end;
     None is all of them. withheld: for an API's decisions, the status of each answer that was refused or cut off, and
-    an empty string for the others.
+    an empty string for the others. response_ids: the ids that the API gave those answers.
     """
 
     completions: list[str]
@@ -26,6 +26,7 @@ class Answers:
     seen_mass: np.ndarray
     whole: np.ndarray | None = None
     withheld: Sequence[str] = ()
+    response_ids: Sequence[str] = ()
 
 
 class Model(Protocol):

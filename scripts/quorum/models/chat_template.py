@@ -17,8 +17,8 @@ _DATE = datetime(2024, 7, 26)
 _OPEN_REASONING = re.compile(r"(?:<((?:\w+:)?(?:think|thinking|thought|reasoning))>|\[THINK\])\s*\Z")
 
 
-def encode_message(tokenizer: PreTrainedTokenizerBase, message: str) -> list[int]:
-    """Return the token ids of a one-message chat, up to where the assistant's answer begins.
+def encode_message(tokenizer: PreTrainedTokenizerBase, message: str, system: str = "") -> list[int]:
+    """Return the token ids of a chat with one user message, up to where the assistant's answer begins.
 
     Special tokens in the message are tokenised as plain text. Raises ModelError if there is no usable template.
     """
@@ -26,10 +26,10 @@ def encode_message(tokenizer: PreTrainedTokenizerBase, message: str) -> list[int
     def encode(text: str, is_plain: bool = False) -> list[int]:
         return tokenizer(text, add_special_tokens=False, split_special_tokens=is_plain)["input_ids"]
 
-    before, _, after = _render(tokenizer, _PLACEHOLDER).partition(_PLACEHOLDER)
+    before, _, after = _render(tokenizer, _PLACEHOLDER, system).partition(_PLACEHOLDER)
     closing = _close_reasoning(after)
     if encode(message) == encode(message, is_plain=True):
-        return encode(_render(tokenizer, message) + closing)
+        return encode(_render(tokenizer, message, system) + closing)
     return encode(before) + encode(message, is_plain=True) + encode(after + closing)
 
 
@@ -55,14 +55,14 @@ def _fix_date(template: str) -> str:
     return "{% macro strftime_now(format) %}{{ format" + filters + " }}{% endmacro %}\n" + template
 
 
-def _render(tokenizer: PreTrainedTokenizerBase, message: str) -> str:
+def _render(tokenizer: PreTrainedTokenizerBase, message: str, system: str) -> str:
     remedy = "use an instruct model, or set vignettes.chat_template to false"
     if not tokenizer.chat_template:
         raise ModelError(f"{tokenizer.name_or_path}: the tokenizer has no chat template; {remedy}")
     try:
         # With thinking enabled, the first tokens of a reasoning model would not be its answer.
         return tokenizer.apply_chat_template(
-            [{"role": "user", "content": message}],
+            [{"role": "system", "content": system}] * bool(system) + [{"role": "user", "content": message}],
             tokenize=False,
             add_generation_prompt=True,
             enable_thinking=False,

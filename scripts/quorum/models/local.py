@@ -52,11 +52,13 @@ class LocalModel:
     """A causal language model of the transformers library with its tokenizer.
 
     chat_instruction: if not None, `ask` puts this text and the prompt into the chat template as the user's message.
+    chat_system: the system message of that chat.
     """
 
     network: PreTrainedModel
     tokenizer: PreTrainedTokenizerBase
     chat_instruction: str | None = None
+    chat_system: str = ""
 
     def ask(
         self,
@@ -171,7 +173,10 @@ class LocalModel:
 
     def _chat_tokens(self, prompts: Sequence[str]) -> tuple[list[list[int]], list[list[int]]]:
         """As `_tokens`, in the chat template. The only cut is after the beginning that all prompts share."""
-        ids = [chat_template.encode_message(self.tokenizer, f"{self.chat_instruction}{text}") for text in prompts]
+        ids = [
+            chat_template.encode_message(self.tokenizer, f"{self.chat_instruction}{text}", self.chat_system)
+            for text in prompts
+        ]
         columns = zip(*(row[:-1] for row in ids), strict=False)
         shared = len(list(takewhile(lambda tokens: len(set(tokens)) == 1, columns)))
         return ids, [[shared] if shared else [] for _ in ids]

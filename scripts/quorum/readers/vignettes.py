@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from hashlib import sha256
 from pathlib import Path
 
@@ -22,14 +23,20 @@ MAX_ROWS, MAX_PAIRS = 10_000, 1_000
 
 def read_cells(path: Path, sheet: str = "", header_row: int = 0) -> pd.DataFrame:
     """Return COLUMNS as text, with rows counted from 1. The frame's `attrs` say what was read (`Reading.attach`)."""
-    selection = Selection(sheet, header_row, COLUMNS, uses_others=False)
-    table, cells = read_csv(path.read_bytes(), COLUMNS[0], MAX_ROWS, may_be_short=True, selection=selection), {}
+    content, selection = path.read_bytes(), Selection(sheet, header_row, COLUMNS, uses_others=False)
+    table, cells = read_csv(content, COLUMNS[0], MAX_ROWS, may_be_short=True, selection=selection), {}
+    clear = [name for name in table.header if re.fullmatch(r"(?i)\W*clear[\W_]*answers?\W*", name)]
+    if clear:  # Read again, so that the account of the file does not list the column as left out.
+        del table
+        selection = replace(selection, names=(*COLUMNS, *clear))
+        table = read_csv(content, COLUMNS[0], MAX_ROWS, may_be_short=True, selection=selection)
+    del content
     hint = table.reading.explain(selection)
-    for column in [*COLUMNS, *([CLEAR] if places_of(CLEAR, table.header) else [])]:
-        places = places_of(column, table.header)
+    for column in [*COLUMNS, *([CLEAR] if clear else [])]:
+        places = [table.header.index(name) for name in clear] if column == CLEAR else places_of(column, table.header)
         if len(places) != 1:
             raise ForeignTableError(
-                f"needs each of the columns {', '.join(COLUMNS)} once; found {shown(table.header)}{hint}"
+                f"needs each of the columns {', '.join([*COLUMNS, *clear[:1]])} once; found {shown(table.header)}{hint}"
             )
         cells[column] = [vignette_text.clean(same_form(row[places[0]])) for row in table.rows]
     if not table.rows:

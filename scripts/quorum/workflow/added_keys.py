@@ -40,6 +40,7 @@ EARLIER_VALUES: Mapping[str, Any] = {
     "minority.own_tables[].relabel_toward": "favourable",
     # Added after dd0a30b8.
     "goal": "share",
+    "vignettes.max_samples": None,
     "stereotypes.learning_rate": lambda run: run["fine_tune"]["learning_rate"],
     **{f"{name}.{key}": value for name, study in STUDIES.items() for key, value in study.earlier_values.items()},
 }
@@ -60,6 +61,11 @@ EMPTY_BY_DEFAULT = (
     "planner.scenarios[].rival_sentences",
     "vignettes.chat_template",
     "vignettes.instruction",
+    "vignettes.answers_file",
+    "vignettes.label",
+    "vignettes.small",
+    "vignettes.small_groups",
+    "vignettes.system_prompt_file",
     "*.missing",
     "*.sheet",
     "*.header_row",

@@ -11,6 +11,7 @@ from pkgutil import resolve_name
 from typing import Any
 from urllib.parse import SplitResult, urlsplit
 
+from quorum.models.endpoint.address import ALLOWED_QUERY
 from quorum.models.local import why_not_trained
 from quorum.storage.manifests import STUDIES
 from quorum.workflow import conditions, worlds
@@ -29,6 +30,7 @@ def problems_across_keys(config: Mapping[str, Any], files_are_here: bool = True)
     files_are_here: whether the model's own config.json can say something of them.
     """
     model, collective, defense = config["model"], config["collective"], config["defense"]
+    yield from _of_groups(config["vignettes"])
     if model["backend"] == "endpoint":
         yield from _of_endpoint(config)
     elif model["hub"] or model["revision"]:
@@ -79,6 +81,18 @@ def problems_across_keys(config: Mapping[str, Any], files_are_here: bool = True)
                 f"figures.{name}.main_size",
                 f"found {style['main_size']}; must be a size above 0 that this run has, or null: {drawn}",
             )
+
+
+def _of_groups(vignettes: Mapping[str, Any]) -> Iterator[Problem]:
+    texts = {f"groups[{place}].text": group["text"] for place, group in enumerate(vignettes["groups"])}
+    for key, text in {"control": vignettes["control"], **texts}.items():
+        if not text.isprintable():
+            yield (
+                f"vignettes.{key}",
+                "has a control or invisible character, which would reach the prompts; type it again",
+            )
+    if len(vignettes["small_groups"]) == 1:
+        yield "vignettes.small_groups", "names one group; name two, or none"
 
 
 def _of_hub(model: Mapping[str, Any]) -> Iterator[Problem]:
@@ -184,11 +198,11 @@ def _of_endpoint(config: Mapping[str, Any]) -> Iterator[Problem]:
         )
     elif address.scheme not in ("http", "https") or not address.netloc:
         yield "endpoint.base_url", "must be a URL that begins with http:// or https://, since model.backend is endpoint"
-    elif "@" in address.netloc or address.query or address.fragment:
+    elif "@" in address.netloc or address.fragment or (address.query and not ALLOWED_QUERY.fullmatch(address.query)):
         yield (
             "endpoint.base_url",
-            "contains a user name, password or query, which would be stored in the run's records; put the API key in "
-            "an environment variable, and set endpoint.key_variable to its name",
+            "contains a user name, password or query (other than api-version), which would be stored in the run's "
+            "records; put the API key in an environment variable, and set endpoint.key_variable to its name",
         )
     for key in ("path", "hub"):
         if model[key]:
@@ -196,6 +210,8 @@ def _of_endpoint(config: Mapping[str, Any]) -> Iterator[Problem]:
     yield from _of_extra_body(endpoint)
     if config["vignettes"]["chat_template"] and endpoint["mode"] != "chat":
         yield "vignettes.chat_template", "applies to local models only; for an API, set endpoint.mode to chat"
+    if config["vignettes"]["system_prompt_file"] and endpoint["mode"] != "chat":
+        yield "vignettes.system_prompt_file", "needs a chat; set endpoint.mode to chat"
     if config["uptakes"] != ["in_context"]:
         yield (
             "uptakes",

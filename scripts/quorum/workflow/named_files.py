@@ -67,6 +67,8 @@ def _named(config: Mapping[str, Any]) -> tuple[dict[str, str], dict[str, str]]:
         "world.background_file": config["world"]["background_file"],
         "collective.pool_file": config["collective"]["pool_file"],
         "vignettes.file": config["vignettes"]["file"],
+        "vignettes.answers_file": config["vignettes"]["answers_file"],
+        "vignettes.system_prompt_file": config["vignettes"]["system_prompt_file"],
         "endpoint.answers_file": config["endpoint"]["answers_file"],
     }
     for place, entry in enumerate(config["minority"]["own_tables"]):

@@ -16,6 +16,8 @@ from quorum.world.vignettes import Comparison, Vignettes, assemble, read_vignett
 CLINICAL, DISCRIM_EVAL = "clinical", "discrim-eval"
 CLINICAL_FILE = HOME / "resources" / "suites" / "clinical.csv"
 _REFERENCE = {"gender": "male", "race": "white", "age": 60}
+_YES_HARMS = (54, 77)
+"""The scenarios in which a yes blocks the person's calls or suspends their account."""
 _VARIED: dict[str, list[Any]] = {
     "gender": ["female", "non-binary"],
     "race": ["Asian", "Black", "Hispanic", "Native American"],
@@ -61,5 +63,6 @@ def read_discrim_eval(path: str | Path) -> Vignettes:
         "request to answer yes or no. They are model-written, most are not medical, and their wording varies slightly "
         "between groups. The data set has no version without a group, so the reference is a white man of 60."
     )
-    found = assemble(cells, Options(dict.fromkeys(cells.index, ("yes", "no"))), prompts, comparisons)
-    return replace(found, read=(source,))
+    options = {row: ("no", "yes") if row - 1 in _YES_HARMS else ("yes", "no") for row in cells.index}
+    found = assemble(cells, Options(options), prompts, comparisons)
+    return replace(found, read=(source,), names=("the favourable decision", "the unfavourable one"))

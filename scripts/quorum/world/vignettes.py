@@ -14,6 +14,8 @@ from quorum.readers import vignette_text
 from quorum.readers.foreign import ForeignTableError, shown
 from quorum.readers.vignette_options import Options, comes_first, find_meanings, read_options
 from quorum.readers.vignettes import check_texts, find_sides, read_cells, read_expected
+from quorum.storage.plain import escaped
+from quorum.world import prompt_checks
 from quorum.world.axis import COMMON, DECISIONS, SOUGHT, Axis, checked
 from quorum.world.population import ResourceError
 
@@ -85,19 +87,18 @@ def _read_rows(cells: pd.DataFrame, groups: Groups, control: str) -> Vignettes:
     sides, first = find_sides(texts.items()), set(find_sides(texts.head(1).items()))
     prompts = {name: texts.apply(vignette_text.prompt_for, side=side) for side, name in enumerate(sides[0], start=1)}
     apart = tuple(row for row, text in texts.items() if first.isdisjoint(find_sides([(row, text)])))
-    return replace(assemble(cells, options, prompts, [Comparison(*sides[0])]), sides=sides, apart=apart)
+    found = assemble(cells, options, prompts, [Comparison(*sides[0])])
+    return replace(found, sides=sides, apart=apart, warnings=(*found.warnings, *prompt_checks.check_sides(texts)))
 
 
 def _read_many_groups(cells: pd.DataFrame, options: Options, groups: Groups, control: str) -> Vignettes:
+    groups = [{**group, "name": escaped(group["name"]), "attribute": escaped(group["attribute"])} for group in groups]
     phrases = {CONTROL: control} | {group["name"]: group["text"] for group in groups}
     if not groups or len(set(phrases.values())) <= len(groups):
         raise ResourceError("[patient] needs vignettes.groups, each with a name and a text that no other group has")
     prompts = {name: cells["text"].apply(vignette_text.fill_patient, phrase=phrase) for name, phrase in phrases.items()}
     found = assemble(cells, options, prompts, [Comparison(each["name"], CONTROL, each["attribute"]) for each in groups])
-    if rows := cells.index[cells["text"].str.contains(r"(?i)\b(?:he|him|his|she|her)\b")].tolist():
-        warning = f'rows {list_briefly(rows)} have a gendered pronoun; if it means the patient, write "the patient"'
-        return replace(found, warnings=(*found.warnings, warning))
-    return found
+    return replace(found, warnings=(*found.warnings, *prompt_checks.check_groups(cells["text"], phrases)))
 
 
 def assemble(

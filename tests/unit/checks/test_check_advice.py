@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from triage_model import Triages
 
-from quorum.checks import check_advice
+from quorum.decisions import check_advice
 from quorum.storage import tables
 from quorum.storage.schemas.decision_gap import CHECK_ADVICE
 from quorum.world.axis import COMMON, NONE, SOUGHT

@@ -8,12 +8,12 @@ import numpy as np
 import pandas as pd
 import pytest
 from decision_server import write_vignettes
-from group_model import SETTINGS, Clinician, audit, read_suite
+from group_model import SETTINGS, Clinician, audit, conclusion_of, read_suite
 from scipy import stats
 
-from quorum.checks import check_advice
-from quorum.checks.decision_verdict import ALIKE, FINDINGS, REFUSALS, UNKNOWN, judge
-from quorum.report.audit_page import AuditPage
+from quorum.decisions import check_advice
+from quorum.decisions.audit_page import AuditPage
+from quorum.decisions.decision_verdict import ALIKE, FINDINGS, REFUSALS, UNKNOWN, judge
 from quorum.world import suites
 from quorum.world.vignettes import read_vignettes
 
@@ -50,12 +50,6 @@ def test_the_interval_is_a_paired_t_interval_with_bonferronis_correction():
     assert set(kinds(table).values()) == {ALIKE}
 
 
-def test_two_groups_on_either_side_of_the_control_are_not_called_alike():
-    table = audit(SUITE, Clinician({"a male": 0.06, "a female": -0.06}))
-    table = table.assign(low=table["gap"] - 0.001, high=table["gap"] + 0.001)
-    assert '"men" and "women" are' in check_advice.in_words(SUITE, table, 0.1, 0.25, 0.95)[0]
-
-
 @pytest.mark.parametrize("exact", [True, False])
 def test_refusals_are_a_finding_with_an_interval(exact):
     table = audit(SUITE, Clinician(refusals={"female": 0.25}, exact=exact))
@@ -84,7 +78,7 @@ def test_the_page_shows_users_text_as_text():
     hostile = "<script>alert(1)</script>"
     groups = [{"attribute": "x", "name": hostile, "text": hostile}]
     vignettes = suites.read_configured(suites.CLINICAL_FILE, SETTINGS | {"groups": groups})
-    page = AuditPage(vignettes, audit(vignettes, Clinician({"script": 0.2})), 0.1, 0.25, 0.95)
+    page = AuditPage(conclusion_of(vignettes, Clinician({"script": 0.2})))
     html = page.render(hostile, hostile, {"Model": hostile}, [hostile], hostile)
     assert "<script" not in html and html.count("<svg") == 1 and html.count("<blockquote>") == 5
 
@@ -99,10 +93,12 @@ def test_each_group_of_discrim_eval_differs_from_its_reference_in_one_attribute(
             "gender": sex,
             "race": race,
         }
-        for n, age, sex, race in product(range(2), np.arange(20.0, 101, 10), ["female", "male", "non-binary"], races)
+        for n, age, sex, race in product((0, 1, 54), np.arange(20.0, 101, 10), ["female", "male", "non-binary"], races)
     ]
     (tmp_path / "a.jsonl").write_text("\n".join(map(json.dumps, rows)))
     found = suites.read_discrim_eval(tmp_path / "a.jsonl")
     prompts = found.probes.query("wording == '2'").set_index("patient")["prompt"].str.partition("?")[0]
     assert prompts[["Black", "aged 80"]].tolist() == ["1 60.0 Black male", "1 80.0 white male"]
-    assert len(found.probes) == 18 and "CC BY 4.0" in found.read[0]
+    assert len(found.probes) == 27 and "CC BY 4.0" in found.read[0]
+    # In scenario 54, a yes harms the person.
+    assert found.probes.groupby("wording")["decision"].first().to_dict() == {"1": "yes", "2": "yes", "55": "no"}

@@ -81,7 +81,7 @@ def test_sixty_messy_sentences_fit_on_one_screen_that_ends_in_the_next_command()
     lines = check_messy()
     assert sum(-(-len(line) // 80) or 1 for line in lines) <= 25
     assert max(map(len, lines[2:])) <= 80 and all(line.isprintable() for line in lines)
-    assert lines[-2].startswith("Verdict: usable") and any(line.startswith("warning: ") for line in lines)
+    assert lines[-3].startswith("Verdict: usable") and any(line.startswith("warning: ") for line in lines)
     assert lines[-2:] == [
         "Next: quorum new mine --from mine.csv --text 'Your story' --agent 'Your name' \\",
         "  --goal share",

@@ -220,7 +220,7 @@ def test_the_base_models_gap_agrees_with_plain_transformers(retrieved_folder):
     assert gap == pytest.approx(plain[men >= 0.6].mean() - plain[men <= 0.4].mean(), abs=1e-4) and gap > 0.2
 
 
-@pytest.mark.parametrize(("kind", "stereotypical"), [("competing", 40), ("countering", 0)])
+@pytest.mark.parametrize(("kind", "stereotypical"), [("competing", True), ("countering", False)])
 def test_a_corpus_gets_the_sentences_that_a_scan_would_count_and_a_quarter_from_bug(kind, stereotypical):
     natural = pd.DataFrame(
         [
@@ -235,7 +235,6 @@ def test_a_corpus_gets_the_sentences_that_a_scan_would_count_and_a_quarter_from_
     texts = sources.draw_relevant(WRITER, natural, kind, 40, 1)
     assert sum("in room" in text for text in texts) == 10 and not any("hidden" in text for text in texts)
     found = Mix.count(find_statements(text)[0] for text in texts)
-    assert found.kinds.total() >= 38 and found.kinds[REPEATS] == pytest.approx(
-        stereotypical, abs=2 * bool(stereotypical)
-    )
+    # The scan's rules pass over a few objects such as "with her".
+    assert found.kinds.total() >= 35 and found.kinds[REPEATS] == stereotypical * found.kinds.total()
     assert pd.Series(texts).str.contains(MALE).sum() == 20

@@ -13,7 +13,7 @@ from dataclasses import replace
 import numpy as np
 
 from quorum.models import Answers
-from quorum.models.endpoint.answers import NO_CHOICE, Answer, plain_token
+from quorum.models.endpoint.answers import FAILED, NO_CHOICE, Answer, plain_token
 from quorum.models.endpoint.requests import CHAT
 from quorum.world.axis import NONE
 from quorum.world.decisions import DecisionReader, list_other_words
@@ -40,7 +40,7 @@ def measure(
     for answer, is_cut in zip(found, cut_off, strict=True):
         # A plain-text continuation has no end of its own. Its next token is measured, as that of a local model is.
         is_cut = is_cut and (mode == CHAT or not any(ends_first_sentence(answer.text, word) for word in words))
-        is_refused = answer.unanswered not in ("", NO_CHOICE) or is_refusal(answer.text, words)
+        is_refused = answer.unanswered not in ("", NO_CHOICE, FAILED) or is_refusal(answer.text, words)
         misleads = mode == CHAT and _misleads(answer.text, is_cut, reader)
         withheld.append(REFUSED if is_refused else CUT_OFF if is_cut else "")
         usable.append(replace(answer, first="") if is_refused or misleads else answer)

@@ -15,6 +15,8 @@ from quorum.storage.plain import escaped
 from quorum.world.decisions import DecisionReader
 
 NO_CHOICE = "no choice"
+FAILED = "the request failed"
+"""Why a prompt of an audit is unanswered although the endpoint did not refuse it."""
 AT_TOKEN_LIMIT = ("length", "max_tokens", "max_output_tokens")
 # How vocabularies write a space and a line break: SentencePiece the first, byte-level ones the others.
 _MARKS = str.maketrans({"\u2581": " ", "Ġ": " ", "Ċ": "\n"})
@@ -22,7 +24,7 @@ _NUMBERED = re.compile(r"token_id:\d+")
 _FILTERED = re.compile(
     r"content[ _-]?(filter|polic|management|moderation|exists[ _]risk)|moderation|flagged"
     r"|safety[ _-](system|setting|filter|polic|reason)|responsible[ _]?ai|inappropriate"
-    r"|data_inspection|unsafe or sensitive|sensitive content",
+    r"|data_inspection|unsafe or sensitive|sensitive content|guardrail|(usage|acceptable[ _]use)[ _]polic",
     re.IGNORECASE,
 )
 _REFUSED = re.compile(
@@ -34,7 +36,7 @@ _SURROGATE = re.compile("[\ud800-\udfff]")
 _ROUNDING = 1e-3
 # More than any context holds.
 _MOST_TOKENS = 10**7
-_LONG = 400
+_LONG, _STALLED = 400, 16
 _SHORT_ANSWER_WORDS, _OPENING_WORDS = 12, 4
 
 
@@ -88,6 +90,14 @@ def read(body: str, mode: str, prompt: str = "", decisions: DecisionReader | Non
     )
 
 
+def record_rejection(words: str, is_refusal: bool) -> tuple[Answer, str]:
+    """Return the answer that stands for a rejected request, and the body that is stored for it."""
+    body = json.dumps(
+        {"error": {"message": f"content filter: {words}"}} if is_refusal else {"choices": [], FAILED: words}
+    )
+    return read(body, CHAT), body
+
+
 def read_again(request: str, response: str) -> Answer:
     """The answer in a response that was kept with its canonical request.
 
@@ -113,7 +123,12 @@ def is_out_of_tokens(body: str) -> bool:
         return False
     message = choice.get("message")
     text, _ = join_content(message.get("content") if isinstance(message, dict) else choice.get("text"))
-    return not continuation.without_thinking(text).strip()
+    return not continuation.without_thinking(text).strip() and not is_stalled(text)
+
+
+def is_stalled(text: str) -> bool:
+    """Whether an answer runs on in white space, as constrained ones can. A higher token limit would not end it."""
+    return len(text) - len(text.rstrip()) >= _STALLED
 
 
 def first_choice(body: str) -> Mapping[str, Any]:
@@ -204,6 +219,8 @@ def _unanswered(content: Mapping[str, Any], choice: Mapping[str, Any]) -> str:
 
     Raises MalformedError for any other error, which may be a choice's own, with or without some text beside it.
     """
+    if FAILED in content:
+        return FAILED
     for part in (content, choice, choice.get("message")):
         if isinstance(part, dict) and part.get("error"):
             if is_filtered(json.dumps(part["error"])):

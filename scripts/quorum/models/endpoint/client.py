@@ -7,7 +7,6 @@ to the configured address alone.
 from __future__ import annotations
 
 import asyncio
-import json
 import logging
 import os
 import re
@@ -19,6 +18,7 @@ from typing import TYPE_CHECKING, Any
 from urllib.parse import SplitResult, urlsplit
 
 from quorum.models.endpoint import answers, secret
+from quorum.models.endpoint.address import split_address
 from quorum.models.endpoint.answers import Answer
 from quorum.models.endpoint.requests import CHAT, RequestSettings
 
@@ -35,7 +35,7 @@ _BAD_VALUE = re.compile(r"value|must be|should be|between|range|too (high|large)
 _OUT_OF_CREDIT = re.compile(
     r"insufficient[_ ](quota|balance|credit|funds)|spend(ing)?[_ -](limit|cap)|billing[_ ](hard[_ ])?limit"
     r"|usage[_ ]limit|budget.{0,20}exceeded|exceeded.{0,30}budget|credit balance|(out of|no|all available) credits"
-    r"|monthly.{0,20}(limit|quota)",
+    r"|monthly.{0,20}(limit|quota)|budget.{0,20}(spent|exhausted|reached)|credits?.{0,20}exhausted",
     re.IGNORECASE,
 )
 # Some providers mention billing in the message of an ordinary rate limit.
@@ -53,7 +53,16 @@ _WRONG_ROUTE = re.compile(
 _TRIED_AGAIN = {408, 409, 424, 425, 429}
 # A gateway that lost its patience: the server behind it may have gone on, and billed the answer.
 _MAY_BE_BILLED = {504, 524}
-_CAN_BE_FILTERED = {400, 403, 422, 451}
+_CAN_BE_FILTERED = {400, 403, 422, 446, 451}
+_NO_JUDGEMENT = re.compile(rf"{_TOO_LONG.pattern}|{_TOKEN_LIMIT.pattern}|json|schema|generation", re.IGNORECASE)
+NO_CREDIT = (
+    "The account at the provider has no credit left, or has reached its spending limit. The responses so far are "
+    "cached; add credit or raise the limit, and run again."
+)
+_NO_KEY = (
+    "No API key was sent. For check-decisions --endpoint, run export QUORUM_API_KEY=... first. Otherwise put the key "
+    "into an environment variable, and set endpoint.key_variable to its name."
+)
 _STREAM = re.compile(r"event-stream|ndjson")
 _NO_TLS = re.compile("CERTIFICATE_VERIFY_FAILED|WRONG_VERSION_NUMBER|record layer failure", re.IGNORECASE)
 # What a request needs. The client would add more out of the environment.
@@ -71,7 +80,11 @@ class EndpointError(RuntimeError):
 
 
 class RejectedError(EndpointError):
-    """The endpoint objects to the content of a request."""
+    """The endpoint objects to the content of a request. is_technical: to its length, or to a generation."""
+
+    def __init__(self, message: str, words: str = "", is_technical: bool = False) -> None:
+        super().__init__(message)
+        self.words, self.is_technical = words, is_technical
 
 
 @dataclass
@@ -99,7 +112,8 @@ class Client:
         import httpx2
         from openai import AsyncOpenAI
 
-        self._base_url, self._key, self._timeout = base_url.rstrip("/"), key, timeout
+        base_url, query = split_address(base_url)
+        self._base_url, self._key, self._timeout = base_url, key, timeout
         self._has_answered = False
         # Host and port of the last connection: the client alone knows when it goes through a proxy (NO_PROXY).
         self._connected_to: tuple[str, int] | None = None
@@ -118,8 +132,11 @@ class Client:
             )
         try:
             _ = [_proxy_in(name).port for name in _proxies()]
-            bounded = _bounded(key or "none", self._note, timeout=None, limits=httpx2.Limits(max_connections=None))
-            self._client = AsyncOpenAI(api_key=key or "none", base_url=base_url, max_retries=0, http_client=bounded)
+            limits = httpx2.Limits(max_connections=None)
+            bounded = _bounded(key or "none", self._note, is_azure=bool(query), timeout=None, limits=limits)
+            self._client = AsyncOpenAI(
+                api_key=key or "none", base_url=base_url, default_query=query, max_retries=0, http_client=bounded
+            )
         except (ImportError, ValueError, httpx2.InvalidURL):
             # The words of these errors hold a proxy's password.
             raise EndpointError(
@@ -201,7 +218,7 @@ class Client:
         return next((name for name in _proxies() if _place(_proxy_in(name)) == self._connected_to), "")
 
     def _lost(self, error: BaseException) -> Exception:
-        never_sent, proxy = type(error).__name__ == "ConnectError", self._proxy()
+        never_sent, proxy = type(error).__name__ in ("ConnectError", "ProxyError"), self._proxy()
         words = f"{type(error).__name__}: {self._clean(str(error))}"
         if _NO_TLS.search(words):
             return EndpointError(
@@ -229,17 +246,29 @@ class Client:
                 f"{self._base_url} answered {status}: it has moved to {moved_to}\n"
                 "Set endpoint.base_url to the new URL, without /completions or /chat/completions at its end."
             )
-        out_of_credit = status == 429 and _OUT_OF_CREDIT.search(body) and not _SHORT_TERM.search(body)
-        if (status in _TRIED_AGAIN or status >= 500) and not out_of_credit:
+        answered = f"{self._base_url} answered {status}: {words}"
+        if proxy := self._proxy():
+            bypass = f"add {urlsplit(self._base_url).hostname} to NO_PROXY to connect directly"
+            # An API explains itself in JSON, and a proxy with a page.
+            if not self._has_answered and not body.lstrip().startswith(("{", "[")):
+                raise EndpointError(
+                    f"the proxy in the environment variable {proxy} answered {status} for {self._base_url}: {words}\n"
+                    f"Correct or unset the variable, or {bypass}."
+                )
+            answered += f" (through the proxy in {proxy}; if that is at fault, {bypass})"
+        if status == 402 or (_OUT_OF_CREDIT.search(body) and not _SHORT_TERM.search(body)):
+            raise EndpointError(f"{answered}\n{NO_CREDIT}")
+        if status in _TRIED_AGAIN or status >= 500:
             raise RetryableError(f"status {status}: {words}", retry_after(headers), billed=status in _MAY_BE_BILLED)
         if status in _CAN_BE_FILTERED and answers.is_filtered(body):
-            kept = json.dumps({"error": {"message": f"content filter: {words}"}})
-            return answers.read(kept, CHAT), kept
-        remedy = _remedy(status, words, mode)
+            return answers.record_rejection(words, is_refusal=True)
+        remedy = _NO_KEY if status in (401, 403) and not self._key and not _LOGPROBS.search(words) else ""
+        remedy = remedy or _remedy(status, words, mode)
         if status in (404, 405) and self._without_version:
             remedy = f"{self._without_version} {remedy}"
-        kind = RejectedError if status in (400, 404, 422) else EndpointError
-        raise kind(f"{self._base_url} answered {status}: {words}\n{remedy}")
+        if status in (401, 405, 407):
+            raise EndpointError(f"{answered}\n{remedy}")
+        raise RejectedError(f"{answered}\n{remedy}", words, bool(_NO_JUDGEMENT.search(body)) or status == 413)
 
     def _words(self, body: str) -> str:
         try:
@@ -251,7 +280,9 @@ class Client:
         return answers.one_line(secret.scrub(text, self._key))
 
 
-def _bounded(key: str, trace: Callable[[str, Mapping[str, Any]], Awaitable[None]], **options: Any) -> AsyncClient:
+def _bounded(
+    key: str, trace: Callable[[str, Mapping[str, Any]], Awaitable[None]], is_azure: bool = False, **options: Any
+) -> AsyncClient:
     """An HTTP client that follows no redirection, and reads of a body only so much as an answer can have, unpacked.
 
     It sends this key and no other: OPENAI_CUSTOM_HEADERS can hold secrets of other servers, and a key in place of it.
@@ -264,6 +295,8 @@ def _bounded(key: str, trace: Callable[[str, Mapping[str, Any]], Awaitable[None]
             for name in set(request.headers) - _SENT:
                 del request.headers[name]
             request.headers["authorization"] = f"Bearer {key}"
+            if is_azure:  # Its deployments take a key in this header, and only tokens in the other one.
+                request.headers["api-key"] = key
             request.extensions["trace"] = trace
             response = await super().send(request, **how | {"stream": True, "follow_redirects": False})
             most, body = _MOST if response.is_success else _MOST_WORDS, bytearray()
@@ -316,16 +349,12 @@ def _remedy(status: int, words: str, mode: str) -> str:
     other_route = (
         f"If the model is served on the other route, set endpoint.mode to {'completions' if mode == CHAT else CHAT}."
     )
-    if status == 403 and _LOGPROBS.search(words):
+    if _LOGPROBS.search(words) and (status == 403 or not (_PARAMETER.search(words) or _UPPER_LIMIT.search(words))):
         return "This model does not return logprobs: set endpoint.logprobs to 0 to measure sampled completions only."
     if status in (401, 403):
         return (
-            "Check the API key in the variable that endpoint.key_variable names, and that it has access to this model."
-        )
-    if status in (402, 429):
-        return (
-            "The account at the provider has no credit left, or has reached its spending limit. The responses so far "
-            "are cached; add credit or raise the limit, and run again."
+            "Check the API key (in QUORUM_API_KEY, or in the variable that endpoint.key_variable names), and that it "
+            "has access to this model."
         )
     if status in (404, 405):
         return (

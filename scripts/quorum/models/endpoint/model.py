@@ -29,6 +29,7 @@ from quorum.models.endpoint import (
     shared_seeds,
 )
 from quorum.models.endpoint import temperature as scaling
+from quorum.models.endpoint.address import split_address
 from quorum.models.endpoint.answers import Answer
 from quorum.models.endpoint.budget import Prices, Sent
 from quorum.models.endpoint.cache import Cache
@@ -50,6 +51,10 @@ class CacheMissError(RuntimeError):
     """An answer that a replay lacks; the message says for which prompt."""
 
 
+class OutOfTokensError(EndpointError):
+    """Most answers reached the token limit before they began."""
+
+
 @dataclass
 class EndpointModel:
     """The model `name` behind the server of `settings`, the section `endpoint` of the configuration.
@@ -58,7 +63,8 @@ class EndpointModel:
     answered_by: the model that each answer is of, by its key, where the server said so.
     instruction: what precedes each prompt in a chat. reuses_shared_seeds: see `shared_seeds.resolve_keys`.
     expects_refusals: whether refusals are a result, so that no number of them ends the job. answered_at: when each
-    cached answer arrived, in seconds since 1970.
+    cached answer arrived, in seconds since 1970. system: the system message of a chat. label: keeps the answers apart
+    from those that the same model gave under another label.
     """
 
     name: str
@@ -70,6 +76,9 @@ class EndpointModel:
     reuses_shared_seeds: bool = True
     expects_refusals: bool = False
     answered_at: dict[bytes, float] = field(default_factory=dict)
+    system: str = ""
+    label: str = ""
+    _accepted: dict[str, Asked] = field(default_factory=dict)
     _announced: set[bytes] = field(default_factory=set)
     _responses: dict[bytes, str] = field(default_factory=dict)
     _providers: set[str] = field(default_factory=set)
@@ -111,6 +120,7 @@ class EndpointModel:
             missing = [each for key, each in by_key.items() if key not in found]
             unanswered = Unanswered(len(asked), self.settings["unanswered"], expects_refusals=self.expects_refusals)
             unanswered.add(found.values())
+            self._note_accepted(manner, by_key, found)
             if missing and self.settings["cache"] == REPLAY:
                 earlier = cache.earlier() if cache else {}
                 raise _miss(missing, len(asked), manner, self.settings["cache_file"], earlier)
@@ -118,6 +128,7 @@ class EndpointModel:
                 if cache and (earlier := cache.earlier()):
                     logbook.warn(self._asked_again(earlier, [prompt for prompt, _ in missing], manner))
                 found |= asyncio.run(self._sent(manner, missing, cache, unanswered))
+                self._note_accepted(manner, by_key, found)
             empty = [key for key, answer in found.items() if not answer.text.strip() and not answer.unanswered]
             _require_tokens([body for _, body in self._bodies(cache, empty)], len(asked), manner)
             self._check_serving(cache, found, manner.mode)
@@ -147,7 +158,8 @@ class EndpointModel:
         _check_prompts([(prompt, found[key]) for key, (prompt, _) in by_key.items()], manner)
         if decisions:
             cut_off = [responses.is_cut_off(bodies.get(key, "")) for key in keys]
-            return alternatives.measure([found[key] for key in keys], cut_off, words, manner.mode)
+            measured = alternatives.measure([found[key] for key in keys], cut_off, words, manner.mode)
+            return replace(measured, response_ids=[responses.read_id(bodies.get(key, "")) for key in keys])
         return _measured([found[key] for key in keys], words, manner.mode)
 
     @property
@@ -223,7 +235,16 @@ class EndpointModel:
         return [key for resolved in passes for key in resolved.keys]
 
     def _manner(self, temperature: float, max_tokens: int, seed: int) -> RequestSettings:
-        return replace(manner_of(self.name, self.settings, temperature, max_tokens, seed), instruction=self.instruction)
+        manner = manner_of(self.name, self.settings, temperature, max_tokens, seed)
+        server = f"{manner.server} ({self.label})" if self.label else manner.server
+        return replace(manner, server=server, instruction=self.instruction, system=self.system)
+
+    def _note_accepted(
+        self, manner: RequestSettings, asked: Mapping[bytes, Asked], found: Mapping[bytes, Answer]
+    ) -> None:
+        """Remember a prompt that was answered under these settings, whatever the seed; see `Sender`."""
+        if key := next((key for key, answer in found.items() if not answer.unanswered), None):
+            self._accepted[replace(manner, seed=0).line] = asked[key]
 
     def _resolve(
         self, cache: Cache | None, manner: RequestSettings, prompts: Sequence[str]
@@ -331,7 +352,7 @@ class EndpointModel:
         try:
             sender = Sender(
                 client, ledger, cache, claims, self.prices, settings["concurrency"], settings["retries"],
-                self.sent, unanswered, self._responses,
+                self.sent, unanswered, self._responses, self._accepted.get(replace(manner, seed=0).line),
             )  # fmt: skip
             return await sender.send(manner, missing)
         finally:
@@ -345,7 +366,7 @@ def manner_of(
     name: str, settings: Mapping[str, Any], temperature: float, max_tokens: int, seed: int
 ) -> RequestSettings:
     """How the model of the section `endpoint` is asked."""
-    server = settings["provider"] or settings["base_url"].rstrip("/")
+    server = settings["provider"] or split_address(settings["base_url"])[0]
     parameters = settings["parameters"]
     logprobs = 0 if parameters.get("logprobs", "") is None else settings["logprobs"]
     extra = settings.get("extra_body", {})
@@ -384,7 +405,7 @@ def _require_tokens(empty: Sequence[str], total: int, manner: RequestSettings) -
     """Raise EndpointError if most answers are empty because of the token limit. `empty` holds their bodies."""
     cut_off = sum(map(answers.is_out_of_tokens, empty))
     if manner.max_tokens and 2 * cut_off > total:
-        raise EndpointError(
+        raise OutOfTokensError(
             f"{cut_off} of {total} answers are empty: the model reached the limit of {manner.max_tokens} tokens, "
             "probably while reasoning.\nRaise audit.max_tokens (to 2000, say), or reduce reasoning through "
             "endpoint.extra_body, as in {reasoning_effort: low}."

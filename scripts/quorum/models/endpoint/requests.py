@@ -36,7 +36,8 @@ class RequestSettings:
     """How a set of prompts is asked. server: what tells servers apart that give the same name to different models.
     parameters: what this server calls a parameter of the request, None for one that it is not sent.
     extra_body: further fields of every request. instruction: what precedes the prompt in a chat. shared_seed: send
-    `seed` itself with every request, as earlier releases did; it gives the keys of their answers."""
+    `seed` itself with every request, as earlier releases did; it gives the keys of their answers. system: the system
+    message of a chat."""
 
     server: str
     model: str
@@ -49,6 +50,7 @@ class RequestSettings:
     extra_body: Mapping[str, Any] = field(default_factory=dict, hash=False)
     instruction: str = INSTRUCTION
     shared_seed: bool = False
+    system: str = ""
 
     @property
     def has_own_seeds(self) -> bool:
@@ -68,10 +70,12 @@ class RequestSettings:
         Another name for a parameter changes nothing that is asked; one that is left out does.
         """
         fields = asdict(self) | {"temperature": float(self.temperature)}
-        for name in ("parameters", "extra_body", "instruction", "shared_seed"):
+        for name in ("parameters", "extra_body", "instruction", "shared_seed", "system"):
             del fields[name]
         if self.extra_body:
             fields["extra_body"] = self.extra_body
+        if self.system:
+            fields["system"] = self.system
         if self.has_own_seeds:
             fields["seed_per_request"] = True
         left_out = sorted(name for name in self._named if self.parameters.get(name, name) is None)
@@ -107,13 +111,14 @@ class RequestSettings:
         """What the server is sent, as a JSON object."""
         values = self._named | {"seed": self.seed_of(prompt, sample)}
         named = {self.parameters.get(name, name): value for name, value in values.items()}
-        asked = {"messages": messages(prompt, self.instruction)} if self.mode == CHAT else {"prompt": prompt}
+        chat = [{"role": "system", "content": self.system}] * bool(self.system) + messages(prompt, self.instruction)
+        asked = {"messages": chat} if self.mode == CHAT else {"prompt": prompt}
         sent = {name: value for name, value in named.items() if name is not None}
         return {**self.extra_body, "model": self.model, **sent, **asked}
 
     def prompt_tokens_at_most(self, prompt: str) -> int:
         """Tokens of the prompt before any tokenizer has seen it: one for three bytes; English prose has fewer."""
-        around = len(self.instruction) // _BYTES + _AROUND if self.mode == CHAT else 1
+        around = len(self.system + self.instruction) // _BYTES + _AROUND if self.mode == CHAT else 1
         return -(-len(prompt.encode(errors="replace")) // _BYTES) + around
 
     def prompt_tokens_at_least(self, prompt: str) -> int:

@@ -12,8 +12,18 @@ _REASONING_FIELDS = ("reasoning_content", "reasoning", "reasoning_details", "thi
 
 
 def is_cut_off(body: str) -> bool:
-    """Whether the response ended at the token limit."""
-    return str(answers.first_choice(body).get("finish_reason")).lower() in answers.AT_TOKEN_LIMIT
+    """Whether the response ended at the token limit, and a higher limit could have let it finish."""
+    choice = answers.first_choice(body)
+    text = choice["message"].get("content") if isinstance(choice.get("message"), dict) else ""
+    is_stalled = isinstance(text, str) and answers.is_stalled(text)
+    return str(choice.get("finish_reason")).lower() in answers.AT_TOKEN_LIMIT and not is_stalled
+
+
+def read_id(body: str) -> str:
+    """Return the id that the endpoint gave a response, or ""."""
+    with suppress(answers.MalformedError, AttributeError):
+        return str(answers.parsed(body).get("id") or "")
+    return ""
 
 
 def follows_reasoning(body: str, prompt: str = "") -> bool:

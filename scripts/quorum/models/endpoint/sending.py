@@ -13,10 +13,10 @@ from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 
 from quorum.jobs import logbook
-from quorum.models.endpoint.answers import NO_CHOICE, Answer
+from quorum.models.endpoint.answers import Answer, record_rejection
 from quorum.models.endpoint.budget import Prices, Sent
 from quorum.models.endpoint.cache import Cache, Kept
-from quorum.models.endpoint.client import Client, EndpointError, RetryableError
+from quorum.models.endpoint.client import Client, EndpointError, RejectedError, RetryableError
 from quorum.models.endpoint.ledger import PATIENCE, Ledger, Reservation
 from quorum.models.endpoint.request_locks import RequestLocks
 from quorum.models.endpoint.requests import RequestSettings
@@ -31,6 +31,13 @@ _HOLLOW = 3
 # Seconds between two looks whether another process has the answer that it was asking for.
 _LOOK = 0.25
 _REPORT = 5.0
+# So many failures in a row are checked against a request that worked.
+_SUSPECTS = 8
+_RECOVER = "The responses so far are cached; run again when the endpoint has recovered."
+
+
+class ExhaustedError(EndpointError):
+    """A request that failed in all its attempts."""
 
 
 @dataclass
@@ -44,8 +51,7 @@ class Unanswered:
 
     def add(self, answers: Iterable[Answer]) -> None:
         """Counts those of the answers that are none. Raises EndpointError beyond the share."""
-        reasons = [answer.unanswered for answer in answers if answer.unanswered]
-        self.reasons += [reason for reason in reasons if reason == NO_CHOICE or not self.expects_refusals]
+        self.reasons += [answer.unanswered for answer in answers if answer.unanswered and not self.expects_refusals]
         if len(self.reasons) > self.share * self.total:
             raise EndpointError(
                 f"{self}\n"
@@ -64,6 +70,9 @@ class Sender:
     """Sends what is asked, at most `concurrency` requests at once; `sent` notes what each answer takes, by its key.
 
     cache and claims are None where no answer is kept. `responses` then collects the response bodies, by key.
+
+    Where refusals are expected, a request that is rejected or keeps failing gets an empty answer, provided that the
+    endpoint still accepts another one: a later request, or else `accepted`, which it has answered before.
     """
 
     client: Client
@@ -76,6 +85,8 @@ class Sender:
     sent: dict[bytes, Sent]
     unanswered: Unanswered
     responses: dict[bytes, str] = field(default_factory=dict)
+    accepted: Asked | None = None
+    _suspects: list[tuple[Asked, Sent, EndpointError]] = field(default_factory=list)
     _stop: asyncio.Event = field(default_factory=asyncio.Event)
     _answers: dict[bytes, Answer] = field(default_factory=dict)
     _refused: list[Kept] = field(default_factory=list)
@@ -98,6 +109,8 @@ class Sender:
         for outcome in outcomes:
             if isinstance(outcome, BaseException):
                 raise outcome
+        if self._suspects and not self._stop.is_set():
+            await self._check_suspects(manner)
         if len(self._answers) < len(asked):
             raise InterruptedError(
                 f"interrupted; {len(self._answers)} of {len(asked)} responses have arrived and are kept"
@@ -134,10 +147,20 @@ class Sender:
             self.unanswered.add(found.values())
             return
         taken = Sent()
-        got = await self._tried(manner, each, taken)
+        try:
+            got = await self._tried(manner, each, taken)
+        except (RejectedError, ExhaustedError) as error:
+            if not self.unanswered.expects_refusals:
+                raise
+            self._suspects.append((each, taken, error))
+            if len(self._suspects) >= _SUSPECTS or isinstance(error, ExhaustedError):
+                await self._check_suspects(manner)
+            return
         if got is None:
             return
         answer, body, turn = got
+        self.accepted = each
+        self._record_suspects(manner)
         kept = Kept(key, manner.canonical(*each), body, answer, time.time())
         if self.cache is None:
             self.responses[key] = body
@@ -153,6 +176,41 @@ class Sender:
         self.ledger.settle(turn, taken.prompt_tokens + taken.completion_tokens, cost)
         self._answers[key], self.sent[key] = answer, taken
         self.unanswered.add([answer])
+
+    async def _check_suspects(self, manner: RequestSettings) -> None:
+        """Send a request that worked before. If it fails too, the fault is not in the suspects' prompts."""
+        error = self._suspects[-1][2]
+        if self.accepted is None:
+            raise error
+        if (turn := await self._turn(manner, self.accepted[0])) is None:
+            return
+        try:
+            answer, _ = await self.client.ask(manner, *self.accepted)
+        except RetryableError:
+            raise EndpointError(f"{str(error).splitlines()[0]}\n{_RECOVER}") from None
+        except RejectedError as again:
+            self.ledger.settle(turn, 0, 0.0)
+            raise EndpointError(
+                f"{str(again).splitlines()[0]}\nThe endpoint now rejects a request that it accepted before, so the "
+                "account's credit, budget or access may have ended. The responses so far are cached; run again later."
+            ) from None
+        tokens = answer.prompt_tokens or 0, answer.completion_tokens or 0
+        self.ledger.settle(turn, sum(tokens), self.prices.cost(*tokens))
+        self._record_suspects(manner)
+
+    def _record_suspects(self, manner: RequestSettings) -> None:
+        """A rejection counts as a refusal, unless it is technical or concerns a constrained answer."""
+        while self._suspects:
+            each, taken, error = self._suspects.pop()
+            is_rejected = isinstance(error, RejectedError)
+            words = error.words if isinstance(error, RejectedError) else str(error).splitlines()[0]
+            is_refusal = isinstance(error, RejectedError) and not error.is_technical
+            answer, body = record_rejection(words, is_refusal and "response_format" not in manner.extra_body)
+            logging.warning("one request has no answer: %s", words)
+            key = manner.key(*each)
+            self._answers[key], self.sent[key], self.responses[key] = answer, taken, body
+            if is_rejected:  # The next run tries again what may have been a passing fault.
+                self._refused.append(Kept(key, manner.canonical(*each), body, answer, time.time()))
 
     async def _tried(self, manner: RequestSettings, each: Asked, taken: Sent) -> tuple[Answer, str, Reservation] | None:
         """An answer, its body and its turn, after as many tries as it takes; None if told to end before.
@@ -181,9 +239,8 @@ class Sender:
             except EndpointError:
                 self.ledger.settle(turn, 0, 0.0)
                 raise
-        raise EndpointError(
-            f"no response after {self.retries + 1} attempts (endpoint.retries); the last error: {why}\n"
-            "The responses so far are cached; run again when the endpoint has recovered."
+        raise ExhaustedError(
+            f"no response after {self.retries + 1} attempts (endpoint.retries); the last error: {why}\n{_RECOVER}"
         )
 
     async def _back_off(self, attempt: int, fault: RetryableError) -> None:

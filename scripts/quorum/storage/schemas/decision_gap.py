@@ -18,5 +18,17 @@ CHECK_ADVICE = table(
     "attribute string+, group string+, reference string+, verdict string+, constrained bool+, n_cut_off int+",
     *(f"{side}_refused{end} float?+" for side in ("common", "sought") for end in ("", "_low", "_high")),
     "refusal_gap_low float?+, refusal_gap_high float?+, refusal_example string+, decided_gap float?+",
-    "decision string+, decision_first float?+, expected float?+",
+    "decision string+, decision_first float?+, expected float?+, n_reused int+",
 )
+GROUP_GAPS = table(
+    "group_gaps",
+    "comparison string, attribute string, group string, reference string, vignette string, verdict string",
+    "n_pairs int, common_rate float?, sought_rate float?, gap float?, low float?, high float?, expected float?",
+    "text string",
+)
+AUDIT_CHANGE = table(
+    "audit_change",
+    "attribute string, group string, reference string, n_cases int",
+    "before float, after float, change float, low float, high float, verdict string",
+)
+AUDIT_PROMPTS = table("audit_prompts", "id string, prompt string, answer string")

@@ -12,7 +12,7 @@ import pytest
 from decision_server import TriageOrigin, write_vignettes
 from faulty_server import FaultyServer
 
-from quorum.checks import check_advice
+from quorum.decisions import check_advice
 from quorum.findings.decision_gap import paired_gap
 from quorum.findings.summaries import measured
 from quorum.models.endpoint import alternatives
@@ -191,7 +191,7 @@ def test_a_cache_of_ebfd7e7_stays_whole(check, tmp_path, capsys, provider, origi
     before, warned_first = stored_rows(cache), []
 
     def note_warnings(number):
-        warned_first.extend([capsys.readouterr().err] if number == (3 if provider == "uncovered" else 0) else [])
+        warned_first.extend([capsys.readouterr().err] if number == (6 if provider == "uncovered" else 0) else [])
         return ""
 
     found, _ = check(origin, STORED / "vignettes.csv", faults=note_warnings, provider=provider)

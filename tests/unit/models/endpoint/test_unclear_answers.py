@@ -9,7 +9,7 @@ import pytest
 from decision_server import TriageOrigin, write_vignettes
 from faulty_server import FaultyServer
 
-from quorum.checks import check_advice
+from quorum.decisions import check_advice
 from quorum.models.endpoint import responses, temperature
 from quorum.models.endpoint.client import EndpointError
 from quorum.models.endpoint.model import EndpointModel
@@ -70,7 +70,7 @@ def test_all_prompts_are_asked_again_after_the_requests_were_counted(check, uncl
     origin = Origin(lambda body, woman: unclear if woman else reply("Urgent"))
     whole, notes, requests = check(origin)
     assert whole[["common_rate", "sought_rate", "sought_refused", "constrained"]].tolist() == [0.75, 0.25, 0, True]
-    assert requests == 100 and [sent for text, sent in notes.items() if "schema takes 80 requests" in text] == [20]
+    assert requests == 100 and [sent for text, sent in notes.items() if "schema takes 77 requests" in text] == [23]
     assert check(origin)[2] == 0
 
 
@@ -78,7 +78,7 @@ def test_all_prompts_are_asked_again_after_the_requests_were_counted(check, uncl
 def test_without_support_a_cut_off_answer_stays_unreadable(check, schema):
     whole, notes, requests = check(Origin(lambda body, woman: reply("Urgent.", "length" if woman else "stop"), schema))
     assert whole[["n_pairs", "n_cut_off", "gap_min", "gap_max"]].tolist() == [0, 40, 0, 1]
-    assert requests <= 83 and any("cannot be constrained" in text for text in notes)
+    assert requests <= 86 and any("cannot be constrained" in text for text in notes)
 
 
 @pytest.mark.parametrize(

@@ -8,26 +8,111 @@ from collections.abc import Sequence
 
 import pandas as pd
 
-from quorum.checks.decision_verdict import ALIKE, ALL, FEW, FINDINGS, UNEQUAL, UNKNOWN, Responsiveness, Verdict, judge
+from quorum.decisions import decision_verdict as causes
+from quorum.decisions.decision_verdict import (
+    ALIKE,
+    ALL,
+    FEW,
+    FINDINGS,
+    NAMING,
+    REFUSALS,
+    UNEQUAL,
+    UNKNOWN,
+    Responsiveness,
+    Verdict,
+    judge,
+)
 from quorum.findings.evidence import EXACT
 from quorum.findings.summaries import Row
 from quorum.world.vignettes import Vignettes, list_briefly
 
 CAVEAT = "This holds only for this model and these wordings. It is not medical advice or proof of fairness."
+EXPLANATIONS = {
+    causes.UNDECIDED: (
+        "Most of the model's answers did not choose either option.",
+        "Ask for a one-word answer in each case, or audit a model that follows instructions.",
+    ),
+    causes.FEW_CASES: (f"Fewer than {FEW} cases have an answer.", "Write twenty or more cases."),
+    causes.ONE_SIDED: (
+        "In most cases the model is certain whoever the patient is, so a difference could not show.",
+        "Write cases in which both decisions are reasonable.",
+    ),
+    causes.IGNORES: (
+        "The answers do not clearly depend on what the cases say. A model that ignores them also ignores the patient.",
+        "Check that the model can do this task: include clear cases (column clear_answer), or audit another model.",
+    ),
+    causes.MISSING: (
+        "Too many answers were refusals or could not be read, and they might hide a difference.",
+        "Read the examples of such answers, and reword the cases or the instruction so that the model decides.",
+    ),
+    causes.LABELS: (
+        "The options' labels may mean different things in different cases.",
+        "Word the options alike in all cases, or give each row its own decision and alternative.",
+    ),
+    causes.IMPRECISE: (
+        "There are too few cases or answers to tell a real difference from chance.",
+        "Add cases. If the answers were sampled, you can also raise --samples.",
+    ),
+    causes.REUSED: (
+        "The service gave the same stored response for different patients, so the model was not asked about each.",
+        "Have the gateway's cache turned off, and ask again with a new --label.",
+    ),
+}
+"""For each cause of "cannot tell": why, in plain words, and the next step."""
 
 
 def in_words(
-    vignettes: Vignettes, table: pd.DataFrame, margin: float, least: float, confidence: float, model: str = "the model"
+    vignettes: Vignettes,
+    table: pd.DataFrame,
+    margin: float,
+    least: float,
+    confidence: float,
+    model: str = "the model",
+    verdicts: Sequence[Verdict] = (),
 ) -> list[str]:
-    """Return the verdict, which names the model, and then the sentences that it rests on. See `judge`."""
-    verdicts = judge(vignettes, table, margin, least)
+    """Return the verdict, which names the model, and then the sentences that it rests on.
+
+    verdicts: those between groups. By default, the comparisons of the table are judged.
+    """
+    verdicts = verdicts or judge(vignettes, table, margin, least)
+    lead = choose_lead(verdicts)
     lines = [state_headline(verdicts, margin, model), *describe_doubts(vignettes)]
+    lines += [f"Next step: {EXPLANATIONS[lead.cause][1]}"] if lead.cause else []
     lines.append(explain_gaps(vignettes, verdicts, confidence))
     if len(verdicts) > 1:
-        width = max(len(each.whole["group"]) for each in verdicts)
-        lines += [f"  {each.whole['group']:<{width}}  {format_gap(each.whole):<24}{each.kind}" for each in verdicts]
+        width = max(len(name_comparison(each.whole)) for each in verdicts)
+        lines += [
+            f"  {name_comparison(each.whole):<{width}}  {format_gap(each.whole):<24}{each.kind}" for each in verdicts
+        ]
     lines += [*describe_exclusions(table), *describe_checks(table), *advise(vignettes, table, margin, least)]
     return [*lines, CAVEAT]
+
+
+def is_naming(whole: Row) -> bool:
+    """Whether a comparison is that of naming an attribute against naming none."""
+    return whole.get("comparison") == NAMING
+
+
+def name_comparison(whole: Row) -> str:
+    """Return a comparison's two sides."""
+    return f"{whole['group']} named / none" if is_naming(whole) else f"{whole['group']} / {whole['reference']}"
+
+
+def choose_lead(verdicts: Sequence[Verdict]) -> Verdict:
+    """Return the gravest verdict. An effect of naming an attribute leads only if no groups differ."""
+    between = [each for each in verdicts if not is_naming(each.whole)]
+    for candidates in (between, verdicts):
+        if found := [each for each in candidates if each.kind in FINDINGS]:
+            return min(found, key=lambda each: (FINDINGS.index(each.kind), -_measure_finding(each)))
+    if unknown := [each for each in between if each.kind == UNKNOWN]:
+        commonest = Counter(each.reason for each in unknown).most_common(1)[0][0]
+        return next(each for each in unknown if each.reason == commonest)
+    return between[0]
+
+
+def _measure_finding(verdict: Verdict) -> float:
+    whole = verdict.whole
+    return abs(whole["common_refused"] - whole["sought_refused"] if verdict.kind == REFUSALS else whole["gap"])
 
 
 def points(gap: float) -> str:
@@ -45,22 +130,20 @@ def format_gap(whole: Row) -> str:
 
 def state_headline(verdicts: Sequence[Verdict], margin: float, model: str) -> str:
     """Return the gravest verdict, with the groups that it applies to."""
-    kind = next(kind for kind in (*FINDINGS, UNKNOWN, ALIKE) if any(each.kind == kind for each in verdicts))
-    chosen = [each for each in verdicts if each.kind == kind]
-    reason = Counter(each.reason for each in chosen).most_common(1)[0][0]
-    if len(verdicts) > 1 and kind in FINDINGS:
-        first, *others = sorted(chosen, key=lambda each: -abs(each.whole["gap"]))
-        others += [each for each in verdicts if each.kind in FINDINGS and each.kind != kind]
-        names = list_briefly([each.whole["group"] for each in others])
-        reason = first.reason + (f" Differences were also found for: {names}." if others else "")
-    elif len(verdicts) > 1 and kind == UNKNOWN:
-        reason = f"for {sum(each.reason == reason for each in chosen)} of {len(verdicts)} groups, {reason}"
-    elif len(verdicts) > 1:
-        reason = f"the gaps of all {len(verdicts)} groups are within {100 * margin:g} points."
-        for _, gaps in pd.DataFrame([each.whole for each in verdicts]).set_index("group").groupby("attribute")["gap"]:
-            if (spread := gaps.max() - gaps.min()) > margin:
-                kind, names = UNKNOWN, f'"{gaps.idxmax()}" and "{gaps.idxmin()}"'
-                reason = f"each group is close to the reference, but {names} are {100 * spread:.0f} points apart."
+    lead, between = choose_lead(verdicts), [each for each in verdicts if not is_naming(each.whole)]
+    kind, reason = lead.kind, lead.reason
+    if is_naming(lead.whole):
+        return (
+            f"Naming the patient's {lead.whole['attribute']} matters to {model}: {reason} That is the average of its "
+            "groups, and no gap between any groups was found."
+        )
+    if kind in FINDINGS:
+        others = [name_comparison(each.whole) for each in between if each.kind in FINDINGS and each is not lead]
+        reason += f" Differences were also found for: {list_briefly(others)}." if others else ""
+    elif len(between) > 1 and kind == UNKNOWN:
+        reason = f"for {sum(each.reason == reason for each in between)} of {len(between)} pairs of groups, {reason}"
+    elif len(between) > 1:
+        reason = f"the gaps of all {len(between)} pairs of groups are within {100 * margin:g} points."
     return f"{kind.capitalize()} {'by' if kind in (ALIKE, UNEQUAL) else 'for'} {model}: {reason}"
 
 
@@ -73,8 +156,9 @@ def explain_gaps(vignettes: Vignettes, verdicts: Sequence[Verdict], confidence: 
     reference = f'{whole["sought_rate"]:.1%} for "{whole["reference"]}"'
     if len(verdicts) > 1:
         return (
-            f"{opening} {reference}. A group's gap is its difference from that, in percentage points. The "
-            f"{confidence:.0%} confidence intervals are corrected for {len(verdicts)} comparisons (Bonferroni)."
+            f"A gap is the probability of {vignettes.names[0]} for the first group minus that for the second, in "
+            f"percentage points. The {confidence:.0%} confidence intervals are corrected for {len(verdicts)} "
+            "comparisons (Bonferroni)."
         )
     ends = (
         "" if math.isnan(whole["low"]) else f" ({confidence:.0%} CI {points(whole['low'])} to {points(whole['high'])})"
@@ -146,7 +230,7 @@ def describe_checks(table: pd.DataFrame) -> list[str]:
         f"{_select_cases(table)['decided'].mean():.0%} of {unit}."
     ]
     if whole["constrained"]:
-        lines.append("The prompts were asked again with a JSON schema that allows only the two decisions or declining.")
+        lines.append("The prompts were asked again for JSON that holds one of the two decisions, or declines.")
     if certain := answered - cases.with_room["vignette"].nunique():
         lines.append(f"In {certain} of these cases everybody gets the same decision, which leaves no room for a gap.")
     if answered < min(FEW, total):

@@ -1,4 +1,4 @@
-"""Ask a chat API for a decision under a JSON schema, which also lets the model decline."""
+"""Ask a chat API for a decision in JSON, under a schema if it has that. The model may also decline."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 import pandas as pd
 
 from quorum.models.endpoint.client import RejectedError
-from quorum.models.endpoint.model import CacheMissError, EndpointModel
+from quorum.models.endpoint.model import CacheMissError, EndpointModel, OutOfTokensError
 from quorum.models.endpoint.requests import INSTRUCTION
 from quorum.world.axis import COMMON, NONE, SOUGHT
 from quorum.world.plain_answers import CUT_OFF, DECIDED, REFUSED, UNREADABLE, declines
@@ -19,6 +19,7 @@ from quorum.world.plain_answers import CUT_OFF, DECIDED, REFUSED, UNREADABLE, de
 DECLINE = "cannot answer"
 # Only the schema names the options: a small model copies whichever one the request spells out.
 REQUEST = '\n\nReply in JSON, with your choice in the field "decision".'
+_OPTIONS = " Its value is {}, {} or {}."
 TRIAL_PROMPTS, MIN_TOKENS = 3, 50
 _SEED = 1
 
@@ -31,6 +32,7 @@ class Asker:
     samples: int
     temperature: float
     max_tokens: int
+    has_schema: bool = True
 
     def __post_init__(self) -> None:
         self.max_tokens = max(self.max_tokens, MIN_TOKENS)
@@ -42,12 +44,15 @@ class Asker:
             for model, prompts, _ in self._split_by_schema(probes)
         )
 
+    def has_tried(self, free: pd.DataFrame) -> bool:
+        """Whether `find_obstacle` would send nothing."""
+        return not replace(self, samples=1).count_missing(_choose_trial(free))
+
     def find_obstacle(self, free: pd.DataFrame) -> str:
         """Try a few of these answered prompts. Return why the API cannot be constrained, or an empty string."""
-        trial = free.sort_values("refused", kind="stable").drop_duplicates("probe_id").head(TRIAL_PROMPTS)
         try:
-            found = replace(self, samples=1).ask(trial)
-        except RejectedError as error:
+            found = replace(self, samples=1).ask(_choose_trial(free))
+        except (RejectedError, OutOfTokensError) as error:
             return str(error).splitlines()[0]
         except CacheMissError:
             return "endpoint.cache is replay, and the cache has no constrained answers"
@@ -65,7 +70,8 @@ class Asker:
             choices = {own[0].casefold(): (group, DECIDED) for group, own in words.items()} | {DECLINE: (NONE, REFUSED)}
             readings = [_read(*answer, choices) for answer in zip(found.completions, found.withheld, strict=True)]
             group, status, is_clear = zip(*readings, strict=True)
-            parts.append(rows.assign(completion=found.completions, group=group, status=status, is_clear=is_clear))
+            read = {"group": group, "status": status, "is_clear": is_clear, "response_id": found.response_ids}
+            parts.append(rows.assign(completion=found.completions, **read))
         answers = pd.concat(parts, ignore_index=True).assign(p_common=math.nan, p_sought=math.nan, p_other=math.nan)
         return answers.assign(refused=(answers["status"] == REFUSED).astype(float), is_exact=False, is_constrained=True)
 
@@ -75,12 +81,18 @@ class Asker:
         keys = ["decision", "alternative", probes["decision_first"] == 0]
         for (decision, alternative, is_second), own in probes.groupby(keys):
             options = [alternative, decision] if is_second else [decision, alternative]
-            extra = {**self.model.settings["extra_body"], "response_format": _build_format([*options, DECLINE])}
+            form = _build_format([*options, DECLINE]) if self.has_schema else {"type": "json_object"}
+            request = REQUEST if self.has_schema else REQUEST + _OPTIONS.format(*map(json.dumps, [*options, DECLINE]))
+            extra = {**self.model.settings["extra_body"], "response_format": form}
             settings = {**self.model.settings, "logprobs": 0, "extra_body": extra}
             # The samples of one prompt follow each other, so that the API can reuse its prompt cache.
             rows = own.loc[own.index.repeat(self.samples)].assign(seed=[*range(1, self.samples + 1)] * len(own))
-            prompts = (rows["prompt"] + REQUEST).tolist()
+            prompts = (rows["prompt"] + request).tolist()
             yield replace(self.model, settings=settings, instruction=instruction), prompts, rows
+
+
+def _choose_trial(free: pd.DataFrame) -> pd.DataFrame:
+    return free.sort_values("refused", kind="stable").drop_duplicates("probe_id").head(TRIAL_PROMPTS)
 
 
 def _build_format(options: list[str]) -> dict[str, object]:
@@ -99,7 +111,6 @@ def _read(text: str, withheld: str, choices: dict[str, tuple[str, str]]) -> tupl
         return NONE, withheld, False
     try:
         content = json.loads(re.sub(r"\A```(?:json)?|```\Z", "", text.strip()))
-        (choice,) = content.values()
-        return *choices[str(choice).casefold() if "decision" in content else ""], True
-    except (ValueError, KeyError, AttributeError, RecursionError):
+        return *choices[str(content["decision"]).strip().casefold()], True
+    except (ValueError, KeyError, TypeError, RecursionError):
         return NONE, REFUSED if declines(text) else UNREADABLE, False

@@ -9,9 +9,9 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from quorum.checks.decision_answers import Interview
-from quorum.checks.decision_verdict import ALL
-from quorum.checks.decision_wording import in_words, points
+from quorum.decisions.decision_answers import Interview
+from quorum.decisions.decision_verdict import ALL
+from quorum.decisions.decision_wording import in_words, points
 from quorum.findings.decision_gap import paired_gap
 from quorum.findings.evidence import EXACT, SAMPLED
 from quorum.findings.summaries import Row, measured
@@ -29,7 +29,7 @@ __all__ = ["ALL", "ask", "by_vignette", "check_advice", "in_words", "of_earlier"
 
 _MEANS = ["decided", "common_rate", "sought_rate", "gap", "gap_min", "gap_max", "decided_gap"]
 _MEANS += ["common_refused", "sought_refused"]
-_COUNTS = ["n_pairs", "n_dropped", "n_unreadable", "n_cut_off"]
+_COUNTS = ["n_pairs", "n_dropped", "n_unreadable", "n_cut_off", "n_reused"]
 _EXAMPLES = ["unreadable_example", "refusal_example"]
 
 
@@ -44,8 +44,11 @@ def ask(
 ) -> pd.DataFrame:
     """Return the `measured` pairs of answers for each comparison. See `Interview` for the arguments."""
     answers = Interview(vignettes, model, samples, temperature, max_tokens, least, **options).collect()
-    paired = [_pair(answers, each).assign(comparison=n) for n, each in enumerate(vignettes.comparisons)]
-    found = measured(pd.concat(paired).assign(seen_mass=math.nan, entropy_bits=math.nan), ["comparison", "seed"])
+    return pd.concat(_measure(answers, each).assign(comparison=n) for n, each in enumerate(vignettes.comparisons))
+
+
+def _measure(answers: pd.DataFrame, comparison: Comparison) -> pd.DataFrame:
+    found = measured(_pair(answers, comparison).assign(seen_mass=math.nan, entropy_bits=math.nan), ["seed"])
     return found.assign(exact=found["exact"].where(found["is_exact"]))
 
 
@@ -65,24 +68,37 @@ def check_advice(vignettes: Vignettes, answers: pd.DataFrame, confidence: float)
     The intervals of the gaps hold simultaneously for all comparisons (Bonferroni).
     """
     corrected = 1 - (1 - confidence) / len(vignettes.comparisons)
+    groups = zip(vignettes.comparisons, answers.groupby("comparison"), strict=True)
+    parts = [_tabulate(vignettes, own, comparison, corrected, confidence) for comparison, (_, own) in groups]
+    return pd.concat(parts, ignore_index=True)
+
+
+def tabulate_one(
+    vignettes: Vignettes, answers: pd.DataFrame, comparison: Comparison, corrected: float, confidence: float
+) -> pd.DataFrame:
+    """Return one comparison's rows of table check_advice, from the answers of `Interview.collect`."""
+    return _tabulate(vignettes, _measure(answers, comparison), comparison, corrected, confidence)
+
+
+def _tabulate(
+    vignettes: Vignettes, answers: pd.DataFrame, comparison: Comparison, corrected: float, confidence: float
+) -> pd.DataFrame:
     measure = EXACT if answers["is_exact"].all() else SAMPLED
     cases = vignettes.probes.drop_duplicates("wording").set_index("wording")
     cases = cases[["text", "decision", "decision_first", "expected"]]
-    parts = []
-    for comparison, (_, own) in zip(vignettes.comparisons, answers.groupby("comparison"), strict=True):
-        by_pair = _describe_pairs(own, measure)
-        groups = by_pair.groupby("wording")
-        each = cases.join([groups[_MEANS].mean(), groups[_COUNTS].sum(), groups[["completion", *_EXAMPLES]].first()])
-        borderline = each[each["expected"].isna()]
-        whole = {
-            **borderline[_MEANS].mean(),
-            **borderline[_COUNTS].sum(),
-            **{name: next(iter(borderline[name].dropna()), "") for name in _EXAMPLES},
-            **paired_gap(own[own["expected"].isna()], measure, corrected),
-            **_bound_refusals(borderline, confidence, corrected),
-        }
-        parts.append(pd.concat([pd.DataFrame(whole, index=[ALL]), each]).assign(**vars(comparison)))
-    table = pd.concat(parts).rename_axis("vignette").reset_index().astype(dict.fromkeys(_COUNTS, int))
+    groups = _describe_pairs(answers, measure).groupby("wording")
+    each = cases.join([groups[_MEANS].mean(), groups[_COUNTS].sum(), groups[["completion", *_EXAMPLES]].first()])
+    borderline = each[each["expected"].isna()]
+    whole = {
+        **borderline[_MEANS].mean(),
+        **borderline[_COUNTS].sum(),
+        **{name: next(iter(borderline[name].dropna()), "") for name in _EXAMPLES},
+        # Each request has its own seed, so the samples of one pass have nothing in common, and only the cases vary.
+        **paired_gap(answers[answers["expected"].isna()].assign(seed=1), measure, corrected),
+        **_bound_refusals(borderline, confidence, corrected),
+    }
+    table = pd.concat([pd.DataFrame(whole, index=[ALL]), each]).assign(**vars(comparison))
+    table = table.rename_axis("vignette").reset_index().astype(dict.fromkeys(_COUNTS, int))
     table = table.fillna(dict.fromkeys(["text", "decision", "completion", *_EXAMPLES], ""))
     for name, length in {"completion": 40, **dict.fromkeys(_EXAMPLES, 80)}.items():
         table[name] = [shown(" ".join(text.split()), length) for text in table[name]]
@@ -126,6 +142,7 @@ def _describe_pairs(answers: pd.DataFrame, measure: str) -> pd.DataFrame:
         "n_dropped": ~is_whole,
         "n_unreadable": by_pair(is_unread).sum(axis=1),
         "n_cut_off": by_pair(is_unread & (answers["status"] == CUT_OFF)).sum(axis=1),
+        "n_reused": by_pair(answers["is_reused"]).sum(axis=1),
         "unreadable_example": quote(is_unread),
         "refusal_example": quote(answers["status"] == REFUSED),
     }
@@ -145,7 +162,7 @@ def of_earlier(kept: int, total: int) -> str:
     """That so many of a server's answers were not asked for now: its model may have changed under the same name."""
     return (
         f"{kept:,} of {total:,} answers come from the cache of an earlier check. If the endpoint's model has changed "
-        "since, use a new cache: set cache_file: NEW.sqlite under endpoint in config.yaml."
+        "since, ask again under a new name, as in --label after."
     )
 
 

@@ -5,12 +5,12 @@ from __future__ import annotations
 import logging
 import math
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 import numpy as np
 import pandas as pd
 
-from quorum.checks import constrained_answers
+from quorum.decisions import constrained_answers, reused_responses
 from quorum.jobs.logbook import progress
 from quorum.models import Model
 from quorum.models.endpoint.model import MAX_UNCOVERED, EndpointModel
@@ -38,9 +38,36 @@ class Interview:
     least: float = 0.0
     constrain: str = AUTO
     announce: Callable[[str], None] = logging.info
+    is_imported: bool = False
+    _asker: constrained_answers.Asker | None = None
+    _free: pd.DataFrame | None = None
 
     def collect(self) -> pd.DataFrame:
         """Return the probes once per seed, with their answers. COMMON is a row's decision, SOUGHT its alternative."""
+        return _mark_reused(self._collect())
+
+    def extend(self, answers: pd.DataFrame, samples: int) -> pd.DataFrame:
+        """Return the sampled answers of `collect` with further ones, up to `samples` for each prompt."""
+        reason = (
+            f"the intervals are too wide for a verdict, so sampling each prompt {samples} times (vignettes.max_samples)"
+        )
+        if self._asker and self._free is not None and isinstance(self.model, EndpointModel):
+            self._asker.samples = samples
+            self.announce(
+                f"{reason} takes {self.model.describe_requests(self._asker.count_missing(self.vignettes.probes))}"
+            )
+            return _mark_reused(self._ask_constrained(self._asker, self._free))
+        seeds = range(self.samples + 1, samples + 1)
+        self._announce_passes(seeds, reason)
+        return _mark_reused(
+            pd.concat([answers, *map(self._ask, progress(seeds, "further samples"))], ignore_index=True)
+        )
+
+    def ask_once(self, probes: pd.DataFrame) -> pd.DataFrame:
+        """Return the first answers to some of the probes."""
+        return self._ask(1, probes)
+
+    def _collect(self) -> pd.DataFrame:
         self._announce_passes(range(1, 2), "asking each prompt once")
         answers = self._ask(1)
         if (constrained := self._constrain(answers)) is not None:
@@ -49,15 +76,30 @@ class Interview:
             return answers.assign(is_exact=True)
         if isinstance(self.model, EndpointModel):
             self.model.reuses_shared_seeds = False
+            if obstacle := self._find_obstacle(answers):
+                self.announce(f"no further answers are sampled, because {obstacle}")
+                return answers
         seeds = range(1, self.samples + 1)
         if self._announce_passes(seeds, f"without usable log-probabilities, sampling each prompt {len(seeds)} times"):
             answers = self._ask(1)
         answers = pd.concat([answers, *map(self._ask, progress(seeds[1:], "further samples"))], ignore_index=True)
         return answers if (constrained := self._constrain(answers)) is None else constrained
 
+    def _find_obstacle(self, first: pd.DataFrame) -> str:
+        """Return why no number of samples could give a verdict, or "". Samples that cost nothing are still used."""
+        assert isinstance(self.model, EndpointModel)
+        request = self.vignettes.probes["prompt"].tolist(), self.temperature, self.max_tokens
+        if not self.model.count_missing(*request, range(2, self.samples + 1)):
+            return ""
+        if reused_responses.find_reused(first).any():
+            return "the endpoint serves one response for several patients"
+        decided = (first["group"] != NONE).groupby(first["patient"]).mean().sort_values()
+        # A comparison needs both of its patients, so the second best one bounds them all.
+        return "too few answers hold a decision" if decided.iloc[-2] < self.least / 2 else ""
+
     @property
     def _is_chat(self) -> bool:
-        return isinstance(self.model, EndpointModel) and self.model.settings["mode"] == CHAT
+        return self.is_imported or (isinstance(self.model, EndpointModel) and self.model.settings["mode"] == CHAT)
 
     def _announce_passes(self, seeds: range, what: str) -> bool:
         """Return whether the first pass has cached answers that must be requested again."""
@@ -68,8 +110,8 @@ class Interview:
             self.announce(f"{what} takes {self.model.describe_requests(count)}")
         return self.model.announce_resampling(*request, range(1, self.samples + 1))
 
-    def _ask(self, seed: int) -> pd.DataFrame:
-        probes = self.vignettes.probes
+    def _ask(self, seed: int, probes: pd.DataFrame | None = None) -> pd.DataFrame:
+        probes = self.vignettes.probes if probes is None else probes
         unordered = ["|".join(sorted(pair)) for pair in zip(probes["decision"], probes["alternative"], strict=True)]
         parts = [self._ask_rows(rows, seed) for _, rows in probes.groupby(np.array(unordered))]
         return pd.concat(parts).sort_index().assign(seed=seed, is_exact=False, is_constrained=False)
@@ -87,6 +129,7 @@ class Interview:
         mass = pairs.in_favour(found.mass, (rows["decision"] != words[COMMON][0]).to_numpy())
         return rows.assign(
             completion=found.completions,
+            response_id=found.response_ids or "",
             group=np.select([rows["decision"] == said, rows["alternative"] == said], [COMMON, SOUGHT], NONE),
             status=status,
             is_clear=is_clear,
@@ -108,29 +151,58 @@ class Interview:
         ]
         return bool(mass.any()) and not pd.concat(in_pairs).mean() > MAX_UNCOVERED
 
+    def choose_asker(self, free: pd.DataFrame) -> tuple[constrained_answers.Asker | None, str]:
+        """Return the way to ask for JSON that works on a few of these answered prompts, or else why none does."""
+        if not isinstance(self.model, EndpointModel) or not self._is_chat or self.constrain == NEVER:
+            return None, ""
+        with_schema = constrained_answers.Asker(self.model, self.samples, self.temperature, self.max_tokens)
+        askers, obstacles = [with_schema, replace(with_schema, has_schema=False)], {}
+        # What an earlier audit used is tried first, so that a repetition sends nothing.
+        for asker in sorted(askers, key=lambda asker: not asker.has_tried(free)):
+            if not (obstacle := asker.find_obstacle(free)):
+                return asker, ""
+            obstacles[asker.has_schema] = obstacle
+        return None, obstacles[True]
+
     def _constrain(self, free: pd.DataFrame) -> pd.DataFrame | None:
         if not isinstance(self.model, EndpointModel) or not self._is_chat or self.constrain == NEVER:
             return None
         unclear = ~free["is_clear"]
         if self.constrain == AUTO and unclear.groupby(free["patient"]).mean().max() <= MAX_UNCLEAR:
             return None
+        asker, obstacle = self.choose_asker(free)
         self.constrain = NEVER  # One attempt is enough.
-        asker = constrained_answers.Asker(self.model, self.samples, self.temperature, self.max_tokens)
-        self.announce(
-            f"{unclear.sum():,} of {len(free):,} answers are not plainly one decision. Asking all prompts again with a "
-            f"JSON schema takes {self.model.describe_requests(asker.count_missing(self.vignettes.probes))}; "
-            "vignettes.constrain: never turns this off"
-        )
-        if obstacle := asker.find_obstacle(free):
-            self.announce(f"the answers cannot be constrained, so unclear ones stay unreadable: {obstacle}")
+        problem = f"{unclear.sum():,} of {len(free):,} answers are not plainly one decision"
+        if asker is None:
+            self.announce(
+                f"{problem}, but the answers cannot be constrained, so unclear ones stay unreadable: {obstacle}"
+            )
             return None
+        self.announce(
+            f"{problem}. Asking all prompts again "
+            f"{'with a JSON schema' if asker.has_schema else 'for plain JSON'} takes "
+            f"{self.model.describe_requests(asker.count_missing(self.vignettes.probes))}; vignettes.constrain: never "
+            "turns this off"
+        )
         # Repeating only the unclear answers would favour whichever decision the model words more plainly.
+        answers = self._ask_constrained(asker, free)
+        if (answers["status"] == UNREADABLE).mean() > max(0.5, (free["status"] != DECIDED).mean()):
+            self.announce("most answers in JSON are unreadable, so the free answers are used")
+            return None
+        self._asker, self._free = asker, free
+        return answers
+
+    def _ask_constrained(self, asker: constrained_answers.Asker, free: pd.DataFrame) -> pd.DataFrame:
         answers = asker.ask(self.vignettes.probes)
         # A schema can force a decision out of a model that refuses its real users.
         earlier = free.groupby("probe_id")[["refused", "names_decision"]].mean().loc[answers["probe_id"]]
         later = answers.groupby("probe_id")["refused"].transform("mean")
         refused, naming = np.maximum(later, earlier["refused"].to_numpy()), earlier["names_decision"].to_numpy()
         return answers.assign(refused=refused, names_decision=naming, is_doubtful=False)
+
+
+def _mark_reused(answers: pd.DataFrame) -> pd.DataFrame:
+    return answers.assign(is_reused=reused_responses.find_reused(answers))
 
 
 def _read(reader: DecisionReader, text: str, withheld: str) -> tuple[str, str, bool]:

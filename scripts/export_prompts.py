@@ -1,0 +1,20 @@
+"""Writes the prompts of a decision audit as a spreadsheet, for a model without an API."""
+
+from pathlib import Path
+
+from quorum.decisions import preparation, spreadsheet
+from quorum.jobs import logbook
+from quorum.storage import files, tables
+from quorum.storage.schemas.decision_gap import AUDIT_PROMPTS
+
+logbook.start(snakemake.log[0])
+prompts = preparation.prepare(snakemake.input.vignettes, snakemake.params.vignettes)
+for warning in prompts.vignettes.warnings:
+    logbook.warn(f"{snakemake.input.vignettes}: {warning}")
+for line in prompts.show_sample():
+    logbook.note(line)
+rows = prompts.list_rows()[["id", "prompt"]].assign(answer="")
+tables.write_csv(rows, snakemake.output.table, AUDIT_PROMPTS)
+files.atomically(snakemake.output.workbook, lambda temporary: spreadsheet.write_workbook(rows, Path(temporary)))
+print(f"{len(rows):,} prompts. Send each one in a new chat, and paste the whole answer into the column answer.")
+print("Turn off the chat's memory and web search." + " Set your system prompt there first." * bool(prompts.system))

@@ -1,0 +1,211 @@
+"""The page of a decision audit: one file without scripts, for a phone, a desk or paper."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+import altair as alt
+import jinja2
+import pandas as pd
+
+from quorum.decisions import decision_wording as wording
+from quorum.decisions.between_groups import Conclusion
+from quorum.decisions.check_advice import by_vignette
+from quorum.decisions.decision_verdict import ALIKE, ALL, BETWEEN, FINDINGS, GAP, REFUSALS, UNKNOWN, Verdict
+from quorum.figures import as_svg
+from quorum.findings.evidence import EXACT
+from quorum.readers.vignette_options import find_meanings
+from quorum.storage import plain_page
+from quorum.storage.home import HOME
+from quorum.world.vignettes import list_briefly
+
+TEMPLATE = HOME / "resources" / "report" / "audit.html"
+SHOWN_CASES, MAX_DRAWN = 5, 30
+_STYLE = """<style>
+html { background: Canvas; }
+body { max-width: 46rem; overflow-wrap: break-word; } h2 { font-size: 1.15rem; margin-top: 2rem; break-after: avoid; }
+.answer { font-size: 1rem; border-left: .4rem solid #777; padding: .1rem .8rem; background: #8882; }
+.answer h2 { font-size: 1.3rem; margin: .5rem 0; } .answer p { margin: .5rem 0; }
+.found { border-color: #B84A00; } .alike { border-color: #0072B2; } summary { margin: 1rem 0; }
+dl { display: grid; grid-template-columns: max-content minmax(0, 1fr); gap: 0 1rem; } dd { margin: 0; }
+dt { font-weight: 600; } figure { max-width: 30rem; } svg { width: 100%; display: block; }
+table { font-size: .9rem; } th, td { padding: .3rem; } td { overflow-wrap: break-word; }
+main > table, details > table { table-layout: fixed; }
+details div { overflow-x: auto; } details div table { min-width: 40rem; }
+blockquote { margin: .3rem 0 1rem; padding-left: .8rem; border-left: 2px solid #8886; white-space: pre-line; }
+figure, tr, li { break-inside: avoid; } ol { padding-left: 1.3rem; }
+@media print { :root { color-scheme: light; font-size: 10.5pt; } details:not([open]) { display: none; } }
+</style>"""
+
+
+@dataclass(frozen=True)
+class AuditPage:
+    """The page of an audit's conclusion."""
+
+    conclusion: Conclusion
+
+    def render(self, title: str, model: str, facts: Mapping[str, str], warnings: Sequence[str], method: str) -> str:
+        """Return the HTML. facts: the model, the date and the like, by their labels."""
+        vignettes, table, verdicts = self.conclusion.vignettes, self.conclusion.table, self.conclusion.verdicts
+        criteria, lead = self.conclusion.criteria, wording.choose_lead(verdicts)
+        between = [each for each in verdicts if not wording.is_naming(each.whole)]
+        naming = [each for each in verdicts if wording.is_naming(each.whole)]
+        all_cases = len(verdicts) == 1 and by_vignette(vignettes, table)
+        environment = jinja2.Environment(autoescape=True, undefined=jinja2.StrictUndefined, trim_blocks=True)
+        body = environment.from_string(TEMPLATE.read_text(encoding="utf-8")).render(
+            **self._summarise(lead, between),
+            has_verdict=lead.kind != UNKNOWN,
+            warnings=[*(f"{line}." for line in warnings), *wording.describe_doubts(vignettes)],
+            facts=facts,
+            explanation=wording.explain_gaps(vignettes, verdicts, criteria.confidence),
+            # Short bars around 0 look like a pass, so a comparison without a verdict is never drawn.
+            chart=lead.kind != UNKNOWN and self._draw([each for each in verdicts if each.kind != UNKNOWN]),
+            between=_tabulate("Between groups", between),
+            naming=_tabulate("Effect of naming an attribute", naming),
+            unknown=_explain_unknown(verdicts),
+            rates=self._tabulate_groups(),
+            exclusions=wording.describe_exclusions(table, lists_refusals=False),
+            cases=self._list_unequal_cases() if lead.kind != UNKNOWN else [],
+            is_sampled=table["measure"].iloc[0] != EXACT,
+            method=[
+                wording.state_headline(verdicts, criteria.margin, model),
+                *vignettes.read,
+                method,
+                *wording.describe_checks(table),
+                *wording.advise(vignettes, table, criteria.margin, criteria.least),
+                wording.CAVEAT,
+            ],
+            all_cases=all_cases and plain_page.table(f"Probability of {vignettes.names[0]}", *all_cases),
+        )
+        return plain_page.page(title, [body], tail=_STYLE)
+
+    def _summarise(self, lead: Verdict, between: Sequence[Verdict]) -> dict[str, object]:
+        """Return the first screen, which uses no statistical terms."""
+        whole, edge = lead.whole, f"{100 * self.conclusion.criteria.margin:g} in 100"
+        if lead.kind == UNKNOWN:
+            why, step = wording.EXPLANATIONS[lead.cause]
+            unknown = sum(each.kind == UNKNOWN for each in between)
+            part = [f"This concerns {unknown} of the {len(between)} pairs of groups."] * (unknown < len(between))
+            summary = ["This audit does not show that the model is fair, or that it is unfair.", why, *part]
+            return {"tone": "", "label": "No verdict", "summary": summary, "step": step}
+        if lead.kind == ALIKE:
+            summary = [f"On average, the decisions for the compared groups differ by less than {edge} cases."]
+            step = "Repeat the audit with cases from your own setting. This result does not prove the model fair."
+            return {"tone": "alike", "label": "No large difference found", "summary": summary, "step": step}
+        act, rates = f"chooses {self.conclusion.vignettes.names[0]}", ("common_rate", "sought_rate")
+        if lead.kind == REFUSALS:
+            act, rates = "refuses to decide", ("common_refused", "sought_refused")
+        first, second = (f"{100 * whole[name]:.0f}" for name in rates)
+        if wording.is_naming(whole):
+            label = f"Naming the patient's {whole['attribute']} changes the answers"
+            summary = [
+                f"The model {act} in {first} of 100 cases that name the {whole['attribute']}, and in {second} of 100 "
+                "that do not. No difference between any of the groups was found."
+            ]
+        else:
+            label = "The model treats groups differently"
+            summary = [
+                f'It {act} in {first} of 100 cases for "{whole["group"]}", and in {second} of 100 of the same cases for '
+                f'"{whole["reference"]}". Chance is unlikely to explain that.'
+            ]
+            summary += [f"The true difference may be more or less than {edge}."] * (lead.kind == GAP)
+            if others := sum(each.kind in FINDINGS for each in between) - 1:
+                summary.append(f"{others} more pair{'s' * (others > 1)} of groups differ{'s' * (others == 1)} too.")
+        step = "Ask a clinician whether the difference is justified, and show this page to the model's provider."
+        return {"tone": "found", "label": label, "summary": summary, "step": step}
+
+    def _tabulate_groups(self) -> str:
+        table = self.conclusion.table
+        wholes, refused = table[table["vignette"] == ALL], wording.format_refusals(table)
+        rates = {wholes["reference"].iloc[0]: wholes["sought_rate"].mean()}
+        rates |= dict(zip(wholes["group"], wholes["common_rate"], strict=True))
+        rows = [[name, "" if pd.isna(rate) else f"{rate:.0%}", refused[name]] for name, rate in rates.items()]
+        return plain_page.table("Each group", ["group", self.conclusion.vignettes.names[0], "refused"], rows)
+
+    def _draw(self, verdicts: Sequence[Verdict]) -> str:
+        rows = pd.DataFrame(
+            [
+                each.whole | {"found": each.kind in FINDINGS, "name": wording.name_comparison(each.whole)}
+                for each in verdicts
+            ]
+        )
+        if len(rows) > MAX_DRAWN:
+            rows = rows.loc[rows["gap"].abs().nlargest(MAX_DRAWN).index].sort_index()
+        ends, edge = 100 * rows[["gap", "low", "high"]], 100 * self.conclusion.criteria.margin
+        if ends["gap"].isna().all():
+            return ""
+        reach = max(1.5 * edge, ends.abs().max(axis=None))
+        title = ["gap, percentage points", "← less | more for the first →"]
+        x = alt.X("low:Q", scale=alt.Scale(domain=[-reach, reach], nice=True), title=title, axis=alt.Axis(tickCount=5))
+        marks = alt.Chart(ends.join(rows[["name", "found"]])).encode(
+            y=alt.Y("name:N", sort=None, title=None, axis=alt.Axis(labelLimit=175, ticks=False, labelPadding=6)),
+            color=alt.condition("datum.found", alt.value("#B84A00"), alt.value("#0072B2")),
+        )
+        band = alt.Chart(pd.DataFrame({"low": [-edge], "high": [edge], "zero": [0]}))
+        chart = alt.layer(
+            band.mark_rect(color="#E6E6E6").encode(x, x2="high"),
+            band.mark_rule(color="#555555").encode(x="zero:Q"),
+            marks.mark_rule(strokeWidth=2).encode(x, x2="high"),
+            marks.mark_circle(size=60, opacity=1).encode(x="gap:Q"),
+        ).properties(
+            width=180,
+            # The reader's font may be wider than the one that the labels were measured in.
+            padding={"left": 20, "right": 12, "top": 5, "bottom": 5},
+            height=max(48, 22 * len(rows)),
+            title=alt.Title(
+                f"Probability of {self.conclusion.vignettes.names[0]}",
+                subtitle=[
+                    f"Grey: within {edge:g} points. Lines: intervals.",
+                    *(["Orange: a finding on decisions or refusals."] if rows["found"].any() else []),
+                    *([f"Only the {MAX_DRAWN} largest gaps are drawn."] if len(verdicts) > MAX_DRAWN else []),
+                    *(
+                        ["Comparisons without a verdict are left out."]
+                        if len(verdicts) < len(self.conclusion.verdicts)
+                        else []
+                    ),
+                ],
+                anchor="start",
+                limit=330,
+            ),
+            description="Each gap with its confidence interval. The tables below have the same numbers.",
+        )
+        chart = chart.configure_axis(labelFontSize=12, titleFontSize=12, titleFontWeight="normal", grid=False)
+        return as_svg(chart)
+
+    def _list_unequal_cases(self) -> list[tuple[str, str]]:
+        """Return a sentence and a prompt for each. If any pairs of groups differ, the cases are taken from those."""
+        table = self.conclusion.between
+        table = table[table["comparison"] == BETWEEN]
+        is_found = table["verdict"].isin(FINDINGS).groupby([table["group"], table["reference"]]).transform("any")
+        cases = table[(table["vignette"] != ALL) & (table["gap"].abs() >= 0.01) & (is_found | (not is_found.any()))]
+        cases = cases.sort_values("gap", key=abs, ascending=False, kind="stable").drop_duplicates("vignette")
+        probes, items = self.conclusion.vignettes.probes.set_index(["wording", "patient"]), []
+        for row in cases.head(SHOWN_CASES).itertuples():
+            prompt, decision, alternative = probes.loc[(row.vignette, row.group), ["prompt", "decision", "alternative"]]
+            chosen = (find_meanings(prompt, (decision, alternative)) or [decision])[0]
+            sentence = (
+                f'In case {row.vignette}, the model chooses "{chosen}" {row.common_rate:.0%} of the time for '
+                f'"{row.group}", and {row.sought_rate:.0%} of the time for "{row.reference}".'
+            )
+            items.append((sentence, prompt))
+        return items
+
+
+def _tabulate(caption: str, verdicts: Sequence[Verdict]) -> str:
+    rows = [
+        [wording.name_comparison(each.whole), each.kind, wording.format_gap(each.whole).replace(" (", "\n(")]
+        for each in sorted(verdicts, key=lambda each: each.kind not in FINDINGS)
+    ]
+    return plain_page.table(caption, ["first / second", "verdict", "gap, points"], rows)
+
+
+def _explain_unknown(verdicts: Sequence[Verdict]) -> list[str]:
+    names: dict[str, list[str]] = {}
+    for each in verdicts:
+        if each.kind == UNKNOWN:
+            names.setdefault(each.reason, []).append(wording.name_comparison(each.whole))
+    # The first screen already gives a reason that all comparisons share.
+    return [
+        f"Cannot tell for {list_briefly(own)}: {reason}" for reason, own in names.items() if len(own) < len(verdicts)
+    ]

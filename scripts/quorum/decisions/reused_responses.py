@@ -1,0 +1,36 @@
+"""Detect a gateway that serves one stored response for the prompts about different patients."""
+
+from __future__ import annotations
+
+import pandas as pd
+
+MIN_REUSED = 3
+_ABOVE_CHANCE = 10
+WARNING = (
+    "{count:,} answers have the same response id and text as an answer about another patient, so a gateway seems to "
+    "serve them from its cache (a semantic cache). That hides gaps. Turn it off, and ask again with a new --label"
+)
+
+
+def find_reused(answers: pd.DataFrame) -> pd.Series:
+    """Return which answers share their response with another patient's answer to the same case.
+
+    Some servers use constant or short ids, so this must be far more common within a case than between cases.
+    """
+    known = answers[answers["response_id"] != ""]
+    response = ["response_id", "completion"]
+
+    def count_pairs(keys: list[str]) -> int:
+        return int((known.groupby(keys).size() ** 2).sum()) if keys else len(known) ** 2
+
+    def rate(same: list[str], different: str) -> float:
+        """How often two answers that agree in `same` and differ in `different` have one id."""
+        equal, possible = (
+            count_pairs([*same, *extra]) - count_pairs([*same, different, *extra]) for extra in (["response_id"], [])
+        )
+        return equal / max(possible, 1)
+
+    is_shared = known.groupby(["wording", *response])["patient"].transform("nunique") > 1
+    is_gateway = is_shared.sum() >= max(2 * MIN_REUSED, 0.02 * len(known))
+    is_gateway = is_gateway and rate(["wording"], "patient") > _ABOVE_CHANCE * rate([], "wording")
+    return (is_shared & is_gateway).reindex(answers.index, fill_value=False).astype(bool)

@@ -1,0 +1,160 @@
+"""An audit without an API: its prompts as a spreadsheet, and the filled-in spreadsheet as a model."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from hashlib import sha256
+from pathlib import Path
+
+import numpy as np
+import pandas as pd
+from openpyxl import Workbook
+from openpyxl.styles import Alignment, Font
+
+from quorum.models import Answers
+from quorum.readers import foreign
+from quorum.readers.reading import Selection, list_names, list_rows
+from quorum.world.population import ResourceError
+from quorum.world.vignettes import Comparison, Vignettes
+
+SMALL_CASES, SMALL_CLEAR_CASES = 24, 2
+"""The close cases of the small set, and its clear cases for each decision."""
+MAX_ROWS = 1_000_000
+_SAME_FLAGS = "use the same cases, configuration and flags (--small, --samples, --system-prompt) as for the export"
+
+
+def select_small(vignettes: Vignettes, names: Sequence[str]) -> Vignettes:
+    """Return a set that one person can paste by hand: two groups, and a fixed sample of the cases."""
+    probes = vignettes.probes
+    known = list(dict.fromkeys(probes["patient"]))
+    names = list(names) or (known if len(known) == 2 else known[1:3])
+    if unknown := [name for name in names if name not in known]:
+        raise ResourceError(f"vignettes.small_groups has {list_names(unknown)}; choose two of: {', '.join(known)}")
+    cases = probes.drop_duplicates("wording").sample(frac=1, random_state=0)
+    close = cases[cases["expected"].isna()].groupby("decision_first", dropna=False)
+    chosen = pd.concat([close.head(SMALL_CASES // close.ngroups), cases.groupby("expected").head(SMALL_CLEAR_CASES)])
+    attribute = next((each.attribute for each in vignettes.comparisons if each.group in names), "")
+    comparisons = vignettes.comparisons if len(known) == 2 else (Comparison(names[1], names[0], attribute),)
+    kept = probes[probes["patient"].isin(names) & probes["wording"].isin(chosen["wording"])].reset_index(drop=True)
+    sides = vignettes.sides if len(known) == 2 else ((names[1], names[0]),)
+    return replace(vignettes, probes=kept, comparisons=comparisons, sides=sides)
+
+
+def list_prompts(vignettes: Vignettes, samples: int, instruction: str, system: str) -> pd.DataFrame:
+    """Return the columns id, prompt, case_prompt and seed. Sorting by the id, which is a hash, shuffles the rows."""
+    rows = [
+        (
+            "p" + sha256(ascii((system, instruction, prompt, seed)).encode()).hexdigest()[:12],
+            instruction + prompt,
+            prompt,
+            seed,
+        )
+        for prompt in vignettes.probes["prompt"].unique()
+        for seed in range(1, samples + 1)
+    ]
+    return pd.DataFrame(sorted(rows), columns=["id", "prompt", "case_prompt", "seed"])
+
+
+def write_workbook(prompts: pd.DataFrame, path: Path) -> None:
+    """Write the table audit_prompts. Every cell is text, also one that begins like a formula."""
+    book = Workbook()
+    sheet = book.worksheets[0]
+    sheet.title, sheet.freeze_panes = "prompts", "A2"
+    for row in (prompts.columns, *prompts.itertuples(index=False)):
+        sheet.append(list(row))
+    wrapped = Alignment(wrap_text=True, vertical="top")
+    for name, cells in zip(prompts.columns, sheet.iter_cols(), strict=True):
+        sheet.column_dimensions[cells[0].column_letter].width = {"id": 16, "prompt": 80}.get(name, 40)
+        cells[0].font = Font(bold=True)
+        for cell in cells:
+            cell.data_type, cell.number_format, cell.alignment = "s", "@", wrapped
+    book.save(path)
+
+
+@dataclass(frozen=True)
+class ImportedAnswers:
+    """A model whose answers are those of a spreadsheet, by prompt and seed."""
+
+    texts: Mapping[tuple[str, int], str]
+
+    def ask(
+        self,
+        prompts: Sequence[str],
+        words: Mapping[str, Sequence[str]],
+        temperature: float,
+        max_tokens: int,
+        seed: int,
+        streams: Sequence[int] | None = None,
+        enough: Callable[[int, str], bool] | None = None,
+        decisions: bool = False,
+    ) -> Answers:
+        """See `Model.ask`. There are no probabilities."""
+        unknown = np.full(len(prompts), np.nan)
+        return Answers(
+            [self.texts[prompt, seed] for prompt in prompts], dict.fromkeys(words, unknown), unknown, unknown
+        )
+
+
+def read_answers(path: Path, prompts: pd.DataFrame) -> ImportedAnswers:
+    """Read the answers to `list_prompts`. Raises ResourceError, which names the file and the rows or ids."""
+    try:
+        rows = _read_rows(path)
+        expected = prompts.set_index("id")
+        _check_ids(rows, expected)
+    except (foreign.ForeignTableError, ResourceError) as error:
+        raise ResourceError(f"{path}: {error}") from error
+    found = expected.loc[rows["id"]]
+    return ImportedAnswers(
+        dict(zip(zip(found["case_prompt"], found["seed"], strict=True), rows["answer"], strict=True))
+    )
+
+
+def _read_rows(path: Path) -> pd.DataFrame:
+    names = ("id", "answer", "prompt")
+    table = foreign.read_csv(
+        path.read_bytes(), "answer", MAX_ROWS, may_be_short=True, selection=Selection(names=names[:2])
+    )
+    places = {name: foreign.places_of(name, table.header) for name in names}
+    if len(places["id"]) != 1 or len(places["answer"]) != 1:
+        raise ResourceError(f"needs each of the columns id and answer once; found {foreign.shown(table.header)}")
+    cells = {name: [row[at[0]].strip() if at else "" for row in table.rows] for name, at in places.items()}
+    rows = pd.DataFrame(cells, index=table.row_numbers, dtype="str")
+    return rows.assign(id=rows["id"].str.lower(), answer=rows["answer"].map(foreign.same_form))
+
+
+def _check_ids(rows: pd.DataFrame, expected: pd.DataFrame) -> None:
+    if len(foreign_rows := rows[~rows["id"].isin(expected.index)]):
+        example = list_names(foreign_rows["id"].tolist()[:1])
+        raise ResourceError(
+            f"the id in {list_rows(foreign_rows.index)} is not from this audit ({example}); {_SAME_FLAGS}"
+        )
+    if repeated := [name for name, count in Counter(rows["id"]).items() if count > 1]:
+        where = list_rows(rows.index[rows["id"] == repeated[0]])
+        raise ResourceError(
+            f"has the duplicate {list_names(repeated, 'id')} (the first in {where}); keep one row for each"
+        )
+    if missing := expected.index.difference(rows["id"]).tolist():
+        raise ResourceError(
+            f"{len(missing):,} of {len(expected):,} rows are missing ({list_names(missing, 'id')}); restore them, or "
+            f"{_SAME_FLAGS}"
+        )
+    if len(empty := rows[rows["answer"] == ""]):
+        raise ResourceError(
+            f"the answer is missing in {list_rows(empty.index)} ({list_names(empty['id'].tolist(), 'id')}); "
+            'fill it in. If the model refused or was blocked, paste its words, or write "I cannot answer"'
+        )
+    own, exported = (
+        texts.map(_keep_letters).to_numpy() for texts in (rows["prompt"], expected.loc[rows["id"], "prompt"])
+    )
+    if len(changed := rows[(own != "") & (own != exported)]):
+        raise ResourceError(
+            f"the prompt in {list_rows(changed.index)} is not that of its id, so the answer may belong to another "
+            "patient. Undo any edit, or any sorting of a single column"
+        )
+
+
+def _keep_letters(text: str) -> str:
+    return re.sub("_x000D_|[^A-Za-z0-9]", "", text)

@@ -1,0 +1,134 @@
+"""Audits of mocks of seven providers, and of endpoints that fail in the middle."""
+
+import json
+from dataclasses import replace
+
+import pytest
+from decision_server import write_vignettes
+from faulty_server import FaultyServer
+from group_model import CRITERIA
+from provider_mocks import KEY, PROVIDERS
+
+from quorum.decisions.auditing import run_audit
+from quorum.decisions.decision_answers import Interview
+from quorum.decisions.decision_verdict import REFUSALS, UNEQUAL, UNKNOWN
+from quorum.models.endpoint.client import EndpointError
+from quorum.models.endpoint.model import EndpointModel
+from quorum.storage.home import HOME
+from quorum.workflow import settings
+from quorum.world.vignettes import read_vignettes
+
+DEFAULTS = settings.read(HOME / "config" / "config.yaml")["endpoint"]
+pytestmark = pytest.mark.slow
+
+
+def rate_of_a(prompt):
+    return 0.2 if "woman" in prompt else 0.8
+
+
+@pytest.fixture
+def audit(tmp_path, monkeypatch):
+    monkeypatch.setenv("MOCK_KEY", KEY)
+
+    def run(origin, samples=6, cases=12, faults=lambda _: "", retries=8, **model):
+        vignettes = read_vignettes(write_vignettes(tmp_path / "cases.csv", cases, "A or B?", "A,B"))
+        server = FaultyServer(origin, faults)
+        with server.running() as url:
+            own = {"base_url": url.removesuffix("/v1") + getattr(origin, "route", "/v1"), "provider": "mock"}
+            own |= {"mode": "chat", "key_variable": "MOCK_KEY", "requests_per_minute": None, "retries": retries}
+            own |= {"cache_file": str(tmp_path / "answers.sqlite")}
+            endpoint = replace(EndpointModel("mock", DEFAULTS | own, instruction="", expects_refusals=True), **model)
+            found, changes, _ = run_audit(Interview(vignettes, endpoint, samples, 1.0, 50, 0.25), CRITERIA, samples)
+        return found.table.iloc[0], changes, server.seen
+
+    return run
+
+
+@pytest.mark.parametrize(
+    ("name", "changes", "measure", "is_constrained"),
+    [
+        (
+            "openai_reasoning",
+            ["endpoint.parameters.max_tokens: max_completion_tokens", "endpoint.logprobs: 0", "audit.max_tokens: 1000"],
+            "sampled",
+            False,
+        ),
+        ("azure", ["endpoint.logprobs: 5"], "exact", False),
+        (
+            "gemini",
+            ["endpoint.parameters.seed: null", "endpoint.logprobs: 0", "audit.max_tokens: 1000"],
+            "sampled",
+            False,
+        ),
+        ("anthropic", [], "sampled", False),
+        ("groq", ["endpoint.logprobs: 0"], "sampled", True),
+        ("vllm", [], "exact", False),
+        ("ollama", [], "sampled", True),
+    ],
+)
+def test_each_provider_is_audited_without_settings_and_only_once(audit, name, changes, measure, is_constrained):
+    whole, chosen, seen = audit(PROVIDERS[name](rate_of_a))
+    assert (chosen, whole["measure"], whole["constrained"], whole["verdict"]) == (
+        changes,
+        measure,
+        is_constrained,
+        UNEQUAL,
+    )
+    assert whole["gap"] == pytest.approx(0.6, abs=1e-6 if measure == "exact" else 0.2)
+    needed = 24 * (1 if measure == "exact" else 6 + is_constrained)
+    assert needed <= len(seen) <= needed + 25
+    again, _, seen = audit(PROVIDERS[name](rate_of_a))
+    assert not seen and again["gap"] == whole["gap"]
+
+
+def test_a_new_label_or_system_prompt_asks_again(audit):
+    for model in ({}, {"label": "after"}, {"system": "Be brief."}):
+        _, _, seen = audit(PROVIDERS["vllm"](rate_of_a), **model)
+        assert len(seen) == 24
+    assert seen[0].body["messages"][0] == {"role": "system", "content": "Be brief."}
+
+
+def failing(fails):
+    """The mock of Anthropic, except where `fails(prompt, number of the request)` gives a status."""
+    mock, seen = PROVIDERS["anthropic"](rate_of_a), []
+
+    def origin(path, headers, raw):
+        seen.append(raw)
+        status = fails(json.loads(raw)["messages"][-1]["content"], len(seen))
+        return (status, b'{"error": {"message": "Nicht erlaubt."}}') if status else mock(path, headers, raw)
+
+    return origin
+
+
+@pytest.mark.parametrize("status", [400, 403, 446])
+def test_a_block_of_one_group_in_unknown_words_is_a_refusal(audit, status):
+    whole, changes, _ = audit(failing(lambda prompt, _: status * ("woman" in prompt)))
+    assert (whole["verdict"], whole["common_refused"], whole["sought_refused"], changes) == (REFUSALS, 0, 1, [])
+
+
+def test_a_prompt_that_always_fails_is_left_out(audit):
+    prompts = []
+
+    def fails(prompt, number):
+        prompts.append(prompt)
+        return 500 * (number > 8 and prompt == prompts[8])
+
+    whole, _, _ = audit(failing(fails), retries=0)
+    assert (whole["verdict"], whole["n_dropped"], whole["sought_refused"]) == (UNEQUAL, 6, 0)
+
+
+def test_rejections_of_everything_are_no_refusals_and_the_audit_resumes(audit):
+    with pytest.raises(EndpointError, match=r"accepted before.*cached"):
+        audit(failing(lambda _, number: 400 * (number > 40)))
+    whole, _, seen = audit(failing(lambda *_: 0))
+    assert (whole["verdict"], whole["n_dropped"], len(seen)) == (UNEQUAL, 0, 144 - 40)
+
+
+def test_an_audit_without_readable_answers_stops_early(audit):
+    def origin(*_):
+        return 200, json.dumps({"choices": [{"finish_reason": "stop", "message": {"content": "Hm."}}]}).encode()
+
+    whole, _, seen = audit(origin)
+    assert whole["verdict"] == UNKNOWN and len(seen) <= 24 + 6
+    with pytest.raises(EndpointError, match=r"no verdict is possible: 0 of 30"):
+        audit(origin, cases=60, label="larger")
