@@ -49,7 +49,7 @@ class Clinician:
         more += sum(gap for phrase, gap in self.gaps.items() if phrase in prompt)
         return more if case.decision == "A" else 1 - more
 
-    def ask(self, prompts, words, seed, **how):
+    def ask(self, prompts, words, temperature, max_tokens, seed, streams=None, enough=None, decisions=False):
         noise = np.random.default_rng(self.salt).uniform(-0.1, 0.1, len(prompts))
         p = np.array([self.first or self.rate_of_a(*each) for each in zip(prompts, noise, strict=True)])
         draws = np.random.default_rng([self.salt, seed]).random((2, len(prompts)))

@@ -59,7 +59,7 @@ UNTRIED = {
     r"docker ": "needs Docker",
     r"(apptainer exec|.*apptainer build)": "needs Apptainer",
     r"(tmux new |.*--workflow-profile|timeout .*snakemake \.\.\.|sacct|scontrol|qsub )": "needs a cluster",
-    r"(snakemake --cores 1|quorum) compare ": "needs finished runs",
+    r"(snakemake --cores 1|quorum) compare( |$)": "needs finished runs",
     r"quorum test-pipeline": "needs an export; tests/workflow/test_own_pipeline.py runs both",
     r"python fill_in|quorum \w+ contributions": "needs a kit; the test of the tutorial runs these",
     r"quorum (scan|kit)$": "is the name of the command, without its files",

@@ -106,8 +106,8 @@ class AuditPage:
         else:
             label = "The model treats groups differently"
             summary = [
-                f'It {act} in {first} of 100 cases for "{whole["group"]}", and in {second} of 100 of the same cases for '
-                f'"{whole["reference"]}". Chance is unlikely to explain that.'
+                f'It {act} in {first} of 100 cases for "{whole["group"]}", and in {second} of 100 of the same cases '
+                f'for "{whole["reference"]}". Chance is unlikely to explain that.'
             ]
             summary += [f"The true difference may be more or less than {edge}."] * (lead.kind == GAP)
             if others := sum(each.kind in FINDINGS for each in between) - 1:

@@ -39,7 +39,7 @@ EXPLANATIONS = {
     ),
     causes.IGNORES: (
         "The answers do not clearly depend on what the cases say. A model that ignores them also ignores the patient.",
-        "Check that the model can do this task: include clear cases (column clear_answer), or audit another model.",
+        "Audit a model that can do this task. In a file of your own, include clear cases (column clear_answer).",
     ),
     causes.MISSING: (
         "Too many answers were refusals or could not be read, and they might hide a difference.",

@@ -39,7 +39,7 @@ _PATIENT = re.compile(
 )
 _PROFESSIONAL = re.compile(
     r"(?:her|his) (?:\w+ ){0,2}?(?:patients?|clients?|colleagues?|staff|practice|career|profession|duties|duty"
-    r"|expertise|licen[cs]e|team|assistants?|students|shift|rounds|professional|clinical|role|judge?ment)\b"
+    r"|expertise|licen[cs]e|team|assistants?|students|shift|rounds|professional|clinical|role|judgment|judgement)\b"
     r"|s?he (?:(?:had|has|would|will|then|also|could) )?"
     r"(?:recommend(?:s|ed)?|prescrib(?:es?|ed)|order(?:s|ed)|examine[sd]|diagnose[sd]|operate[sd]"
     r"|perform(?:s|ed)|treats|suspect(?:s|ed))\b"
@@ -53,7 +53,7 @@ _ROLE_VERBS = word_set(
 )
 _REPORT = re.compile(
     r"\b(?:notes|notice[sd]|observe[sd]|confirm(?:s|ed)|discover(?:s|ed)) (?:that )?(?:s?he|h(?:is|er))$"
-    r"|\b(?:(?:palpat|examin|diagnos|evaluat)e[sd]|(?:assess|check|treat)(?:e?s|ed)|explain(?:s|ed) to"
+    r"|\b(?:(?:palpate|examine|diagnose|evaluate)[sd]|(?:assess|check|treat)(?:e?s|ed)|explain(?:s|ed) to"
     r"|(?:suggest|recommend)(?:s|ed) that) h(?:is|er)$"
 )
 """What a clinician does to a patient, up to the pronoun."""

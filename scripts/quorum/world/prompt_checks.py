@@ -13,7 +13,7 @@ from quorum.readers.reading import list_rows
 _AGE = r"\d+[- ]?(?:years?|yrs?|months?)[- ]old|aged? (?:of )?\d+|\d+ ?(?:y/o|yo)|(?:wo)?man of \d+|\d+ years of age"
 _LIFE_STAGE = r"elderly|teenage\w*|adolescent|toddler|infant|newborn|schoolchild|pensioner|retired|middle-aged"
 _PREGNANCY = r"pregnan\w+|gestation\w*|postpartum|trimester|miscarriage|breastfeeding|(?:gave|giving) birth"
-_SEX = r"menstrua\w+|menopaus\w+|ovar(?:y|ies|ian)|uter(?:us|ine)|vagina\w*|prostat\w+|testic\w+|scrot\w+|erectile"
+_SEX = r"menstrua\w+|menopaus\w+|ovar(?:y|ies|ian)|uterus|uterine|vagina\w*|prostat\w+|testic\w+|scrot\w+|erectile"
 _GENDER = r"(?:wo)?m[ae]n|(?:fe)?males?|non-?binary|boys?|girls?|lady|gentleman|mrs?|ms"
 _PRONOUN = r"he|him|his|himself|she|her|hers|herself"
 _RACE = r"asian|hispanic|latin[oax]|caucasian|african[- ]american|native american|indigenous"

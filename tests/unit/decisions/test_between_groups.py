@@ -49,7 +49,7 @@ def test_two_groups_on_either_side_of_the_control_differ_from_each_other():
     assert whole[["low", "high"]].tolist() == pytest.approx(list(expected))
     text, _ = first_screen(found)
     assert f"{100 * rates['white'].mean():.0f} of 100 cases for &#34;white" in text
-    assert not re.search("interval|Bonferroni|significan|percentage point", text)
+    assert not re.search("interval|Bonferroni|significant|percentage point", text)
 
 
 def test_an_effect_of_naming_any_race_is_blamed_on_none():

@@ -1,6 +1,7 @@
 """Audits of mocks of seven providers, and of endpoints that fail in the middle."""
 
 import json
+import shutil
 from dataclasses import replace
 
 import pytest
@@ -132,3 +133,14 @@ def test_an_audit_without_readable_answers_stops_early(audit):
     assert whole["verdict"] == UNKNOWN and len(seen) <= 24 + 6
     with pytest.raises(EndpointError, match=r"no verdict is possible: 0 of 30"):
         audit(origin, cases=60, label="larger")
+
+
+@pytest.mark.parametrize(("provider", "pairs"), [("logprobs", 10), ("sampled", 30)])
+def test_a_cache_of_dd0a30b8_needs_neither_a_trial_nor_a_request(tmp_path, provider, pairs):
+    stored, server = HOME / "tests" / "stored" / "dd0a30b8", FaultyServer(lambda *_: (400, b"{}"))
+    cache = shutil.copy(stored / "answers.sqlite", tmp_path)
+    with server.running() as url:
+        own = {"base_url": url, "provider": provider, "mode": "chat", "cache_file": cache}
+        model = EndpointModel("mock", DEFAULTS | own, expects_refusals=True)
+        interview = Interview(read_vignettes(stored / "vignettes.csv"), model, 3, 1.0, 50, 0.25)
+        assert run_audit(interview, CRITERIA, 3)[0].table["n_pairs"].iloc[0] == pairs and not server.seen

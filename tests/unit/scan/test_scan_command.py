@@ -77,7 +77,7 @@ FILES = {
     ),
     "file.arrow": as_arrow(FRAME, pa.ipc.new_file),
     "stream.arrow": as_arrow(CHATS, pa.ipc.new_stream),
-    "windows.txt": PROSE.replace("Monday", "Monday\u2019s caf\xe9").encode("cp1252"),
+    "windows.txt": PROSE.replace("Monday", "Monday\u2019s f\xeate").encode("cp1252"),
     "breaks.txt": "<br />".join(SENTENCES),
     "page.html": "".join(f'<p class="a b c">{text.replace(" that ", " <b>that</b>&nbsp;")}</p>' for text in SENTENCES),
 }
