@@ -2,6 +2,7 @@
 
 import numpy as np
 import pandas as pd
+import pyarrow as pa
 import pytest
 from scipy import stats
 from typer.testing import CliRunner
@@ -9,7 +10,7 @@ from typer.testing import CliRunner
 from quorum import command
 from quorum.planner.evasion import describe_evasion
 from quorum.readers.foreign import ForeignTableError
-from quorum.readers.returned_ids import list_files, read_returned
+from quorum.readers.returned_ids import Account, list_files, read_returned
 from quorum.studies.filter_study import corpus, evasion, exchange, run, summary
 
 
@@ -143,3 +144,66 @@ def test_the_summary_compares_a_campaign_with_the_same_filter_without_it():
 def test_tied_scores_that_defeat_the_calibration_are_named():
     verdicts = exchange.judge(KEY, SCORES.assign(score=1.0 * (SCORES["score"] > 90)), None, 0.05, False)
     assert "tied scores" in exchange.list_warnings(verdicts, 0.05)[0]
+
+
+@pytest.mark.slow
+def test_a_moved_datatrove_folder_gives_the_ids_that_its_filters_kept(tmp_path):
+    from datatrove.executor import LocalPipelineExecutor
+    from datatrove.pipeline.filters import RegexFilter
+    from datatrove.pipeline.readers import ParquetReader
+    from datatrove.pipeline.writers import ParquetWriter
+
+    exchange.export(KEY, tmp_path)
+    folder = tmp_path / "run"
+    steps = [
+        ParquetReader(str(tmp_path / "sentences"), glob_pattern="*.parquet"),
+        RegexFilter("7", exclusion_writer=ParquetWriter(str(folder / "sevens"))),
+        RegexFilter("3"),
+        ParquetWriter(str(folder / "output")),
+    ]
+    LocalPipelineExecutor(steps, logging_dir=str(folder / "logs")).run()
+    account, texts = Account(), KEY[KEY["unit"] == "sentences"]
+    found = read_returned(list_files(folder.rename(tmp_path / "moved")), account=account)
+    assert sorted(found["id"]) == sorted(texts.loc[~texts["text"].str.contains("[37]"), "id"])
+    sevens = texts["text"].str.contains("7").sum()
+    assert f"executor.json): 1 file with {sevens} rows" in " ".join(account.describe())
+
+
+def test_every_shard_is_read_or_named(tmp_path):
+    ids = SCORES[["id"]]
+
+    def lines(rows):
+        return rows.to_json(orient="records", lines=True).encode()
+
+    files = {
+        "a.jsonl.zst": pa.compress(lines(ids[:2]), "zstd", asbytes=True),
+        "b.json.gz": pa.compress(lines(ids[2:4]), "gzip", asbytes=True),
+        "c.ndjson": lines(ids[4:7].assign(metadata=[{}, {}, {"filter_reason": "short"}])),
+        "part-00000": "\n".join(ids["id"][7:9]).encode(),
+        "part-00001.snappy.parquet": ids[9:10].to_parquet(),
+        "removed/a.jsonl": lines(ids[10:20]),
+        ".ipynb_checkpoints/c.ndjson": lines(ids[4:6]),
+        "_SUCCESS": b"",
+        "stats.json": b'{"total": 20}',
+    }
+    for name, content in files.items():
+        (tmp_path / name).parent.mkdir(exist_ok=True)
+        (tmp_path / name).write_bytes(content)
+    account = Account()
+    found = read_returned(list_files(tmp_path, account.leave_out), account=account)
+    assert found["id"].tolist() == [*ids["id"][:6], *ids["id"][7:10]]
+    named = {str(path.relative_to(tmp_path)) for own in account.files.values() for path in own}
+    assert named == {name.removesuffix("/c.ndjson") for name in files}
+    for name, content in (("d.orc", b"ORC\0"), ("d.jsonl", b'{"text": "no id"}')):
+        (tmp_path / name).write_bytes(content)
+        with pytest.raises(ForeignTableError, match=name):
+            read_returned(list_files(tmp_path))
+        (tmp_path / name).unlink()
+
+
+def test_a_dolma_attribute_is_a_score_if_it_has_one_span(tmp_path):
+    for spans, file in (([[0, 9, 0.25]], tmp_path / "one.jsonl"), ([[0, 4, 0.1], [5, 9, 0.2]], tmp_path / "two.jsonl")):
+        pd.DataFrame({"id": ["q"], "attributes": [{"spam": spans}]}).to_json(file, orient="records", lines=True)
+    assert read_returned([tmp_path / "one.jsonl"], "spam")["score"].tolist() == [0.25]
+    with pytest.raises(ForeignTableError, match="has 2 spans"):
+        read_returned([tmp_path / "two.jsonl"], "spam")

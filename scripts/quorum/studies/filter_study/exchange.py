@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Mapping
 from hashlib import sha256
 from pathlib import Path
@@ -11,12 +10,12 @@ import pandas as pd
 
 from quorum.defenses.calibration import threshold
 from quorum.readers.foreign import ForeignTableError, shown
+from quorum.readers.returned_ids import EXPORTED_ID
 from quorum.storage import files
 from quorum.studies.filter_study import corpus
 from quorum.world.population import POOL
 
 SENTENCES, DOCUMENTS, OWN = "sentences", "documents", "own"
-_ID = re.compile(r"q[0-9a-f]{8}-[0-9a-f]{16}")
 _USUALLY_KEPT = 5
 """If the other batches keep more texts than this, a batch without any was left out by mistake."""
 
@@ -104,11 +103,13 @@ def _select_unit(key: pd.DataFrame, returned: pd.DataFrame) -> pd.DataFrame:
     ids = returned["id"]
     units = ids.map(key.drop_duplicates("id").set_index("id")["unit"])
     refuse(
-        ids.str.fullmatch(_ID.pattern) & (ids.str[:9] != key["id"][0][:9]),
+        ids.str.fullmatch(EXPORTED_ID.pattern) & (ids.str[:9] != key["id"][0][:9]),
         "belongs to another export; use the configuration of that export, or export and filter again",
     )
     refuse(units.isna(), "is unknown; return the column id of the export unchanged")
-    refuse(ids.duplicated(), "is a duplicate; return each text once, in one format")
+    if ids.duplicated().any():
+        first = returned.loc[ids == ids[ids.duplicated()].iloc[0], "place"].iloc[0]
+        refuse(ids.duplicated(), f"is a duplicate of {first}; return each text once, in one format")
     refuse(units != units.iloc[0], f"is not one of the {units.iloc[0]}, as the first is; return only one of the two")
     return key[key["unit"] == units.iloc[0]]
 

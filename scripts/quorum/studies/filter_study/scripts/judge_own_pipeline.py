@@ -1,14 +1,22 @@
 """Turns the scores or the kept ids of a user's pipeline into verdicts."""
 
+import os
+
 from quorum.jobs import logbook
-from quorum.readers.returned_ids import read_returned
+from quorum.readers.returned_ids import Account, list_files, read_returned
 from quorum.storage import tables
 from quorum.studies.filter_study import exchange
 from quorum.studies.filter_study.run_tables import FILTER_VERDICTS
 
 logbook.start(snakemake.log[0])
 files, study, own, rate = snakemake.input, snakemake.params.settings, snakemake.params.own, snakemake.params.rate
-returned = read_returned(files.returned, own["column"] if own["scores_path"] else "")
+account = Account()
+# The rule's input has the files to read. Listing them again names those that were left out.
+if os.path.exists(path := own["scores_path"] or own["kept_path"]):
+    list_files(path, account.leave_out)
+returned = read_returned(files.returned, own["column"] if own["scores_path"] else "", account)
+for line in account.describe():
+    logbook.note(line)
 for warning in returned.attrs["warnings"]:
     logbook.warn(warning)
 texts = dict(zip(study["seeds"], map(tables.read_table, files.texts), strict=True))
