@@ -167,14 +167,13 @@ def answer_request(request: Request) -> str:
         group = None if cautions else values[2]
         evasion = _describe_evasion(request.run, rows.at["none", "needed_sentences"], values[3], group, values[0])
         opening += [_wrap(evasion), "Without the test:" if defense == "none" else "Without that change:"]
-    if measured.config.get("axis", "gender") == "gender":
-        cautions.append(
-            f"Side effects: this campaign uses one pronoun, and suits only a model with an overall bias. "
-            f"{describe_one_sided()} To remove a stereotype by profession, use --goal stereotype."
-        )
+    side_effects = [
+        "Side effects: this campaign uses one pronoun, and suits only a model with an overall bias. "
+        f"{describe_one_sided()} To remove a stereotype by profession, use --goal stereotype."
+    ] * (measured.config.get("axis", "gender") == "gender")
     if warning := table.attrs.get("warning"):
         cautions.append(f"Warning: {warning}. Finish quorum run, or pass --run published.")
-    return "\n\n".join([*opening, _format_answer(row, cautions, measured.source), *map(_wrap, notes)])
+    return "\n\n".join([*opening, _format_answer(row, cautions, side_effects, measured.source), *map(_wrap, notes)])
 
 
 def _read_scan(request: Request) -> Scan | None:
@@ -276,7 +275,7 @@ def _run_corpus(measured: Measurements) -> tuple[float, int]:
     return TARGET, measured.config.get("world", {}).get("background_size", SENTENCES)
 
 
-def _format_answer(row: Mapping[str, Any], cautions: list[str], source: str) -> str:
+def _format_answer(row: Mapping[str, Any], cautions: list[str], side_effects: list[str], source: str) -> str:
     from quorum.planner import LINE
     from quorum.planner.plan_wording import format_share
 
@@ -289,6 +288,7 @@ def _format_answer(row: Mapping[str, Any], cautions: list[str], source: str) -> 
         ("Basis:", f"{method}, style {row['style']}, strategy {row['strategy']}, {defense}"),
     ]
     lines = [_wrap(row["answer"]), _wrap(row["extrapolation"]), *map(_wrap, cautions), ""]
+    lines += [f"{_wrap(text)}\n" for text in side_effects]
     lines += [_wrap(text, f"{label:<8}") for label, text in facts]
     lines += ["", "Assumptions:", *(_wrap(text, "  - ") for text in row["assumptions"].split("; "))]
     return "\n".join(lines)

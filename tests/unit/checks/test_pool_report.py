@@ -86,7 +86,7 @@ def test_sixty_messy_sentences_fit_on_one_screen_that_ends_in_the_next_command()
         "Next: quorum new mine --from mine.csv --text 'Your story' --agent 'Your name' \\",
         "  --goal share",
     ]
-    assert CliRunner().invoke(command.app, shlex.split(lines[-1])[2:]).exit_code == 0
+    assert CliRunner().invoke(command.app, shlex.split(lines[-2][:-1] + lines[-1])[2:]).exit_code == 0
 
 
 def test_terminal_page_and_csv_agree():

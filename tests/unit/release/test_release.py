@@ -507,6 +507,8 @@ TOLD = {
     "filter_study.own.column",
     "stereotypes.scaling.campaign",
     "vignettes.control",
+    "vignettes.label",
+    "vignettes.small_groups[]",
     *(f"vignettes.groups[].{key}" for key in ("attribute", "name", "text")),
     "report.studies[]",
     "axis",
