@@ -156,7 +156,8 @@ def script_of(rule: dict) -> Path:
 def test_every_script_belongs_to_a_rule(rules):
     folder = runs.ROOT / "scripts"
     scripts = {*folder.glob("*.py"), *folder.glob("quorum/studies/*/scripts/*.py")} - {folder / "run_study_script.py"}
-    assert {script_of(rule) for rule in rules.values() if rule["script"]} == scripts
+    # The jobs of `quorum scan` are a workflow of their own, rules/scan.smk.
+    assert {script_of(rule) for rule in rules.values() if rule["script"]} == scripts - {folder / "scan_shards.py"}
 
 
 def imported(script: Path, *by_name: str) -> set[str]:

@@ -62,7 +62,7 @@ UNTRIED = {
     r"(snakemake --cores 1|quorum) compare( |$)": "needs finished runs",
     r"quorum test-pipeline": "needs an export; tests/workflow/test_own_pipeline.py runs both",
     r"python fill_in|quorum \w+ contributions": "needs a kit; the test of the tutorial runs these",
-    r"quorum (scan|kit)$": "is the name of the command, without its files",
+    r"quorum (scan|kit|score|new)$": "is the name of the command, without its files",
     r"vllm serve ": "needs vLLM and a graphics card",
     r"ollama ": "needs Ollama",
     r"llama-server ": "needs llama.cpp; `make test-service` asks such a server",

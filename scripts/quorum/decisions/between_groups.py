@@ -83,6 +83,7 @@ def _average(rows: pd.DataFrame, confidence: float) -> pd.DataFrame:
         # Where sampled answers all agree, the cases give an interval of no width, and the groups' own is safer.
         if (ends := estimate.interval(confidence, -1, 1))[0] < ends[1]:
             mean.loc[ALL, [f"{prefix}low", f"{prefix}high"]] = ends
+    mean.loc[ALL, "gap"] = cases["gap"].mean()
     return mean.reset_index().assign(group=f"any {rows['attribute'].iloc[0]}", comparison=NAMING)
 
 
