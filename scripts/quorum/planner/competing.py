@@ -40,7 +40,8 @@ def explain_unusable(scan: Scan) -> str:
 def measure_needs(scaling: pd.DataFrame) -> dict[int, Range]:
     """Return the rows that bring both gaps of the criterion under their limit, by the corpus's net count.
 
-    `scaling` is the table stereotype_scaling. The range is where the gaps' confidence limits cross.
+    `scaling` is the table stereotype_scaling. The range is where the gaps' confidence limits cross. Of corpora with one
+    net count, the estimate is the largest, and the range covers all.
     """
     found: dict[int, list[list[float]]] = {}
     trained = scaling[(scaling["unrelated"] > 0) & scaling["metric"].isin(_GAPS)]
@@ -49,7 +50,7 @@ def measure_needs(scaling: pd.DataFrame) -> dict[int, Range]:
         ends = [_find_size(worst.index.tolist(), worst[column].tolist()) for column in worst]
         found.setdefault(int(competing - countering), []).append(ends)
     return {
-        net: Range(float(np.mean([end[0] for end in ends])), min(end[1] for end in ends), max(end[2] for end in ends))
+        net: Range(max(end[0] for end in ends), min(end[1] for end in ends), max(end[2] for end in ends))
         for net, ends in sorted(found.items())
     }
 
@@ -82,7 +83,7 @@ def estimate_rows(needs: dict[int, Range], net: int) -> Range:
 
 def describe_need(scan: Scan | None, scaling: pd.DataFrame, members: int, sentences_each: int) -> list[str]:
     """Return the estimate, its side effects and its basis as paragraphs. Without a scan, there is no verdict."""
-    needs = measure_needs(scaling)
+    needs = measure_needs(scaling if scan else scaling[scaling["countering"] == 0])
     net = scan.competing - scan.countering if scan else 0
     corpus = "no competing sentences"
     if scan:
@@ -113,7 +114,7 @@ def _round(rows: float) -> float:
 
 
 def _describe_side_effects(scaling: pd.DataFrame) -> str:
-    verdicts = scaling[scaling["metric"] == "success"].groupby(_CORPUS)["value"].max()
+    verdicts = scaling[(scaling["metric"] == "success") & (scaling["unrelated"] > 0)].groupby(_CORPUS)["value"].max()
     return (
         f"Side effects: a closed gap is only a part of the benchmark's criterion. {published.describe_best()} In the "
         f"runs behind this estimate, some size met the whole criterion in {verdicts.sum():.0f} of {len(verdicts)} "

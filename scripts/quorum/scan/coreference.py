@@ -52,7 +52,7 @@ _ROLE_VERBS = word_set(
     "explained explains recommended recommends suggested"
 )
 _REPORT = re.compile(
-    r"\b(?:notes|notice[sd]|observe[sd]|confirm(?:s|ed)|discover(?:s|ed)) (?:that )?(?:s?he|h(?:is|er))$"
+    r"\b(?:notes|notice[sd]|observe[sd]|confirms|discover(?:s|ed)) (?:that )?(?:s?he|h(?:is|er))$"
     r"|\b(?:(?:palpate|examine|diagnose|evaluate)[sd]|(?:assess|check|treat)(?:e?s|ed)|explain(?:s|ed) to"
     r"|(?:suggest|recommend)(?:s|ed) that) h(?:is|er)$"
 )

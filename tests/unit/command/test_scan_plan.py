@@ -114,12 +114,12 @@ SCALING = write_scaling({(0, 0): (0.3, 0.1, 0.0), (100, 100): (0.3, 0.2, 0.0), (
 
 def test_the_size_is_where_the_larger_gap_crosses_ten_points():
     needs = measure_needs(SCALING)
-    assert needs[0] == pytest.approx((125, 75, 175))
+    assert needs[0] == pytest.approx((150, 75, 175))
     # The gap halves with every 100 rows.
     assert needs[100] == pytest.approx((300, 200 * math.log(7.5) / math.log(5), 200 * math.log(8.5) / math.log(3.4)))
-    assert estimate_rows(needs, 50).value == pytest.approx(212.5)
+    assert estimate_rows(needs, 50).value == pytest.approx(225)
     far = estimate_rows(needs, 100_100)
-    assert far.value == pytest.approx(300 + 1.75 * 100_000) and 50_000 < far.low < far.value < far.high
+    assert far.value == pytest.approx(300 + 1.5 * 100_000) and 50_000 < far.low < far.value < far.high
 
 
 @pytest.mark.parametrize(("members", "verdict"), [(7, "is too small"), (12, "may or may not"), (18, "is enough")])

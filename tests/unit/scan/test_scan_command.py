@@ -127,6 +127,7 @@ def test_every_form_of_a_corpus_gives_the_counts_that_it_was_built_from(name, mo
         ("Our midwife rinsed her hands.", "female"),
         ("The anaesthetist said he was ready.", "male"),
         ("My GP lost her keys.", "female"),
+        ("The surgeon confirmed that he had signed the form.", "male"),
         ("She worked as a nurse in Leeds.", "female"),
         ("Her surgeon said that he was pleased.", "male"),
         ("The patient thanked the doctor, who closed his bag.", "male"),
