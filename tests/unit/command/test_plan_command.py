@@ -72,7 +72,7 @@ def expected_people(size: int, share: float, each: int) -> list[int]:
     distance = (share - 0.6) / (0.75 - 0.6)
     sentences = [
         2000 * (largest / 2000) ** float(law["exponent"]) * size / largest,
-        1500 * (largest / 2000) ** low * (size / largest) ** min(low, 1),
+        1500 * (largest / 2000) ** low * size / largest,
         2400 * (largest / 2000) ** high * (size / largest) ** max(high, 1),
     ]
     people = (math.ceil(float(f"{distance * number:.1e}") / each) for number in sentences)

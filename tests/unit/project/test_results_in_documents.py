@@ -73,7 +73,10 @@ def test_every_block_can_be_written_anew():
     assert results.written(written, tables, lambda: ABOUT) == written
 
 
-@pytest.mark.parametrize("name", ["studies", "figures", "icu_ranges", "stereotype_gpt2"])
+WITHOUT_RUN = ["studies", "figures", "icu_ranges", "stereotype_gpt2", "stereotype_scaling", "scan_accuracy"]
+
+
+@pytest.mark.parametrize("name", WITHOUT_RUN)
 def test_what_needs_no_run_is_up_to_date(name):
     contents = {each: content for page in PAGES.values() for _, each, content, _ in results.BLOCK.findall(page)}
     assert contents[name] == f"{results.BLOCKS[name](None, None)}\n", "write it by `make docs/results`"
@@ -91,7 +94,7 @@ def test_a_run_of_one_study_writes_its_numbers_and_leaves_those_of_others():
     page = "".join(f"<!-- out of a run: {name} -->\nold\n<!-- end  -->\n" for name in results.BLOCKS)
     blocks = results.BLOCK.findall(results.written(page, here, lambda: here("versions")))
     changed = {name for _, name, content, _ in blocks if content != "old\n"}
-    assert changed == {"lengths", "studies", "figures", "icu_ranges", "stereotype_gpt2"}
+    assert changed == {"lengths", *WITHOUT_RUN}
 
 
 def test_the_icu_learners_are_compared_on_the_splits_that_they_share(tmp_path):
