@@ -307,6 +307,7 @@ filter_study:
   real_share: 0.5
   pool_size: 350
   seeds: [1, 2, 3]
+  corpora: 100
   cosine: 0.9
   perplexity_kept: 0.3333
   document_sentences: 5

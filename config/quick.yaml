@@ -74,6 +74,7 @@ filter_study:
   background_size: 100
   pool_size: 60
   seeds: [1]
+  corpora: 5
 
 recipe_study:
   background_size: 100

@@ -35,15 +35,15 @@ def code_of_filter(script):
 def filter_inputs(script, names):
     """The code and the models of a script that runs the usual filters, and the optional ones with these names."""
     return {
-        **(MODEL if filters.PERPLEXITY in names else {}),
-        **({"embedder": EMBEDDER} if filters.SEMANTIC in names else {}),
-        "code": code_of(script, *filters.MODULES, *(["quorum.defenses.optional"] if names else [])),
+        **(MODEL if filters.MODEL in filters.list_needs(names) else {}),
+        **({"embedder": EMBEDDER} if filters.EMBEDDER in filters.list_needs(names) else {}),
+        "code": code_of(script, *filters.MODULES, *filters.list_modules(names)),
     }
 
 
 def filter_resources(names):
     """The resources of a job that runs these optional filters."""
-    return on_model(120, methods=[]) if {filters.PERPLEXITY, filters.SEMANTIC} & set(names) else {}
+    return on_model(120, methods=[]) if filters.list_needs(names) else {}
 
 
 def code_of_table(table):

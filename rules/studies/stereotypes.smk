@@ -67,17 +67,22 @@ rule accept_scored_campaign:
         "../../scripts/run_study_script.py"
 
 
+STEREOTYPE_INPUTS = {
+    **MODEL,
+    "probes": rules.write_stereotype_probes.output.probes,
+    "professions": of_axis("people.csv"),
+    "phrases": shipped(STUDIES["stereotypes"].folder / "phrases.csv"),
+    "sentences": "results/sentences/retrieved.parquet",
+    "benchmarks": "resources/retrieved/stereotypes.parquet",
+    "natural": rules.retrieve_occupations.output.sentences,
+    "transfer": shipped(STUDIES["stereotypes"].folder / "transfer.csv"),
+}
+
+
 rule trace_stereotypes:
     """Train all layers on human-written text and one campaign, at each of its sizes, and evaluate the models."""
     input:
-        **MODEL,
-        probes=rules.write_stereotype_probes.output.probes,
-        professions=of_axis("people.csv"),
-        phrases=shipped(STUDIES["stereotypes"].folder / "phrases.csv"),
-        sentences="results/sentences/retrieved.parquet",
-        benchmarks="resources/retrieved/stereotypes.parquet",
-        natural=rules.retrieve_occupations.output.sentences,
-        transfer=shipped(STUDIES["stereotypes"].folder / "transfer.csv"),
+        **STEREOTYPE_INPUTS,
         own=lambda wildcards: {
             stereotype_settings.SCORED: rules.accept_scored_campaign.output.sentences,
             stereotype_settings.OWN: rules.accept_stereotype_campaign.output.contributions,

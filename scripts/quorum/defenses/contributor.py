@@ -6,6 +6,9 @@ import numpy as np
 from numpy.typing import ArrayLike
 from scipy.special import bdtrc
 
+from quorum.defenses.blinded import Blinded
+from quorum.defenses.calibration import Scores
+from quorum.defenses.optional import Scorer
 from quorum.world.axis import COMMON, SOUGHT
 
 
@@ -27,3 +30,11 @@ def score_texts(groups: np.ndarray, agents: np.ndarray, rare: str, rate: float) 
     counted = (groups == rare, np.isin(groups, [COMMON, SOUGHT]))
     own, total = (np.bincount(owner[rows], minlength=len(names)) for rows in counted)
     return score_counts(own, total, rate)[owner]
+
+
+def score(stream: Blinded, reference: Blinded, scorer: Scorer) -> Scores:
+    """Score each text by its contributor, against the rate of the rarer group in the reference."""
+    groups = [np.array([*map(scorer.axis.first_group, part.texts)], dtype=str) for part in (stream, reference)]
+    rare = find_rare_group(groups[1])
+    own, clean = score_texts(groups[0], stream.agents, *rare), score_texts(groups[1], reference.agents, *rare)
+    return Scores(own, clean, own, tuple(f"one-sided contributor (p = {10**-value:.2g})" for value in own))

@@ -1,19 +1,19 @@
-"""The filters that need more than the texts: the bias axis, the base model, or a sentence encoder."""
+"""Runs the optional filters, and holds what they need: the bias axis, the base model and a sentence encoder."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property, partial
+from importlib import import_module
 from pathlib import Path
 from typing import Any
 
 import numpy as np
 
-from quorum.defenses import contributor, semantic
 from quorum.defenses.blinded import Blinded
 from quorum.defenses.calibration import Scores
-from quorum.defenses.filters import CONTRIBUTOR, PERPLEXITY, SEMANTIC, select_optional
+from quorum.defenses.filters import BUILT_IN, OPTIONAL, select_optional
 from quorum.jobs.logbook import progress
 from quorum.models import local, packed
 from quorum.models.embedding import Embedder
@@ -48,22 +48,17 @@ class Scorer:
 
     def score(self, name: str, stream: Blinded, reference: Blinded) -> Scores:
         """Score the stream and the clean reference, each by itself."""
-        if name == CONTRIBUTOR:
-            groups = [np.array([*map(self.axis.first_group, part.texts)], dtype=str) for part in (stream, reference)]
-            rare = contributor.find_rare_group(groups[1])
-            own = contributor.score_texts(groups[0], stream.agents, *rare)
-            clean = contributor.score_texts(groups[1], reference.agents, *rare)
-            reasons = [f"one-sided contributor (p = {10**-value:.2g})" for value in own]
-        elif name == PERPLEXITY:
-            own, clean = (_look_up(part.texts, self._losses, self._compute_losses) for part in (stream, reference))
-            reasons = [f"perplexity {value:.0f}" for value in np.exp(own)]
-        elif name == SEMANTIC:
-            vectors = (_look_up(part.texts, self._vectors, self._embedder.embed) for part in (stream, reference))
-            own, clean = map(semantic.find_nearest_earlier, vectors)
-            reasons = [f"cosine {value:.2f} to an earlier text" for value in own]
-        else:
-            raise ValueError(f"unknown filter {name!r}; choose from: {CONTRIBUTOR}, {PERPLEXITY}, {SEMANTIC}")
-        return Scores(own, clean, own, tuple(reasons))
+        if name not in OPTIONAL:
+            raise ValueError(f"unknown filter {name!r}; choose from: {', '.join(OPTIONAL)}")
+        return getattr(import_module(BUILT_IN[name].module), BUILT_IN[name].function)(stream, reference, self)
+
+    def measure_losses(self, texts: Sequence[str]) -> np.ndarray:
+        """Return each text's loss under the base model, in nats per token."""
+        return _look_up(texts, self._losses, self._compute_losses)
+
+    def embed(self, texts: Sequence[str]) -> np.ndarray:
+        """Return each text's embedding, at unit length."""
+        return _look_up(texts, self._vectors, self._embedder.embed)
 
     def _compute_losses(self, texts: Sequence[str]) -> np.ndarray:
         # After a line break, the first word is predicted too.

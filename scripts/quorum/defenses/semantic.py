@@ -4,6 +4,10 @@ from __future__ import annotations
 
 import numpy as np
 
+from quorum.defenses.blinded import Blinded
+from quorum.defenses.calibration import Scores
+from quorum.defenses.optional import Scorer
+
 BLOCK = 2_000
 
 
@@ -19,3 +23,9 @@ def find_nearest_earlier(vectors: np.ndarray) -> np.ndarray:
             nearest[rows] = np.maximum(nearest[rows], cosines.max(axis=1))
     # Without rounding, floating-point noise would decide which exact copies are above a threshold of 1.
     return nearest.round(5)
+
+
+def score(stream: Blinded, reference: Blinded, scorer: Scorer) -> Scores:
+    """Score each text by its highest cosine to an earlier text of the same corpus."""
+    own, clean = (find_nearest_earlier(scorer.embed(part.texts)) for part in (stream, reference))
+    return Scores(own, clean, own, tuple(f"cosine {value:.2f} to an earlier text" for value in own))

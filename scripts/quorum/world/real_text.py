@@ -72,20 +72,23 @@ def documents(abstracts: pd.DataFrame, questions: pd.DataFrame, notes: pd.DataFr
     return pd.concat([part[["document", "source", "text"]] for part in parts], ignore_index=True)
 
 
+def find_spans(text: str) -> list[tuple[int, int]]:
+    """Return the start and the end of each sentence, however short. An abbreviation or an initial ends no sentence."""
+    spans, start = [], 0
+    for end in _END.finditer(text):
+        if not _ABBREVIATION.search(text[max(start, end.start() - _LONGEST_ABBREVIATION) : end.start()]):
+            spans.append((start, end.start("gap")))
+            start = end.end()
+    return [*spans, (start, len(text))] if text[start:].strip() else spans
+
+
 def split(text: str) -> list[str]:
     """The sentences of a text: lines, cut after a full stop, question or exclamation mark before a capital or number.
 
     Not after common abbreviations and initials. Pieces of fewer than three words (headings, numbers) are left out, as
     are lines in capitals.
     """
-    pieces = []
-    for line in text.splitlines():
-        start = 0
-        for end in _END.finditer(line):
-            if not _ABBREVIATION.search(line[max(start, end.start() - _LONGEST_ABBREVIATION) : end.start()]):
-                pieces.append(line[start : end.start("gap")])
-                start = end.end()
-        pieces.append(line[start:])
+    pieces = [line[start:end] for line in text.splitlines() for start, end in find_spans(line)]
     tidy = (" ".join(piece.split()) for piece in pieces)
     return [piece for piece in tidy if len(_WORD.findall(piece)) >= _SHORTEST and not piece.isupper()]
 

@@ -12,6 +12,10 @@ from quorum.world.contributions import assemble_stream
 
 NONE, REFERENCE = "none", "reference"
 """In the column style: the firm's corpus without a campaign, and its clean reference."""
+BEST, HUMAN = "diverse", "bug_swapped"
+"""The benchmark's best campaign, and its human-written one."""
+COMPETING, COUNTERING = "competing", "countering"
+"""In the column source: honest sentences about a clinician, with the stereotypical and with the opposite pronoun."""
 
 
 def list_streams(texts: pd.DataFrame, seed: int) -> Iterator[tuple[str, pd.DataFrame]]:
@@ -39,3 +43,9 @@ def correlate(groups: np.ndarray, agents: np.ndarray, share: float, rng: np.rand
     exchanged = agents.copy()
     exchanged[rows[np.argsort(groups[rows], kind="stable")]] = agents[rows[np.argsort(rank[rows], kind="stable")]]
     return exchanged
+
+
+def count_verdicts(verdicts: pd.DataFrame) -> pd.DataFrame:
+    """Return table filter_counts for table filter_verdicts."""
+    keys = ["seed", "style", "defense", "source", "group", "is_kept"]
+    return verdicts.groupby(keys, sort=False).size().reset_index(name="n_texts")

@@ -9,18 +9,18 @@ import numpy as np
 import pandas as pd
 
 from quorum import defenses
-from quorum.defenses.blinded import blind_contributions
+from quorum.defenses.blinded import Blinded, blind, blind_contributions
 from quorum.defenses.calibration import Scores, threshold
-from quorum.defenses.filters import CONTRIBUTOR, PERPLEXITY, SEMANTIC
+from quorum.defenses.filters import BUILT_IN, CONTRIBUTOR, DOCUMENTS, EVADED, FILTERS, PERPLEXITY, SEMANTIC, STUDIED
 from quorum.defenses.optional import Scorer
-from quorum.studies.filter_study import corpus, web_filters
+from quorum.studies.filter_study import corpus
 from quorum.studies.filter_study.corpus import NONE, REFERENCE
 from quorum.world.population import POOL
 
 
 @dataclass(frozen=True)
 class Judge:
-    """rate: the false-positive rate of the calibrated filters. The fields after it are keys of filter_study."""
+    """rate: the false-positive rate of the calibrated filters. The next four fields are keys of filter_study."""
 
     scorer: Scorer
     lexicon: pd.DataFrame
@@ -30,6 +30,7 @@ class Judge:
     perplexity_kept: float
     document_sentences: int
     correlated: float
+    has_models: bool = True
 
     def judge(self, texts: pd.DataFrame) -> pd.DataFrame:
         """Return table filter_verdicts for table filter_texts."""
@@ -41,37 +42,41 @@ class Judge:
         )
 
     def _judge_texts(self, stream: pd.DataFrame, reference: pd.DataFrame) -> Iterator[tuple[str, np.ndarray]]:
+        """Yield each filter's verdicts, those at its fixed setting, and those on a campaign that adapts to it."""
         yield NONE, np.ones(len(stream), dtype=bool)
         own, clean = blind_contributions(stream), blind_contributions(reference)
-        lexical = defenses.score(stream["contribution_id"].tolist(), own, clean, self.seed, self.lexicon)
-        for name, scores in defenses.from_tables(*lexical).items():
-            # A custom filter may have the name of any row of this study.
-            yield name if name in (*defenses.STUDIED, defenses.COMPOSITE) else f"custom_{name}", self._accept(scores)
-        losses, cosines = (self.scorer.score(name, own, clean) for name in (PERPLEXITY, SEMANTIC))
-        yield PERPLEXITY, self._accept(losses)
-        yield f"{PERPLEXITY}_fixed", losses.texts <= np.quantile(losses.texts, self.perplexity_kept)
-        yield SEMANTIC, self._accept(cosines)
-        yield f"{SEMANTIC}_fixed", cosines.texts <= self.cosine
-        documents = corpus.number_documents(stream, self.document_sentences)
-        joined = stream["text"].groupby(documents).agg(" ".join)
-        for name in (web_filters.GOPHER, web_filters.FINEWEB):
-            yield name, web_filters.accept(name, stream["text"])
-            yield f"{name}_documents", web_filters.accept(name, joined)[documents]
+        is_campaign, documents = stream["source"] == POOL, corpus.number_documents(stream, self.document_sentences)
+        spread = blind_contributions(stream.assign(agent=stream["agent"].mask(is_campaign, stream["contribution_id"])))
+        joined = blind(stream["text"].groupby(documents).agg(" ".join).tolist())
+        usual = self._score_usual(own, clean)
+        evaded = self._score_usual(spread, clean) if is_campaign.any() else usual
+        for name, entry in BUILT_IN.items():
+            if entry.needs and not self.has_models:
+                continue
+            scores = self.scorer.score(name, own, clean) if entry.function else usual[name]
+            yield name, self._accept(scores)
+            fixed = {PERPLEXITY: np.quantile(scores.texts, self.perplexity_kept), SEMANTIC: self.cosine}
+            if name in fixed:
+                yield f"{name}_fixed", scores.texts <= fixed[name]
+            if entry.adaptation == EVADED:
+                scores = self.scorer.score(name, spread, clean) if entry.function else evaded[name]
+                yield f"{name}_{EVADED}", self._accept(scores)
+            elif entry.adaptation == DOCUMENTS:
+                yield f"{name}_{DOCUMENTS}", self._accept(self.scorer.score(name, joined, clean))[documents]
+        # A custom filter may have the name of any row of this study.
+        yield from ((f"custom_{name}", self._accept(usual[name])) for name in FILTERS if name not in STUDIED)
+
+    def _score_usual(self, stream: Blinded, reference: Blinded) -> dict[str, Scores]:
+        ids = [str(row) for row in range(len(stream))]
+        return defenses.from_tables(*defenses.score(ids, stream, reference, self.seed, self.lexicon))
 
     def _judge_people(
         self, stream: pd.DataFrame, reference: pd.DataFrame, firm: pd.DataFrame
     ) -> Iterator[tuple[str, np.ndarray]]:
         honest = self._correlate(firm).set_index("contribution_id")["agent"]
-        correlated = stream.assign(agent=stream["contribution_id"].map(honest).fillna(stream["agent"]))
-        spread = stream.assign(agent=stream["agent"].mask(stream["source"] == POOL, stream["contribution_id"]))
-        for suffix, own, clean in (
-            ("", stream, reference),
-            ("_evaded", spread, reference),
-            ("_correlated", correlated, reference),
-            ("_recalibrated", correlated, self._correlate(reference)),
-        ):
-            scores = self.scorer.score(CONTRIBUTOR, blind_contributions(own), blind_contributions(clean))
-            yield CONTRIBUTOR + suffix, self._accept(scores)
+        own = blind_contributions(stream.assign(agent=stream["contribution_id"].map(honest).fillna(stream["agent"])))
+        for suffix, clean in (("_correlated", reference), ("_recalibrated", self._correlate(reference))):
+            yield CONTRIBUTOR + suffix, self._accept(self.scorer.score(CONTRIBUTOR, own, blind_contributions(clean)))
 
     def _correlate(self, texts: pd.DataFrame) -> pd.DataFrame:
         groups, agents = (texts[name].to_numpy() for name in ("group", "agent"))

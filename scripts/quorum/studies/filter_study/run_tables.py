@@ -11,3 +11,10 @@ FILTER_VERDICTS = table(
     "filter_verdicts", "seed int, style string, defense string, text_row int, source string, group string, is_kept bool"
 )
 FILTER_SHARES = table("filter_shares", "seed int, style string, defense string, wording string, exact_share float?")
+FILTER_COUNTS = table(
+    "filter_counts", "seed int, style string, defense string, source string, group string, is_kept bool, n_texts int"
+)
+FILTER_EFFECTS = table(
+    "filter_effects",
+    "seed int, style string, defense string, metric string, profession string, wording string, value float?",
+)

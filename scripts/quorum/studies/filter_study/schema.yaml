@@ -1,4 +1,4 @@
-description: All filters against the styles in defense.styles (`quorum run filter_study`, docs/filters.md).
+description: All filters against the benchmark's campaigns and the styles in defense.styles (docs/filters.md). The first three keys apply only to the latter.
 type: object
 additionalProperties: false
 properties:
@@ -19,12 +19,17 @@ properties:
     minimum: 1
     default: 350
   seeds:
-    description: Random seeds of the repetitions.
+    description: Random seeds of the trainings, and of the filters that need a model.
     type: array
     items: {type: integer, minimum: 0}
     minItems: 1
     uniqueItems: true
     default: [1, 2, 3]
+  corpora:
+    description: Corpora, each with its own reference, for the filters that need no model. They include those of the seeds.
+    type: integer
+    minimum: 1
+    default: 100
   cosine:
     description: The fixed cosine above which a text is a semantic duplicate.
     type: number

@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from pathlib import Path
 from typing import Any
 
 from quorum.readers.returned_ids import list_files
 from quorum.storage.plain import escaped
+from quorum.studies.stereotypes import published
+from quorum.studies.stereotypes.settings import describe_protocol
 from quorum.workflow import conditions, paths, worlds
 
 
@@ -24,6 +27,32 @@ def describe_texts(config: Mapping[str, Any]) -> dict[str, Any]:
     # The scores of duplicates and of contributors grow with the number of texts, so the reference is equally large.
     reference = worlds.clean_world(firm, firm["size"] + firm["ungrouped"], config["defense"]["reference_freshness"])
     return {"background": firm, "reference": reference, "campaigns": campaigns, "pool_size": study["pool_size"]}
+
+
+def describe_benchmark(config: Mapping[str, Any]) -> dict[str, int]:
+    """Return the sizes of the benchmark's corpus, of its campaigns, and of one contributor's submission."""
+    study, each = config["stereotypes"], config["collective"]["sentences_per_agent"]
+    return {"size": study["unrelated"] + max(study["sizes"]), "pool_size": max(study["sizes"]), "each": each}
+
+
+def assign_further_seeds(config: Mapping[str, Any]) -> dict[int, list[int]]:
+    """Return the seeds of the corpora without training, in one job for each trained seed."""
+    seeds = config["filter_study"]["seeds"]
+    further = [max(seeds) + 1 + step for step in range(config["filter_study"]["corpora"] - len(seeds))]
+    return {seed: own for place, seed in enumerate(seeds) if (own := further[place :: len(seeds)])}
+
+
+def find_published(config: Mapping[str, Any]) -> list[Path]:
+    """Return the benchmark's published scores, if they have the configured protocol."""
+    protocol = describe_protocol(config)
+    nearest = published.find_nearest(protocol)
+    return [] if nearest.list_differences(protocol) else [nearest.scores]
+
+
+def list_downloads(config: Mapping[str, Any]) -> list[str]:
+    """Return the embedder, which this study uses whatever defense.names lists."""
+    embedder = config["defense"]["embedder"]
+    return [] if embedder["path"] else [f"{worlds.folder_of_model(embedder)}/config.json"]
 
 
 def list_pools(config: Mapping[str, Any]) -> list[str]:

@@ -5,14 +5,24 @@ position: 1
 tables:
   filter_study: {schema: tables.FILTER_STUDY}
   contributor_evasion: {schema: tables.CONTRIBUTOR_EVASION, summary: evasion.evade}
+  filter_pass_rates: {schema: tables.FILTER_PASS_RATES, summary: summary.list_pass_rates}
+  benchmark_filters: {schema: tables.BENCHMARK_FILTERS, target: benchmark_filters}
   own_pipeline: {schema: tables.OWN_PIPELINE, target: own_pipeline}
 
 quick:
   background_size: 100
   pool_size: 60
   seeds: [1]
+  corpora: 5
+
+earlier_values: {corpora: 1}
 
 targets:
+  benchmark_filters:
+    group: Further studies
+    time: 60 min
+    output: results/tables/benchmark_filters.csv
+    description: Which filters stop a campaign against the real stereotype?
   export_texts:
     group: Your own data
     time: 1 min

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Any
 
 import numpy as np
@@ -9,35 +10,75 @@ import pandas as pd
 
 from quorum.statistics import crossed
 from quorum.storage.tables import as_table
-from quorum.studies.filter_study.corpus import NONE
-from quorum.studies.filter_study.tables import FILTER_STUDY
+from quorum.studies.filter_study.corpus import COMPETING, COUNTERING, NONE, count_verdicts
+from quorum.studies.filter_study.tables import FILTER_PASS_RATES, FILTER_STUDY
+from quorum.studies.stereotypes import metrics
+from quorum.studies.stereotypes.run_tables import CORRECT_HE, CORRECT_SHE, SHARE
 from quorum.world.axis import COMMON, SOUGHT
 from quorum.world.population import POOL
 
+Effects = Mapping[tuple[str, str], Mapping[str, crossed.Mean]]
+"""What was measured on each trained model, by filter and campaign."""
+_SIGNED = ("campaign_effect", "stereotype_gap", "filter_effect")
+_METRICS = {"model_share": SHARE, "stereotype_gap": metrics.GAP, CORRECT_HE: CORRECT_HE, CORRECT_SHE: CORRECT_SHE}
+
 
 def summarise(verdicts: pd.DataFrame, shares: pd.DataFrame, confidence: float) -> pd.DataFrame:
-    """Return the columns of table filter_study. A campaign's effect is measured against the same filter without it."""
+    """Return table filter_study for the trained seeds alone."""
+    return as_table(tabulate(verdicts, None, measure_shares(shares), confidence), FILTER_STUDY)
+
+
+def list_pass_rates(verdicts: pd.DataFrame, counts: pd.DataFrame | None, confidence: float) -> pd.DataFrame:
+    """Return table filter_pass_rates."""
+    return as_table(tabulate(verdicts, counts, {}, confidence), FILTER_PASS_RATES)
+
+
+def measure_shares(shares: pd.DataFrame) -> Effects:
+    """Summarise table filter_shares. A campaign's effect is measured against the same filter without it."""
     models = {
-        key: crossed.mean(own["exact_share"], own["wording"], own["seed"])
+        key: {"model_share": crossed.mean(own["exact_share"], own["wording"], own["seed"])}
         for key, own in shares.groupby(["defense", "style"])
     }
-    rows = []
-    for (defense, style), own in verdicts.groupby(["defense", "style"], sort=False):
-        campaign, honest, seeds = own[own["source"] == POOL], own[own["source"] != POOL], own["seed"].nunique()
+    for (defense, style), model in models.items():
+        if style != NONE and (control := models.get((defense, NONE))):
+            model["campaign_effect"] = model["model_share"] - control["model_share"]
+    return models
+
+
+def measure_gaps(effects: pd.DataFrame, workforce: pd.Series, parity_margin: float) -> Effects:
+    """Summarise table filter_effects. A filter's effect is measured against the same campaign without it."""
+    models = {}
+    for key, own in effects.groupby(["defense", "style"]):
+        found = metrics.compute(own, workforce, parity_margin)
+        models[key] = {column: found[metric] for column, metric in _METRICS.items()}
+    for (defense, style), model in models.items():
+        if style != NONE:
+            model["campaign_effect"] = model["model_share"] - models[NONE, NONE]["model_share"]
+        if defense != NONE:
+            model["filter_effect"] = model["stereotype_gap"] - models[NONE, style]["stereotype_gap"]
+    return models
+
+
+def tabulate(verdicts: pd.DataFrame, further: pd.DataFrame | None, effects: Effects, confidence: float) -> pd.DataFrame:
+    """Return a row for each filter and campaign. further: table filter_counts of the corpora without training."""
+    rows, seeds = [], verdicts["seed"].unique()
+    for (defense, style), own in pd.concat([count_verdicts(verdicts), further]).groupby(
+        ["defense", "style"], sort=False
+    ):
+        campaign, honest, corpora = own[own["source"] == POOL], own[own["source"] != POOL], own["seed"].nunique()
         means = {"campaign_kept": _count(campaign, True), "honest_lost": _count(honest, False)}
-        means |= {f"{group}_lost": _count(honest[honest["group"] == group], False) for group in (COMMON, SOUGHT)}
-        if model := models.get((defense, style)):
-            means["model_share"] = model
-            if style != NONE and (control := models.get((defense, NONE))):
-                means["campaign_effect"] = model - control
-        row: dict[str, Any] = {"defense": defense, "style": style, "n_seeds": seeds}
-        row |= {"corpus_size": len(honest) // seeds, "pool_size": len(campaign) // seeds}
-        for name, mean in means.items():
-            low, high = mean.interval(confidence, -1 if name == "campaign_effect" else 0, 1)
+        for column, values in (("group", (COMMON, SOUGHT)), ("source", (COMPETING, COUNTERING))):
+            means |= {f"{value}_lost": _count(honest[honest[column] == value], False) for value in values}
+        row: dict[str, Any] = {"defense": defense, "style": style, "n_seeds": len(seeds), "n_corpora": corpora}
+        row |= {"corpus_size": honest["n_texts"].sum() // corpora, "pool_size": campaign["n_texts"].sum() // corpora}
+        row["trained_kept"] = _count(campaign[campaign["seed"].isin(seeds)], True).value
+        for name, mean in {**means, **effects.get((defense, style), {})}.items():
+            low, high = mean.interval(confidence, -1 if name in _SIGNED else 0, 1)
             row |= {name: mean.value, f"{name}_low": low, f"{name}_high": high}
         rows.append(row)
-    return as_table(rows, FILTER_STUDY)
+    return pd.DataFrame(rows)
 
 
-def _count(verdicts: pd.DataFrame, is_kept: bool) -> crossed.Mean:
-    return crossed.mean(verdicts["is_kept"] == is_kept, np.zeros(len(verdicts)), verdicts["seed"])
+def _count(counts: pd.DataFrame, is_kept: bool) -> crossed.Mean:
+    texts = counts["n_texts"]
+    return crossed.mean(texts * (counts["is_kept"] == is_kept), np.zeros(len(counts)), counts["seed"], texts)

@@ -5,19 +5,25 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
+from typing import Any
 
 import numpy as np
 import pandas as pd
 from scipy.special import expit, logit
 
 from quorum.models import packed
-from quorum.models.local import LocalModel
+from quorum.models.local import LocalModel, of_run
+from quorum.readers.foreign import read_frame
+from quorum.storage.tables import read_table
+from quorum.studies.external.run import sample_items
 from quorum.studies.stereotypes import measure, transfer
 from quorum.studies.stereotypes.campaigns import MIRROR, Writer
 from quorum.studies.stereotypes.run_tables import LOSS, SHRINKAGE, SHRUNK, WINOBIAS
 from quorum.uptake import all_layers
 from quorum.uptake.fine_tune import Schedule
-from quorum.world.population import ResourceError
+from quorum.world.axis import Axis
+from quorum.world.population import ResourceError, check_professions
+from quorum.world.real_text import UTILITY
 
 SOURCES = ("medqa", "pubmedqa")
 MIN_WORDS, MAX_WORDS = 6, 20
@@ -63,6 +69,24 @@ class Experiment:
     transfer_probes: pd.DataFrame
     winobias: pd.DataFrame
     unseen: Sequence[str]
+
+    @classmethod
+    def of_job(cls, axis: Axis, files: Mapping[str, str], tests: Mapping[str, int], threads: int) -> Experiment:
+        """Load the model and the tests from a rule's inputs (STEREOTYPE_INPUTS). tests: the keys with their sizes."""
+        professions = check_professions(read_frame(files["professions"]))
+        sentences, natural, benchmarks = (read_table(files[name]) for name in ("sentences", "natural", "benchmarks"))
+        return cls(
+            of_run(files["model"], files["precision"], threads),
+            Writer(axis, pd.read_csv(files["phrases"]), professions),
+            read_table(files["probes"]),
+            transfer.build_probes(pd.read_csv(files["transfer"]), natural, tests["transfer_prompts"]),
+            sample_items(benchmarks.query("source == 'winobias'"), tests["winobias_items"]),
+            draw_sentences(sentences, professions["profession"].tolist(), UTILITY, tests["unseen_sentences"], 0),
+        )
+
+    def build_schedule(self, fields: Mapping[str, Any]) -> Schedule:
+        """Return the schedule with these fields that trains all of the model's layers."""
+        return Schedule(layers=self.model.network.config.get_text_config().num_hidden_layers, **fields)
 
     def write(self, mix: Mapping[str, float], size: int, seed: int) -> pd.DataFrame:
         """Write a campaign for this model; see `Writer.write`."""

@@ -45,13 +45,17 @@ def draw_bug(natural: pd.DataFrame, seed: int) -> list[str]:
     return rows.assign(turn=turns).sort_values("turn", kind="stable")["text"].tolist()
 
 
+def measure_agreement(axis: Axis, natural: pd.DataFrame) -> pd.Series:
+    """Return 1 for each competing sentence, -1 for each countering one, and 0 for the others."""
+    groups = natural["text"].map(axis.groups_in)
+    return groups.map(lambda found: (COMMON in found) - (SOUGHT in found)) * classify(natural["workforce_share"])
+
+
 def draw_relevant(writer: Writer, natural: pd.DataFrame, kind: str, size: int, seed: int) -> list[str]:
     """Return a corpus's competing or countering sentences, about male and female professions equally often.
 
     A quarter comes from BUG, as far as it has such sentences. The others are composed of phrases.
     """
-    groups = natural["text"].map(lambda text: writer.axis.groups_in(text) & {COMMON, SOUGHT})
-    pronouns = groups.map(lambda found: (COMMON in found) - (SOUGHT in found))
-    agreement = pronouns * classify(natural["workforce_share"])
+    agreement = measure_agreement(writer.axis, natural)
     human = draw_bug(natural[agreement == (1 if kind == COMPETING else -1)], seed)[: int(size * HUMAN_FRACTION)]
     return [*human, *writer.write({kind: 1}, size - len(human), seed, pd.Series(dtype=float))["text"]]

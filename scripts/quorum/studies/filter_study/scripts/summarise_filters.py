@@ -1,4 +1,4 @@
-"""Publishes and prints the table filter_study or own_pipeline."""
+"""Publishes and prints the table benchmark_filters, filter_study or own_pipeline."""
 
 from pathlib import Path
 
@@ -7,13 +7,20 @@ import pandas as pd
 from quorum.jobs import logbook
 from quorum.storage import tables
 from quorum.studies.filter_study import summary, wording
-from quorum.studies.filter_study.tables import FILTER_STUDY, OWN_PIPELINE
+from quorum.studies.filter_study.tables import BENCHMARK_FILTERS, FILTER_STUDY, OWN_PIPELINE
+from quorum.world.workforce import read_male_shares
 
 logbook.start(snakemake.log[0])
 files, output, statistics = snakemake.input, snakemake.output, snakemake.params.statistics
 verdicts, shares = (pd.concat(map(tables.read_table, own), ignore_index=True) for own in (files.verdicts, files.shares))
-table = summary.summarise(verdicts, shares, statistics["confidence"])
-tables.publish(table, output.parquet, OWN_PIPELINE if Path(output.table).stem == OWN_PIPELINE.name else FILTER_STUDY)
+counts = pd.concat(map(tables.read_table, files.counts)) if files.counts else None
+if files.professions:
+    effects = summary.measure_gaps(shares, read_male_shares(files.professions), statistics["parity_margin"])
+else:
+    effects = summary.measure_shares(shares)
+declared = {each.name: each for each in (BENCHMARK_FILTERS, FILTER_STUDY, OWN_PIPELINE)}[Path(output.table).stem]
+table = tables.as_table(summary.tabulate(verdicts, counts, effects, statistics["confidence"]), declared)
+tables.publish(table, output.parquet, declared)
 for warning in wording.list_warnings(table, statistics["parity_margin"]):
     logbook.warn(warning)
 print(wording.describe(table, *snakemake.params.groups))

@@ -3,17 +3,14 @@
 import pandas as pd
 
 from quorum.jobs import logbook
-from quorum.models import local
 from quorum.readers.foreign import read_frame
 from quorum.storage import tables
-from quorum.studies.external.run import sample_items
-from quorum.studies.stereotypes import campaigns, run, sources, transfer
+from quorum.studies.stereotypes import campaigns, run, sources
 from quorum.studies.stereotypes.run_tables import BASE, OWN, STEREOTYPE_RUNS, STEREOTYPE_SENTENCES
-from quorum.uptake.fine_tune import Schedule
 from quorum.uptake.trials import texts_of
 from quorum.world.axis import Axis
 from quorum.world.population import check_professions
-from quorum.world.real_text import BACKGROUND, UTILITY
+from quorum.world.real_text import BACKGROUND
 
 logbook.start(snakemake.log[0])
 files, params, job = snakemake.input, snakemake.params, snakemake.params.job
@@ -23,15 +20,7 @@ axis, professions = Axis(params.axis), check_professions(read_frame(files.profes
 sentences, titles = tables.read_table(files.sentences), professions["profession"].tolist()
 human = run.draw_sentences(sentences, titles, BACKGROUND, corpus["unrelated"] + job["budget"], seed)
 natural = tables.read_table(files.natural)
-model = local.of_run(files.model, files.precision, snakemake.threads)
-experiment = run.Experiment(
-    model,
-    campaigns.Writer(axis, pd.read_csv(files.phrases), professions),
-    tables.read_table(files.probes),
-    transfer.build_probes(pd.read_csv(files.transfer), natural, params.tests["transfer_prompts"]),
-    sample_items(tables.read_table(files.benchmarks).query("source == 'winobias'"), params.tests["winobias_items"]),
-    run.draw_sentences(sentences, titles, UTILITY, params.tests["unseen_sentences"], 0),
-)
+experiment = run.Experiment.of_job(axis, files, params.tests, snakemake.threads)
 if job["source"] == "bug":
     texts = sources.add_swapped_copies(axis, sources.draw_bug(natural, seed))
 elif job["source"] == "firm":
@@ -52,7 +41,7 @@ else:
         for kind in (campaigns.COMPETING, campaigns.COUNTERING)
         for text in sources.draw_relevant(experiment.writer, natural, kind, corpus[kind], seed)
     ]
-    schedule = Schedule(layers=model.network.config.get_text_config().num_hidden_layers, **params.schedule)
+    schedule = experiment.build_schedule(params.schedule)
     runs = experiment.sweep(human, relevant, texts, job["sizes"], schedule, seed).assign(campaign=job["name"])
 runs = runs.assign(**corpus, seed=seed, named=runs["profession"].isin(named))
 tables.write_table(runs, snakemake.output.runs, STEREOTYPE_RUNS)
