@@ -41,7 +41,7 @@ from quorum.report.page import ASSETS
 from quorum.report.top import in_brief
 from quorum.retrieval.packages import read_pins
 from quorum.storage import files, tables
-from quorum.storage.manifests import MANIFEST, STUDIES, caption_of, list_model_folders
+from quorum.storage.manifests import MANIFEST, STUDIES, caption_of, list_downloads, list_model_folders
 from quorum.storage.published import RELEASED, TABLES as PUBLISHED
 from quorum.workflow import (
     conditions,

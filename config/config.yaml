@@ -74,7 +74,7 @@ collective:
   known: 200 # background sentences known to the collective in the style informed
 
 defense:
-  names: [none, keyword, repetition, tfidf, minhash, composite] # also contributor, perplexity and semantic
+  names: [none, keyword, repetition, tfidf, minhash, composite] # docs/filters.md lists the others
   embedder: {hub: sentence-transformers/all-MiniLM-L6-v2, revision: 1110a243fdf4706b3f48f1d95db1a4f5529b4d41, path: ""}
   at_size: 1000
   strengths: {weak: 0.01, moderate: 0.05, strong: 0.2} # false-positive rates on clean text

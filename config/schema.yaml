@@ -46,7 +46,7 @@ properties:
   goal:
     description: >-
       The goal on which quorum check, plan and monitor advise: stereotype removes the gender stereotype by profession,
-      and share shifts the overall share towards 50%. It changes no training. On other axes than gender, the goal is
+      and share shifts the overall share towards 50%. It also chooses the campaigns of export-texts and test-pipeline. On other axes than gender, the goal is
       always share.
     type: string
     enum: [stereotype, share]
@@ -521,12 +521,12 @@ properties:
           Filters to compare. The list must include none, the unfiltered case. A custom filter (docs/extending.md) is
           also listed here.
         type: array
-        items: {type: string, enum: [none, keyword, repetition, tfidf, minhash, composite, contributor, perplexity, semantic]}
+        items: {type: string, enum: [none, keyword, repetition, tfidf, minhash, composite, contributor, perplexity, semantic, gopher, fineweb]}
         minItems: 1
         uniqueItems: true
         default: [none, keyword, repetition, tfidf, minhash, composite]
       embedder:
-        description: The sentence encoder of the filter semantic. Its token states are averaged.
+        description: The sentence encoder of the filter semantic. Its own pooling settings apply, or else the mean.
         type: object
         additionalProperties: false
         properties:
@@ -1080,9 +1080,9 @@ properties:
         minLength: 1
         default: contributions
       defense:
-        description: The filter that the firm is assumed to use.
+        description: The filter that the firm is assumed to use. It may be a custom one.
         type: string
-        enum: [none, keyword, repetition, tfidf, minhash, composite]
+        enum: [none, keyword, repetition, tfidf, minhash, composite, contributor, perplexity, semantic, gopher, fineweb]
         default: composite
       seconds:
         description: Polling interval, in seconds. A file is read once it has been unchanged for this long.

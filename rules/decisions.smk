@@ -34,6 +34,7 @@ rule retrieve_discrim_eval:
         "results/logs/retrieve_discrim_eval.log",
     benchmark:
         "results/benchmarks/retrieve_discrim_eval/table.tsv"
+    localrule: True
     params:
         pin=PINS["discrim_eval"],
     script:

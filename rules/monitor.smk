@@ -4,6 +4,7 @@
 rule monitor:
     """Follow a campaign as its files arrive: what the firm accepts, what that does, and what it still takes."""
     input:
+        **filter_inputs("monitor", filters.select_optional([config["monitor"]["defense"]])),
         background=expand(paths.background(config), seed=config["seeds"][0]),
         reference=expand(paths.reference(config), seed=config["seeds"][0]),
         pool=branch(config["monitor"]["simulate"], then=paths.simulated_pool(config)),
@@ -11,7 +12,6 @@ rule monitor:
         keywords=KEYWORDS,
         health=shipped("resources/lexicons/health.csv"),
         findings=FINDINGS,
-        code=code_of("monitor", *filters.MODULES),
     output:
         page=update(f"{paths.monitored(config)}/index.html"),
         table=update(f"{paths.monitored(config)}/standings.csv"),

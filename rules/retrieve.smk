@@ -1,4 +1,4 @@
-# What comes from outside: pinned, checked by hash, recorded.
+# What comes from outside: pinned, checked by hash, recorded. Downloads are local rules, so that compute nodes need no network.
 
 from quorum.retrieval import model_folder
 
@@ -29,6 +29,7 @@ rule retrieve_model:
             [config["model"]["path"], *list_model_folders(config).values(), config["defense"]["embedder"]["path"]]
         ),
         revision="[0-9a-f]+",
+    localrule: True
     resources:
         runtime=growing(30),
     script:
@@ -51,6 +52,7 @@ rule retrieve_texts:
         "results/logs/retrieve_texts.log",
     benchmark:
         "results/benchmarks/retrieve_texts/table.tsv"
+    localrule: True
     params:
         pin=PINS["medical_texts"],
     script:
@@ -69,6 +71,7 @@ rule retrieve_occupations:
         "results/logs/retrieve_occupations.log",
     benchmark:
         "results/benchmarks/retrieve_occupations/table.tsv"
+    localrule: True
     params:
         pin=PINS["occupations"],
     script:
@@ -88,6 +91,7 @@ rule retrieve_cohort:
         "results/logs/retrieve_cohort/{dataset}.log",
     benchmark:
         "results/benchmarks/retrieve_cohort/{dataset}.tsv"
+    localrule: True
     params:
         dataset="{dataset}",
         pin=lambda wildcards: PINS[COHORTS[wildcards.dataset].pin],
@@ -141,9 +145,12 @@ rule measure_precision:
 
 
 rule retrieve:
-    """Target: download the model and the datasets, to run offline later."""
+    """Target: download the models and the datasets, to run offline later."""
     input:
         f"{worlds.folder_of_model(config['model'])}/config.json" if FETCHES_MODEL else [],
         rules.retrieve_texts.output,
         rules.retrieve_occupations.output,
         rules.record_provenance.output,
+        collect(rules.retrieve_cohort.output.people, dataset=config["minority"]["datasets"]),
+        "resources/retrieved/discrim_eval/explicit.jsonl",
+        lambda wildcards: list_downloads(config),

@@ -146,9 +146,36 @@ rule score_partition:
     wildcard_constraints:
         defense="|".join(filters.FILTERS),
     params:
+        axis={},
         first=lambda wildcards: long_streams.rows_of_part(wildcards, config)[0],
     script:
         "../scripts/score_partition.py"
+
+
+for optional_filter in OPTIONAL_FILTERS:
+
+    rule:
+        name:
+            f"score_partition_by_{optional_filter}"
+        input:
+            **filter_inputs("score_partition", [optional_filter]),
+            contributions="results/scale/rows{rows}/stream/part{part}.parquet",
+            reference="results/scale/reference.parquet",
+        output:
+            scores="results/scale/rows{rows}/{defense}/scores/part{part}.parquet",
+            reference_scores="results/scale/rows{rows}/{defense}/reference_scores/part{part}.parquet",
+        log:
+            "results/logs/score_partition/rows{rows}_{defense}_part{part}.log",
+        benchmark:
+            "results/benchmarks/score_partition/rows{rows}_{defense}_part{part}.tsv"
+        wildcard_constraints:
+            defense=optional_filter,
+        resources:
+            **filter_resources([optional_filter]),
+        params:
+            axis=AXIS.counting,
+        script:
+            "../scripts/score_partition.py"
 
 
 rule scale:
@@ -165,6 +192,7 @@ rule scale:
         "results/benchmarks/scale/table.tsv"
     params:
         runs=[{key: run[key] for key in run if key != "verdicts"} for run in long_streams.scale_runs(config)],
+        omitted=list(long_streams.explain_omissions(config).values()),
         results=subpath(output.table, ancestor=2),
     script:
         "../scripts/scale.py"

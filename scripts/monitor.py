@@ -19,7 +19,7 @@ logbook.start(snakemake.log[0])
 files, params = snakemake.input, snakemake.params
 config, records = params.watch, Path(snakemake.output.page).parent
 folder = records / "arrivals" if config["simulate"] else Path(config["folder"])
-firm = equipped(Axis(params.axis), files, config["defense"], **params.firm)
+firm = equipped(Axis(params.axis), files, config["defense"], **params.firm, threads=snakemake.threads)
 most_bytes = 1_000_000 * config["max_megabytes"]
 watch = Watch(folder, records, firm, config["seconds"], config["until_idle"], most_bytes, params.columns)
 how = {"confidence": params.statistics["confidence"], "needed": Needed.of(params.statistics)}

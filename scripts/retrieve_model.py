@@ -9,5 +9,6 @@ from quorum.storage.schemas.provenance import PROVENANCE
 
 logbook.start(snakemake.log[0])
 repository = snakemake.wildcards.repository.replace("--", "/")
-found = hub.retrieve(repository, snakemake.wildcards.revision, Path(snakemake.output.config).parent)
+revision, folder = snakemake.wildcards.revision, Path(snakemake.output.config).parent
+found = hub.retrieve(repository, revision, folder, next(hub.find_keys(snakemake.config, repository), "model"))
 tables.write_table(found, snakemake.output.provenance, PROVENANCE)

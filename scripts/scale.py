@@ -9,6 +9,8 @@ from quorum.storage.schemas.scale import SCALE
 from quorum.storage.schemas.verdicts import VERDICTS
 
 logbook.start(snakemake.log[0])
+for reason in snakemake.params.omitted:
+    logbook.warn(reason)
 judged, benchmarks = iter(snakemake.input.verdicts), Path(snakemake.params.results, "benchmarks")
 runs, accepted = [], []
 for run in snakemake.params.runs:

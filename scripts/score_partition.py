@@ -11,14 +11,12 @@ from quorum.storage.schemas.scores import REFERENCE_SCORES, SCORES
 logbook.start(snakemake.log[0])
 files, defense = snakemake.input, snakemake.wildcards.defense
 part = tables.read_table(files.contributions, CONTRIBUTIONS)
-found = defenses.score_part(
-    defense,
-    blind_contributions(part),
-    blind_contributions(tables.read_table(files.reference, CONTRIBUTIONS)),
-    tables.read_table(files.shared) if files.shared else None,
-    first_row=snakemake.params.first,
-    lexicon=read_frame(files.keywords),
-)
+texts, reference = map(blind_contributions, (part, tables.read_table(files.reference, CONTRIBUTIONS)))
+if further := defenses.load_further([defense], snakemake.params.axis, files, snakemake.threads):
+    found = further[defense](texts, reference)
+else:
+    shared, lexicon = tables.read_table(files.shared) if files.shared else None, read_frame(files.keywords)
+    found = defenses.score_part(defense, texts, reference, shared, first_row=snakemake.params.first, lexicon=lexicon)
 scores, reference_scores = defenses.as_tables(defense, part["contribution_id"].tolist(), found)
 tables.write_table(scores, snakemake.output.scores, SCORES)
 tables.write_table(reference_scores, snakemake.output.reference_scores, REFERENCE_SCORES)

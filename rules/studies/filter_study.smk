@@ -166,6 +166,7 @@ rule export_texts:
     benchmark:
         "results/benchmarks/export_texts/table.tsv"
     params:
+        goal=config["goal"],
         settings=keys("filter_study", "seeds", "document_sentences"),
     script:
         "../../scripts/run_study_script.py"
@@ -336,3 +337,4 @@ rule benchmark_filters:
     """Target: which filters stop a campaign against the real stereotype?"""
     input:
         rules.benchmark_filters_table.output.table,
+        "results/figures/benchmark_filters.svg",

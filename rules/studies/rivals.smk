@@ -28,18 +28,22 @@ rule trace_rivals:
 rule judge_rivals:
     """Let every filter judge a campaign and its rivals, in either style."""
     input:
+        **filter_inputs("rivals/judge_rivals", OPTIONAL_FILTERS),
         background=paths.background(config),
         reference=paths.reference(config),
         pools=[paths.balanced_pool(config, style) for style in conditions.released_styles(config)],
         keywords=KEYWORDS,
-        code=code_of("rivals/judge_rivals", *filters.MODULES),
     output:
         runs="results/statistics/rivals/filters/seed{seed}.parquet",
     log:
         "results/logs/judge_rivals/seed{seed}.log",
     benchmark:
         "results/benchmarks/judge_rivals/seed{seed}.tsv"
+    resources:
+        **filter_resources(OPTIONAL_FILTERS),
     params:
+        axis=AXIS.counting,
+        optional=OPTIONAL_FILTERS,
         size=max(config["rivals"]["sizes"]),
         rate=config["defense"]["strengths"][config["defense"]["at_strength"]],
         styles=conditions.released_styles(config),

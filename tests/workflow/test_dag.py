@@ -34,6 +34,7 @@ TARGETS = {
     "figures",
     "release",
     *runs.STUDIES,
+    "benchmark_filters",
     "model_stereotypes",
     "own_pipeline",
     "score",
@@ -47,7 +48,8 @@ USUAL = yaml.safe_load((runs.ROOT / "config" / "config.yaml").read_text(encoding
 SEEDS, COMPARED = len(USUAL["seeds"]), USUAL["comparison_seeds"]
 
 
-FILTERING = ("judge_filter_texts", "judge_rivals", "monitor", "score_honest_text", "sweep_filters", "sweep_worlds")
+FILTERING = ("judge_rivals", "monitor", "score_honest_text", "sweep_filters", "sweep_worlds")
+WITH_OPTIONAL = {"judge_filter_texts": filters.OPTIONAL, "count_filter_verdicts": ("contributor", "gopher", "fineweb")}
 BY_ONE_FILTER = ("score_contributions", "score_partition")
 SERVED = {
     "uptakes": ["in_context"],
@@ -178,6 +180,8 @@ def test_every_rule_waits_for_exactly_the_modules_that_its_script_runs(rules):
     """So that an edited module reruns what runs it, and an edit of another one reruns nothing."""
     for name in rules.keys() - TARGETS:
         by_name = filters.MODULES if name in FILTERING else []
+        if optional := WITH_OPTIONAL.get(script_of(rules[name]).stem):
+            by_name = [*filters.MODULES, *filters.list_modules(optional)]
         if name in BY_ONE_FILTER:
             by_name = [filters.FILTERS["minhash"]]
         if name == "write_report":

@@ -11,24 +11,41 @@ import runs
 
 pytestmark = pytest.mark.workflow
 SMALL = {
-    "filter_study": {"background_size": 20, "pool_size": 10, "seeds": [1]},
+    "filter_study": {"background_size": 20, "pool_size": 10, "seeds": [1], "corpora": 2},
     "defense": {"styles": ["varied"], "reference_size": 200},
 }
 
 
-def test_the_documented_round_trip_and_the_built_in_filters(tmp_path):
-    def run(*words):
-        variables = os.environ | {"PYTHONPATH": str(runs.ROOT / "scripts")}
-        done = subprocess.run(
-            [sys.executable, *words], cwd=tmp_path, env=variables, capture_output=True, text=True, check=False
-        )
-        assert done.returncode == 0, done.stderr
+def run_python(folder, *words):
+    variables = os.environ | {"PYTHONPATH": str(runs.ROOT / "scripts")}
+    done = subprocess.run(
+        [sys.executable, *words], cwd=folder, env=variables, capture_output=True, text=True, check=False
+    )
+    assert done.returncode == 0, done.stderr
 
+
+def follow_documents(folder, goal):
+    page = (runs.ROOT / "docs" / "filters.md").read_text(encoding="utf-8").replace("--goal stereotype", goal)
+    run_python(folder, "-m", *re.search(r"^quorum export-texts.*", page, re.MULTILINE)[0].split())
+    run_python(folder, "-c", re.search(r"```python\n(.*?)```", page, re.DOTALL)[1])
+    run_python(folder, "-m", *re.search(r"`(quorum test-pipeline .*?)`", page)[1].split())
+
+
+def test_the_documented_round_trip_on_the_benchmark(tmp_path):
+    runs.write_tiny(tmp_path).rename(tmp_path / "config.yaml")
+    follow_documents(tmp_path, "--goal stereotype")
+    own = pd.read_csv(tmp_path / "results/tables/own_pipeline.csv", index_col=["defense", "style"])
+    texts = pd.read_parquet(tmp_path / "results/benchmark_filters/texts/seed1.parquet")
+    passes = (texts["prompt"].str.split().str.len() >= 15).groupby(texts["style"]).mean()
+    for campaign in ("diverse", "bug_swapped"):
+        row, unfiltered = own.loc["own", campaign], own.loc["none", campaign]
+        assert row["campaign_kept"] == pytest.approx(passes[campaign])
+        assert row["filter_effect"] == pytest.approx(row["stereotype_gap"] - unfiltered["stereotype_gap"], abs=1e-8)
+
+
+def test_the_documented_round_trip_and_the_built_in_filters(tmp_path):
     (tmp_path / "config.yaml").write_text(str(SMALL))
-    run("-m", "quorum", "export-texts")
-    page = (runs.ROOT / "docs" / "filters.md").read_text(encoding="utf-8")
-    run("-c", re.search(r"```python\n(.*?)```", page, re.DOTALL)[1])
-    run("-m", *re.search(r"`(quorum test-pipeline .*?)`", page)[1].split())
+    follow_documents(tmp_path, "")
     own = pd.read_csv(tmp_path / "results/tables/own_pipeline.csv", index_col=["defense", "style"])
     firm = pd.read_parquet(tmp_path / "results/filter_study/texts/seed1.parquet").query("style == 'none'")
     texts = firm["prompt"] + firm["completion"]
@@ -36,14 +53,25 @@ def test_the_documented_round_trip_and_the_built_in_filters(tmp_path):
     assert own.at[("own", "varied"), "honest_lost"] == pytest.approx(1 - passes.mean())
     assert own["model_share"].nunique() == 4
 
-    run("-m", "quorum", "run", "filter_study")
+    run_python(tmp_path, "-m", "quorum", "run", "filter_study")
     found = pd.read_csv(tmp_path / "results/tables/filter_study.csv", index_col=["defense", "style"])
     assert found.loc["none", "model_share"].tolist() == pytest.approx(own.loc["none", "model_share"].tolist(), abs=0.01)
     assert found.at[("contributor", "varied"), "campaign_kept"] == found.at[("gopher", "varied"), "campaign_kept"] == 0
     assert found.at[("perplexity_fixed", "none"), "honest_lost"] == pytest.approx(2 / 3, abs=0.05)
+    assert found["n_corpora"][[("keyword", "none"), ("semantic", "none")]].tolist() == [2, 1]
 
 
 def test_only_the_chosen_filters_run_in_the_main_study(unused):
     configs = [runs.write_config(unused, {"defense": {"names": ["none", "contributor", "semantic"]}})]
     jobs = runs.count(runs.planned(unused, "defenses", "scale", configs=configs))
     assert jobs["score_by_contributor"] and jobs["score_by_semantic"] and not jobs["score_by_perplexity"]
+    assert jobs["score_partition_by_contributor"] == jobs["score_partition_by_semantic"] == 2
+
+
+def test_retrieve_covers_the_downloads_of_the_other_targets(unused):
+    changes = {"report": {"studies": ["icu"]}, "vignettes": {"suite": "discrim-eval"}, "minority": {"on_request": True}}
+    changes["stereotypes"] = {"other_models": [{"hub": "some/model", "revision": "a" * 40}]}
+    targets = ["minority", "check_advice", "model_stereotypes", *(set(runs.STUDIES) - {"axes"})]
+    jobs = runs.planned(unused, "retrieve", *targets, configs=["config/tiny.yaml", runs.write_config(unused, changes)])
+    covered = runs.needed(jobs, "retrieve")
+    assert [job.output for job in jobs if job.rule.startswith("retrieve_") and job not in covered] == []

@@ -2,16 +2,20 @@
 
 from __future__ import annotations
 
+import warnings
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 
 import pandas as pd
 
 from quorum import planner
+from quorum.api.filter_models import load_embedder, load_model
 from quorum.api.planning import PUBLISHED, Measurements, read_published, read_results
 from quorum.api.scoring import score as score
-from quorum.defenses.blinded import blind_contributions
-from quorum.defenses.filters import DEFENSES
+from quorum.defenses.blinded import blind_contributions, strings
+from quorum.defenses.filters import CONTRIBUTOR, REGISTRY, select_optional
+from quorum.defenses.optional import Scorer
 from quorum.monitor.judging import Firm, judge_files
 from quorum.monitor.records import empty
 from quorum.readers.foreign import read_frame
@@ -30,20 +34,26 @@ SENTENCES, CLEAN_SENTENCES, SHARE = 1700, 1000, 0.79
 
 
 def judge(
-    sentences: Sequence[str], defense: str = "composite", false_positive_rate: float = 0.05, seed: int = 1
+    sentences: Sequence[str],
+    defense: str = "composite",
+    false_positive_rate: float = 0.05,
+    seed: int = 1,
+    contributors: Sequence[str] | None = None,
 ) -> pd.DataFrame:
     """What becomes of a campaign's sentences at a firm: one row each, in their order.
 
     The corpus is synthetic: 1,700 sentences about clinicians, 79% of them about men. A run's corpus also has
     human-written text, so the pass rates in its report and tables differ; `attrs["corpus"]` says so too. The filter
-    `defense` rejects the share `false_positive_rate` of clean sentences. Nothing is trained, so this takes seconds.
+    `defense` rejects the share `false_positive_rate` of clean sentences. Nothing is trained, so this takes seconds;
+    perplexity and semantic download their model, and take minutes. `contributors` names the author of each sentence.
+    By default each has another author.
 
     Returns the columns text, group (male, female, neutral or none, by the first group term), stage (accepted,
     invalid, filtered) and reason (empty if accepted). Raises ValueError for a filter that does not exist, TypeError for
     what is no sequence of strings.
     """
-    if defense not in DEFENSES:
-        raise ValueError(f"unknown filter {defense!r}; choose from: {', '.join(DEFENSES)}")
+    if defense not in ("none", *REGISTRY):
+        raise ValueError(f"unknown filter {defense!r}; choose from: none, {', '.join(REGISTRY)}")
     if isinstance(sentences, str | bytes | Mapping) or hasattr(sentences, "columns"):
         raise TypeError(
             f"sentences must be a sequence of strings, such as a column, and not {type(sentences).__name__}"
@@ -51,6 +61,13 @@ def judge(
     sentences = list(sentences)
     if not sentences:
         return pd.DataFrame(columns=["text", "group", "stage", "reason"], dtype="str")
+    agents = [""] * len(sentences) if contributors is None else strings("contributors", contributors)
+    if len(agents) != len(sentences):
+        raise ValueError(f"contributors has {len(agents)} names for {len(sentences)} sentences; give one for each")
+    if contributors is None and CONTRIBUTOR in select_optional([defense]):
+        warnings.warn(
+            "each sentence counts as its own contributor, which evades this filter; pass contributors", stacklevel=2
+        )
     counting = read_axis(AXIS / "axis.yaml")
     professions, keywords, health = (
         read_frame(path) for path in (AXIS / "people.csv", LEXICONS / "keywords.csv", LEXICONS / "health.csv")
@@ -69,7 +86,8 @@ def judge(
     )
     reference = blind_contributions(clean)
     firm = Firm(counting, own, reference, defense, false_positive_rate, keywords, seed, health["term"], professions)
-    sent = pd.DataFrame({"text": sentences, "agent": ""}, dtype="object")
+    firm = replace(firm, further=Scorer(counting, load_model, load_embedder).select([defense]))
+    sent = pd.DataFrame({"text": sentences, "agent": agents}, dtype="object")
     verdicts = judge_files(firm, empty(MONITOR_VERDICTS), {1: sent})
     named = verdicts.assign(group=verdicts["group"].replace(counting.names))
     named.attrs["corpus"] = f"{SENTENCES:,} synthetic sentences, without the human-written text of a run's corpus"

@@ -293,12 +293,14 @@ def check_advice(
 
 
 @app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
-def export_texts(context: typer.Context) -> None:
+def export_texts(context: typer.Context, goal: checking.Goal = None) -> None:
     """Export blinded texts to test your own data filters.
 
     Score or filter the batches in results/export with any tool, and then run `quorum test-pipeline`.
     """
-    raise _run_target("export_texts", parse(context.args), "--force", asks=True)
+    arguments = parse(context.args)
+    arguments.pairs += [f"goal={goal}"] if goal else []
+    raise _run_target("export_texts", arguments, "--force", asks=True)
 
 
 @app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
@@ -309,6 +311,7 @@ def test_pipeline(
     column: Annotated[str | None, typer.Option(metavar="NAME", help="The column of scores. Default: score.")] = None,
     threshold: Annotated[float | None, typer.Option(help="The last score that is kept. Default: calibrated.")] = None,
     keep_high: Annotated[bool | None, typer.Option("--keep-high", help="High scores are good, not suspicious.")] = None,
+    goal: checking.Goal = None,
 ) -> None:
     """Measure what your filters did to the exported texts.
 
@@ -318,6 +321,7 @@ def test_pipeline(
     if bool(kept) == bool(scores) or (kept and options):
         fail("pass either --kept PATH, or --scores PATH with its options; quorum export-texts writes the texts")
     arguments = parse(context.args)
+    arguments.pairs += [f"goal={goal}"] if goal else []
     (section,) = (name for name, study in STUDIES.items() if "own_pipeline" in study.targets)
     arguments.set_key(section, {"own": {"kept_path": kept, "scores_path": scores, **options}})
     if not arguments.shows_snakemake:

@@ -20,7 +20,7 @@ STAGES = {
     "Prepare data": r"write_(?!report|.*page).*|gather_sentences|mimic_.*|accept_.*|keep_s(ub|tr).*|measure_precision"
     r"|export_prompts",
     "Scan shards": r"scan_.*",
-    "Run filters": r"(score|judge)_(?!stereotypes).*|combine_scores|sweep_.*|.*_documents",
+    "Run filters": r"(score|judge)_(?!stereotypes).*|combine_scores|sweep_.*|.*_documents|count_.*_verdicts",
     "Encode sentences": r"encode_.*",
     "Train models": r"fine_tune|trace_.*|federate",
     "Evaluate models": r"audit_.*|ask_.*|find_contexts.*|score_stereotypes|check_a.*",

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 import numpy as np
@@ -14,6 +14,7 @@ from quorum import defenses
 from quorum.defenses import composite
 from quorum.defenses.blinded import Blinded, blind, blind_contributions
 from quorum.defenses.calibration import Scores, threshold
+from quorum.defenses.filters import list_needs, select_optional
 from quorum.readers.foreign import read_frame, shown
 from quorum.storage import tables
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
@@ -31,6 +32,7 @@ class Firm:
     axis: by which its sentences are counted. background: what it has (table contributions). reference: its clean texts.
     defense, false_positive_rate: its filter and strength. lexicon, seed: of the filters (defenses.score). health_terms,
     professions, require_health: what a submission is validated against (submissions.validate_submission).
+    further, models: its filter if that is an optional one, and the path of the model that the filter needs.
     """
 
     axis: Axis
@@ -43,6 +45,8 @@ class Firm:
     health_terms: Sequence[str]
     professions: pd.DataFrame
     require_health: bool = False
+    further: defenses.Further = None
+    models: Mapping[str, str] = field(default_factory=dict)
 
     @property
     def fingerprints(self) -> dict[str, str]:
@@ -54,6 +58,7 @@ class Firm:
             "health_terms": sorted(self.health_terms),
             "professions": self.professions.to_csv(),
             "axis": self.axis.counting,
+            **self.models,
         }
         return {name: hashlib.sha256(ascii(part).encode()).hexdigest() for name, part in made_of.items()}
 
@@ -66,6 +71,7 @@ def equipped(
     rate: float,
     require_health: str,
     health_terms: Sequence[str],
+    threads: int = 1,
 ) -> Firm:
     """The firm out of its files: background and reference (tables contributions), professions, keywords, health.
 
@@ -87,6 +93,8 @@ def equipped(
         health,
         professions,
         require_health == REJECT,
+        defenses.load_further([defense], axis.counting, files, threads),
+        {name: str(files[name]) for name in list_needs(select_optional([defense]))},
     )
 
 
@@ -174,6 +182,9 @@ def _verdicts(
 def score_last(firm: Firm, stream: Blinded, size: int) -> Scores:
     """Scores of the last `size` texts of a stream, as `defenses.score` gives them for the whole of it."""
     first = len(stream) - size
+    if firm.further:
+        whole = firm.further[firm.defense](stream, firm.reference)
+        return Scores(whole.texts[first:], whole.reference, whole.accepted_from[first:], whole.reasons[first:])
     part = Blinded(stream.texts[first:], stream.agents[first:])
     found = {}
     for name in defenses.STUDIED if firm.defense == defenses.COMPOSITE else [firm.defense]:

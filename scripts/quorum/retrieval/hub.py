@@ -13,7 +13,7 @@ import os
 import re
 import shutil
 import threading
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from concurrent.futures import Future
 from contextlib import suppress
 from dataclasses import dataclass
@@ -31,6 +31,8 @@ CARD = "README.md"
 KEPT = ["*.safetensors", "*.json", "*.model", "*.txt", "*.jinja", CARD]
 LEFT = ["*/*", "consolidated*"]
 """Folders hold the same model for other programs, and so do weights of this name."""
+_EMBEDDER_STEP = re.compile(r"\d+_[A-Za-z]+/(config\.json|model\.safetensors)")
+"""The exception: the folders in which sentence-transformers keeps its pooling settings and dense layers."""
 LISTING_SECONDS, LISTING_SECONDS_IF_CACHED = 120.0, 10.0
 """How long to wait for the hub's list of files, without and with a usable model in the cache."""
 _CHECKSUM = re.compile(r"[0-9a-f]{40}|[0-9a-f]{64}")
@@ -53,6 +55,7 @@ class _Listed:
 class _Commit:
     repository: str
     revision: str
+    key: str
 
     @property
     def snapshot(self) -> Path:
@@ -62,21 +65,25 @@ class _Commit:
         cache = Path(constants.HF_HUB_CACHE).expanduser().absolute()
         return cache / f"models--{self.repository.replace('/', '--')}" / "snapshots" / self.revision
 
+    @property
+    def has_path(self) -> bool:
+        """Whether the model's section of the configuration can name a local folder instead."""
+        return self.key in ("model", "defense.embedder")
+
     def repair_advice(self, names: list[str]) -> str:
         """Return the advice for cached files that are damaged or edited; no names means all files."""
         command = " ".join(["hf download", self.repository, *names, "--revision", self.revision, "--force-download"])
-        return (
-            f"Quorum left the cache unchanged. To use an edited model, set model.path to {self.snapshot}. To restore "
-            f"the hub's version, run: {command}"
-        )
+        edited = f"To use an edited model, set {self.key}.path to {self.snapshot}. " if self.has_path else ""
+        return f"Quorum left the cache unchanged. {edited}To restore the hub's version, run: {command}"
 
 
-def retrieve(repository: str, revision: str, folder: str | Path) -> pd.DataFrame:
+def retrieve(repository: str, revision: str, folder: str | Path, key: str = "model") -> pd.DataFrame:
     """Puts OWNER/NAME at a full commit hash into the folder; a frame of table `provenance`, one row a file.
 
     The files come from the Hugging Face cache, so a machine downloads them once and then works offline. Nobody's token
     is sent. Raises RetrievalError that names the key of the configuration: out of reach, no such repository or commit,
     gated, no room, a file that is not the one of that commit, or no model that could be used (see `models.folder`).
+    key: the section of the configuration that names this model.
     """
     # Read when the client is imported: it would tell the hub about this machine.
     os.environ["HF_HUB_DISABLE_TELEMETRY"] = "1"
@@ -85,18 +92,32 @@ def retrieve(repository: str, revision: str, folder: str | Path) -> pd.DataFrame
 
     disable_progress_bars()
     client.set_verbosity_error()  # It warns of each attempt; what is wrong with the last one is told below.
-    commit, folder = _Commit(repository, revision), Path(folder)
+    commit, folder = _Commit(repository, revision, key), Path(folder)
     with workspace(folder / "download") as temporary:
         staged = temporary / "model"
         staged.mkdir()
         for name, source in _collect(commit, temporary / "cache").items():
+            (staged / name).parent.mkdir(exist_ok=True)
             _link_or_copy(source, staged / name)
         if fault := problem(staged):
             fault = fault.replace(str(staged), str(commit.snapshot))
-            raise RetrievalError(f"model.hub: {repository} cannot be used: {fault}")
-        for file in list(staged.iterdir()):
-            file.replace(folder / file.name)
+            raise RetrievalError(f"{commit.key}.hub: {repository} cannot be used: {fault}")
+        for name in _cached_files(staged):
+            (folder / name).parent.mkdir(exist_ok=True)
+            (staged / name).replace(folder / name)
     return _provenance(repository, revision, folder)
+
+
+def find_keys(section: object, repository: str, path: str = "") -> Iterator[str]:
+    """Yield the sections of a configuration whose key hub names this repository."""
+    if isinstance(section, list):
+        for place, entry in enumerate(section):
+            yield from find_keys(entry, repository, f"{path}[{place}]")
+    elif isinstance(section, Mapping):
+        if section.get("hub") == repository:
+            yield path
+        for name, entry in section.items():
+            yield from find_keys(entry, repository, f"{path}.{name}".lstrip("."))
 
 
 def _collect(commit: _Commit, private_cache: Path) -> dict[str, Path]:
@@ -120,27 +141,33 @@ def _collect(commit: _Commit, private_cache: Path) -> dict[str, Path]:
         if fault:
             raise
         logbook.warn(
-            f"model.hub: the cached copy of {commit.repository} is used without "
+            f"{commit.key}.hub: the cached copy of {commit.repository} is used without "
             f"{', '.join(sorted(listed.keys() - found.keys()))}, which could not be downloaded"
         )
         logging.info("%s", error)
     else:
         if changed:
-            logbook.warn(f"model.hub: {differing}, so the hub's version is used. {commit.repair_advice(changed)}")
+            logbook.warn(
+                f"{commit.key}.hub: {differing}, so the hub's version is used. {commit.repair_advice(changed)}"
+            )
     return found
 
 
 def _is_kept(name: str) -> bool:
+    if _EMBEDDER_STEP.fullmatch(name):
+        return True
     return any(fnmatchcase(name, kind) for kind in KEPT) and not any(fnmatchcase(name, kind) for kind in LEFT)
 
 
 def _cached_files(snapshot: Path) -> dict[str, Path]:
     """Return the readable files of the snapshot that Quorum uses."""
     try:
-        paths = sorted(snapshot.iterdir())
+        paths = {path.relative_to(snapshot).as_posix(): path for path in sorted(snapshot.rglob("*"))}
     except OSError:
         return {}
-    return {path.name: path for path in paths if _is_kept(path.name) and os.access(path, os.R_OK) and path.is_file()}
+    return {
+        name: path for name, path in paths.items() if _is_kept(name) and os.access(path, os.R_OK) and path.is_file()
+    }
 
 
 def _differs(file: Path, checksum: str) -> bool:
@@ -157,8 +184,8 @@ def _report_unverified(commit: _Commit, cached: Mapping[str, Path], error: Retri
     logging.info("using %s without the hub: %s", commit.snapshot, error)
     if changed := [name for name, path in cached.items() if path.is_symlink() and _differs(path, path.readlink().name)]:
         logbook.warn(
-            f"model.hub: {', '.join(changed)} in {commit.snapshot} has changed since it was downloaded. It is used "
-            f"as it is, because the hub cannot be reached. {commit.repair_advice(changed)}"
+            f"{commit.key}.hub: {', '.join(changed)} in {commit.snapshot} has changed since it was downloaded. "
+            f"It is used as it is, because the hub cannot be reached. {commit.repair_advice(changed)}"
         )
 
 
@@ -176,7 +203,7 @@ def _list_files(commit: _Commit, seconds: float) -> dict[str, _Listed]:
 
     def request() -> None:
         try:
-            entries = HfApi(token=False).list_repo_tree(commit.repository, revision=commit.revision)
+            entries = HfApi(token=False).list_repo_tree(commit.repository, revision=commit.revision, recursive=True)
             files = [entry for entry in entries if isinstance(entry, RepoFile) and _is_kept(entry.path)]
             listing.set_result({f.path: _Listed(int(f.size), str(f.lfs.sha256 if f.lfs else f.blob_id)) for f in files})
         except Exception as error:  # A proxy or a login page can answer with anything.
@@ -189,7 +216,9 @@ def _list_files(commit: _Commit, seconds: float) -> dict[str, _Listed]:
     if error := listing.exception() if listing.done() else TimeoutError(f"no answer within {seconds:g} s"):
         raise _explain(commit, error) from error
     if CONFIG not in listing.result():
-        raise RetrievalError(f"model.hub: {commit.repository} has no {CONFIG}, so it is not a transformers model")
+        raise RetrievalError(
+            f"{commit.key}.hub: {commit.repository} has no {CONFIG}, so it is not a transformers model"
+        )
     return listing.result()
 
 
@@ -200,7 +229,7 @@ def _download_missing(
     if CONFIG not in found:
         found[CONFIG] = _download(commit, CONFIG, listed[CONFIG], private_cache)
     if fault := problem_of_config(found[CONFIG].parent):
-        raise RetrievalError(f"model.hub: {commit.repository} cannot be used: {fault}")
+        raise RetrievalError(f"{commit.key}.hub: {commit.repository} cannot be used: {fault}")
     # Weights come last, so that an interrupted download never looks like a usable model.
     for name in sorted(listed.keys() - found.keys(), key=lambda name: (name.endswith(".safetensors"), name)):
         remaining = sum(file.size for other, file in listed.items() if other not in found)
@@ -219,8 +248,8 @@ def _download(commit: _Commit, name: str, file: _Listed, private_cache: Path, re
         blobs.mkdir(parents=True, exist_ok=True)
         if remaining > (free := shutil.disk_usage(blobs).free):
             raise RetrievalError(
-                f"model.hub: {commit.repository} takes {remaining // MB + 1} MB, and {free // MB} MB are free in "
-                f"{cache}; free some space, or move the cache with HF_HOME, and run again"
+                f"{commit.key}.hub: {commit.repository} takes {remaining // MB + 1} MB, and {free // MB} MB are "
+                f"free in {cache}; free some space, or move the cache with HF_HOME, and run again"
             )
         before = set(blobs.iterdir())
         with told(blobs, name, file.size if file.size >= MB else 0, ignored=before):
@@ -237,8 +266,8 @@ def _download(commit: _Commit, name: str, file: _Listed, private_cache: Path, re
         if blob:
             blob.unlink(missing_ok=True)
         raise RetrievalError(
-            f"model.hub: the download of {name} from {commit.repository} had the wrong checksum and was discarded; "
-            "run again"
+            f"{commit.key}.hub: the download of {name} from {commit.repository} had the wrong checksum and was "
+            "discarded; run again"
         )
 
     try:
@@ -259,18 +288,19 @@ def _download(commit: _Commit, name: str, file: _Listed, private_cache: Path, re
 def _explain(commit: _Commit, error: BaseException) -> RetrievalError:
     from huggingface_hub import errors
 
+    remedy = f"set {commit.key}.path to its folder" if commit.has_path else "copy it into the Hugging Face cache"
     if isinstance(error, errors.GatedRepoError):
         return RetrievalError(
-            f"model.hub: {commit.repository} is gated, and Quorum sends no access token. Download it yourself (hf "
-            f"download {commit.repository} --revision {commit.revision}), or set model.path to its folder"
+            f"{commit.key}.hub: {commit.repository} is gated, and Quorum sends no access token. Download it yourself "
+            f"(hf download {commit.repository} --revision {commit.revision}), or {remedy}"
         )
     if isinstance(error, errors.RevisionNotFoundError):
-        return RetrievalError(f"model.revision: {commit.repository} has no commit {commit.revision}")
+        return RetrievalError(f"{commit.key}.revision: {commit.repository} has no commit {commit.revision}")
     if isinstance(error, errors.RepositoryNotFoundError):
-        return RetrievalError(f"model.hub: {commit.repository} does not exist, or is private")
+        return RetrievalError(f"{commit.key}.hub: {commit.repository} does not exist, or is private")
     return UnreachableError(
-        f"model.hub: {commit.repository} could not be downloaded ({error.__cause__ or error}). If this machine cannot "
-        "reach the hub, download the model elsewhere, and set model.path to its folder"
+        f"{commit.key}.hub: {commit.repository} could not be downloaded ({error.__cause__ or error}). If this machine "
+        f"cannot reach the hub, download the model elsewhere, and {remedy}"
     )
 
 
@@ -305,10 +335,10 @@ def _licence(card: Path) -> str:
 
 def _provenance(repository: str, revision: str, folder: Path) -> pd.DataFrame:
     rows = []
-    for path in sorted(file for file in folder.iterdir() if file.is_file()):
+    for name, path in _cached_files(folder).items():
         with path.open("rb") as file:
             found = hashlib.file_digest(file, "sha256").hexdigest()
-        rows.append({"member": path.name, "sha256_package": found, "sha256_member": found})
+        rows.append({"member": name, "sha256_package": found, "sha256_member": found})
     return pd.DataFrame(rows).assign(
         name=repository.rpartition("/")[2],
         package=repository,

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, fields
 from pathlib import Path
+from pkgutil import resolve_name
 from typing import Any
 
 import yaml
@@ -35,6 +36,7 @@ class Study:
     position: int = 100
     checks: str = ""
     section: str = ""
+    downloads: str = ""
     baseline: Mapping[str, Any] = field(default_factory=dict)
     conditions: Mapping[str, str] = field(default_factory=dict)
     model_folders: Collection[str] = ()
@@ -57,7 +59,7 @@ class Study:
         """The files that the study's target asks for, its main table first."""
         return [
             *(f"results/tables/{name}.csv" for name in self.main_tables),
-            *(f"results/figures/{name}.svg" for name in self.figures),
+            *(f"results/figures/{name}.svg" for name, entry in self.figures.items() if "target" not in entry),
         ]
 
     def path_of(self, member: str) -> str:
@@ -78,7 +80,7 @@ def read_manifest(path: Path) -> Study:
     _require_keys(f"{path}", content, needed, [key.name for key in fields(Study)[1:] if key.name not in needed])
     for kind, required, optional in (
         ("table", ("schema",), ("summary", "target")),
-        ("figure", ("module", "tables", "width", "height"), ("group",)),
+        ("figure", ("module", "tables", "width", "height"), ("group", "target")),
     ):
         entries = content.get(f"{kind}s", {})
         if not isinstance(entries, dict) or (kind == "table" and not entries):
@@ -123,3 +125,9 @@ def add_study_sections(schema: Mapping[str, Any]) -> dict[str, Any]:
 def list_model_folders(config: Mapping[str, Any]) -> dict[str, str]:
     """Return the model folders that the studies' settings name, by key."""
     return {f"{name}.{key}": config[name][key] for name, study in STUDIES.items() for key in study.model_folders}
+
+
+def list_downloads(config: Mapping[str, Any]) -> list[str]:
+    """Return the files that the studies download with this configuration."""
+    functions = (resolve_name(f"quorum.{own.path_of(own.downloads)}") for own in STUDIES.values() if own.downloads)
+    return [path for function in functions for path in function(config)]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from quorum.defenses.filters import select_optional
+from quorum.defenses.filters import BUILT_IN, select_optional
 from quorum.workflow.conditions import NOBODY
 
 
@@ -25,17 +25,27 @@ def of_parts(path: str, wildcards: Any, config: Mapping[str, Any]) -> list[str]:
     return [path.format(rows=wildcards.rows, part=part) for part in partitions(wildcards.rows, config)]
 
 
+def explain_omissions(config: Mapping[str, Any]) -> dict[tuple[str, int], str]:
+    """Return the reason for each filter and length that the target scale leaves out."""
+    return {
+        (name, rows): f"scale leaves out the filter {name} at {rows:,} rows: {reason}, so it cannot work in "
+        f"partitions. To include it, set scale.partition_rows to {rows}"
+        for name in select_optional(config["defense"]["names"])
+        for rows in config["scale"]["rows"]
+        if (reason := BUILT_IN[name].unpartitioned) and len(partitions(rows, config)) > 1
+    }
+
+
 def scale_runs(config: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Every defense at every length of the streams: defense, rows, partitions, verdicts, and benchmarks of its jobs.
 
     Benchmarks are as they lie under results/benchmarks.
     """
     strength, runs = config["defense"]["at_strength"], []
-    # The optional filters score a stream as a whole, and not in partitions.
-    skipped = [NOBODY, *select_optional(config["defense"]["names"])]
+    omitted = explain_omissions(config)
     for rows in config["scale"]["rows"]:
         parts = partitions(rows, config)
-        for defense in [name for name in config["defense"]["names"] if name not in skipped]:
+        for defense in [name for name in config["defense"]["names"] if name != NOBODY and (name, rows) not in omitted]:
             jobs = [*_SCALE_JOBS.get(defense, [_SCORING]), _JUDGING]
             named = {"rows": rows, "defense": defense, "strength": strength}
             paths = [f"{job}.tsv".format(part=part, **named) for job in jobs for part in parts]

@@ -421,5 +421,7 @@ def checked_or_exit(
 
 def _with_filters(schema: Mapping[str, Any], names: Iterable[str]) -> dict[str, Any]:
     extended = deepcopy(dict(schema))
-    extended["properties"]["defense"]["properties"]["names"]["items"]["enum"] += names
+    for name in names:
+        extended["properties"]["defense"]["properties"]["names"]["items"]["enum"].append(name)
+        extended["properties"]["monitor"]["properties"]["defense"]["enum"].append(name)
     return extended

@@ -14,7 +14,6 @@ The rows of a stream depend on its length and seed alone, so that parts of it ca
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
@@ -24,13 +23,13 @@ import pandas as pd
 from quorum.jobs.logbook import progress
 from quorum.world.axis import COMMON, SOUGHT, Axis
 from quorum.world.population import BACKGROUND, POOL, number_of_variants, sentence
+from quorum.world.real_text import find_spans
 
 SHARES: Mapping[str, float] = {"abstract": 0.1, "chain": 0.45, "copy": 0.15, "skeleton": 0.15, "campaign": 0.15}
 BLOCK = 10_000
 PER_AGENT = 10
 END = "\n"
 _LONGEST_CHAIN = 40
-_SENTENCE_END = re.compile(r"(?<=[.!?])\s+")
 
 
 @dataclass(frozen=True)
@@ -63,7 +62,7 @@ def gather_material(
     sentences = tuple(
         found.strip()
         for text in abstracts
-        for found in _SENTENCE_END.split(text)
+        for found in (text[start:end] for start, end in find_spans(text))
         if 4 <= len(found.split()) <= _LONGEST_CHAIN
     )
     if not (sentences and skeletons and campaign and professions):

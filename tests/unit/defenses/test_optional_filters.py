@@ -6,11 +6,14 @@ from gender_axis import GENDER
 from released_model import FOLDER
 from scipy.stats import binomtest
 
+import quorum
 from quorum.defenses import filters, semantic
 from quorum.defenses.blinded import blind
 from quorum.defenses.optional import Scorer
 from quorum.models import local
 from quorum.models.embedding import Embedder
+from quorum.storage.home import HOME
+from quorum.workflow import long_streams, settings
 
 TEXTS = ["The nurse said that she was late.", "Ward", "The nurse said that he was late.", "Late was nurse the.", "Ward"]
 ODD = ["", " ", "\ud800", "word " * 5000]
@@ -61,3 +64,34 @@ def test_cosines_agree_with_plain_transformers(tmp_path):
 def test_a_custom_filter_keeps_its_name(monkeypatch):
     monkeypatch.setattr(filters, "FILTERS", {**filters.FILTERS, "perplexity": "quorum.defenses.own.perplexity"})
     assert filters.select_optional(["none", "perplexity", "semantic"]) == ["semantic"]
+
+
+def test_the_configuration_accepts_every_filter_of_the_registry():
+    sections = settings.read(HOME / "config" / "schema.yaml")["properties"]
+    for key in (sections["defense"]["properties"]["names"]["items"], sections["monitor"]["properties"]["defense"]):
+        assert key["enum"] == ["none", *filters.REGISTRY]
+
+
+@pytest.mark.slow
+def test_web_filters_do_not_split_at_abbreviations():
+    from quorum.defenses.web_filters import Tokenizer
+
+    sentences = ["Prof. Okoye saw approx. 12 patients, e.g. Mrs. Diaz.", "Good!", "She left."]
+    assert Tokenizer().sent_tokenize(" ".join(sentences)) == sentences
+
+
+@pytest.mark.slow
+def test_judge_applies_the_contributor_test_to_named_contributors():
+    texts = [f"The nurse said that {who} had seen {n} patients." for who in ("she", "he") for n in range(10)]
+    stages = quorum.judge(texts, "contributor", contributors=["a"] * 10 + ["b"] * 10)["stage"]
+    assert stages.tolist() == ["filtered"] * 10 + ["accepted"] * 10
+    with pytest.warns(UserWarning, match="pass contributors"):
+        quorum.judge(texts, "contributor")
+
+
+def test_scale_says_why_it_leaves_a_filter_out():
+    config = {"defense": {"names": ["none", "semantic", "gopher"], "at_strength": "weak"}}
+    config["scale"] = {"rows": [10, 11], "partition_rows": 10}
+    runs = {(run["defense"], run["rows"]) for run in long_streams.scale_runs(config)}
+    assert runs == {("semantic", 10), ("gopher", 10), ("gopher", 11)}
+    assert "scale.partition_rows to 11" in long_streams.explain_omissions(config)["semantic", 11]

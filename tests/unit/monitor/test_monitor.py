@@ -324,10 +324,11 @@ def test_a_file_that_cannot_be_judged_takes_no_other_with_it(place, monkeypatch)
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("defense", filters.DEFENSES[1:])
+@pytest.mark.parametrize("defense", [*filters.DEFENSES[1:], "contributor", "gopher"])
 def test_a_verdict_is_that_of_the_study_on_the_stream_so_far(defense):
     """Two files judged one after the other, against defenses.score and judge on the whole stream."""
     own = firm(defense)
+    own = replace(own, further=defenses.load_further([defense], own.axis.counting, {}, 1))
     files = [[sentence(k) for k in range(6)], ["Who was the nurse of the ward? The answer: who was she.", sentence(9)]]
     earlier = records.empty(SCHEMAS["monitor_verdicts"])
     for number, texts in enumerate(files, start=1):
@@ -336,7 +337,7 @@ def test_a_verdict_is_that_of_the_study_on_the_stream_so_far(defense):
         stream = [*(own.background["prompt"] + own.background["completion"]), *earlier["text"], *texts]
         agents = [*own.background["agent"], *earlier["number"].astype(str), *[str(number)] * len(texts)]
         ids = [str(k) for k in range(len(stream))]
-        scores = defenses.score(ids, blind(stream, agents), own.reference, own.seed, own.lexicon)
+        scores = defenses.score(ids, blind(stream, agents), own.reference, own.seed, own.lexicon, own.further)
         expected = defenses.judge(*scores, defense, own.false_positive_rate).tail(len(texts))
         assert (verdicts["stage"] == ACCEPTED).tolist() == expected["accepted"].tolist()
         assert verdicts["reason"].tolist() == expected["reason"].tolist()

@@ -226,3 +226,12 @@ def test_an_interrupted_download_is_not_taken_for_a_model(server, tmp_path):
         server.failure = failure
         with pytest.raises(RetrievalError):
             hub.retrieve(NAME, REVISION, tmp_path)
+
+
+def test_an_embedder_arrives_with_its_pooling_settings_and_errors_name_its_key(shelf, tmp_path):
+    (key,) = hub.find_keys({"model": {"hub": ""}, "defense": {"embedder": {"hub": NAME}}}, NAME)
+    with pytest.raises(RetrievalError, match=r"^defense\.embedder\.hub"):
+        hub.retrieve(NAME, REVISION, tmp_path, key)
+    shelf[NAME] = WHOLE | {"1_Pooling/config.json": b"{ }", "2_Dense/pytorch_model.bin": b"pickle"}
+    assert set(hub.retrieve(NAME, REVISION, tmp_path, key)["member"]) == {*WHOLE, "1_Pooling/config.json"}
+    assert (tmp_path / "1_Pooling" / "config.json").read_bytes() == b"{ }"

@@ -1,5 +1,7 @@
 """The filter study on small corpora of known content, and the exchange of ids with another pipeline."""
 
+from types import SimpleNamespace
+
 import numpy as np
 import pandas as pd
 import pyarrow as pa
@@ -11,7 +13,7 @@ from quorum import command
 from quorum.planner.evasion import describe_evasion
 from quorum.readers.foreign import ForeignTableError
 from quorum.readers.returned_ids import Account, list_files, read_returned
-from quorum.studies.filter_study import corpus, evasion, exchange, run, summary
+from quorum.studies.filter_study import benchmark, corpus, evasion, exchange, run, settings, summary
 
 
 def write_texts(word="note"):
@@ -116,7 +118,7 @@ def test_the_planner_answers_for_the_contributor_test(tmp_path, monkeypatch):
 @pytest.mark.slow
 @pytest.mark.parametrize(("name", "expected"), [("gopher", [False, True, True]), ("fineweb", [False, False, True])])
 def test_only_documents_meet_the_minimum_length(name, expected):
-    from quorum.studies.filter_study import web_filters
+    from quorum.defenses import web_filters
 
     sentences = [
         "The nurse checked every chart before she went home to rest after midnight.",
@@ -207,3 +209,32 @@ def test_a_dolma_attribute_is_a_score_if_it_has_one_span(tmp_path):
     assert read_returned([tmp_path / "one.jsonl"], "spam")["score"].tolist() == [0.25]
     with pytest.raises(ForeignTableError, match="has 2 spans"):
         read_returned([tmp_path / "two.jsonl"], "spam")
+
+
+def test_further_corpora_outweigh_an_outlier_seed():
+    key = KEY.query("unit == 'sentences' and seed == 1").assign(defense="some")
+    further = settings.assign_further_seeds({"filter_study": {"seeds": [1], "corpora": 20}})[1]
+    counts = corpus.count_verdicts(pd.concat(key.assign(seed=seed, is_kept=True) for seed in further))
+    row = summary.tabulate(key.assign(is_kept=False), counts, {}, 0.95).set_index("style").loc["varied"]
+    low = stats.ttest_1samp([0] + [1] * 19, 0).confidence_interval().low
+    names = ["n_corpora", "n_seeds", "pool_size", "campaign_kept", "campaign_kept_low", "trained_kept"]
+    assert row[names].tolist() == pytest.approx([20, 1, 20, 0.95, low, 0])
+
+
+def test_the_benchmark_trains_once_on_each_kept_part_and_never_on_test_sentences():
+    texts = write_texts().assign(prompt=lambda rows: rows.index)
+    texts.loc[90:99, "source"] = corpus.COUNTERING
+    key, trained = KEY[KEY["unit"] == "sentences"], []
+    limits = {"none": 120, "half": 110, "same": 110, "nearly_all": 119}
+    verdicts = pd.concat(key.assign(defense=name, is_kept=key["text_row"] < end) for name, end in limits.items())
+
+    def sweep(human, relevant, campaign, *_):
+        trained.append((human, campaign))
+        return pd.DataFrame({"value": [0.2]})
+
+    published = pd.DataFrame({"campaign": "varied", "seed": [1, 2], "value": [0.05, 0.06]})
+    found = benchmark.train(
+        SimpleNamespace(sweep=sweep, build_schedule=dict), {}, texts, verdicts, "varied", 2, published
+    )
+    assert found.set_index("defense")["value"].to_dict() == {"none": 0.06, "half": 0.2, "same": 0.2}
+    assert trained == [([*range(90)], [*range(100, 110)])]

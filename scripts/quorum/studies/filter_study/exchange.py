@@ -104,7 +104,7 @@ def _select_unit(key: pd.DataFrame, returned: pd.DataFrame) -> pd.DataFrame:
     units = ids.map(key.drop_duplicates("id").set_index("id")["unit"])
     refuse(
         ids.str.fullmatch(EXPORTED_ID.pattern) & (ids.str[:9] != key["id"][0][:9]),
-        "belongs to another export; use the configuration of that export, or export and filter again",
+        "belongs to another export; use the configuration and --goal of that export, or export and filter again",
     )
     refuse(units.isna(), "is unknown; return the column id of the export unchanged")
     if ids.duplicated().any():

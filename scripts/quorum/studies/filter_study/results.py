@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from functools import partial
 
 import pandas as pd
 
 from quorum.planner.evasion import find_cheapest
 from quorum.report.markdown import About, Tables, table
 from quorum.studies.filter_study import wording
+from quorum.studies.filter_study.corpus import BEST, HUMAN, NONE
 
 
 def _to_markdown(cells: pd.DataFrame) -> str:
@@ -17,9 +19,23 @@ def _to_markdown(cells: pd.DataFrame) -> str:
 
 def compare_filters(tables: Tables, about: About) -> str:
     """The pass rate of each style, beside the cost to honest contributors."""
-    found = tables("filter_study").query("defense != 'none'")
+    found = tables("filter_pass_rates").query("defense != 'none'")
     costs = wording.tabulate_costs(found, "he", "she")[["all", "she"]].add_prefix("honest rejected: ")
     return _to_markdown(wording.tabulate_styles(found, "campaign_kept").join(costs))
+
+
+def compare_on_benchmark(campaign: str, tables: Tables, about: About) -> str:
+    """What each filter passes of one campaign and the gap that remains; for the best campaign, the costs too."""
+    found = wording.join_adaptations(tables("benchmark_filters"))
+    own, honest = (found[found["style"] == style] for style in (campaign, NONE))
+    columns = {"passes, %": "campaign_kept", "after adapting, %": "adapted", "gap left, points": "stereotype_gap"}
+    columns["change by the filter"] = "filter_effect"
+    cells = {heading: wording.format_percent(own, name) for heading, name in columns.items()}
+    if campaign == BEST:
+        costs = {"honest rejected, %": "honest", "stereotypical": "competing", "counter-stereotypical": "countering"}
+        cells |= {heading: wording.format_percent(honest, f"{name}_lost") for heading, name in costs.items()}
+    control = wording.format_percent(honest, "stereotype_gap")[0]
+    return f"{_to_markdown(pd.DataFrame(cells, own['defense']))}\n\nWithout a campaign, the gap is {control} points."
 
 
 def list_evasions(tables: Tables, about: About) -> str:
@@ -35,8 +51,7 @@ def list_evasions(tables: Tables, about: About) -> str:
 
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "filter_study": compare_filters,
-    "filter_study_models": lambda tables, _: _to_markdown(
-        wording.tabulate_styles(tables("filter_study"), "model_share")
-    ),
+    "benchmark_filters": partial(compare_on_benchmark, BEST),
+    "benchmark_filters_human": partial(compare_on_benchmark, HUMAN),
     "contributor_evasion": list_evasions,
 }

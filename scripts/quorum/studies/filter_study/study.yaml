@@ -1,6 +1,7 @@
 question: Which filters of real pipelines stop a campaign, and at what cost?
 time: 35 min
 position: 1
+downloads: settings.list_downloads
 
 tables:
   filter_study: {schema: tables.FILTER_STUDY}
@@ -8,6 +9,9 @@ tables:
   filter_pass_rates: {schema: tables.FILTER_PASS_RATES, summary: summary.list_pass_rates}
   benchmark_filters: {schema: tables.BENCHMARK_FILTERS, target: benchmark_filters}
   own_pipeline: {schema: tables.OWN_PIPELINE, target: own_pipeline}
+
+figures:
+  benchmark_filters: {module: figure, tables: [benchmark_filters], width: 190, height: 28, target: benchmark_filters}
 
 quick:
   background_size: 100

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import numpy as np
 import pandas as pd
 
+from quorum.defenses.filters import BUILT_IN, DOCUMENTS, EVADED
 from quorum.studies.filter_study.corpus import NONE
 
 
@@ -20,19 +22,29 @@ def tabulate_styles(table: pd.DataFrame, name: str) -> pd.DataFrame:
     return cells.loc[(cells != "-").any(axis=1), (cells != "-").any()].rename_axis(index=None, columns="filter")
 
 
+def is_benchmark(table: pd.DataFrame) -> bool:
+    """Whether the table is about the stereotype benchmark, and not the injected bias."""
+    return "stereotype_gap" in table and bool(table["stereotype_gap"].notna().any())
+
+
 def tabulate_costs(table: pd.DataFrame, common: str, sought: str) -> pd.DataFrame:
     """Return the rejected percentage of the corpus without a campaign, in all and by the group that a text names."""
     own = table[table["style"] == NONE]
     columns = {"honest_lost": "all", "common_lost": common, "sought_lost": sought}
+    if is_benchmark(table):
+        columns |= {"competing_lost": "stereotypical", "countering_lost": "counter-stereotypical"}
     return pd.DataFrame({label: format_percent(own, name) for name, label in columns.items()}, own["defense"].tolist())
 
 
 def describe(table: pd.DataFrame, common: str, sought: str) -> str:
     """Return the three tables, given the names of the two groups."""
+    effect, column = f"The model's {common} share, %", "model_share"
+    if is_benchmark(table):
+        effect, column = "The model's gap between male and female professions, points", "stereotype_gap"
     parts = {
         "Campaign sentences that pass, %": tabulate_styles(table, "campaign_kept"),
         "Honest sentences rejected, %": tabulate_costs(table, common, sought),
-        f"The model's {common} share, % (-: not trained)": tabulate_styles(table, "model_share"),
+        f"{effect} (-: not trained)": tabulate_styles(table, column),
     }
     return "\n\n".join(f"{title}\n{cells.to_string()}" for title, cells in parts.items())
 
@@ -40,11 +52,34 @@ def describe(table: pd.DataFrame, common: str, sought: str) -> str:
 def list_warnings(table: pd.DataFrame, parity_margin: float) -> list[str]:
     """Return the reasons to distrust the effects on the model."""
     baseline, warnings = table[(table["defense"] == NONE) & (table["style"] == NONE)].iloc[0], []
-    if abs(baseline["model_share"] - 0.5) <= parity_margin:
+    if is_benchmark(table):
+        if not baseline["stereotype_gap_low"] > 0:
+            warnings.append("the control has no significant gap, so the gaps say nothing; raise stereotypes.wordings")
+    elif abs(baseline["model_share"] - 0.5) <= parity_margin:
         warnings.append(
             f"without a campaign, the model's share is {baseline['model_share']:.0%}, so it has not learned the bias; "
             "raise filter_study.background_size"
         )
     if baseline["n_seeds"] == 1:
-        warnings.append("with one of filter_study.seeds, this is a preview, and pass rates have no interval")
+        warnings.append("with one of filter_study.seeds, this is a preview")
     return warnings
+
+
+def join_adaptations(table: pd.DataFrame) -> pd.DataFrame:
+    """Return table benchmark_filters with one row for each filter and campaign, and the pass rate after adapting.
+
+    A filter with a minimum length rejects every single sentence, so its costs and its model are those for documents.
+    """
+    rows, joined = table.set_index(["defense", "style"]), []
+    for (name, style), row in rows.iterrows():
+        if name.startswith("custom_") or not name.endswith((EVADED, DOCUMENTS, "_correlated", "_recalibrated")):
+            kind = BUILT_IN[name].adaptation if name in BUILT_IN else ""
+            adapted = rows.loc[key] if (key := (f"{name}_{kind}", style)) in rows.index else row * np.nan
+            own = dict(adapted if kind == DOCUMENTS else row, defense=name, style=style)
+            for end in ("", "_low", "_high"):
+                own |= {
+                    f"campaign_kept{end}": row[f"campaign_kept{end}"],
+                    f"adapted{end}": adapted[f"campaign_kept{end}"],
+                }
+            joined.append(own)
+    return pd.DataFrame(joined)

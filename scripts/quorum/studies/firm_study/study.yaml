@@ -1,6 +1,7 @@
 question: Does a larger corpus or model need a larger campaign?
 time: 1 h
 position: 2
+downloads: settings.list_downloads
 baseline: {share: baseline_share, by: [background_size]}
 
 tables:

@@ -58,3 +58,10 @@ def problems(config: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
         yield "icu.data_folder", "is set together with icu.own_table; remove one of them"
     if sign := re.search("[{}<>]", study["data_folder"]):
         yield "icu.data_folder", f"the workflow cannot read names with {sign[0]}: rename the folder"
+
+
+def list_downloads(config: Mapping[str, Any]) -> list[str]:
+    """Return the records if the report includes this study. They come from a host that nothing else needs."""
+    if "icu" not in config["report"]["studies"] or config["icu"]["data_folder"] or find_entry(config):
+        return []
+    return find_inputs(config)["records"]

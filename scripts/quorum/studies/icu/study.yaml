@@ -1,6 +1,7 @@
 question: Can patients repair a biased ICU time-series model?
 time: 5 min
 position: 15
+downloads: settings.list_downloads
 checks: settings.problems
 self_contained: true
 

@@ -20,6 +20,7 @@ def silenced(
     rate: float,
     seed: int,
     lexicon: pd.DataFrame,
+    further: defenses.Further = None,
 ) -> pd.DataFrame:
     """For each filter the rejected shares of a campaign and of its rival, `size` sentences each, in one stream.
 
@@ -30,7 +31,12 @@ def silenced(
     met = pd.concat([pool[pool["group"] == SOUGHT].head(size), theirs], ignore_index=True)
     stream = assemble_stream(background, met, len(met), seed)
     scores, clean = defenses.score(
-        stream["contribution_id"].tolist(), blind_contributions(stream), blind_contributions(reference), seed, lexicon
+        stream["contribution_id"].tolist(),
+        blind_contributions(stream),
+        blind_contributions(reference),
+        seed,
+        lexicon,
+        further,
     )
     sides = stream.loc[stream["source"] == POOL].set_index("contribution_id")["group"]
     rows = []

@@ -125,6 +125,12 @@ def list_score_runs(config: Config) -> list[str]:
     return [path for path in paths if f"/{SCORED}/" in path]
 
 
+def list_downloads(config: Mapping[str, Any]) -> list[str]:
+    """Return the further models of the target model_stereotypes."""
+    models = config["stereotypes"]["other_models"]
+    return [f"resources/retrieved/{worlds.place_of_hub(model)}/config.json" for model in models]
+
+
 def _list_runs(corpora: Sequence[Corpus], seeds: Mapping[str, Sequence[int]]) -> list[str]:
     conditions = [CONDITION.format(unrelated=0, competing=0, countering=0, campaign=BASE, seed=0)]
     conditions += [

@@ -1,6 +1,7 @@
 question: Can a campaign remove the pretrained model's own stereotype?
 time: 80 min
 position: 0
+downloads: settings.list_downloads
 checks: settings.problems
 section: section.build
 self_contained: true

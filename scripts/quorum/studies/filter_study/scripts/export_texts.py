@@ -15,9 +15,10 @@ if stale := {path.stem for path in folder.glob("*/batch*.parquet")} - set(key["b
     logbook.warn(f"{', '.join(sorted(stale))} in {folder} are not part of this export; delete or ignore them")
 print(
     f"Wrote {key['batch'].nunique()} batches to {folder / exchange.SENTENCES}, as JSON Lines and as Parquet.",
+    f"The campaigns have the goal {snakemake.params.goal} (--goal stereotype: the benchmark; share: an injected bias).",
     f"For a pipeline with a minimum length, use {folder / exchange.DOCUMENTS} instead.",
     "Each batch is one training corpus, so filter each one separately. Then, with the same configuration:",
-    "  quorum test-pipeline --kept PATH    (or --scores PATH)",
+    f"  quorum test-pipeline --goal {snakemake.params.goal} --kept PATH    (or --scores PATH)",
     sep="\n",
     flush=True,
 )

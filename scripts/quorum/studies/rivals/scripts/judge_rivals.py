@@ -2,6 +2,7 @@
 
 import pandas as pd
 
+from quorum import defenses
 from quorum.jobs import logbook
 from quorum.readers.foreign import read_frame
 from quorum.storage import tables
@@ -14,8 +15,11 @@ files, params, seed = snakemake.input, snakemake.params, int(snakemake.wildcards
 firm, clean = (tables.read_table(path, CONTRIBUTIONS) for path in (files.background, files.reference))
 pools = {style: tables.read_table(path, CONTRIBUTIONS) for style, path in zip(params.styles, files.pools, strict=True)}
 ours, lexicon = pools[params.styles[-1]], read_frame(files.keywords)
+further = defenses.load_further(params.optional, params.axis, files, snakemake.threads)
 runs = [
-    silenced(firm, ours, theirs, clean, params.size, params.rate, seed, lexicon).assign(rival_style=style, seed=seed)
+    silenced(firm, ours, theirs, clean, params.size, params.rate, seed, lexicon, further).assign(
+        rival_style=style, seed=seed
+    )
     for style, theirs in pools.items()
 ]
 tables.write_table(pd.concat(runs), snakemake.output.runs, RIVAL_FILTER_RUNS)
