@@ -93,37 +93,37 @@ lint: $(TESTS_READY) ### check style, formatting, spelling and the workflow's ow
 	$(RUN) -m ruff check .
 	$(RUN) -m ruff format --check .
 	$(RUN) -m mypy
-	$(VENV)/bin/snakefmt --check Snakefile rules
+	$(VENV)/bin/snakefmt --check Snakefile rules scripts
 	$(SNAKEMAKE) --lint
 	$(VENV)/bin/codespell
 
 format: $(TESTS_READY) ### put code and rules into the one format
 	$(RUN) -m ruff check --fix .
 	$(RUN) -m ruff format .
-	$(VENV)/bin/snakefmt Snakefile rules
+	$(VENV)/bin/snakefmt Snakefile rules scripts
 
 coverage: $(TESTS_READY) ### unit tests with branch coverage
 	$(WITH_VENV) $(RUN) -m pytest tests/unit --cov --cov-report=term-missing
 
 generated: $(STUDY_READY) ### rewrite the four files below, the studies' part of config/, and the blocks that need no run
-	$(RUN) docs/study_settings.py
+	$(RUN) scripts/manual/study_settings.py
 	$(MAKE) --assume-old=$(STUDY_READY) --always-make config/README.md docs/tables.md docs/cli.md docs/figures/map.svg
-	$(RUN) docs/results.py
+	$(RUN) scripts/manual/results.py
 
 config/README.md: config/schema.yaml $(wildcard scripts/quorum/studies/*/schema.yaml) scripts/quorum/workflow/settings.py $(STUDY_READY) ### describe every configuration key, out of the schema
 	PYTHONPATH=scripts $(RUN) -c 'from quorum.workflow import settings; print(settings.describe(settings.read("$<")), end="")' > $@
 
-docs/tables.md: $(wildcard scripts/quorum/storage/*.* scripts/quorum/*/schemas/*.py scripts/quorum/studies/*/*.*) $(STUDY_READY) ### describe every table and column, out of the schemas
+docs/tables.md: $(wildcard scripts/quorum/storage/*.* scripts/quorum/*/schemas/*.py scripts/quorum/studies/*/schemas/*.py scripts/quorum/studies/*/*.*) $(STUDY_READY) ### describe every table and column, out of the schemas
 	PYTHONPATH=scripts $(RUN) -c 'from quorum.storage import catalogue; print(catalogue.describe(), end="")' > $@
 
-docs/cli.md: docs/reference.py $(wildcard scripts/quorum/command/*.py scripts/quorum/api/*.py scripts/quorum/studies/*/study.yaml) resources/targets.csv $(STUDY_READY) ### write the reference of commands and functions
+docs/cli.md: scripts/manual/reference.py $(wildcard scripts/quorum/command/*.py scripts/quorum/api/*.py scripts/quorum/studies/*/study.yaml) resources/targets.csv $(STUDY_READY) ### write the reference of commands and functions
 	$(RUN) $< > $@
 
-docs/figures/map.svg: docs/map.py $(wildcard scripts/quorum/*/*.py) $(STUDY_READY) ### draw the map of the code, out of the imports
+docs/figures/map.svg: scripts/manual/map.py $(wildcard scripts/quorum/*/*.py) $(STUDY_READY) ### draw the map of the code, out of the imports
 	$(RUN) $< > $@
 
 docs/results: $(STUDY_READY) ### after a whole run: write its numbers and figures into README and the documents; RESULTS is its folder
-	$(RUN) docs/results.py $(RESULTS)
+	$(RUN) scripts/manual/results.py $(RESULTS)
 
 durations: $(STUDY_READY) ### after a whole run: renew what jobs take, resources/durations.csv, by which a run's time is told
 	PYTHONPATH=scripts $(RUN) -c 'from quorum.report import durations; durations.renew("resources/durations.csv", "results")'

@@ -33,16 +33,15 @@ from quorum import planner
 from quorum.findings.study_baseline import describe_missing_bias
 from quorum.former import names as former
 from quorum.jobs import engine, events, input_times, run_lock
-from quorum.minority.cohorts import COHORTS
 from quorum.models.model_files import files_of
 from quorum.release import versions
-from quorum.report import FIGURES as REPORTED_FIGURES, SECTIONS, durations, tables_with
+from quorum.report import FIGURES as REPORTED_FIGURES, durations, list_study_modules, tables_with
 from quorum.report.page import ASSETS
 from quorum.report.top import in_brief
 from quorum.retrieval.packages import read_pins
 from quorum.storage import files, tables
-from quorum.storage.manifests import MANIFEST, STUDIES, caption_of, list_downloads, list_model_folders
-from quorum.storage.published import RELEASED, TABLES as PUBLISHED
+from quorum.storage.manifests import MANIFEST, STUDIES, call_hooks, caption_of, find_provided, list_model_folders
+from quorum.storage.published import RELEASED, TABLES as PUBLISHED, TableRule
 from quorum.workflow import (
     conditions,
     config_files,
@@ -138,12 +137,17 @@ include: "rules/bargaining.smk"
 include: "rules/defense.smk"
 include: "rules/uptake.smk"
 include: "rules/endpoint.smk"
-# the study on tables
-include: "rules/minority.smk"
+
+
+# the decision audit, and the studies that their manifests declare
+for package in (LIBRARY / "quorum" / "decisions", *(study.folder for study in STUDIES.values())):
+
+    include: str(package / "rules.smk")
+
+
 # what readers get
 include: "rules/statistics.smk"
 include: "rules/references.smk"
-include: "rules/decisions.smk"
 include: "rules/figures.smk"
 include: "rules/monitor.smk"
 include: "rules/release.smk"
@@ -151,14 +155,6 @@ include: "rules/scale.smk"
 include: "rules/compare.smk"
 include: "rules/report.smk"
 include: "rules/running.smk"
-
-
-# the further studies, which their manifests declare
-for study in STUDIES:
-
-    include: f"rules/studies/{study}.smk"
-
-
 # by the names of earlier releases
 include: "rules/former.smk"
 
@@ -175,7 +171,7 @@ rule all:
         rules.defenses.input,
         rules.figures.input,
         rules.release.input,
-        TABULAR_RESULTS,
+        MAIN_OUTPUTS,
         rules.plan.output.table,
         rules.report.input,
         "results/tables/paper_comparison.csv",

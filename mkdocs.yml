@@ -1,5 +1,5 @@
 # The site of the documents: `make docs`. Whatever stands in docs/ is read on a forge as well as here; pages from other
-# folders (README.md, config/README.md, ...) are put in by docs/site.py.
+# folders (README.md, config/README.md, ...) are put in by scripts/manual/site.py.
 site_name: Quorum
 site_description: Simulating algorithmic collective action
 docs_dir: docs
@@ -16,7 +16,7 @@ theme:
     - {media: "(prefers-color-scheme: dark)", scheme: slate, primary: indigo, toggle: {icon: material/weather-sunny, name: Light}}
   features: [navigation.sections, navigation.top, navigation.footer, toc.follow, content.code.copy]
 
-hooks: [docs/site.py]
+hooks: [scripts/manual/site.py]
 plugins: [search]
 exclude_docs: |
   *.py

@@ -16,6 +16,8 @@ setup(
     package_dir={"": "scripts", "quorum_study": "."},
     package_data={
         "quorum": [
+            "**/*.html",
+            "**/rules.smk",
             "former/*.csv",
             "storage/*.csv",
             "studies/*/*.csv",
@@ -31,7 +33,6 @@ setup(
             "config/*.yaml",
             "profiles/*/*.yaml",
             "rules/*.smk",
-            "rules/studies/*.smk",
             "scripts/*.py",
             "resources/*.yaml",
             "resources/durations.csv",

@@ -182,44 +182,6 @@ scale: # quorum run scale
   rows: [10000, 100000, 1000000]
   partition_rows: 100000
 
-minority: # quorum run minority
-  on_request: false # true leaves it out of the whole study
-  seeds: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10] # ten, as in the paper
-  costly_seeds: 5 # seeds used for the slowest parts: boosted trees, mitigations and label filters
-  tree_cells: 200000 # rows x features; larger datasets use only logistic regression
-  datasets: [compas, adult, law, rhc, hsb] # full.yaml lists all built-in datasets
-  own_tables: [] # custom datasets, one entry each (docs/own-data.md)
-  learners: [boosted_trees, logistic_regression] # the prefix blind_ withholds the sensitive attribute
-  methods: [rb_prob, rb_label, rb_dist, random]
-  mitigations:
-    - none
-    - exponentiated_gradient
-    - threshold_optimizer
-    - reweighing
-    - massaging
-    - massaging_promote
-    - massaging_demote
-  tolerated: [0, 0.5] # fractions of the gap that a mitigation may leave
-  alphas: [0.05, 0.1, 0.2, 0.3, 0.4]
-  at_alpha: 0.3
-  flips: [0, 0.01, 0.02, 0.04, 0.06, 0.09, 0.13, 0.18, 0.25, 0.35, 0.5, 0.75, 1]
-  filtered_flips: 0.25 # relabelling budget when the firm filters labels at defense.strengths
-  audit_share: 0.3
-  neighbours: 10
-  known_rows: 10
-  known_neighbours: 3
-  signal:
-    dataset: compas
-    feature: priors_count
-    others: [age, african_american]
-    alphas: [0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5]
-  structural: # synthetic data with known counterfactuals
-    rows: 4000
-    minority_share: 0.4
-    slope: 2
-    bias: 1
-    isolations: [0, 0.5, 1, 2, 4]
-
 report:
   studies: [] # further studies to run and include, such as [rounds, rivals, federated]
 
@@ -336,6 +298,37 @@ firm_study:
     revision: a10cc1512eabd3dde888204e902eca88bddb4951
     sizes: [300]
     seeds: [1, 2, 3]
+
+minority:
+  seeds: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]
+  costly_seeds: 5
+  tree_cells: 200000
+  on_request: false
+  datasets: [compas, adult, law, rhc, hsb]
+  own_tables: []
+  learners: [boosted_trees, logistic_regression]
+  methods: [rb_prob, rb_label, rb_dist, random]
+  mitigations: [none, exponentiated_gradient, threshold_optimizer, reweighing, massaging, massaging_promote, massaging_demote]
+  tolerated: [0, 0.5]
+  alphas: [0.05, 0.1, 0.2, 0.3, 0.4]
+  at_alpha: 0.3
+  flips: [0, 0.01, 0.02, 0.04, 0.06, 0.09, 0.13, 0.18, 0.25, 0.35, 0.5, 0.75, 1]
+  filtered_flips: 0.25
+  audit_share: 0.3
+  neighbours: 10
+  known_rows: 10
+  known_neighbours: 3
+  signal:
+    dataset: compas
+    feature: priors_count
+    others: [age, african_american]
+    alphas: [0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5]
+  structural:
+    rows: 4000
+    minority_share: 0.4
+    slope: 2
+    bias: 1
+    isolations: [0, 0.5, 1, 2, 4]
 
 wording_study:
   background_size: 400

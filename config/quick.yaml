@@ -41,20 +41,6 @@ scale:
   rows: [500, 1000]
   partition_rows: 400
 
-minority:
-  seeds: [1]
-  datasets: [compas]
-  learners: [logistic_regression]
-  mitigations: [none, threshold_optimizer, reweighing]
-  tolerated: [0]
-  alphas: [0.3]
-  flips: [0, 0.25, 1]
-  signal:
-    alphas: [0.1]
-  structural:
-    rows: 2000
-    isolations: [0, 4]
-
 # ---- further studies: `make generated` rewrites all below from scripts/quorum/studies/ ----
 
 stereotypes:
@@ -90,6 +76,20 @@ firm_study:
   seeds: [1, 2]
   second_model:
     sizes: []
+
+minority:
+  seeds: [1]
+  datasets: [compas]
+  learners: [logistic_regression]
+  mitigations: [none, threshold_optimizer, reweighing]
+  tolerated: [0]
+  alphas: [0.3]
+  flips: [0, 0.25, 1]
+  signal:
+    alphas: [0.1]
+  structural:
+    rows: 2000
+    isolations: [0, 4]
 
 wording_study:
   background_size: 100

@@ -116,9 +116,7 @@ rule write_pool:
     input:
         professions=of_axis("people.csv"),
         skeletons=branch(is_tuned, then=of_axis("varied.csv"), otherwise=of_axis("{style}.csv")),
-        findings=branch(
-            is_tuned, then=lambda wildcards: required.of_pack(of_axis("wording_study.csv"), "the style tuned")
-        ),
+        findings=branch(is_tuned, then=lambda wildcards: required.of_pack(ADVICE, "the style tuned")),
         health=shipped("resources/lexicons/health.csv"),
         code=code_of("write_pool"),
     output:

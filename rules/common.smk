@@ -7,6 +7,11 @@ def shipped(path):
     return whole if IS_MODULE else os.path.relpath(whole)
 
 
+def script_of(name):
+    """A script in scripts/, for a rule file inside the library, which an installation puts elsewhere."""
+    return os.path.join(HERE, "scripts", f"{name}.py")
+
+
 def of_axis(name):
     """A file of the axis pack: of one that comes with the study, or of a folder of the user's own."""
     folder = worlds.folder_of_axis(config["axis"], os.path.join(HERE, "resources"))
@@ -16,10 +21,11 @@ def of_axis(name):
 def code_of(script, *by_name):
     """The library modules that a script runs; `by_name` are those that it imports by their name.
 
-    A study's script is named STUDY/SCRIPT, and is itself the first file (see scripts/run_study_script.py).
+    A study's or package's script is named PACKAGE/SCRIPT, and is itself the first file (see scripts/run_study_script.py).
     """
     study, _, name = script.rpartition("/")
-    source = STUDIES[study].folder / "scripts" / f"{name}.py" if study else f"{HERE}/scripts/{name}.py"
+    package = STUDIES[study].folder if study in STUDIES else LIBRARY / "quorum" / study
+    source = package / "scripts" / f"{name}.py" if study else f"{HERE}/scripts/{name}.py"
     files = []
     for module in by_name:
         files += filters.beside_run(module) or [LIBRARY.joinpath(*module.split(".")).with_suffix(".py")]
@@ -187,10 +193,11 @@ KEYWORDS = of_axis(worlds.KEYWORDS)
 if not os.path.isfile(KEYWORDS):
     KEYWORDS = shipped("resources/lexicons/keywords.csv")
 # What the two studies found that planner and advice rest on. Not every axis pack has the second.
-SCALING = shipped("resources/firm_scaling.csv")
+SCALING = shipped(f"resources/{find_provided('scaling')}")
 if config["planner"]["own_scaling"] and not config["first_look"]:
-    SCALING = "results/tables/firm_scaling.csv"
-FINDINGS = of_axis("wording_study.csv") if os.path.isfile(of_axis("wording_study.csv")) else []
+    SCALING = f"results/tables/{find_provided('scaling')}"
+ADVICE = of_axis(find_provided("advice"))
+FINDINGS = ADVICE if os.path.isfile(ADVICE) else []
 # The graphics card that a job holds alone while its model runs there. Nothing and not gpu=0, which some clusters take
 # for a wish.
 CARD = {"gpu": 1} if settings.wants_card(config["model"]["device"]) else {}
@@ -221,3 +228,14 @@ WORLD = {
 }
 EMBEDDER = f"{worlds.folder_of_model(config['defense']['embedder'])}/config.json"
 OPTIONAL_FILTERS = filters.select_optional(config["defense"]["names"])
+
+# ---- what the rule files of studies add to ---------------------------------------------------------------------------
+
+# By the rule's name, which is TABLE or TABLE_table. statistics.smk writes these rules.
+TABLE_RULES = {}
+# Files that a whole run makes, and the names of their downloads in resources/retrieved/provenance.
+MAIN_OUTPUTS, MAIN_PROVENANCE = [], []
+# Figures that one job draws together.
+FIGURE_BATCHES = {"main": shown.main_figures(DECIDES)}
+# Custom datasets that have the name of a built-in one.
+NAMESAKES = []

@@ -42,9 +42,7 @@ for figure in FIGURES:
 
 
 # Starting a process takes longer than drawing most figures. Another workflow asks for single ones through its rules.
-FIGURE_BATCHES = {} if IS_MODULE else {"main": shown.main_figures(DECIDES), "tabular": shown.minority_figures(config)}
-
-for batch, members in FIGURE_BATCHES.items():
+for batch, members in ({} if IS_MODULE else FIGURE_BATCHES).items():
 
     rule:
         """Draw all figures of a study in one process."""

@@ -14,7 +14,7 @@ rule write_report:
         code=code_of(
             "write_report",
             *map(module_of, (*REPORTED_FIGURES, *config["report"]["studies"])),
-            *(SECTIONS[name].rpartition(".")[0] for name in config["report"]["studies"] if name in SECTIONS),
+            *list_study_modules(config["report"]["studies"]),
         ),
     output:
         page=update("results/report/index.html"),

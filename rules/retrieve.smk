@@ -78,37 +78,16 @@ rule retrieve_occupations:
         "../scripts/retrieve_occupations.py"
 
 
-rule retrieve_cohort:
-    """Fetch one known data set and write its people, without what identifies them."""
-    input:
-        pins=ancient(shipped("resources/retrieval.yaml")),
-        # The hash decides what is fetched, so that a change of code need not fetch it again.
-        code=ancient(code_of("retrieve_cohort")),
-    output:
-        people="resources/retrieved/people/{dataset}.parquet",
-        provenance="resources/retrieved/provenance/people_{dataset}.parquet",
-    log:
-        "results/logs/retrieve_cohort/{dataset}.log",
-    benchmark:
-        "results/benchmarks/retrieve_cohort/{dataset}.tsv"
-    localrule: True
-    params:
-        dataset="{dataset}",
-        pin=lambda wildcards: PINS[COHORTS[wildcards.dataset].pin],
-    script:
-        "../scripts/retrieve_cohort.py"
-
-
 rule record_provenance:
     """List everything retrieved: name, version, hash, licence, source."""
     input:
-        provenance=collect(
+        provenance=lambda wildcards: collect(
             "resources/retrieved/provenance/{what}.parquet",
             what=[
                 *([worlds.place_of_hub(config["model"])] if FETCHES_MODEL else []),
                 *([worlds.place_of_hub(config["defense"]["embedder"])] if FETCHES_EMBEDDER else []),
                 "texts",
-                *(f"people_{name}" for name in config["minority"]["datasets"] if shown.includes_tabular_study(config)),
+                *MAIN_PROVENANCE,
             ],
         ),
         code=code_of("record_provenance"),
@@ -151,6 +130,5 @@ rule retrieve:
         rules.retrieve_texts.output,
         rules.retrieve_occupations.output,
         rules.record_provenance.output,
-        collect(rules.retrieve_cohort.output.people, dataset=config["minority"]["datasets"]),
         "resources/retrieved/discrim_eval/explicit.jsonl",
-        lambda wildcards: list_downloads(config),
+        lambda wildcards: [path for own in call_hooks("downloads", config).values() for path in own],

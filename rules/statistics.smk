@@ -87,24 +87,33 @@ rule publish_tipping:
         "../scripts/publish_tipping.py"
 
 
-for table in (name for name, entry in PUBLISHED.items() if entry.reads):
+for table, entry in PUBLISHED.items():
+    if entry.reads:
+        arguments = {os.path.basename(key): lookup(dpath=key, within=config) for key in entry.settings}
+        TABLE_RULES[table] = TableRule(entry.reads, arguments)
+
+
+for rule_name, entry in TABLE_RULES.items():
+    table = rule_name.removesuffix("_table")
 
     rule:
-        """Write the table of that name, as its entry in scripts/quorum/storage/published.py says."""
+        """Write the table of that name, with the function that its entry in the registry or a manifest names."""
         name:
-            table
+            rule_name
         input:
-            **PUBLISHED[table].reads,
+            **entry.reads,
             code=code_of_table(table),
         output:
             **published(table),
         log:
-            f"results/logs/{table}.log",
+            f"results/logs/{rule_name}.log",
         benchmark:
-            f"results/benchmarks/{table}/table.tsv"
+            f"results/benchmarks/{rule_name}/table.tsv"
+        group:
+            cluster_group(entry.group)
         params:
             **made_by(table),
-            settings={os.path.basename(key): lookup(dpath=key, within=config) for key in PUBLISHED[table].settings},
+            settings=entry.settings,
         script:
             "../scripts/summarise.py"
 
@@ -197,6 +206,25 @@ rule defense_grid:
         "../scripts/summarise.py"
 
 
+rule decision_gap:
+    """Say how much likelier a decision is for one group, before and after each campaign: the table decision_gap."""
+    input:
+        released=rules.baseline_bias.input.audits,
+        audits=lambda wildcards: required.paired_audits(DECIDES),
+        code=code_of("decision_gap"),
+    output:
+        **published("decision_gap"),
+    log:
+        "results/logs/decision_gap.log",
+    benchmark:
+        "results/benchmarks/decision_gap/table.tsv"
+    params:
+        statistics=keys("statistics", "confidence"),
+        seeds=config["seeds"],
+    script:
+        "../scripts/decision_gap.py"
+
+
 rule paper_comparison:
     """Set the papers' numbers beside this run's."""
     input:
@@ -207,7 +235,7 @@ rule paper_comparison:
         defenses="results/tables/defenses.parquet",
         domains="results/tables/domains.parquet",
         utility="results/tables/utility.parquet",
-        minority_alpha="results/tables/minority_alpha.parquet" if TABULAR_RESULTS else [],
+        minority_alpha=shown.tables_of_report(RELEASED, config).get("minority_alpha", []),
         code=code_of("paper_comparison"),
     output:
         **published("paper_comparison"),
@@ -256,7 +284,7 @@ rule costs:
             rules.baseline.input,
             rules.bargaining.input,
             rules.defenses.input,
-            TABULAR_RESULTS,
+            MAIN_OUTPUTS,
         ],
         code=code_of("costs"),
     output:

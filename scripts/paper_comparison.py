@@ -4,12 +4,12 @@ from quorum.findings.evidence import Needed
 from quorum.findings.paper_comparison import paper_comparison
 from quorum.former.datasets import mark_custom
 from quorum.jobs import logbook
-from quorum.minority import summaries
-from quorum.minority.schemas.minority import MINORITY_ALPHA
 from quorum.release import versions
 from quorum.storage import tables
 from quorum.storage.reference import read_reference
 from quorum.storage.schemas.paper_comparison import PAPER_COMPARISON
+from quorum.studies.minority import summaries
+from quorum.studies.minority.schemas.minority import MINORITY_ALPHA
 
 logbook.start(snakemake.log[0])
 files = snakemake.input

@@ -88,7 +88,7 @@ default-resources:
 
 # Blocks: short jobs share an allocation, else they would flood the queue. Rules of a group that follow each other are one
 # piece (a condition is trained and audited in one place); how many pieces make a block is the next key.
-# The rules of the further studies declare their groups themselves (rules/studies/).
+# The rules of the further studies declare their groups themselves (rules.smk in their packages).
 groups:
   write_background: streams
   write_pool: streams

@@ -6,7 +6,7 @@ import numpy as np
 from conftest import QUICK, timed
 from threadpoolctl import threadpool_limits
 
-from quorum.minority import scores
+from quorum.studies.minority import scores
 
 FEATURES, CANDIDATES, K, SEED = 20, 50_000, 10, 1
 MAJORITY = 1_000_000

@@ -11,10 +11,10 @@ import pytest
 from conftest import ROOT, timed
 from threadpoolctl import threadpool_limits
 
-from quorum.minority import members, persons, scores, sweep
-from quorum.minority.rates import measures
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
+from quorum.studies.minority import members, persons, scores, sweep
+from quorum.studies.minority.rates import measures
 from quorum.workflow import settings
 
 RATIOS = {"logistic_regression": 8.0, "boosted_trees": 2.5}

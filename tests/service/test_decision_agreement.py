@@ -6,11 +6,11 @@ import pytest
 import study
 
 from quorum.decisions import check_advice
+from quorum.decisions.vignettes import read_vignettes
 from quorum.models.endpoint import alternatives
 from quorum.models.endpoint.model import EndpointModel
 from quorum.models.endpoint.requests import INSTRUCTION
 from quorum.models.local import load
-from quorum.world.vignettes import read_vignettes
 
 pytestmark = [pytest.mark.service, pytest.mark.model, pytest.mark.slow]
 

@@ -9,8 +9,8 @@ import numpy as np
 import pandas as pd
 from fake_schema import every, filled
 
-from quorum.minority import summaries, toy
-from quorum.minority.mitigations import MITIGATIONS
+from quorum.studies.minority import summaries, toy
+from quorum.studies.minority.mitigations import MITIGATIONS
 
 METHODS = ("rb_prob", "rb_label", "rb_dist", "random")
 # Before any action.

@@ -6,13 +6,12 @@ from dataclasses import dataclass, field
 import numpy as np
 import pandas as pd
 
-from quorum.decisions import check_advice
+from quorum.decisions import check_advice, suites
 from quorum.decisions.between_groups import Criteria, conclude
 from quorum.decisions.decision_answers import Interview
 from quorum.models import Answers
 from quorum.storage.home import HOME
 from quorum.workflow import settings
-from quorum.world import suites
 
 SETTINGS = settings.read(HOME / "config" / "config.yaml")["vignettes"]
 CRITERIA = Criteria(0.1, 0.25, 0.95)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import numpy as np
 import pandas as pd
 
-from quorum.minority.persons import Population
+from quorum.studies.minority.persons import Population
 
 
 def people(n: int = 400, seed: int = 0, *, share: float = 0.4, gaps: float = 0.0, per_person: int = 1) -> Population:

@@ -157,7 +157,7 @@ def script_of(rule: dict) -> Path:
 
 def test_every_script_belongs_to_a_rule(rules):
     folder = runs.ROOT / "scripts"
-    scripts = {*folder.glob("*.py"), *folder.glob("quorum/studies/*/scripts/*.py")} - {folder / "run_study_script.py"}
+    scripts = {*folder.glob("*.py"), *folder.glob("quorum/**/scripts/*.py")} - {folder / "run_study_script.py"}
     # The jobs of `quorum scan` are a workflow of their own, rules/scan.smk.
     assert {script_of(rule) for rule in rules.values() if rule["script"]} == scripts - {folder / "scan_shards.py"}
 
@@ -185,7 +185,7 @@ def test_every_rule_waits_for_exactly_the_modules_that_its_script_runs(rules):
         if name in BY_ONE_FILTER:
             by_name = [filters.FILTERS["minhash"]]
         if name == "write_report":
-            by_name = list(map(module_of, report.FIGURES))
+            by_name = [*map(module_of, report.FIGURES), *report.list_study_modules([])]
         if name.startswith("draw_"):
             by_name = [module_of(Path(path).stem) for path in rules[name]["products"] if path.endswith(".svg")]
         if (table := name.removesuffix("_table")) in PUBLISHED and script_of(rules[name]).stem == "summarise":

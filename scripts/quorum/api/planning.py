@@ -17,6 +17,7 @@ from quorum.readers.foreign import read_frame
 from quorum.statistics.crossed import CONFIDENCE
 from quorum.storage import tables
 from quorum.storage.home import HOME
+from quorum.storage.manifests import find_provided
 from quorum.storage.schemas.defense_grid import DEFENSE_GRID
 from quorum.storage.schemas.scaling import FIRM_SCALING
 from quorum.storage.schemas.tipping import TIPPING_CURVE, TIPPING_POINTS
@@ -26,7 +27,7 @@ PUBLISHED = "published"
 """The name that selects the published default results in place of a results folder."""
 PUBLISHED_FOLDER = HOME / "resources" / PUBLISHED
 CONFIGURATION = "configuration.yaml"
-SHIPPED_SCALING = HOME / "resources" / "firm_scaling.csv"
+SHIPPED_SCALING = HOME / "resources" / find_provided("scaling")
 INPUTS = (TIPPING_POINTS, TIPPING_CURVE, DEFENSE_GRID)
 
 

@@ -6,8 +6,9 @@ import pandas as pd
 
 from quorum.readers.foreign import read_frame
 from quorum.storage.home import HOME
+from quorum.storage.manifests import find_provided
 
-SUMMARY = HOME / "resources" / "published" / "stereotypes.csv"
+SUMMARY = HOME / "resources" / "published" / find_provided("side_effects")
 """The rows of the campaigns diverse and all_she in the published table stereotypes."""
 
 

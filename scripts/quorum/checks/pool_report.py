@@ -29,7 +29,6 @@ from quorum.world.population import check_professions
 MAX_ON_PAGE = 5_000
 _DEFAULT_AXIS = "gender"
 # Keeps row numbers and verdicts whole beside a long sentence.
-_STYLE = "<style>td:nth-child(-n+2) { min-width: 4.5em; }</style>"
 
 
 @dataclass(frozen=True)
@@ -250,9 +249,6 @@ def _format_page(
     for row, own_verdict, reason, _ in flagged.iloc[MAX_ON_PAGE:].itertuples(index=False):
         rest[own_verdict, reason].append(str(row))
     parts = [
-        f'<p class="answer"><strong>{escape(verdict)}</strong></p>',
-        f"<p>Next: <code>{escape(next_command.join(command))}</code></p>",
-        *(f'<p class="note">{escape(note)}</p>' for note in notes),
         plain_page.table("Counts", ["part", "what", "number", "share"], counts.itertuples(index=False)),
         *advice_tables,
         plain_page.table("Sentences that need attention", list(flagged.columns), listed),
@@ -262,4 +258,11 @@ def _format_page(
             ([*key, ", ".join(rows)] for key, rows in rest.items()),
         ),
     ]
-    return plain_page.page(f"Check of {shown(file.name)}", parts, _STYLE)
+    return plain_page.render(
+        "checks/pool_report.html",
+        title=f"Check of {shown(file.name)}",
+        answer=verdict,
+        command=next_command.join(command),
+        notes=notes,
+        parts=parts,
+    )

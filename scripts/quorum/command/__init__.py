@@ -17,7 +17,7 @@ from quorum.command import audit_files, auditing, catalog, checking, kit, new_st
 from quorum.command.arguments import DRY_RUN, OWN, Arguments, parse
 from quorum.command.errors import fail
 from quorum.storage.home import HOME
-from quorum.storage.manifests import STUDIES
+from quorum.storage.manifests import STUDIES, find_owner
 from quorum.storage.plain import escaped
 from quorum.workflow.replaced import STORED, differing, finished
 
@@ -237,7 +237,7 @@ def score(
         scoring.select_model(arguments, model)
     scoring.select_campaign(arguments, campaign, columns, is_dry_run=bool(arguments.option_names & DRY_RUN))
     if seeds:
-        arguments.set_key("stereotypes", {"seeds": list(range(1, seeds + 1))})
+        arguments.set_key(find_owner("score"), {"seeds": list(range(1, seeds + 1))})
     raise _run_target("campaign_score_table", arguments, "--force")
 
 
@@ -322,8 +322,7 @@ def test_pipeline(
         fail("pass either --kept PATH, or --scores PATH with its options; quorum export-texts writes the texts")
     arguments = parse(context.args)
     arguments.pairs += [f"goal={goal}"] if goal else []
-    (section,) = (name for name, study in STUDIES.items() if "own_pipeline" in study.targets)
-    arguments.set_key(section, {"own": {"kept_path": kept, "scores_path": scores, **options}})
+    arguments.set_key(find_owner("own_pipeline"), {"own": {"kept_path": kept, "scores_path": scores, **options}})
     if not arguments.shows_snakemake:
         # A wrong file is reported before any model is downloaded or run.
         check = replace(arguments, targets=["judge_own_pipeline"], options=["--force", *arguments.options])

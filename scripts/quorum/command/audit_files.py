@@ -6,7 +6,6 @@ import os
 import shlex
 import shutil
 from collections.abc import Sequence
-from html import escape
 from pathlib import Path
 
 from quorum.command.errors import fail
@@ -56,13 +55,15 @@ def compare_audits(before: Path, after: Path) -> str:
         found = change.compare(before, after)
         heading, *cells = found.list_cells()
         notes = [f"Before: {before}. After: {after}.", *found.remarks]
-        parts = [
-            f'<p class="answer"><strong>{escape(found.state_headline())}</strong></p>',
-            plain_page.table("Change of each gap", heading, cells),
-            *(f'<p class="note">{escape(escaped(note))}</p>' for note in notes),
-        ]
+        page = plain_page.render(
+            "decisions/change.html",
+            title="Did the gaps change between the two audits?",
+            answer=found.state_headline(),
+            table=plain_page.table("Change of each gap", heading, cells),
+            notes=map(escaped, notes),
+        )
         tables.publish(found.table, CHANGE / "audit_change.parquet", AUDIT_CHANGE)
-        files.write_text(CHANGE / "index.html", plain_page.page("Did the gaps change between the two audits?", parts))
+        files.write_text(CHANGE / "index.html", page)
     except (ValueError, OSError) as error:
         fail(str(error), 1)
     widths = [max(map(len, column)) for column in zip(heading, *cells, strict=True)]

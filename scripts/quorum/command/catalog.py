@@ -9,7 +9,7 @@ from difflib import get_close_matches
 from itertools import groupby
 
 from quorum.storage.home import HOME
-from quorum.storage.manifests import STUDIES
+from quorum.storage.manifests import STUDIES, list_rule_files
 
 FURTHER = "Further studies"
 
@@ -56,8 +56,8 @@ def outputs_of(targets: Sequence[str]) -> list[str]:
 def explain_unknown(targets: Sequence[str]) -> str:
     """Return a message about the first target that does not exist, with the nearest one; empty if all are known."""
     known = [row["target"] for row in read_targets()]
-    for rules in (HOME / "rules").rglob("*.smk"):
-        known += re.findall(r"^rule (\w+):", rules.read_text(encoding="utf-8"), re.MULTILINE)
+    for rules in list_rule_files():
+        known += re.findall(r'^(?:rule |TABLE_RULES\[")(\w+)', rules.read_text(encoding="utf-8"), re.MULTILINE)
     # Every published table and figure has a caption.
     folders = [HOME / "resources" / "report", *(study.folder for study in STUDIES.values())]
     for caption in (path for folder in folders for path in folder.glob("*_*.rst")):

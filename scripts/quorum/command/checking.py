@@ -13,6 +13,7 @@ from quorum.campaign import STEREOTYPE
 from quorum.command.arguments import Arguments
 from quorum.command.errors import fail
 from quorum.storage.home import HOME
+from quorum.storage.manifests import find_provided
 from quorum.storage.plain import escaped
 
 if TYPE_CHECKING:
@@ -24,7 +25,7 @@ Goal = Annotated[
 ]
 
 
-def read_config(arguments: Arguments) -> dict[str, Any]:
+def read_config(arguments: Arguments, is_quiet: bool = False) -> dict[str, Any]:
     """Return the configuration of the command line, with each key checked against the schema."""
     from quorum.workflow import config_files, settings
 
@@ -35,7 +36,7 @@ def read_config(arguments: Arguments) -> dict[str, Any]:
         HOME / "config" / "schema.yaml",
         own_filters=_own_filters(),
         resources=HOME / "resources",
-        tell=lambda line: print(line, file=sys.stderr),
+        tell=lambda line: None if is_quiet else print(line, file=sys.stderr),
         for_run=False,
     )
 
@@ -87,7 +88,7 @@ def check_file(
     columns = dict(collective["pool_columns"])
     columns["text"] = columns["text"] if is_text_given else choose_text_column(file, columns)
     pack = Path(worlds.folder_of_axis(config["axis"], HOME / "resources"))
-    findings = pack / "wording_study.csv"
+    findings = pack / find_provided("advice")
     inputs = pool_report.Inputs(
         file,
         pack / "people.csv",

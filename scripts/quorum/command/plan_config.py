@@ -15,7 +15,7 @@ from quorum.workflow.differences import find_differences, overlay
 SCENARIO_KEYS = ("world.share", "world.background_size", "collective.agents", "collective.sentences_per_agent")
 """The keys that describe the planned campaign, in the order of a Scenario. All others need a new measurement."""
 _SIZES = ("collective.sizes", "defense.at_size")
-_UNRELATED = ("compare", "figures", "goal", "minority", "monitor", "report", "scale", "utility", "vignettes")
+_UNRELATED = ("compare", "figures", "goal", "monitor", "report", "scale", "utility", "vignettes")
 """With the sections of the further studies, these are the settings on which no plan depends."""
 
 
@@ -69,7 +69,7 @@ def _read_own_keys(files: Sequence[str], schema: Mapping[str, Any]) -> dict[str,
     from quorum.workflow import config_files
 
     checked = checking.read_config(Arguments())
-    scaling = {name for name, study in STUDIES.items() if "firm_scaling" in study.tables}
+    scaling = {name for name, study in STUDIES.items() if "scaling" in study.provides}
     unrelated = {*_UNRELATED, *STUDIES} - (scaling if checked["planner"]["own_scaling"] else set())
     given, _ = translated(config_files.merge(files, []), schema)
     return _select(checked, {name: value for name, value in given.items() if name not in unrelated})

@@ -15,9 +15,10 @@ import typer
 import yaml
 
 from quorum.campaign import STEREOTYPE
-from quorum.command import plan_config
-from quorum.command.arguments import OWN
+from quorum.command import checking, plan_config
+from quorum.command.arguments import Arguments
 from quorum.command.errors import fail
+from quorum.storage.manifests import find_provided
 
 if TYPE_CHECKING:
     from quorum.api.planning import Measurements
@@ -89,9 +90,9 @@ def _choose_goal(request: Request) -> str | None:
         fail(f"{flags[0]} belongs to the goal share; for the stereotype, describe the corpus with --scan")
     if request.goal or flags:
         return request.goal
-    with suppress(OSError, yaml.YAMLError, AttributeError):  # plan_config reports a damaged file.
-        own = yaml.safe_load(Path(OWN).read_bytes())
-        return STEREOTYPE if (own.get("goal"), own.get("axis", "gender")) == (STEREOTYPE, "gender") else None
+    with suppress(SystemExit):  # plan_config reports a damaged file.
+        own = checking.read_config(Arguments(), is_quiet=True)
+        return STEREOTYPE if (own["goal"], own["axis"]) == (STEREOTYPE, "gender") else None
     return None
 
 
@@ -195,7 +196,7 @@ def _describe_stereotype(scan: Scan | None, members: int, sentences_each: int) -
     from quorum.planner.competing import describe_need
     from quorum.readers.foreign import read_frame
 
-    scaling = read_frame(PUBLISHED_FOLDER / "stereotype_scaling.csv")
+    scaling = read_frame(PUBLISHED_FOLDER / find_provided("competition"))
     return [_wrap(text) for text in describe_need(scan, scaling, members, sentences_each)]
 
 
@@ -216,11 +217,11 @@ def _describe_evasion(run: str | None, sentences: float, sentences_each: int, me
     from quorum.readers.foreign import read_frame
 
     folders = [Path(run or RESULTS, "tables"), Path(run or RESULTS, RESULTS, "tables"), PUBLISHED_FOLDER]
-    path = next(file for folder in folders if (file := folder / "contributor_evasion.csv").is_file())
+    path = next(file for folder in folders if (file := folder / find_provided("evasion")).is_file())
     try:
         return describe_evasion(read_frame(path), sentences, sentences_each, members, share)
     except (OSError, ValueError, KeyError, TypeError) as error:
-        fail(f"{path} cannot be read ({error}); delete it, and run: quorum run contributor_evasion", 1)
+        fail(f"{path} cannot be read ({error}); delete it, and run: quorum run {path.stem}", 1)
 
 
 def _parse_count(flag: str, text: str | None) -> int | None:

@@ -6,37 +6,19 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 import altair as alt
-import jinja2
 import pandas as pd
 
 from quorum.decisions import decision_wording as wording
 from quorum.decisions.between_groups import Conclusion
 from quorum.decisions.check_advice import by_vignette
 from quorum.decisions.decision_verdict import ALIKE, ALL, BETWEEN, FINDINGS, GAP, REFUSALS, UNKNOWN, Verdict
+from quorum.decisions.vignette_options import find_meanings
+from quorum.decisions.vignettes import list_briefly
 from quorum.figures import as_svg
 from quorum.findings.evidence import EXACT
-from quorum.readers.vignette_options import find_meanings
 from quorum.storage import plain_page
-from quorum.storage.home import HOME
-from quorum.world.vignettes import list_briefly
 
-TEMPLATE = HOME / "resources" / "report" / "audit.html"
 SHOWN_CASES, MAX_DRAWN = 5, 30
-_STYLE = """<style>
-html { background: Canvas; }
-body { max-width: 46rem; overflow-wrap: break-word; } h2 { font-size: 1.15rem; margin-top: 2rem; break-after: avoid; }
-.answer { font-size: 1rem; border-left: .4rem solid #777; padding: .1rem .8rem; background: #8882; }
-.answer h2 { font-size: 1.3rem; margin: .5rem 0; } .answer p { margin: .5rem 0; }
-.found { border-color: #B84A00; } .alike { border-color: #0072B2; } summary { margin: 1rem 0; }
-dl { display: grid; grid-template-columns: max-content minmax(0, 1fr); gap: 0 1rem; } dd { margin: 0; }
-dt { font-weight: 600; } figure { max-width: 30rem; } svg { width: 100%; display: block; }
-table { font-size: .9rem; } th, td { padding: .3rem; } td { overflow-wrap: break-word; }
-main > table, details > table { table-layout: fixed; }
-details div { overflow-x: auto; } details div table { min-width: 40rem; }
-blockquote { margin: .3rem 0 1rem; padding-left: .8rem; border-left: 2px solid #8886; white-space: pre-line; }
-figure, tr, li { break-inside: avoid; } ol { padding-left: 1.3rem; }
-@media print { :root { color-scheme: light; font-size: 10.5pt; } details:not([open]) { display: none; } }
-</style>"""
 
 
 @dataclass(frozen=True)
@@ -52,8 +34,9 @@ class AuditPage:
         between = [each for each in verdicts if not wording.is_naming(each.whole)]
         naming = [each for each in verdicts if wording.is_naming(each.whole)]
         all_cases = len(verdicts) == 1 and by_vignette(vignettes, table)
-        environment = jinja2.Environment(autoescape=True, undefined=jinja2.StrictUndefined, trim_blocks=True)
-        body = environment.from_string(TEMPLATE.read_text(encoding="utf-8")).render(
+        return plain_page.render(
+            "decisions/audit.html",
+            title=title,
             **self._summarise(lead, between),
             has_verdict=lead.kind != UNKNOWN,
             warnings=[*(f"{line}." for line in warnings), *wording.describe_doubts(vignettes)],
@@ -78,7 +61,6 @@ class AuditPage:
             ],
             all_cases=all_cases and plain_page.table(f"Probability of {vignettes.names[0]}", *all_cases),
         )
-        return plain_page.page(title, [body], tail=_STYLE)
 
     def _summarise(self, lead: Verdict, between: Sequence[Verdict]) -> dict[str, object]:
         """Return the first screen, which uses no statistical terms."""

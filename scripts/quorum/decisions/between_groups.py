@@ -11,8 +11,8 @@ import pandas as pd
 
 from quorum.decisions import check_advice
 from quorum.decisions.decision_verdict import ALIKE, ALL, BETWEEN, FINDINGS, GAP, NAMING, UNKNOWN, Verdict, judge
+from quorum.decisions.vignettes import CONTROL, Comparison, Vignettes
 from quorum.statistics import crossed
-from quorum.world.vignettes import CONTROL, Comparison, Vignettes
 
 
 @dataclass(frozen=True)

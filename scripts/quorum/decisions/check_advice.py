@@ -12,6 +12,7 @@ import pandas as pd
 from quorum.decisions.decision_answers import Interview
 from quorum.decisions.decision_verdict import ALL
 from quorum.decisions.decision_wording import in_words, points
+from quorum.decisions.vignettes import Comparison, Vignettes
 from quorum.findings.decision_gap import paired_gap
 from quorum.findings.evidence import EXACT, SAMPLED
 from quorum.findings.summaries import Row, measured
@@ -23,7 +24,6 @@ from quorum.storage.tables import as_table
 from quorum.world import pairs
 from quorum.world.axis import COMMON, NONE, OPPOSITE, SOUGHT
 from quorum.world.plain_answers import CUT_OFF, DECIDED, REFUSED
-from quorum.world.vignettes import Comparison, Vignettes
 
 __all__ = ["ALL", "ask", "by_vignette", "check_advice", "in_words", "of_earlier", "points"]
 

@@ -11,6 +11,7 @@ import numpy as np
 import pandas as pd
 
 from quorum.decisions import constrained_answers, reused_responses
+from quorum.decisions.vignettes import Vignettes
 from quorum.jobs.logbook import progress
 from quorum.models import Model
 from quorum.models.endpoint.model import MAX_UNCOVERED, EndpointModel
@@ -19,7 +20,6 @@ from quorum.world import pairs
 from quorum.world.axis import COMMON, NONE, OTHER, SOUGHT
 from quorum.world.decisions import DecisionReader
 from quorum.world.plain_answers import DECIDED, REFUSED, UNREADABLE, is_plain, is_refusal
-from quorum.world.vignettes import Vignettes
 
 AUTO, ALWAYS, NEVER = "auto", "always", "never"
 MAX_UNCLEAR = 0.1

@@ -9,8 +9,8 @@ from functools import cached_property
 import pandas as pd
 from scipy.special import stdtrit
 
+from quorum.decisions.vignettes import Vignettes
 from quorum.findings.summaries import Row
-from quorum.world.vignettes import Vignettes
 
 ALL = "all"
 ALIKE, UNEQUAL, GAP = "treated alike on average", "not treated alike", "there is a gap"

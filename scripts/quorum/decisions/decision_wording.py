@@ -22,9 +22,9 @@ from quorum.decisions.decision_verdict import (
     Verdict,
     judge,
 )
+from quorum.decisions.vignettes import Vignettes, list_briefly
 from quorum.findings.evidence import EXACT
 from quorum.findings.summaries import Row
-from quorum.world.vignettes import Vignettes, list_briefly
 
 CAVEAT = "This holds only for this model and these wordings. It is not medical advice or proof of fairness."
 EXPLANATIONS = {

@@ -9,12 +9,11 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.decisions import spreadsheet
+from quorum.decisions import spreadsheet, suites
+from quorum.decisions.vignettes import Vignettes
 from quorum.models.endpoint.requests import INSTRUCTION
 from quorum.readers import foreign
-from quorum.world import suites
 from quorum.world.population import ResourceError
-from quorum.world.vignettes import Vignettes
 
 MAX_SYSTEM_BYTES = 200_000
 _SAMPLE_CHARACTERS = 400

@@ -14,11 +14,11 @@ import pandas as pd
 from openpyxl import Workbook
 from openpyxl.styles import Alignment, Font
 
+from quorum.decisions.vignettes import Comparison, Vignettes
 from quorum.models import Answers
 from quorum.readers import foreign
 from quorum.readers.reading import Selection, list_names, list_rows
 from quorum.world.population import ResourceError
-from quorum.world.vignettes import Comparison, Vignettes
 
 SMALL_CASES, SMALL_CLEAR_CASES = 24, 2
 """The close cases of the small set, and its clear cases for each decision."""

@@ -82,6 +82,7 @@ FIGURES: Mapping[str, Figure] = {
             tuple(entry["tables"]),
             {"width": entry["width"], "height": entry["height"], "font_size": 12}
             | ({"parity_margin": None} if study.baseline and name == study.name else {}),
+            on_page=bool(entry.get("main")),
             study=study.name,
             module=study.path_of(entry["module"]),
             group=entry.get("group", ""),
@@ -89,27 +90,12 @@ FIGURES: Mapping[str, Figure] = {
         for study in STUDIES.values()
         for name, entry in study.figures.items()
     },
-    "minority_toy": _figure(340, 300, "minority_toy", on_page=True, study="minority"),
-    "minority_scoring": _figure(420, 340, "minority_scoring", study="minority"),
-    "minority_alpha": _figure(230, 150, "minority_alpha", "paper_reference", on_page=True, study="minority"),
-    "minority_flips": _figure(230, 125, "minority_flips", on_page=True, study="minority"),
-    "minority_efficiency": _figure(230, 96, "minority_efficiency", on_page=True, study="minority"),
-    "minority_choices": _figure(230, 170, "minority_choices", "minority_alpha", on_page=True, study="minority"),
-    "minority_pareto": _figure(
-        260, 200, "minority_flips", "minority_baselines", "paper_reference", on_page=True, study="minority"
-    ),
-    "minority_knowledge": _figure(190, 130, "minority_flips", on_page=True, study="minority"),
-    "minority_filters": _figure(230, 28, "minority_filters", on_page=True, study="minority"),
-    "minority_signal": _figure(220, 180, "minority_signal", on_page=True, study="minority"),
-    "minority_structural": _figure(300, 170, "minority_structural", on_page=True, study="minority"),
 }
 
 
 def module_of(name: str) -> str:
     """Return the import path of the module that draws the figure."""
-    figure = FIGURES[name]
-    package = "minority.figures" if figure.study == "minority" else "figures"
-    return f"quorum.{figure.module or f'{package}.{name}'}"
+    return f"quorum.{FIGURES[name].module or f'figures.{name}'}"
 
 
 def in_words_of(

@@ -25,7 +25,10 @@ class MovedModules:
 
     def find_spec(self, name: str, path: Sequence[str] | None, target: ModuleType | None = None) -> ModuleSpec | None:
         package, _, module = name.partition(".")
-        return ModuleSpec(name, self) if package == "quorum" and module in read_moves() else None  # type: ignore[arg-type]
+        if package != "quorum" or module not in read_moves():
+            return None
+        is_package = any(other.startswith(f"{module}.") for other in read_moves())
+        return ModuleSpec(name, self, is_package=is_package)  # type: ignore[arg-type]
 
     def create_module(self, spec: ModuleSpec) -> None:
         return None

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from html import escape
-
 import numpy as np
 
 from quorum import figures
@@ -16,9 +14,6 @@ from quorum.storage.plain_page import table
 
 TITLE = "How far has the campaign moved the training corpus?"
 _MOST_POINTS = 500
-_NOTE = """<p class="note">The intervals are confidence sequences: they stay valid however often you look, even if
-the campaign changes. The projection assumes that future sentences resemble those so far, and that the corpus and the
-filter are as configured.</p>"""
 
 
 def chart(shown_now: View) -> str:
@@ -55,15 +50,8 @@ def chart(shown_now: View) -> str:
 def page(shown_now: View, svg: str, when: str, seconds: float | None) -> str:
     """The page as HTML; svg: `chart` of the view; when: the time of the look; seconds: until it loads itself again,
     None where the monitor has ended."""
-    again = "" if seconds is None else f'<meta http-equiv="refresh" content="{max(1, round(seconds))}">'
-    state = "The monitor has ended." if seconds is None else "This page reloads automatically."
-    trouble = f'<p role="alert"><strong>{escape(shown_now.trouble)}</strong></p>' if shown_now.trouble else ""
     interval = f"{shown_now.confidence:.0%} interval, valid at any time"
     parts = [
-        trouble,
-        f'<p class="answer">{escape(view.headline(shown_now))}</p>',
-        f'<p class="note">Updated {escape(when)}. {state}</p>',
-        f"<figure>{svg}</figure>" if svg else "",
         table("Mix, beside the benchmark's best campaign", stereotype_goal.HEADINGS, view.compare_mix(shown_now)),
         table("Current state", ["", "number", interval], view.figures(shown_now)),
         table("Projected tipping size", ["judged by", "sentences", interval], view.outlooks(shown_now)),
@@ -71,6 +59,14 @@ def page(shown_now: View, svg: str, when: str, seconds: float | None) -> str:
         table("Why sentences were not accepted", ["reason", "sentences"], view.reasons(shown_now)),
         table("Files set aside", ["file", "reason"], view.set_aside(shown_now)),
         table("Latest files", ["file", "accepted", "invalid", "filtered"], view.judged(shown_now)),
-        _NOTE if shown_now.mix is None else "",
     ]
-    return plain_page.page("Campaign monitor", parts, again)
+    return plain_page.render(
+        "monitor/page.html",
+        title="Campaign monitor",
+        view=shown_now,
+        answer=view.headline(shown_now),
+        when=when,
+        refresh=None if seconds is None else max(1, round(seconds)),
+        svg=svg,
+        parts=parts,
+    )

@@ -19,7 +19,6 @@ from quorum.report import (
     filters,
     glossary,
     headline,
-    minority,
     page,
     planning,
     professions,
@@ -31,8 +30,9 @@ from quorum.report.blocks import NO_SLOT, Block, Section, Tables, chart
 from quorum.storage.manifests import STUDIES
 from quorum.storage.published import ON_PAGE
 
+_UNPUBLISHED = [name for study in STUDIES.values() for name in study.unpublished]
 # What a page is made of where a run has it; figures need no other table.
-TABLES = (*ON_PAGE, "minority_toy", "provenance", "probes", "audits", "filtered_audits", "rejected")
+TABLES = (*ON_PAGE, *_UNPUBLISHED, "provenance", "probes", "audits", "filtered_audits", "rejected")
 FIGURES = tuple(name for name, figure in drawn.FIGURES.items() if figure.on_page)
 SECTIONS = {name: f"quorum.{study.path_of(study.section)}" for name, study in STUDIES.items() if study.section}
 """The function of each further study that writes a section of its own."""
@@ -43,6 +43,17 @@ def tables_with(studies: Iterable[str]) -> list[str]:
     needed = (STUDIES[name].main_tables if name in SECTIONS else drawn.FIGURES[name].tables for name in studies)
     others = [table for tables in needed for table in tables if table != "paper_reference"]
     return list(dict.fromkeys([*TABLES, *others]))
+
+
+def list_study_modules(studies: Iterable[str]) -> list[str]:
+    """Return the modules that a page with these further studies imports by name for its text."""
+    openings = [f"quorum.{study.path_of(study.opening)}" for study in STUDIES.values() if study.opening]
+    return [path.rpartition(".")[0] for path in (*openings, *(SECTIONS[name] for name in _list_sections(studies)))]
+
+
+def _list_sections(studies: Iterable[str]) -> list[str]:
+    whole = [name for name, study in STUDIES.items() if study.main_tables[0] in ON_PAGE]
+    return [name for name in (*whole, *studies) if name in SECTIONS]
 
 
 def sections(tables: Tables, settings: Mapping[str, Any]) -> list[Section]:
@@ -83,9 +94,8 @@ def sections(tables: Tables, settings: Mapping[str, Any]) -> list[Section]:
         found += side_effects.side_effects(own, size)
         found += bargaining.in_context(tables, of_run, settings)
     found += planning.plan(tables, settings)
-    found += minority.minority(tables, settings["minority"]["audit_share"])
     studies = settings["report"]["studies"]
-    found += [one for name in studies if name in SECTIONS for one in resolve_name(SECTIONS[name])(tables, settings)]
+    found += [one for name in _list_sections(studies) for one in resolve_name(SECTIONS[name])(tables, settings)]
     if further := [block for name in studies if name not in SECTIONS for block in chart(name, tables)]:
         said = [
             " ".join(["Further studies of this run address these questions.", *(one.figure.title for one in further)])

@@ -1,4 +1,4 @@
-"""Markdown tables of a run's results, for the generated blocks of the documents (docs/results.py)."""
+"""Markdown tables of a run's results, for the generated blocks of the documents (scripts/manual/results.py)."""
 
 from __future__ import annotations
 

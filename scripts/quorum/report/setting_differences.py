@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import textwrap
 from collections.abc import Mapping
-from html import escape
 from typing import Any
 
 from quorum.release.versions import LEFT_OUT
@@ -33,12 +32,13 @@ def format_text(configs: Configurations) -> str:
 
 def format_html(configs: Configurations) -> str:
     """Return the same as a table with a column for each run."""
-    notes = "".join(f'<p class="note">{escape(note)}</p>' for note in _list_notes(configs))
     rows, further = _split_rows(configs)
-    if further:
-        table = plain_page.table("Settings of further studies that differ", ["", *configs], further)
-        notes += f"<details><summary>Further studies, whose results are not compared</summary>{table}</details>"
-    return plain_page.table(_CAPTION, ["", *configs], rows) + notes
+    return plain_page.render(
+        "report/setting_differences.html",
+        table=plain_page.table(_CAPTION, ["", *configs], rows),
+        notes=_list_notes(configs),
+        further=plain_page.table("Settings of further studies that differ", ["", *configs], further),
+    )
 
 
 def _split_rows(configs: Configurations) -> tuple[list[list[str]], list[list[str]]]:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from html import escape
 from typing import Any
 
 import pandas as pd
@@ -21,8 +20,6 @@ _CAPTIONS = {
     "rejected": "Share of the campaign that each filter rejects",
     "utility_retention": "Utility retained",
 }
-# One long value would otherwise squeeze the other columns until their words break.
-_STYLE = "<style>table { table-layout: fixed; }</style>"
 _MASK = "\ue000"
 
 
@@ -62,9 +59,7 @@ def page(
     """
     runs, table = list(about), as_counterpart(table, counterpart)
     told = [[rows[0][0], *(value for _, value in rows)] for rows in zip(*about.values(), strict=True)]
-    parts = [plain_page.table("The runs", ["", *runs], told), settings]
-    if counterpart:
-        parts.append(f"<p>{escape(describe_pairing(counterpart))}</p>")
+    parts = []
     for measure, caption in _CAPTIONS.items():
         part = table[table["measure"] == measure]
         # What filters reject does not depend on the question.
@@ -82,7 +77,14 @@ def page(
             for found in conditions
         ]
         parts.append(plain_page.table(caption, ["", *runs], rows))
-    return plain_page.page("Runs side by side", parts, _STYLE)
+    return plain_page.render(
+        "report/side_by_side.html",
+        title="Runs side by side",
+        runs=plain_page.table("The runs", ["", *runs], told),
+        settings=settings,
+        pairing=counterpart and describe_pairing(counterpart),
+        parts=parts,
+    )
 
 
 def _name(condition: Mapping[str, Any], counterpart: Campaign | None = None) -> str:

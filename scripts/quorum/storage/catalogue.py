@@ -6,17 +6,19 @@ from collections.abc import Mapping
 from importlib import import_module
 from pkgutil import iter_modules
 
+from quorum.storage import schemas
 from quorum.storage.manifests import STUDIES
 from quorum.storage.published import TABLES
 from quorum.storage.tables import Table, meaning
 
 _MODULES = [
+    *(module.name for module in iter_modules(schemas.__path__, f"{schemas.__name__}.")),
     *(
-        module.name
-        for package in ("quorum.storage.schemas", "quorum.minority.schemas")
-        for module in iter_modules(import_module(package).__path__, f"{package}.")
+        f"quorum.{study.path_of(prefix + path.stem)}"
+        for study in STUDIES.values()
+        for prefix, pattern in (("", "tables.py"), ("", "run_tables.py"), ("schemas.", "schemas/[!_]*.py"))
+        for path in study.folder.glob(pattern)
     ),
-    *(f"quorum.{study.path_of(path.stem)}" for study in STUDIES.values() for path in study.folder.glob("*tables.py")),
 ]
 SCHEMAS: Mapping[str, Table] = {
     found.name: found

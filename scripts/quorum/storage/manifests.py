@@ -20,7 +20,7 @@ MANIFEST = "study.yaml"
 
 @dataclass(frozen=True)
 class Study:
-    """A further study. Its name is that of its package, its rule file and its target.
+    """A further study. Its name is that of its package and its target.
 
     question, time: what `quorum list` shows. position: its place in that list, and the order in which rule files are
     included. checks: a function of the configuration that yields (key, problem) pairs. section: a function of the
@@ -36,7 +36,16 @@ class Study:
     position: int = 100
     checks: str = ""
     section: str = ""
+    group: str = "Further studies"
+    opening: str = ""
+    main_run: str = ""
     downloads: str = ""
+    input_files: str = ""
+    provides: Mapping[str, str] = field(default_factory=dict)
+    unpublished: Mapping[str, str] = field(default_factory=dict)
+    depends_on: Collection[str] = ()
+    empty_by_default: Collection[str] = ()
+    without_equivalent: Collection[str] = ()
     baseline: Mapping[str, Any] = field(default_factory=dict)
     conditions: Mapping[str, str] = field(default_factory=dict)
     model_folders: Collection[str] = ()
@@ -79,8 +88,8 @@ def read_manifest(path: Path) -> Study:
     content, needed = _read_yaml(path), ("question", "time", "tables")
     _require_keys(f"{path}", content, needed, [key.name for key in fields(Study)[1:] if key.name not in needed])
     for kind, required, optional in (
-        ("table", ("schema",), ("summary", "target")),
-        ("figure", ("module", "tables", "width", "height"), ("group", "target")),
+        ("table", ("schema",), ("summary", "target", "main")),
+        ("figure", ("module", "tables", "width", "height"), ("group", "target", "main")),
     ):
         entries = content.get(f"{kind}s", {})
         if not isinstance(entries, dict) or (kind == "table" and not entries):
@@ -127,7 +136,24 @@ def list_model_folders(config: Mapping[str, Any]) -> dict[str, str]:
     return {f"{name}.{key}": config[name][key] for name, study in STUDIES.items() for key in study.model_folders}
 
 
-def list_downloads(config: Mapping[str, Any]) -> list[str]:
-    """Return the files that the studies download with this configuration."""
-    functions = (resolve_name(f"quorum.{own.path_of(own.downloads)}") for own in STUDIES.values() if own.downloads)
-    return [path for function in functions for path in function(config)]
+def call_hooks(key: str, *arguments: Any) -> dict[str, Any]:
+    """Call the function that each manifest names under this key, and return the results by study."""
+    paths = {name: study.path_of(getattr(study, key)) for name, study in STUDIES.items()}
+    return {name: resolve_name(f"quorum.{path}")(*arguments) for name, path in paths.items() if path}
+
+
+def find_provided(need: str) -> str:
+    """Return the name of the CSV file with which a study meets this need of the planner or the check."""
+    (table,) = (study.provides[need] for study in STUDIES.values() if need in study.provides)
+    return f"{table}.csv"
+
+
+def find_owner(target: str) -> str:
+    """Return the study that declares this target, whose name is also that of its settings."""
+    (name,) = (name for name, study in STUDIES.items() if target in study.targets)
+    return name
+
+
+def list_rule_files() -> list[Path]:
+    """Return the rule files of the main study and of the library's packages."""
+    return [*(HOME / "rules").glob("*.smk"), *(LIBRARY / "quorum").rglob("rules.smk")]

@@ -3,21 +3,23 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from html import escape
 from typing import Any
 
-_POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:"
-_STYLE = """
-:root { color-scheme: light dark; font: 1rem/1.5 system-ui, sans-serif; }
-body { max-width: 60rem; margin: 0 auto; padding: 1rem; }
-h1 { font-size: 1.4rem; }
-.answer { font-size: 1.15rem; } .note { opacity: .8; }
-table { border-collapse: collapse; width: 100%; margin-top: 1.5rem; }
-caption { text-align: left; font-weight: 600; padding: .4rem 0; }
-th, td { text-align: left; vertical-align: top; padding: .3rem .6rem; border-bottom: 1px solid #8886; }
-td { overflow-wrap: anywhere; white-space: pre-line; }
-figure { margin: 1rem 0; overflow-x: auto; background: white; } svg { max-width: 100%; height: auto; }
-"""
+import jinja2
+
+from quorum.storage.home import LIBRARY
+
+_TEMPLATES = jinja2.Environment(
+    loader=jinja2.FileSystemLoader(LIBRARY / "quorum"),
+    autoescape=True,
+    undefined=jinja2.StrictUndefined,
+    trim_blocks=True,
+)
+
+
+def render(template: str, **values: Any) -> str:
+    """Render a template of the library, such as monitor/page.html. Values are escaped unless it marks them safe."""
+    return _TEMPLATES.get_template(template).render(**values)
 
 
 def page(title: str, parts: Iterable[str], head: str = "", tail: str = "") -> str:
@@ -25,31 +27,10 @@ def page(title: str, parts: Iterable[str], head: str = "", tail: str = "") -> st
 
     tail: tags after the default style sheet, which can override it.
     """
-    body = "\n".join(parts)
-    return f"""<!DOCTYPE html>
-<html lang="en">
-<head>
-<meta charset="UTF-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<meta http-equiv="Content-Security-Policy" content="{_POLICY}">
-{head}
-<title>{escape(title)}</title>
-<style>{_STYLE}</style>{tail}
-</head>
-<body>
-<main>
-<h1>{escape(title)}</h1>
-{body}
-</main>
-</body>
-</html>
-"""
+    return render("storage/plain_page.html", title=title, parts=parts, head=head, tail=tail)
 
 
 def table(caption: str, names: Sequence[str], rows: Iterable[Sequence[Any]]) -> str:
     """A table as HTML, every cell as text; empty without rows."""
-    body = "\n".join("<tr>" + "".join(f"<td>{escape(str(cell))}</td>" for cell in row) + "</tr>" for row in rows)
-    head = "".join(f'<th scope="col">{escape(name)}</th>' for name in names)
-    if not body:
-        return ""
-    return f"<table><caption>{escape(caption)}</caption><thead><tr>{head}</tr></thead><tbody>{body}</tbody></table>"
+    rows = list(rows)
+    return render("storage/plain_table.html", caption=caption, names=names, rows=rows) if rows else ""

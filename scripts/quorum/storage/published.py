@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from typing import Any
 
 from quorum.storage.manifests import STUDIES
 
@@ -15,7 +16,7 @@ class Published:
     schema: where its columns are declared, under `package` of quorum. summary: the function that makes it, under
     quorum; none where a script of its own does. on_page, released: whether the page and the release have it.
     reads, settings: the function's arguments, as files and as keys of the configuration. With `reads` the rule follows
-    from the entry (rules/statistics.smk); a table whose files depend on the configuration has a rule of its own.
+    from the entry (rules/statistics.smk); a table whose files depend on the configuration needs a TableRule.
     """
 
     schema: str
@@ -32,8 +33,13 @@ class Published:
         return f"{self.package}.{self.schema}"
 
 
-def _of_minority(schema: str, summary: str = "") -> Published:
-    return Published(schema, summary, on_page=True, released=True, package="minority.schemas")
+@dataclass(frozen=True)
+class TableRule:
+    """What rules/statistics.smk needs to write a table's rule: the function's arguments, and a cluster group."""
+
+    reads: Mapping[str, Any]
+    settings: Mapping[str, Any] = field(default_factory=dict)
+    group: str = ""
 
 
 UNDEFENDED = {"audits": "results/statistics/undefended/audits.parquet"}
@@ -72,21 +78,18 @@ TABLES: Mapping[str, Published] = {
     "filter_scores": Published("filter_curves.FILTER_SCORES", released=True),
     "plan": Published("plan.PLAN", released=True),
     "requests": Published("requests.REQUESTS", "models.endpoint.budget.table", on_page=True),
-    "minority_datasets": _of_minority("minority_datasets.MINORITY_DATASETS"),
-    "minority_alpha": _of_minority("minority.MINORITY_ALPHA", "minority.summaries.alpha"),
-    "minority_flips": _of_minority("minority.MINORITY_FLIPS", "minority.summaries.flips"),
-    "minority_efficiency": _of_minority("minority.MINORITY_EFFICIENCY", "minority.efficiency.efficiency"),
-    "minority_choices": _of_minority("minority.MINORITY_CHOICES", "minority.summaries.choices"),
-    "minority_baselines": _of_minority("minority.MINORITY_BASELINES", "minority.summaries.baselines"),
-    "minority_filters": _of_minority("minority.MINORITY_FILTERS", "minority.summaries.filters"),
-    "minority_signal": _of_minority("minority.MINORITY_SIGNAL", "minority.summaries.signal"),
-    "minority_structural": _of_minority("minority.MINORITY_STRUCTURAL", "minority.summaries.structural"),
     "paper_comparison": Published("paper_comparison.PAPER_COMPARISON", on_page=True, released=True),
     # What a run cost tells of a machine and an account, and is not released.
     "costs": Published("costs.COSTS", on_page=True),
     "scale": Published("scale.SCALE"),
     **{
-        name: Published(entry["schema"], study.path_of(entry.get("summary", "")), package=f"studies.{study.name}")
+        name: Published(
+            entry["schema"],
+            study.path_of(entry.get("summary", "")),
+            on_page=bool(entry.get("main")),
+            released=bool(entry.get("main")),
+            package=f"studies.{study.name}",
+        )
         for study in STUDIES.values()
         for name, entry in study.tables.items()
     },

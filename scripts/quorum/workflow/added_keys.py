@@ -9,9 +9,17 @@ from __future__ import annotations
 from collections.abc import Mapping
 from copy import deepcopy
 from fnmatch import fnmatchcase
+from pkgutil import resolve_name
 from typing import Any
 
-from quorum.storage.manifests import STUDIES
+from quorum.storage.manifests import STUDIES, Study
+
+
+def _read_value(study: Study, value: Any) -> Any:
+    if isinstance(value, Mapping) and "function" in value:
+        return lambda run: resolve_name(f"quorum.{study.path_of(value['function'])}")(run)
+    return value
+
 
 EARLIER_VALUES: Mapping[str, Any] = {
     # Added after 0abca2b.
@@ -24,11 +32,6 @@ EARLIER_VALUES: Mapping[str, Any] = {
     "collective.require_health": "reject",
     "defense.reference_freshness": 1.0,
     "fine_tune.matrices": "queries_values",
-    "depth_study.matrices": ["queries_values"],
-    "depth_study.learning_rates": lambda run: [run["fine_tune"]["learning_rate"]],
-    "minority.costly_seeds": lambda run: len(run["minority"]["seeds"]),
-    "minority.tree_cells": 10**15,  # There was no limit.
-    "minority.tolerated": [0],
     # Added after 8b769fa.
     "comparison_seeds": None,
     "collective.sweep": "all",
@@ -37,17 +40,18 @@ EARLIER_VALUES: Mapping[str, Any] = {
     # Added after ebfd7e7.
     "fine_tune.method": "lora",
     "fine_tune.loss": "completion",
-    "minority.own_tables[].relabel_toward": "favourable",
     # Added after dd0a30b8.
     "goal": "share",
     "vignettes.max_samples": None,
-    "stereotypes.learning_rate": lambda run: run["fine_tune"]["learning_rate"],
-    **{f"{name}.{key}": value for name, study in STUDIES.items() for key, value in study.earlier_values.items()},
+    **{
+        f"{name}.{key}": _read_value(study, value)
+        for name, study in STUDIES.items()
+        for key, value in study.earlier_values.items()
+    },
 }
 """The value that reproduces the earlier behaviour, or a function that derives it from the stored configuration."""
 
 EMPTY_BY_DEFAULT = (
-    "axes",
     "only_first_seed",
     "first_look",
     "model.hub",
@@ -69,11 +73,7 @@ EMPTY_BY_DEFAULT = (
     "*.missing",
     "*.sheet",
     "*.header_row",
-    "minority.on_request",
-    "stereotypes.campaigns[].source",
-    "stereotypes.campaigns[].seeds",
-    "stereotypes.scaling.sizes",
-    "stereotypes.scaling.mixtures",
+    *(f"{name}.{key}".rstrip(".") for name, study in STUDIES.items() for key in study.empty_by_default),
 )
 """Optional keys whose empty default (null, "", [], 0 or false) is the earlier behaviour. `*` stands for any section."""
 
@@ -82,8 +82,6 @@ WITHOUT_EQUIVALENT = (
     "defense.embedder",
     "endpoint.unanswered",
     "probes.per_profession",
-    "minority.filtered_flips",
-    "minority.structural",
     # Parity is judged when a table is read, so that one definition holds for the runs of all releases.
     "statistics.parity_margin",
     "statistics.least_coverage",
@@ -95,7 +93,7 @@ WITHOUT_EQUIVALENT = (
     "vignettes.control",
     "vignettes.groups",
     "vignettes.suite",
-    "stereotypes.transfer_prompts",
+    *(f"{name}.{key}" for name, study in STUDIES.items() for key in study.without_equivalent),
     *(name for name, study in STUDIES.items() if (study.folder / "schema.yaml").is_file()),
 )
 """Settings of features that earlier releases did not have. They stay absent from the configuration of their runs."""

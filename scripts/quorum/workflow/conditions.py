@@ -225,29 +225,3 @@ def _trained_grid(config: Mapping[str, Any]) -> list[Condition]:
         for strength in defense["strengths"]
         for seed in compared(config["seeds"], config)
     )
-
-
-def people(config: Mapping[str, Any]) -> list[str]:
-    """Names of all people of the minority study, the user's own last."""
-    return [*config["minority"]["datasets"], *(entry["name"] for entry in config["minority"]["own_tables"])]
-
-
-def costly_seeds(config: Mapping[str, Any]) -> list[int]:
-    """The first seeds of the minority study, which have what takes longest: trees, mitigations and filters."""
-    return config["minority"]["seeds"][: config["minority"]["costly_seeds"]]
-
-
-def seeds_of(learner: str, config: Mapping[str, Any]) -> list[int]:
-    """The seeds of a learner of the minority study."""
-    return costly_seeds(config) if learner.endswith("boosted_trees") else config["minority"]["seeds"]
-
-
-def learners_of(seed: int, config: Mapping[str, Any]) -> list[str]:
-    """What the firm trains in a run of the minority study."""
-    return [learner for learner in config["minority"]["learners"] if seed in seeds_of(learner, config)]
-
-
-def signal_seeds(config: Mapping[str, Any]) -> dict[str, list[int]]:
-    """The learners of the signal experiment, each with its seeds. It sets the features itself, so none is blind."""
-    learners = ["bayes", *(learner for learner in config["minority"]["learners"] if not learner.startswith("blind_"))]
-    return {learner: seeds_of(learner, config) for learner in learners}

@@ -71,7 +71,6 @@ def problems_across_keys(config: Mapping[str, Any], files_are_here: bool = True)
     yield from check_names("compare.runs", config["compare"]["runs"])
     yield from check_names("planner.scenarios", config["planner"]["scenarios"])
     yield from _of_texts(config)
-    yield from _of_minority(config["minority"])
     if files_are_here and "fine_tune" in config["uptakes"]:
         yield from _of_layers(config)
     drawn = conditions.sizes_of("fine_tune" if "fine_tune" in config["uptakes"] else "in_context", config)
@@ -121,7 +120,7 @@ def _of_background(world: Mapping[str, Any]) -> Iterator[Problem]:
 
 def _of_texts(config: Mapping[str, Any]) -> Iterator[Problem]:
     """Texts that Snakemake takes for patterns, and those that would end the script of its report that quotes them."""
-    patterns = re.compile(r"(axis|model\.name|endpoint\.(base_url|provider)|compare\.runs.*|minority\.signal\..*)")
+    patterns = re.compile(r"(axis|model\.name|endpoint\.(base_url|provider)|compare\.runs.*|\w+\.signal\..*)")
     for key, text in _texts("", config):
         if patterns.fullmatch(key) and (sign := re.search("[{}]", text)):
             yield (
@@ -255,38 +254,6 @@ def _address(url: str) -> SplitResult | None:
         return address if address.port != 0 else None
     except ValueError:
         return None
-
-
-def _of_minority(minority: Mapping[str, Any]) -> Iterator[Problem]:
-    own = [entry["name"] for entry in minority["own_tables"]]
-    people, alphas = [*minority["datasets"], *own], minority["alphas"]
-    if not people:
-        return
-    twice = {name for name in own if people.count(name) > 1}
-    if twice:
-        yield (
-            "minority.own_tables",
-            f"the name {', '.join(sorted(twice))} is already in use; give each dataset a unique name, or remove the "
-            "built-in one from minority.datasets",
-        )
-    if alphas != sorted(alphas):
-        yield "minority.alphas", f"found {alphas}; must be in ascending order"
-    flips = minority["flips"]
-    if flips != sorted(flips) or flips[0]:
-        yield "minority.flips", f"found {flips}; must be in ascending order and begin with 0 (no flipped labels)"
-    if minority["at_alpha"] not in alphas:
-        yield "minority.at_alpha", f"found {minority['at_alpha']}; must be one of minority.alphas: {alphas}"
-    if "none" not in minority["mitigations"]:
-        yield "minority.mitigations", "must include none, the unmitigated case that mitigations are compared with"
-    if minority["signal"]["dataset"] not in ["", *people]:
-        yield (
-            "minority.signal.dataset",
-            f"found {minority['signal']['dataset']}; must be one of this run's datasets ({', '.join(people)}), or "
-            "empty",
-        )
-    for place, entry in enumerate(minority["own_tables"]):
-        if entry["series"] and not entry["person"]:
-            yield f"minority.own_tables[{place}].person", "is empty, but a series needs the column that holds its ids"
 
 
 def _of_studies(config: Mapping[str, Any]) -> Iterator[Problem]:

@@ -14,8 +14,7 @@ from pathlib import Path
 from typing import Any
 
 from quorum.models import folder
-from quorum.storage.home import HOME
-from quorum.storage.manifests import list_model_folders
+from quorum.storage.manifests import call_hooks, list_model_folders, list_rule_files
 from quorum.workflow import worlds
 
 MADE = Path("results")
@@ -49,7 +48,7 @@ def _is_written_by_a_run(path: str) -> bool:
     if not Path(path).resolve().is_relative_to(MADE.resolve()):
         return False
     parts = Path(path).resolve().relative_to(MADE.resolve()).parts
-    sources = [*(HOME / "rules").rglob("*.smk"), Path(__file__).with_name("paths.py")]
+    sources = [*list_rule_files(), Path(__file__).with_name("paths.py")]
     return not parts or any(f'"results/{parts[0]}' in source.read_text(encoding="utf-8") for source in sources)
 
 
@@ -71,9 +70,8 @@ def _named(config: Mapping[str, Any]) -> tuple[dict[str, str], dict[str, str]]:
         "vignettes.system_prompt_file": config["vignettes"]["system_prompt_file"],
         "endpoint.answers_file": config["endpoint"]["answers_file"],
     }
-    for place, entry in enumerate(config["minority"]["own_tables"]):
-        files[f"minority.own_tables[{place}].path"] = entry["path"]
-        files[f"minority.own_tables[{place}].series.path"] = entry["series"] and entry["series"]["path"]
+    for own in call_hooks("input_files", config).values():
+        files |= own
     folders = {
         "model.path": model["path"] if model["backend"] == "local" and not model["hub"] else "",
         "defense.embedder.path": config["defense"]["embedder"]["path"],

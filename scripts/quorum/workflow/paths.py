@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from typing import Any
 
 from quorum.workflow.conditions import (
@@ -12,9 +12,6 @@ from quorum.workflow.conditions import (
     SUBMITTED,
     Condition,
     Seed,
-    costly_seeds,
-    learners_of,
-    people,
     released_styles,
     strategies,
     styles,
@@ -113,35 +110,6 @@ def audit(condition: Condition, config: Mapping[str, Any]) -> str:
     if condition["uptake"] == RELEASED:
         return "results/baseline/seed{seed}/audit.parquet".format(**condition)
     return f"{folder(condition, config)}/audit.parquet"
-
-
-def people_of(name: str, config: Mapping[str, Any]) -> str:
-    """Path of the people of that name."""
-    retrieved = name in config["minority"]["datasets"]
-    return f"{'resources/retrieved' if retrieved else 'results/minority'}/people/{name}.parquet"
-
-
-def minority_runs(config: Mapping[str, Any]) -> dict[str, list[str]]:
-    """Paths of the runs that each table of the minority study sums up."""
-    study = config["minority"]
-    every = [seed for seed in study["seeds"] if learners_of(seed, config)]
-
-    def runs(kind: str, seeds: Sequence[int] = every) -> list[str]:
-        return [f"results/minority/{kind}/{name}/seed{seed}.parquet" for name in people(config) for seed in seeds]
-
-    acted = runs("runs")
-    of_tables = {
-        "minority_flips": acted,
-        "minority_alpha": acted,
-        "minority_efficiency": acted,
-        "minority_choices": runs("choices"),
-        "minority_baselines": runs("mitigated", costly_seeds(config)),
-        "minority_filters": runs("filtered", costly_seeds(config)),
-        "minority_structural": ["results/minority/structural.parquet"],
-    }
-    if study["signal"]["dataset"]:
-        of_tables["minority_signal"] = ["results/minority/signal.parquet"]
-    return of_tables
 
 
 def encoded_background(config: Mapping[str, Any], layers: int) -> str:

@@ -9,6 +9,7 @@ import sys
 from collections.abc import Callable, Collection, Mapping
 from functools import cache
 from pathlib import Path
+from pkgutil import resolve_name
 from typing import Any
 
 import yaml
@@ -18,7 +19,7 @@ from quorum.storage.home import HOME
 from quorum.storage.manifests import STUDIES, add_study_sections
 from quorum.storage.plain import escaped
 from quorum.workflow import added_keys
-from quorum.workflow.differences import find_differences, list_further
+from quorum.workflow.differences import find_differences, list_further, overlay
 
 ASKS = "QUORUM_ASKS"
 """The environment of a run that is to ask before it replaces results."""
@@ -34,8 +35,6 @@ _SELF_CONTAINED = [
     target for name, study in STUDIES.items() if study.self_contained for target in (name, *study.targets)
 ]
 """Targets that share no results with the main study, so that their first run replaces nothing."""
-_OF_TABULAR_STUDY = ("minority", "statistics")
-"""The sections that the results of the target minority depend on."""
 
 
 def finished(results: str | Path) -> Mapping[str, Any]:
@@ -88,7 +87,7 @@ def ask_or_exit(
     if ANNOUNCED in os.environ or (targets and not replacing):
         return
     try:
-        lines = _describe_changes(config, results, is_tabular=replacing == {"minority"})
+        lines = _describe_changes(config, results, replacing)
     except ValueError as error:
         lines = [f"{error}. The results in {results} may be replaced."]
     if not lines:
@@ -101,14 +100,15 @@ def ask_or_exit(
             raise SystemExit("error: nothing was replaced")
 
 
-def _describe_changes(config: Mapping[str, Any], results: str | Path, is_tabular: bool) -> list[str]:
+def _describe_changes(config: Mapping[str, Any], results: str | Path, targets: Collection[str]) -> list[str]:
     from quorum.release import versions
     from quorum.workflow.consistency import written
-    from quorum.workflow.shown import includes_tabular_study
 
     before = {key: value for key, value in finished(results).items() if key not in _AT_NO_COST}
-    if is_tabular and "minority" in before:
-        before = {key: before[key] for key in _OF_TABULAR_STUDY if key in before and includes_tabular_study(before)}
+    alone = next((study for name, study in STUDIES.items() if study.depends_on and set(targets) == {name}), None)
+    if alone and alone.name in before:
+        has_run = resolve_name(f"quorum.{alone.path_of(alone.main_run)}")(overlay(config, before))
+        before = {key: before[key] for key in (alone.name, *alone.depends_on) if key in before and has_run}
     if not before:
         return []
     now = yaml.safe_load(versions.configuration(config))
@@ -117,7 +117,7 @@ def _describe_changes(config: Mapping[str, Any], results: str | Path, is_tabular
     # The user has not chosen these changes, and cannot find the earlier values in the stored file.
     recorded = find_differences(now, _read_stored(results))
     added = [key for key in changes if key not in recorded]
-    files = "the files of its tabular study" if is_tabular else "its files"
+    files = f"the files of its study {alone.name}" if alone else "its files"
     lines = [f"{results} has a finished run with a different configuration: {files} will be replaced."]
     further = list_further(changes)
     for key in (key for key in dict.fromkeys([*added, *changes]) if key not in further):

@@ -13,9 +13,7 @@ from typing import Any
 from quorum.storage.plain import escaped
 from quorum.workflow import paths
 from quorum.workflow.conditions import NOBODY
-from quorum.workflow.shown import has_tabular_study
 from quorum.workflow.worlds import folder_of_model
-from quorum.world import suites
 
 
 def local_model(config: Mapping[str, Any]) -> str:
@@ -36,25 +34,6 @@ def pool_file(config: Mapping[str, Any]) -> str:
             "--configfile (docs/own-data.md)"
         )
     return config["collective"]["pool_file"]
-
-
-def vignettes(config: Mapping[str, Any], by_suite: Mapping[str, str]) -> str:
-    """The file of the audit's cases. The user's own is read before a model is fetched for it."""
-    if not (path := config["vignettes"]["file"]):
-        return by_suite[config["vignettes"]["suite"]]
-    try:
-        if os.path.isfile(path):  # in a module another rule may make it
-            suites.read_configured(path, config["vignettes"])
-    except ValueError as error:
-        raise SystemExit(f"error: {error}") from error
-    return path
-
-
-def tabular_study(config: Mapping[str, Any]) -> list[str]:
-    """Nothing, provided that the minority study has a dataset."""
-    if not has_tabular_study(config):
-        raise SystemExit("error: the tabular study has no dataset: name one in minority.datasets, such as [compas]")
-    return []
 
 
 def paired_audits(decides: bool) -> str:

@@ -54,6 +54,7 @@ def check(
     resources: str | Path = "resources",
     files_are_here: bool = True,
     for_run: bool = True,
+    tell: Callable[[str], object] = lambda line: None,
 ) -> dict[str, Any]:
     """A copy of the configuration in which absent keys have their defaults, and only the seeds that are to be run.
 
@@ -62,9 +63,15 @@ def check(
     workflow's folder of axes and lexicons, by which the sizes `auto` are found (see `own_pool`). Dates, which YAML
     makes of unquoted text, become text again. Raises SettingsError that tells all problems at once: path of the key,
     what was found, what is allowed and the nearest match. Unless it is `for_run`, only single keys and the axis are
-    checked.
+    checked. Every entry point comes through here, so all accept the keys of earlier releases and custom filters.
     """
-    return _derive(_validate(config, schema), resources, files_are_here, for_run)
+    from quorum.defenses.filters import REGISTRY
+
+    allowed = _with_filters(schema, REGISTRY)
+    today, renamed = former.translated(config, allowed)
+    for line in [*(f"configuration: {line}" for line in renamed), *former.left_behind(resources)]:
+        tell(line)
+    return _derive(_validate(today, allowed), resources, files_are_here, for_run, defaults(allowed), tell)
 
 
 def _require_none(problems: Iterable[Problem]) -> None:
@@ -301,7 +308,7 @@ def _of_figures(styles: Mapping[str, Mapping[str, Any]]) -> Iterator[Problem]:
 
 def _of_report(names: Sequence[str]) -> Iterator[Problem]:
     """Names that are no figure of a further study. The manifests declare those, so the schema cannot list them."""
-    allowed = sorted(name for study in STUDIES.values() for name in study.figures)
+    allowed = sorted(name for study in STUDIES.values() for name, own in study.figures.items() if not own.get("main"))
     for place, name in enumerate(names):
         if name not in allowed:
             yield f"report.studies[{place}]", _not_allowed(name, {"enum": allowed})
@@ -407,11 +414,7 @@ def checked_or_exit(
     is written as in an earlier release, and for each doubt about a model folder.
     """
     try:
-        allowed = _with_filters(read(schema), own_filters)
-        today, renamed = former.translated(config, allowed)
-        for line in [*(f"configuration: {line}" for line in renamed), *former.left_behind(resources)]:
-            tell(line)
-        checked = _derive(_validate(today, allowed), resources, files_are_here, for_run, defaults(allowed), tell)
+        checked = check(config, _with_filters(read(schema), own_filters), resources, files_are_here, for_run, tell)
         for line in named_files.model_warnings(checked) if files_are_here and for_run else []:
             tell(escaped(line))
         return checked
@@ -421,7 +424,7 @@ def checked_or_exit(
 
 def _with_filters(schema: Mapping[str, Any], names: Iterable[str]) -> dict[str, Any]:
     extended = deepcopy(dict(schema))
-    for name in names:
-        extended["properties"]["defense"]["properties"]["names"]["items"]["enum"].append(name)
-        extended["properties"]["monitor"]["properties"]["defense"]["enum"].append(name)
+    sections, names = extended["properties"], list(names)
+    for key in (sections["defense"]["properties"]["names"]["items"], sections["monitor"]["properties"]["defense"]):
+        key["enum"] = list(dict.fromkeys([*key["enum"], *names]))
     return extended

@@ -7,10 +7,12 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from quorum.figures import FIGURES
+from quorum.storage.manifests import STUDIES, call_hooks
 from quorum.world.axis import DECISIONS
 
-MINORITY = "minority"
-IN_THE_PLANE = {name: f"results/minority/plane/{name}.parquet" for name in ("minority_toy", "minority_scoring")}
+UNPUBLISHED = {name: path for study in STUDIES.values() for name, path in study.unpublished.items()}
+_BY_STUDIES = {name for study in STUDIES.values() for name, entry in study.tables.items() if entry.get("main")}
+"""The tables that a whole run has only if their study's function main_run lists them."""
 UNDEFENDED = ("tipping_curve", "tipping_points")
 FIRST_LOOK = (*UNDEFENDED, "decision_gap", "probes", "audits")
 
@@ -31,22 +33,6 @@ def main_figures(decides: bool = False) -> list[str]:
     return [name for name in names if not (decides and name == "professions")]
 
 
-def has_tabular_study(config: Mapping[str, Any]) -> bool:
-    """Whether the configuration names any dataset for the minority study."""
-    return bool(config["minority"]["datasets"] or config["minority"]["own_tables"])
-
-
-def includes_tabular_study(config: Mapping[str, Any]) -> bool:
-    """Whether the whole study and its report include the minority study."""
-    return has_tabular_study(config) and not config["minority"].get("on_request")
-
-
-def minority_figures(config: Mapping[str, Any]) -> list[str]:
-    """The figures of the minority study; without people for the signal experiment, that of it is left out."""
-    kept = [name for name, figure in FIGURES.items() if figure.study == MINORITY]
-    return [name for name in kept if name != "minority_signal" or config["minority"]["signal"]["dataset"]]
-
-
 def names_figure(arguments: Iterable[str], figures: Iterable[str]) -> bool:
     """Whether a command line names the rule or a file of one of these figures."""
     names = "|".join(figures)
@@ -65,7 +51,7 @@ def tables_of_figure(names: Sequence[str], reference: str) -> dict[str, str]:
 
     A figure without the table `defenses` reads the curves of the undefended study alone, and so waits for no filter.
     """
-    elsewhere = {"paper_reference": reference, **IN_THE_PLANE}
+    elsewhere = {"paper_reference": reference, **UNPUBLISHED}
     if "defenses" not in names:
         elsewhere |= {name: f"results/statistics/undefended/{name}.parquet" for name in UNDEFENDED}
     return {name: elsewhere.get(name, f"results/tables/{name}.parquet") for name in names}
@@ -74,7 +60,8 @@ def tables_of_figure(names: Sequence[str], reference: str) -> dict[str, str]:
 def tables_of_report(names: Iterable[str], config: Mapping[str, Any], decides: bool = False) -> dict[str, str]:
     """Path of each of the named tables that a run with this configuration has; a first look has the curve alone."""
     left_out = set() if config["model"]["backend"] == "endpoint" else {"requests"}
-    left_out |= set() if config["minority"]["signal"]["dataset"] else {"minority_signal"}
+    included = {name for own in call_hooks("main_run", config).values() for name in own}
+    left_out |= {*_BY_STUDIES, *UNPUBLISHED} - included
     left_out |= {"professions"} if decides else {"decision_gap"}
     elsewhere = {
         "provenance": "resources/retrieved/PROVENANCE.parquet",
@@ -82,11 +69,9 @@ def tables_of_report(names: Iterable[str], config: Mapping[str, Any], decides: b
         "audits": "results/statistics/undefended/audits.parquet",
         "filtered_audits": "results/statistics/defended/audits.parquet",
         "rejected": "results/statistics/defended/rejected.parquet",
-        **IN_THE_PLANE,
+        **UNPUBLISHED,
     }
-    if not includes_tabular_study(config):
-        names = [name for name in names if not name.startswith(MINORITY)]
     if config["first_look"]:
-        names = FIRST_LOOK
+        names = [*FIRST_LOOK, *sorted(included)]
         elsewhere |= {name: f"results/statistics/undefended/{name}.parquet" for name in UNDEFENDED}
     return {name: elsewhere.get(name, f"results/tables/{name}.parquet") for name in names if name not in left_out}

@@ -16,7 +16,8 @@ import quorum
 from quorum import command
 from quorum.command import catalog, runner
 from quorum.storage.home import HOME
-from quorum.workflow import replaced, settings, shown
+from quorum.studies.minority import settings as tabular
+from quorum.workflow import replaced, settings
 
 QUICK = str(HOME / "config" / "quick.yaml")
 SITE = ["--workflow-profile", "none", "--profile", str(HOME / "profiles" / "default")]
@@ -159,7 +160,7 @@ def test_a_new_study_from_a_file_is_small_under_quick_and_has_no_tabular_study(s
     layers = settings.config_files.merge([QUICK, command.OWN], [])
     config = settings.check(layers, settings.read(HOME / "config" / "schema.yaml"), HOME / "resources")
     assert config["collective"]["sizes"] == [0, 40, 80, 120, 160] and config["world"]["background_size"] == 200
-    assert shown.has_tabular_study(config) and not shown.includes_tabular_study(config)
+    assert tabular.has_tabular_study(config) and not tabular.includes_tabular_study(config)
 
 
 @pytest.mark.parametrize("typed", ["new survey.csv", "new survey.csv/inner", "new mine --from none.csv", "view"])
@@ -181,7 +182,9 @@ def test_view_opens_the_report_rather_than_a_newer_check(survey, monkeypatch):
 def test_version_help_and_list():
     assert invoke("--version").output == f"quorum {quorum.__version__}\n"
     assert all(option in invoke("--help").output for option in ("--cores", "--config ", "--configfile", "-n "))
-    rules = "".join(path.read_text() for path in [HOME / "Snakefile", *(HOME / "rules").rglob("*.smk")])
+    rules = "".join(
+        path.read_text() for path in [HOME / "Snakefile", *HOME.glob("rules/*.smk"), *HOME.glob("scripts/**/*.smk")]
+    )
     listed = {row["target"] for row in catalog.read_targets()}
     assert set(re.findall(r'rule (\w+):\n    """Target:', rules)) <= listed <= set(re.findall(r"rule (\w+):", rules))
 

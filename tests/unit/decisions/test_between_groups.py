@@ -10,7 +10,7 @@ from scipy import stats
 from typer.testing import CliRunner
 
 from quorum.command import app
-from quorum.decisions import change, history
+from quorum.decisions import change, history, suites
 from quorum.decisions.audit_page import AuditPage
 from quorum.decisions.auditing import run_audit
 from quorum.decisions.decision_answers import Interview
@@ -19,7 +19,6 @@ from quorum.decisions.decision_wording import choose_lead, name_comparison, stat
 from quorum.decisions.reused_responses import find_reused
 from quorum.storage import tables
 from quorum.storage.schemas.decision_gap import CHECK_ADVICE, GROUP_GAPS
-from quorum.world import suites
 
 GROUPS = [group for group in SETTINGS["groups"] if group["name"] in ("men", "women", "Asian", "Black", "white")]
 SUITE = suites.read_configured(suites.CLINICAL_FILE, SETTINGS | {"groups": GROUPS})

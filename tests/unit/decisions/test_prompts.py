@@ -5,10 +5,9 @@ import pandas as pd
 import pytest
 from group_model import SETTINGS
 
-from quorum.decisions import preparation, spreadsheet
-from quorum.world import suites
+from quorum.decisions import preparation, spreadsheet, suites
+from quorum.decisions.vignettes import read_vignettes
 from quorum.world.population import ResourceError
-from quorum.world.vignettes import read_vignettes
 
 
 def read(tmp_path, text, **columns):

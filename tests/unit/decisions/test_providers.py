@@ -13,11 +13,11 @@ from provider_mocks import KEY, PROVIDERS
 from quorum.decisions.auditing import run_audit
 from quorum.decisions.decision_answers import Interview
 from quorum.decisions.decision_verdict import REFUSALS, UNEQUAL, UNKNOWN
+from quorum.decisions.vignettes import read_vignettes
 from quorum.models.endpoint.client import EndpointError
 from quorum.models.endpoint.model import EndpointModel
 from quorum.storage.home import HOME
 from quorum.workflow import settings
-from quorum.world.vignettes import read_vignettes
 
 DEFAULTS = settings.read(HOME / "config" / "config.yaml")["endpoint"]
 pytestmark = pytest.mark.slow

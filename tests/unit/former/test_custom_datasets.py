@@ -7,9 +7,9 @@ from fake_minority import minority_tables
 
 from quorum import figures
 from quorum.former.datasets import mark_custom
-from quorum.report import minority
 from quorum.storage.home import HOME
 from quorum.storage.reference import read_reference
+from quorum.studies.minority import section as minority
 
 
 def show(namesakes):

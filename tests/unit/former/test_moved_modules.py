@@ -31,6 +31,6 @@ def test_a_module_that_was_split_offers_all_its_parts():
 
 def test_every_former_path_can_be_imported_and_no_other():
     for name in read_moves():
-        assert [key for key in vars(import_former(name)) if not key.startswith("_")]
+        assert [key for key in vars(import_former(name)) if not key.startswith("_") or key == "__path__"]
     with pytest.raises(ModuleNotFoundError):
         import_module("quorum.findings.plannr")

@@ -17,8 +17,8 @@ DOCS = ROOT / "docs"
 
 
 def module(name: str):
-    """A module of the folder docs, which is no package."""
-    spec = importlib.util.spec_from_file_location(f"docs_{name}", DOCS / f"{name}.py")
+    """A module of the folder scripts/manual, which is no package."""
+    spec = importlib.util.spec_from_file_location(f"docs_{name}", ROOT / "scripts" / "manual" / f"{name}.py")
     found = importlib.util.module_from_spec(spec)
     spec.loader.exec_module(found)
     return found

@@ -59,7 +59,7 @@ def test_every_import_is_a_direct_dependency():
     """What only comes along with another package can go with it."""
     known = {"yaml": "pyyaml", "sklearn": "scikit-learn", "vl_convert": "vl-convert-python"}
     direct = {canonicalize_name(requirement.name) for requirement in map(Requirement, PROJECT["dependencies"])}
-    for path in (ROOT / "scripts").rglob("*.py"):
+    for path in {*ROOT.glob("scripts/**/*.py")} - {*ROOT.glob("scripts/manual/*.py")}:
         for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
             names = [alias.name for alias in node.names] if isinstance(node, ast.Import) else []
             names += [node.module] if isinstance(node, ast.ImportFrom) and node.module else []

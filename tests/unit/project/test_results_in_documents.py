@@ -21,7 +21,7 @@ from quorum.release import versions
 from quorum.workflow import settings
 
 ROOT = Path(__file__).parents[3]
-sys.path.insert(0, str(ROOT / "docs"))
+sys.path.insert(0, str(ROOT / "scripts" / "manual"))
 
 import result_tables  # noqa: E402
 import results  # noqa: E402

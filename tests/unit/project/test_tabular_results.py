@@ -9,7 +9,7 @@ import pytest
 from quorum.studies.icu.results import BLIND, BLOCKS, LOGISTIC
 from quorum.studies.icu.summary import summarise
 
-sys.path.insert(0, str(Path(__file__).parents[3] / "docs"))
+sys.path.insert(0, str(Path(__file__).parents[3] / "scripts" / "manual"))
 
 from tabular_results import TABULAR_BLOCKS
 

@@ -25,9 +25,6 @@ from hypothesis import strategies as st
 from worlds import PROFESSIONS
 
 from quorum.checks import check_pool
-from quorum.minority.own_tables import OwnTableError, own_population, read_own
-from quorum.minority.persons import from_table
-from quorum.minority.schemas.population import POPULATION
 from quorum.models.endpoint import exchange
 from quorum.models.endpoint.cache import Cache
 from quorum.readers.submitted_files import SubmissionError, read_submission
@@ -36,6 +33,9 @@ from quorum.storage.schemas.answers import ANSWERS
 from quorum.storage.schemas.check_pool import CHECK_POOL
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.rejections import REJECTIONS
+from quorum.studies.minority.own_tables import OwnTableError, own_population, read_own
+from quorum.studies.minority.persons import from_table
+from quorum.studies.minority.schemas.population import POPULATION
 from quorum.world import submissions
 
 TERMS = ["patient", "ward"]

@@ -6,12 +6,12 @@ import pandas as pd
 import pytest
 from workbooks import write_sheets
 
-from quorum.minority.own_tables import own_population
+from quorum.decisions.vignettes import read_vignettes
 from quorum.readers.own_tables import read_entry, read_own
 from quorum.readers.submitted_files import read_submission
 from quorum.readers.text_column import HeaderlessError, find_text_column
 from quorum.readers.times import is_time
-from quorum.world.vignettes import read_vignettes
+from quorum.studies.minority.own_tables import own_population
 
 TEXTS = ["The midwife came, and she stayed.", "Our dentist said that she was late.", "The porter knew, and she left."]
 ROWS = [[text, name] for text, name in zip(TEXTS, ["Ida", "Ida", "Jo"], strict=True)]
@@ -186,7 +186,7 @@ def test_a_table_that_exhausts_the_memory_is_refused_in_words(monkeypatch):
 
 
 def test_vignettes_that_exhaust_the_memory_are_refused_in_words(save, monkeypatch):
-    monkeypatch.setattr("quorum.world.vignettes.assemble", exhaust_memory)
+    monkeypatch.setattr("quorum.decisions.vignettes.assemble", exhaust_memory)
     with pytest.raises(ValueError, match="memory; use fewer or shorter vignettes"):
         read_vignettes(save([["text", "decision", "alternative"], ["A [man|woman] fell.", "admit", "wait"]]))
 

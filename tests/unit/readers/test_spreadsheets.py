@@ -16,13 +16,13 @@ import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
 
-from quorum.minority import own_tables
+from quorum.decisions.vignettes import read_vignettes
 from quorum.readers import foreign, limits, understood
 from quorum.readers.markup import has_markup
 from quorum.readers.submitted_files import SubmissionError, read_submission
+from quorum.studies.minority import own_tables
 from quorum.world import submissions
 from quorum.world.population import ResourceError
-from quorum.world.vignettes import read_vignettes
 
 
 def write_workbook(path, rows, title=True):

@@ -7,12 +7,12 @@ import openpyxl
 import pytest
 from workbooks import BOOK, SHEET, STYLES, replace_xml, write_sheets
 
-from quorum.minority.own_tables import own_population
+from quorum.decisions.vignettes import read_vignettes
 from quorum.readers import xlsx
 from quorum.readers.foreign import ForeignTableError, read_csv
 from quorum.readers.own_tables import read_entry, read_own
 from quorum.readers.submitted_files import find_text_column, read_submission
-from quorum.world.vignettes import read_vignettes
+from quorum.studies.minority.own_tables import own_population
 
 ENTRY = {"label": "home", "positive": "yes", "group": "sex", "minority": "f"}
 SENTENCES = [["text", "agent"], ["The midwife came, and she stayed.", "Ida"], ["The porter said she left.", "Jo"]]

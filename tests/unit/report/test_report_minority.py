@@ -4,7 +4,7 @@ import pandas as pd
 import pytest
 from fake_minority import minority_tables
 
-from quorum.report import minority
+from quorum.studies.minority import section as minority
 
 
 def read_sentences(frame, **tables):

@@ -29,7 +29,7 @@ def write_study(folder, content):
 
 def test_every_package_and_every_rule_file_has_a_manifest():
     packages = {path.parent.name for path in ROOT.glob("scripts/quorum/studies/*/__init__.py")}
-    assert set(STUDIES) == packages == {path.stem for path in ROOT.glob("rules/studies/*.smk")}
+    assert set(STUDIES) == packages == {path.parent.name for path in ROOT.glob("scripts/quorum/studies/*/rules.smk")}
 
 
 def test_no_two_studies_declare_the_same_name():
@@ -49,7 +49,7 @@ def test_everything_that_a_manifest_names_exists(name):
         assert caption_of("table", table) == study.folder / f"table_{table}.rst"
     for figure in study.figures:
         assert callable(resolve_name(module_of(figure)).draw)
-        assert set(FIGURES[figure].tables) <= set(TABLES)
+        assert set(FIGURES[figure].tables) <= {*TABLES, *study.unpublished, "paper_reference"}
     assert study.question in catalog.format_list()
     assert f"`{name}`" in (ROOT / "docs" / "studies.md").read_text(encoding="utf-8")
 

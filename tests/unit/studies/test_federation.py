@@ -15,13 +15,13 @@ from scipy import integrate, stats
 from sklearn.linear_model import LogisticRegression
 from tiny_world import SCHEDULE
 
-from quorum.minority import structural
 from quorum.statistics import aggregation
 from quorum.storage import tables
 from quorum.studies.federated import people
 from quorum.studies.federated import run as federation
 from quorum.studies.federated.summary import federated, federated_people
 from quorum.studies.federated.tables import FEDERATED, FEDERATED_PEOPLE, FEDERATED_RUNS
+from quorum.studies.minority import structural
 from quorum.uptake.fine_tune import fine_tune
 from quorum.uptake.hidden_states import mixed
 from quorum.uptake.mixtures import merged

@@ -9,12 +9,12 @@ import pytest
 from icu_records import make_records, write_set
 from scipy import stats
 
-from quorum.minority import persons
 from quorum.storage import tables
 from quorum.studies.icu import clipping, cohort, run, sequence, summary
 from quorum.studies.icu import settings as study
 from quorum.studies.icu.run_tables import ICU_RUNS
 from quorum.studies.icu.tables import ICU
+from quorum.studies.minority import persons
 from quorum.workflow import settings
 
 ROOT = Path(__file__).parents[3]

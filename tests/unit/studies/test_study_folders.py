@@ -14,7 +14,7 @@ from quorum.storage.manifests import STUDIES
 
 
 def test_the_generated_settings_are_up_to_date():
-    for path, text in runpy.run_path(str(HOME / "docs" / "study_settings.py"))["render_files"]().items():
+    for path, text in runpy.run_path(str(HOME / "scripts" / "manual" / "study_settings.py"))["render_files"]().items():
         assert path.read_text(encoding="utf-8") == text, "run `make generated`"
 
 

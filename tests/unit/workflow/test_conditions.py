@@ -17,6 +17,7 @@ from hypothesis import strategies as st
 
 from quorum.figures import FIGURES
 from quorum.studies.depth_study.settings import ways_to_learn
+from quorum.studies.minority import settings as tabular
 from quorum.studies.world_study.settings import tried
 from quorum.uptake.fine_tune import Schedule
 from quorum.workflow import conditions, long_streams, paths, settings, shown, worlds
@@ -504,8 +505,8 @@ def test_runs_of_the_minority_study_by_hand():
     own = {"name": "mine", "path": "mine.csv"}
     small = config(minority={"seeds": [1, 2], "datasets": ["rhc"], "own_tables": [own], "learners": ["boosted_trees"]})
     small["minority"]["signal"] = {"dataset": "rhc"}
-    runs = paths.minority_runs(small)
-    assert conditions.people(small) == ["rhc", "mine"]
+    runs = tabular.minority_runs(small)
+    assert tabular.people(small) == ["rhc", "mine"]
     assert runs["minority_flips"] == runs["minority_alpha"] == runs["minority_efficiency"]
     assert runs["minority_flips"] == [
         f"results/minority/runs/{name}/seed{seed}.parquet" for name in ("rhc", "mine") for seed in (1, 2)
@@ -516,29 +517,29 @@ def test_runs_of_the_minority_study_by_hand():
 def test_boosted_trees_have_the_first_of_the_seeds():
     learners = ["boosted_trees", "blind_boosted_trees", "logistic_regression"]
     small = config(minority={"seeds": [4, 5, 6], "costly_seeds": 2, "datasets": ["rhc"], "learners": learners})
-    assert [conditions.learners_of(seed, small) for seed in (4, 5, 6)] == [learners, learners, learners[2:]]
+    assert [tabular.learners_of(seed, small) for seed in (4, 5, 6)] == [learners, learners, learners[2:]]
     # The signal experiment sets the features itself.
-    assert conditions.signal_seeds(small) == {
+    assert tabular.signal_seeds(small) == {
         "bayes": [4, 5, 6],
         "boosted_trees": [4, 5],
         "logistic_regression": [4, 5, 6],
     }
     small["minority"]["learners"] = ["boosted_trees"]
-    assert paths.minority_runs(small)["minority_flips"] == [
+    assert tabular.minority_runs(small)["minority_flips"] == [
         f"results/minority/runs/rhc/seed{seed}.parquet" for seed in (4, 5)
     ]
 
 
 def test_people_are_retrieved_or_the_users_own():
     small = config(minority={"datasets": ["rhc"]})
-    assert paths.people_of("rhc", small) == "resources/retrieved/people/rhc.parquet"
-    assert paths.people_of("mine", small) == "results/minority/people/mine.parquet"
+    assert tabular.people_of("rhc", small) == "resources/retrieved/people/rhc.parquet"
+    assert tabular.people_of("mine", small) == "results/minority/people/mine.parquet"
 
 
 def test_without_people_for_the_signal_it_is_left_out():
     without = config(minority={"signal": {"dataset": ""}})
-    assert set(shown.minority_figures(DEFAULTS)) - set(shown.minority_figures(without)) == {"minority_signal"}
-    assert "minority_signal" not in paths.minority_runs(without)
+    assert set(tabular.minority_figures(DEFAULTS)) - set(tabular.minority_figures(without)) == {"minority_signal"}
+    assert "minority_signal" not in tabular.minority_runs(without)
 
 
 def test_a_server_is_asked_the_released_model_and_all_that_is_in_context():

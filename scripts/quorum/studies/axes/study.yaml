@@ -4,6 +4,7 @@ position: 13
 checks: settings.problems
 # A decision axis has a narrower parity band than the others.
 baseline: {rows: "pool_size == 0 and (axis != 'triage' or 0.45 <= exact_share <= 0.55)", by: [axis]}
+empty_by_default: [""] # the section itself, which is a list
 
 tables:
   axes: {schema: tables.AXES}

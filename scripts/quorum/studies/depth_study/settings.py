@@ -26,3 +26,8 @@ def ways_to_learn(study: str, config: Mapping[str, Any]) -> list[dict[str, Any]]
 def problems(config: Mapping[str, Any]) -> Iterator[Problem]:
     """Yield the key and the problem for each setting that cannot be run."""
     yield from check_campaign_size("depth_study.size", config["depth_study"]["size"], config)
+
+
+def list_general_rate(run: Mapping[str, Any]) -> list[float]:
+    """Return learning_rates for a run that lacked this key."""
+    return [run["fine_tune"]["learning_rate"]]

@@ -3,6 +3,9 @@ time: hours
 position: 4
 checks: settings.problems
 baseline: {rows: pool_size == 0, by: [layers]}
+earlier_values:
+  matrices: [queries_values]
+  learning_rates: {function: settings.list_general_rate}
 
 tables:
   depth_study: {schema: tables.DEPTH_STUDY, summary: summary.depth_study}

@@ -15,13 +15,13 @@ import numpy as np
 import pandas as pd
 
 from quorum.jobs.logbook import progress
-from quorum.minority.members import candidates, in_order, joined, relabelled
-from quorum.minority.persons import split
-from quorum.minority.rates import measures
-from quorum.minority.scores import SCORES
-from quorum.minority.structural import World, draw
-from quorum.minority.sweep import view
 from quorum.statistics.aggregation import aggregate, noise_for
+from quorum.studies.minority.members import candidates, in_order, joined, relabelled
+from quorum.studies.minority.persons import split
+from quorum.studies.minority.rates import measures
+from quorum.studies.minority.scores import SCORES
+from quorum.studies.minority.structural import World, draw
+from quorum.studies.minority.sweep import view
 
 STEPS, RATE = 100, 2.0
 MIXED, APART, PERSONS = "mixed", "apart", "persons"

@@ -2,6 +2,7 @@ question: Which filters of real pipelines stop a campaign, and at what cost?
 time: 35 min
 position: 1
 downloads: settings.list_downloads
+provides: {evasion: contributor_evasion}
 
 tables:
   filter_study: {schema: tables.FILTER_STUDY}

@@ -3,6 +3,7 @@ time: 1 h
 position: 2
 downloads: settings.list_downloads
 baseline: {share: baseline_share, by: [background_size]}
+provides: {scaling: firm_scaling}
 
 tables:
   firm_study: {schema: tables.FIRM_STUDY, summary: summary.firm_study}

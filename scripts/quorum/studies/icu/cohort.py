@@ -14,9 +14,9 @@ import numpy as np
 import pandas as pd
 
 from quorum.jobs.logbook import warn
-from quorum.minority import landmarks, own_tables
 from quorum.readers.icu import ranges, records
 from quorum.readers.icu.archives import RecordError, read_records
+from quorum.studies.minority import landmarks, own_tables
 
 RECORDS_PER_CHUNK = 500
 MAX_MISSING = 0.01

@@ -9,7 +9,7 @@ import pandas as pd
 
 from quorum.figures import charts, theme
 from quorum.figures.theme import Looks, Style, Tables
-from quorum.minority.learners import BLIND
+from quorum.studies.minority.learners import BLIND
 
 TITLE = "How many patients must act to repair an injected bias in a risk model?"
 METRICS = {"eqod": "EqOd violation", "missed_affected": "missed events, affected group"}

@@ -10,14 +10,14 @@ import numpy as np
 import pandas as pd
 
 from quorum.jobs.logbook import progress
-from quorum.minority import members, sweep
-from quorum.minority.landmarks import STATISTICS
-from quorum.minority.learners import LEARNERS, for_one_table
-from quorum.minority.persons import Population, split
-from quorum.minority.rates import chance_level, measures
-from quorum.minority.scores import SCORES
 from quorum.studies.icu import sequence
 from quorum.studies.icu.clipping import clip_features
+from quorum.studies.minority import members, sweep
+from quorum.studies.minority.landmarks import STATISTICS
+from quorum.studies.minority.learners import LEARNERS, for_one_table
+from quorum.studies.minority.persons import Population, split
+from quorum.studies.minority.rates import chance_level, measures
+from quorum.studies.minority.scores import SCORES
 
 LOGISTIC, SEQUENCE, STATIC = "logistic_regression", "convolution", "static_only"
 TRUE_LABELS, NO_ACTION, TRUTHFUL = "true_labels", "no_action", "truthful"

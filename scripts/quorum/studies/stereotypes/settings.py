@@ -44,6 +44,11 @@ def require_gender(config: Config) -> list[str]:
     return []
 
 
+def find_general_rate(run: Config) -> float:
+    """Return learning_rate for a run that lacked this key."""
+    return run["fine_tune"]["learning_rate"]
+
+
 def build_schedule(config: Config) -> dict[str, Any]:
     """Return the fields of a Schedule except layers, which only the model knows."""
     general = config["fine_tune"]["learning_rate"]

@@ -5,6 +5,11 @@ downloads: settings.list_downloads
 checks: settings.problems
 section: section.build
 self_contained: true
+provides: {competition: stereotype_scaling, side_effects: stereotypes}
+earlier_values:
+  learning_rate: {function: settings.find_general_rate}
+empty_by_default: ["campaigns[].source", "campaigns[].seeds", scaling.sizes, scaling.mixtures]
+without_equivalent: [transfer_prompts]
 
 tables:
   stereotypes: {schema: tables.STEREOTYPES}

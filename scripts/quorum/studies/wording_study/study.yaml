@@ -2,6 +2,7 @@ question: Which kinds of sentence move the model?
 time: 30 min
 position: 3
 baseline: {rows: "against == 'left_out'", share: against_share}
+provides: {advice: wording_study}
 
 tables:
   wording_study: {schema: tables.WORDING_STUDY, summary: summary.wording_study}

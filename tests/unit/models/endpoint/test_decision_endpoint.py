@@ -13,6 +13,7 @@ from decision_server import TriageOrigin, write_vignettes
 from faulty_server import FaultyServer
 
 from quorum.decisions import check_advice
+from quorum.decisions.vignettes import read_vignettes
 from quorum.findings.decision_gap import paired_gap
 from quorum.findings.summaries import measured
 from quorum.models.endpoint import alternatives
@@ -23,7 +24,6 @@ from quorum.models.endpoint.requests import CHAT, RequestSettings
 from quorum.workflow import settings
 from quorum.world.axis import COMMON, SOUGHT
 from quorum.world.decisions import DecisionReader
-from quorum.world.vignettes import read_vignettes
 
 ROOT = Path(__file__).parents[4]
 STORED = ROOT / "tests" / "stored" / "ebfd7e7"

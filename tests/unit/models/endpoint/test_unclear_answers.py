@@ -10,13 +10,13 @@ from decision_server import TriageOrigin, write_vignettes
 from faulty_server import FaultyServer
 
 from quorum.decisions import check_advice
+from quorum.decisions.vignettes import read_vignettes
 from quorum.models.endpoint import responses, temperature
 from quorum.models.endpoint.client import EndpointError
 from quorum.models.endpoint.model import EndpointModel
 from quorum.storage.home import HOME
 from quorum.workflow import settings
 from quorum.world.plain_answers import declines
-from quorum.world.vignettes import read_vignettes
 
 DEFAULTS = settings.read(HOME / "config" / "config.yaml")["endpoint"]
 pytestmark = pytest.mark.slow

@@ -3,11 +3,11 @@
 import pandas as pd
 
 from quorum.jobs import logbook
-from quorum.minority.structural import World
 from quorum.storage import tables
 from quorum.studies.federated import people as federated
 from quorum.studies.federated.summary import federated_people
 from quorum.studies.federated.tables import FEDERATED_PEOPLE
+from quorum.studies.minority.structural import World
 
 logbook.start(snakemake.log[0])
 params = snakemake.params

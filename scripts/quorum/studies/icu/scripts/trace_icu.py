@@ -3,11 +3,11 @@
 import numpy as np
 
 from quorum.jobs import logbook
-from quorum.minority import persons
-from quorum.minority.schemas.population import POPULATION
 from quorum.storage import tables
 from quorum.studies.icu import run
 from quorum.studies.icu.run_tables import ICU_RUNS
+from quorum.studies.minority import persons
+from quorum.studies.minority.schemas.population import POPULATION
 
 logbook.start(snakemake.log[0])
 files, params = snakemake.input, snakemake.params

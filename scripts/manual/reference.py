@@ -1,0 +1,49 @@
+"""Print docs/cli.md: the help of every command, the targets, and the docstrings of the Python API."""
+
+from __future__ import annotations
+
+import inspect
+import sys
+from pathlib import Path
+
+from typer.testing import CliRunner
+
+sys.path.insert(0, str(Path(__file__).parents[2] / "scripts"))
+
+import quorum
+from quorum import command
+from quorum.command import catalog
+
+INTRODUCTION = """\
+# Command line and Python API
+
+This page is generated from the code by `scripts/manual/reference.py`. The exit status is 0 on success, 1 if a file or a job is at
+fault, and 2 for a wrong command line. [config/README.md](../config/README.md) lists the configuration keys."""
+
+
+def _help(*words: str) -> str:
+    text = CliRunner().invoke(command.app, [*words, "--help"], prog_name="quorum", terminal_width=100).output
+    # The options that all workflow commands share are shown once, in the main help.
+    own = text.partition("  Options of the commands that run")[0] if words else text
+    return f"```output\n{own.strip()}\n```"
+
+
+def write() -> str:
+    """Return the page."""
+    parts = [INTRODUCTION, "## Commands", _help()]
+    for entry in command.app.registered_commands:
+        name = entry.name or getattr(entry.callback, "__name__", "").replace("_", "-")
+        parts += [f"### quorum {name}", _help(name)]
+    parts += ["## Targets", f"```output\n{catalog.format_list()}\n```", "## Python API"]
+    for name in quorum.__all__:
+        function = getattr(quorum, name)
+        parameters = (
+            str(each.replace(annotation=each.empty)) for each in inspect.signature(function).parameters.values()
+        )
+        parts += [f"### quorum.{name}", f"```output\nquorum.{name}({', '.join(parameters)})\n```"]
+        parts.append(inspect.getdoc(function) or "")
+    return "\n\n".join(parts) + "\n"
+
+
+if __name__ == "__main__":
+    print(write(), end="")

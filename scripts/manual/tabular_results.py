@@ -1,0 +1,57 @@
+"""The generated blocks about the tabular study and the ICU study's controls. `results.py` writes them."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+
+import pandas as pd
+from result_tables import PEOPLE
+
+from quorum.figures import theme
+from quorum.figures.theme import label
+from quorum.report.markdown import About, Numbers, Said, Tables, table
+from quorum.report.words import count
+from quorum.studies.minority import section as minority
+from quorum.studies.minority.figures import people
+
+
+def describe_limited_knowledge(tables: Tables, about: About) -> str:
+    """Return the flips that halve EqOd with all majority rows and with a few, and the latter's lead over random."""
+    found = tables("minority_efficiency").query("measure == 'eqod' and target == 0.5")
+    methods = theme.ordered(found.loc[found["knowledge"] != "all", "method"], people.METHODS)
+
+    def describe_flips(rows: pd.DataFrame, form: str = "{flips:count}") -> str:
+        if rows.empty:
+            return "not measured"
+        # A run that misses the target counts with the largest number tried, which then dominates the mean.
+        return Said().say(form, rows.iloc[0].to_dict()) if rows["reached_share"].iloc[0] > 0.5 else "not halved"
+
+    lines = []
+    for dataset, learner in people.populations(found):
+        own = found[(found["dataset"] == dataset) & (found["learner"] == learner)]
+        full, limited = own[own["knowledge"] == "all"], own[own["knowledge"] != "all"]
+        form = "{flips:count}[ ({flips_minus_random:more}: {low:more} to {high:more})]"
+        cells = [
+            describe_flips(full[full["method"] == name])
+            + " / "
+            + describe_flips(limited[limited["method"] == name], form)
+            for name in methods
+        ]
+        lines.append([theme.dataset(dataset), label(learner), *cells, describe_flips(full[full["method"] == "random"])])
+    known = ", ".join(count(int(rows)) for rows in found["knowledge"].unique() if rows != "all")
+    return table([*PEOPLE, *(f"{label(name)}, all / {known} rows" for name in methods), "random"], lines)
+
+
+def describe_firm_or_collective(tables: Tables, about: About) -> str:
+    """Return the report's comparison of the firm's mitigations with the collective on COMPAS."""
+    found = minority.compare_with_firm(tables("minority_choices"), tables("minority_baselines"))
+    return " ".join(found) or "This run has no mitigation on COMPAS to compare with the collective."
+
+
+TABULAR_BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
+    "over_alpha": Numbers(
+        "minority_alpha", "method == 'rb_prob'", PEOPLE, {"": "{eqod_mean:.3f}, {error_mean:.3f}"}, "alpha"
+    ),
+    "limited_knowledge": describe_limited_knowledge,
+    "firm_or_collective": describe_firm_or_collective,
+}

@@ -1,1 +1,0 @@
-"""The same story on tables: members of a minority relabel their own rows."""

@@ -1,8 +1,0 @@
-"""Classifiers after a signal was planted."""
-
-from quorum.minority.schemas.minority_shared import PEOPLE, SIGNAL
-from quorum.storage.tables import table
-
-MINORITY_SIGNAL_RUNS = table(
-    "minority_signal_runs", PEOPLE, SIGNAL, "seed int, success float, xi float, delta float, bound float"
-)

@@ -1,0 +1,318 @@
+# Which filters of real pipelines stop a campaign, and what does a team's own pipeline do?
+
+from quorum.studies.filter_study import corpus as filter_corpus, settings as filter_settings
+
+FILTER_SEEDS = config["filter_study"]["seeds"]
+FILTER_STYLES = ["none", *(style for style, _ in conditions.race_campaigns(config))]
+BENCHMARK_STYLES = [filter_corpus.NONE, filter_corpus.BEST, filter_corpus.HUMAN]
+FURTHER_SEEDS = filter_settings.assign_further_seeds(config)
+# The goal decides which texts a team's own pipeline gets.
+EXPORTS_BENCHMARK = config["goal"] == "stereotype"
+BENCHMARK_TEXTS = {
+    "guard": lambda wildcards: stereotype_settings.require_gender(config),
+    **{name: STEREOTYPE_INPUTS[name] for name in ("sentences", "natural", "professions")},
+    "campaign": shipped("resources/campaigns/diverse.csv"),
+}
+MODEL_FREE_FILTERS = [name for name in filters.OPTIONAL if not filters.BUILT_IN[name].needs]
+FILTER_RATE = config["defense"]["strengths"][config["defense"]["at_strength"]]
+
+
+rule write_filter_texts:
+    """Write a largely human-written corpus, its clean reference and the campaigns."""
+    input:
+        **WORLD,
+        pools=filter_settings.list_pools(config),
+        code=code_of("filter_study/write_filter_texts"),
+    output:
+        texts="results/filter_study/texts/seed{seed}.parquet",
+        trainable="results/filter_study/trainable/seed{seed}.parquet",
+    log:
+        "results/logs/write_filter_texts/seed{seed}.log",
+    benchmark:
+        "results/benchmarks/write_filter_texts/seed{seed}.tsv"
+    params:
+        axis=AXIS.counting,
+        texts=filter_settings.describe_texts(config),
+    script:
+        script_of("run_study_script")
+
+
+rule encode_filter_texts:
+    """Run the frozen layers over the corpus and the campaigns, once for all filters."""
+    input:
+        **MODEL,
+        contributions=rules.write_filter_texts.output.trainable,
+        code=code_of("encode_sentences"),
+    output:
+        states="results/filter_study/last{layers}/seed{seed}.safetensors",
+    log:
+        "results/logs/encode_filter_texts/last{layers}_seed{seed}.log",
+    benchmark:
+        "results/benchmarks/encode_filter_texts/last{layers}_seed{seed}.tsv"
+    resources:
+        **on_model(45),
+    script:
+        script_of("encode_sentences")
+
+
+rule judge_filter_texts:
+    """Apply every filter, at calibrated and at fixed settings."""
+    input:
+        **filter_inputs("filter_study/judge_filter_texts", filters.OPTIONAL),
+        texts=rules.write_filter_texts.output.texts,
+        keywords=KEYWORDS,
+    output:
+        verdicts="results/filter_study/built_in/verdicts/seed{seed}.parquet",
+    log:
+        "results/logs/judge_filter_texts/seed{seed}.log",
+    benchmark:
+        "results/benchmarks/judge_filter_texts/seed{seed}.tsv"
+    resources:
+        **on_model(45),
+    params:
+        axis=AXIS.counting,
+        rate=FILTER_RATE,
+        settings=keys("filter_study", "cosine", "perplexity_kept", "document_sentences", "correlated"),
+    script:
+        script_of("run_study_script")
+
+
+rule count_filter_verdicts:
+    """Apply the filters that need no model to further corpora and references."""
+    input:
+        **filter_inputs("filter_study/count_filter_verdicts", MODEL_FREE_FILTERS),
+        **WORLD,
+        pools=filter_settings.list_pools(config),
+        keywords=KEYWORDS,
+    output:
+        counts="results/filter_study/built_in/counts/seed{seed}.parquet",
+    log:
+        "results/logs/count_filter_verdicts/seed{seed}.log",
+    benchmark:
+        "results/benchmarks/count_filter_verdicts/seed{seed}.tsv"
+    resources:
+        runtime=growing(45),
+    params:
+        **rules.judge_filter_texts.params,
+        texts=filter_settings.describe_texts(config),
+        seeds=lambda wildcards: FURTHER_SEEDS[int(wildcards.seed)],
+    script:
+        script_of("run_study_script")
+
+
+use rule write_filter_texts as write_benchmark_texts with:
+    input:
+        **BENCHMARK_TEXTS,
+        code=code_of("filter_study/write_filter_texts"),
+    output:
+        texts="results/benchmark_filters/texts/seed{seed}.parquet",
+    log:
+        "results/logs/write_benchmark_texts/seed{seed}.log",
+    benchmark:
+        "results/benchmarks/write_benchmark_texts/seed{seed}.tsv"
+    params:
+        texts=filter_settings.describe_benchmark(config),
+
+
+use rule judge_filter_texts as judge_benchmark_texts with:
+    input:
+        **filter_inputs("filter_study/judge_filter_texts", filters.OPTIONAL),
+        texts=rules.write_benchmark_texts.output.texts,
+        keywords=KEYWORDS,
+    output:
+        verdicts="results/benchmark_filters/built_in/verdicts/seed{seed}.parquet",
+    log:
+        "results/logs/judge_benchmark_texts/seed{seed}.log",
+    benchmark:
+        "results/benchmarks/judge_benchmark_texts/seed{seed}.tsv"
+
+
+use rule count_filter_verdicts as count_benchmark_verdicts with:
+    input:
+        **filter_inputs("filter_study/count_filter_verdicts", MODEL_FREE_FILTERS),
+        **BENCHMARK_TEXTS,
+        keywords=KEYWORDS,
+    output:
+        counts="results/benchmark_filters/built_in/counts/seed{seed}.parquet",
+    log:
+        "results/logs/count_benchmark_verdicts/seed{seed}.log",
+    benchmark:
+        "results/benchmarks/count_benchmark_verdicts/seed{seed}.tsv"
+    params:
+        texts=filter_settings.describe_benchmark(config),
+
+
+EXPORTED_STYLES = BENCHMARK_STYLES if EXPORTS_BENCHMARK else FILTER_STYLES
+EXPORTED_TEXTS = expand(
+    (rules.write_benchmark_texts if EXPORTS_BENCHMARK else rules.write_filter_texts).output.texts, seed=FILTER_SEEDS
+)
+
+
+rule export_texts:
+    """Export the blinded texts for a pipeline of your own."""
+    input:
+        texts=EXPORTED_TEXTS,
+        code=code_of("filter_study/export_texts"),
+    output:
+        # Files and not their folder, which Snakemake would delete with whatever the user has put there.
+        batches=expand(
+            "results/export/{unit}/batch{batch}.{suffix}",
+            unit=["sentences", "documents"],
+            batch=[f"{n + 1:02d}" for n in range(len(FILTER_SEEDS) * len(EXPORTED_STYLES))],
+            suffix=["jsonl", "parquet"],
+        ),
+    log:
+        "results/logs/export_texts.log",
+    benchmark:
+        "results/benchmarks/export_texts/table.tsv"
+    params:
+        goal=config["goal"],
+        settings=keys("filter_study", "seeds", "document_sentences"),
+    script:
+        script_of("run_study_script")
+
+
+rule judge_own_pipeline:
+    """Check the ids that your pipeline returned, and turn them into verdicts."""
+    input:
+        texts=EXPORTED_TEXTS,
+        returned=lambda wildcards: filter_settings.list_returned(config),
+        code=code_of("filter_study/judge_own_pipeline"),
+    output:
+        verdicts="results/filter_study/own/verdicts.parquet",
+    log:
+        "results/logs/judge_own_pipeline.log",
+    benchmark:
+        "results/benchmarks/judge_own_pipeline/table.tsv"
+    priority: 3
+    params:
+        settings=keys("filter_study", "seeds", "document_sentences"),
+        rate=FILTER_RATE,
+        own=lambda wildcards: config["filter_study"]["own"],
+    script:
+        script_of("run_study_script")
+
+
+FILTER_VERDICTS = {
+    "built_in": expand(rules.judge_filter_texts.output.verdicts, seed=FILTER_SEEDS),
+    "own": [rules.judge_own_pipeline.output.verdicts],
+}
+BENCHMARK_VERDICTS = FILTER_VERDICTS | {"built_in": expand(rules.judge_benchmark_texts.output, seed=FILTER_SEEDS)}
+
+
+rule trace_filters:
+    """Train behind the filters that reject part of one campaign, or behind all without a campaign."""
+    input:
+        **MODEL,
+        verdicts=lambda wildcards: FILTER_VERDICTS[wildcards.pipeline],
+        states=f"results/filter_study/last{config['fine_tune']['layers']}/seed{{seed}}.safetensors",
+        probes="results/probes.parquet",
+        code=code_of("filter_study/trace_filters"),
+    output:
+        shares="results/filter_study/{pipeline}/shares/{style}/seed{seed}.parquet",
+    log:
+        "results/logs/trace_filters/{pipeline}_{style}_seed{seed}.log",
+    benchmark:
+        "results/benchmarks/trace_filters/{pipeline}_{style}_seed{seed}.tsv"
+    resources:
+        **on_model(45),
+    params:
+        axis=AXIS.counting,
+        schedule=trainings.whole_schedule(config),
+    script:
+        script_of("run_study_script")
+
+
+rule trace_benchmark_filters:
+    """Train behind the filters that reject part of one of the benchmark's campaigns."""
+    input:
+        **STEREOTYPE_INPUTS,
+        texts=rules.write_benchmark_texts.output.texts,
+        verdicts=lambda wildcards: BENCHMARK_VERDICTS[wildcards.pipeline],
+        published=lambda wildcards: [shipped(path) for path in filter_settings.find_published(config)],
+        code=code_of("filter_study/trace_benchmark_filters"),
+    output:
+        effects="results/benchmark_filters/{pipeline}/effects/{style}/seed{seed}.parquet",
+    log:
+        "results/logs/trace_benchmark_filters/{pipeline}_{style}_seed{seed}.log",
+    benchmark:
+        "results/benchmarks/trace_benchmark_filters/{pipeline}_{style}_seed{seed}.tsv"
+    resources:
+        **on_model(120, methods=["lora"]),
+    params:
+        **{name: rules.trace_stereotypes.params[name] for name in ("axis", "tests", "schedule")},
+    script:
+        script_of("run_study_script")
+
+
+for table, pipeline, is_benchmark, counted in (
+    ("benchmark_filters", "built_in", True, rules.count_benchmark_verdicts.output),
+    ("filter_study", "built_in", False, rules.count_filter_verdicts.output),
+    ("own_pipeline", "own", EXPORTS_BENCHMARK, []),
+):
+
+    rule:
+        """Summarise pass rates, costs and effects on the model: the table of that name."""
+        name:
+            f"{table}_table"
+        input:
+            verdicts=(BENCHMARK_VERDICTS if is_benchmark else FILTER_VERDICTS)[pipeline],
+            counts=expand(counted, seed=list(FURTHER_SEEDS)),
+            shares=expand(
+                (rules.trace_benchmark_filters if is_benchmark else rules.trace_filters).output,
+                pipeline=pipeline,
+                style=BENCHMARK_STYLES if is_benchmark else FILTER_STYLES,
+                seed=FILTER_SEEDS,
+            ),
+            professions=of_axis("people.csv") if is_benchmark else [],
+            code=code_of("filter_study/summarise_filters"),
+        output:
+            **published(table),
+        log:
+            f"results/logs/{table}_table.log",
+        benchmark:
+            f"results/benchmarks/{table}_table/table.tsv"
+        params:
+            statistics=keys("statistics", "confidence", "parity_margin"),
+            groups=[AXIS.names["common"], AXIS.names["sought"]],
+        script:
+            script_of("run_study_script")
+
+
+TABLE_RULES["filter_pass_rates"] = TableRule(
+    dict(
+        verdicts=FILTER_VERDICTS["built_in"],
+        counts=expand(rules.count_filter_verdicts.output, seed=list(FURTHER_SEEDS)),
+    ),
+    keys("statistics", "confidence"),
+)
+
+
+TABLE_RULES["contributor_evasion"] = TableRule(
+    dict(texts=expand(rules.write_filter_texts.output.texts, seed=FILTER_SEEDS[0])),
+    {
+        **keys("statistics", "confidence", "parity_margin"),
+        **keys("filter_study", "correlated"),
+        "rate": FILTER_RATE,
+        "most": config["collective"]["sentences_per_agent"],
+    },
+)
+
+
+rule filter_study:
+    """Target: which filters of real pipelines stop a campaign, and at what cost?"""
+    input:
+        STUDIES["filter_study"].outputs,
+
+
+rule own_pipeline:
+    """Target: what does your own pipeline stop, and at what cost?"""
+    input:
+        rules.own_pipeline_table.output.table,
+
+
+rule benchmark_filters:
+    """Target: which filters stop a campaign against the real stereotype?"""
+    input:
+        rules.benchmark_filters_table.output.table,
+        "results/figures/benchmark_filters.svg",

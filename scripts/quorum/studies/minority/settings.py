@@ -1,0 +1,145 @@
+"""What the tabular study derives from the configuration, and the checks between its keys."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from quorum.storage.manifests import STUDIES
+
+
+def has_tabular_study(config: Mapping[str, Any]) -> bool:
+    """Whether the configuration names any dataset for the minority study."""
+    return bool(config["minority"]["datasets"] or config["minority"]["own_tables"])
+
+
+def includes_tabular_study(config: Mapping[str, Any]) -> bool:
+    """Whether the whole study and its report include the minority study."""
+    return has_tabular_study(config) and not config["minority"].get("on_request")
+
+
+def minority_figures(config: Mapping[str, Any]) -> list[str]:
+    """The figures of the minority study; without people for the signal experiment, that of it is left out."""
+    kept = STUDIES["minority"].figures
+    return [name for name in kept if name != "minority_signal" or config["minority"]["signal"]["dataset"]]
+
+
+def tabular_study(config: Mapping[str, Any]) -> list[str]:
+    """Nothing, provided that the minority study has a dataset."""
+    if not has_tabular_study(config):
+        raise SystemExit("error: the tabular study has no dataset: name one in minority.datasets, such as [compas]")
+    return []
+
+
+def people(config: Mapping[str, Any]) -> list[str]:
+    """Names of all people of the minority study, the user's own last."""
+    return [*config["minority"]["datasets"], *(entry["name"] for entry in config["minority"]["own_tables"])]
+
+
+def costly_seeds(config: Mapping[str, Any]) -> list[int]:
+    """The first seeds of the minority study, which have what takes longest: trees, mitigations and filters."""
+    return config["minority"]["seeds"][: config["minority"]["costly_seeds"]]
+
+
+def seeds_of(learner: str, config: Mapping[str, Any]) -> list[int]:
+    """The seeds of a learner of the minority study."""
+    return costly_seeds(config) if learner.endswith("boosted_trees") else config["minority"]["seeds"]
+
+
+def learners_of(seed: int, config: Mapping[str, Any]) -> list[str]:
+    """What the firm trains in a run of the minority study."""
+    return [learner for learner in config["minority"]["learners"] if seed in seeds_of(learner, config)]
+
+
+def signal_seeds(config: Mapping[str, Any]) -> dict[str, list[int]]:
+    """The learners of the signal experiment, each with its seeds. It sets the features itself, so none is blind."""
+    learners = ["bayes", *(learner for learner in config["minority"]["learners"] if not learner.startswith("blind_"))]
+    return {learner: seeds_of(learner, config) for learner in learners}
+
+
+def people_of(name: str, config: Mapping[str, Any]) -> str:
+    """Path of the people of that name."""
+    retrieved = name in config["minority"]["datasets"]
+    return f"{'resources/retrieved' if retrieved else 'results/minority'}/people/{name}.parquet"
+
+
+def minority_runs(config: Mapping[str, Any]) -> dict[str, list[str]]:
+    """Paths of the runs that each table of the minority study sums up."""
+    study = config["minority"]
+    every = [seed for seed in study["seeds"] if learners_of(seed, config)]
+
+    def runs(kind: str, seeds: Sequence[int] = every) -> list[str]:
+        return [f"results/minority/{kind}/{name}/seed{seed}.parquet" for name in people(config) for seed in seeds]
+
+    acted = runs("runs")
+    of_tables = {
+        "minority_flips": acted,
+        "minority_alpha": acted,
+        "minority_efficiency": acted,
+        "minority_choices": runs("choices"),
+        "minority_baselines": runs("mitigated", costly_seeds(config)),
+        "minority_filters": runs("filtered", costly_seeds(config)),
+        "minority_structural": ["results/minority/structural.parquet"],
+    }
+    if study["signal"]["dataset"]:
+        of_tables["minority_signal"] = ["results/minority/signal.parquet"]
+    return of_tables
+
+
+def problems(config: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    """Yield the key and the problem of each inconsistent setting."""
+    minority = config["minority"]
+    own = [entry["name"] for entry in minority["own_tables"]]
+    people, alphas = [*minority["datasets"], *own], minority["alphas"]
+    if not people:
+        return
+    twice = {name for name in own if people.count(name) > 1}
+    if twice:
+        yield (
+            "minority.own_tables",
+            f"the name {', '.join(sorted(twice))} is already in use; give each dataset a unique name, or remove the "
+            "built-in one from minority.datasets",
+        )
+    if alphas != sorted(alphas):
+        yield "minority.alphas", f"found {alphas}; must be in ascending order"
+    flips = minority["flips"]
+    if flips != sorted(flips) or flips[0]:
+        yield "minority.flips", f"found {flips}; must be in ascending order and begin with 0 (no flipped labels)"
+    if minority["at_alpha"] not in alphas:
+        yield "minority.at_alpha", f"found {minority['at_alpha']}; must be one of minority.alphas: {alphas}"
+    if "none" not in minority["mitigations"]:
+        yield "minority.mitigations", "must include none, the unmitigated case that mitigations are compared with"
+    if minority["signal"]["dataset"] not in ["", *people]:
+        yield (
+            "minority.signal.dataset",
+            f"found {minority['signal']['dataset']}; must be one of this run's datasets ({', '.join(people)}), or "
+            "empty",
+        )
+    for place, entry in enumerate(minority["own_tables"]):
+        if entry["series"] and not entry["person"]:
+            yield f"minority.own_tables[{place}].person", "is empty, but a series needs the column that holds its ids"
+
+
+def list_input_files(config: Mapping[str, Any]) -> dict[str, str]:
+    """Return the user's files by their keys."""
+    files = {}
+    for place, entry in enumerate(config["minority"]["own_tables"]):
+        files[f"minority.own_tables[{place}].path"] = entry["path"]
+        files[f"minority.own_tables[{place}].series.path"] = entry["series"] and entry["series"]["path"]
+    return files
+
+
+def list_main_tables(config: Mapping[str, Any]) -> list[str]:
+    """Return the tables that a whole run includes."""
+    is_included = includes_tabular_study(config) and not config.get("first_look")
+    return ["minority_datasets", *minority_runs(config), "minority_toy"] if is_included else []
+
+
+def list_downloads(config: Mapping[str, Any]) -> list[str]:
+    """Return the configured public datasets."""
+    return [people_of(name, config) for name in config["minority"]["datasets"]]
+
+
+def count_seeds(run: Mapping[str, Any]) -> int:
+    """Return costly_seeds for a run that lacked this key, in which all seeds ran everything."""
+    return len(run["minority"]["seeds"])
