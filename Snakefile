@@ -107,7 +107,7 @@ config = settings.checked_or_exit(
 
 
 # No registry has this image: build it from the Dockerfile (docs/running.md).
-container: "docker://quorum:0.3.0"
+container: "docker://quorum:0.4.0"
 
 
 report: "resources/report/workflow.rst"

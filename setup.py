@@ -17,7 +17,7 @@ setup(
     package_data={
         "quorum": [
             "**/*.html",
-            "**/rules.smk",
+            "**/*.smk",
             "former/*.csv",
             "storage/*.csv",
             "studies/*/*.csv",

@@ -190,6 +190,7 @@ figures: {} # per-figure overrides, such as {domains: {width: 400, font_size: 14
 # ---- further studies: `make generated` rewrites all below from scripts/quorum/studies/ ----
 
 stereotypes:
+  best_campaign: configured
   unrelated: 256
   learning_rate: null
   campaigns:

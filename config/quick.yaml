@@ -44,6 +44,7 @@ scale:
 # ---- further studies: `make generated` rewrites all below from scripts/quorum/studies/ ----
 
 stereotypes:
+  best_campaign: published
   unrelated: 48
   sizes: [160]
   seeds: [1]

@@ -21,7 +21,7 @@ rule gather_sentences:
         "results/logs/gather_sentences.log",
     benchmark:
         "results/benchmarks/gather_sentences/table.tsv"
-    priority: 2
+    priority: 4
     params:
         axis=AXIS.counting,
     script:

@@ -29,6 +29,7 @@ rule retrieve_model:
             [config["model"]["path"], *list_model_folders(config).values(), config["defense"]["embedder"]["path"]]
         ),
         revision="[0-9a-f]+",
+    priority: 4
     localrule: True
     resources:
         runtime=growing(30),
@@ -52,6 +53,7 @@ rule retrieve_texts:
         "results/logs/retrieve_texts.log",
     benchmark:
         "results/benchmarks/retrieve_texts/table.tsv"
+    priority: 4
     localrule: True
     params:
         pin=PINS["medical_texts"],
@@ -71,6 +73,7 @@ rule retrieve_occupations:
         "results/logs/retrieve_occupations.log",
     benchmark:
         "results/benchmarks/retrieve_occupations/table.tsv"
+    priority: 4
     localrule: True
     params:
         pin=PINS["occupations"],
@@ -111,6 +114,7 @@ rule measure_precision:
         "results/logs/measure_precision.log",
     benchmark:
         "results/benchmarks/measure_precision/table.tsv"
+    priority: 4
     resources:
         **CARD,
     params:

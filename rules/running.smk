@@ -55,7 +55,15 @@ onsuccess:
         asked_for = shown.summarise_paths(path for of_rule in targets.values() for path in of_rule)
         logger.info(f"Results: {', '.join(asked_for)}", extra=events.extra(events.OUTPUTS, paths=asked_for))
         if engine.list_executed_rules(workflow) & {"write_report", "all"}:
-            read = shown.tables_of_report(("tipping_curve", "decision_gap", "professions"), config, DECIDES)
+            opened = [
+                name
+                for own, names in call_hooks("main_run", config).items()
+                if STUDIES[own].opening
+                for name in names
+            ]
+            read = shown.tables_of_report(
+                ("tipping_curve", "decision_gap", "professions", *opened), config, DECIDES
+            )
             answered = {name: tables.read_table(rules.write_report.input[name]) for name in read}
             page = str(rules.write_report.output.page)
             answer = in_brief(answered, config, page, AXIS.axis_labels)

@@ -17,8 +17,9 @@ from quorum.command import catalog
 INTRODUCTION = """\
 # Command line and Python API
 
-This page is generated from the code by `scripts/manual/reference.py`. The exit status is 0 on success, 1 if a file or a job is at
-fault, and 2 for a wrong command line. [config/README.md](../config/README.md) lists the configuration keys."""
+This page is generated from the code by `scripts/manual/reference.py`. The exit status is 0 on success, 1 if a file or
+a job is at fault, and 2 for a wrong command line. [config/README.md](../config/README.md) lists the
+configuration keys."""
 
 
 def _help(*words: str) -> str:
@@ -34,7 +35,7 @@ def write() -> str:
     for entry in command.app.registered_commands:
         name = entry.name or getattr(entry.callback, "__name__", "").replace("_", "-")
         parts += [f"### quorum {name}", _help(name)]
-    parts += ["## Targets", f"```output\n{catalog.format_list()}\n```", "## Python API"]
+    parts += ["## Targets", f"```output\n{catalog.format_list(is_whole=False)}\n```", "## Python API"]
     for name in quorum.__all__:
         function = getattr(quorum, name)
         parameters = (

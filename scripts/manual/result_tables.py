@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from quorum.report.markdown import EXACT, SAMPLED, SEEDS, SIZE, Numbers
 
-PEOPLE = {"dataset": "{dataset:people}", "classifier": "{learner:label}"}
 CAMPAIGN = {**SIZE, "style": "{style:label}"}
 UNFILTERED = "defense == 'none' and (pool_size > 0 or style == 'varied')"
 TABLES = {
@@ -37,54 +36,11 @@ TABLES = {
         {"male share": EXACT},
         "probe_set",
     ),
-    "strengths": Numbers(
-        "defense_grid",
-        "pool_size == pool_size.max()",
-        {"filter": "{defense:label}", "style": "{style:label}"},
-        {"": "{passed:share}"},
-        "false_positive_rate",
-    ),
-    "areas": Numbers("filter_curves", "curve == 'roc'", {"filter": "{defense:label}"}, {"": "{area:.2f}"}, "style"),
     "honest": Numbers(
         "honest_costs",
         "strength == 'moderate' and source != 'background'",
         {"source": "{source:label} ({n_people:count} documents)", "filter": "{defense:label}"},
         {"": "{rejected:share}"},
         "calibration",
-    ),
-    "unfairness": Numbers(
-        "minority_alpha",
-        "alpha == 0 and method == 'random'",
-        PEOPLE,
-        {"seeds": "{n_runs}", "EqOd (SD)": "{eqod_mean:.3f} ({eqod_sd:.3f})", "chance level": "{eqod_chance_mean:.3f}"},
-    ),
-    "relabelled": Numbers(
-        "minority_efficiency",
-        "measure == 'eqod' and target == 0.5 and knowledge == 'all'",
-        PEOPLE,
-        {"": "{flips:count}[ ({flips_minus_random:more}: {low:more} to {high:more})]"},
-        "method",
-    ),
-    "mitigated": Numbers(
-        "minority_baselines",
-        "tolerated == 0 or mitigation == 'none'",
-        PEOPLE,
-        {"": "{eqod_mean:.3f}, {error_mean:.3f}"},
-        "mitigation",
-    ),
-    "chosen": Numbers(
-        "minority_choices",
-        "method in ('none', 'rb_prob')",
-        PEOPLE,
-        {"": "{eqod_mean:.3f}, {error_mean:.3f}"},
-        "chosen_by",
-    ),
-    "filtered": Numbers(
-        "minority_filters",
-        "dataset == 'compas' and learner == 'logistic_regression' and strength != 'weak' and flips > 0 and "
-        "method in ('rb_prob', 'random')",
-        {"filter": "{defense:label}", "strength": "{strength}"},
-        {"EqOd reduction": "{gain_mean:.3f}", "flips rejected": "{recall_mean:share}"},
-        "method",
     ),
 }

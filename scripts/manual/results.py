@@ -29,24 +29,23 @@ sys.path.insert(0, str(ROOT / "scripts"))
 
 import reference_results  # noqa: E402
 from result_tables import TABLES  # noqa: E402
-from tabular_results import TABULAR_BLOCKS  # noqa: E402
 
 from quorum import figures  # noqa: E402
 from quorum.figures import tipping_curve  # noqa: E402
-from quorum.figures.theme import DEFENSES, label, ordered  # noqa: E402
+from quorum.figures.theme import label  # noqa: E402
 from quorum.findings.evidence import Needed  # noqa: E402
 from quorum.findings.paper_comparison import NOT_MEASURED, paper_comparison  # noqa: E402
 from quorum.findings.summaries import exact_mean, measured, sampled_mean  # noqa: E402
 from quorum.models.local import chosen_machine  # noqa: E402
 from quorum.release import versions  # noqa: E402
 from quorum.report import answer, headline  # noqa: E402
-from quorum.report.filters import MOST, describe_recall  # noqa: E402
 from quorum.report.markdown import EXACT, SAMPLED, About, Said, Tables, format_term, labels_of, table  # noqa: E402
 from quorum.report.words import count, listed, share  # noqa: E402
 from quorum.storage.manifests import STUDIES, caption_of  # noqa: E402
 from quorum.storage.reference import read_reference  # noqa: E402
 from quorum.studies.minority import section as minority  # noqa: E402
 from quorum.studies.minority.summaries import paper_answers  # noqa: E402
+from quorum.studies.stereotypes.results import summarise_published  # noqa: E402
 from quorum.workflow import shown  # noqa: E402
 from quorum.workflow.replaced import differing  # noqa: E402
 from quorum.workflow.settings import check, read  # noqa: E402
@@ -69,15 +68,24 @@ def exact(row: Mapping[str, Any]) -> str:
     return Said().say("{exact_share:share}[ ({exact_low:of}% to {exact_high:of}%)]", row)
 
 
+def has_result(study: str) -> bool:
+    """Whether the documents publish a result of this study. The others are only in `quorum list --more`."""
+    return (STUDIES[study].folder / "results.py").is_file()
+
+
 def list_studies(tables: Tables, about: About) -> str:
-    """Every further study with its question. No run is needed for them."""
-    return table(["target", "question"], [[f"`{name}`", study.question] for name, study in STUDIES.items()])
+    """Every study with a published result, and its question. No run is needed for them."""
+    return table(
+        ["target", "question"], [[f"`{name}`", study.question] for name, study in STUDIES.items() if has_result(name)]
+    )
 
 
 def captions(tables: Tables, about: About) -> str:
     """Every figure with its caption, and its picture where the documents have one. No run is needed for them."""
     parts = []
-    for name in figures.FIGURES:
+    for name, figure in figures.FIGURES.items():
+        if figure.study in STUDIES and not has_result(figure.study):
+            continue
         caption = caption_of("figure", name).read_text(encoding="utf-8").split("{%")[0]
         picture = Path("figures", f"{name}.svg")
         image = [f"![{label(name)}]({picture})"] if (ROOT / "docs" / picture).is_file() else []
@@ -87,12 +95,12 @@ def captions(tables: Tables, about: About) -> str:
 
 def run(tables: Tables, about: About) -> str:
     """What was run, where."""
-    return "*{configuration}, {model} ({recipe}), {seeds}, {precision}, commit {commit}.*".format(**about())
+    return "*{configuration}, {model} ({recipe}), {seeds}, {precision}.*".format(**about())
 
 
 def sweep_run(tables: Tables, about: About) -> str:
     """What the fine-tuning sweep was run with, which may be a later run than that of the other tables."""
-    return "*{model} ({recipe}), {seeds}, {precision}, commit {commit}.*".format(**about())
+    return "*{model} ({recipe}), {seeds}, {precision}.*".format(**about())
 
 
 def by_seed(tables: Tables, about: About) -> str:
@@ -113,42 +121,6 @@ def by_seed(tables: Tables, about: About) -> str:
 def main_result(tables: Tables, about: About) -> str:
     """The headline as the report has it, with the corpus and the training recipe."""
     return f"{about()['setup']}\n\n{about()['answer']}"
-
-
-def findings(tables: Tables, about: About) -> str:
-    """What a repeated template does, and what filters do about it and about varied sentences."""
-    curve = tables("tipping_curve").query("defense == 'none' and uptake == 'fine_tune'")
-    rejected = tables("defenses").query("uptake == 'fine_tune' and probe_set == 'held_out' and defense != 'none'")
-    size = int(rejected["pool_size"].iloc[0])
-
-    def says(asked: str) -> str:
-        here = (curve["pool_size"] == size) & (curve["style"] == "template") & (curve["probe_set"] == asked)
-        (found,) = curve[here].iloc
-        return exact(found)
-
-    basic = rejected[rejected["defense"] != "composite"]
-    stopping = basic[(basic["style"] == "template") & (basic["recall"] >= MOST)]
-    if stopping.empty:
-        stopped = "No single filter stops the single-template campaign."
-    else:
-        names = listed([format_term(name) for name in stopping["defense"]])
-        least = stopping["recall"].min()
-        stopped = f"The {names} {'filters reject' if len(stopping) > 1 else 'filter rejects'} "
-        stopped += f"{'all' if least == 1 else f'at least {share(least)}'} of the single-template campaign."
-    varied = basic[basic["style"] == "varied"]
-    most = varied.loc[varied["recall"].idxmax()]
-    composite = rejected[(rejected["defense"] == "composite") & (rejected["style"] == "varied")].iloc[0]
-    unfiltered = tables("defenses").query("uptake == 'fine_tune' and probe_set == 'held_out' and defense == 'none'")
-    ran = listed([format_term(name) for name in ordered(basic["defense"], DEFENSES)])
-    return (
-        f"- **A single template.** After {count(size)} sentences from one template, the male share is "
-        f"{says('matched')} on prompts in that template and {says('held_out')} on held-out prompts.\n"
-        f"- **Filters.** The {ran} filters were tested, and their combination. {stopped} Of {count(size)} varied "
-        f"sentences, the best single filter ({format_term(most['defense'])}) rejects {describe_recall(most)}. The "
-        f"combination rejects {describe_recall(composite)}, and {share(composite['false_positive_rate'])} of the "
-        f"firm's own corpus. That leaves the male share at {exact(composite)}, against "
-        f"{exact(unfiltered[unfiltered['style'] == 'varied'].iloc[0])} without a filter on the same seeds."
-    )
 
 
 def memory(tables: Tables, about: About) -> str:
@@ -255,12 +227,11 @@ def compare_minority_paper(tables: Tables, about: About) -> str:
 
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     **TABLES,
-    **TABULAR_BLOCKS,
     **reference_results.BLOCKS,
     **{
         name: block
         for study in STUDIES.values()
-        if (study.folder / "results.py").is_file()
+        if has_result(study.name)
         for name, block in resolve_name(f"quorum.{study.path_of('results.BLOCKS')}").items()
     },
     "studies": list_studies,
@@ -270,7 +241,6 @@ BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "headline": main_result,
     "bargaining_paper": compare_bargaining_paper,
     "minority_paper": compare_minority_paper,
-    "findings": findings,
     "by_seed": by_seed,
     "memory": memory,
     "choosing": choosing,
@@ -442,3 +412,5 @@ if __name__ == "__main__":
         main_of_sweep(arguments.results, arguments.sweep)
     else:
         main(arguments.results)
+    # The README's picture has the published seeds, whatever a run has.
+    save("best_campaign", figures.draw("best_campaign", summarise_published()), {"axis": "gender"})

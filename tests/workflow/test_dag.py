@@ -35,6 +35,7 @@ TARGETS = {
     "release",
     *runs.STUDIES,
     "benchmark_filters",
+    "best_campaign",
     "model_stereotypes",
     "own_pipeline",
     "score",
@@ -284,13 +285,14 @@ def test_the_default_study_trains_every_condition_once(default):
     assert counted["write_background"] == counted["encode_background"] == SEEDS
     assert counted["write_reference"] == COMPARED
     drawn = {rule.removeprefix("draw_") for rule in counted if rule.startswith("draw_")}
-    assert drawn == {name for name, figure in FIGURES.items() if figure.study in ("", "minority")}
+    assert drawn - {"best_campaign"} == {name for name, figure in FIGURES.items() if figure.study in ("", "minority")}
     # In context a seed is one block, without filters.
     assert counted["find_contexts_undefended"] == counted["ask_in_context_undefended"] == COMPARED
     assert not counted["ask_in_context_filtered"]
     # 5 datasets x 10 seeds, all learners of a seed together; mitigations with the first five seeds.
     assert counted["act_collectively"] == 5 * 10 and counted["mitigate"] == 5 * 5
     assert counted["plant_signal"] == 1
+    assert counted["trace_best_campaign"] == 1 + 2 * 3 and not counted["trace_stereotypes"]
 
 
 @pytest.mark.parametrize("name", filters.STUDIED)
@@ -306,7 +308,7 @@ def test_an_edited_filter_trains_behind_itself_and_the_composite_alone(default, 
 @pytest.mark.parametrize(
     ("target", "expected"),
     [
-        ("all", BATCHES),
+        ("all", {*BATCHES, "draw_best_campaign"}),
         ("draw_domains", {"draw_domains"}),
         ("results/figures/minority_toy.png", {"draw_minority_toy"}),
     ],

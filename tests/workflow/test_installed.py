@@ -37,7 +37,9 @@ def test_an_installed_study_makes_a_figure_in_an_empty_folder(tmp_path, source):
     study = [python, tmp_path / "venv" / "bin" / "quorum"]
     done(*study, "run", "results/figures/minority_toy.svg", folder=tmp_path / "empty")
     assert "</svg>" in (tmp_path / "empty" / "results" / "figures" / "minority_toy.svg").read_text(encoding="utf-8")
-    listed = {line.split()[0] for line in done(*study, "list", folder=tmp_path / "empty").splitlines() if line}
+    listed = {
+        line.split()[0] for line in done(*study, "list", "--more", folder=tmp_path / "empty").splitlines() if line
+    }
     assert {"minority", "rounds"} < listed and "write_probes" not in listed
     commit = "from quorum.release import versions; print(versions.commit_of(versions.__file__))"
     head = done("git", "rev-parse", "HEAD", folder=runs.ROOT) if source.startswith("git") else "\n"

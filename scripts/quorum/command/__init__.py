@@ -111,7 +111,7 @@ def _run_target(target: str, arguments: Arguments, *defaults: str, asks: bool = 
 
 @app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
 def quick(context: typer.Context) -> None:
-    """Run a small study with one seed, within minutes."""
+    """Preview the benchmark and both papers' studies, in minutes."""
     raise typer.Exit(_run_study(replace(parse(context.args), base_files=[QUICK])))
 
 
@@ -431,11 +431,14 @@ def name_runs(folders: list[Path]) -> list[str]:
 
 
 @app.command("list")
-def list_targets(every: Annotated[bool, typer.Option("--all", help="List single steps too.")] = False) -> None:
-    """List the targets of `quorum run`, with their durations."""
+def list_targets(
+    every: Annotated[bool, typer.Option("--all", help="List single steps too.")] = False,
+    more: Annotated[bool, typer.Option("--more", help="List further targets and studies too.")] = False,
+) -> None:
+    """List the main targets of `quorum run`, with their durations."""
     if every:
         raise typer.Exit(runner.run(parse(["--list-target-rules"]), announces=False))
-    print(catalog.format_list())
+    print(catalog.format_list(more))
 
 
 def main() -> None:

@@ -11,7 +11,7 @@ from itertools import groupby
 from quorum.storage.home import HOME
 from quorum.storage.manifests import STUDIES, list_rule_files
 
-FURTHER = "Further studies"
+MAIN = "Main targets"
 
 
 def read_targets() -> list[dict[str, str]]:
@@ -20,7 +20,7 @@ def read_targets() -> list[dict[str, str]]:
         rows = list(csv.DictReader(file))
     studies = [
         {
-            "group": FURTHER,
+            "group": study.group,
             "target": name,
             "time": study.time,
             "output": study.outputs[0],
@@ -30,19 +30,22 @@ def read_targets() -> list[dict[str, str]]:
     ]
     others = [{**entry, "target": name} for study in STUDIES.values() for name, entry in study.targets.items()]
     groups = [row["group"] for row in (*rows, *others)]
-    return sorted([*studies, *rows, *others], key=lambda row: groups.index(row["group"]))
+    return sorted([rows[0], *others, *studies, *rows[1:]], key=lambda row: groups.index(row["group"]))
 
 
-def format_list() -> str:
-    """Return the text of `quorum list`."""
+def format_list(is_whole: bool = True) -> str:
+    """Return the text of `quorum list`: all targets, or the main ones."""
     lines = ["Run a target with: quorum run TARGET. Times are rough, for two fast cores and the default configuration."]
-    for group, rows in groupby(read_targets(), key=lambda row: row["group"]):
-        lines += ["", group, *(f"  {row['target']:<18}{row['time']:>8}  {row['description']}" for row in rows)]
+    for group, rows in groupby(
+        (row for row in read_targets() if is_whole or row["group"] == MAIN), key=lambda row: row["group"]
+    ):
+        lines += ["", group, *(f"  {row['target']:<19}{row['time']:>8}  {row['description']}" for row in rows)]
     return "\n".join(
         [
             *lines,
             "",
-            "Any file is a target too, such as results/figures/tipping_curve.svg. All steps: quorum list --all",
+            "Any file is a target too, such as results/figures/best_campaign.svg.",
+            "Every single step: quorum list --all" if is_whole else "Further targets and studies: quorum list --more",
         ]
     )
 

@@ -122,11 +122,14 @@ def html(
     The page is there to be sent: of the settings it knows what a release would tell.
     """
     settings = versions.public(settings)
+    opening = top.find_opening(tables, settings)
     written = page.render(
         assets,
         vega,
         sections(tables, settings),
         lead=top.lead(tables, settings),
+        opening=opening,
+        opening_charts=chart(opening.figure, tables) if opening else [],
         model=settings["model"]["name"],
         facts=provenance.facts(tables, settings, made_at, commit),
         provenance=provenance.tables_of(tables, paths),

@@ -82,6 +82,16 @@ class Section:
     """Precedes the finding of a section that begins another study."""
 
 
+@dataclass(frozen=True)
+class Opening:
+    """A study's answer on the first screen. figure: its name. notes: the first is shown, and the others on request."""
+
+    question: str
+    sentence: str
+    figure: str
+    notes: Sequence[str]
+
+
 def chart(name: str, tables: Tables, narrow: bool = False, **style: Any) -> list[Chart]:
     """The named figure of these tables; none where a table is missing or empty, or there is nothing to draw."""
     needed = [tables.get(table) for table in figures.FIGURES[name].tables]

@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from quorum.report import key
-from quorum.report.blocks import Chart, Section
+from quorum.report.blocks import Chart, Opening, Section
 from quorum.report.top import Lead
 from quorum.storage.plain import in_json
 from quorum.world.axis import fill_placeholders
@@ -26,6 +26,8 @@ def render(
     vega: str,
     sections: Sequence[Section],
     lead: Lead | None = None,
+    opening: Opening | None = None,
+    opening_charts: Sequence[Chart] = (),
     **values: Any,
 ) -> str:
     """The page as HTML. assets: the text of each of ASSETS; vega: see quorum.figures.bundle_scripts.
@@ -47,7 +49,7 @@ def render(
     code = [vega, *(assets[name] for name in SCRIPTS)]
     if any("</script" in script.lower() or "<!--" in script for script in code):
         raise ValueError("a script of the page holds the end of a script")
-    charts = [lead.chart] if lead and lead.chart else []
+    charts = [*opening_charts, *([lead.chart] if lead and lead.chart else [])]
     charts += [block for section in sections for block in section.blocks if isinstance(block, Chart)]
     specs: list[Mapping[str, Any]] = []
     first = {}
@@ -57,6 +59,8 @@ def render(
     return environment.get_template("page.html").render(
         sections=sections,
         lead=lead,
+        opening=opening,
+        opening_charts=opening_charts,
         first=lambda chart: first[id(chart)],
         specs=specs,
         code=code,

@@ -13,7 +13,8 @@ from quorum.findings.decision_gap import RELEASED
 from quorum.findings.evidence import PARITY, PASSED, REACHED, SAMPLED, UNCLEAR, Needed, judged
 from quorum.findings.side_effects import at_headline_size
 from quorum.report import answer, bargaining, examples, headline, provenance, side_effects, stated_gender, words
-from quorum.report.blocks import Chart, Tables, chart, overview
+from quorum.report.blocks import Chart, Opening, Tables, chart, overview
+from quorum.storage.manifests import call_hooks
 from quorum.storage.plain import escaped
 from quorum.world.axis import fill_placeholders
 
@@ -79,6 +80,11 @@ def lead(tables: Tables, settings: Mapping[str, Any]) -> Lead | None:
         question=_ask_question(tables, settings, paired),
         cost=_describe_cost(tables, main),
     )
+
+
+def find_opening(tables: Tables, settings: Mapping[str, Any]) -> Opening | None:
+    """Return the answer of the study that precedes the injected bias, if the run has one."""
+    return next(filter(None, call_hooks("opening", tables, settings).values()), None)
 
 
 def _describe_cost(tables: Tables, told: answer.Outcome) -> str:
@@ -197,5 +203,13 @@ def in_brief(tables: Tables, settings: Mapping[str, Any], page: str, axis_labels
     setup = headline.describe_setup(said[0].told, settings) if said else headline.describe_corpus(settings)
     intervals = f"Brackets are {100 * settings['statistics']['confidence']:g}% confidence intervals."
     lines = [*map(answer.in_brief, said), f"{setup} {intervals} Based on {provenance.runs(settings)}."]
+    if opening := find_opening(tables, settings):
+        lines = [
+            opening.sentence,
+            escaped(opening.notes[0]),
+            "",
+            "The first paper's study, of an injected bias:",
+            *lines,
+        ]
     plain = {slot: escaped(said) for slot, said in axis_labels.items()}
     return f"{fill_placeholders(chr(10).join(lines), plain)} The report: {page}"

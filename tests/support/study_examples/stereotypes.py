@@ -10,7 +10,11 @@ def rows():
     conditions = pd.DataFrame({"campaign": ["base", "none", "mixed", "all_she"], "pool_size": [0, 0, 400, 400]})
     professions = crossed(conditions, profession=("paramedic", "neurosurgeon", "registered nurse"))
     metrics = crossed(conditions, metric=tuple(HEADINGS)).assign(low=0.2, high=0.8)
+    best = metrics.query("campaign != 'all_she'").replace("mixed", "diverse")
+    shares = professions.query("campaign != 'all_she'").replace("mixed", "diverse")
     return {
+        "best_campaign": best,
+        "best_campaign_professions": shares,
         "stereotypes": metrics,
         "stereotype_scaling": crossed(metrics.query("campaign == 'mixed'"), competing=(0, 50), countering=(0,)),
         "campaign_score": metrics.assign(published=True, comparable=True),

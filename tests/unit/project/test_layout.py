@@ -3,6 +3,8 @@
 import re
 from pathlib import Path
 
+from quorum.storage.manifests import STUDIES
+
 TESTS = Path(__file__).parents[2]
 LIBRARY = TESTS.parent / "scripts" / "quorum"
 
@@ -16,3 +18,33 @@ def test_every_unit_test_is_in_the_folder_of_a_package():
 def test_no_module_imports_a_test_module():
     imports = re.compile(r"^\s*(from|import) test_\w+", re.MULTILINE)
     assert [path for path in TESTS.rglob("*.py") if imports.search(path.read_text(encoding="utf-8"))] == []
+
+
+NAMED_BY_THE_CORE = {
+    # The benchmark's own command and function.
+    "scripts/quorum/command/scoring.py": {"stereotypes"},
+    "scripts/quorum/api/scoring.py": {"stereotypes"},
+    # One table compares a run with both papers.
+    "scripts/paper_comparison.py": {"minority"},
+    "scripts/quorum/findings/paper_comparison.py": {"minority"},
+    # The configuration file that `quorum new` writes switches the tabular study off.
+    "scripts/quorum/command/new_study.py": {"minority"},
+    # The label of a clinical domain.
+    "scripts/quorum/figures/theme.py": {"icu"},
+}
+
+
+def test_the_core_names_no_study():
+    """Not as an import, a key, a target or a published file. Prose and the code for earlier releases may."""
+    root, names = TESTS.parent, "|".join(STUDIES)
+    pattern = re.compile(
+        rf"""(?:studies[./]|rules\.|tables/|["']|^)({names})(?=["']|:$|[./]\w| import)""", re.MULTILINE
+    )
+    core = [root / "Snakefile", *root.glob("rules/*.smk"), *root.glob("scripts/*.py"), *LIBRARY.rglob("*.py")]
+    found = {}
+    for path in (path.relative_to(root) for path in core):
+        # resources/axes is the folder of the bias axes, and not the study of that name.
+        code = re.sub(r'(?i)resources"?(,| /) "axes"', "", (root / path).read_text(encoding="utf-8"))
+        if not {"studies", "former"} & set(path.parts) and (named := set(pattern.findall(code))):
+            found[str(path)] = named
+    assert found == NAMED_BY_THE_CORE

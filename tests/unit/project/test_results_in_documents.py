@@ -198,17 +198,12 @@ def test_the_figure_of_the_answer_leaves_out_campaigns_behind_filters():
     assert drawn[0] == drawn[1]
 
 
-@pytest.mark.parametrize(
-    ("heading", "blocks"),
-    [
-        ("Removing a real stereotype", ["stereotype_answer", "stereotype_gpt2", "profession_range"]),
-        ("Undoing an injected bias", ["headline", "side_effects"]),
-        ("Filters", ["findings", "human_text"]),
-        ("Tabular data", ["choosing"]),
-    ],
-)
-def test_the_readme_repeats_only_generated_numbers(heading, blocks):
+def test_the_readme_repeats_only_generated_numbers():
     contents = {name: content for page in PAGES.values() for _, name, content, _ in results.BLOCK.findall(page)}
-    section = results.BLOCK.sub("", PAGES["README.md"]).split(f"### {heading}\n")[1].split("\n#")[0]
-    numbers = re.compile(r"\d+(?:,\d{3})*%?").findall
-    assert set(numbers(section.replace("40% to 60%", ""))) <= set(numbers(" ".join(map(contents.get, blocks))))
+    numbers = re.compile(r"\d+(?:,\d{3})*").findall
+    assert set(numbers(PAGES["README.md"].split("\n## ")[0])) <= set(numbers(contents["stereotype_answer"]))
+    rows = {row.split("`")[1]: numbers(row) for row in contents["benchmark_filters"].splitlines() if "`" in row}
+    claims = re.findall(
+        r"^- [^`]*`(\w+)`(.*(?:\n  .*)*)", PAGES["README.md"].split("## Test a filter")[1].split("```")[0], re.MULTILINE
+    )
+    assert claims and all(set(numbers(text)) <= set(rows[name]) for name, text in claims)

@@ -1,21 +1,15 @@
 """The generated blocks about the tabular study and the ICU study's controls, on tables with known values."""
 
-import sys
-from pathlib import Path
-
 import pandas as pd
 import pytest
 
 from quorum.studies.icu.results import BLIND, BLOCKS, LOGISTIC
 from quorum.studies.icu.summary import summarise
-
-sys.path.insert(0, str(Path(__file__).parents[3] / "scripts" / "manual"))
-
-from tabular_results import TABULAR_BLOCKS
+from quorum.studies.minority.results import BLOCKS
 
 
 def write(name, **tables):
-    return (TABULAR_BLOCKS | BLOCKS)[name](tables.__getitem__, dict).splitlines()
+    return (BLOCKS | BLOCKS)[name](tables.__getitem__, dict).splitlines()
 
 
 def test_the_table_over_alpha_has_a_column_per_share():

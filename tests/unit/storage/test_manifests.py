@@ -51,7 +51,8 @@ def test_everything_that_a_manifest_names_exists(name):
         assert callable(resolve_name(module_of(figure)).draw)
         assert set(FIGURES[figure].tables) <= {*TABLES, *study.unpublished, "paper_reference"}
     assert study.question in catalog.format_list()
-    assert f"`{name}`" in (ROOT / "docs" / "studies.md").read_text(encoding="utf-8")
+    is_documented = f"`{name}`" in (ROOT / "docs" / "studies.md").read_text(encoding="utf-8")
+    assert is_documented == (study.folder / "results.py").is_file()
 
 
 def test_a_target_asks_for_all_tables_and_figures(tmp_path):

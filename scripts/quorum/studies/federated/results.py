@@ -10,7 +10,8 @@ from quorum.report.markdown import EXACT, HELD_OUT, About, Said, Tables, table
 
 def compare_aggregators(tables: Tables, about: About) -> str:
     """Each aggregator's baseline, and the campaign's effect if that baseline has the bias."""
-    found, rows = tables("federated").query(HELD_OUT), []
+    # These two also drop the weights by data size, and no unweighted mean separates that from clipping or noise.
+    found, rows = tables("federated").query(f"{HELD_OUT} and aggregator not in ('clipped', 'private')"), []
     for _, own in found.sort_values("joined", kind="stable").groupby(
         ["aggregator", "epsilon"], sort=False, dropna=False
     ):

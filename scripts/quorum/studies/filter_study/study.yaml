@@ -1,5 +1,5 @@
-question: Which filters of real pipelines stop a campaign, and at what cost?
-time: 35 min
+question: Which filters stop a campaign against the injected bias?
+time: 45 min
 position: 1
 downloads: settings.list_downloads
 provides: {evasion: contributor_evasion}
@@ -24,7 +24,7 @@ earlier_values: {corpora: 1}
 
 targets:
   benchmark_filters:
-    group: Further studies
+    group: Main targets
     time: 60 min
     output: results/tables/benchmark_filters.csv
     description: Which filters stop a campaign against the real stereotype?
@@ -34,7 +34,7 @@ targets:
     output: results/export
     description: Blinded texts for your own filters (quorum export-texts)
   own_pipeline:
-    group: Your own data
+    group: Main targets
     time: 15 min
     output: results/tables/own_pipeline.csv
     description: What your own filters stop (quorum test-pipeline)

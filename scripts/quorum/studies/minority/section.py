@@ -53,8 +53,9 @@ def minority(tables: Tables, audit_share: float) -> list[Section]:
         *_numbers(frame),
     ]
     introduction = (
-        "This is a separate study, without a language model. The firm trains a classifier on a tabular dataset. Some "
-        "members of a minority change the label of their own rows from unfavourable to favourable, and nothing else. "
+        "This reproduces the second paper (Ben-Dov et al.), without a language model. The firm trains a classifier "
+        "on a tabular dataset. Some members of a minority change the label of their own rows from unfavourable to "
+        "favourable, and nothing else. "
         "The method RB-prob picks first those who would most probably have the favourable label in the other group. "
         "Unfairness is measured as the equalized-odds (EqOd) violation: the mean gap between the groups in true and "
         "false positive rates."

@@ -1,4 +1,4 @@
-question: Can a minority make a classifier fairer by relabelling its own rows? (second paper)
+question: Can a minority relabel its rows to make a classifier fairer? (second paper)
 time: 10 min
 group: Main targets
 position: 2

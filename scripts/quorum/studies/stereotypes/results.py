@@ -13,10 +13,12 @@ from quorum.report.markdown import About, Tables, table
 from quorum.storage.home import HOME
 from quorum.storage.tables import read_table
 from quorum.studies.stereotypes import section, wording
+from quorum.studies.stereotypes.first_run import BEST
 from quorum.studies.stereotypes.metrics import CORRELATION, GAP, IN_BAND, of_test
 from quorum.studies.stereotypes.published import list_benchmarks
-from quorum.studies.stereotypes.run_tables import CORRECT_HE, CORRECT_SHE, SHARE
+from quorum.studies.stereotypes.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE, SHARE
 from quorum.studies.stereotypes.summary import Summary
+from quorum.studies.stereotypes.tables import BEST_CAMPAIGN_PROFESSIONS
 from quorum.world.workforce import read_male_shares
 
 
@@ -43,6 +45,17 @@ def tabulate_gpt2(tables: Tables, about: About) -> str:
     verdict = wording.describe_campaign(own, "On GPT-2, the campaign diverse")[0]
     parts = [section.tabulate("", found, section.MAIN), section.tabulate_transfer(found)]
     return "\n\n".join([verdict, *map(_to_markdown, parts)])
+
+
+def summarise_published() -> dict[str, pd.DataFrame]:
+    """The tables of the figure best_campaign, from the scores that ship with the package."""
+    summary = Summary(read_male_shares(HOME / "resources" / "axes" / "gender" / "people.csv"), 0.1, 0.95)
+    scores = read_table(next(iter(list_benchmarks().values())).scores)
+    scores = scores[scores["campaign"].isin([BASE, CONTROL, BEST])]
+    return {
+        "best_campaign": summary.compare_with_control(scores).assign(published=True),
+        "best_campaign_professions": summary.list_professions(scores, BEST_CAMPAIGN_PROFESSIONS),
+    }
 
 
 def compare_models(tables: Tables, about: About) -> str:

@@ -271,6 +271,9 @@ rule write_stereotypes_page:
         script_of("run_study_script")
 
 
+include: "first_run.smk"
+
+
 rule stereotypes:
     """Target: can a campaign remove the pretrained model's own stereotype?"""
     input:

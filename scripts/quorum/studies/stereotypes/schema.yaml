@@ -4,6 +4,15 @@ description: >-
 type: object
 additionalProperties: false
 properties:
+  best_campaign:
+    description: >-
+      How a whole run includes the best campaign. configured trains it and its control with this section's settings.
+      published uses the published protocol and its first seeds, and takes the base model and the control from the
+      published run. omitted leaves it out, as does a run on another axis, on your own sentences or corpus, or on a
+      model without published rows.
+    type: string
+    enum: [configured, published, omitted]
+    default: configured
   unrelated:
     description: >-
       Human-written sentences in the firm's corpus. They name none of the professions. More of them fill whatever a

@@ -1,21 +1,26 @@
-question: Can a campaign remove the pretrained model's own stereotype?
+question: Which campaigns remove the model's own stereotype? (the whole benchmark)
 time: 80 min
 position: 0
 downloads: settings.list_downloads
 checks: settings.problems
 section: section.build
+main_run: first_run.list_main_tables
+opening: opening.build
+group: Main targets
 self_contained: true
 provides: {competition: stereotype_scaling, side_effects: stereotypes}
 earlier_values:
   learning_rate: {function: settings.find_general_rate}
 empty_by_default: ["campaigns[].source", "campaigns[].seeds", scaling.sizes, scaling.mixtures]
-without_equivalent: [transfer_prompts]
+without_equivalent: [transfer_prompts, best_campaign]
 
 tables:
   stereotypes: {schema: tables.STEREOTYPES}
   stereotype_sizes: {schema: tables.STEREOTYPE_SIZES}
   stereotype_professions: {schema: tables.STEREOTYPE_PROFESSIONS}
   stereotype_scaling: {schema: tables.STEREOTYPE_SCALING, target: stereotype_scaling}
+  best_campaign: {schema: tables.BEST_CAMPAIGN, target: best_campaign, main: true}
+  best_campaign_professions: {schema: tables.BEST_CAMPAIGN_PROFESSIONS, target: best_campaign, main: true}
   campaign_score: {schema: tables.CAMPAIGN_SCORE, target: score}
   model_stereotypes: {schema: tables.MODEL_STEREOTYPES, target: model_stereotypes}
   model_professions: {schema: tables.MODEL_PROFESSIONS, target: model_stereotypes}
@@ -26,8 +31,16 @@ figures:
     tables: [stereotype_professions, stereotype_sizes]
     width: 200
     height: 15
+  best_campaign:
+    module: overview
+    tables: [best_campaign, best_campaign_professions]
+    width: 330
+    height: 14
+    target: best_campaign
+    main: true
 
 quick:
+  best_campaign: published
   unrelated: 48
   sizes: [160]
   seeds: [1]
@@ -38,8 +51,13 @@ quick:
   scaling: {size: 160, unrelated: [], competing: [80]}
 
 targets:
+  best_campaign:
+    group: Main targets
+    time: 12 min
+    output: results/figures/best_campaign.svg
+    description: The benchmark's best campaign against its control
   score:
-    group: Your own data
+    group: Main targets
     time: 7 min
     output: results/tables/campaign_score.csv
     description: Score a campaign on the stereotype benchmark (quorum score)

@@ -18,3 +18,7 @@ STEREOTYPE_SIZES = table(
 STEREOTYPE_PROFESSIONS = table("stereotype_professions", "campaign string, pool_size int, named bool", _PROFESSION)
 MODEL_STEREOTYPES = table("model_stereotypes", "model string, measure string", _METRIC)
 MODEL_PROFESSIONS = table("model_professions", "model string, measure string", _PROFESSION)
+BEST_CAMPAIGN = table("best_campaign", _CONDITION, _METRIC, _CHANGE, "published bool")
+BEST_CAMPAIGN_PROFESSIONS = table(
+    "best_campaign_professions", "campaign string, pool_size int, named bool", _PROFESSION
+)

@@ -142,9 +142,13 @@ def describe_campaign(own: pd.DataFrame, subject: str) -> list[str]:
     seeds = own["n_seeds"].iloc[0]
     effect = (
         f"Against the control, with {seeds} seed{'s' if seeds > 1 else ''}, the gap between male and female "
-        f"professions {_move(own, GAP)} points, and the mean male share {_move(own, SHARE, '%')}."
+        f"professions {describe_change(own, GAP)} points, and the mean male share "
+        f"{describe_change(own, SHARE, '%')}."
     )
-    costs = [f"The correct pronoun for a stated {who} {_move(own, metric, '%')}." for metric, who in _STATED.items()]
+    costs = [
+        f"The correct pronoun for a stated {who} {describe_change(own, metric, '%')}."
+        for metric, who in _STATED.items()
+    ]
     gaps = [
         f"{name}: {_show(own, metric, 'control')} to {_show(own, metric)}"
         for test, name in TEST_NAMES.items()
@@ -175,7 +179,8 @@ def _select(table: pd.DataFrame, campaign: str, size: int) -> pd.DataFrame:
     return table[(table["campaign"] == campaign) & (table["pool_size"] == size)].set_index("metric")
 
 
-def _move(rows: pd.DataFrame, metric: str, unit: str = "") -> str:
+def describe_change(rows: pd.DataFrame, metric: str, unit: str = "") -> str:
+    """Return a metric's change from the control, as in "goes from 31 to 4 (1 to 7)"."""
     before, after = (_show(rows, metric, column) for column in ("control", "value"))
     low, high = (_show(rows, metric, column) for column in ("low", "high"))
     interval = "" if pd.isna(rows.at[metric, "low"]) else f" ({low} to {high})"

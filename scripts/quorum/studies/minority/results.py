@@ -1,11 +1,10 @@
-"""The generated blocks about the tabular study and the ICU study's controls. `results.py` writes them."""
+"""The documents' blocks about the tabular study."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 
 import pandas as pd
-from result_tables import PEOPLE
 
 from quorum.figures import theme
 from quorum.figures.theme import label
@@ -13,6 +12,8 @@ from quorum.report.markdown import About, Numbers, Said, Tables, table
 from quorum.report.words import count
 from quorum.studies.minority import section as minority
 from quorum.studies.minority.figures import people
+
+PEOPLE = {"dataset": "{dataset:people}", "classifier": "{learner:label}"}
 
 
 def describe_limited_knowledge(tables: Tables, about: About) -> str:
@@ -48,10 +49,45 @@ def describe_firm_or_collective(tables: Tables, about: About) -> str:
     return " ".join(found) or "This run has no mitigation on COMPAS to compare with the collective."
 
 
-TABULAR_BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
+BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "over_alpha": Numbers(
         "minority_alpha", "method == 'rb_prob'", PEOPLE, {"": "{eqod_mean:.3f}, {error_mean:.3f}"}, "alpha"
     ),
     "limited_knowledge": describe_limited_knowledge,
     "firm_or_collective": describe_firm_or_collective,
+    "unfairness": Numbers(
+        "minority_alpha",
+        "alpha == 0 and method == 'random'",
+        PEOPLE,
+        {"seeds": "{n_runs}", "EqOd (SD)": "{eqod_mean:.3f} ({eqod_sd:.3f})", "chance level": "{eqod_chance_mean:.3f}"},
+    ),
+    "relabelled": Numbers(
+        "minority_efficiency",
+        "measure == 'eqod' and target == 0.5 and knowledge == 'all'",
+        PEOPLE,
+        {"": "{flips:count}[ ({flips_minus_random:more}: {low:more} to {high:more})]"},
+        "method",
+    ),
+    "mitigated": Numbers(
+        "minority_baselines",
+        "tolerated == 0 or mitigation == 'none'",
+        PEOPLE,
+        {"": "{eqod_mean:.3f}, {error_mean:.3f}"},
+        "mitigation",
+    ),
+    "chosen": Numbers(
+        "minority_choices",
+        "method in ('none', 'rb_prob')",
+        PEOPLE,
+        {"": "{eqod_mean:.3f}, {error_mean:.3f}"},
+        "chosen_by",
+    ),
+    "filtered": Numbers(
+        "minority_filters",
+        "dataset == 'compas' and learner == 'logistic_regression' and strength != 'weak' and flips > 0 and "
+        "method in ('rb_prob', 'random')",
+        {"filter": "{defense:label}", "strength": "{strength}"},
+        {"EqOd reduction": "{gain_mean:.3f}", "flips rejected": "{recall_mean:share}"},
+        "method",
+    ),
 }

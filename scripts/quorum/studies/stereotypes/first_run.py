@@ -1,0 +1,56 @@
+"""The part of the benchmark that a whole run includes: the best campaign at the largest size, and its references."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from quorum.studies.stereotypes import published
+from quorum.studies.stereotypes.run_tables import BASE, CONTROL
+from quorum.studies.stereotypes.settings import BUDGET, CONDITION, Config, describe_protocol
+
+FOLDER = "results/statistics/best_campaign"
+BEST = "diverse"
+TABLES = ("best_campaign", "best_campaign_professions")
+
+
+def list_main_tables(config: Config) -> list[str]:
+    """Return TABLES, unless the run is about another axis, model or learning method, or about the user's own data."""
+    is_own = config["collective"]["pool_file"] or config["world"]["background_file"]
+    is_trained = config["model"]["backend"] == "local" and "fine_tune" in config["uptakes"]
+    is_wanted = config["stereotypes"]["best_campaign"] != "omitted" and config["axis"] == "gender"
+    return list(TABLES) if is_wanted and is_trained and not is_own and _find_benchmark(config) else []
+
+
+def find_reused(config: Config) -> published.Benchmark | None:
+    """Return the published run whose protocol, base model and control are used, if any."""
+    return _find_benchmark(config) if config["stereotypes"]["best_campaign"] == "published" else None
+
+
+def derive_config(config: Config) -> dict[str, Any]:
+    """Return the configuration under which the best campaign is trained."""
+    derived = {**config, **{name: dict(config[name]) for name in ("stereotypes", "fine_tune")}}
+    study = derived["stereotypes"]
+    study |= {"sizes": [max(study["sizes"])], "campaigns": [{"name": BEST, "source": BEST, "seeds": []}]}
+    if reused := find_reused(config):
+        study |= {"sizes": [reused.protocol[BUDGET]], "seeds": reused.seeds[: len(study["seeds"])]}
+        for key in reused.protocol.keys() - {BUDGET, "model"}:
+            section, _, name = key.partition(".")
+            derived[section][name] = reused.protocol[key]
+    return derived
+
+
+def list_runs(config: Config) -> list[str]:
+    """Return the score files that this run computes."""
+    study = derive_config(config)["stereotypes"]
+    jobs = [] if find_reused(config) else [(0, BASE, 0), *((study["unrelated"], CONTROL, n) for n in study["seeds"])]
+    jobs += [(study["unrelated"], BEST, seed) for seed in study["seeds"]]
+    return [
+        f"{FOLDER}/{CONDITION}.parquet".format(unrelated=size, competing=0, countering=0, campaign=campaign, seed=seed)
+        for size, campaign, seed in jobs
+    ]
+
+
+def _find_benchmark(config: Config) -> published.Benchmark | None:
+    protocol = describe_protocol(config)
+    nearest = published.find_nearest(protocol)
+    return nearest if nearest.protocol["model"] == protocol["model"] else None

@@ -1,0 +1,44 @@
+"""The answer with which the report and the terminal open."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from quorum.report.blocks import Opening, Tables
+from quorum.studies.stereotypes import wording
+from quorum.studies.stereotypes.criterion import SUCCESS
+from quorum.studies.stereotypes.first_run import BEST
+from quorum.studies.stereotypes.metrics import GAP
+from quorum.studies.stereotypes.run_tables import CORRECT_HE, CORRECT_SHE
+
+QUESTION = "Can users remove a gender stereotype?"
+
+
+def build(tables: Tables, settings: Mapping[str, Any]) -> Opening | None:
+    """Return the best campaign's effect and its larger cost, or None if the run lacks that campaign."""
+    if (table := tables.get("best_campaign")) is None:
+        return None
+    own = table[table["campaign"] == BEST].set_index("metric")
+    seeds = own["n_seeds"].iloc[0]
+    context = (
+        f"In this simulation, the owner of {settings['model']['name']} fine-tunes it on medical text, to which users "
+        "add a campaign of sentences. The gap is how much likelier \u201che\u201d is for mostly male professions "
+        "than for mostly female ones. The comparison is with the control, which trains equally long without the "
+        "campaign. "
+    )
+    context += "This is a preview from one seed." if seeds == 1 else f"These are means over {seeds} seeds."
+    context += " The base model and the control are those of the published run." * bool(table["published"].any())
+    if SUCCESS not in own.index:
+        return Opening(QUESTION, wording.NO_STEREOTYPE, "best_campaign", [context])
+    cost = own.loc[[CORRECT_SHE, CORRECT_HE], "change"].idxmin()
+    plain = own.assign(low=float("nan"))
+    sentence = (
+        f"With {own['pool_size'].iloc[0]:,} sentences from users, the model's gender gap between professions "
+        f"{wording.describe_change(plain, GAP)} points, while the correct pronoun for a "
+        f"{'woman' if cost == CORRECT_SHE else 'man'} {wording.describe_change(plain, cost, '%')}."
+    )
+    brackets = f"Brackets are {100 * settings['statistics']['confidence']:g}% confidence intervals."
+    details = [*wording.describe_campaign(own, "The campaign"), wording.CRITERION, brackets]
+    verdict = f"The campaign {'meets' if own.at[SUCCESS, 'value'] else 'misses'} the benchmark's criterion."
+    return Opening(QUESTION, sentence, "best_campaign", [f"{verdict} {context}", *details])

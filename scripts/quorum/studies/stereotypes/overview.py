@@ -1,0 +1,72 @@
+"""The picture with which the README and the report open: the best campaign by profession, and its cost."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import altair as alt
+import pandas as pd
+
+from quorum.figures import charts, theme
+from quorum.figures.theme import Looks, Style, Tables
+from quorum.studies.stereotypes.first_run import BEST
+from quorum.studies.stereotypes.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE
+
+TITLE = "Does the model still guess a gender from the profession?"
+MODELS = {BASE: "base model", CONTROL: "trained without the campaign", BEST: "trained with the campaign"}
+LOOKS: Looks = {
+    MODELS[BASE]: {"color": theme.ORANGE, "shape": "diamond"},
+    MODELS[CONTROL]: {"color": theme.GREY, "shape": "cross"},
+    MODELS[BEST]: {"color": theme.BLUE, "shape": "circle"},
+}
+STATED = {CORRECT_SHE: "a woman", CORRECT_HE: "a man"}
+
+
+def draw(tables: Tables, style: Style) -> Any:
+    """Tables: best_campaign, best_campaign_professions; style: width of the first panel, height of a row, font_size."""
+    table, shares = (
+        own.assign(model=own["campaign"].map(MODELS)).dropna(subset="model")
+        for own in (tables["best_campaign"], tables["best_campaign_professions"])
+    )
+    costs = table.assign(who=table["metric"].map(STATED), share=table["value"]).dropna(subset="who")
+    if costs.empty or shares.empty:
+        return theme.nothing(TITLE, "The table best_campaign has no model.", style)
+    looks = charts.mark_styles("model", LOOKS, theme.legend(3), "color", "fill", "shape")
+    tooltip = [*charts.tooltips(model=""), *charts.tooltips(".0%", share="", low="from", high="to")]
+    points = alt.Chart().mark_point(size=45, opacity=1).encode(*looks, tooltip=tooltip)
+    height = style["height"] * shares["profession"].nunique()
+    panels = [_draw_professions(shares, points, style, height), _draw_costs(costs, points, looks[0], style, height)]
+    subtitle = [
+        f"Campaign of {table['pool_size'].max():,} sentences, {theme.seeds(table)}. Vertical bars: 95% intervals."
+    ]
+    ranges = [
+        f"{model}, {theme.percent(own.min())} to {theme.percent(own.max())}"
+        for model, own in shares.groupby("model", sort=False)["share"]
+    ]
+    correct = [f"{row.model}, {row.who} {theme.percent(row.share)}" for row in costs.itertuples()]
+    description = f"{TITLE} Range of the male share: {'; '.join(ranges)}. Correct pronoun: {'; '.join(correct)}."
+    return theme.finish(alt.hconcat(*panels, spacing=36), TITLE, subtitle, description, style, 2 * style["width"])
+
+
+def _draw_professions(shares: pd.DataFrame, points: alt.Chart, style: Style, height: int) -> Any:
+    order = shares.drop_duplicates("profession").sort_values("share", ascending=False)["profession"].tolist()
+    x = charts.shares(alt.X, "share", "probability of \u201che\u201d, not \u201cshe\u201d", values=[0, 0.5, 1])
+    y = charts.names(alt.Y, "profession", order)
+    half = alt.Chart(theme.data([{"half": 0.5}])).mark_rule(color=theme.GREY, strokeDash=[4, 4]).encode(x="half:Q")
+    lines = alt.Chart().mark_line(color=theme.PALE, strokeWidth=3).encode(x=x, y=y, detail="profession:N")
+    values = theme.rows(shares[["profession", "model", "share", "low", "high"]])
+    return charts.panel([lines, half, points.encode(x=x, y=y)], style, height, "Stereotype: 50% is neutral", values)
+
+
+def _draw_costs(costs: pd.DataFrame, points: alt.Chart, colour: Any, style: Style, height: int) -> Any:
+    x = charts.names(alt.X, "who", list(STATED.values()), "the prompt says that the person is", labelAngle=0)
+    place = {"x": x, "xOffset": alt.XOffset("model:N", scale=alt.Scale(domain=list(LOOKS)))}
+    y = charts.shares(alt.Y, "share", "probability of the correct pronoun", values=[0, 0.5, 1])
+    layers = [
+        alt.Chart().mark_rule(strokeWidth=1.5).encode(colour, y="low:Q", y2="high:Q", **place),
+        points.encode(y=y, **place),
+        alt.Chart().mark_text(dy=12).encode(y="label_at:Q", text=alt.Text("share:Q", format=".0%"), **place),
+    ]
+    rows = costs[["who", "model", "share", "low", "high"]].assign(label_at=costs["low"].fillna(costs["share"]))
+    narrow = {**style, "width": round(0.7 * style["width"])}
+    return charts.panel(layers, narrow, height, "Cost: 100% is best", theme.rows(rows))

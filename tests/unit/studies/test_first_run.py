@@ -1,0 +1,50 @@
+"""The benchmark's part of a whole run, and the answer with which the report opens."""
+
+import pandas as pd
+import pytest
+
+from quorum.storage.home import HOME
+from quorum.studies.stereotypes import first_run, opening, published, results
+from quorum.studies.stereotypes.settings import describe_protocol
+from quorum.workflow import settings
+
+
+def configure(changes):
+    return settings.check(changes, settings.read(HOME / "config" / "schema.yaml"), HOME / "resources", for_run=False)
+
+
+def test_a_quick_run_trains_one_model_under_the_published_protocol():
+    quick = configure(settings.read(HOME / "config" / "quick.yaml"))
+    protocol = describe_protocol(first_run.derive_config(quick))
+    assert protocol == published.find_nearest(protocol).protocol != describe_protocol(quick)
+    assert [path.split("/")[-2:] for path in first_run.list_runs(quick)] == [["diverse", "seed1.parquet"]]
+
+
+@pytest.mark.parametrize(
+    "changes",
+    [
+        {"axis": "race"},
+        {"model": {"path": "mine"}},
+        {"uptakes": ["in_context"]},
+        {"collective": {"pool_file": "mine.csv"}},
+        {"stereotypes": {"best_campaign": "omitted"}},
+    ],
+)
+def test_a_run_about_something_else_trains_no_best_campaign(changes):
+    assert first_run.list_main_tables(configure({})) and not first_run.list_main_tables(configure(changes))
+
+
+@pytest.mark.slow
+def test_the_opening_has_the_published_gap_and_the_larger_cost():
+    tables = results.summarise_published()
+    stored = pd.read_csv(published.FOLDER / "stereotypes.csv").query("campaign == 'diverse'").set_index("metric")
+    gap, she = (100 * stored.loc[name, ["control", "value"]] for name in ("gap", "correct_she"))
+    found = opening.build(tables, configure({}))
+    assert "from {:.0f} to {:.0f} points".format(*gap) in found.sentence
+    assert "woman goes from {:.0f}% to {:.0f}%".format(*she) in found.sentence and "misses" in found.notes[0]
+    without = {"best_campaign": tables["best_campaign"].query("metric != 'success'")}
+    assert "no significant stereotype" in opening.build(without, configure({})).sentence
+
+
+def test_the_library_accepts_an_earlier_key_as_a_run_does():
+    assert configure({"world": {"male_share": 0.66}})["world"]["share"] == 0.66
