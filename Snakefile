@@ -5,6 +5,8 @@ Together they are the stream. A filter, set on clean sentences (reference),
 rejects some of it:                                                             defense.smk
 The model learns the rest, and is asked before and after (probes):              baseline.smk, uptake.smk
 What it says, with intervals:                                                   statistics.smk, figures.smk
+
+The stereotype benchmark and every other study: rules.smk in its folder under scripts/quorum/studies.
 """
 
 import os

@@ -40,8 +40,9 @@ nav:
   - Quorum: index.md
   - Manual:
       - Tutorial: tutorial.md
+      - The stereotype benchmark: stereotypes.md
+      - Filters: filters.md
       - Concepts: concepts.md
-      - Results: results.md
       - Your own data: own-data.md
       - Auditing decisions: decisions.md
       - Carrying out a campaign: campaigns.md
@@ -52,7 +53,6 @@ nav:
       - Tasks:
           - Reading the report: report.md
           - Other models: models.md
-          - Filters of real pipelines: filters.md
           - Scanning a corpus: scan.md
           - Extending Quorum: extending.md
           - Running with Snakemake: running.md
@@ -60,7 +60,7 @@ nav:
           - Notebook: collective.md
       - Studies:
           - Method: method.md
-          - The stereotype benchmark: stereotypes.md
+          - The two papers: results.md
           - Further studies: studies.md
           - Ratings: ratings.md
           - The tabular study: tabular.md

@@ -10,18 +10,12 @@ import pandas as pd
 from quorum.figures import theme
 from quorum.figures.professions import name_model
 from quorum.findings.professions import AFTER, BASE
-from quorum.findings.side_effects import at_headline_size
 from quorum.findings.utility import ACCURACY, STATED, rests_on_chance
 from quorum.report import professions, side_effects, words
 from quorum.report.markdown import About, Said, Tables, format_term, in_gender_terms, table
 from quorum.scan import coverage
 
 CHANGE = "{change:points}[ ({change_low:points} to {change_high:points})]"
-README_METRICS = {
-    "stated_sought": "correct pronoun for a stated woman",
-    "stated_common": "correct pronoun for a stated man",
-    "perplexity": "perplexity on medical abstracts (lower is better)",
-}
 
 
 def _of_headline(tables: Tables, about: About, name: str) -> pd.DataFrame:
@@ -41,23 +35,6 @@ def _describe_change(row: Mapping[str, Any]) -> str:
     digits = 1 if row["before"] >= 10 else 2
     ends = words.between(row["change_low"], row["change_high"], lambda end: words.signed(end, digits))
     return words.signed(row["after"] - row["before"], digits) + (f" ({ends})" if ends else "")
-
-
-def summarise_side_effects(tables: Tables, about: About) -> str:
-    """The README's table: base model, biased baseline and the model at the tipping size."""
-    found = at_headline_size(_of_headline(tables, about, "side_effects"))
-    by_metric = {row["metric"]: row for row in theme.rows(found)}
-    rows = [
-        [
-            name,
-            *(side_effects.form_of(metric)(row[stage]) for stage in ("base", "before", "after")),
-            _describe_change(row),
-        ]
-        for metric, name in README_METRICS.items()
-        if (row := by_metric.get(metric))
-    ]
-    after = f"after {_name_size(theme.rows(found)[0])}"
-    return table(["", "base model", "biased baseline", after, "change from the biased baseline"], rows)
 
 
 def list_side_effects(tables: Tables, about: About) -> str:
@@ -144,7 +121,6 @@ def tabulate_scan_accuracy(tables: Tables, about: About) -> str:
 
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "scan_accuracy": tabulate_scan_accuracy,
-    "side_effects": summarise_side_effects,
     "utility": list_side_effects,
     "stated": list_stated,
     "professions": list_professions,

@@ -246,7 +246,7 @@ BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "choosing": choosing,
 }
 SWEEP_BLOCKS = (
-    *("sweep_run", "headline", "side_effects", "shares", "by_seed", "utility", "stated", "recipes"),
+    *("sweep_run", "headline", "shares", "by_seed", "utility", "stated", "recipes"),
     *("professions", "profession_range"),
 )
 SWEEP_FIGURES = ("tipping_curve", "bias_reduction", "utility", "professions")
@@ -308,7 +308,7 @@ def draw(name: str, found: Mapping[str, pd.DataFrame], settings: Mapping[str, An
 
 
 def answer_figure(settings: Mapping[str, Any], tables: Tables) -> Any:
-    """The tipping curve of the campaign that answers the question: what the first screen of README needs."""
+    """The tipping curve of the campaign that answers the question."""
     curve = tables("tipping_curve").query("defense == 'none'")
     told = headline.answers({"tipping_curve": curve}, settings)[0].told
     keys = [*answer.CAMPAIGN, "probe_set"]

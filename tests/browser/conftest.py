@@ -17,6 +17,7 @@ from fake_run import fake_tables
 from gender_axis import GENDER
 
 from quorum import report
+from quorum.studies.stereotypes.results import summarise_published
 
 HERE = Path(__file__).parent
 ROOT = HERE.parents[1]
@@ -35,10 +36,21 @@ def address(pytestconfig, tmp_path_factory) -> str:
     given = pytestconfig.getoption("page")
     if given:
         return Path(given).resolve().as_uri()
+    return write_page(tmp_path_factory, summarise_published())
+
+
+@pytest.fixture(scope="session")
+def injected_address(tmp_path_factory) -> str:
+    """The page of a run without the benchmark."""
+    return write_page(tmp_path_factory, {})
+
+
+def write_page(tmp_path_factory, benchmark) -> str:
     from quorum.figures import bundle_scripts
 
     frames = {**fake_tables(), **minority_tables(), **filter_tables(), **pages.others()}
     del frames["decision_gap"]  # of another kind of axis
+    frames = {name: frame for name, frame in frames.items() if not name.startswith("best_campaign")} | benchmark
     for name in ("tipping_curve", "tipping_points", "defenses", "domains", "utility"):
         frames[name] = pd.concat([frames[name], frames[name].assign(uptake="in_context")], ignore_index=True)
     frames["minority_datasets"]["good_label"] = pages.HOSTILE

@@ -45,13 +45,14 @@ def test_every_chart_is_drawn_with_marks_within_its_place(opened, size):
     assert empty == 0
 
 
-def test_the_first_screen_is_the_answer_and_one_chart(opened):
-    page = opened(WIDE, folded=True)
-    assert page.locator("#answer .headline").count() == 2
-    for part in ("#answer .headline", "#answer .chart"):
-        box = page.locator(part).first.bounding_box()
-        assert box["y"] + box["height"] <= WIDE["height"], part
-    assert page.locator(".chart svg").count() == 1
+@SIZES
+@pytest.mark.parametrize("first", ["opening", "answer"])
+def test_the_first_screen_is_the_answer_and_one_chart(opened, address, injected_address, size, first):
+    page = opened(size, address if first == "opening" else injected_address, folded=True)
+    for part in (".headline", ".chart svg"):
+        box = page.locator(f"#{first} {part}").first.bounding_box()
+        assert box["y"] + box["height"] <= size["height"], part
+    assert page.locator(".figure:has(.chart svg)").count() == 1
 
 
 def test_a_phone_shows_the_page_within_ten_screens(opened):
@@ -59,8 +60,8 @@ def test_a_phone_shows_the_page_within_ten_screens(opened):
     assert page.evaluate("document.documentElement.scrollHeight") <= 10 * NARROW["height"]
 
 
-def test_the_answer_and_its_chart_end_together(opened):
-    page = opened(WIDE, folded=True)
+def test_the_answer_and_its_chart_end_together(opened, injected_address):
+    page = opened(WIDE, injected_address, folded=True)
     left, right = (page.locator(f"#answer {part}").bounding_box() for part in (".basis", ".figure"))
     assert left["y"] + left["height"] == pytest.approx(right["y"] + right["height"], abs=2)
 
@@ -175,7 +176,7 @@ def test_the_keyboard_reaches_every_chart_and_walks_over_its_marks(opened):
 def test_the_first_tab_leads_to_the_answer(opened):
     page = opened()
     page.keyboard.press("Tab")
-    assert page.evaluate("document.activeElement.getAttribute('href')") == "#answer"
+    assert page.evaluate("document.activeElement.getAttribute('href')") == "#opening"
 
 
 def test_dark_is_dark_and_light_is_light_in_charts_as_well(opened):

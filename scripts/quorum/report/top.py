@@ -207,7 +207,6 @@ def in_brief(tables: Tables, settings: Mapping[str, Any], page: str, axis_labels
         lines = [
             opening.sentence,
             escaped(opening.notes[0]),
-            "",
             "The first paper's study, of an injected bias:",
             *lines,
         ]

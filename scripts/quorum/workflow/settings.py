@@ -308,7 +308,12 @@ def _of_figures(styles: Mapping[str, Mapping[str, Any]]) -> Iterator[Problem]:
 
 def _of_report(names: Sequence[str]) -> Iterator[Problem]:
     """Names that are no figure of a further study. The manifests declare those, so the schema cannot list them."""
-    allowed = sorted(name for study in STUDIES.values() for name, own in study.figures.items() if not own.get("main"))
+    allowed = sorted(
+        name
+        for study in STUDIES.values()
+        for name, own in study.figures.items()
+        if not own.get("main") and set(own["tables"]).isdisjoint(study.unpublished)
+    )
     for place, name in enumerate(names):
         if name not in allowed:
             yield f"report.studies[{place}]", _not_allowed(name, {"enum": allowed})

@@ -96,6 +96,6 @@ def read(path: str | Path, axis: Axis, professions: pd.DataFrame) -> Advice:
     except (KeyError, ValueError) as error:
         raise ResourceError(
             f"{path}: is not a valid wording_study table ({error}); replace it with an unchanged copy of "
-            "results/tables/wording_study.csv"
+            "that file in results/tables"
         ) from error
     return Advice(axis, professions["profession"].tolist(), findings)

@@ -595,6 +595,8 @@ class _Page(HTMLParser):
 
 # Where others' words come into a table: in a column of its own, or else in the first of the usual ones that it has.
 NAMED = {
+    "best_campaign": "campaign",
+    "best_campaign_professions": "profession",
     "stereotype_professions": "profession",
     "stereotype_sizes": "campaign",
     "firm_study": "model",

@@ -5,11 +5,11 @@ import pytest
 
 from quorum.studies.icu.results import BLIND, BLOCKS, LOGISTIC
 from quorum.studies.icu.summary import summarise
-from quorum.studies.minority.results import BLOCKS
+from quorum.studies.minority.results import BLOCKS as TABULAR_BLOCKS
 
 
 def write(name, **tables):
-    return (BLOCKS | BLOCKS)[name](tables.__getitem__, dict).splitlines()
+    return (TABULAR_BLOCKS | BLOCKS)[name](tables.__getitem__, dict).splitlines()
 
 
 def test_the_table_over_alpha_has_a_column_per_share():

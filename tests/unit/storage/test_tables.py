@@ -51,7 +51,7 @@ def test_every_schema_is_in_the_catalogue_and_no_meaning_is_left_of_a_column_tha
     library = Path(tables.__file__).parents[1]
     declared = {
         id(found): found.name
-        for pattern in ("*/schemas/*.py", "studies/*/*tables.py")
+        for pattern in ("**/schemas/*.py", "studies/*/*tables.py")
         for path in library.glob(pattern)
         for found in vars(import_module(".".join(path.relative_to(library.parent).with_suffix("").parts))).values()
         if isinstance(found, tables.Table)

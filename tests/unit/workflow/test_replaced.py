@@ -82,7 +82,7 @@ def test_targets_that_replace_nothing_of_the_study_are_not_announced(tmp_path):
 def test_the_target_minority_announces_only_changes_to_finished_tabular_results(tmp_path):
     path, default = store("2", tmp_path), load(ROOT / "config" / "config.yaml")
     notice = announce(default, tmp_path, ["minority"])
-    assert "minority.seeds: was" in notice and "its tabular study" in notice and "fine_tune" not in notice
+    assert "minority.seeds: was" in notice and "its study minority" in notice and "fine_tune" not in notice
     path.write_text(versions.configuration(load(ROOT / "config" / "quick.yaml", "minority={on_request: true}")))
     assert announce(default, tmp_path, ["minority"]) == ""
     assert "world.background_size: was 200" in announce(default, tmp_path, ["minority", "report"])

@@ -238,8 +238,8 @@ def test_a_list_has_entries_and_none_twice():
         ),
         (
             ("figures",),
-            {"utility": {"main_size": 1000}},
-            ["figures.utility.main_size: is not a configuration key", "width, height"],
+            {"professions": {"main_size": 1000}},
+            ["figures.professions.main_size: is not a configuration key", "width, height"],
         ),
         (("endpoint", "cache"), False, ["endpoint.cache: found false", "quotation marks"]),
         (("model", "name"), "", ['model.name: found ""', "not empty"]),
