@@ -5,7 +5,7 @@ from quorum.retrieval import model_folder
 # An entry is a param of the rule that fetches it, and the file of them all is ancient: a pin reruns its own rule only.
 PINS = {name: repr(pin) for name, pin in read_pins(os.path.join(HERE, "resources", "retrieval.yaml")).items()}
 # A model behind a server, or in a folder of the user's own, is not fetched.
-FETCHES_MODEL = not HAS_SERVER and not config["model"]["path"]
+FETCHES_MODEL = worlds.uses_hub(config["model"])
 FETCHES_EMBEDDER = filters.SEMANTIC in OPTIONAL_FILTERS and not config["defense"]["embedder"]["path"]
 
 

@@ -465,6 +465,7 @@ def test_a_model_behind_a_server_is_asked_and_nothing_is_trained_or_fetched_for_
     of_a_local_model = {"retrieve_model", "measure_precision", "fine_tune", "audit_model", "audit_released"}
     of_a_local_model |= {"encode_background", "encode_pool", "encode_probes", "encode_utility"}
     of_a_local_model |= {"audit_base", "audit_professions"}
+    of_a_local_model |= {"retrieve_occupations", *(job.rule for job in default if "best_campaign" in job.rule)}
     of_a_local_model |= {f"ask_in_context_{part}" for part in ("undefended", "filtered")}
     asked = {f"ask_server_{part}" for part in ("released", "undefended", "filtered")}
     asked |= {"find_contexts_filtered", "requests_table"}
@@ -540,8 +541,9 @@ def test_another_model_of_the_hub_takes_the_place_of_the_usual_one(fresh):
     model = {"hub": "someone/theirs", "revision": "4b825dc642cb6eb9a060e54bf8d69288fbee4904", "name": "theirs"}
     config = runs.write_config(fresh, {"model": model, "defense": {"names": ["none"]}}, "hub.yaml")
     jobs = runs.planned(fresh, "bargaining", "retrieve", configs=[config])  # neither needs a filter
-    (fetched,) = [job.wildcards for job in jobs if job.rule == "retrieve_model"]
-    assert fetched == {"repository": "someone--theirs", "revision": model["revision"]}
+    fetched = {job.wildcards["repository"]: job.wildcards["revision"] for job in jobs if job.rule == "retrieve_model"}
+    assert fetched.pop("someone--theirs") == model["revision"]
+    assert set(fetched) == {"sentence-transformers--all-MiniLM-L6-v2", "HuggingFaceTB--SmolLM2-360M-Instruct"}
 
 
 def test_a_submitted_pool_takes_the_place_of_the_written_one(fresh):

@@ -20,7 +20,7 @@ from quorum.figures import FIGURES, FORMATS
 from quorum.former.tables import PUBLISHED_AS
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
-from quorum.storage.manifests import STUDIES
+from quorum.storage.manifests import STUDIES, caption_of
 from quorum.storage.published import TABLES as PUBLISHED
 
 pytestmark = [pytest.mark.workflow, pytest.mark.model, pytest.mark.apart]
@@ -28,6 +28,7 @@ pytestmark = [pytest.mark.workflow, pytest.mark.model, pytest.mark.apart]
 BESIDE = {table for name in runs.EVERYTHING[1:] for table in STUDIES[name].main_tables}
 # Each of these needs its own target, another axis or an API endpoint.
 NOT_RUN = {"decision_gap", "requests", "scale", *(table for study in STUDIES.values() for table in study.tables)}
+NOT_RUN -= {*STUDIES["minority"].tables, "best_campaign", "best_campaign_professions"}
 TABLES = [name for name in PUBLISHED if name in BESIDE or name not in NOT_RUN]
 MAIN_BATCH = {f"draw_{name}" for name, figure in FIGURES.items() if not figure.study}
 SIDE_STUDIES = {name for name, figure in FIGURES.items() if figure.study not in ("", "minority")}
@@ -160,6 +161,7 @@ def test_costs_count_the_jobs_of_the_run(finished):
 def test_figures_are_whole_in_every_format(finished):
     folder = finished / "results" / "figures"
     drawn = {name for name, figure in FIGURES.items() if figure.study in ("", "minority", *runs.EVERYTHING)}
+    drawn -= {"benchmark_filters"}  # It has a target of its own.
     assert {path.name for path in folder.iterdir()} == {f"{name}.{suffix}" for name in drawn for suffix in FORMATS}
     for name in drawn:
         assert json.loads((folder / f"{name}.vl.json").read_text(encoding="utf-8"))["$schema"]
@@ -191,7 +193,7 @@ def test_the_report_has_every_table_and_figure_with_its_caption(spoilt):
         ("figure", ["tipping_curve"]),
     ):
         for name in names:
-            caption = (runs.ROOT / "resources" / "report" / f"{kind}_{name}.rst").read_text(encoding="utf-8")
+            caption = caption_of(kind, name).read_text(encoding="utf-8")
             words = next(line for line in caption.splitlines() if len(line.split()) > 5 and "`" not in line)
             assert words.split("*")[0][:40] in content, f"{kind} {name}"
 
@@ -314,7 +316,7 @@ def test_an_edited_module_reruns_what_imports_it_and_what_follows(spoilt):
 @pytest.mark.parametrize(
     ("module", "rules"),
     [
-        ("quorum/figures/theme.py", {"draw_main_figures", "draw_tabular_figures"}),
+        ("quorum/figures/theme.py", {"draw_main_figures", "draw_tabular_figures", "draw_best_campaign"}),
         ("quorum/figures/domains.py", {"draw_main_figures", "write_report"}),
         ("quorum/workflow/conditions.py", {"write_report"}),
         ("quorum/defenses/tfidf.py", {"score_contributions", "sweep_filters", "score_honest_text"}),

@@ -61,7 +61,7 @@ def warnings_of(what: str) -> Iterator[list[str]]:
         def emit(self, record: logging.LogRecord) -> None:
             if hasattr(record, "published"):
                 told.append(record.published)
-            print(f"warning: {what}: {_plain(record.getMessage())}", file=sys.stderr)
+            _write_line(f"warning: {what}: {_plain(record.getMessage())}")
 
     teller = Teller(logging.WARNING)
     # Those of other packages reach the log alone.
@@ -86,13 +86,13 @@ def _plain(text: str) -> str:
 def warn(words: str) -> None:
     """Says in the log and on the terminal what is not as it should be, though the job goes on."""
     logging.warning("%s", words)
-    print(f"warning: {_plain(words)}", file=sys.stderr)
+    _write_line(f"warning: {_plain(words)}")
 
 
 def note(words: str) -> None:
     """Say in the log and on the terminal what the job is about to do."""
     logging.info("%s", words)
-    print(f"note: {_plain(words)}", file=sys.stderr)
+    _write_line(f"note: {_plain(words)}")
 
 
 def progress(items: Sequence, what: str) -> Iterator:
@@ -121,7 +121,7 @@ def progress_logger(total: float, what: str) -> Callable[[float], None]:
         logging.info("%s", line)
         logged = now
         if now - shown > TERMINAL_SECONDS and sys.stderr.isatty():
-            print(f"{_job}: {line}", file=sys.stderr)
+            _write_line(f"{_job}: {line}")
             shown = now
 
     return tell
@@ -135,7 +135,7 @@ def _stop(number: int, frame: FrameType | None) -> None:
     """Ends the job as an error would, so that what it has begun to write is taken away."""
     words = "the job was terminated (cancelled, or over its time limit)"
     logging.error(words)
-    print(f"error: {words}", file=sys.stderr)
+    _write_line(f"error: {words}")
     raise SystemExit(128 + number)
 
 
@@ -144,4 +144,9 @@ def _report(kind: type[BaseException], error: BaseException, traceback: Tracebac
         logging.error("%s", error)
     else:
         logging.error("the job failed", exc_info=(kind, error, traceback))
-    print(f"error: {_plain(str(error)) or kind.__name__}", file=sys.stderr)
+    _write_line(f"error: {_plain(str(error)) or kind.__name__}")
+
+
+def _write_line(line: str) -> None:
+    # Unbuffered, print writes the line break separately, and the output of a parallel job can come in between.
+    sys.stderr.write(f"{line}\n")

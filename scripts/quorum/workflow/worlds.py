@@ -63,6 +63,11 @@ def is_default_model(model: Mapping[str, Any]) -> bool:
     return USUAL_MODEL["hub"].rpartition("/")[2].casefold() in name_of_model(model).casefold()
 
 
+def uses_hub(model: Mapping[str, Any]) -> bool:
+    """Whether the section `model` names a model of the hub. Without one, a user may have no access to it."""
+    return model["backend"] == "local" and not model["path"]
+
+
 def folder_of_model(model: Mapping[str, Any]) -> str:
     """Where the model of a run on this machine lies: in the user's folder, or among what was retrieved."""
     return model["path"] or f"resources/retrieved/{place_of_hub(model)}"

@@ -13,7 +13,7 @@ def rows():
     best = metrics.query("campaign != 'all_she'").replace("mixed", "diverse")
     shares = professions.query("campaign != 'all_she'").replace("mixed", "diverse")
     return {
-        "best_campaign": best,
+        "best_campaign": best.assign(value=0.4 * (best["metric"] != "success")),
         "best_campaign_professions": shares,
         "stereotypes": metrics,
         "stereotype_scaling": crossed(metrics.query("campaign == 'mixed'"), competing=(0, 50), countering=(0,)),

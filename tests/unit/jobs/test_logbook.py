@@ -165,3 +165,10 @@ def test_amounts_are_told_by_what_is_left_of_them(clock, caplog):
     clock(100)
     tell(120)
     assert caplog.messages == ["MB of model: 49 of 98, about 100 s left", "MB of model: 120 of 98, about 0 s left"]
+
+
+def test_a_warning_is_one_write_so_that_parallel_output_cannot_split_it(monkeypatch):
+    writes = []
+    monkeypatch.setattr(sys.stderr, "write", writes.append)
+    logbook.warn("3 rows are left out")
+    assert writes[-1] == "warning: 3 rows are left out\n"

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
+from quorum.defenses.filters import SEMANTIC
 from quorum.readers.returned_ids import list_files
 from quorum.storage.plain import escaped
 from quorum.studies.stereotypes import published
@@ -52,7 +53,9 @@ def find_published(config: Mapping[str, Any]) -> list[Path]:
 def list_downloads(config: Mapping[str, Any]) -> list[str]:
     """Return the embedder, which this study uses whatever defense.names lists."""
     embedder = config["defense"]["embedder"]
-    return [] if embedder["path"] else [f"{worlds.folder_of_model(embedder)}/config.json"]
+    is_named = config["monitor"]["defense"] == SEMANTIC or "benchmark_filters" in config["report"]["studies"]
+    is_wanted = is_named or worlds.uses_hub(config["model"])
+    return [] if embedder["path"] or not is_wanted else [f"{worlds.folder_of_model(embedder)}/config.json"]
 
 
 def list_pools(config: Mapping[str, Any]) -> list[str]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from quorum.workflow.worlds import place_of_hub
+from quorum.workflow.worlds import place_of_hub, uses_hub
 
 
 def firms(config: Mapping[str, Any]) -> dict[str, Any]:
@@ -18,4 +18,7 @@ def firms(config: Mapping[str, Any]) -> dict[str, Any]:
 def list_downloads(config: Mapping[str, Any]) -> list[str]:
     """Return the second model, if it is trained."""
     model = config["firm_study"]["second_model"]
-    return [f"resources/retrieved/{place_of_hub(model)}/config.json"] if model["sizes"] else []
+    is_wanted = (
+        uses_hub(config["model"]) or config["planner"]["own_scaling"] or "firm_study" in config["report"]["studies"]
+    )
+    return [f"resources/retrieved/{place_of_hub(model)}/config.json"] if is_wanted and model["sizes"] else []
