@@ -30,13 +30,13 @@ from quorum.report import (
     comparison,
     examples,
     filters,
-    minority,
     page,
     provenance,
     side_effects,
     top,
 )
 from quorum.storage.catalogue import SCHEMAS
+from quorum.studies.minority import section as minority
 from quorum.workflow import settings, shown
 
 VOID = {"meta", "link", "br", "img", "input", "hr"}
