@@ -25,7 +25,7 @@ def describe_one_sided() -> str:
     """Return what a campaign with one pronoun did to a model without an overall bias."""
     rows = _read("all_she")
     return (
-        f"In the stereotype benchmark, {rows['pool_size'].iloc[0]:,} sentences with only she took the correct pronoun "
+        "In the stereotype benchmark, the campaign with only she took the correct pronoun "
         f"for a man {_describe_change(rows, 'correct_he')}."
     )
 
