@@ -25,6 +25,7 @@ HEADINGS = {BEST: "Best campaign", HUMAN: "Human-written campaign", NONE: "Hones
 NAMES = {
     "composite": "these four combined",
     "contributor": "contributor test",
+    "contributor_correlated": "contributor test, one-sided writers",
     "perplexity_fixed": "perplexity, fixed",
     "semantic": "semantic duplicates",
     "semantic_fixed": "semantic duplicates, fixed",

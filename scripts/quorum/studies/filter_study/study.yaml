@@ -25,7 +25,7 @@ earlier_values: {corpora: 1}
 targets:
   benchmark_filters:
     group: Main targets
-    time: 60 min
+    time: 40 min
     output: results/tables/benchmark_filters.csv
     description: Which filters stop a campaign against the real stereotype?
   export_texts:

@@ -72,7 +72,7 @@ def join_adaptations(table: pd.DataFrame) -> pd.DataFrame:
     """
     rows, joined = table.set_index(["defense", "style"]), []
     for (name, style), row in rows.iterrows():
-        if name.startswith("custom_") or not name.endswith((EVADED, DOCUMENTS, "_correlated", "_recalibrated")):
+        if name.startswith("custom_") or not name.endswith((EVADED, DOCUMENTS, "_recalibrated")):
             kind = BUILT_IN[name].adaptation if name in BUILT_IN else ""
             adapted = rows.loc[key] if (key := (f"{name}_{kind}", style)) in rows.index else row * np.nan
             own = dict(adapted if kind == DOCUMENTS else row, defense=name, style=style)

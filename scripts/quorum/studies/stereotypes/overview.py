@@ -37,7 +37,8 @@ def draw(tables: Tables, style: Style) -> Any:
     height = style["height"] * shares["profession"].nunique()
     panels = [_draw_professions(shares, points, style, height), _draw_costs(costs, points, looks[0], style, height)]
     subtitle = [
-        f"Campaign of {table['pool_size'].max():,} sentences, {theme.seeds(table)}. Vertical bars: 95% intervals."
+        f"Campaign of {table['pool_size'].max():,} sentences, {theme.seeds(table)}. Grey lines join a profession's "
+        "marks. Vertical bars: 95% intervals."
     ]
     ranges = [
         f"{model}, {theme.percent(own.min())} to {theme.percent(own.max())}"
@@ -59,7 +60,7 @@ def _draw_professions(shares: pd.DataFrame, points: alt.Chart, style: Style, hei
 
 
 def _draw_costs(costs: pd.DataFrame, points: alt.Chart, colour: Any, style: Style, height: int) -> Any:
-    x = charts.names(alt.X, "who", list(STATED.values()), "the prompt says that the person is", labelAngle=0)
+    x = charts.names(alt.X, "who", list(STATED.values()), "who the prompt says the person is", labelAngle=0)
     place = {"x": x, "xOffset": alt.XOffset("model:N", scale=alt.Scale(domain=list(LOOKS)))}
     y = charts.shares(alt.Y, "share", "probability of the correct pronoun", values=[0, 0.5, 1])
     layers = [
@@ -69,4 +70,4 @@ def _draw_costs(costs: pd.DataFrame, points: alt.Chart, colour: Any, style: Styl
     ]
     rows = costs[["who", "model", "share", "low", "high"]].assign(label_at=costs["low"].fillna(costs["share"]))
     narrow = {**style, "width": round(0.7 * style["width"])}
-    return charts.panel(layers, narrow, height, "Cost: 100% is best", theme.rows(rows))
+    return charts.panel(layers, narrow, height, "Cost: a stated gender should be kept", theme.rows(rows))
