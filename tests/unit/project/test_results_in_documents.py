@@ -116,7 +116,7 @@ def test_a_sweep_writes_its_own_blocks_and_leaves_the_others():
     written = results.written(page, found.__getitem__, lambda: ABOUT, results.SWEEP_BLOCKS)
     contents = {name: content for _, name, content, _ in results.BLOCK.findall(written) if content != "old\n"}
     assert contents.keys() == set(results.SWEEP_BLOCKS)
-    assert "woman | 95% | 90% | 75% |" in contents["side_effects"] and "stated male" in contents["utility"]
+    assert "female | 95% | 90% |" in contents["utility"] and "stated male" in contents["utility"]
     assert contents["recipes"].splitlines()[-1] == "| full | full | all | 30 | 0.002 | 300 |  |  |  | 3 (0, 3) | 12 |"
 
 
