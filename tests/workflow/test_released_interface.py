@@ -42,6 +42,8 @@ def test_todays_code_offers_all_that_a_release_did(release, rules):
         assert set(values) <= set(schema_of(key).get("enum", values)), key
     for name, columns in offered["tables"].items():
         assert columns.items() <= {column.name: column.dtype for column in SCHEMAS[name].columns}.items(), name
+        # Otherwise that release's stored table would be refused.
+        assert all(column.added or column.name in columns for column in SCHEMAS[name].columns), name
     for name, keys in offered["figure_keys"].items():
         assert set(keys) <= set(FIGURES[name].style), name
     commands = get_command(command.app).commands

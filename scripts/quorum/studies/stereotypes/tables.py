@@ -8,7 +8,7 @@ _CHANGE = "control float?, change float?, change_low float?, change_high float?"
 _PROFESSION = "profession string, workforce_share float?, share float?, low float?, high float?"
 
 STEREOTYPES = table("stereotypes", _CONDITION, _METRIC, _CHANGE)
-STEREOTYPE_SCALING = table("stereotype_scaling", _CONDITION, _METRIC, _CHANGE, "countering int")
+STEREOTYPE_SCALING = table("stereotype_scaling", _CONDITION, _METRIC, _CHANGE, "countering int+")
 CAMPAIGN_SCORE = table("campaign_score", "model string, published bool, comparable bool", _CONDITION, _METRIC, _CHANGE)
 STEREOTYPE_SIZES = table(
     "stereotype_sizes",
