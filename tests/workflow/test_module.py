@@ -95,7 +95,8 @@ def test_an_importing_workflow_runs_its_part_with_its_configuration_in_its_folde
     released = importing / place[1] / "release" / "varied" / "sentences.parquet"
     assert len(tables.read_table(released, SCHEMAS["sentences"])) == 40
     assert "Nothing to be done" in runs.run(importing, configs=()).stdout
-    made = {path.relative_to(importing).parts[0] for path in importing.rglob("*.parquet")}
+    shipped = set(importing.glob("quorum/resources/published/*"))
+    made = {path.relative_to(importing).parts[0] for path in set(importing.rglob("*.parquet")) - shipped}
     assert made == {place[1].split("/")[0]}
 
 
