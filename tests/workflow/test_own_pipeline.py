@@ -70,7 +70,9 @@ def test_only_the_chosen_filters_run_in_the_main_study(unused):
 
 def test_retrieve_covers_the_downloads_of_the_other_targets(unused):
     changes = {"report": {"studies": ["icu"]}, "vignettes": {"suite": "discrim-eval"}, "minority": {"on_request": True}}
-    changes["stereotypes"] = {"other_models": [{"hub": "some/model", "revision": "a" * 40}]}
+    changes["stereotypes"] = {
+        "other_models": [{"hub": "some/model", "revision": "4b825dc642cb6eb9a060e54bf8d69288fbee4904"}]
+    }
     targets = ["minority", "check_advice", "model_stereotypes", *(set(runs.STUDIES) - {"axes"})]
     jobs = runs.planned(unused, "retrieve", *targets, configs=["config/tiny.yaml", runs.write_config(unused, changes)])
     covered = runs.needed(jobs, "retrieve")
