@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping
 from importlib import import_module
 from pkgutil import iter_modules
@@ -32,6 +33,22 @@ PARTS: Mapping[str, list[Table]] = {
 }
 
 
+def _format_rows(table: Table) -> dict[str, str]:
+    """The Markdown row of each column, by its name."""
+    rows = {}
+    for column in table.columns:
+        dtype = f"{column.dtype}, may be empty" if column.optional else column.dtype
+        unit, words = meaning(column.name, table.name)
+        rows[column.name] = f"| `{column.name}` | {dtype} | {unit} | {words} |"
+    return rows
+
+
+def _find_shared_rows() -> dict[str, str]:
+    """Each name's most frequent definition, if at least six tables have it."""
+    counts = Counter(pair for name in sorted(SCHEMAS) for pair in _format_rows(SCHEMAS[name]).items())
+    return {name: row for (name, row), count in reversed(counts.most_common()) if count >= 6}
+
+
 def describe() -> str:
     """All tables and their columns as a Markdown page, in the order of PARTS."""
     lines = [
@@ -41,6 +58,7 @@ def describe() -> str:
         "match its schema. Tables in `results/tables/` are written as both Parquet and CSV. [method.md](method.md)",
         "defines the measures, and [concepts.md](concepts.md) defines the terms.",
         "",
+        "- Columns that several tables have in common are defined once, under [Shared columns](#shared-columns).",
         "- The unit *share* is a fraction from 0 to 1. Reductions are in percentage points. SD is standard deviation.",
         "- Confidence intervals have the level `statistics.confidence`, 95% by default.",
         "- A column can have missing values only if its type says *may be empty*.",
@@ -68,14 +86,18 @@ def describe() -> str:
         "",
         "(`make docs/tables.md` generates this page from the table schemas. Do not edit it directly.)",
     ]
+    shared, header = _find_shared_rows(), ["", "| column | type | unit | meaning |", "|---|---|---|---|"]
     for part, tables in PARTS.items():
         lines += ["", f"## {part}"]
         for table in tables:
-            lines += ["", f"### {table.name}", "", "| column | type | unit | meaning |", "|---|---|---|---|"]
-            for column in table.columns:
-                dtype = f"{column.dtype}, may be empty" if column.optional else column.dtype
-                unit, words = meaning(column.name, table.name)
-                lines.append(f"| `{column.name}` | {dtype} | {unit} | {words} |")
+            rows = _format_rows(table)
+            lines += ["", f"### {table.name}"]
+            if names := [f"`{name}`" for name, row in rows.items() if shared.get(name) == row]:
+                lines += ["", f"[Shared columns](#shared-columns): {', '.join(names)}"]
+            own = [row for name, row in rows.items() if shared.get(name) != row]
             if table.with_features:
-                lines.append("| every other column | float, may be empty | | a feature of the model |")
+                own.append("| every other column | float, may be empty | | a feature of the model |")
+            if own:
+                lines += [*header, *own]
+    lines += ["", "## Shared columns", *header, *(shared[name] for name in sorted(shared))]
     return "\n".join(lines) + "\n"

@@ -17,6 +17,7 @@ from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
 from quorum.storage import catalogue
+from quorum.storage.tables import meaning
 
 ROOT = Path(__file__).parents[3]
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
@@ -116,6 +117,20 @@ def test_the_oldest_python_is_the_same_everywhere():
 
 def test_the_page_of_tables_is_made_from_the_schemas():
     assert read("docs/tables.md") == catalogue.describe(), "run `make docs/tables.md`"
+
+
+def test_the_page_of_tables_leads_to_each_columns_own_definition():
+    definition = re.compile(r"^\| `(\w+)` \| (.*) \|$", re.MULTILINE)
+    page, shared = catalogue.describe().split("\n## Shared columns\n")
+    shared = dict(definition.findall(shared))
+    sections = dict(section.split("\n", 1) for section in page.split("\n### ")[1:])
+    for name, table in catalogue.SCHEMAS.items():
+        referred = re.findall(r"`(\w+)`", sections[name].split("| column")[0])
+        found = dict(definition.findall(sections[name])) | {column: shared[column] for column in referred}
+        assert found == {
+            column.name: " | ".join([column.dtype + ", may be empty" * column.optional, *meaning(column.name, name)])
+            for column in table.columns
+        }
 
 
 @pytest.mark.parametrize("page", sorted(path.name for path in (ROOT / "docs").glob("*.md")))
