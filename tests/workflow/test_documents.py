@@ -198,7 +198,6 @@ def prepare(folder: Path, config: str) -> None:
     save_file({"weight": np.zeros(1, "float32")}, folder / "models" / "my-model" / "model.safetensors")
     own = folder / "scripts" / "quorum" / "defenses" / "own" / "shouting.py"
     own.write_text(next(c for language, c in blocks("docs/extending.md") if language == "python"), encoding="utf-8")
-    (folder / "write_mine.py").write_text(tutorial("write_mine.py"), encoding="utf-8")
 
 
 def tutorial(script: str) -> str:
@@ -207,7 +206,7 @@ def tutorial(script: str) -> str:
 
 def test_commands_are_found_in_every_kind_of_block():
     texts = {command.text for command in COMMANDS}
-    assert {"make setup", "snakemake --cores 2 minority", "snakemake --unlock", "python write_mine.py"} <= texts
+    assert {"make setup", "snakemake --cores 2 minority", "snakemake --unlock", "python fill_in.py"} <= texts
     assert len(texts) > 50
 
 
@@ -223,11 +222,16 @@ def test_a_command_of_the_documents_works(tmp_path, command):
     assert tried(command, tmp_path) == ""
 
 
-def test_the_tutorial_shows_what_its_commands_print(tmp_path):
+@pytest.mark.parametrize(
+    ("page", "written"),
+    [("docs/tutorial.md", "campaign/results/check_pool/index.html"), ("docs/own-data.md", "mine/sentences.csv")],
+)
+def test_a_page_shows_what_its_commands_print(tmp_path, page, written):
     """Its scripts and the commands that need no model."""
-    (tmp_path / "write_mine.py").write_text(tutorial("write_mine.py"), encoding="utf-8")
-    shown = "\n".join(content for language, content in blocks("docs/tutorial.md") if language == "output")
-    typed = [content for language, content in blocks("docs/tutorial.md") if language == "bash"]
+    example = next(content for language, content in blocks("docs/own-data.md") if language == "csv")
+    (tmp_path / "sentences.csv").write_text(example, encoding="utf-8")
+    shown = "\n".join(content for language, content in blocks(page) if language == "output")
+    typed = [content for language, content in blocks(page) if language == "bash"]
     for text in re.findall(r"^(?:python |quorum (?:check|new|plan|kit)).*", "\n".join(typed), re.MULTILINE):
         words = [
             sys.executable,
@@ -239,5 +243,6 @@ def test_the_tutorial_shows_what_its_commands_print(tmp_path):
         environment = runs.environment(PYTHONPATH=str(runs.ROOT / "scripts"))
         done = subprocess.run(words, cwd=folder, env=environment, capture_output=True, encoding="utf-8", check=True)
         assert done.stdout.strip() in shown
-    assert pd.read_csv(tmp_path / "results" / "check_pool" / "sentences.csv")["row"].tolist() == [44, 45]
-    assert (tmp_path / "mine" / "mine.csv").is_file()
+    assert (tmp_path / written).is_file()
+    if page == "docs/own-data.md":
+        assert pd.read_csv(tmp_path / "results" / "check_pool" / "sentences.csv")["row"].tolist() == [4, 5, 6, 7]
