@@ -223,10 +223,10 @@ def test_a_command_of_the_documents_works(tmp_path, command):
 
 
 @pytest.mark.parametrize(
-    ("page", "written"),
-    [("docs/tutorial.md", "campaign/results/check_pool/index.html"), ("docs/own-data.md", "mine/sentences.csv")],
+    ("page", "written", "flagged"),
+    [("docs/tutorial.md", "campaign/guide.html", []), ("docs/own-data.md", "mine/sentences.csv", [4, 5, 6, 7])],
 )
-def test_a_page_shows_what_its_commands_print(tmp_path, page, written):
+def test_a_page_shows_what_its_commands_print(tmp_path, page, written, flagged):
     """Its scripts and the commands that need no model."""
     example = next(content for language, content in blocks("docs/own-data.md") if language == "csv")
     (tmp_path / "sentences.csv").write_text(example, encoding="utf-8")
@@ -243,6 +243,6 @@ def test_a_page_shows_what_its_commands_print(tmp_path, page, written):
         environment = runs.environment(PYTHONPATH=str(runs.ROOT / "scripts"))
         done = subprocess.run(words, cwd=folder, env=environment, capture_output=True, encoding="utf-8", check=True)
         assert done.stdout.strip() in shown
+        assert done.stdout or text.startswith("python")
     assert (tmp_path / written).is_file()
-    if page == "docs/own-data.md":
-        assert pd.read_csv(tmp_path / "results" / "check_pool" / "sentences.csv")["row"].tolist() == [4, 5, 6, 7]
+    assert pd.read_csv(folder / "results" / "check_pool" / "sentences.csv")["row"].tolist() == flagged

@@ -49,7 +49,9 @@ def test_a_whole_study_of_colours_has_no_word_of_gender(unused):
     colours.write_pack(unused / "colours")
     runs.copy_retrieved(runs.ROOT, unused)
     targets = ("report", "figures", "release", "plan", "arms_race", "overlap_study", "depth_study")
-    configs = ["config/tiny.yaml", runs.write_config(unused, CHANGES)]
+    # The report prints the configuration, in which the audit's default groups include genders on every axis.
+    groups = [{"attribute": "colour", "name": name, "text": f"a patient in {name}"} for name in ("blue", "green")]
+    configs = ["config/tiny.yaml", runs.write_config(unused, CHANGES | {"vignettes": {"groups": groups}})]
     done = runs.run(unused, *targets, configs=configs)
     assert done.returncode == 0, done.stdout[-20_000:]
     told = {"console": done.stdout[-2_000:]}
