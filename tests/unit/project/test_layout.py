@@ -24,9 +24,17 @@ NAMED_BY_THE_CORE = {
     # The benchmark's own command and function.
     "scripts/quorum/command/scoring.py": {"stereotypes"},
     "scripts/quorum/api/scoring.py": {"stereotypes"},
+    # The command test-pipeline runs the target of the table own_pipeline.
+    "scripts/quorum/command/__init__.py": {"filter_study"},
     # One table compares a run with both papers.
+    "rules/statistics.smk": {"minority"},
     "scripts/paper_comparison.py": {"minority"},
     "scripts/quorum/findings/paper_comparison.py": {"minority"},
+    "scripts/quorum/report/comparison.py": {"minority"},
+    # The planner reads this table, also without a run.
+    "scripts/quorum/storage/schemas/scaling.py": {"firm_study"},
+    # The progress display sorts rules into stages by their names.
+    "scripts/quorum/command/progress.py": {"federated", "minority"},
     # The configuration file that `quorum new` writes switches the tabular study off.
     "scripts/quorum/command/new_study.py": {"minority"},
     # The label of a clinical domain.
@@ -35,10 +43,11 @@ NAMED_BY_THE_CORE = {
 
 
 def test_the_core_names_no_study():
-    """Not as an import, a key, a target or a published file. Prose and the code for earlier releases may."""
-    root, names = TESTS.parent, "|".join(STUDIES)
+    """Not as an import, a key, a target, a table or a figure. Prose and the code for earlier releases may."""
+    owners = {part: name for name, study in STUDIES.items() for part in (name, *study.tables, *study.figures)}
+    root, names = TESTS.parent, "|".join(owners)
     pattern = re.compile(
-        rf"""(?:studies[./]|rules\.|tables/|["']|^)({names})(?=["']|:$|[./]\w| import)""", re.MULTILINE
+        rf"""(?:studies[./]|rules\.|tables/|["'|]|^)({names})(?=["']|:$|[./][\w*]| import)""", re.MULTILINE
     )
     core = [root / "Snakefile", *root.glob("rules/*.smk"), *root.glob("scripts/*.py"), *LIBRARY.rglob("*.py")]
     found = {}
@@ -46,5 +55,5 @@ def test_the_core_names_no_study():
         # resources/axes is the folder of the bias axes, and not the study of that name.
         code = re.sub(r'(?i)resources"?(,| /) "axes"', "", (root / path).read_text(encoding="utf-8"))
         if not {"studies", "former"} & set(path.parts) and (named := set(pattern.findall(code))):
-            found[str(path)] = named
+            found[str(path)] = {owners[name] for name in named}
     assert found == NAMED_BY_THE_CORE
