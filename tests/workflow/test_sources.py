@@ -53,7 +53,8 @@ def test_a_finished_run_does_not_answer_for_sources_that_are_gone(spoilt):
 @pytest.mark.apart
 def test_page_and_release_tell_which_model_was_asked(finished):
     told = tables.attributes(finished / "results" / "statistics" / "undefended" / "audits.parquet")
-    (weights,) = (finished / runs.RETRIEVED / "model").rglob("model.safetensors")
+    # The embedder and the studies' further models are downloaded beside it.
+    (weights,) = (finished / runs.RETRIEVED / "model").glob("*--SmolLM2-135M-Instruct/*/model.safetensors")
     assert told[origin.HASH] == origin.hash_of(weights.parent)
     page = (finished / "results" / "report" / "index.html").read_text(encoding="utf-8")
     release = json.loads((finished / "results" / "release" / "versions" / "versions.json").read_text(encoding="utf-8"))
