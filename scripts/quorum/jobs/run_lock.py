@@ -19,6 +19,7 @@ from typing import IO
 from quorum.storage.files import FullDiskError, told_if_full
 
 RUN = "QUORUM_RUN"
+ORIGIN = "QUORUM_RUN_ORIGIN"
 SECONDS = 0.5
 _held: list[IO[str]] = []
 
@@ -29,6 +30,7 @@ def hold(records: str | Path) -> None:
     To the jobs that it starts it tells its number. The program ends if another run is at work there, or on a full disk.
     """
     os.environ[RUN] = str(os.getpid())
+    os.environ[ORIGIN] = _describe_origin(os.getpid())
     # A message for which Snakemake's log has no room is not worth a traceback: it is on the terminal, too.
     logging.raiseExceptions = False
     try:
@@ -60,6 +62,14 @@ def follow() -> None:
     run = int(os.environ.get(RUN) or 0)
     if run and _lives(run):
         threading.Thread(target=_watch, args=(run,), daemon=True).start()
+    elif os.environ.get(ORIGIN) == _describe_origin(run):
+        # The run was killed while this job imported its packages. A cluster job cannot see its run either, but goes on.
+        signal.raise_signal(signal.SIGTERM)
+
+
+def _describe_origin(run: int) -> str:
+    """Return a text that is the same in a run and its local jobs, which share a host and a process group."""
+    return f"{os.uname().nodename} {os.getpgrp()} {run}"
 
 
 def _watch(run: int) -> None:

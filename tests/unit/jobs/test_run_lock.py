@@ -81,6 +81,7 @@ def test_a_second_run_is_refused_until_the_first_one_is_gone(tmp_path, start, ca
 def held(monkeypatch) -> list:
     """What this process holds."""
     monkeypatch.setenv(run_lock.RUN, "")
+    monkeypatch.setenv(run_lock.ORIGIN, "")
     monkeypatch.setattr(run_lock, "_held", [])
     monkeypatch.setattr(logging, "raiseExceptions", logging.raiseExceptions)
     return run_lock._held
@@ -129,6 +130,24 @@ def test_a_job_ends_with_its_run_and_so_does_what_it_started(start):
     assert not run_lock._lives(2**22) and run_lock._lives(job) and run_lock._lives(download)
     kill(run)
     assert ends(job) and ends(download)
+
+
+LATE_RUN = """
+import subprocess, sys
+from quorum.jobs import run_lock
+run_lock.hold('.')
+job = "from quorum.jobs import logbook; print('started', flush=True); input(); logbook.start('log'); print('wrote')"
+subprocess.run([sys.executable, '-c', job], start_new_session={detached})
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("detached", "printed"), [(False, ""), (True, "wrote\n")], ids=["local", "by a scheduler"])
+def test_a_local_job_ends_if_its_run_was_killed_during_its_imports(start, detached, printed):
+    run = start(LATE_RUN.format(detached=detached))
+    assert run.line == "started"
+    kill(run)
+    assert run.communicate("\n")[0] == printed
 
 
 @pytest.mark.parametrize("run", [None, "", str(2**22)], ids=["no run", "empty", "not visible from here"])
