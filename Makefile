@@ -57,7 +57,7 @@ test: lint ### set up, check the style, retrieve all data sets, run all tests
 test-setup: $(TESTS_READY) $(CLUSTER_READY) ### only install and retrieve what make test and make test-service need
 	$(WITH_VENV) $(RUN) -m snakemake retrieve --cores $(CORES) --configfile config/full.yaml
 
-test-apart: $(TESTS_READY) ### whole runs: reruns, damaged files, full disks, interruptions, long streams, use as a module; an hour
+test-apart: $(TESTS_READY) ### whole runs: reruns, damaged files, full disks, interruptions, long streams, use as a module; 90 minutes
 	$(SNAKEMAKE) --cores $(CORES) retrieve
 	$(WITH_VENV) $(RUN) -m pytest tests/workflow -m apart --numprocesses 2 --dist loadfile
 
