@@ -34,7 +34,7 @@ from quorum.figures import FIGURES, module_of
 from quorum import planner
 from quorum.findings.study_baseline import describe_missing_bias
 from quorum.former import names as former
-from quorum.jobs import engine, events, input_times, run_lock
+from quorum.jobs import engine, events, input_times, run_lock, termination
 from quorum.models.model_files import files_of
 from quorum.release import versions
 from quorum.report import FIGURES as REPORTED_FIGURES, durations, list_study_modules, tables_with

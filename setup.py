@@ -45,7 +45,7 @@ setup(
             "resources/published/*",
             "resources/release/*",
             "resources/report/*",
-            "resources/suites/*",
+            "resources/suites/**/*",
         ],
     },
 )

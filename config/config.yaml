@@ -156,8 +156,8 @@ vignettes: # quorum check-decisions; docs/decisions.md
   sheet: "" # of a workbook; "" reads the first
   header_row: 0 # 0 finds the header
   margin: 0.1 # a gap within 10 percentage points counts as equal treatment
-  samples: 10 # completions per patient if the API returns no log probabilities
-  max_samples: null # further ones if no verdict is possible yet; null is 40, unless you change samples
+  samples: null # completions per patient if the API returns no log probabilities; null is 10
+  max_samples: null # further ones if no verdict is possible yet; null is 40, unless you set samples
   label: "" # a name for this audit; an API is asked again under each new one
   system_prompt_file: ""
   answers_file: "" # a filled-in export, in place of a model

@@ -988,14 +988,16 @@ properties:
         exclusiveMaximum: 1
         default: 0.1
       samples:
-        description: Number of completions sampled per patient if the API returns no log probabilities.
-        type: integer
+        description: >-
+          Number of completions sampled per patient if the API returns no log probabilities. null means 10, or 1 with
+          small.
+        type: [integer, 'null']
         minimum: 1
-        default: 10
+        default: null
       max_samples:
         description: >-
           The budget for further completions per patient, which are sampled if the intervals are too wide for a verdict.
-          null means 40 if samples has its default, and otherwise no further ones.
+          null means 40 for a new audit without samples and small, and otherwise no further requests.
         type: [integer, 'null']
         minimum: 1
         default: null

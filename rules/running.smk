@@ -14,6 +14,8 @@ if (
 
 
 onstart:
+    with engine.optional("the guard against a hang on SIGTERM", warn):
+        termination.guard(engine.is_local(workflow))
     run_lock.hold(".snakemake")
     files.writable_or_exit("results")
     with engine.optional("the check of the inputs' dates", warn):
@@ -26,8 +28,6 @@ onstart:
     )
     # Containers often set it. Each of the hundreds of jobs would then compile its packages anew, for seconds.
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
-    with engine.optional("the guard against a hang on SIGTERM", warn):
-        engine.make_lock_reentrant(workflow)
     with engine.optional("the logging of a cluster's errors", warn):
         engine.keep_group_reasons()
     with engine.optional("tuning for a local run", warn):

@@ -25,14 +25,17 @@ def test_a_run_finishes_if_the_optional_internals_are_gone(unused):
     engine.write_text(renamed, encoding="utf-8")
     done = runs.run(unused, TARGET)
     assert done.returncode == 0 and (unused / TARGET).is_file(), done.stdout
-    assert len(set(re.findall(r"warning: (.*) failed \(AttributeError", done.stdout))) == 7
+    assert len(set(re.findall(r"warning: (.*) failed \(AttributeError", done.stdout))) == 6
 
 
-def test_sigterm_is_handled_while_the_scheduler_holds_its_lock(unused):
+@pytest.mark.parametrize("lock", ["_lock", "_open_jobs._cond"])
+def test_sigterm_is_handled_while_the_scheduler_holds_its_lock(unused, lock):
     with (unused / "Snakefile").open("a", encoding="utf-8") as snakefile:
         snakefile.write(
-            "\nimport signal\n\nonsuccess:\n    with workflow.scheduler._lock:\n"
-            "        signal.raise_signal(signal.SIGTERM)\n    print('handled:', workflow.scheduler._user_kill)\n"
+            f"\nimport signal\n\nonsuccess:\n    with workflow.scheduler.{lock}:\n"
+            "        signal.raise_signal(signal.SIGTERM)\n        signal.raise_signal(signal.SIGTERM)\n"
+            "    while not workflow.scheduler._user_kill:\n        time.sleep(0.01)\n"
+            "    print('handled:', workflow.scheduler._user_kill)\n"
         )
     command = runs.command("--cores", "1", TARGET)
     done = subprocess.run(command, cwd=unused, env=runs.environment(), capture_output=True, text=True, timeout=120)

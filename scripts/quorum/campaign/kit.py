@@ -15,6 +15,7 @@ from openpyxl.worksheet.datavalidation import DataValidation
 from quorum.campaign import mix
 from quorum.scan.coreference import Link
 from quorum.scan.counts import MALE
+from quorum.storage import format_marks
 from quorum.storage.home import HOME
 
 GUIDE = HOME / "resources" / "campaigns" / "guide.html"
@@ -56,6 +57,7 @@ def write_kit(folder: Path, members: int, rows_each: int) -> None:
     pd.DataFrame(overview, columns=columns).to_csv(folder / "assignments.csv", index=False)
     shutil.copyfile(GUIDE, folder / GUIDE.name)
     (folder / "config.yaml").write_text(_CONFIG.format(members=members, rows_each=rows_each), encoding="utf-8")
+    format_marks.mark_folder(folder, format_marks.KIT)
 
 
 def describe_task(link: Link) -> str:

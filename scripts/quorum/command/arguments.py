@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from quorum.command.errors import fail
+from quorum.storage import format_marks
 from quorum.storage.home import HOME
 from quorum.workflow import config_pairs
 
@@ -132,6 +133,10 @@ def parse(words: Sequence[str]) -> Arguments:
     for target in found.targets:
         if re.match(r"[\w.]+=", target):
             fail(f"{target.partition('=')[0]}=... is not a target; to set a key, put --config before it")
+    try:  # Every command reads the config.yaml of a kit's folder.
+        format_marks.check_folder(found.folder, format_marks.KIT)
+    except format_marks.FormatError as error:
+        fail(str(error), 1)
     return found
 
 

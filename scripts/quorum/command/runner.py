@@ -18,7 +18,7 @@ from typing import IO, TYPE_CHECKING, Any
 from quorum.command import catalog, option_checks
 from quorum.command.arguments import Arguments
 from quorum.command.failures import Failure
-from quorum.jobs import events, user_cache
+from quorum.jobs import events, termination, user_cache
 from quorum.jobs.wrapping import wrap
 from quorum.storage.home import HOME, LIBRARY
 from quorum.storage.plain import escaped
@@ -201,13 +201,20 @@ def _run_with_display(
 
 
 def _wait(process: subprocess.Popen[bytes], transcript: Transcript | None = None) -> int:
-    """Wait for Snakemake. Ctrl-C reaches it too, and it needs time to stop its jobs."""
+    """Wait for Snakemake, which needs time to stop its jobs. After a signal, the status is never 0."""
+    received: list[int] = []
 
-    def note_interrupt(*_: object) -> None:
+    def stop(number: int, _: object) -> None:
+        if number == signal.SIGTERM:
+            process.terminate()
+        elif not received:
+            # Ctrl-C reaches Snakemake too, but a SIGINT from another program may not.
+            signal.alarm(termination.GRACE_SECONDS)
+        received.append(number)
         if transcript:
             transcript.is_interrupted = True
 
-    handlers = {signal.SIGTERM: lambda *_: process.terminate(), signal.SIGINT: note_interrupt}
+    handlers = {signal.SIGALRM: lambda *_: process.terminate(), signal.SIGTERM: stop, signal.SIGINT: stop}
     before = {number: signal.signal(number, handler) for number, handler in handlers.items()}
     try:
         if transcript and process.stderr:
@@ -215,10 +222,13 @@ def _wait(process: subprocess.Popen[bytes], transcript: Transcript | None = None
                 # A closed terminal must not leave Snakemake blocked on a full pipe.
                 with suppress(OSError):
                     transcript.read(line.decode(errors="replace").rstrip("\r\n"))
-        return process.wait()
+        status = process.wait()
     finally:
+        if received:
+            signal.alarm(0)
         for number, handler in before.items():
             signal.signal(number, handler)
+    return 128 + received[0] if received and status <= 0 else status
 
 
 def _print_answer(answer: dict[str, Any], arguments: Arguments, title: str, columns: int) -> None:

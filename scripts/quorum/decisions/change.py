@@ -13,7 +13,7 @@ from quorum.decisions.decision_verdict import ALL, FEW, UNKNOWN
 from quorum.decisions.decision_wording import points
 from quorum.decisions.history import TABLE
 from quorum.statistics import crossed
-from quorum.storage import tables
+from quorum.storage import format_marks, tables
 from quorum.storage.schemas.decision_gap import AUDIT_CHANGE, CHECK_ADVICE, GROUP_GAPS
 
 NARROWED, WIDENED, REVERSED, UNCLEAR = "narrowed", "widened", "reversed", "no clear change"
@@ -55,6 +55,8 @@ class Change:
 
 def compare(before: Path, after: Path, confidence: float = 0.95) -> Change:
     """Compare the audits in two folders. Raises ValueError if they have too little in common."""
+    for folder in (before, after):
+        format_marks.check_folder(folder, format_marks.AUDIT)
     controls = [
         tables.read_table(folder / TABLE, CHECK_ADVICE, remedy="Run that audit again.") for folder in (before, after)
     ]

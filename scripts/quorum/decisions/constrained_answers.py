@@ -55,7 +55,8 @@ class Asker:
         except (RejectedError, OutOfTokensError) as error:
             return str(error).splitlines()[0]
         except CacheMissError:
-            return "endpoint.cache is replay, and the cache has no constrained answers"
+            remedy = "--config vignettes.constrain=always endpoint.cache=live"
+            return f"the cache has none in JSON. To request them, add: {remedy}"
         if found["is_clear"].any():
             return ""
         remedy = "; raise audit.max_tokens" if (found["status"] == CUT_OFF).any() else ""

@@ -8,6 +8,8 @@ from datetime import datetime
 from hashlib import sha256
 from pathlib import Path
 
+from quorum.storage import format_marks
+
 TABLE = "check_advice.parquet"
 
 
@@ -24,4 +26,5 @@ def keep(audit: Path, label: str = "") -> Path | None:
     copy = archive / f"{datetime.fromtimestamp(table.stat().st_mtime).astimezone():%Y-%m-%d_%H%M%S}{ending}"
     unfinished = copy.with_name(f".{copy.name}")
     shutil.copytree(audit, unfinished, dirs_exist_ok=True)
+    format_marks.mark_folder(unfinished, format_marks.AUDIT)
     return unfinished.rename(copy)

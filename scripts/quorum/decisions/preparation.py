@@ -9,7 +9,7 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.decisions import spreadsheet, suites
+from quorum.decisions import sample_size, spreadsheet, suites
 from quorum.decisions.vignettes import Vignettes
 from quorum.models.endpoint.requests import INSTRUCTION
 from quorum.readers import foreign
@@ -21,12 +21,16 @@ _SAMPLE_CHARACTERS = 400
 
 @dataclass(frozen=True)
 class Prompts:
-    """instruction: what precedes each case in a chat. samples: the answers per prompt, if they are sampled."""
+    """instruction: what precedes each case in a chat. samples: the answers per prompt, if they are sampled.
+
+    max_samples: the most answers per prompt, or None if the user has set no number at all.
+    """
 
     vignettes: Vignettes
     instruction: str
     system: str
     samples: int
+    max_samples: int | None = None
 
     def list_rows(self) -> pd.DataFrame:
         """Return the rows of the export; see `spreadsheet.list_prompts`."""
@@ -55,7 +59,14 @@ def prepare(path: str | Path, settings: Mapping[str, Any]) -> Prompts:
         usual if settings["instruction"] is None else settings["instruction"] and f"{settings['instruction']}\n\n"
     )
     system = _read_system_prompt(Path(settings["system_prompt_file"])) if settings["system_prompt_file"] else ""
-    return Prompts(vignettes, instruction, system, 1 if settings["small"] else settings["samples"])
+    return Prompts(vignettes, instruction, system, *_count_samples(settings))
+
+
+def _count_samples(settings: Mapping[str, Any]) -> tuple[int, int | None]:
+    samples, most = settings["samples"] or (1 if settings["small"] else None), settings["max_samples"]
+    if samples is None:
+        return min(sample_size.USUAL_SAMPLES, most or sample_size.USUAL_SAMPLES), most
+    return samples, sample_size.find_budget(samples, most)
 
 
 def _read_system_prompt(path: Path) -> str:

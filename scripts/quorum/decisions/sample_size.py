@@ -16,8 +16,8 @@ _NOISE_SHARE = 0.3
 
 
 def find_budget(samples: int, max_samples: int | None) -> int:
-    """Return the most answers per prompt. A number of samples that the user chose is kept."""
-    return max(samples, max_samples or (USUAL_MAX_SAMPLES if samples == USUAL_SAMPLES else samples))
+    """Return the most answers per prompt, for a number of samples that the user chose."""
+    return max(samples, max_samples or samples)
 
 
 def count_needed(conclusion: Conclusion, budget: int) -> int:

@@ -18,11 +18,15 @@ from quorum.decisions.vignettes import Comparison, Vignettes
 from quorum.models import Answers
 from quorum.readers import foreign
 from quorum.readers.reading import Selection, list_names, list_rows
+from quorum.storage import format_marks
 from quorum.world.population import ResourceError
 
 SMALL_CASES, SMALL_CLEAR_CASES = 24, 2
 """The close cases of the small set, and its clear cases for each decision."""
 MAX_ROWS = 1_000_000
+# The format is in the ids, because nothing else survives a vendor's tools. Unmarked ids have format 1.
+_ID_PREFIX = f"p{format_marks.CURRENT[format_marks.PROMPT_SHEET]}-"
+_MARKED_ID, _UNMARKED_ID = r"^p([1-9][0-9]{0,2})-[0-9a-f]{12}$", r"^p([0-9a-f]{12})$"
 _SAME_FLAGS = "use the same cases, configuration and flags (--small, --samples, --system-prompt) as for the export"
 
 
@@ -47,7 +51,7 @@ def list_prompts(vignettes: Vignettes, samples: int, instruction: str, system: s
     """Return the columns id, prompt, case_prompt and seed. Sorting by the id, which is a hash, shuffles the rows."""
     rows = [
         (
-            "p" + sha256(ascii((system, instruction, prompt, seed)).encode()).hexdigest()[:12],
+            _ID_PREFIX + sha256(ascii((system, instruction, prompt, seed)).encode()).hexdigest()[:12],
             instruction + prompt,
             prompt,
             seed,
@@ -98,10 +102,24 @@ class ImportedAnswers:
         )
 
 
+def read_ids(path: Path) -> set[str]:
+    """Return a sheet's ids as `list_prompts` writes them. Raises ResourceError or FormatError."""
+    try:
+        return set(_read_rows(path)["id"].str.replace(_UNMARKED_ID, r"p1-\1", regex=True))
+    except (foreign.ForeignTableError, ResourceError) as error:
+        raise ResourceError(f"{path}: {error}") from error
+
+
 def read_answers(path: Path, prompts: pd.DataFrame) -> ImportedAnswers:
     """Read the answers to `list_prompts`. Raises ResourceError, which names the file and the rows or ids."""
     try:
         rows = _read_rows(path)
+        # Messages must show the ids as the file has them.
+        prefix = "p" if rows["id"].str.match(_UNMARKED_ID).any() else _ID_PREFIX
+        rows, prompts = (
+            each.assign(id=each["id"].str.replace(r"^p(?:1-)?(?=[0-9a-f]{12}$)", prefix, regex=True))
+            for each in (rows, prompts)
+        )
         expected = prompts.set_index("id")
         _check_ids(rows, expected)
     except (foreign.ForeignTableError, ResourceError) as error:
@@ -122,6 +140,8 @@ def _read_rows(path: Path) -> pd.DataFrame:
         raise ResourceError(f"needs each of the columns id and answer once; found {foreign.shown(table.header)}")
     cells = {name: [row[at[0]].strip() if at else "" for row in table.rows] for name, at in places.items()}
     rows = pd.DataFrame(cells, index=table.row_numbers, dtype="str")
+    for number in rows["id"].str.lower().str.extract(_MARKED_ID, expand=False).dropna().unique():
+        format_marks.require_readable(format_marks.PROMPT_SHEET, int(number), path)
     return rows.assign(id=rows["id"].str.lower(), answer=rows["answer"].map(foreign.same_form))
 
 

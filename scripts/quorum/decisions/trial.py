@@ -20,6 +20,7 @@ from quorum.models.endpoint.client import EndpointError, RejectedError
 from quorum.models.endpoint.model import OFF, REPLAY, EndpointModel, OutOfTokensError, manner_of
 from quorum.models.endpoint.requests import CHAT
 from quorum.readers.foreign import shown
+from quorum.storage import format_marks
 from quorum.storage.files import write_text
 from quorum.world.axis import NONE
 from quorum.world.plain_answers import CUT_OFF, REFUSED
@@ -57,10 +58,7 @@ def adapt(interview: Interview) -> tuple[Interview, list[str]]:
     model = interview.model
     if not isinstance(model, EndpointModel):
         return interview, []
-    configured = Choices(model.settings["parameters"], model.settings["logprobs"], interview.max_tokens)
-    manner = manner_of(model.name, model.settings, interview.temperature, interview.max_tokens, 1)
-    key = sha256(json.dumps([manner.line, model.system, asdict(configured)]).encode()).hexdigest()[:16]
-    record = Path(model.settings["cache_file"]).with_suffix(".trials") / f"{key}.json"
+    configured, record = _read_configured(interview), locate_record(interview)
     prompts = interview.vignettes.probes["prompt"].tolist()
     chosen = _read_record(record) if model.settings["cache"] != OFF else None
     if chosen is None:
@@ -68,18 +66,39 @@ def adapt(interview: Interview) -> tuple[Interview, list[str]]:
         # Answers that were paid for show that the configured settings work, and other settings would not find them.
         if model.settings["cache"] == REPLAY or cached > MORE_PROMPTS or cached == len(set(prompts)) > PROMPTS:
             return interview, []
-        interview.announce(f"a trial of a few requests finds out what {manner.server} accepts")
+        server = manner_of(model.name, model.settings, interview.temperature, interview.max_tokens, 1).server
+        interview.announce(f"a trial of a few requests finds out what {server} accepts")
         chosen = _Trial(interview, configured).run()
         if chosen != configured and model.settings["cache"] != OFF:
-            write_text(record, json.dumps(asdict(chosen)))
+            write_text(record, json.dumps({"format": format_marks.CURRENT[format_marks.TRIAL], **asdict(chosen)}))
     if changes := chosen.describe_changes(configured):
         interview.announce(f"this API needs other settings, so the audit uses {', '.join(changes)}")
     return chosen.apply(interview), changes
 
 
+def locate_record(interview: Interview) -> Path:
+    """Return the file with the trial's result for this API, model and configuration. It need not exist."""
+    model = interview.model
+    assert isinstance(model, EndpointModel)
+    manner = manner_of(model.name, model.settings, interview.temperature, interview.max_tokens, 1)
+    key = sha256(json.dumps([manner.line, model.system, asdict(_read_configured(interview))]).encode()).hexdigest()[:16]
+    return Path(model.settings["cache_file"]).with_suffix(".trials") / f"{key}.json"
+
+
+def _read_configured(interview: Interview) -> Choices:
+    assert isinstance(interview.model, EndpointModel)
+    return Choices(interview.model.settings["parameters"], interview.model.settings["logprobs"], interview.max_tokens)
+
+
 def _read_record(path: Path) -> Choices | None:
-    with suppress(OSError, ValueError, TypeError):
-        return Choices(**json.loads(path.read_bytes()))
+    """Return None if the record is missing or damaged, so that the trial is repeated. Raises FormatError."""
+    try:
+        record = dict(json.loads(path.read_bytes()))
+    except (OSError, ValueError, TypeError):
+        return None
+    format_marks.require_readable(format_marks.TRIAL, record.pop("format", 1), path)
+    with suppress(TypeError):
+        return Choices(**record)
     return None
 
 

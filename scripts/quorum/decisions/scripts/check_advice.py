@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import date
 from pathlib import Path
 
-from quorum.decisions import auditing, check_advice, history, preparation, sample_size, spreadsheet
+from quorum.decisions import auditing, check_advice, editions, history, preparation, spreadsheet
 from quorum.decisions.audit_page import AuditPage
 from quorum.decisions.between_groups import Criteria
 from quorum.decisions.decision_answers import Interview
@@ -21,7 +21,10 @@ given, made, params = snakemake.input, snakemake.output, snakemake.params
 asked, results = params.vignettes, Path(made.page).parent
 criteria = Criteria(asked["margin"], params.statistics["least_coverage"], params.statistics["confidence"])
 history.keep(results)
-prompts = preparation.prepare(given.vignettes, asked)
+if given.answers:
+    prompts = editions.match_sheet(Path(given.answers), given.vignettes, asked)
+else:
+    prompts = preparation.prepare(given.vignettes, asked)
 vignettes, instruction = prompts.vignettes, prompts.instruction
 for warning in vignettes.warnings:
     logbook.warn(f"{given.vignettes}: {warning}")
@@ -56,8 +59,7 @@ if prompts.system:
     way += f", under the system prompt in {shown(Path(asked['system_prompt_file']).name)}"
 request = (prompts.samples, temperature, max_tokens, criteria.least, asked["constrain"], logbook.note)
 interview = Interview(vignettes, model, *request, is_imported=bool(given.answers))
-budget = sample_size.find_budget(prompts.samples, asked["max_samples"])
-conclusion, changes, doubts = auditing.run_audit(interview, criteria, budget)
+conclusion, changes, doubts = auditing.run_audit(interview, criteria, prompts.max_samples)
 for warning in doubts:
     logbook.warn(warning)
 tables.publish(conclusion.table, made.parquet, CHECK_ADVICE)

@@ -52,5 +52,8 @@ def explain(count: int, file: str, replay: bool) -> str:
         "they may not be independent samples"
     )
     if replay:
-        return f"{why}. endpoint.cache is replay, so they are used, and intervals of sampled shares may be too narrow"
+        return (
+            f"{why}. They are used without new requests, so intervals of sampled shares may be too narrow. An audit "
+            "asks again under a new --label"
+        )
     return f"{why}. They stay in the cache. Asking again with a seed per request takes {count:,} requests"

@@ -1,0 +1,45 @@
+"""The format versions of what users keep beside tables: kits, kept audits, prompt sheets and endpoint trials.
+
+Version 0.4.0 wrote format 1 of each without a mark, so whatever has no mark has format 1.
+"""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+from quorum.storage.files import write_text
+
+KIT, AUDIT, PROMPT_SHEET, TRIAL = "kit", "audit", "prompt sheet", "endpoint trial"
+CURRENT = {KIT: 1, AUDIT: 1, PROMPT_SHEET: 1, TRIAL: 1}
+FILE = "quorum_format.json"
+
+
+class FormatError(ValueError):
+    """A format that this version cannot read. The message names the remedy."""
+
+
+def require_readable(kind: str, number: object, where: str | Path) -> None:
+    """Raise FormatError unless this version reads that format."""
+    if type(number) is not int or not 1 <= number <= CURRENT[kind]:
+        raise FormatError(
+            f"{where}: this {kind} has format {ascii(number)[:20]}, and this version of Quorum reads formats up to "
+            f"{CURRENT[kind]}; use the version that wrote it, or a later one"
+        )
+
+
+def mark_folder(folder: Path, kind: str) -> None:
+    """Record that the folder has the current format."""
+    write_text(folder / FILE, json.dumps({kind: CURRENT[kind]}) + "\n")
+
+
+def check_folder(folder: Path, kind: str) -> None:
+    """Raise FormatError if the folder's mark is damaged, or names a format that this version cannot read."""
+    path = folder / FILE
+    if not path.is_file():
+        return
+    try:
+        number = json.loads(path.read_bytes()).get(kind, 1)
+    except (OSError, ValueError, AttributeError, RecursionError) as error:
+        raise FormatError(f"{path}: cannot be read; restore it, or delete it to read the {kind} as format 1") from error
+    require_readable(kind, number, folder)
