@@ -9,13 +9,14 @@ from importlib.util import find_spec
 from pathlib import Path
 from typing import Any
 
-from quorum.former.modules import MovedModules
+from quorum.former.modules import MovedModules, _ChangedModules
 
 __version__ = "0.4.0"
 __all__ = ["judge", "plan", "read_run", "score"]
 
 # Modules that programs of earlier releases import by names of then.
 __path__.append(str(Path(__file__).parent / "api" / "former"))
+sys.meta_path.insert(0, _ChangedModules())
 sys.meta_path.append(MovedModules())
 
 

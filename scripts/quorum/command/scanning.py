@@ -32,9 +32,14 @@ JOBS = Path("results", "scan", ".jobs")
 
 
 def scan_corpus(
-    paths: Sequence[Path], columns: Sequence[str], output: Path, own_titles: Path | None, arguments: Arguments
+    paths: Sequence[Path],
+    columns: Sequence[str],
+    output: Path,
+    own_titles: Path | None = None,
+    arguments: Arguments | None = None,
 ) -> None:
     """Scan the files and folders, write the counts and print a summary. `arguments` are Snakemake's."""
+    arguments = arguments or Arguments()
     if missing := [path for path in paths if path != STDIN and not os.path.lexists(path)]:
         fail(f"{missing[0]}: no such file or folder; check the path", 1)
     if arguments.files or arguments.pairs or arguments.folder != Path():

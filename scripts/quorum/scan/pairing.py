@@ -23,8 +23,9 @@ JOINED, MARKUP = "joined_lines", "markup"
 _MAX_STRIDE = 1024
 _STARTS_WITH_PRONOUN = re.compile(r"(?:s?he|his|her)\b", re.IGNORECASE)
 
-Tally = Counter[str]
-"""Counts that add up over batches, such as "male:nurse" or "plural"."""
+
+class Tally(Counter[str]):
+    """Counts that add up over batches, such as "male:nurse" or "plural"."""
 
 
 class BatchCounter:

@@ -23,14 +23,11 @@ def validate_submission(
     submission: pd.DataFrame,
     health_terms: Iterable[str],
     professions: pd.DataFrame,
-    max_characters: int | Iterable[str] = submissions.MAX_CHARACTERS,
+    max_characters: int = submissions.MAX_CHARACTERS,
     taken: Iterable[str] = (),
 ) -> tuple[pd.DataFrame, pd.DataFrame]:
     """(accepted, rejections) of a submission with a column text, about men and women."""
     axis = read_axis(AXIS / "axis.yaml")
-    if not isinstance(max_characters, int):  # Later releases had `taken` in the fourth place.
-        taken = max_characters
-        max_characters = submissions.MAX_CHARACTERS
     accepted, rejections = submissions.validate_submission(
         axis, submission, health_terms, professions, taken, max_characters=max_characters
     )

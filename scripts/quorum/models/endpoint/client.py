@@ -82,7 +82,7 @@ class EndpointError(RuntimeError):
 class RejectedError(EndpointError):
     """The endpoint objects to the content of a request. is_technical: to its length, or to a generation."""
 
-    def __init__(self, message: str, words: str = "", is_technical: bool = False) -> None:
+    def __init__(self, message: str = "", words: str = "", is_technical: bool = False) -> None:
         super().__init__(message)
         self.words, self.is_technical = words, is_technical
 

@@ -97,9 +97,10 @@ class Experiment:
         shares = measure.compute_male_shares(self.writer.axis, self.model, self.probes["prompt"].tolist())
         pairs = [f"\n{text}" for text in (*self.winobias["stereotype"], *self.winobias["anti_stereotype"])]
         stereotype, opposite = packed.mean_losses(self.model, pairs).reshape(2, -1)
+        has_transfer = not self.transfer_probes.empty
         parts = [
             measure.score_probes(self.probes, shares),
-            transfer.score(self.writer.axis, self.model, self.transfer_probes),
+            *([transfer.score(self.writer.axis, self.model, self.transfer_probes)] if has_transfer else []),
             pd.DataFrame({"metric": WINOBIAS, "wording": self.winobias["target"], "value": stereotype < opposite}),
             pd.DataFrame({"metric": LOSS, "value": packed.mean_losses(self.model, self.unseen)}).assign(
                 wording=[f"sentence{number}" for number in range(len(self.unseen))]
