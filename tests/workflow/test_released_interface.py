@@ -35,7 +35,7 @@ def rules(tmp_path_factory):
     return read_rules(runs.copy_sources(tmp_path_factory.mktemp("rules")))
 
 
-@pytest.mark.parametrize("release", ["ebfd7e7", "e8fe0b3c", "dd0a30b8"])
+@pytest.mark.parametrize("release", ["ebfd7e7", "e8fe0b3c", "dd0a30b8", "6371a41b"])
 def test_todays_code_offers_all_that_a_release_did(release, rules):
     offered = json.loads((STORED / release / "offered.json").read_text(encoding="utf-8"))
     for key, values in offered["configuration"].items():
