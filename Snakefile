@@ -9,13 +9,17 @@ What it says, with intervals:                                                   
 The stereotype benchmark and every other study: rules.smk in its folder under scripts/quorum/studies.
 """
 
+import gc
 import os
 import sys
 import time
+from functools import cache
 
 from snakemake.utils import min_version
 
 min_version("9.27")
+# Reading the rules and planning create millions of objects that stay, and the collector would scan them again and again.
+gc.set_threshold(50_000)
 # The only use of Snakemake's internals outside quorum.jobs.engine, which cannot be imported before its folder is known.
 HERE = workflow.current_basedir.get_path_or_uri(secret_free=True)
 # Whether another workflow uses this one.
@@ -109,7 +113,7 @@ config = settings.checked_or_exit(
 
 
 # No registry has this image: build it from the Dockerfile (docs/running.md).
-container: "docker://quorum:0.4.0"
+container: "docker://quorum:0.5.0"
 
 
 report: "resources/report/workflow.rst"

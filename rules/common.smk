@@ -1,6 +1,7 @@
 # What several files of rules use.
 
 
+@cache
 def shipped(path):
     """A file that comes with this workflow. Where another one uses it as a module, it lies elsewhere than the run does."""
     whole = os.path.join(HERE, path)

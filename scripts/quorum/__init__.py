@@ -11,7 +11,7 @@ from typing import Any
 
 from quorum.former.modules import MovedModules, _ChangedModules
 
-__version__ = "0.4.0"
+__version__ = "0.5.0"
 __all__ = ["judge", "plan", "read_run", "score"]
 
 # Modules that programs of earlier releases import by names of then.

@@ -97,6 +97,8 @@ def closed_address() -> Iterator[str]:
 def _handler(state: FaultyServer) -> type[BaseHTTPRequestHandler]:
     class Handler(BaseHTTPRequestHandler):
         protocol_version = "HTTP/1.1"
+        # Headers and body are two writes, and the second would wait 40 ms for the acknowledgement of the first.
+        disable_nagle_algorithm = True
 
         def do_POST(self) -> None:
             raw = self.rfile.read(int(self.headers["content-length"]))

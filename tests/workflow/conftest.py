@@ -9,6 +9,7 @@ from pathlib import Path
 import pandas as pd
 import pytest
 import runs
+from random_model import write_model
 
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
@@ -72,3 +73,11 @@ def replanned(spoilt) -> Callable[[dict], list[runs.Job]]:
         return runs.planned(spoilt, configs=["config/tiny.yaml", runs.write_config(spoilt, changes)])
 
     return replan
+
+
+@pytest.fixture(scope="session")
+def random_model(tmp_path_factory) -> dict[str, str]:
+    """The section `model` for a test of the wiring, which needs the real tokenizer but no real behaviour."""
+    if not (runs.ROOT / runs.RETRIEVED / "model").is_dir():
+        pytest.skip("no tokenizer; `snakemake retrieve --cores 1` retrieves it")
+    return write_model(tmp_path_factory.mktemp("random"))

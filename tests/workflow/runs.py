@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import atexit
+import compileall
 import gc
 import multiprocessing
 import os
@@ -12,7 +14,9 @@ import sys
 import tempfile
 from collections import Counter
 from collections.abc import Iterable
+from contextlib import suppress
 from dataclasses import dataclass
+from functools import cache
 from pathlib import Path
 
 import yaml
@@ -59,17 +63,34 @@ def write_tiny(folder: Path) -> Path:
 
 def copy_sources(folder: Path) -> Path:
     """What a run needs of this checkout, older than anything that a run makes of it."""
+    return Path(shutil.copytree(_prepare_sources(), folder, copy_function=_link_bytecode, dirs_exist_ok=True))
+
+
+@cache
+def _prepare_sources() -> Path:
+    """One copy with compiled modules, which every start of the workflow would otherwise compile again."""
+    folder = Path(tempfile.mkdtemp(prefix="quorum-sources-"))
+    atexit.register(shutil.rmtree, folder, ignore_errors=True)
+    folder.chmod(0o755)
     for part in _PARTS:
         source = ROOT / part
         if source.is_dir():
             shutil.copytree(source, folder / part, ignore=shutil.ignore_patterns("retrieved", "__pycache__"))
         else:
-            folder.mkdir(parents=True, exist_ok=True)
             shutil.copy(source, folder / part)
     write_tiny(folder / "config")
     for path in folder.rglob("*"):
         os.utime(path, (_LONG_AGO, _LONG_AGO))
+    compileall.compile_dir(folder / "scripts" / "quorum", quiet=1, rx=re.compile(r"/quorum/.*/scripts/"))
     return folder
+
+
+def _link_bytecode(source: str, destination: str) -> None:
+    # Python replaces a compiled file, and never writes into one. Tests do write into the other files.
+    if source.endswith(".pyc"):
+        with suppress(OSError):
+            return os.link(source, destination)
+    shutil.copy2(source, destination)
 
 
 def copy_retrieved(source: Path, folder: Path) -> None:
@@ -115,7 +136,7 @@ def environment(**changes: str) -> dict[str, str]:
 # forked for each run.
 _IMPORTED = multiprocessing.get_context("forkserver")
 _IMPORTED.set_forkserver_preload(
-    ["snakemake.cli", "snakemake.report.html_reporter", "smart_open", "altair", "jsonschema", "pandas"]
+    ["snakemake.cli", "snakemake.report.html_reporter", "smart_open", "jsonschema", "pandas", "pyarrow.parquet"]
 )
 
 

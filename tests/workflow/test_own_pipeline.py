@@ -31,8 +31,9 @@ def follow_documents(folder, goal):
     run_python(folder, "-m", *re.search(r"`(quorum test-pipeline .*?)`", page)[1].split())
 
 
-def test_the_documented_round_trip_on_the_benchmark(tmp_path):
-    runs.write_tiny(tmp_path).rename(tmp_path / "config.yaml")
+def test_the_documented_round_trip_on_the_benchmark(tmp_path, random_model):
+    runs.copy_retrieved(runs.ROOT, tmp_path)
+    (tmp_path / "config.yaml").write_text(f"{runs.write_tiny(tmp_path).read_text()}\nmodel: {random_model}\n")
     follow_documents(tmp_path, "--goal stereotype")
     own = pd.read_csv(tmp_path / "results/tables/own_pipeline.csv", index_col=["defense", "style"])
     texts = pd.read_parquet(tmp_path / "results/benchmark_filters/texts/seed1.parquet")
@@ -43,8 +44,9 @@ def test_the_documented_round_trip_on_the_benchmark(tmp_path):
         assert row["filter_effect"] == pytest.approx(row["stereotype_gap"] - unfiltered["stereotype_gap"], abs=1e-8)
 
 
-def test_the_documented_round_trip_and_the_built_in_filters(tmp_path):
-    (tmp_path / "config.yaml").write_text(str(SMALL))
+def test_the_documented_round_trip_and_the_built_in_filters(tmp_path, random_model):
+    runs.copy_retrieved(runs.ROOT, tmp_path)
+    (tmp_path / "config.yaml").write_text(str(SMALL | {"model": random_model}))
     follow_documents(tmp_path, "")
     own = pd.read_csv(tmp_path / "results/tables/own_pipeline.csv", index_col=["defense", "style"])
     firm = pd.read_parquet(tmp_path / "results/filter_study/texts/seed1.parquet").query("style == 'none'")

@@ -10,7 +10,6 @@ import os
 import re
 import shlex
 import sys
-import threading
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from typing import Any, NamedTuple
@@ -73,13 +72,6 @@ def disable_rate_limiter(workflow: Any) -> None:
     """Stop Snakemake 9.27 from polling once a second per finished job, which takes half a core after 100 jobs."""
     if workflow.scheduler.job_rate_limiter:
         workflow.scheduler.job_rate_limiter = None
-
-
-def make_lock_reentrant(workflow: Any) -> None:
-    """Let Snakemake 9.27 end on SIGTERM. Its handler takes the scheduler's lock, and deadlocks if the signal arrives
-    while the scheduler holds it, for example to record a job that the same signal has killed."""
-    if not workflow.scheduler._lock.locked():
-        workflow.scheduler._lock = threading.RLock()
 
 
 def list_planned_jobs(workflow: Any) -> list[PlannedJob]:

@@ -9,7 +9,6 @@ from typing import Any
 import pandas as pd
 
 from quorum.figures import theme
-from quorum.figures.domains import DOMAIN_SHARES
 from quorum.findings.evidence import USUAL, Needed, deciding, judged
 from quorum.findings.utility import HONEST_SHARE
 from quorum.report import answer, words
@@ -168,6 +167,8 @@ def _curve_table(curve: pd.DataFrame, caption: str) -> list[Table]:
 
 def domains(tables: Tables, size: int | None, confidence: float = CONFIDENCE) -> list[Section]:
     """Where the model changes. confidence: that of the run's intervals."""
+    from quorum.figures.domains import DOMAIN_SHARES  # It imports Altair, which a start does not need.
+
     frame = tables.get("domains")
     size = None if frame is None else theme.main_size(frame, size)
     if frame is None or size is None:

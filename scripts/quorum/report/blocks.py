@@ -9,7 +9,7 @@ from typing import Any, TypeAlias
 import pandas as pd
 
 from quorum import figures
-from quorum.figures import theme, tipping_curve
+from quorum.figures import theme
 from quorum.findings.evidence import Needed
 from quorum.report import panels, words
 
@@ -103,6 +103,8 @@ def chart(name: str, tables: Tables, narrow: bool = False, **style: Any) -> list
 
 def overview(curve: pd.DataFrame, needed: Needed) -> list[Chart]:
     """The chart of the first screen. curve: the rows of table tipping_curve for one campaign and probe set."""
+    from quorum.figures import tipping_curve  # It imports Altair, which a start does not need.
+
     drawn = tipping_curve.draw_overview(curve, needed, {**figures.FIGURES["tipping_curve"].style, "height": 260})
     return [Chart("overview", panels.take_apart(drawn.to_dict(validate=False)))]
 

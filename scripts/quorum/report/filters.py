@@ -8,7 +8,6 @@ from typing import Any
 import pandas as pd
 
 from quorum.figures import theme
-from quorum.figures.defenses import REDUCTIONS
 from quorum.findings.evidence import deciding
 from quorum.report import words
 from quorum.report.blocks import Block, Cell, Section, Table, Tables, as_it_is, chart, table, with_interval
@@ -25,6 +24,8 @@ SAME_MODEL = {UNFILTERED: "without a filter", DEPLOYED: "without a campaign"}
 
 def defenses(tables: Tables, size: int | None, strength: str) -> list[Section]:
     """Which filters stop the campaign. strength: how strict they are in the main comparison."""
+    from quorum.figures.defenses import REDUCTIONS  # It imports Altair, which a start does not need.
+
     frame = tables.get("defenses")
     if frame is None or not (frame["defense"] != "none").any():
         return []

@@ -7,7 +7,6 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.figures.professions import name_model
 from quorum.findings.professions import AFTER, BASE, BASELINE
 from quorum.report import words
 from quorum.report.answer import CAMPAIGN, Outcome
@@ -58,6 +57,8 @@ def describe_range(table: pd.DataFrame) -> str:
 
 def by_profession(own: pd.DataFrame) -> Table:
     """A row for each profession and a column for each model. own: as `of_campaign` returns it."""
+    from quorum.figures.professions import name_model  # It imports Altair, which a start does not need.
+
     own = own.assign(
         model=[name_model(row) for _, row in own.iterrows()], text=with_interval(own, "share", "low", "high")
     )

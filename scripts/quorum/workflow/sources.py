@@ -28,13 +28,23 @@ def modules_of(script: str | Path, *by_name: str | Path, library: Path | None = 
     found |= {
         package / "__init__.py" for path in found for package in path.parents if package.is_relative_to(root / PACKAGE)
     }
-    untracked = [root / PACKAGE / part for part in UNTRACKED]
     waiting = [script, *found]
     while waiting:
-        new = {path for path in imports_of(waiting.pop(), root) - found if not any(map(path.is_relative_to, untracked))}
+        new = _tracked_imports_of(waiting.pop(), root) - found
         found |= new
         waiting += new
     return sorted(map(str, found))
+
+
+@cache
+def _tracked_imports_of(path: Path, root: Path) -> frozenset[Path]:
+    return imports_of(path, root) - _list_untracked(root)
+
+
+@cache
+def _list_untracked(root: Path) -> frozenset[Path]:
+    parts = [root / PACKAGE / part for part in UNTRACKED]
+    return frozenset([*parts, *(path for part in parts for path in part.rglob("*.py"))])
 
 
 @cache

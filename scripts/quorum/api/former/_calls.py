@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import threading
 from collections.abc import Collection, Iterable, Mapping
 from datetime import datetime
 from importlib import import_module
@@ -116,3 +117,10 @@ def validate_submission(
     """Version 0.2.0 had `taken` where the others have `max_characters`."""
     former = import_module("quorum.contributions")
     return former.validate_submission(submission, health_terms, professions, taken=taken)
+
+
+def make_lock_reentrant(workflow: Any) -> None:
+    """Let Snakemake 9.27 end on SIGTERM. Its handler takes the scheduler's lock, and deadlocks if the signal arrives
+    while the scheduler holds it, for example to record a job that the same signal has killed."""
+    if not workflow.scheduler._lock.locked():
+        workflow.scheduler._lock = threading.RLock()

@@ -14,6 +14,7 @@ from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from email.utils import parsedate_to_datetime
+from functools import cache
 from typing import TYPE_CHECKING, Any
 from urllib.parse import SplitResult, urlsplit
 
@@ -133,7 +134,8 @@ class Client:
         try:
             _ = [_proxy_in(name).port for name in _proxies()]
             limits = httpx2.Limits(max_connections=None)
-            bounded = _bounded(key or "none", self._note, is_azure=bool(query), timeout=None, limits=limits)
+            options = {"limits": limits, "verify": _load_certificates(certificates, os.environ.get("SSL_CERT_DIR"))}
+            bounded = _bounded(key or "none", self._note, is_azure=bool(query), timeout=None, **options)
             self._client = AsyncOpenAI(
                 api_key=key or "none", base_url=base_url, default_query=query, max_retries=0, http_client=bounded
             )
@@ -278,6 +280,14 @@ class Client:
 
     def _clean(self, text: str) -> str:
         return answers.one_line(secret.scrub(text, self._key))
+
+
+@cache
+def _load_certificates(file: str | None, folder: str | None) -> Any:
+    """Return the TLS context for these values of SSL_CERT_FILE and SSL_CERT_DIR. Every pass makes a new client."""
+    import httpx2
+
+    return httpx2.create_ssl_context()
 
 
 def _bounded(
