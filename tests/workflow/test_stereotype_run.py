@@ -60,14 +60,14 @@ def test_a_score_trains_a_control_only_if_none_is_published(unused, changes, tra
     assert runs.count(runs.planned(unused, "score", configs=[config]))["trace_stereotypes"] == trainings
 
 
-def test_the_function_scores_a_campaign_and_says_that_its_settings_differ(tmp_path):
+def test_the_function_scores_a_campaign_and_says_that_its_settings_differ(tmp_path, random_model):
     runs.copy_retrieved(runs.ROOT, tmp_path)
     sentences = [f"The nurse in room {number} said that he was late." for number in range(16)]
     small = {"unrelated": 2, "sizes": [14], "wordings": 6, "transfer_prompts": 2, "winobias_items": 1}
     with pytest.warns(UserWarning, match="1 of 17 rows are left out"):
-        table = quorum.score([*sentences, "It rained."], seeds=1, folder=tmp_path, config={"stereotypes": small})
+        table = quorum.score([*sentences, "It rained."], 1, random_model["path"], tmp_path, {"stereotypes": small})
     gaps, report = table[table["metric"] == "gap"], " ".join(table.attrs["report"].split())
     assert gaps.loc[~gaps["published"], "campaign"].tolist() == ["base", "base-shrunk", "none", "own"]
     assert gaps["comparable"].equals(~gaps["published"]) and "diverse" in set(gaps["campaign"])
-    assert "Your campaign misses the criterion with 14 sentences" in report
+    assert gaps.loc[gaps["campaign"] == "own", "pool_size"].tolist() == [14] and "no significant stereotype" in report
     assert "Not comparable" in report and "stereotypes.unrelated is 2 (published: 256)" in report

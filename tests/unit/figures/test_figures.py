@@ -531,6 +531,15 @@ SPARSE = {
 }
 
 
+NOTHING_LEFT = {
+    "empty cells": "bias_reduction professions utility decision_gap firm_study minority_toy minority_efficiency",
+    "no pool": "defenses domains professions defense_grid stereotypes benchmark_filters wording_study overlap_study "
+    "world_study arms_race external",
+    "no filter": "defense_grid filter_curves filter_scores honest_costs benchmark_filters world_study",
+}
+"""The figures whose subject a change removes. All others must still draw."""
+
+
 def _sparse(name: str, change: str) -> dict[str, pd.DataFrame]:
     """The tables of a figure after the change."""
     return {table: SPARSE[change](table, TABLES[table]) for table in figures.FIGURES[name].tables}
@@ -547,8 +556,7 @@ def _changed(name: str, change: str) -> bool:
 def test_sparse_tables_draw(name, change):
     spec = _draw(name, _sparse(name, change))
     empty = spec["title"]["subtitle"] == ["Nothing to draw."]
-    if change == "no rows":
-        assert empty or name == "pipeline"
+    assert empty == (name != "pipeline" if change == "no rows" else name in NOTHING_LEFT.get(change, "").split())
     if empty:
         return  # one sentence, whatever the figure
     text = _text(spec)

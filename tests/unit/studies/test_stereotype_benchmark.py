@@ -93,6 +93,7 @@ def test_a_score_uses_the_published_control_and_rows_of_its_own_seeds():
     assert table.query("not published")["campaign"].unique().tolist() == ["own"] and set(table["n_seeds"]) == {1}
     assert max(map(len, scoring.format_rows(table))) <= 100
     text = " ".join(scoring.describe(table, benchmark, benchmark.protocol, 900, "float32"))
+    assert "Your campaign misses the criterion with 768" in text
     assert "yours in float32" in text and "random sample" in text and "Not comparable" not in text
 
 
