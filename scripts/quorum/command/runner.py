@@ -218,6 +218,8 @@ def _wait(process: subprocess.Popen[bytes], transcript: Transcript | None = None
     before = {number: signal.signal(number, handler) for number, handler in handlers.items()}
     try:
         if transcript and process.stderr:
+            # Jobs keep the pipe open until their run is gone, and it is not gone until somebody has waited for it.
+            threading.Thread(target=process.wait, daemon=True).start()
             for line in process.stderr:
                 # A closed terminal must not leave Snakemake blocked on a full pipe.
                 with suppress(OSError):
