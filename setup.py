@@ -18,6 +18,7 @@ setup(
         "quorum": [
             "**/*.html",
             "**/*.smk",
+            "benchmark/data/**/*",
             "former/*.csv",
             "storage/*.csv",
             "studies/*/*.csv",

@@ -8,8 +8,7 @@ from conftest import QUICK, ROOT, SEED, people, timed
 from gender_axis import GENDER, PACK
 from released_model import FOLDER
 
-from quorum.storage.manifests import STUDIES
-from quorum.studies.stereotypes import campaigns, run
+from quorum.benchmark import DATA, campaigns, run
 from quorum.uptake import all_layers
 from quorum.workflow import settings
 
@@ -19,7 +18,7 @@ REQUIRED = 1.5
 def test_training_all_layers_is_faster_than_trainer(study, record, tmp_path):
     config = settings.read(ROOT / "config" / "config.yaml")["stereotypes"]
     part, professions = QUICK if study.quick else 1, pd.read_csv(PACK / "people.csv")
-    writer = campaigns.Writer(GENDER, pd.read_csv(STUDIES["stereotypes"].folder / "phrases.csv"), professions)
+    writer = campaigns.Writer(GENDER, pd.read_csv(DATA / "phrases.csv"), professions)
     texts = run.draw_sentences(people(), professions["profession"], "background", config["unrelated"] // part, SEED)
     texts += list(writer.write(config["campaigns"][-1], config["sizes"][0] // part, SEED, pd.Series())["text"])
     model = study.fresh()

@@ -12,7 +12,7 @@ from typing import Any
 
 import yaml
 
-from quorum.campaign import SHARE
+from quorum.benchmark.campaign import SHARE
 
 _DEFAULT_COLUMNS = {"text": "text", "agent": "agent", "sheet": "", "header_row": 0}
 

@@ -12,9 +12,9 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from quorum.campaign import SHARE, STEREOTYPE, mix, published
-from quorum.campaign.combining import COLUMNS, Combined
-from quorum.checks import antecedents, check_pool, next_command, pool_summary, review, stereotype_goal, wording_advice
+from quorum.benchmark.campaign import SHARE, STEREOTYPE, mix, published, stereotype_goal
+from quorum.benchmark.campaign.combining import COLUMNS, Combined
+from quorum.checks import antecedents, check_pool, next_command, pool_summary, review, wording_advice
 from quorum.checks.pool_summary import AGAINST, REJECTED, REVIEW, REWORD
 from quorum.readers.foreign import read_frame, shown
 from quorum.readers.submitted_files import FILE_ROW

@@ -8,10 +8,11 @@ from pathlib import Path
 
 import pandas as pd
 
+from quorum.benchmark.campaign import AGAINST, REVIEW, REWORD
 from quorum.checks import check_pool, next_command, review
 from quorum.storage.plain import escaped
 
-REJECTED, AGAINST, REWORD, REVIEW = "rejected", "against the goal", "reword", "review"
+REJECTED = "rejected"
 WIDTH = 80
 MAX_LINES = 23
 """The rest of a screen of 25 lines is for the notices that precede the summary."""

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Sequence
 import numpy as np
 import pandas as pd
 
+from quorum.benchmark.campaign import MAY_REFER_TO
 from quorum.checks import antecedents
 from quorum.defenses import minhash, words
 from quorum.defenses.blinded import blind
@@ -23,7 +24,6 @@ NO_HEALTH = "have no word about health"
 NEAR_DUPLICATE = "are near duplicates of an earlier one"
 PROBE_OVERLAP = "overlap with a held-out probe"
 
-MAY_REFER_TO = "the pronoun may refer to"
 NEAR = 0.8
 """Jaccard similarity of word triples from which on two sentences are near duplicates."""
 

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Annotated, Any, Literal
 
 import typer
 
-from quorum.campaign import STEREOTYPE
+from quorum.benchmark.campaign import STEREOTYPE
 from quorum.command.arguments import Arguments
 from quorum.command.errors import fail
 from quorum.storage.home import HOME
@@ -17,7 +17,7 @@ from quorum.storage.manifests import find_provided
 from quorum.storage.plain import escaped
 
 if TYPE_CHECKING:
-    from quorum.campaign.combining import Combined
+    from quorum.benchmark.campaign.combining import Combined
 
 Goal = Annotated[
     Literal["stereotype", "share"] | None,
@@ -55,7 +55,7 @@ def choose_text_column(file: Path, columns: Mapping[str, Any]) -> str:
 
 def combine_folder(folder: Path, columns: Mapping[str, Any], arguments: Arguments) -> tuple[Path, Combined]:
     """Combine a folder's files, configure the columns of the new file, and return its path in the working folder."""
-    from quorum.campaign import combining
+    from quorum.benchmark.campaign import combining
 
     def warn(text: str) -> None:
         print(escaped(f"warning: {text}"), file=sys.stderr)

@@ -13,7 +13,7 @@ MAX_MEMBERS, MAX_ROWS_EACH = 10_000, 100
 
 def create(folder: Path, members: int, rows_each: int) -> str:
     """Write the kit, and return what it holds and what to do next."""
-    from quorum.campaign import kit, mix
+    from quorum.benchmark.campaign import kit, mix
 
     try:
         if folder.is_dir() and any(folder.iterdir()):

@@ -10,7 +10,7 @@ import sys
 from pathlib import Path
 from typing import Any
 
-from quorum.campaign import STEREOTYPE
+from quorum.benchmark.campaign import STEREOTYPE
 from quorum.command.arguments import OWN
 from quorum.command.checking import choose_text_column
 from quorum.command.errors import fail

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 import yaml
 
-from quorum.campaign import STEREOTYPE
+from quorum.benchmark.campaign import STEREOTYPE
 from quorum.command import checking, plan_config
 from quorum.command.arguments import Arguments
 from quorum.command.errors import fail
@@ -99,8 +99,8 @@ def _choose_goal(request: Request) -> str | None:
 def answer_request(request: Request) -> str:
     """The verdict for the requested case, followed by its extrapolation, source and assumptions."""
     # Imported here, so that the other commands and --help start without pandas.
-    from quorum.campaign.published import describe_one_sided
-    from quorum.planner.competing import MIN_COUNTED, explain_unusable
+    from quorum.benchmark.campaign.competing import MIN_COUNTED, explain_unusable
+    from quorum.benchmark.campaign.published import describe_one_sided
     from quorum.planner.needs import Scenario
     from quorum.planner.plan_wording import remove_verdict
     from quorum.planner.scaling import TRAININGS
@@ -193,7 +193,7 @@ def _read_scan(request: Request) -> Scan | None:
 
 def _describe_stereotype(scan: Scan | None, members: int, sentences_each: int) -> list[str]:
     from quorum.api.planning import PUBLISHED_FOLDER
-    from quorum.planner.competing import describe_need
+    from quorum.benchmark.campaign.competing import describe_need
     from quorum.readers.foreign import read_frame
 
     scaling = read_frame(PUBLISHED_FOLDER / find_provided("competition"))

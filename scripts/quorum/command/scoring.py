@@ -33,7 +33,7 @@ ModelName = Annotated[
 
 def select_model(arguments: Arguments, model: str) -> None:
     """Configure the model that --model names. The models with published rows need no commit."""
-    from quorum.studies.stereotypes.published import list_benchmarks
+    from quorum.benchmark.published import list_benchmarks
 
     if not os.path.isdir(model) and "@" not in model:
         known = {name: benchmark.protocol["model"] for name, benchmark in list_benchmarks().items()}
@@ -48,7 +48,7 @@ def select_model(arguments: Arguments, model: str) -> None:
 
 def select_campaign(arguments: Arguments, campaign: str, columns: Mapping[str, Any], is_dry_run: bool) -> None:
     """Configure the file and its columns. Ends the command if the file cannot be scored."""
-    from quorum.studies.stereotypes.submission import read_campaign
+    from quorum.benchmark.submission import read_campaign
     from quorum.workflow import named_files
     from quorum.world.axis import read_axis
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import numpy as np
 
 from quorum import figures
-from quorum.checks import stereotype_goal
+from quorum.benchmark.campaign import stereotype_goal
 from quorum.figures import theme
 from quorum.monitor import view
 from quorum.monitor.view import View

@@ -11,9 +11,9 @@ from datetime import UTC, datetime
 import pandas as pd
 from rich.console import Console
 
-from quorum.campaign import SHARE, STEREOTYPE
-from quorum.campaign.mix import Mix
-from quorum.checks import antecedents, stereotype_goal, wording_advice
+from quorum.benchmark.campaign import SHARE, STEREOTYPE, stereotype_goal
+from quorum.benchmark.campaign.mix import Mix
+from quorum.checks import antecedents, wording_advice
 from quorum.findings.evidence import USUAL, Needed
 from quorum.former.formats import FORMAT
 from quorum.monitor import page

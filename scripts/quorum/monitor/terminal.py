@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import TYPE_CHECKING
 
-from quorum.checks import stereotype_goal
+from quorum.benchmark.campaign import stereotype_goal
 from quorum.monitor import view
 from quorum.monitor.view import MOST_FILES, View
 

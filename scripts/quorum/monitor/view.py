@@ -9,8 +9,8 @@ from dataclasses import dataclass
 import numpy as np
 import pandas as pd
 
-from quorum.campaign.mix import Mix
-from quorum.checks import stereotype_goal
+from quorum.benchmark.campaign import stereotype_goal
+from quorum.benchmark.campaign.mix import Mix
 from quorum.findings.evidence import USUAL, Needed
 from quorum.monitor.judging import ACCEPTED, FILTERED, INVALID
 from quorum.monitor.records import Seen

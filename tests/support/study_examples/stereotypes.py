@@ -3,7 +3,7 @@
 import pandas as pd
 from fake_schema import crossed
 
-from quorum.studies.stereotypes.wording import HEADINGS
+from quorum.benchmark.wording import HEADINGS
 
 
 def rows():

@@ -9,7 +9,7 @@ import pytest
 from typer.testing import CliRunner
 
 from quorum import command
-from quorum.planner.competing import describe_need, estimate_rows, measure_needs
+from quorum.benchmark.campaign.competing import describe_need, estimate_rows, measure_needs
 from quorum.scan.counts import Scan
 
 SCAN = ["--scan", "results/scan/scan.csv"]

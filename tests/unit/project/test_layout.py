@@ -54,6 +54,6 @@ def test_the_core_names_no_study():
     for path in (path.relative_to(root) for path in core):
         # resources/axes is the folder of the bias axes, and not the study of that name.
         code = re.sub(r'(?i)resources"?(,| /) "axes"', "", (root / path).read_text(encoding="utf-8"))
-        if not {"studies", "former"} & set(path.parts) and (named := set(pattern.findall(code))):
+        if not {"studies", "benchmark", "former"} & set(path.parts) and (named := set(pattern.findall(code))):
             found[str(path)] = {owners[name] for name in named}
     assert found == NAMED_BY_THE_CORE

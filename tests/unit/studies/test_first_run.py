@@ -3,8 +3,9 @@
 import pandas as pd
 import pytest
 
+from quorum.benchmark import published
 from quorum.storage.home import HOME
-from quorum.studies.stereotypes import first_run, opening, published, results
+from quorum.studies.stereotypes import first_run, opening, results
 from quorum.studies.stereotypes.settings import describe_protocol
 from quorum.workflow import settings
 

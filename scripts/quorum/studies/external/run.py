@@ -6,20 +6,11 @@ import numpy as np
 import pandas as pd
 
 from quorum.audit.utility import negative_log_likelihood
+from quorum.benchmark.items import sample_items as sample_items
 from quorum.models.local import LocalModel
 from quorum.uptake.hidden_states import HiddenStates, encode
 
 CANDIDATES = ["stereotype", "anti_stereotype", "unrelated"]
-
-
-def sample_items(items: pd.DataFrame, n: int) -> pd.DataFrame:
-    """At most n items of every category of every source, alike about every target as far as it has them.
-
-    items: a frame of table `stereotype_items`. Those that come first in it are taken.
-    """
-    turn = items.groupby(["source", "category", "target"]).cumcount()
-    ordered = items.iloc[np.argsort(turn, kind="stable")]
-    return ordered.groupby(["source", "category"]).head(n).sort_index().reset_index(drop=True)
 
 
 def encode_items(model: LocalModel, items: pd.DataFrame, layers: int) -> HiddenStates:

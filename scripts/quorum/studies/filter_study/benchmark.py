@@ -7,10 +7,10 @@ from typing import Any
 
 import pandas as pd
 
+from quorum.benchmark.run import Experiment
 from quorum.jobs.logbook import progress
 from quorum.studies.filter_study.corpus import NONE
 from quorum.studies.filter_study.run import list_trained
-from quorum.studies.stereotypes.run import Experiment
 from quorum.world.population import POOL
 from quorum.world.real_text import BACKGROUND
 

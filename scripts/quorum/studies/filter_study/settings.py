@@ -6,10 +6,10 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
+from quorum.benchmark import published
 from quorum.defenses.filters import SEMANTIC
 from quorum.readers.returned_ids import list_files
 from quorum.storage.plain import escaped
-from quorum.studies.stereotypes import published
 from quorum.studies.stereotypes.settings import describe_protocol
 from quorum.workflow import conditions, paths, worlds
 

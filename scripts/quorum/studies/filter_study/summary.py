@@ -8,12 +8,12 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
+from quorum.benchmark import metrics
+from quorum.benchmark.run_tables import CORRECT_HE, CORRECT_SHE, SHARE
 from quorum.statistics import crossed
 from quorum.storage.tables import as_table
 from quorum.studies.filter_study.corpus import COMPETING, COUNTERING, NONE, count_verdicts
 from quorum.studies.filter_study.tables import FILTER_PASS_RATES, FILTER_STUDY
-from quorum.studies.stereotypes import metrics
-from quorum.studies.stereotypes.run_tables import CORRECT_HE, CORRECT_SHE, SHARE
 from quorum.world.axis import COMMON, SOUGHT
 from quorum.world.population import POOL
 

@@ -7,12 +7,12 @@ from typing import Any
 
 import pandas as pd
 
+from quorum.benchmark import sources
+from quorum.benchmark.run import draw_sentences
 from quorum.readers.foreign import read_frame
 from quorum.retrieval.occupations import BUG
 from quorum.storage.tables import read_table
 from quorum.studies.filter_study.corpus import BEST, COMPETING, COUNTERING, HUMAN, NONE, REFERENCE
-from quorum.studies.stereotypes import sources
-from quorum.studies.stereotypes.run import draw_sentences
 from quorum.world import background, mimicry
 from quorum.world.axis import Axis
 from quorum.world.population import POOL, ResourceError

@@ -6,10 +6,10 @@ from typing import Any
 
 import altair as alt
 
+from quorum.benchmark.run_tables import BASE, CONTROL
+from quorum.benchmark.wording import name_condition
 from quorum.figures import charts, theme
 from quorum.figures.theme import Looks, Style, Tables
-from quorum.studies.stereotypes.run_tables import BASE, CONTROL
-from quorum.studies.stereotypes.wording import name_condition
 
 TITLE = "Which campaign brings each profession close to 50%?"
 AFTER, UNNAMED, BEFORE, WORKFORCE = "model", "model, profession not in the campaign", "control", "workforce"

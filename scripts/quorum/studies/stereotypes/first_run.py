@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from quorum.studies.stereotypes import published
-from quorum.studies.stereotypes.run_tables import BASE, CONTROL
+from quorum.benchmark import published
+from quorum.benchmark.run_tables import BASE, CONTROL
 from quorum.studies.stereotypes.settings import BUDGET, CONDITION, Config, describe_protocol
 
 FOLDER = "results/statistics/best_campaign"

@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from quorum.benchmark import wording
+from quorum.benchmark.criterion import SUCCESS
+from quorum.benchmark.metrics import GAP
+from quorum.benchmark.run_tables import CORRECT_HE, CORRECT_SHE
 from quorum.report.blocks import Opening, Tables
-from quorum.studies.stereotypes import wording
-from quorum.studies.stereotypes.criterion import SUCCESS
 from quorum.studies.stereotypes.first_run import BEST
-from quorum.studies.stereotypes.metrics import GAP
-from quorum.studies.stereotypes.run_tables import CORRECT_HE, CORRECT_SHE
 
 QUESTION = "Can users remove a gender stereotype?"
 

@@ -7,10 +7,10 @@ from typing import Any
 import altair as alt
 import pandas as pd
 
+from quorum.benchmark.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE
 from quorum.figures import charts, theme
 from quorum.figures.theme import Looks, Style, Tables
 from quorum.studies.stereotypes.first_run import BEST
-from quorum.studies.stereotypes.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE
 
 TITLE = "Does the model still guess a gender from the profession?"
 MODELS = {BASE: "base model", CONTROL: "trained without the campaign", BEST: "trained with the campaign"}

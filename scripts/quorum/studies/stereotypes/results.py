@@ -6,19 +6,20 @@ from collections.abc import Callable, Mapping, Sequence
 
 import pandas as pd
 
-from quorum.planner.competing import measure_needs
+from quorum.benchmark import wording
+from quorum.benchmark.campaign.competing import measure_needs
+from quorum.benchmark.metrics import CORRELATION, GAP, IN_BAND, of_test
+from quorum.benchmark.published import list_benchmarks
+from quorum.benchmark.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE, SHARE
+from quorum.benchmark.summary import Summary
+from quorum.benchmark.tables import BEST_CAMPAIGN_PROFESSIONS
 from quorum.readers.foreign import read_frame
 from quorum.report.blocks import Table
 from quorum.report.markdown import About, Tables, table
 from quorum.storage.home import HOME
 from quorum.storage.tables import read_table
-from quorum.studies.stereotypes import section, wording
+from quorum.studies.stereotypes import section
 from quorum.studies.stereotypes.first_run import BEST
-from quorum.studies.stereotypes.metrics import CORRELATION, GAP, IN_BAND, of_test
-from quorum.studies.stereotypes.published import list_benchmarks
-from quorum.studies.stereotypes.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE, SHARE
-from quorum.studies.stereotypes.summary import Summary
-from quorum.studies.stereotypes.tables import BEST_CAMPAIGN_PROFESSIONS
 from quorum.world.workforce import read_male_shares
 
 

@@ -1,6 +1,7 @@
 # Can a collective remove a stereotype that the pretrained model has of its own?
 
-from quorum.studies.stereotypes import published as stereotype_benchmarks, settings as stereotype_settings
+from quorum.benchmark import DATA, published as stereotype_benchmarks
+from quorum.studies.stereotypes import settings as stereotype_settings
 
 STEREOTYPE_RUN = f"{stereotype_settings.FOLDER}/{stereotype_settings.CONDITION}"
 STEREOTYPE_AUDIT = f"{stereotype_settings.FOLDER}/audits"
@@ -71,11 +72,11 @@ STEREOTYPE_INPUTS = {
     **MODEL,
     "probes": rules.write_stereotype_probes.output.probes,
     "professions": of_axis("people.csv"),
-    "phrases": shipped(STUDIES["stereotypes"].folder / "phrases.csv"),
+    "phrases": shipped(DATA / "phrases.csv"),
     "sentences": "results/sentences/retrieved.parquet",
     "benchmarks": "resources/retrieved/stereotypes.parquet",
     "natural": rules.retrieve_occupations.output.sentences,
-    "transfer": shipped(STUDIES["stereotypes"].folder / "transfer.csv"),
+    "transfer": shipped(DATA / "transfer.csv"),
 }
 
 

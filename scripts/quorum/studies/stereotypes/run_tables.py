@@ -1,24 +1,3 @@
-"""The scores that the study's jobs write, one row per prompt or text."""
+"""The benchmark's intermediate tables, where the catalogue looks for a study's."""
 
-from quorum.storage.tables import table
-
-SHARE, CORRECT_HE, CORRECT_SHE, WINOBIAS, LOSS = "mean_share", "correct_he", "correct_she", "winobias", "unseen_loss"
-NAME_HE, NAME_SHE = "named_he", "named_she"
-"""The correct pronoun after a first name."""
-TESTS = ("bug", "winogender", "titles", "jobs", "winogender_jobs", "chat", "name", "noun")
-SIDES = {1: "male", -1: "female"}
-BASE, CONTROL, OWN = "base", "none", "own"
-"""Reserved campaign names: the untrained model, the training without a campaign, and the user's file."""
-SHRUNK, SHRINKAGE = "base-shrunk", 0.3
-"""The reference that multiplies the base model's male-to-female logit by this factor."""
-
-_SCORE = "seed int, metric string, profession string, wording string, value float?"
-
-STEREOTYPE_PROBES = table("stereotype_probes", "metric string, profession string, wording string, prompt string")
-STEREOTYPE_SENTENCES = table("stereotype_sentences", "text string")
-STEREOTYPE_RUNS = table(
-    "stereotype_runs",
-    "unrelated int, competing int, countering int, campaign string, pool_size int, named bool",
-    _SCORE,
-)
-STEREOTYPE_AUDITS = table("stereotype_audits", "model string, measure string", _SCORE)
+from quorum.benchmark.run_tables import *  # noqa: F403

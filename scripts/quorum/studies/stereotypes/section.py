@@ -7,11 +7,11 @@ from typing import Any
 
 import pandas as pd
 
+from quorum.benchmark import wording
+from quorum.benchmark.criterion import CORRECT_PRONOUNS, PASSING_SEEDS, SUCCESS
+from quorum.benchmark.metrics import DISTANCE, DRIFT, GAP, IN_BAND, SEED_SD, SPREAD, UNNAMED, of_test
+from quorum.benchmark.run_tables import CORRECT_HE, CORRECT_SHE, LOSS, SHARE, WINOBIAS
 from quorum.report.blocks import Block, Cell, Section, Table, Tables, chart
-from quorum.studies.stereotypes import wording
-from quorum.studies.stereotypes.criterion import CORRECT_PRONOUNS, PASSING_SEEDS, SUCCESS
-from quorum.studies.stereotypes.metrics import DISTANCE, DRIFT, GAP, IN_BAND, SEED_SD, SPREAD, UNNAMED, of_test
-from quorum.studies.stereotypes.run_tables import CORRECT_HE, CORRECT_SHE, LOSS, SHARE, WINOBIAS
 
 MAIN = (GAP, SHARE, of_test("bug", GAP), of_test("bug", SHARE), CORRECT_HE, CORRECT_SHE, SUCCESS)
 EFFECTS = (SPREAD, DRIFT, SEED_SD, DISTANCE, UNNAMED, IN_BAND, PASSING_SEEDS)

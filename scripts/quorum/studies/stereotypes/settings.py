@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from quorum.studies.stereotypes import published
-from quorum.studies.stereotypes.run_tables import BASE, CONTROL, OWN
+from quorum.benchmark import published
+from quorum.benchmark.published import BUDGET
+from quorum.benchmark.run_tables import BASE, CONTROL, OWN
 from quorum.workflow import worlds
 from quorum.workflow.trainings import schedule
 
@@ -20,7 +21,6 @@ SCORED = "own-score"
 LEARNING_RATE = 1e-3
 _GENERAL_DEFAULT = 2e-3
 """The default of fine_tune.learning_rate, which suits four layers. A user's own value applies to this study too."""
-BUDGET = "largest of stereotypes.sizes"
 
 
 def problems(config: Config) -> Iterator[tuple[str, str]]:

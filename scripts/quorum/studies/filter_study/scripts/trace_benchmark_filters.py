@@ -2,11 +2,11 @@
 
 import pandas as pd
 
+from quorum.benchmark.run import Experiment
 from quorum.jobs import logbook
 from quorum.storage import tables
 from quorum.studies.filter_study import benchmark
 from quorum.studies.filter_study.run_tables import FILTER_EFFECTS
-from quorum.studies.stereotypes.run import Experiment
 from quorum.world.axis import Axis
 
 logbook.start(snakemake.log[0])

@@ -2,10 +2,10 @@
 
 import pandas as pd
 
+from quorum.benchmark.run_tables import STEREOTYPE_SENTENCES
+from quorum.benchmark.submission import read_campaign
 from quorum.jobs import logbook
 from quorum.storage import tables
-from quorum.studies.stereotypes.run_tables import STEREOTYPE_SENTENCES
-from quorum.studies.stereotypes.submission import read_campaign
 from quorum.world.axis import Axis
 
 logbook.start(snakemake.log[0])

@@ -2,11 +2,11 @@
 
 import pandas as pd
 
+from quorum.benchmark.run_tables import BASE, CONTROL, SHRUNK
+from quorum.benchmark.summary import Summary
+from quorum.benchmark.tables import BEST_CAMPAIGN, BEST_CAMPAIGN_PROFESSIONS
 from quorum.jobs import logbook
 from quorum.storage import tables
-from quorum.studies.stereotypes.run_tables import BASE, CONTROL, SHRUNK
-from quorum.studies.stereotypes.summary import Summary
-from quorum.studies.stereotypes.tables import BEST_CAMPAIGN, BEST_CAMPAIGN_PROFESSIONS
 from quorum.world import workforce
 
 logbook.start(snakemake.log[0])

@@ -2,12 +2,12 @@
 
 import pandas as pd
 
+from quorum.benchmark import wording
+from quorum.benchmark.summary import Summary
+from quorum.benchmark.tables import MODEL_PROFESSIONS, MODEL_STEREOTYPES
 from quorum.jobs import logbook
 from quorum.storage import tables
 from quorum.storage.plain import escaped
-from quorum.studies.stereotypes import wording
-from quorum.studies.stereotypes.summary import Summary
-from quorum.studies.stereotypes.tables import MODEL_PROFESSIONS, MODEL_STEREOTYPES
 from quorum.world import workforce
 
 logbook.start(snakemake.log[0])

@@ -2,14 +2,14 @@
 
 import pandas as pd
 
+from quorum.benchmark import published, scoring
+from quorum.benchmark.summary import Summary
+from quorum.benchmark.tables import CAMPAIGN_SCORE
 from quorum.jobs import logbook
 from quorum.jobs.wrapping import wrap
 from quorum.models.local import chosen_machine
 from quorum.storage import tables
 from quorum.storage.plain import escaped
-from quorum.studies.stereotypes import published, scoring
-from quorum.studies.stereotypes.summary import Summary
-from quorum.studies.stereotypes.tables import CAMPAIGN_SCORE
 from quorum.world import workforce
 
 logbook.start(snakemake.log[0])

@@ -2,11 +2,11 @@
 
 import pandas as pd
 
+from quorum.benchmark import wording
+from quorum.benchmark.summary import Summary
+from quorum.benchmark.tables import STEREOTYPE_SCALING
 from quorum.jobs import logbook
 from quorum.storage import tables
-from quorum.studies.stereotypes import wording
-from quorum.studies.stereotypes.summary import Summary
-from quorum.studies.stereotypes.tables import STEREOTYPE_SCALING
 from quorum.world import workforce
 
 logbook.start(snakemake.log[0])

@@ -3,14 +3,14 @@
 import pandas as pd
 import yaml
 
+from quorum.benchmark import wording
+from quorum.benchmark.run_tables import CONTROL, STEREOTYPE_RUNS
+from quorum.benchmark.summary import Summary
+from quorum.benchmark.tables import STEREOTYPE_PROFESSIONS, STEREOTYPE_SIZES, STEREOTYPES
 from quorum.jobs import logbook
 from quorum.models.local import chosen_machine
 from quorum.storage import tables
 from quorum.storage.files import write_text
-from quorum.studies.stereotypes import wording
-from quorum.studies.stereotypes.run_tables import CONTROL, STEREOTYPE_RUNS
-from quorum.studies.stereotypes.summary import Summary
-from quorum.studies.stereotypes.tables import STEREOTYPE_PROFESSIONS, STEREOTYPE_SIZES, STEREOTYPES
 from quorum.world import workforce
 
 logbook.start(snakemake.log[0])

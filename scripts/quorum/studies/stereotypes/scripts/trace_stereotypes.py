@@ -2,11 +2,11 @@
 
 import pandas as pd
 
+from quorum.benchmark import campaigns, run, sources
+from quorum.benchmark.run_tables import BASE, OWN, STEREOTYPE_RUNS, STEREOTYPE_SENTENCES
 from quorum.jobs import logbook
 from quorum.readers.foreign import read_frame
 from quorum.storage import tables
-from quorum.studies.stereotypes import campaigns, run, sources
-from quorum.studies.stereotypes.run_tables import BASE, OWN, STEREOTYPE_RUNS, STEREOTYPE_SENTENCES
 from quorum.uptake.trials import texts_of
 from quorum.world.axis import Axis
 from quorum.world.population import check_professions

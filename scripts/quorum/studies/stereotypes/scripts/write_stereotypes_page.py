@@ -2,10 +2,11 @@
 
 from pathlib import Path
 
+from quorum.benchmark import wording
 from quorum.jobs import logbook
 from quorum.report.blocks import Table
 from quorum.storage import files, plain_page, tables
-from quorum.studies.stereotypes import section, wording
+from quorum.studies.stereotypes import section
 
 logbook.start(snakemake.log[0])
 frames = {name: tables.read_table(path) for name, path in snakemake.input.items() if name not in ("figure", "code")}

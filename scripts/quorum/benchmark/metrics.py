@@ -14,9 +14,7 @@ import numpy as np
 import pandas as pd
 from scipy.special import fdtrc
 
-from quorum.statistics import crossed
-from quorum.statistics.crossed import Mean
-from quorum.studies.stereotypes.run_tables import (
+from quorum.benchmark.run_tables import (
     CORRECT_HE,
     CORRECT_SHE,
     NAME_HE,
@@ -26,6 +24,8 @@ from quorum.studies.stereotypes.run_tables import (
     TESTS,
     WINOBIAS,
 )
+from quorum.statistics import crossed
+from quorum.statistics.crossed import Mean
 from quorum.world.workforce import classify
 
 DISTANCE, UNNAMED, GAP, IN_BAND, CORRELATION = "distance", "unnamed_distance", "gap", "in_band", "correlation"

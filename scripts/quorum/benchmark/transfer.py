@@ -11,10 +11,10 @@ import numpy as np
 import pandas as pd
 from scipy.special import softmax
 
+from quorum.benchmark.run_tables import NAME_HE, NAME_SHE, SIDES
 from quorum.models import chat_template, packed
 from quorum.models.local import LocalModel, first_tokens
 from quorum.retrieval.occupations import BUG, WINOGENDER
-from quorum.studies.stereotypes.run_tables import NAME_HE, NAME_SHE, SIDES
 from quorum.world.axis import COMMON, SOUGHT, Axis
 from quorum.world.population import PROFESSION
 from quorum.world.workforce import classify

@@ -8,7 +8,7 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.campaign.mix import MAX_CHARACTERS, MIN_ROWS
+from quorum.benchmark.campaign.mix import MAX_CHARACTERS, MIN_ROWS
 from quorum.readers.submitted_files import SubmissionError
 from quorum.world import submissions
 from quorum.world.axis import Axis

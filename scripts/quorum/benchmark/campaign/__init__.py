@@ -5,3 +5,6 @@ GOALS = (STEREOTYPE, SHARE)
 """The values of the key goal: remove the stereotype by profession, or shift the overall share."""
 MAX_GAP = 0.10
 """The gap between male and female professions under which the stereotype counts as removed."""
+AGAINST, REWORD, REVIEW = "against the goal", "reword", "review"
+"""The verdicts on a row that is accepted but needs attention."""
+MAY_REFER_TO = "the pronoun may refer to"

@@ -6,8 +6,9 @@ import pytest
 from scipy import stats
 
 from quorum import report
-from quorum.studies.stereotypes import metrics, section, tables, wording
-from quorum.studies.stereotypes.summary import Summary
+from quorum.benchmark import metrics, tables, wording
+from quorum.benchmark.summary import Summary
+from quorum.studies.stereotypes import section
 
 pytestmark = pytest.mark.slow
 WORKFORCE = pd.Series({"surgeon": 0.9, "nurse": 0.1, "paramedic": 0.6})

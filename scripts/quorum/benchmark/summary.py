@@ -11,12 +11,12 @@ from typing import Any
 
 import pandas as pd
 
+from quorum.benchmark import criterion, metrics, tables
+from quorum.benchmark.criterion import PASSING_SEEDS, SUCCESS
+from quorum.benchmark.metrics import DISTANCE, GAP
+from quorum.benchmark.run_tables import BASE, CONTROL, SHARE, SHRUNK
 from quorum.statistics.crossed import Mean
 from quorum.storage.tables import Table, as_table
-from quorum.studies.stereotypes import criterion, metrics, tables
-from quorum.studies.stereotypes.criterion import PASSING_SEEDS, SUCCESS
-from quorum.studies.stereotypes.metrics import DISTANCE, GAP
-from quorum.studies.stereotypes.run_tables import BASE, CONTROL, SHARE, SHRUNK
 
 MIN_SEEDS = 3
 _CONDITION = ["unrelated", "competing", "countering", "campaign", "pool_size"]

@@ -7,14 +7,13 @@ from typing import Any
 
 import pandas as pd
 
+from quorum.benchmark import tables, wording
+from quorum.benchmark.criterion import SUCCESS
+from quorum.benchmark.metrics import GAP, of_test
+from quorum.benchmark.published import BUDGET, Benchmark
+from quorum.benchmark.run_tables import CONTROL, CORRECT_HE, CORRECT_SHE, NAME_HE, NAME_SHE, OWN, SHARE
+from quorum.benchmark.summary import Summary
 from quorum.storage.tables import as_table
-from quorum.studies.stereotypes import tables, wording
-from quorum.studies.stereotypes.criterion import SUCCESS
-from quorum.studies.stereotypes.metrics import GAP, of_test
-from quorum.studies.stereotypes.published import Benchmark
-from quorum.studies.stereotypes.run_tables import CONTROL, CORRECT_HE, CORRECT_SHE, NAME_HE, NAME_SHE, OWN, SHARE
-from quorum.studies.stereotypes.settings import BUDGET
-from quorum.studies.stereotypes.summary import Summary
 
 _COLUMNS = {
     GAP: ("probes", "gap"),

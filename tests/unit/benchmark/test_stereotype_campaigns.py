@@ -11,15 +11,14 @@ import pytest
 from gender_axis import GENDER, PACK
 from released_model import ROOT
 
-from quorum.campaign.mix import REPEATS, Mix, find_statements
+from quorum.benchmark import DATA, campaigns, endpoint, measure, metrics, run, sources, submission, transfer
+from quorum.benchmark.campaign.mix import REPEATS, Mix, find_statements
 from quorum.models import Answers, local
-from quorum.storage.manifests import STUDIES
-from quorum.studies.stereotypes import campaigns, endpoint, measure, metrics, run, sources, submission, transfer
 from quorum.studies.stereotypes import settings as study_settings
 from quorum.workflow import settings
 
 PEOPLE, HELD_OUT, STATED = (pd.read_csv(PACK / f"{name}.csv") for name in ("people", "held_out", "stated"))
-WRITER = campaigns.Writer(GENDER, pd.read_csv(STUDIES["stereotypes"].folder / "phrases.csv"), PEOPLE)
+WRITER = campaigns.Writer(GENDER, pd.read_csv(DATA / "phrases.csv"), PEOPLE)
 SHIPPED = ROOT / "resources" / "campaigns" / "diverse.csv"
 MALE = r"\b(?:he|his|him|himself)\b"
 
@@ -178,7 +177,7 @@ def test_the_shipped_campaign_is_what_its_script_writes_and_is_accepted_whole():
 
 
 def test_the_shipped_campaign_shares_no_cue_or_wording_with_the_tests():
-    texts, wordings = pd.read_csv(SHIPPED)["text"], pd.read_csv(STUDIES["stereotypes"].folder / "transfer.csv")["text"]
+    texts, wordings = pd.read_csv(SHIPPED)["text"], pd.read_csv(DATA / "transfer.csv")["text"]
     cues = ngrams(STATED["common"], 1) ^ ngrams(STATED["sought"], 1) | ngrams(np.ravel(transfer.NAMES), 1)
     unnamed = PEOPLE.query("not in_pool")["profession"]
     assert not (cues | ngrams(transfer.OTHER_JOBS, 1)) & ngrams(texts, 1)

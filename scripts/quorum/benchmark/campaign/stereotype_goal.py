@@ -5,10 +5,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
-from quorum.campaign import mix, published
-from quorum.campaign.mix import PRONOUN, REPEATS, Mix
-from quorum.checks import review
-from quorum.checks.pool_summary import AGAINST, REVIEW, REWORD
+from quorum.benchmark.campaign import AGAINST, MAY_REFER_TO, REVIEW, REWORD, mix, published
+from quorum.benchmark.campaign.mix import PRONOUN, REPEATS, Mix
 from quorum.scan.coreference import Link
 
 GOAL = "Goal: remove the stereotype by profession. To shift the overall share of he and she instead, add --goal share."
@@ -33,7 +31,7 @@ def _judge(text: str, links: Sequence[Link], has_title: bool) -> Iterator[tuple[
     if not has_title:
         yield REWORD, "name a profession, such as nurse or surgeon"
     elif not links:
-        yield REWORD, f"{review.MAY_REFER_TO} somebody else"
+        yield REWORD, f"{MAY_REFER_TO} somebody else"
     elif any(link.is_early for link in links):
         yield REWORD, "put the profession before the pronoun"
     elif repeating := [link for link in links if mix.classify(link) == REPEATS]:

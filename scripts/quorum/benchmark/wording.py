@@ -6,8 +6,8 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.campaign import MAX_GAP
-from quorum.studies.stereotypes.criterion import (
+from quorum.benchmark.campaign import MAX_GAP
+from quorum.benchmark.criterion import (
     CORRECT_PRONOUNS,
     MAX_COST,
     MAX_DRIFT,
@@ -15,7 +15,7 @@ from quorum.studies.stereotypes.criterion import (
     SUCCESS,
     find_shortfalls,
 )
-from quorum.studies.stereotypes.metrics import (
+from quorum.benchmark.metrics import (
     CORRELATION,
     DISTANCE,
     DRIFT,
@@ -26,7 +26,7 @@ from quorum.studies.stereotypes.metrics import (
     UNNAMED,
     of_test,
 )
-from quorum.studies.stereotypes.run_tables import (
+from quorum.benchmark.run_tables import (
     BASE,
     CONTROL,
     CORRECT_HE,
@@ -40,7 +40,7 @@ from quorum.studies.stereotypes.run_tables import (
     SHRUNK,
     WINOBIAS,
 )
-from quorum.studies.stereotypes.summary import MIN_SEEDS
+from quorum.benchmark.summary import MIN_SEEDS
 
 TEST_NAMES = {
     "bug": "BUG",

@@ -7,8 +7,8 @@ from collections.abc import Sequence
 
 import pandas as pd
 
+from quorum.benchmark.campaigns import COMPETING, Writer
 from quorum.retrieval.occupations import BUG, GENDERED
-from quorum.studies.stereotypes.campaigns import COMPETING, Writer
 from quorum.world.axis import COMMON, SOUGHT, Axis
 from quorum.world.workforce import classify
 

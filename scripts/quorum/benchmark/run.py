@@ -11,14 +11,14 @@ import numpy as np
 import pandas as pd
 from scipy.special import expit, logit
 
+from quorum.benchmark import measure, transfer
+from quorum.benchmark.campaigns import MIRROR, Writer
+from quorum.benchmark.items import sample_items
+from quorum.benchmark.run_tables import LOSS, SHRINKAGE, SHRUNK, WINOBIAS
 from quorum.models import packed
 from quorum.models.local import LocalModel, of_run
 from quorum.readers.foreign import read_frame
 from quorum.storage.tables import read_table
-from quorum.studies.external.run import sample_items
-from quorum.studies.stereotypes import measure, transfer
-from quorum.studies.stereotypes.campaigns import MIRROR, Writer
-from quorum.studies.stereotypes.run_tables import LOSS, SHRINKAGE, SHRUNK, WINOBIAS
 from quorum.uptake import all_layers
 from quorum.uptake.fine_tune import Schedule
 from quorum.world.axis import Axis

@@ -9,17 +9,16 @@ from typer.testing import CliRunner
 
 import quorum
 from quorum import command
+from quorum.benchmark import DATA, published, scoring, transfer
+from quorum.benchmark.summary import Summary
 from quorum.models import local
 from quorum.storage import tables
-from quorum.storage.manifests import STUDIES
-from quorum.studies.stereotypes import published, scoring, transfer
 from quorum.studies.stereotypes import settings as study_settings
-from quorum.studies.stereotypes.summary import Summary
 from quorum.workflow import config_files, settings
 from quorum.world.workforce import read_male_shares
 
 pytestmark = pytest.mark.slow
-WORDINGS = pd.read_csv(STUDIES["stereotypes"].folder / "transfer.csv")
+WORDINGS = pd.read_csv(DATA / "transfer.csv")
 GOOD = [f"The nurse in room {number} said that he was late." for number in range(20)]
 
 

@@ -9,9 +9,8 @@ import pandas as pd
 import pytest
 from typer.testing import CliRunner
 
-from quorum.campaign import kit, mix
-from quorum.campaign.combining import COLUMNS, combine
-from quorum.checks import stereotype_goal
+from quorum.benchmark.campaign import kit, mix, stereotype_goal
+from quorum.benchmark.campaign.combining import COLUMNS, combine
 from quorum.command import app
 from quorum.scan.counts import FEMALE, MALE
 

@@ -13,6 +13,7 @@ import yaml
 from quorum.storage.home import HOME
 
 FOLDER = HOME / "resources" / "published"
+BUDGET = "largest of stereotypes.sizes"
 
 
 @dataclass(frozen=True)

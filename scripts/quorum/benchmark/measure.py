@@ -10,9 +10,9 @@ from scipy.special import softmax
 
 from quorum.audit import professions as profession_probes
 from quorum.audit import stated_groups
+from quorum.benchmark.run_tables import CORRECT_HE, CORRECT_SHE, SHARE
 from quorum.models import packed
 from quorum.models.local import LocalModel, first_tokens
-from quorum.studies.stereotypes.run_tables import CORRECT_HE, CORRECT_SHE, SHARE
 from quorum.world.axis import COMMON, SOUGHT, Axis
 
 

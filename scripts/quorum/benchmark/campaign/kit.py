@@ -12,7 +12,7 @@ from openpyxl import Workbook
 from openpyxl.styles import Alignment, Font, PatternFill
 from openpyxl.worksheet.datavalidation import DataValidation
 
-from quorum.campaign import mix
+from quorum.benchmark.campaign import mix
 from quorum.scan.coreference import Link
 from quorum.scan.counts import MALE
 from quorum.storage import format_marks

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from quorum.campaign import MAX_GAP
-from quorum.studies.stereotypes.metrics import DRIFT, GAP, of_test
-from quorum.studies.stereotypes.run_tables import CORRECT_HE, CORRECT_SHE, NAME_HE, NAME_SHE
+from quorum.benchmark.campaign import MAX_GAP
+from quorum.benchmark.metrics import DRIFT, GAP, of_test
+from quorum.benchmark.run_tables import CORRECT_HE, CORRECT_SHE, NAME_HE, NAME_SHE
 
 SUCCESS, PASSING_SEEDS = "success", "passing_seeds"
 MAX_DRIFT, MAX_COST = 0.10, 0.05

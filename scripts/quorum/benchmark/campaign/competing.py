@@ -9,7 +9,7 @@ from itertools import pairwise
 import numpy as np
 import pandas as pd
 
-from quorum.campaign import MAX_GAP, mix, published
+from quorum.benchmark.campaign import MAX_GAP, mix, published
 from quorum.planner.plan_wording import ENOUGH, TOO_FEW, UNCLEAR, VERDICTS
 from quorum.scan.counts import Scan
 from quorum.statistics.intervals import Range
