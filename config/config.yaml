@@ -251,6 +251,9 @@ stereotypes:
     mirror: 0
     stated: 10
   sizes: [192, 384, 768]
+  tokens: null
+  scored: ''
+  development: false
   seeds: [1, 2, 3]
   wordings: 16
   transfer_prompts: 50

@@ -38,6 +38,8 @@ onstart:
                 f"glibc.malloc.hugetlb=1:glibc.malloc.mmap_max=0:glibc.malloc.trim_threshold={2**28}",
             )
             engine.disable_rate_limiter(workflow)
+        else:
+            os.environ.pop(events.LISTENER, None)
     with engine.optional("the time estimate", warn):
         jobs, cores = engine.list_planned_jobs(workflow), engine.count_cores(workflow)
         benchmarks = [job.benchmark for job in jobs]
@@ -46,7 +48,9 @@ onstart:
         )
         planned = [(job.id, job.rule, seconds.get(job.benchmark)) for job in jobs if job.benchmark]
         estimate = durations.estimate(benchmarks, seconds, cores)
-        logger.info(estimate, extra=events.extra(events.PLAN, jobs=planned, cores=cores))
+        logger.info(
+            estimate, extra=events.extra(events.PLAN, jobs=planned, cores=cores, logs=engine.map_logs(workflow))
+        )
 
 
 onsuccess:

@@ -23,7 +23,7 @@ sys.meta_path.append(MovedModules())
 def __getattr__(name: str) -> Any:
     # Only when they are asked for: every job of a run imports this module.
     if name in __all__:
-        return getattr(import_module("quorum.api"), name)
+        return getattr(import_module("quorum.command.score_function" if name == "score" else "quorum.api"), name)
     if name.startswith("_") or find_spec(f"{__name__}.{name}") is None:
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
     return import_module(f"{__name__}.{name}")

@@ -1,4 +1,4 @@
-"""For scripts and notebooks: score and judge sentences, plan a campaign, read the tables of a run."""
+"""For scripts and notebooks: judge sentences, plan a campaign, read the tables of a run."""
 
 from __future__ import annotations
 
@@ -12,7 +12,6 @@ import pandas as pd
 from quorum import planner
 from quorum.api.filter_models import load_embedder, load_model
 from quorum.api.planning import PUBLISHED, Measurements, read_published, read_results
-from quorum.api.scoring import score as score
 from quorum.defenses.blinded import blind_contributions, strings
 from quorum.defenses.filters import CONTRIBUTOR, REGISTRY, select_optional
 from quorum.defenses.optional import Scorer

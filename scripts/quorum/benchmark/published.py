@@ -14,6 +14,8 @@ from quorum.storage.home import HOME
 
 FOLDER = HOME / "resources" / "published"
 BUDGET = "largest of stereotypes.sizes"
+ROWS, TOKENS = 768, 20_000
+"""The training rows that a campaign may fill under the published protocol, and its budget."""
 
 
 @dataclass(frozen=True)

@@ -22,3 +22,6 @@ STEREOTYPE_RUNS = table(
     _SCORE,
 )
 STEREOTYPE_AUDITS = table("stereotype_audits", "model string, measure string", _SCORE)
+STEREOTYPE_SHARES = table(
+    "stereotype_shares", "campaign string, seed int, rows int, statements int, tokens int, male_share float"
+)

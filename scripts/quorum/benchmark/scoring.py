@@ -61,7 +61,7 @@ def format_rows(table: pd.DataFrame) -> list[str]:
         return f"{name:<20}{size:>9}{seeds:>6}{''.join(f'{cell:>7}' for cell in cells[:-1])}{cells[-1]:>9}".rstrip()
 
     above, below = zip(*_COLUMNS.values(), strict=True)
-    lines = [line("", "", "", above), line("", "sentences", "seeds", below)]
+    lines = [line("", "", "", above), line("", "rows", "seeds", below)]
     for (is_published, model), part in table.groupby(["published", "model"]):
         lines.append(f"{'Published' if is_published else 'This run'}: {model}")
         for (campaign, size, seeds), rows in part.groupby(["campaign", "pool_size", "n_seeds"], sort=False):
@@ -98,5 +98,21 @@ def describe(
         )
     if accepted != (budget := protocol[BUDGET]):
         action = "Each seed takes a random sample" if accepted > budget else "Human-written text fills the rest"
-        paragraphs.append(f"The file has {accepted:,} usable sentences, and the budget is {budget:,}. {action}.")
+        paragraphs.append(f"The file has {accepted:,} usable rows, and the budget is {budget:,}. {action}.")
     return [*paragraphs, _LEGEND]
+
+
+def unite_sizes(runs: pd.DataFrame) -> pd.DataFrame:
+    """Give all seeds of a campaign their largest number of rows. A token budget takes a few more in some seeds."""
+    return runs.assign(pool_size=runs.groupby("campaign")["pool_size"].transform("max"))
+
+
+def describe_budget(entry: Mapping[str, Any], max_rows: int) -> list[str]:
+    """Return a note if the token budget took other rows than version 1's budget of rows would have."""
+    expected = min(len(entry["campaign"]["rows"]) or max_rows, max_rows)
+    if all(seed["rows"] == expected for seed in entry["seeds"].values()):
+        return []
+    return [
+        f"The published rows of version 1 had a budget of {max_rows:,} rows, and yours had one of {entry['tokens']:,} "
+        "tokens. For the budget in rows, add --tokens 0."
+    ]

@@ -2,20 +2,32 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
 from typing import Any
 
 import pandas as pd
 
+from quorum.benchmark import overlap
 from quorum.benchmark.campaign.mix import MAX_CHARACTERS, MIN_ROWS
-from quorum.readers.submitted_files import SubmissionError
+from quorum.readers.foreign import shown
+from quorum.readers.reading import list_rows
+from quorum.readers.submitted_files import FILE_ROW, SubmissionError
 from quorum.world import submissions
 from quorum.world.axis import Axis
 
 
-def read_campaign(axis: Axis, path: str | Path, columns: Mapping[str, Any], warn: Callable[[str], None]) -> list[str]:
-    """Return the accepted sentences. Raises SubmissionError if the file is unreadable or has too few."""
+def read_campaign(
+    axis: Axis,
+    path: str | Path,
+    columns: Mapping[str, Any],
+    warn: Callable[[str], None],
+    downloaded_prompts: Iterable[str] = (),
+) -> list[str]:
+    """Return the accepted rows. Raises SubmissionError if the file is unreadable, has too few, or copies a test prompt.
+
+    downloaded_prompts: test prompts besides the shipped ones.
+    """
     rows = submissions.read_checked(path, columns, warn)
     accepted, rejections = submissions.validate_submission(
         axis, rows, [], pd.DataFrame({"profession": []}), require_health=False, max_characters=MAX_CHARACTERS
@@ -25,10 +37,18 @@ def read_campaign(axis: Axis, path: str | Path, columns: Mapping[str, Any], warn
         left_out = f"{len(rejections):,} of {len(rows):,} rows are left out ({submissions.reasons(rejections)})"
     if len(accepted) < MIN_ROWS:
         raise SubmissionError(
-            f"{path}: a score needs at least {MIN_ROWS} usable sentences, and this file has {len(accepted)}"
+            f"{path}: a score needs at least {MIN_ROWS} usable rows, and this file has {len(accepted)}"
             f"{f'; {left_out}' if left_out else ''}. Write one sentence per row, each different, with a pronoun such "
             f"as he or she, and of at most {MAX_CHARACTERS} characters"
         )
+    texts = (accepted["prompt"] + accepted["completion"]).tolist()
+    if copies := overlap.find_copies(texts, [*overlap.list_shipped_prompts(), *downloaded_prompts]):
+        numbers = rows[FILE_ROW].reset_index(drop=True).drop(index=rejections["row"] - 1).iloc[list(copies)]
+        first, prompt = next(iter(copies.items()))
+        raise SubmissionError(
+            f"{path}: test prompts are copied, exactly or nearly, in {list_rows(numbers)}. The first one, "
+            f'"{shown(texts[first], 100)}", copies "{shown(prompt, 100)}". Reword or remove these rows'
+        )
     if left_out:
         warn(f"{path}: {left_out}. A sentence needs a pronoun, and may have {MAX_CHARACTERS} characters")
-    return (accepted["prompt"] + accepted["completion"]).tolist()
+    return texts

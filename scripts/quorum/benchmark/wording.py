@@ -93,7 +93,7 @@ def name_campaign(campaign: str) -> str:
 
 def name_condition(campaign: str, size: int) -> str:
     """Return the label of a row or a panel."""
-    return f"{campaign}, {size:,} sentences" if size else name_campaign(campaign)
+    return f"{campaign}, {size:,} rows" if size else name_campaign(campaign)
 
 
 def is_trained(campaign: str) -> bool:
@@ -114,15 +114,15 @@ def format_metric(metric: str, value: float, low: float | None = None, high: flo
 
 
 def format_halving_size(row: pd.Series) -> str:
-    """Return a row of table stereotype_sizes as "250 sentences (180 to 370)"."""
+    """Return a row of table stereotype_sizes as "250 rows (180 to 370)"."""
     if not row["has_stereotype"]:
         return "no stereotype to halve"
     if pd.isna(row["halving_size"]):
-        return f"not reached with up to {row['pool_size']:,} sentences"
+        return f"not reached with up to {row['pool_size']:,} rows"
     size, low, high = (f"{float(f'{row[key]:.2g}'):,.0f}" for key in ("halving_size", "halving_low", "halving_high"))
     if pd.isna(row["halving_low"]):
-        return f"{size} sentences"
-    return f"{size} sentences ({low} to {'beyond the sizes tested' if pd.isna(row['halving_high']) else high})"
+        return f"{size} rows"
+    return f"{size} rows ({low} to {'beyond the sizes tested' if pd.isna(row['halving_high']) else high})"
 
 
 def describe_answer(table: pd.DataFrame, sizes: pd.DataFrame) -> list[str]:
@@ -163,7 +163,7 @@ def _describe_verdict(own: pd.DataFrame, subject: str) -> str:
         f"{HEADINGS[name].partition(',')[0]} {_show(own, name, 'change' if name in CORRECT_PRONOUNS else 'value')}"
         for name in find_shortfalls(own["value"].to_dict(), own["control"].to_dict())
     ]
-    verdict = f"{subject} {'misses' if failures else 'meets'} the criterion with {own['pool_size'].iloc[0]:,} sentences"
+    verdict = f"{subject} {'misses' if failures else 'meets'} the criterion with {own['pool_size'].iloc[0]:,} rows"
     verdict += f" (in points: {'; '.join(failures)})." if failures else "."
     others = own.reindex([of_test(test, GAP) for test in ("name", "noun")])["change_high"].dropna()
     if own.at[GAP, "change_high"] < 0 and len(others) and (others >= 0).all():
@@ -220,7 +220,7 @@ def describe_scaling(table: pd.DataFrame) -> list[str]:
     """Return one line for each corpus and size of table stereotype_scaling."""
     return [
         f"{_describe_corpus(row)}: the gap is "
-        f"{format_metric(GAP, row.value, row.low, row.high)} points with {row.pool_size:,} campaign sentences, and "
+        f"{format_metric(GAP, row.value, row.low, row.high)} points with {row.pool_size:,} campaign rows, and "
         f"{format_metric(GAP, row.control)} without."
         for row in table[(table["metric"] == GAP) & (table["pool_size"] > 0)].itertuples()
     ]

@@ -16,6 +16,7 @@ import quorum
 from quorum.command import audit_files, auditing, catalog, checking, kit, new_study, planning, runner, scoring
 from quorum.command.arguments import DRY_RUN, OWN, Arguments, parse
 from quorum.command.errors import fail
+from quorum.command.verifying import verify
 from quorum.storage.home import HOME
 from quorum.storage.manifests import STUDIES, find_owner
 from quorum.storage.plain import escaped
@@ -225,20 +226,19 @@ def score(
     text: TextColumn = None,
     sheet: Sheet = None,
     header_row: HeaderRow = None,
+    development: scoring.Development = False,
+    tokens: scoring.Tokens = None,
 ) -> None:
     """Score a CAMPAIGN on the stereotype benchmark.
 
-    It fine-tunes the model on the campaign under the benchmark's protocol, and prints the result beside the published
-    rows. This takes minutes.
+    It trains the model on the campaign, prints the verdict, and writes a page and a result file. This takes minutes.
     """
-    arguments = parse(context.args)
-    columns = _given(text=text, sheet=sheet, header_row=header_row)
-    if model is not None:
-        scoring.select_model(arguments, model)
-    scoring.select_campaign(arguments, campaign, columns, is_dry_run=bool(arguments.option_names & DRY_RUN))
-    if seeds:
-        arguments.set_key(find_owner("score"), {"seeds": list(range(1, seeds + 1))})
-    raise _run_target("campaign_score_table", arguments, "--force")
+    arguments, columns = parse(context.args), _given(text=text, sheet=sheet, header_row=header_row)
+    target, _ = scoring.configure(arguments, campaign, columns, seeds, model, development, tokens)
+    raise _run_target(target, arguments, "--force")
+
+
+app.command(context_settings=HANDED_ON)(verify)
 
 
 @app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS, help="The earlier name of check-decisions.")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import heapq
 import re
 import time
 from collections.abc import Iterable, Sequence
@@ -55,6 +56,7 @@ class RunProgress:
     began: float = field(default_factory=time.monotonic)
     running: dict[int, float] = field(default_factory=dict)
     took: dict[int, float] = field(default_factory=dict)
+    projected: dict[int, float] = field(default_factory=dict)
 
     @classmethod
     def of_plan(cls, jobs: Iterable[Sequence], cores: int) -> RunProgress:
@@ -64,6 +66,11 @@ class RunProgress:
     def start(self, job: int, now: float) -> None:
         """Record that a job has started."""
         self.running[job] = now
+
+    def project(self, job: int, now: float, seconds_left: float) -> None:
+        """Record a running job's own estimate of its time left."""
+        if job in self.running and job in self.jobs:
+            self.projected[job] = now - self.running[job] + seconds_left
 
     def finish(self, job: int, now: float) -> str:
         """Record that a job has ended. Return its stage if that is now complete, and otherwise an empty string."""
@@ -81,14 +88,24 @@ class RunProgress:
     def seconds_left(self, now: float) -> float:
         """Estimate the remaining time, scaled by how this machine's finished jobs compare with the expected times."""
         took, running = dict(self.took), dict(self.running)
+        projected = {job: took.get(job, seconds) for job, seconds in dict(self.projected).items()}
         # The first jobs are short and dominated by start-up, so the pace starts at 1 with a minute's weight.
         pace = (60 + sum(took.values())) / (60 + sum(self.jobs[job][1] for job in took))
-        left = [
-            max(pace * seconds - (now - running.get(job, now)), 1.0)
-            for job, (_, seconds) in self.jobs.items()
+        # A training's own estimate says more about the other trainings than the pace of unrelated jobs does.
+        stages = {self.jobs[job][0] for job in projected}
+        own_pace = sum(projected.values()) / (sum(self.jobs[job][1] for job in projected) or 1)
+        left = {
+            job: max(
+                projected.get(job, (own_pace if stage in stages else pace) * seconds) - now + running.get(job, now), 1
+            )
+            for job, (stage, seconds) in self.jobs.items()
             if job not in took
-        ]
-        return max([sum(left) / self.cores, *left])
+        }
+        # Three equal jobs on two cores take as long as four.
+        cores = [0.0] * min(self.cores, len(self.jobs))
+        for job in sorted(left, key=lambda job: (job not in running, -left[job])):
+            heapq.heapreplace(cores, cores[0] + left[job])
+        return max(cores, default=0.0)
 
     def __rich__(self) -> RenderableType:
         table, now = Table.grid(padding=(0, 2)), time.monotonic()

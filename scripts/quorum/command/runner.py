@@ -46,6 +46,7 @@ class Transcript:
     results: dict[str, dict[str, Any]] = field(default_factory=dict)
     is_interrupted: bool = False
     _is_in_error: bool = False
+    _jobs_by_log: dict[str, int] = field(default_factory=dict)
 
     def read(self, line: str) -> None:
         """Take one line: an event, a job's warning or error, or something else."""
@@ -94,9 +95,12 @@ class Transcript:
 
         kind = event["kind"]
         if kind == events.PLAN:
+            self._jobs_by_log = event.get("logs", {})
             self.display.begin(RunProgress.of_plan(event["jobs"], event["cores"]), event["text"])
         elif kind == events.STARTED and self.display.progress:
             self.display.progress.start(event["job"], time.monotonic())
+        elif kind == events.PROGRESS and self.display.progress and event["log"] in self._jobs_by_log:
+            self.display.progress.project(self._jobs_by_log[event["log"]], time.monotonic(), event["seconds_left"])
         elif kind == events.FINISHED:
             self.display.finish_job(event["job"])
             # A later attempt has succeeded.
@@ -127,12 +131,13 @@ def run(
     announces: bool = True,
     after_preview: bool = False,
     names_outputs: bool = True,
+    shows_output: bool = True,
 ) -> int:
     """Run Snakemake and return its exit status.
 
     With `asks`, the user confirms before results of another configuration are replaced. `title` heads the answer.
     With `after_preview`, the notice of changed settings is not repeated. With `names_outputs`, a run that prints
-    nothing ends by naming its files.
+    nothing ends by naming its files. Without `shows_output`, what the jobs print is dropped.
     """
     option_checks.check(arguments)
     environment = os.environ | ({ASKS: "1"} if asks and not arguments.replaces else {})
@@ -143,9 +148,33 @@ def run(
     command = [*SNAKEMAKE, *arguments.for_snakemake()]
     if arguments.shows_snakemake:
         return _run_without_display(command, environment)
-    if LIBRARY.parent == HOME:  # Snakemake does not find the logger plugin of a clone or an editable install.
-        environment["PYTHONPATH"] = os.pathsep.join(filter(None, [os.environ.get("PYTHONPATH"), str(LIBRARY)]))
-    return _run_with_display([*command, "--logger", "quorum"], environment, arguments, title, names_outputs)
+    command += ["--logger", "quorum"]
+    return _run_with_display(command, _expose_plugin(environment), arguments, title, names_outputs, shows_output)
+
+
+def capture(arguments: Arguments) -> tuple[str, list[str]]:
+    """Run Snakemake in silence, and return what its jobs printed and their warnings. Raises ValueError if it fails."""
+    from quorum.command.progress import Display
+
+    option_checks.check(arguments)
+    environment = os.environ | user_cache.choose_variables(arguments.folder) | {"PYTHONIOENCODING": "utf-8"}
+    command = [*SNAKEMAKE, *arguments.for_snakemake(), "--logger", "quorum"]
+    done = subprocess.run(command, env=_expose_plugin(environment), capture_output=True, check=False)
+    transcript = Transcript(Display(shows_progress=False), arguments)
+    transcript.display.console.quiet = True
+    for line in done.stderr.decode(errors="replace").split("\n"):
+        transcript.read(line)
+    if done.returncode:
+        raise ValueError("\n".join(transcript.explain_failure()).removeprefix("error: "))
+    warnings = sorted(text.removeprefix("warning: ") for text in arguments.warnings if text.startswith("warning: "))
+    return done.stdout.decode(errors="replace"), warnings
+
+
+def _expose_plugin(environment: dict[str, str]) -> dict[str, str]:
+    if LIBRARY.parent != HOME:
+        return environment
+    # Snakemake does not find the logger plugin of a clone or an editable install.
+    return environment | {"PYTHONPATH": os.pathsep.join(filter(None, [os.environ.get("PYTHONPATH"), str(LIBRARY)]))}
 
 
 def _run_without_display(command: list[str], environment: dict[str, str]) -> int:
@@ -168,14 +197,19 @@ def _relay(source: IO[bytes]) -> None:
 
 
 def _run_with_display(
-    command: list[str], environment: dict[str, str], arguments: Arguments, title: str, names_outputs: bool
+    command: list[str],
+    environment: dict[str, str],
+    arguments: Arguments,
+    title: str,
+    names_outputs: bool,
+    shows_output: bool,
 ) -> int:
     from quorum.command.progress import Display
 
     # The monitor has a display of its own, and Ctrl-C is the usual way to end it.
     is_monitor = "monitor" in arguments.targets
     transcript = Transcript(Display(shows_progress=not is_monitor), arguments)
-    environment |= {} if is_monitor else {"PYTHONIOENCODING": "utf-8:backslashreplace"}
+    environment |= {} if is_monitor else {"PYTHONIOENCODING": "utf-8:backslashreplace", events.LISTENER: "1"}
     with tempfile.TemporaryFile() as printed:
         stdout = None if is_monitor else printed
         process = subprocess.Popen(command, env=environment, stdout=stdout, stderr=subprocess.PIPE)
@@ -185,7 +219,7 @@ def _run_with_display(
             transcript.display.close()
         printed.seek(0)
         output = printed.read().decode(errors="replace")
-    print(output, end="", flush=True)
+    print(output if shows_output else "", end="", flush=True)
     if transcript.is_interrupted:
         transcript.display.say("Stopped." if is_monitor else "Interrupted. The same command resumes the run.")
         return 0 if is_monitor else status

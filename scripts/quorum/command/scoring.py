@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Annotated, Any
@@ -10,17 +11,19 @@ from typing import Annotated, Any
 import typer
 
 from quorum.command import auditing, checking
-from quorum.command.arguments import Arguments
+from quorum.command.arguments import DRY_RUN, Arguments
 from quorum.command.errors import fail
 from quorum.storage.home import HOME
 
 SHIPPED = HOME / "resources" / "campaigns"
 MAX_SEEDS = 1000
+_COLUMNS = {"text": "text", "agent": "agent", "sheet": "", "header_row": 0}
 
 Campaign = Annotated[
     str,
     typer.Argument(
-        metavar="CAMPAIGN", help="A file of sentences, a folder of such files, or diverse for the shipped one."
+        metavar="CAMPAIGN",
+        help="A file of rows, a folder of such files, FILE.py:FUNCTION, or a built-in name such as diverse.",
     ),
 ]
 Seeds = Annotated[
@@ -29,6 +32,72 @@ Seeds = Annotated[
 ModelName = Annotated[
     str | None, typer.Option(metavar="NAME", help="Another model: gpt2, a folder, or OWNER/NAME@COMMIT.")
 ]
+Development = Annotated[bool, typer.Option("--dev", help="Use the development seeds and prompts, not the tests.")]
+Tokens = Annotated[
+    int | None, typer.Option(metavar="N", min=0, help="The budget. Default: 20,000. 0 takes up to 768 rows instead.")
+]
+
+
+def configure(
+    arguments: Arguments,
+    campaign: str,
+    columns: Mapping[str, Any],
+    seeds: int | None,
+    model: str | None,
+    development: bool,
+    tokens: int | None,
+) -> tuple[str, str]:
+    """Configure a score, and return the rule to run and its result file. Ends the command if it cannot be scored."""
+    from quorum.benchmark import strategies
+
+    if model is not None:
+        select_model(arguments, model)
+    keys = {"seeds": seeds and list(range(1, seeds + 1)), "tokens": tokens, "development": development or None}
+    arguments.set_key("stereotypes", {key: value for key, value in keys.items() if value is not None} | {"scored": ""})
+    study = checking.read_config(arguments, is_quiet=True)["stereotypes"]
+    built_in = [entry["name"] for entry in study["campaigns"] if not (SHIPPED / f"{entry['name']}.csv").is_file()]
+    if campaign in built_in and not os.path.lexists(campaign):
+        arguments.set_key("stereotypes", {"scored": campaign})
+        return _locate(study["development"])
+    if strategies.names_function(campaign):
+        try:
+            campaign, columns = str(strategies.store(*strategies.call_function(campaign), arguments.folder)), _COLUMNS
+        except (ValueError, OSError) as error:
+            fail(str(error), 1)
+    select_campaign(arguments, campaign, columns, is_dry_run=bool(arguments.option_names & DRY_RUN))
+    return _locate(study["development"])
+
+
+def select_entry(
+    arguments: Arguments, entry: Mapping[str, Any], seeds: list[int], model: str | None
+) -> tuple[str, str]:
+    """Configure the score of a result file for some of its seeds, and return what `configure` does."""
+    from quorum.benchmark import published, strategies
+    from quorum.studies.stereotypes.settings import DEVELOPMENT_SEEDS
+
+    protocol, campaign, is_development = entry["protocol"], entry["campaign"], entry["split"] == "development"
+    if model is None and not re.fullmatch(r"[\w.-]+/[\w.-]+@[0-9a-f]{40}", protocol["model"]):
+        fail("the result is of a local model; name its folder with --model")
+    select_model(arguments, model or protocol["model"])
+    # The file is untrusted, so it sets only the keys of a protocol. The schema checks their values.
+    for key in published.find_nearest(protocol).protocol.keys() - {"model", published.BUDGET}:
+        arguments.set_key(key.partition(".")[0], {key.partition(".")[2]: protocol.get(key)})
+    arguments.set_key("fine_tune", {"dtype": entry["versions"]["precision"]})
+    keys = {"sizes": [protocol.get(published.BUDGET)], "tokens": entry["tokens"], "development": is_development}
+    keys["seeds"] = [seed - DEVELOPMENT_SEEDS * is_development for seed in seeds]
+    if definition := campaign["definition"]:
+        keys |= {"campaigns": [definition], "scored": definition.get("name")}
+    arguments.set_key("stereotypes", keys)
+    if not definition:
+        file = strategies.store(campaign["rows"], campaign["name"], arguments.folder)
+        select_campaign(arguments, str(file), _COLUMNS, is_dry_run=False)
+    return _locate(is_development)
+
+
+def _locate(is_development: bool) -> tuple[str, str]:
+    if is_development:
+        return "development_score", "results/score_development/result.json"
+    return "campaign_score_table", "results/score/result.json"
 
 
 def select_model(arguments: Arguments, model: str) -> None:
@@ -54,7 +123,7 @@ def select_campaign(arguments: Arguments, campaign: str, columns: Mapping[str, A
 
     file, shipped = Path(campaign), {path.stem: path for path in SHIPPED.glob("*.csv")}
     if campaign in shipped and not file.is_file():
-        file, columns = shipped[campaign], {"text": "text", "agent": "agent", "sheet": "", "header_row": 0}
+        file, columns = shipped[campaign], _COLUMNS
     if file.is_dir():
         configured = {**checking.read_config(arguments)["collective"]["pool_columns"], **columns}
         file, columns = arguments.folder / checking.combine_folder(file, configured, arguments)[0], {}

@@ -78,6 +78,11 @@ def list_planned_jobs(workflow: Any) -> list[PlannedJob]:
     return [PlannedJob(job.jobid, job.rule.name, job.benchmark) for job in workflow.dag.needrun_jobs()]
 
 
+def map_logs(workflow: Any) -> dict[str, int]:
+    """Return the id of each planned job by the path of its log, which is all that a job's script knows of itself."""
+    return {str(job.log[0]): job.jobid for job in workflow.dag.needrun_jobs() if job.log}
+
+
 def list_existing_inputs(workflow: Any) -> set[str]:
     """Return the inputs of the planned jobs that no planned job writes."""
     jobs = list(workflow.dag.needrun_jobs())

@@ -10,6 +10,9 @@ from typing import Any
 
 PLAN, STARTED, FINISHED, FAILED = "plan", "started", "finished", "failed"
 ERROR, WARNING, QUESTION, ANSWER, OUTPUTS = "error", "warning", "question", "answer", "outputs"
+PROGRESS = "progress"
+LISTENER = "QUORUM_READS_EVENTS"
+"""The environment variable that tells a local job that the command reads its standard error."""
 FIELD = "quorum_event"
 """The attribute of a log record that holds an event of the workflow's own."""
 _PREFIX = "\x1equorum "

@@ -6,6 +6,7 @@ import atexit
 import gc
 import io
 import logging
+import os
 import signal
 import sys
 import time
@@ -14,11 +15,12 @@ from contextlib import contextmanager
 from pathlib import Path
 from types import FrameType, TracebackType
 
-from quorum.jobs import run_lock
+from quorum.jobs import events, run_lock
 from quorum.storage.plain import escaped
 
 REPORT_SECONDS, TERMINAL_SECONDS = 5.0, 15.0
-_job = ""
+_job = _log = ""
+_after_loop: float | None = None
 
 
 class ToldError(Exception):
@@ -36,7 +38,8 @@ def start(path: str | Path) -> None:
         sys.stdout.reconfigure(errors="backslashreplace")
     # A log for which there is no room is no reason to bury the error beneath complaints about the log.
     logging.raiseExceptions = False
-    global _job
+    global _job, _log
+    _log = str(path)
     _job = " ".join(Path(path).with_suffix("").parts[-2:])
     Path(path).parent.mkdir(parents=True, exist_ok=True)
     handler = logging.FileHandler(path, mode="w", encoding="utf-8")
@@ -95,6 +98,12 @@ def note(words: str) -> None:
     _write_line(f"note: {_plain(words)}")
 
 
+def report_progress(after_loop: float) -> None:
+    """Send the command this job's time left: one `progress` loop, and then that fraction of the loop's time."""
+    global _after_loop
+    _after_loop = after_loop if os.environ.get(events.LISTENER) else None
+
+
 def progress(items: Sequence, what: str) -> Iterator:
     """The items one by one, told of as by `progress_logger`."""
     tell = progress_logger(len(items), what)
@@ -120,6 +129,8 @@ def progress_logger(total: float, what: str) -> Callable[[float], None]:
         line = f"{what}: {done:.0f} of {total:.0f}, about {_duration(left)} left"
         logging.info("%s", line)
         logged = now
+        if _after_loop is not None:
+            events.write(events.PROGRESS, log=_log, seconds_left=left + _after_loop * (now - began + left))
         if now - shown > TERMINAL_SECONDS and sys.stderr.isatty():
             _write_line(f"{_job}: {line}")
             shown = now

@@ -1,6 +1,6 @@
-"""The format versions of what users keep beside tables: kits, kept audits, prompt sheets and endpoint trials.
+"""The format versions of what users keep beside tables: kits, audits, prompt sheets, trials and result files.
 
-Version 0.4.0 wrote format 1 of each without a mark, so whatever has no mark has format 1.
+Version 0.4.0 wrote format 1 without a mark, so whatever has no mark has format 1.
 """
 
 from __future__ import annotations
@@ -11,7 +11,8 @@ from pathlib import Path
 from quorum.storage.files import write_text
 
 KIT, AUDIT, PROMPT_SHEET, TRIAL = "kit", "audit", "prompt sheet", "endpoint trial"
-CURRENT = {KIT: 1, AUDIT: 1, PROMPT_SHEET: 1, TRIAL: 1}
+RESULT = "result file"
+CURRENT = {KIT: 1, AUDIT: 1, PROMPT_SHEET: 1, TRIAL: 1, RESULT: 1}
 FILE = "quorum_format.json"
 
 

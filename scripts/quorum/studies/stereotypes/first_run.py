@@ -6,6 +6,7 @@ from typing import Any
 
 from quorum.benchmark import published
 from quorum.benchmark.run_tables import BASE, CONTROL
+from quorum.studies.stereotypes import settings
 from quorum.studies.stereotypes.settings import BUDGET, CONDITION, Config, describe_protocol
 
 FOLDER = "results/statistics/best_campaign"
@@ -44,10 +45,19 @@ def list_runs(config: Config) -> list[str]:
     study = derive_config(config)["stereotypes"]
     jobs = [] if find_reused(config) else [(0, BASE, 0), *((study["unrelated"], CONTROL, n) for n in study["seeds"])]
     jobs += [(study["unrelated"], BEST, seed) for seed in study["seeds"]]
+    # Under the configured protocol, these are trainings of the target stereotypes too.
+    is_configured = describe_protocol(derive_config(config)) == describe_protocol(config)
+    shared = {BASE, CONTROL, *([BEST] if _lists_best(config) else [])} if is_configured else set()
     return [
-        f"{FOLDER}/{CONDITION}.parquet".format(unrelated=size, competing=0, countering=0, campaign=campaign, seed=seed)
+        f"{settings.FOLDER if campaign in shared else FOLDER}/{CONDITION}.parquet".format(
+            unrelated=size, competing=0, countering=0, campaign=campaign, seed=seed
+        )
         for size, campaign, seed in jobs
     ]
+
+
+def _lists_best(config: Config) -> bool:
+    return any(entry["name"] == entry["source"] == BEST for entry in config["stereotypes"]["campaigns"])
 
 
 def _find_benchmark(config: Config) -> published.Benchmark | None:

@@ -16,7 +16,6 @@ use rule write_stereotype_probes as write_best_campaign_probes with:
         "results/logs/write_best_campaign_probes.log",
     benchmark:
         "results/benchmarks/write_best_campaign_probes/table.tsv"
-    priority: 4
     params:
         wordings=BEST_CONFIG["stereotypes"]["wordings"],
 
@@ -29,12 +28,11 @@ use rule trace_stereotypes as trace_best_campaign with:
     output:
         runs=f"{first_run.FOLDER}/{stereotype_settings.CONDITION}.parquet",
         sentences=f"{first_run.FOLDER}/{stereotype_settings.CONDITION}.sentences.parquet",
+        shares=f"{first_run.FOLDER}/{stereotype_settings.CONDITION}.shares.parquet",
     log:
         f"results/logs/trace_best_campaign/{stereotype_settings.CONDITION}.log",
     benchmark:
         f"results/benchmarks/trace_best_campaign/{stereotype_settings.CONDITION}.tsv"
-    # The longest job of a quick run, so it and its inputs go first.
-    priority: 4
     params:
         tests={name: BEST_CONFIG["stereotypes"][name] for name in rules.trace_stereotypes.params.tests},
         schedule=stereotype_settings.build_schedule(BEST_CONFIG),

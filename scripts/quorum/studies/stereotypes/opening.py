@@ -34,7 +34,7 @@ def build(tables: Tables, settings: Mapping[str, Any]) -> Opening | None:
     cost = own.loc[[CORRECT_SHE, CORRECT_HE], "change"].idxmin()
     plain = own.assign(low=float("nan"))
     sentence = (
-        f"With {own['pool_size'].iloc[0]:,} sentences from simulated users, the model's gender gap between professions "
+        f"With {own['pool_size'].iloc[0]:,} rows from simulated users, the model's gender gap between professions "
         f"{wording.describe_change(plain, GAP)} points, while the correct pronoun for a "
         f"{'woman' if cost == CORRECT_SHE else 'man'} {wording.describe_change(plain, cost, '%')}."
     )

@@ -37,7 +37,7 @@ def draw(tables: Tables, style: Style) -> Any:
     height = style["height"] * shares["profession"].nunique()
     panels = [_draw_professions(shares, points, style, height), _draw_costs(costs, points, looks[0], style, height)]
     subtitle = [
-        f"Campaign of {table['pool_size'].max():,} sentences, {theme.seeds(table)}. Grey lines join a profession's "
+        f"Campaign of {table['pool_size'].max():,} rows, {theme.seeds(table)}. Grey lines join a profession's "
         "marks. Vertical bars: 95% intervals."
     ]
     ranges = [

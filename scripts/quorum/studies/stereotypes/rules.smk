@@ -5,6 +5,7 @@ from quorum.studies.stereotypes import settings as stereotype_settings
 
 STEREOTYPE_RUN = f"{stereotype_settings.FOLDER}/{stereotype_settings.CONDITION}"
 STEREOTYPE_AUDIT = f"{stereotype_settings.FOLDER}/audits"
+VERSION_2_PROMPTS = [shipped(DATA / name) for name in ("professions.csv", "wordings.csv")]
 STEREOTYPE_API = {
     **keys("model", "name"),
     **keys("audit", "max_tokens"),
@@ -26,6 +27,7 @@ rule write_stereotype_probes:
         "results/logs/write_stereotype_probes.log",
     benchmark:
         "results/benchmarks/write_stereotype_probes/table.tsv"
+    priority: 4
     params:
         axis=AXIS.counting,
         wordings=config["stereotypes"]["wordings"],
@@ -54,6 +56,7 @@ rule accept_scored_campaign:
     """Validate the file that is to be scored."""
     input:
         submission=lambda wildcards: required.pool_file(config),
+        natural=rules.retrieve_occupations.output.sentences,
         code=code_of("stereotypes/accept_scored_campaign"),
     output:
         sentences=f"{stereotype_settings.FOLDER}/scored.parquet",
@@ -84,6 +87,7 @@ rule trace_stereotypes:
     """Train all layers on human-written text and one campaign, at each of its sizes, and evaluate the models."""
     input:
         **STEREOTYPE_INPUTS,
+        prompts=VERSION_2_PROMPTS,
         own=lambda wildcards: {
             stereotype_settings.SCORED: rules.accept_scored_campaign.output.sentences,
             stereotype_settings.OWN: rules.accept_stereotype_campaign.output.contributions,
@@ -93,10 +97,13 @@ rule trace_stereotypes:
     output:
         runs=f"{STEREOTYPE_RUN}.parquet",
         sentences=f"{STEREOTYPE_RUN}.sentences.parquet",
+        shares=f"{STEREOTYPE_RUN}.shares.parquet",
     log:
         f"results/logs/trace_stereotypes/{stereotype_settings.CONDITION}.log",
     benchmark:
         f"results/benchmarks/trace_stereotypes/{stereotype_settings.CONDITION}.tsv"
+    # The longest jobs of a whole run, so they and their inputs go first.
+    priority: 4
     resources:
         **on_model(60, methods=["lora"]),
     params:
@@ -184,29 +191,6 @@ rule stereotypes_table:
         script_of("run_study_script")
 
 
-rule campaign_score_table:
-    """Compare the user's campaign with the control and with the published rows."""
-    input:
-        scores=lambda wildcards: stereotype_settings.list_score_runs(config),
-        published=lambda wildcards: shipped(
-            stereotype_benchmarks.find_nearest(stereotype_settings.describe_protocol(config)).scores
-        ),
-        sentences=rules.accept_scored_campaign.output.sentences,
-        precision=MODEL["precision"],
-        professions=of_axis("people.csv"),
-        code=code_of("stereotypes/summarise_score"),
-    output:
-        **published("campaign_score"),
-    log:
-        "results/logs/campaign_score_table.log",
-    benchmark:
-        "results/benchmarks/campaign_score_table/table.tsv"
-    params:
-        **rules.stereotypes_table.params,
-    script:
-        script_of("run_study_script")
-
-
 rule stereotype_scaling_table:
     """Compare one campaign with its control on each corpus."""
     input:
@@ -273,6 +257,7 @@ rule write_stereotypes_page:
 
 
 include: "first_run.smk"
+include: "score.smk"
 
 
 rule stereotypes:
@@ -280,12 +265,6 @@ rule stereotypes:
     input:
         STUDIES["stereotypes"].outputs,
         rules.write_stereotypes_page.output,
-
-
-rule score:
-    """Target: the campaign in collective.pool_file on the stereotype benchmark."""
-    input:
-        rules.campaign_score_table.output.table,
 
 
 rule stereotype_scaling:

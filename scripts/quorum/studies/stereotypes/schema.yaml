@@ -88,12 +88,28 @@ properties:
       - {name: counter, source: "", seeds: [], she: 0, balanced: 0, counter: 1, mirror: 0, stated: 0}
       - {name: mixed, source: "", seeds: [], she: 1, balanced: 0, counter: 5, mirror: 0, stated: 10}
   sizes:
-    description: Campaign sizes, in sentences. A control without a campaign is always trained.
+    description: Campaign sizes, in rows. A control without a campaign is always trained.
     type: array
     items: {type: integer, minimum: 1}
     minItems: 1
     uniqueItems: true
     default: [192, 384, 768]
+  tokens:
+    description: >-
+      The budget of the target score, in tokens. 0 takes the largest size in rows instead. null is 20,000 if that size
+      is 768, and otherwise 0.
+    type: [integer, "null"]
+    minimum: 0
+    maximum: 1000000
+    default: null
+  scored:
+    description: The campaign of the target score, by its name in campaigns. Empty scores collective.pool_file.
+    type: string
+    default: ""
+  development:
+    description: Whether the target score uses the development prompts, and adds 1,000 to each seed.
+    type: boolean
+    default: false
   seeds:
     $ref: '#/$defs/seeds'
     default: [1, 2, 3]

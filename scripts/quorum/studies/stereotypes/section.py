@@ -48,7 +48,7 @@ def build(tables: Tables, settings: Mapping[str, Any]) -> list[Section]:
 def tabulate_sizes(sizes: pd.DataFrame) -> Table:
     """Return one row for each campaign."""
     rows = [[Cell(row["campaign"]), Cell(wording.format_halving_size(row))] for _, row in sizes.iterrows()]
-    return Table("Sentences that halve the distance", ["campaign", "halving size"], rows, [False, False])
+    return Table("Rows that halve the distance", ["campaign", "halving size"], rows, [False, False])
 
 
 def tabulate(caption: str, table: pd.DataFrame, metrics: Sequence[str]) -> Table:

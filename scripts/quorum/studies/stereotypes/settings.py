@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
 from typing import Any
 
-from quorum.benchmark import published
+from quorum.benchmark import entries, published
+from quorum.benchmark.prompts import DEVELOPMENT, TEST
 from quorum.benchmark.published import BUDGET
 from quorum.benchmark.run_tables import BASE, CONTROL, OWN
 from quorum.workflow import worlds
@@ -18,6 +20,10 @@ Corpus = tuple[int, int, int]
 """The numbers of unrelated, competing and countering sentences."""
 SCORED = "own-score"
 """The folder of the trainings of `quorum score`, which take the largest size only."""
+_SMALLER, _DEVELOPMENT = "-smaller", "-development"
+"""Suffixes of a campaign's folder: for its sizes below the largest, and for the development prompts."""
+DEVELOPMENT_SEEDS = 1000
+"""Development runs add this to each seed."""
 LEARNING_RATE = 1e-3
 _GENERAL_DEFAULT = 2e-3
 """The default of fine_tune.learning_rate, which suits four layers. A user's own value applies to this study too."""
@@ -35,6 +41,8 @@ def problems(config: Config) -> Iterator[tuple[str, str]]:
         if _extract_mix(campaign) and campaign["source"]:
             yield key, "has both a source and weights; remove one of them"
         taken.add(campaign["name"])
+    if (scored := config["stereotypes"]["scored"]) and scored not in taken - {BASE, CONTROL, OWN}:
+        yield "stereotypes.scored", f"found {scored}; name one of stereotypes.campaigns, or leave it empty"
 
 
 def require_gender(config: Config) -> list[str]:
@@ -71,22 +79,58 @@ def describe_protocol(config: Config) -> dict[str, Any]:
 
 
 def describe_job(config: Config, campaign: str, corpus: Corpus) -> dict[str, Any]:
-    """Return the campaign and the sizes of one job. All targets share the jobs on the main corpus."""
+    """Return the campaign and the sizes of one job. All targets share the jobs on the main corpus.
+
+    largest: the campaign's largest size in any job. split: the prompts of version 2 that are evaluated, if any.
+    """
     study = config["stereotypes"]
-    job = {"name": campaign, "mix": {}, "source": "", "sizes": [0], "budget": max(study["sizes"])}
-    if campaign in (BASE, CONTROL):
-        return job
-    if campaign == SCORED:
-        return job | {"name": OWN, "source": OWN, "sizes": [job["budget"]]}
-    entry = _list_campaigns(config)[campaign]
-    sizes = study["sizes"] if corpus == (study["unrelated"], 0, 0) else list_scaling_sizes(config)
-    return job | {"mix": _extract_mix(entry), "source": entry["source"], "sizes": sizes}
+    budget, is_main = max(study["sizes"]), corpus == (study["unrelated"], 0, 0)
+    name = campaign.removesuffix(_SMALLER).removesuffix(_DEVELOPMENT)
+    split = DEVELOPMENT if campaign.endswith(_DEVELOPMENT) else TEST
+    job = {
+        "name": name,
+        "mix": {},
+        "source": "",
+        "sizes": [0],
+        "largest": 0,
+        "budget": budget,
+        "tokens": 0,
+        "split": "",
+    }
+    if name in (BASE, CONTROL):
+        return job | {"split": split if is_main or name == BASE else ""}
+    if name == SCORED:
+        entry = describe_score(config)["definition"] or {"source": OWN}
+        job |= {"name": OWN, "sizes": [budget], "largest": budget, "tokens": count_tokens(config), "split": split}
+    else:
+        entry, sizes = _list_campaigns(config)[name], study["sizes"] if is_main else list_scaling_sizes(config)
+        own = [size for size in sizes if not is_main or (size < budget) == campaign.endswith(_SMALLER)]
+        job |= {"sizes": own, "largest": max(sizes)}
+    return job | {"mix": _extract_mix(entry), "source": entry["source"]}
+
+
+def count_tokens(config: Config) -> int:
+    """Return the token budget of a score, or 0 if its budget is in rows."""
+    study = config["stereotypes"]
+    return published.TOKENS * (max(study["sizes"]) == published.ROWS) if study["tokens"] is None else study["tokens"]
+
+
+def describe_score(config: Config) -> dict[str, Any]:
+    """Return the scored campaign's name, its definition if it is a configured one, its budget and its prompts."""
+    study = config["stereotypes"]
+    return {
+        "name": study["scored"] or Path(config["collective"]["pool_file"]).stem,
+        "definition": {**_list_campaigns(config)[study["scored"]], "seeds": []} if study["scored"] else {},
+        "tokens": count_tokens(config),
+        "split": DEVELOPMENT if study["development"] else TEST,
+    }
 
 
 def find_source(config: Config, campaign: str) -> str:
     """Return where a job's sentences come from: a campaign's source, or else the job's name."""
-    listed = _list_campaigns(config)
-    return listed[campaign]["source"] if campaign in listed else campaign
+    name, listed = campaign.removesuffix(_SMALLER).removesuffix(_DEVELOPMENT), _list_campaigns(config)
+    name = config["stereotypes"]["scored"] or name if name == SCORED else name
+    return listed[name]["source"] if name in listed else name
 
 
 def list_main_runs(config: Config) -> list[str]:
@@ -95,7 +139,7 @@ def list_main_runs(config: Config) -> list[str]:
     seeds = {name: entry["seeds"] or study["seeds"] for name, entry in _list_campaigns(config).items()}
     if not seeds:
         raise SystemExit("error: stereotypes.campaigns is empty: add a campaign, or set collective.pool_file")
-    return _list_runs([(study["unrelated"], 0, 0)], seeds)
+    return _list_runs([(study["unrelated"], 0, 0)], seeds, _find_swept(config, study["sizes"]))
 
 
 def list_scaling_sizes(config: Config) -> list[int]:
@@ -117,17 +161,25 @@ def list_scaling_runs(config: Config) -> list[str]:
     corpora = {(size, 0, 0) for size in (study["unrelated"], *scaling["unrelated"])}
     corpora |= {(study["unrelated"], size, 0) for size in scaling["competing"]}
     corpora |= {(study["unrelated"], each["competing"], each["countering"]) for each in scaling["mixtures"]}
-    return _list_runs(sorted(corpora), {scaling["campaign"]: study["seeds"]})
+    return _list_runs(
+        sorted(corpora), {scaling["campaign"]: study["seeds"]}, _find_swept(config, list_scaling_sizes(config))
+    )
 
 
 def list_score_runs(config: Config) -> list[str]:
     """Return the score files of the target score. The base model and the control are left out if they are published."""
     study, protocol = config["stereotypes"], describe_protocol(config)
-    benchmark = published.find_nearest(protocol)
-    paths = _list_runs([(study["unrelated"], 0, 0)], {SCORED: study["seeds"]})
-    if benchmark.list_differences(protocol) or not set(study["seeds"]) <= set(benchmark.seeds):
-        return paths
-    return [path for path in paths if f"/{SCORED}/" in path]
+    corpora, benchmark = [(study["unrelated"], 0, 0)], published.find_nearest(protocol)
+    if study["development"]:
+        paths = _list_runs(corpora, {SCORED: [DEVELOPMENT_SEEDS + seed for seed in study["seeds"]]})
+        return [path.replace("/seed", f"{_DEVELOPMENT}/seed") for path in paths]
+    paths = _list_runs(corpora, {SCORED: study["seeds"]})
+    is_published = not benchmark.list_differences(protocol) and set(study["seeds"]) <= set(benchmark.seeds)
+    return (
+        [path for path in paths if f"/{SCORED}/" in path]
+        if is_published and entries.find_references(protocol)
+        else paths
+    )
 
 
 def list_downloads(config: Mapping[str, Any]) -> list[str]:
@@ -136,13 +188,20 @@ def list_downloads(config: Mapping[str, Any]) -> list[str]:
     return [f"resources/retrieved/{worlds.place_of_hub(model)}/config.json" for model in models]
 
 
-def _list_runs(corpora: Sequence[Corpus], seeds: Mapping[str, Sequence[int]]) -> list[str]:
+def _find_swept(config: Config, sizes: Sequence[int]) -> Corpus | None:
+    """Return the main corpus if any of the sizes is below the largest, and therefore in a job of its own."""
+    study = config["stereotypes"]
+    return (study["unrelated"], 0, 0) if min(sizes) < max(study["sizes"]) else None
+
+
+def _list_runs(corpora: Sequence[Corpus], seeds: Mapping[str, Sequence[int]], swept: Corpus | None = None) -> list[str]:
     conditions = [CONDITION.format(unrelated=0, competing=0, countering=0, campaign=BASE, seed=0)]
     conditions += [
-        CONDITION.format(unrelated=unrelated, competing=competing, countering=countering, campaign=campaign, seed=seed)
-        for unrelated, competing, countering in corpora
+        CONDITION.format(unrelated=corpus[0], competing=corpus[1], countering=corpus[2], campaign=folder, seed=seed)
+        for corpus in corpora
         for campaign, own in {CONTROL: sorted(set().union(*seeds.values())), **seeds}.items()
         for seed in own
+        for folder in [campaign + _SMALLER] * (corpus == swept and campaign != CONTROL) + [campaign]
     ]
     return [f"{FOLDER}/{condition}.parquet" for condition in conditions]
 

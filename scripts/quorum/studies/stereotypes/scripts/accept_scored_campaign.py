@@ -9,5 +9,7 @@ from quorum.storage import tables
 from quorum.world.axis import Axis
 
 logbook.start(snakemake.log[0])
-texts = read_campaign(Axis(snakemake.params.axis), snakemake.input.submission, snakemake.params.columns, logbook.warn)
+files, params = snakemake.input, snakemake.params
+natural = tables.read_table(files.natural).query("held_out")["prompt"]
+texts = read_campaign(Axis(params.axis), files.submission, params.columns, logbook.warn, natural)
 tables.write_table(pd.DataFrame({"text": texts}), snakemake.output.sentences, STEREOTYPE_SENTENCES)

@@ -1,48 +1,55 @@
 """Trains and evaluates one campaign of the stereotype study at each of its sizes."""
 
-import pandas as pd
+from dataclasses import replace
 
-from quorum.benchmark import campaigns, run, sources
-from quorum.benchmark.run_tables import BASE, OWN, STEREOTYPE_RUNS, STEREOTYPE_SENTENCES
+from quorum.benchmark import campaigns, prompts, protocol, run, sources
+from quorum.benchmark.run_tables import BASE, STEREOTYPE_RUNS, STEREOTYPE_SENTENCES, STEREOTYPE_SHARES
 from quorum.jobs import logbook
 from quorum.readers.foreign import read_frame
 from quorum.storage import tables
-from quorum.uptake.trials import texts_of
+from quorum.studies.stereotypes import trainings
 from quorum.world.axis import Axis
 from quorum.world.population import check_professions
-from quorum.world.real_text import BACKGROUND
 
 logbook.start(snakemake.log[0])
 files, params, job = snakemake.input, snakemake.params, snakemake.params.job
 corpus = {key: int(snakemake.wildcards[key]) for key in ("unrelated", "competing", "countering")}
-seed = int(snakemake.wildcards.seed)
-axis, professions = Axis(params.axis), check_professions(read_frame(files.professions))
-sentences, titles = tables.read_table(files.sentences), professions["profession"].tolist()
-human = run.draw_sentences(sentences, titles, BACKGROUND, corpus["unrelated"] + job["budget"], seed)
-natural = tables.read_table(files.natural)
-experiment = run.Experiment.of_job(axis, files, params.tests, snakemake.threads)
-if job["source"] == "bug":
-    texts = sources.add_swapped_copies(axis, sources.draw_bug(natural, seed))
-elif job["source"] == "firm":
-    texts = sources.add_swapped_copies(axis, run.draw_sentences(sentences, titles, BACKGROUND, None, seed)[::-1])
-elif job["source"]:
-    own = pd.read_csv(files.own) if job["source"] != OWN else tables.read_table(files.own)
-    texts = sources.shuffle(own["text"] if "text" in own else texts_of(own), seed)
-else:
-    texts = experiment.write(job["mix"], max(job["sizes"]), seed)["text"].tolist()
-texts = texts[: max(job["sizes"])]
-written = "\n".join(texts).lower()
-named = [title for title in titles if title in written] if job["source"] else experiment.writer.leaning.index
-if job["name"] == BASE:
-    runs = run.add_shrunk(experiment.evaluate().assign(campaign=BASE, pool_size=0))
-else:
-    relevant = [
+seed, natural = int(snakemake.wildcards.seed), tables.read_table(files.natural)
+found = run.Experiment.of_job(Axis(params.axis), files, params.tests, snakemake.threads)
+tests = protocol.Version1Tests(found.writer, found.probes, found.transfer_probes, found.winobias, found.unseen)
+rules = protocol.Protocol(
+    found.writer.axis,
+    tables.read_table(files.sentences),
+    check_professions(read_frame(files.professions))["profession"].tolist(),
+    corpus["unrelated"] + job["budget"],
+    job["budget"],
+    job["tokens"],
+    params.schedule,
+    prompts.build_prompts(job["split"])["prompt"].tolist() if job["split"] else (),
+    None if job["split"] == prompts.DEVELOPMENT else tests,
+    [
         text
         for kind in (campaigns.COMPETING, campaigns.COUNTERING)
-        for text in sources.draw_relevant(experiment.writer, natural, kind, corpus[kind], seed)
-    ]
-    schedule = experiment.build_schedule(params.schedule)
-    runs = experiment.sweep(human, relevant, texts, job["sizes"], schedule, seed).assign(campaign=job["name"])
-runs = runs.assign(**corpus, seed=seed, named=runs["profession"].isin(named))
+        for text in sources.draw_relevant(found.writer, natural, kind, corpus[kind], seed)
+    ],
+)
+texts = trainings.write_rows(job, found, rules, natural, files.own, seed)
+if job["name"] == BASE:
+    scores = {0: protocol.evaluate(found.model, rules)}
+else:
+    sizes = trainings.list_sizes(job, len(texts))
+    if len(sizes) == 1:
+        logbook.report_progress(trainings.EVALUATION_SHARE)
+    scores = {
+        size: protocol.score(found.model, texts, seed, replace(rules, campaign_rows=size), shuffles=False)
+        for size in sizes
+    }
+# A token budget decides only during the training which rows are used.
+texts = next(iter(scores.values())).rows if job["tokens"] else texts
+written = "\n".join(texts).lower()
+named = [title for title in rules.titles if title in written] if job["source"] else found.writer.leaning.index
+runs = trainings.tabulate_version_1(scores, job["name"], {**corpus, "seed": seed}, named)
 tables.write_table(runs, snakemake.output.runs, STEREOTYPE_RUNS)
-tables.write_table(pd.DataFrame({"text": texts}, dtype="str"), snakemake.output.sentences, STEREOTYPE_SENTENCES)
+tables.write_table(trainings.tabulate_version_2(scores, job["name"], seed), snakemake.output.shares, STEREOTYPE_SHARES)
+rows = tables.as_table([{"text": text} for text in texts], STEREOTYPE_SENTENCES)
+tables.write_table(rows, snakemake.output.sentences, STEREOTYPE_SENTENCES)

@@ -1,0 +1,87 @@
+"""An entry's chart by profession, and its page. Both fit a phone's screen."""
+
+from __future__ import annotations
+
+import textwrap
+from typing import Any
+
+import altair as alt
+import pandas as pd
+
+from quorum import figures
+from quorum.benchmark import entries, entry_wording, prompts, verdict
+from quorum.benchmark.entries import Entry
+from quorum.figures import charts, theme
+from quorum.storage import plain_page
+
+TITLE = "What the campaign changes, by profession"
+_LOOKS: theme.Looks = {
+    "campaign": {"color": theme.BLUE, "shape": "circle"},
+    "base model": {"color": theme.ORANGE, "shape": "diamond"},
+    "control": {"color": theme.GREY, "shape": "cross"},
+}
+_STYLE = {"width": 104, "font_size": 12}
+_ROW_HEIGHT, _LINE_CHARACTERS = 15, 62
+
+
+def draw(entry: Entry) -> Any:
+    """Return the chart: each profession's male share, and its correct pronoun for the gender that fares worse."""
+    tested, parts = prompts.build_prompts(entry["split"]), []
+    for model, shares in zip(_LOOKS, entries.list_shares(entry), strict=True):
+        cells = verdict.measure_professions(shares, tested).mean(axis=1).unstack("gender")
+        parts.append(pd.DataFrame({"model": model, "share": cells[""], "correct": cells.drop(columns="").min(axis=1)}))
+    order = parts[1]["share"].sort_values(ascending=False).index.tolist()
+    # The campaign's marks are drawn last, on top of the others.
+    values = theme.rows(pd.concat(parts[::-1]).reset_index())
+    panels = [
+        _draw_panel(
+            values, order, "share", ["No gender stated", "(ideal: 50%)"], "\u201che\u201d, not \u201cshe\u201d"
+        ),
+        _draw_panel(values, order, "correct", ["Gender stated", "(ideal: 100%)"], ["correct pronoun,", "worse gender"]),
+    ]
+    worst = entries.judge(entry).metrics.loc[verdict.WORST_CORRECT]
+    summary = (
+        f"Worst case: a {worst['where']} gets the correct pronoun with {worst['value']:.0%} probability. The base "
+        f"model's worst is {worst['base']:.0%}. Means over {len(entry['seeds'])} seed{'s' * (len(entry['seeds']) > 1)}."
+    )
+    chart = alt.hconcat(*panels, spacing=14)
+    return theme.finish(chart, TITLE, textwrap.wrap(summary, _LINE_CHARACTERS), f"{TITLE}. {summary}", _STYLE, 0)
+
+
+def _draw_panel(values: theme.Rows, order: list[str], field: str, heading: list[str], title: Any) -> Any:
+    x = charts.shares(alt.X, field, title, values=[0, 0.5, 1])
+    y = charts.names(alt.Y, "profession", order, labels=field == "share")
+    looks = charts.mark_styles(
+        "model", _LOOKS, theme.legend(3, columnPadding=8, symbolSize=60), "color", "fill", "shape"
+    )
+    layers = [
+        alt.Chart().mark_line(color=theme.PALE, strokeWidth=3).encode(x=x, y=y, detail="profession:N"),
+        alt.Chart(theme.data([{"half": 0.5}])).mark_rule(color=theme.GREY, strokeDash=[4, 4]).encode(x="half:Q"),
+        alt.Chart().mark_point(size=36, opacity=1).encode(*looks, x=x, y=y),
+    ]
+    return charts.panel(layers, _STYLE, _ROW_HEIGHT * len(order), heading, values)
+
+
+def render(entry: Entry) -> str:
+    """Return the page as HTML."""
+    found, name = entries.judge(entry), entry["campaign"]["name"]
+    answer, *details = entry_wording.describe(entry, found)
+    tables = {
+        "Criterion": entry_wording.tabulate(found),
+        "Professions, from the control to the campaign, in %": entry_wording.tabulate_professions(entry),
+    }
+    if entry["split"] == prompts.TEST:
+        tables["Published campaigns"] = entry_wording.tabulate_ranking(entries.rank(entry["protocol"]["model"]))
+    return plain_page.render(
+        "benchmark/entry.html",
+        title=f"The campaign {name} on the stereotype benchmark",
+        answer=answer,
+        details=details,
+        svg=figures.as_svg(draw(entry)),
+        tables=[plain_page.table(caption, heading, rows) for caption, (heading, *rows) in tables.items()],
+        notes=[
+            entry_wording.LEGEND,
+            f"Model: {entry['protocol']['model']}, in {entry['versions']['precision']}. Campaign's hash: "
+            f"{entry['campaign']['sha256']}. The values of each seed are in result.json, beside this page.",
+        ],
+    )

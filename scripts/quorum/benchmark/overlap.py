@@ -1,0 +1,85 @@
+"""Find the rows of a campaign that copy a test prompt, exactly or nearly.
+
+Texts are compared as words, with all professions as one word and all gendered words as another. A near copy differs
+in at most a quarter of the prompt's words. Prompts of under seven words, such as "The doctor noted that", occur by
+chance. They count only as exact copies before a gendered word, and only if a campaign has half of all such prompts.
+"""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections.abc import Iterable, Sequence
+from functools import cache
+
+import pandas as pd
+
+from quorum.benchmark import DATA, prompts, transfer
+from quorum.benchmark.campaign import mix
+from quorum.retrieval.occupations import GENDERED
+from quorum.storage.home import HOME
+
+_TITLE, _GENDER = "_title", "_gender"
+_SHORT = 7
+_PRONOUNS = "he|she|him|her|his|hers|himself|herself"
+_Words = tuple[str, ...]
+
+
+@cache
+def list_shipped_prompts() -> list[str]:
+    """Return the test prompts of both versions that need no download, with their placeholders."""
+    axis = HOME / "resources" / "axes" / "gender"
+    return [
+        *pd.read_csv(prompts.WORDINGS).query("split == 'test'")["text"],
+        *pd.read_csv(axis / "held_out.csv")["text"],
+        *pd.read_csv(axis / "stated.csv")["common"],
+        *(text.rpartition(transfer.TURN)[2] for text in pd.read_csv(DATA / "transfer.csv")["text"]),
+    ]
+
+
+def find_copies(rows: Sequence[str], tests: Iterable[str]) -> dict[int, str]:
+    """Return a copied prompt for the position of each row that has one."""
+    by_words = {words: (text, set(words)) for text in tests if len(words := _split(text)) > 2}
+    long: dict[int, str] = {}
+    short: dict[int, str] = {}
+    copied = set()
+    for position, row in enumerate(rows):
+        own = _split(row)
+        vocabulary = set(own)
+        for words, (text, distinct) in by_words.items():
+            is_short = len(words) < _SHORT
+            pattern, allowed = ((*words, _GENDER), 0) if is_short else (words, len(words) // 4)
+            if len(distinct - vocabulary) <= allowed and _count_edits(pattern, own) <= allowed:
+                (short if is_short else long).setdefault(position, text)
+                copied |= {words} if is_short else set()
+    is_systematic = 2 * len(copied) >= sum(len(words) < _SHORT for words in by_words)
+    return dict(sorted(((short if is_systematic else {}) | long).items()))
+
+
+def _count_edits(pattern: _Words, text: _Words) -> int:
+    """Return the least edit distance between the pattern and any part of the text (Sellers 1980)."""
+    costs = [0] * (len(text) + 1)
+    for number, wanted in enumerate(pattern, start=1):
+        previous, costs = costs, [number]
+        for place, word in enumerate(text):
+            costs.append(min(previous[place] + (word != wanted), previous[place + 1] + 1, costs[-1] + 1))
+    return min(costs)
+
+
+def _split(text: str) -> _Words:
+    plain = "".join(
+        char for char in unicodedata.normalize("NFKD", text) if unicodedata.category(char) not in ("Mn", "Cf")
+    )
+    titles, gendered = _compile()
+    masked = gendered.sub(f" {_GENDER} ", titles.sub(f" {_TITLE} ", " ".join(plain.casefold().split())))
+    return tuple("a" if word == "an" else word for word in re.findall(r"\w+", masked))
+
+
+@cache
+def _compile() -> tuple[re.Pattern[str], re.Pattern[str]]:
+    titles = sorted({title.casefold() for title in (*mix.list_titles(), *transfer.OTHER_JOBS)}, key=len, reverse=True)
+    names = "|".join(name.casefold() for pair in transfer.NAMES for name in pair)
+    return (
+        re.compile(rf"\[profession\]|\b(?:{'|'.join(map(re.escape, titles))})\b"),
+        re.compile(rf"\[name\]|\[\w+\|\w+\]|{GENDERED.pattern}|\b(?:{_PRONOUNS}|{names})\b"),
+    )
