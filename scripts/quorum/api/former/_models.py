@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pandas as pd
 
+from quorum.benchmark.campaigns import Writer
+from quorum.benchmark.run import Experiment
 from quorum.models import Answers, decoding
 from quorum.models.local import LocalModel
-from quorum.studies.stereotypes.campaigns import Writer
-from quorum.studies.stereotypes.run import Experiment
 from quorum.uptake import all_layers, hidden_states
 from quorum.uptake.fine_tune import Schedule
 

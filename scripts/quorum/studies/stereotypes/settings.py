@@ -81,7 +81,7 @@ def describe_protocol(config: Config) -> dict[str, Any]:
 def describe_job(config: Config, campaign: str, corpus: Corpus) -> dict[str, Any]:
     """Return the campaign and the sizes of one job. All targets share the jobs on the main corpus.
 
-    largest: the campaign's largest size in any job. split: the prompts of version 2 that are evaluated, if any.
+    own_sizes: those of the sizes that this job trains. split: the prompts of version 2 that are evaluated, if any.
     """
     study = config["stereotypes"]
     budget, is_main = max(study["sizes"]), corpus == (study["unrelated"], 0, 0)
@@ -92,7 +92,7 @@ def describe_job(config: Config, campaign: str, corpus: Corpus) -> dict[str, Any
         "mix": {},
         "source": "",
         "sizes": [0],
-        "largest": 0,
+        "own_sizes": [0],
         "budget": budget,
         "tokens": 0,
         "split": "",
@@ -101,11 +101,11 @@ def describe_job(config: Config, campaign: str, corpus: Corpus) -> dict[str, Any
         return job | {"split": split if is_main or name == BASE else ""}
     if name == SCORED:
         entry = describe_score(config)["definition"] or {"source": OWN}
-        job |= {"name": OWN, "sizes": [budget], "largest": budget, "tokens": count_tokens(config), "split": split}
+        job |= {"name": OWN, "sizes": [budget], "own_sizes": [budget], "tokens": count_tokens(config), "split": split}
     else:
         entry, sizes = _list_campaigns(config)[name], study["sizes"] if is_main else list_scaling_sizes(config)
         own = [size for size in sizes if not is_main or (size < budget) == campaign.endswith(_SMALLER)]
-        job |= {"sizes": own, "largest": max(sizes)}
+        job |= {"sizes": sizes, "own_sizes": own}
     return job | {"mix": _extract_mix(entry), "source": entry["source"]}
 
 

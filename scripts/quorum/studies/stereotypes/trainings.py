@@ -25,6 +25,7 @@ def write_rows(
     job: Mapping[str, Any], experiment: run.Experiment, protocol: Protocol, natural: pd.DataFrame, file: str, seed: int
 ) -> list[str]:
     """Return the job's campaign in the seed's order. Only a budget in rows is applied here."""
+    largest = max(job["sizes"])
     if job["source"] == "bug":
         texts = sources.add_swapped_copies(protocol.axis, sources.draw_bug(natural, seed))
         # A few of BUG's sentences nearly copy held-out ones. Version 1's published rows were trained with them.
@@ -37,15 +38,15 @@ def write_rows(
         own = pd.read_csv(file) if job["source"] != OWN else tables.read_table(file)
         texts = sources.shuffle(own["text"] if "text" in own else texts_of(own), seed)
     else:
-        texts = experiment.write(job["mix"], job["tokens"] // _SHORTEST_ROW or job["largest"], seed)["text"].tolist()
-    return texts if job["tokens"] else texts[: job["largest"]]
+        texts = experiment.write(job["mix"], job["tokens"] // _SHORTEST_ROW or largest, seed)["text"].tolist()
+    return texts if job["tokens"] else texts[:largest]
 
 
 def list_sizes(job: Mapping[str, Any], available: int) -> list[int]:
     """Return the sizes to train. One that takes the whole campaign is trained once, by the job of the largest size."""
-    if job["largest"] not in job["sizes"]:
-        return sorted(size for size in job["sizes"] if size < available)
-    return sorted({min(size, available) for size in job["sizes"]})
+    if max(job["sizes"]) not in job["own_sizes"]:
+        return sorted(size for size in job["own_sizes"] if size < available)
+    return sorted({min(size, available) for size in job["own_sizes"]})
 
 
 def tabulate_version_1(
