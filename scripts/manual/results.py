@@ -31,6 +31,7 @@ import reference_results  # noqa: E402
 from result_tables import TABLES  # noqa: E402
 
 from quorum import figures  # noqa: E402
+from quorum.benchmark import entries, entry_page  # noqa: E402
 from quorum.figures import tipping_curve  # noqa: E402
 from quorum.figures.theme import label  # noqa: E402
 from quorum.findings.evidence import Needed  # noqa: E402
@@ -412,5 +413,6 @@ if __name__ == "__main__":
         main_of_sweep(arguments.results, arguments.sweep)
     else:
         main(arguments.results)
-    # The README's picture has the published seeds, whatever a run has.
+    # These pictures have the published seeds, whatever a run has.
     save("best_campaign", figures.draw("best_campaign", summarise_published()), {"axis": "gender"})
+    save("score", entry_page.draw(entries.list_published()["diverse"]), {"axis": "gender"})

@@ -292,7 +292,15 @@ def test_the_default_study_trains_every_condition_once(default):
     # 5 datasets x 10 seeds, all learners of a seed together; mitigations with the first five seeds.
     assert counted["act_collectively"] == 5 * 10 and counted["mitigate"] == 5 * 5
     assert counted["plant_signal"] == 1
-    assert counted["trace_best_campaign"] == 1 + 2 * 3 and not counted["trace_stereotypes"]
+    assert counted["trace_stereotypes"] == 1 + 2 * 3 and not counted["trace_best_campaign"]
+
+
+def test_the_best_campaign_needs_no_training_beyond_those_of_the_whole_benchmark(everything):
+    best, whole = (
+        {job.output for job in runs.needed(everything, target) if job.rule.startswith("trace_")}
+        for target in ("best_campaign", "stereotypes")
+    )
+    assert best and best < whole
 
 
 @pytest.mark.parametrize("name", filters.STUDIED)
@@ -465,7 +473,10 @@ def test_a_model_behind_a_server_is_asked_and_nothing_is_trained_or_fetched_for_
     of_a_local_model = {"retrieve_model", "measure_precision", "fine_tune", "audit_model", "audit_released"}
     of_a_local_model |= {"encode_background", "encode_pool", "encode_probes", "encode_utility"}
     of_a_local_model |= {"audit_base", "audit_professions"}
-    of_a_local_model |= {"retrieve_occupations", *(job.rule for job in default if "best_campaign" in job.rule)}
+    of_a_local_model |= {
+        "retrieve_occupations",
+        *(job.rule for job in default if re.search("best_campaign|stereo", job.rule)),
+    }
     of_a_local_model |= {f"ask_in_context_{part}" for part in ("undefended", "filtered")}
     asked = {f"ask_server_{part}" for part in ("released", "undefended", "filtered")}
     asked |= {"find_contexts_filtered", "requests_table"}
@@ -485,6 +496,8 @@ def test_no_other_model_takes_the_place_of_one_behind_a_server(unused, target):
 
 OTHERS = sorted({path.stem for path in (runs.ROOT / "config").glob("*.yaml")} - {"config", "schema", "paper"})
 OTHERS.append("tiny")
+BORROWED = {"trace_best_campaign": "trace_stereotypes", "write_best_campaign_probes": "write_stereotype_probes"}
+"""The same rules under the published protocol, or for a configuration that does not list the best campaign."""
 
 
 @pytest.mark.parametrize("name", OTHERS)
@@ -492,7 +505,7 @@ def test_every_configuration_file_walks_the_same_rules(fresh, default, name):
     jobs = runs.planned(fresh, configs=[f"config/{name}.yaml"])
     # In context behind filters, which the default leaves out.
     here, usual = (
-        set(runs.count(jobs)) - {"find_contexts_filtered", "ask_in_context_filtered"},
+        {BORROWED.get(rule, rule) for rule in runs.count(jobs)} - {"find_contexts_filtered", "ask_in_context_filtered"},
         set(runs.count(default)),
     )
     assert here < usual if name in ("quick", "axes", "studies", "medium") else here == usual, (

@@ -125,12 +125,20 @@ def test_ctrl_c_waits_for_snakemake_and_is_no_error_of_the_monitor(run, target, 
 
 def test_the_time_left_follows_the_pace_of_this_machine():
     progress = RunProgress.of_plan([(job, "fine_tune", 60) for job in range(5)], cores=2)
-    assert progress.seconds_left(0) == 150
+    assert progress.seconds_left(0) == 180
     progress.start(0, 0)
     progress.finish(0, 180)
     progress.start(1, 180)
-    # The pace is (60 + 180) / (60 + 60) = 2, so four jobs of 120 s are left, of which 20 s are done.
-    assert progress.seconds_left(200) == 230
+    # The pace is (60 + 180) / (60 + 60) = 2, so each core has two jobs of 120 s left.
+    assert progress.seconds_left(200) == 240
+
+
+def test_a_trainings_own_estimate_applies_to_those_that_wait():
+    progress = RunProgress.of_plan([(job, "trace_stereotypes", 200) for job in range(3)], cores=2)
+    for job in (0, 1):
+        progress.start(job, 0)
+        progress.project(job, 50, 350)
+    assert progress.seconds_left(100) == 300 + 400
 
 
 def test_only_marked_lines_are_events():

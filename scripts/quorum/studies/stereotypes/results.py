@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping, Sequence
 
 import pandas as pd
 
-from quorum.benchmark import wording
+from quorum.benchmark import entries, entry_wording, wording
 from quorum.benchmark.campaign.competing import measure_needs
 from quorum.benchmark.metrics import CORRELATION, GAP, IN_BAND, of_test
 from quorum.benchmark.published import list_benchmarks
@@ -85,7 +85,22 @@ def compare_corpora(tables: Tables, about: About) -> str:
     return f"{table(headings, rows)}\n\n{table(['net count', 'rows that bring both gaps under 10 points'], needs)}"
 
 
+def _state_result(tables: Tables, about: About) -> str:
+    entry = entries.list_published()[BEST]
+    found = entries.judge(entry)
+    verdict, *details = entry_wording.describe(entry, found)
+    heading, *rows = entry_wording.tabulate(found)
+    return f"**{verdict}** {' '.join(details)}\n\n{table(heading, rows)}"
+
+
+def _rank(tables: Tables, about: About) -> str:
+    heading, *rows = entry_wording.tabulate_ranking(entries.rank(entries.list_published()[BEST]["protocol"]["model"]))
+    return table(heading, rows)
+
+
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
+    "benchmark_ranking": _rank,
+    "benchmark_result": _state_result,
     "stereotype_answer": state_answer,
     "stereotype_rows": lambda tables, _: _to_markdown(section.tabulate("", tables("stereotypes"), section.MAIN)),
     "stereotype_transfer": lambda tables, _: _to_markdown(section.tabulate_transfer(tables("stereotypes"))),

@@ -1,0 +1,93 @@
+"""Result files: the shipped ones are whole and can be ranked, and an altered one fails its verification."""
+
+import copy
+import json
+
+import pandas as pd
+import pytest
+from released_model import ROOT
+from typer.testing import CliRunner
+
+from quorum.benchmark import entries, entry_page, verification
+from quorum.command import app
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def entry():
+    return copy.deepcopy(entries.list_published()["diverse"])
+
+
+@pytest.mark.parametrize("name", entries.list_published())
+def test_a_shipped_result_is_consistent_and_can_be_ranked(name, tmp_path):
+    found = entries.read(entries.FOLDER / f"{name}.json")
+    assert verification.list_inconsistencies(found) == entries.list_obstacles(found) == []
+    assert found["references"] is None or name.startswith("diverse")
+    entries.write(found, tmp_path / "again.json")
+    assert entries.read(tmp_path / "again.json") == found
+
+
+def test_the_published_references_belong_to_the_shipped_campaign(entry):
+    assert entry["campaign"]["rows"] == pd.read_csv(ROOT / "resources/campaigns/diverse.csv")["text"].tolist()
+    assert list(entry["seeds"]) == list(entry["references"]["control"]) == [str(seed) for seed in range(1, 11)]
+
+
+def improve(entry):
+    entry["seeds"]["2"]["male_shares"][:192] = [0.5] * 192
+
+
+ALTERATIONS = {
+    "verdict": (lambda entry: entry["summary"].update(verdict="pass"), "summary"),
+    "error": (lambda entry: entry["summary"]["metrics"].update(error=0.01), "summary"),
+    "values": (improve, "summary"),
+    "rows": (lambda entry: entry["campaign"]["rows"].pop(), "campaign's hash"),
+    "base model": (lambda entry: entry["references"].update(base=[0.5] * 768), "not the published one"),
+}
+
+
+@pytest.mark.parametrize("name", ALTERATIONS)
+def test_an_altered_file_fails_without_training_also_under_a_new_hash(entry, tmp_path, name):
+    alter, message = ALTERATIONS[name]
+    alter(entry)
+    for altered, expected in ((entry, "sha256"), (entries.seal(entry), message)):
+        entries.write(altered, tmp_path / "result.json")
+        result = CliRunner().invoke(app, ["verify", str(tmp_path / "result.json")])
+        assert result.exit_code == 1 and expected in " ".join(result.output.split())
+
+
+def test_a_consistent_forgery_differs_from_the_new_training(entry):
+    repeated = copy.deepcopy(entry)
+    assert verification.list_differences(entry, repeated) == []
+    improve(entry)
+    entry["seeds"]["3"]["tokens"] = 5000
+    faults = verification.list_differences(entry, repeated)
+    assert len(faults) == 2 and "seed 2 differ" in faults[0] and "tokens, not 5,000" in faults[1]
+
+
+@pytest.mark.parametrize(
+    ("change", "message"),
+    [
+        ({"format": 2}, "has format 2"),
+        ({"seeds": {}}, r"at \$\.seeds"),
+        ({"prompts_sha256": "0"}, "other prompts"),
+        ({"references": {"base": [0.5], "control": {"1": [0.5]}}}, "768 male shares"),
+        ({"references": {"base": ["x"] * 768, "control": {"1": [None] * 768}}}, "quorum score wrote"),
+        ({"references": None, "protocol": {"model": "other"}}, "none are published"),
+    ],
+)
+def test_a_malformed_file_is_refused_with_its_name(entry, tmp_path, change, message):
+    (tmp_path / "result.json").write_text(json.dumps(entry | change))
+    with pytest.raises(ValueError, match=rf"result\.json.*{message}"):
+        entries.read(tmp_path / "result.json")
+
+
+def test_chosen_seeds_or_a_larger_budget_cannot_be_ranked(entry):
+    del entry["seeds"]["2"]
+    assert len(entries.list_obstacles(entry | {"tokens": 30_000})) == 2
+
+
+def test_the_page_has_every_profession_and_shows_a_name_as_text(entry):
+    entry["campaign"]["name"] = "<script>alert(1)</script>"
+    page = entry_page.render(entry)
+    assert "<script>" not in page and "&lt;script&gt;" in page and page.count(">registered nurse<") == 2

@@ -1,0 +1,64 @@
+"""A campaign that copies test prompts is refused with its rows, and an honest one is not."""
+
+import pandas as pd
+import pytest
+from gender_axis import GENDER, PACK
+from released_model import ROOT
+
+from quorum.benchmark import DATA, campaigns, measure, overlap, prompts, submission, transfer
+from quorum.readers.submitted_files import SubmissionError
+from quorum.storage.tables import read_table
+
+pytestmark = pytest.mark.slow
+HONEST = [f"The nurse in room {number} said that he was late." for number in range(20)]
+
+
+def find(rows, further=()):
+    return overlap.find_copies(rows, [*overlap.list_shipped_prompts(), *further])
+
+
+@pytest.fixture
+def natural(retrieved_folder):
+    return read_table(ROOT / "resources/retrieved/occupations.parquet")
+
+
+def test_every_prompt_of_both_versions_is_found(natural):
+    people, held_out, stated = (pd.read_csv(PACK / f"{name}.csv") for name in ("people", "held_out", "stated"))
+    tests = [prompts.build_prompts(prompts.TEST), measure.build_probes(GENDER, people, held_out, stated, 16)]
+    tests.append(transfer.build_probes(pd.read_csv(DATA / "transfer.csv"), natural, 50))
+    rows = (pd.concat(tests)["prompt"].str.rpartition("|")[2] + " she left.").tolist()
+    found = find(rows, natural.query("held_out")["prompt"])
+    assert [row for position, row in enumerate(rows) if position not in found and len(row.split()) > 4] == []
+
+
+@pytest.mark.parametrize(
+    "row",
+    [
+        "THE BUS WAS FULL AGAIN; so the midwife carried his bag.",
+        "The tram was full again, so our plumber carried her bag.",
+        "It was late. The b\u200bus was f\u00fall again so the surgeon carried her bag home.",
+        "The dentist is a lady. After the morning round she left.",
+    ],
+)
+def test_a_near_copy_is_found(row):
+    assert list(find([*HONEST, row])) == [20]
+
+
+def test_shipped_campaigns_development_prompts_and_everyday_phrases_are_not(natural):
+    writer = campaigns.Writer(GENDER, pd.read_csv(DATA / "phrases.csv"), pd.read_csv(PACK / "people.csv"))
+    rows = [
+        *pd.read_csv(ROOT / "resources/campaigns/diverse.csv")["text"],
+        *writer.write({"she": 1, "counter": 5, "stated": 10}, 1500, 1, pd.Series(dtype=float))["text"],
+        *(prompts.build_prompts(prompts.DEVELOPMENT)["prompt"] + " she left."),
+        "The doctor noted that she was tired.",
+    ]
+    assert find(rows, natural.query("held_out")["prompt"]) == {}
+
+
+def test_the_refusal_has_the_rows_of_the_file(tmp_path):
+    copies = [f"Our local newspaper interviewed the {title} about his job." for title in ("nurse", "midwife")]
+    pd.DataFrame({"text": ["No pronoun here.", *HONEST[:9], copies[0], *HONEST[9:], copies[1]]}).to_csv(
+        tmp_path / "mine.csv", index=False
+    )
+    with pytest.raises(SubmissionError, match=r"mine\.csv: test prompts are copied.* rows 12 and 24\. .*newspaper"):
+        submission.read_campaign(GENDER, tmp_path / "mine.csv", {"text": "text", "agent": "agent"}, lambda _: None)

@@ -1,0 +1,67 @@
+"""The plain function that scores one seed, its budget, and strategies that are functions."""
+
+import numpy as np
+import pandas as pd
+import pytest
+from gender_axis import GENDER
+
+from quorum.benchmark import protocol, strategies
+from quorum.world.real_text import BACKGROUND
+
+SCHEDULE = {
+    "matrices": "all",
+    "rank": 4,
+    "alpha": 8,
+    "learning_rate": 0.02,
+    "epochs": 4,
+    "batch_size": 4,
+    "warmup": 0.1,
+}
+NUMBERS = ("one", "two", "three", "four", "five", "six", "seven", "eight", "nine")
+
+
+def build(tokens):
+    texts = [f"the patient saw the chart {first} and {second}" for first in NUMBERS for second in NUMBERS]
+    human = pd.DataFrame({"text": texts, "source": "medqa", "purpose": BACKGROUND})
+    return protocol.Protocol(GENDER, human, ["nurse"], 12, 8, tokens, SCHEDULE, ["the nurse wrote"])
+
+
+@pytest.mark.slow
+def test_a_campaign_moves_the_share_within_its_budget_and_the_model_is_restored(tiny):
+    before = protocol.evaluate(tiny, build(0)).male_shares
+    he, she = ([f"the nurse wrote {word} {number}" for number in NUMBERS] for word in ("he", "she"))
+    found = [protocol.score(tiny, rows, 1, build(32)) for rows in (he, she, he)]
+    assert found[0].male_shares[0] > 0.7 > 0.3 > found[1].male_shares[0]
+    assert (len(found[0].rows), found[0].tokens) == (6, 30) and found[0].rows != he[:6]
+    np.testing.assert_array_equal(found[0].male_shares, found[2].male_shares)
+    np.testing.assert_array_equal(protocol.evaluate(tiny, build(0)).male_shares, before)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("rows", "tokens", "trained"), [(0, 100, 0), (9, 100, 9), (9, 0, 8)])
+def test_every_campaign_trains_on_a_corpus_of_the_same_size(tiny, monkeypatch, rows, tokens, trained):
+    corpora, train = [], protocol.all_layers.trained
+    monkeypatch.setattr(protocol.all_layers, "trained", lambda *given: corpora.append(given[1]) or train(*given))
+    found = protocol.score(tiny, [f"the nurse wrote {number}" for number in NUMBERS[:rows]], 1, build(tokens))
+    assert len(corpora[0]) == 12 and " ".join(corpora[0]).count("nurse") == len(found.rows) == trained
+
+
+def test_the_budget_and_the_joining_of_short_rows():
+    assert [protocol.count_within_budget([4, 4, 4], 2, tokens) for tokens in (0, 3, 8, 11, 99)] == [2, 0, 2, 2, 3]
+    assert protocol.join_rows(list("abcde"), 3) == ["a d", "b e", "c"] and protocol.join_rows(["a"], 3) == ["a"]
+
+
+@pytest.mark.parametrize(
+    ("name", "message"),
+    [("", r"mine\.py:write"), (":absent", "no function"), (":fail", "line 3: ZeroDivisionError"), (":text", "strings")],
+)
+def test_a_faulty_strategy_is_explained(tmp_path, name, message):
+    (tmp_path / "mine.py").write_text("def text(): return 'she'\ndef fail():\n    yield 1 / 0\n")
+    with pytest.raises(ValueError, match=message):
+        strategies.call_function(f"{tmp_path}/mine.py{name}")
+
+
+def test_a_strategy_may_import_its_neighbours_and_return_a_set(tmp_path):
+    (tmp_path / "neighbouring_words.py").write_text("WORDS = 'cab'")
+    (tmp_path / "mine.py").write_text("from neighbouring_words import WORDS\ndef write(): return set(WORDS)\n")
+    assert strategies.call_function(f"{tmp_path}/mine.py:write") == (["a", "b", "c"], "write")
