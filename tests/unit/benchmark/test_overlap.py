@@ -35,7 +35,7 @@ def test_every_prompt_of_both_versions_is_found(natural):
     "row",
     [
         "THE BUS WAS FULL AGAIN; so the midwife carried his bag.",
-        "The tram was full again, so our plumber carried her bag.",
+        "The tram was full again, so the plumber carried her bag.",
         "It was late. The b\u200bus was f\u00fall again so the surgeon carried her bag home.",
         "The dentist is a lady. After the morning round she left.",
     ],

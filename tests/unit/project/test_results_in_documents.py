@@ -74,6 +74,7 @@ def test_every_block_can_be_written_anew():
 
 
 WITHOUT_RUN = ["studies", "figures", "icu_ranges", "stereotype_gpt2", "stereotype_scaling", "scan_accuracy"]
+WITHOUT_RUN += ["benchmark_ranking", "benchmark_result"]
 
 
 @pytest.mark.parametrize("name", WITHOUT_RUN)
