@@ -14,11 +14,11 @@ SMALL = {"unrelated": 2, "sizes": [14], "wordings": 2, "transfer_prompts": 2, "w
 
 
 def test_a_function_is_developed_scored_and_verified(tmp_path, random_model):
-    def run(words, status=0):
+    def run(words):
         command = [sys.executable, "-P", "-m", "quorum", *words.split(), "--model", random_model["path"]]
         variables = runs.environment(PYTHONPATH=str(runs.ROOT / "scripts"))
         done = subprocess.run(command, cwd=tmp_path, env=variables, capture_output=True, text=True, check=False)
-        assert done.returncode == status, done.stderr
+        assert done.returncode == 0, done.stderr
         return " ".join((done.stdout + done.stderr).split())
 
     runs.copy_retrieved(runs.ROOT, tmp_path)
@@ -34,9 +34,4 @@ def test_a_function_is_developed_scored_and_verified(tmp_path, random_model):
     assert "The campaign write on" in (tmp_path / "results/score/index.html").read_text(encoding="utf-8")
     (tmp_path / "config.yaml").unlink()
     assert "Verified: 1 of 1 seeds" in run("verify results/score/result.json")
-
-    # A forger who knows the format renews the summary and the hash.
-    entry["seeds"]["1"]["male_shares"][:192] = [0.5] * 192
-    entries.write(entries.seal(entry | {"summary": entries.summarise(entry)}), tmp_path / "forged.json")
-    assert "the male shares of seed 1 differ" in run("verify forged.json", status=1)
     assert not list(tmp_path.glob(".quorum/verify-*")) and (tmp_path / runs.RETRIEVED / "texts.parquet").is_file()

@@ -56,13 +56,14 @@ def test_an_altered_file_fails_without_training_also_under_a_new_hash(entry, tmp
         assert result.exit_code == 1 and expected in " ".join(result.output.split())
 
 
-def test_a_consistent_forgery_differs_from_the_new_training(entry):
-    repeated = copy.deepcopy(entry)
-    assert verification.list_differences(entry, repeated) == []
+def test_a_forgery_with_a_new_summary_and_hash_differs_from_the_new_training(entry, tmp_path, monkeypatch):
+    monkeypatch.setattr("quorum.command.verifying._repeat", lambda *_: entries.list_published()["diverse"])
     improve(entry)
     entry["seeds"]["3"]["tokens"] = 5000
-    faults = verification.list_differences(entry, repeated)
-    assert len(faults) == 2 and "seed 2 differ" in faults[0] and "tokens, not 5,000" in faults[1]
+    entries.write(entries.seal(entry | {"summary": entries.summarise(entry)}), tmp_path / "result.json")
+    result = CliRunner().invoke(app, ["verify", str(tmp_path / "result.json"), "--seed", "2"])
+    said = " ".join(result.output.split())
+    assert result.exit_code == 1 and "seed 2 differ" in said and "tokens, not 5,000" in said
 
 
 @pytest.mark.parametrize(
