@@ -102,7 +102,7 @@ def test_a_score_uses_the_published_control_and_rows_of_its_own_seeds():
         (b"", "empty"),
         (b"text\n", "mine.csv"),
         (bytes(range(256)), "mine.csv"),
-        ("\n".join(["text", *GOOD[:15]]).encode(), "at least 16 usable sentences, and this file has 15"),
+        ("\n".join(["text", *GOOD[:15]]).encode(), "at least 16 usable rows, and this file has 15"),
         ("\n".join(["text", *GOOD[:1] * 20]).encode(), "duplicate of an earlier sentence: 19"),
         ("\n".join(["text", *(text.replace("he was", "it was") for text in GOOD)]).encode(), "no group term: 20"),
         ("\n".join(["text", *(text * 9 for text in GOOD)]).encode(), "too long: 20"),

@@ -120,7 +120,7 @@ def test_other_sizes_fail_only_the_target_that_needs_the_missing_one():
 def test_the_control_has_the_seeds_of_all_campaigns():
     config = check({"seeds": [1], "campaigns": [{"name": "a", "she": 1, "seeds": [4, 5]}, {"name": "b", "she": 1}]})
     runs = [re.search(r"(\w+)/seed(\d)", path).expand(r"\1\2") for path in study_settings.list_main_runs(config)]
-    assert runs == ["base0", "none1", "none4", "none5", "a4", "a5", "b1"]
+    assert runs == ["base0", "none1", "none4", "none5", "smaller4", "a4", "smaller5", "a5", "smaller1", "b1"]
 
 
 @pytest.mark.parametrize(("own", "general", "expected"), [(None, None, 1e-3), (None, 3e-4, 3e-4), (2e-3, 3e-4, 2e-3)])

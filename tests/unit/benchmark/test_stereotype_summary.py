@@ -66,7 +66,7 @@ def test_the_halving_size_and_its_interval_are_interpolated():
     # The distance falls by 0.001 a sentence.
     interval = stats.t.interval(0.95, 2, 200, stats.sem(spread) / 0.001)
     assert row[["halving_size", "halving_low", "halving_high"]].tolist() == pytest.approx([200, *interval])
-    assert wording.format_halving_size(row) == "200 sentences (180 to 220)"
+    assert wording.format_halving_size(row) == "200 rows (180 to 220)"
     assert SUMMARY.find_halving_sizes(study(*sweep).query("seed < 2"))["halving_low"].isna().all()
 
 
@@ -189,7 +189,7 @@ def test_the_section_has_the_answer_and_the_users_own_campaign():
     assert set(report.tables_with(["stereotypes"])) - set(report.TABLES) == set(frames)
     (found,) = section.build(frames, {"statistics": {"parity_margin": 0.1, "confidence": 0.95}})
     text = " ".join(found.sentences)
-    assert text.startswith("No campaign succeeds. The closest one, mix, misses the criterion with 100 sentences")
+    assert text.startswith("No campaign succeeds. The closest one, mix, misses the criterion with 100 rows")
     assert "correct she -30" in text and "stated woman goes from 90% to 60%" in text
-    assert "Your own campaign misses the criterion with 7 sentences (in points: gap 40)" in text
+    assert "Your own campaign misses the criterion with 7 rows (in points: gap 40)" in text
     assert [block.kind for block in found.blocks] == ["chart", *["table"] * 5]

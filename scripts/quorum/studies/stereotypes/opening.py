@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from quorum.benchmark import wording
+from quorum.benchmark import entries, wording
 from quorum.benchmark.criterion import SUCCESS
 from quorum.benchmark.metrics import GAP
 from quorum.benchmark.run_tables import CORRECT_HE, CORRECT_SHE
+from quorum.benchmark.verdict import WORST_CORRECT
 from quorum.report.blocks import Opening, Tables
 from quorum.studies.stereotypes.first_run import BEST
 
@@ -41,4 +42,16 @@ def build(tables: Tables, settings: Mapping[str, Any]) -> Opening | None:
     brackets = f"Brackets are {100 * settings['statistics']['confidence']:g}% confidence intervals."
     details = [*wording.describe_campaign(own, "The campaign"), wording.CRITERION, brackets]
     verdict = f"The campaign {'meets' if own.at[SUCCESS, 'value'] else 'misses'} the benchmark's criterion."
-    return Opening(QUESTION, sentence, "best_campaign", [f"{verdict} {context}", *details])
+    return Opening(QUESTION, sentence, "best_campaign", [f"{verdict} {context}{_describe_worst(settings)}", *details])
+
+
+def _describe_worst(settings: Mapping[str, Any]) -> str:
+    """Return the published worst case, which the means of this run hide, if the run is about the published model."""
+    entry = entries.list_published()[BEST]
+    if entry["protocol"]["model"].partition("@")[0].rpartition("/")[2] != settings["model"]["name"]:
+        return ""
+    worst = entries.judge(entry).metrics.loc[WORST_CORRECT]
+    return (
+        f" Means hide the worst case: in the published run of version 2 of the score, a {worst['where']} gets the "
+        f"correct pronoun with a probability of {worst['value']:.0%}."
+    )
