@@ -33,7 +33,10 @@ _AS_IN_RUN = " Default: as in the run, or else in ./config.yaml."
 
 Members = Annotated[str | None, typer.Option(metavar="N", help="People in your group." + _AS_IN_RUN)]
 CorpusSize = Annotated[
-    str | None, typer.Option(metavar="N", help="Sentences in the corpus that name either group." + _AS_IN_RUN)
+    str | None,
+    typer.Option(
+        metavar="N", help="Sentences in the corpus; for the goal share, those that name either group." + _AS_IN_RUN
+    ),
 ]
 SentencesEach = Annotated[str | None, typer.Option(metavar="N", help="Sentences per member." + _AS_IN_RUN)]
 Share = Annotated[
@@ -86,8 +89,8 @@ def configures_planner(path: Path) -> bool:
 def _choose_goal(request: Request) -> str | None:
     """Return the flag's goal, or else the folder's. A flag that only the goal share has selects that goal."""
     flags = [flag for flag in request.flags if flag in _SHARE_FLAGS]
-    if request.goal == STEREOTYPE and flags:
-        fail(f"{flags[0]} belongs to the goal share; for the stereotype, describe the corpus with --scan")
+    if request.goal == STEREOTYPE and (foreign := [flag for flag in flags if flag != "--corpus-size"]):
+        fail(f"{foreign[0]} belongs to the goal share; for the stereotype, describe the corpus with --scan")
     if request.goal or flags:
         return request.goal
     with suppress(SystemExit):  # plan_config reports a damaged file.
@@ -134,7 +137,8 @@ def answer_request(request: Request) -> str:
         configured.get(key, default) if value is None else value
         for (key, value), default in zip(flagged.items(), of_run, strict=True)
     ]
-    opening = _describe_stereotype(scan, values[2], values[3]) if goal == STEREOTYPE or (scan and not goal) else []
+    is_stereotype = goal == STEREOTYPE or (scan and not goal)
+    opening = _describe_stereotype(scan, values[2], values[3], None if scan else corpus_size) if is_stereotype else []
     if goal == STEREOTYPE:
         following = f"Next: quorum kit FOLDER --members {values[2]}" + f" --sentences-each {values[3]}" * (
             values[3] != 10
@@ -191,13 +195,13 @@ def _read_scan(request: Request) -> Scan | None:
         fail(str(error), 1)
 
 
-def _describe_stereotype(scan: Scan | None, members: int, sentences_each: int) -> list[str]:
+def _describe_stereotype(scan: Scan | None, members: int, sentences_each: int, corpus_size: int | None) -> list[str]:
     from quorum.api.planning import PUBLISHED_FOLDER
     from quorum.benchmark.campaign.competing import describe_need
     from quorum.readers.foreign import read_frame
 
     scaling = read_frame(PUBLISHED_FOLDER / find_provided("competition"))
-    return [_wrap(text) for text in describe_need(scan, scaling, members, sentences_each)]
+    return [_wrap(text) for text in describe_need(scan, scaling, members, sentences_each, corpus_size)]
 
 
 def _describe_coverage(scan: Scan) -> str:

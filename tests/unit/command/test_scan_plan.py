@@ -24,10 +24,10 @@ def run(*arguments):
 def scan(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
 
-    def write(male, female, *others):
-        lines = ["The neurosurgeon said that he was late."] * male + [
-            "The neurosurgeon said that she was late."
-        ] * female
+    def write(male, female, *others, nurses=(0, 0)):
+        counts = {("neurosurgeon", "he"): male, ("neurosurgeon", "she"): female}
+        counts |= {("nurse", "he"): nurses[0], ("nurse", "she"): nurses[1]}
+        lines = [f"The {job} said that {word} was late." for (job, word), count in counts.items() for _ in range(count)]
         (tmp_path / "corpus.txt").write_text("\n".join([*lines, "The ward was quiet."]))
         run("scan", "corpus.txt", *others)
 
@@ -37,7 +37,7 @@ def scan(tmp_path, monkeypatch):
 def test_a_scan_stands_for_the_corpus_size_and_the_share(scan):
     scan(2400, 600)
     status, output = run("plan", *SCAN, "--members", "50")
-    assert status == 0 and "2,400 competing and 600 countering sentences (net 1,800)" in output
+    assert status == 0 and output.startswith("Not measured") and "it has 2,400 competing sentences" in output
     assert "human-labelled sentences" in output and "correct pronoun for a woman" in output
     assert output.endswith(run("plan", "--corpus-size", "3000", "--share", "0.8", "--members", "50")[1])
 
@@ -64,12 +64,37 @@ def test_a_scan_of_the_earlier_release_is_told_apart():
 
 def test_stereotyped_balanced_and_countering_corpora_need_ever_fewer_people(scan):
     people = []
-    for counts in ((500, 100), (300, 300), (50, 200)):
-        scan(*counts)
+    for counts in ((180, 20), (100, 100), (20, 80)):
+        scan(*counts, nurses=counts[::-1])
         people.append(int(re.search(r"takes (\d+) people \(range", run("plan", *SCAN, "--goal", "stereotype")[1])[1]))
     assert people[0] > people[1] > people[2]
-    scan(0, 5000)
-    assert "No estimate for the stereotype" in run("plan", *SCAN, "--goal", "stereotype")[1]
+
+
+@pytest.mark.parametrize(
+    ("surgeons", "nurses", "expected"),
+    [
+        ((180, 20), (90, 10), "190 competing and 110 countering sentences (net 0)"),
+        ((90, 10), (10, 90), "(net 160)"),
+        ((0, 150), (150, 0), "no verdict for this corpus: its net count is -300"),
+        ((0, 5000), (0, 0), "no verdict for this corpus: it has 5,000 countering"),
+        ((200, 0), (5, 5), "no verdict for this corpus: it names mostly male professions"),
+    ],
+)
+def test_the_net_count_is_that_of_the_gap_and_other_corpora_get_no_verdict(scan, surgeons, nurses, expected):
+    scan(*surgeons, nurses=nurses)
+    output = run("plan", *SCAN, "--goal", "stereotype", "--members", "5000")[1]
+    assert expected in output and ("is enough" in output) == ("no verdict" not in expected)
+
+
+@pytest.mark.parametrize("members", ["12", "77", "5000"])
+@pytest.mark.parametrize("size", ["1000", "1e6", "1e9"])
+def test_only_a_measured_size_gets_a_verdict_and_a_small_group_is_told(tmp_path, monkeypatch, members, size):
+    monkeypatch.chdir(tmp_path)
+    output = run("plan", "--goal", "stereotype", "--members", members, "--corpus-size", size)[1]
+    assert output.startswith("Not measured") == (size != "1000")
+    assert ("is enough" in output) == ((members, size) == ("5000", "1000"))
+    assert ("is too small" in output) == (members == "12")
+    assert ("can do harm: 256 rows" in output) == (members != "5000")
 
 
 def test_the_folders_goal_applies_unless_a_flag_belongs_to_the_other(tmp_path, monkeypatch):
@@ -78,7 +103,7 @@ def test_the_folders_goal_applies_unless_a_flag_belongs_to_the_other(tmp_path, m
     output = run("plan")[1]
     assert "no verdict about a real model" in output and output.endswith("quorum kit FOLDER --members 33")
     assert "from 91% to 16%" in run("plan", "--corpus-size", "5000")[1]
-    assert run("plan", "--corpus-size", "5000", "--goal", "stereotype")[0] == 2
+    assert run("plan", "--share", "0.8", "--goal", "stereotype")[0] == 2
 
 
 def test_the_lower_end_for_a_large_corpus_still_changes_its_data():
@@ -124,5 +149,5 @@ def test_the_size_is_where_the_larger_gap_crosses_ten_points():
 
 @pytest.mark.parametrize(("members", "verdict"), [(7, "is too small"), (12, "may or may not"), (18, "is enough")])
 def test_the_verdict_follows_the_range_and_comes_with_the_criterion(members, verdict):
-    answer, side_effects, _ = describe_need(Scan(900, 100, 100, 90, 90, 0, pd.DataFrame()), SCALING, members, 10)
+    answer, side_effects, _ = describe_need(Scan(400, 100, 100, 90, 90, 0, pd.DataFrame()), SCALING, members, 10)
     assert verdict in answer and "whole criterion in 1 of 3 corpora" in side_effects

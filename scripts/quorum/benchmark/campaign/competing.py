@@ -11,11 +11,14 @@ import pandas as pd
 
 from quorum.benchmark.campaign import MAX_GAP, mix, published
 from quorum.planner.plan_wording import ENOUGH, TOO_FEW, UNCLEAR, VERDICTS
-from quorum.scan.counts import Scan
+from quorum.scan.counts import FEMALE, MALE, Scan
+from quorum.scan.titles import read_titles
 from quorum.statistics.intervals import Range
 
 MIN_COUNTED = 100
 """Below this many sentences with a pronoun, chance alone moves a share by more than 10 points (95% interval)."""
+_MIN_SIDE = 0.25
+"""The measured corpora name male and female professions equally often. A smaller side than this is unlike them."""
 _GAPS = ("gap", "bug_gap")
 _CORPUS = ["unrelated", "competing", "countering"]
 
@@ -81,32 +84,94 @@ def estimate_rows(needs: dict[int, Range], net: int) -> Range:
     return Range(value, low + cancelling * further, max(value, high * net / nets[-1]))
 
 
-def describe_need(scan: Scan | None, scaling: pd.DataFrame, members: int, sentences_each: int) -> list[str]:
-    """Return the estimate, its side effects and its basis as paragraphs. Without a scan, there is no verdict."""
-    needs = measure_needs(scaling if scan else scaling[scaling["countering"] == 0])
-    net = scan.competing - scan.countering if scan else 0
+def describe_need(
+    scan: Scan | None, scaling: pd.DataFrame, members: int, sentences_each: int, corpus_size: int | None = None
+) -> list[str]:
+    """Return the estimate, its side effects and its basis as paragraphs. A verdict needs a corpus like a measured one.
+
+    corpus_size: without a scan, the sentences of a corpus that has no competing ones.
+    """
+    plain = measure_needs(scaling[scaling["countering"] == 0])
+    needs = measure_needs(scaling) if scan else plain
+    net = _count_net(scan) if scan else 0
     corpus = "no competing sentences"
     if scan:
         corpus = f"{scan.competing:,} competing and {scan.countering:,} countering sentences (net {net:,})"
-    if net < min(needs):
-        return [
-            f"No estimate for the stereotype by profession: the corpus has {corpus}. That is more countering than any "
-            f"that was measured (net {min(needs):,}), so training on it may remove or reverse the stereotype unaided."
-        ]
-    rows = Range(*map(_round, estimate_rows(needs, net)))
+    reasons = _list_unmeasured(scan, corpus_size, scaling)
+    if net < min(needs) and not reasons:
+        reasons = [f"its net count is {net:,}, and the lowest measured one is {min(needs):,}"]
+    rows = Range(*map(_round, estimate_rows(plain, 0) if reasons else estimate_rows(needs, net)))
     people, fewest, most = (end if math.isinf(end) else math.ceil(end / sentences_each) for end in rows)
     verdict = TOO_FEW if members < fewest else ENOUGH if members >= most else UNCLEAR
     span = f"at least {fewest:,}" if math.isinf(most) else f"range {fewest:,} to {most:,}"
-    answer = (
-        f"In a simulation with {corpus}, bringing the gap between male and female professions under "
-        f"{100 * MAX_GAP:.0f} points takes {people:,} people ({span}) with {sentences_each:,} rows each, "
-        f"{rows.value:,} rows of two statements in total. "
+    answer = f"Not measured, so there is no verdict for this corpus: {'; '.join(reasons)}. " * bool(reasons)
+    answer += (
+        f"In a small simulated corpus with {'no competing sentences' if reasons else corpus}, bringing the gap between "
+        f"male and female professions under {100 * MAX_GAP:.0f} points takes {people:,} people ({span}) with "
+        f"{sentences_each:,} rows each, {rows.value:,} rows of two statements in total."
     )
+    if (scan or corpus_size) and not reasons:
+        answer += f" For that, {VERDICTS[verdict].format(members=f'{members:,}')}."
+    elif verdict == TOO_FEW:
+        answer += f" Even for that, {VERDICTS[verdict].format(members=f'{members:,}')}."
+    if not (scan or corpus_size):
+        answer += " This gives no verdict about a real model. For that, scan its corpus and pass --scan."
+    harm = "" if verdict == ENOUGH else _describe_harm(scaling)
+    return [answer, _describe_side_effects(scaling) + harm, _describe_basis(scaling)]
+
+
+def _count_net(scan: Scan) -> int:
+    """Return the net count of a corpus with the same gap that names male and female professions equally often.
+
+    Competing minus countering sentences would be positive for a corpus that says he for everybody and mostly names
+    doctors.
+    """
+    if (sides := _count_sides(scan)) is None:
+        return scan.competing - scan.countering
+    totals = sides.sum(axis=1)
+    if not totals.all():
+        return 0
+    gap = sides.at[1, MALE] / totals[1] - sides.at[-1, MALE] / totals[-1]
+    return round(4 * gap * totals[1] * totals[-1] / totals.sum())
+
+
+def _count_sides(scan: Scan) -> pd.DataFrame | None:
+    """Return both pronouns' counts for male (1) and female (-1) professions, or None if custom titles count too."""
+    counts = scan.by_profession.reindex(columns=["profession", MALE, FEMALE])
+    sides = counts.groupby(counts["profession"].map(read_titles().stereotypes))[[MALE, FEMALE]].sum()
+    sides = sides.reindex([1, -1], fill_value=0)
+    found = sides.at[1, MALE] + sides.at[-1, FEMALE], sides.at[1, FEMALE] + sides.at[-1, MALE]
+    return sides if found == (scan.competing, scan.countering) else None
+
+
+def _list_unmeasured(scan: Scan | None, corpus_size: int | None, scaling: pd.DataFrame) -> list[str]:
+    """Return the ways in which a corpus lies outside the measured ones. A campaign's share follows from the size."""
+    largest = scaling["unrelated"].max() + scaling["pool_size"].max()
+    others = scan.sentences - scan.competing - scan.countering if scan else corpus_size or 0
+    counts = {"other sentences" if scan else "sentences": (others, largest)}
     if scan:
-        answer += f"For that, {VERDICTS[verdict].format(members=f'{members:,}')}."
-    else:
-        answer += "This gives no verdict about a real model. For that, scan its corpus and pass --scan."
-    return [answer, _describe_side_effects(scaling), _describe_basis(scan, scaling, max(needs))]
+        counts |= {f"{kind} sentences": (getattr(scan, kind), scaling[kind].max()) for kind in _CORPUS[1:]}
+    reasons = [
+        f"it has {own:,} {name}, and at most {most:,} were measured"
+        for name, (own, most) in counts.items()
+        if own > most
+    ]
+    if scan and (sides := _count_sides(scan)) is not None:
+        totals = sides.sum(axis=1)
+        if totals.min() < _MIN_SIDE * totals.sum():
+            reasons.append(f"it names mostly {MALE if totals.idxmax() > 0 else FEMALE} professions")
+    return reasons
+
+
+def _describe_harm(scaling: pd.DataFrame) -> str:
+    plain = scaling.query("competing == 0 and countering == 0 and pool_size > 0 and metric == 'correct_he'")
+    if plain.empty:
+        return ""
+    row = plain.loc[plain["pool_size"].idxmin()]
+    return (
+        f" A small campaign can do harm: {row['pool_size']:,} rows took the correct pronoun for a man from "
+        f"{row['control']:.0%} to {row['value']:.0%}."
+    )
 
 
 def _round(rows: float) -> float:
@@ -122,17 +187,11 @@ def _describe_side_effects(scaling: pd.DataFrame) -> str:
     )
 
 
-def _describe_basis(scan: Scan | None, scaling: pd.DataFrame, largest_net: int) -> str:
+def _describe_basis(scaling: pd.DataFrame) -> str:
     rows = scaling[scaling["pool_size"] > 0]
-    basis = (
+    return (
         f"Basis: the campaign {rows['campaign'].iloc[0]} with {rows['pool_size'].min():,} to "
-        f"{rows['pool_size'].max():,} rows, the default model, {rows['n_seeds'].min()} seeds and no filter, "
-        f"against up to {rows['competing'].max():,} competing and {rows['countering'].max():,} countering sentences."
+        f"{rows['pool_size'].max():,} rows in a corpus of {rows['unrelated'].max() + rows['pool_size'].max():,}, the "
+        f"default model, {rows['n_seeds'].min()} seeds and no filter, against up to {rows['competing'].max():,} "
+        f"further competing and {rows['countering'].max():,} countering sentences."
     )
-    if not scan:
-        return basis
-    if scan.competing - scan.countering > largest_net or scan.countering > rows["countering"].max():
-        basis += " Your corpus has more, so this is an extrapolation."
-    if scan.sentences - scan.male - scan.female > rows["unrelated"].max() + rows["pool_size"].max():
-        basis += " It assumes that your other sentences have no effect, which was not tested at that size."
-    return basis
