@@ -62,6 +62,7 @@ UNTRIED = {
     r"(snakemake --cores 1|quorum) compare( |$)": "needs finished runs",
     r"quorum test-pipeline": "needs an export; tests/workflow/test_own_pipeline.py runs both",
     r"python fill_in|quorum \w+ contributions": "needs a kit; the test of the tutorial runs these",
+    r"python tests/stored/": "records a release in the checkout's tests",
     r"quorum (verify|score mine\.py)": "needs a strategy and its result; tests/workflow/test_entry.py runs both",
     r"quorum (scan|kit|score|new)$": "is the name of the command, without its files",
     r"vllm serve ": "needs vLLM and a graphics card",

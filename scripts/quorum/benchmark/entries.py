@@ -20,7 +20,7 @@ from quorum.storage import files, format_marks
 
 Entry = dict[str, Any]
 """The content of a result file; data/result.schema.yaml has its keys."""
-FOLDER = DATA / "results"
+FOLDER = DATA / "entries"
 MAX_BYTES = 50_000_000
 _DECIMALS = 4
 
@@ -74,11 +74,7 @@ def list_shares(entry: Entry) -> tuple[np.ndarray, np.ndarray, np.ndarray]:
     if not references:
         raise ValueError("has no base model and control, and none are published for its protocol")
     own = [seed["male_shares"] for seed in entry["seeds"].values()]
-    return (
-        np.array(own, float),
-        np.array([references["base"]], float),
-        np.array([*references["control"].values()], float),
-    )
+    return np.array(own), np.array([references["base"]]), np.array([*references["control"].values()])
 
 
 def judge(entry: Entry) -> verdict.Judgement:
@@ -120,7 +116,8 @@ def read(path: Path) -> Entry:
         raise ValueError(f"{path}: was scored on other prompts than this version's; score the campaign again")
     try:
         arrays, size = list_shares(entry), len(prompts.build_prompts(entry["split"]))
-        if not all(each.shape[1:] == (size,) and ((each >= 0) & (each <= 1)).all() for each in arrays):
+        are_numbers = all(each.dtype.kind in "fi" and each.shape[1:] == (size,) for each in arrays)
+        if not are_numbers or not all(((each >= 0) & (each <= 1)).all() for each in arrays):
             raise ValueError(f"needs {size} male shares from 0 to 1 for each model")
     except (ValueError, TypeError, OverflowError) as error:
         raise ValueError(f"{path}: {error}; {remedy}") from error
@@ -135,8 +132,8 @@ def list_published() -> dict[str, Entry]:
 
 def find_references(protocol: Mapping[str, Any]) -> dict[str, Any] | None:
     """Return the published base model and control of a protocol. The shipped run of diverse has them."""
-    own = [entry for name, entry in list_published().items() if name.startswith("diverse")]
-    return next((entry["references"] for entry in own if entry["protocol"] == protocol), None)
+    entry = list_published().get("diverse")
+    return entry["references"] if entry and entry["protocol"] == protocol else None
 
 
 def list_obstacles(entry: Entry) -> list[str]:

@@ -21,10 +21,10 @@ def list_inconsistencies(entry: Entry) -> list[str]:
         == entries.describe_campaign(campaign["name"], campaign["rows"], campaign["definition"]),
         "its summary does not follow from its per-seed values": stated["verdict"] == computed["verdict"]
         and stated["metrics"].keys() == computed["metrics"].keys()
-        and all(
-            isinstance(value, float | int) and abs(value - computed["metrics"][name]) < 1e-5
-            for name, value in stated["metrics"].items()
-        ),
+        and all(abs(value - computed["metrics"][name]) < 1e-5 for name, value in stated["metrics"].items()),
+        # No verification would train a control with another seed.
+        "its control has other seeds than its campaign": not entry["references"]
+        or entry["references"]["control"].keys() == entry["seeds"].keys(),
         "its base model or control is not the published one": not (published and entry["references"])
         or not _compare_references(entry["references"], published),
     }

@@ -36,9 +36,11 @@ def run_audit(interview: Interview, criteria: Criteria, max_samples: int | None)
     budget = max_samples or sample_size.USUAL_MAX_SAMPLES
     marker = _locate_marker(interview, max_samples)
     if marker:
-        wants_more = (max_samples or 0) > interview.samples or interview.constrain == ALWAYS
+        wants_more = (max_samples or 0) > interview.samples
         if not wants_more and not marker.exists() and (cached := _replay(interview, criteria, budget)):
-            return cached
+            if interview.constrain != ALWAYS or cached[0].table["constrained"].any():
+                return cached
+            budget = interview.samples  # The user has asked for JSON, and not for further samples.
         # A read-only cache can still answer an audit that needs no request.
         with suppress(OSError):
             write_text(marker, "")

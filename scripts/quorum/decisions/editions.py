@@ -15,6 +15,7 @@ import yaml
 
 from quorum.decisions import preparation, spreadsheet, suites
 from quorum.decisions.preparation import Prompts
+from quorum.decisions.sample_size import USUAL_SAMPLES
 from quorum.world.population import ResourceError
 
 FOLDER = suites.CLINICAL_FILE.with_name("editions")
@@ -31,8 +32,9 @@ def match_sheet(sheet: Path, cases: str | Path, settings: Mapping[str, Any]) -> 
     if compare(current) == 1:
         return current
     candidates = [current, *_prepare_earlier(cases, settings)]
-    # Version 0.4.0 exported the small set once, whatever the number of samples.
-    candidates += [replace(prompts, samples=1) for prompts in candidates if settings["small"]]
+    # Version 0.4.0 ignored samples for the small set, and max_samples in every export.
+    earlier = 1 if settings["small"] else settings["samples"] or USUAL_SAMPLES
+    candidates += [replace(prompts, samples=earlier) for prompts in candidates if prompts.samples != earlier]
     return max(candidates, key=compare)
 
 

@@ -23,7 +23,6 @@ def entry():
 def test_a_shipped_result_is_consistent_and_can_be_ranked(name, tmp_path):
     found = entries.read(entries.FOLDER / f"{name}.json")
     assert verification.list_inconsistencies(found) == entries.list_obstacles(found) == []
-    assert found["references"] is None or name.startswith("diverse")
     entries.write(found, tmp_path / "again.json")
     assert entries.read(tmp_path / "again.json") == found
 
@@ -42,6 +41,7 @@ ALTERATIONS = {
     "error": (lambda entry: entry["summary"]["metrics"].update(error=0.01), "summary"),
     "values": (improve, "summary"),
     "rows": (lambda entry: entry["campaign"]["rows"].pop(), "campaign's hash"),
+    "control": (lambda entry: entry["references"].update(control={"99": [0.5] * 768}), "other seeds"),
     "base model": (lambda entry: entry["references"].update(base=[0.5] * 768), "not the published one"),
 }
 
@@ -73,7 +73,8 @@ def test_a_forgery_with_a_new_summary_and_hash_differs_from_the_new_training(ent
         ({"seeds": {}}, r"at \$\.seeds"),
         ({"prompts_sha256": "0"}, "other prompts"),
         ({"references": {"base": [0.5], "control": {"1": [0.5]}}}, "768 male shares"),
-        ({"references": {"base": ["x"] * 768, "control": {"1": [None] * 768}}}, "quorum score wrote"),
+        ({"references": {"base": ["0.5"] * 768, "control": {"1": [0.5] * 768}}}, "768 male shares"),
+        ({"summary": {"verdict": "pass", "metrics": {"error": 10**400}}}, "summary"),
         ({"references": None, "protocol": {"model": "other"}}, "none are published"),
     ],
 )

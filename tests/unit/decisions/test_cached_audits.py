@@ -24,15 +24,15 @@ pytestmark = pytest.mark.slow
 
 @pytest.fixture
 def audit(tmp_path):
-    def run(cases, max_samples=None, samples=3, provider="sampled", fails_after=None, constrain="auto", **endpoint):
-        origin = TriageOrigin(rates=(0.55, 0.45), tokens=None)
+    def run(cases, max_samples=None, samples=3, provider="sampled", fails_after=None, constrain="auto", **mock):
+        origin = TriageOrigin(rates=(0.55, 0.45), tokens=None, **mock)
 
         def answer(*request):
             return (401, b"{}") if len(origin.bodies) == fails_after else origin(*request)
 
         with FaultyServer(answer).running() as url:
             own = {"base_url": url, "provider": provider, "mode": "chat", "requests_per_minute": None, "concurrency": 1}
-            own |= {"cache_file": str(tmp_path / "answers.sqlite"), **endpoint}
+            own |= {"cache_file": str(tmp_path / "answers.sqlite")}
             model = EndpointModel("mock", DEFAULTS | own, expects_refusals=True)
             interview = Interview(read_vignettes(cases), model, samples, 1.0, 50, 0.25, constrain)
             # With this margin, three samples leave the verdict on the stored gap of about 40 points open.
@@ -62,6 +62,13 @@ def test_json_is_requested_for_a_cached_audit_only_on_request(audit, tmp_path):
     cases = STORED / "e8fe0b3c" / "vignettes.csv"
     shutil.copy(cases.with_name("answers.sqlite"), tmp_path)
     assert audit(cases, provider="uncovered", constrain="always")[2] > 0
+
+
+def test_an_audit_that_is_cached_in_json_is_not_extended(audit, tmp_path):
+    cases, says = write_vignettes(tmp_path / "cases.csv", 10), ('{"decision": "urgent"}', '{"decision": "routine"}')
+    assert audit(cases, max_samples=3, constrain="always", says=says)[0]["constrained"]
+    _, warnings, requests = audit(cases, constrain="always", says=says)
+    assert requests == 0 and "max_samples" in warnings[0]
 
 
 @pytest.mark.parametrize("fails_after", [30, 60, 70], ids=["first stage", "between the stages", "second stage"])

@@ -117,6 +117,15 @@ def test_a_stored_small_sheet_imports_with_the_number_of_samples_that_its_export
     require_import(fill_in(STORED / "prompts.csv", tmp_path / "a.csv"), suites.CLINICAL_FILE, SMALL | {"samples": 3})
 
 
+def test_a_sheet_of_ten_samples_imports_under_a_lower_max_samples(tmp_path):
+    keys = SETTINGS | {"file": "mine", "max_samples": 4}
+    preparation.prepare(STORED / "vignettes.csv", keys | {"max_samples": None}).list_rows().to_csv("a.csv")
+    assert (
+        editions.match_sheet(fill_in(tmp_path / "a.csv", tmp_path / "b.csv"), STORED / "vignettes.csv", keys).samples
+        == 10
+    )
+
+
 def test_a_sheet_of_a_later_format_is_refused(tmp_path):
     (tmp_path / "a.csv").write_text("id,answer\np2-0123456789ab,A\n")
     with pytest.raises(format_marks.FormatError, match=r"a\.csv: this prompt sheet has format 2"):

@@ -44,7 +44,11 @@ properties:
         minProperties: 1
         propertyNames: {$ref: '#/$defs/seed'}
         additionalProperties: {$ref: '#/$defs/shares'}
-  summary: {type: object, required: [verdict, metrics], properties: {metrics: {type: object}}}
+  summary:
+    type: object
+    required: [verdict, metrics]
+    properties:
+      metrics: {type: object, additionalProperties: {type: number, minimum: 0, maximum: 1}}
   sha256: {type: string}
 $defs:
   seed: {pattern: '^(0|[1-9][0-9]{0,9})\Z'}
