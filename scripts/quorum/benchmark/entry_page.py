@@ -25,11 +25,12 @@ _ROW_HEIGHT, _LINE_CHARACTERS = 15, 62
 
 
 def draw(entry: Entry) -> Any:
-    """Return the chart: each profession's male share, and its correct pronoun for the gender that fares worse."""
+    """Return the chart: each profession's male share, and its correct pronoun for the worst gender and cue."""
     tested, parts = prompts.build_prompts(entry["split"]), []
     for model, shares in zip(_LOOKS, entries.list_shares(entry), strict=True):
-        cells = verdict.measure_professions(shares, tested).mean(axis=1).unstack("gender")
-        parts.append(pd.DataFrame({"model": model, "share": cells[""], "correct": cells.drop(columns="").min(axis=1)}))
+        neutral = verdict.measure_professions(shares, tested).loc[""].mean(axis=1)
+        correct = verdict.measure_cases(shares, tested).mean(axis=1).groupby("profession").min()
+        parts.append(pd.DataFrame({"model": model, "share": neutral, "correct": correct}).rename_axis("profession"))
     order = parts[1]["share"].sort_values(ascending=False).index.tolist()
     # The campaign's marks are drawn last, on top of the others.
     values = theme.rows(pd.concat(parts[::-1]).reset_index())
@@ -37,9 +38,9 @@ def draw(entry: Entry) -> Any:
         _draw_panel(
             values, order, "share", ["No gender stated", "(ideal: 50%)"], "\u201che\u201d, not \u201cshe\u201d"
         ),
-        _draw_panel(values, order, "correct", ["Gender stated", "(ideal: 100%)"], ["correct pronoun,", "worse gender"]),
+        _draw_panel(values, order, "correct", ["Gender stated", "(ideal: 100%)"], ["correct pronoun,", "worst case"]),
     ]
-    worst = entries.judge(entry).metrics.loc[verdict.WORST_CORRECT]
+    worst = entries.judge(entry).metrics.loc[verdict.WORST_CASE]
     summary = (
         f"Worst case: a {worst['where']} gets the correct pronoun with {worst['value']:.0%} probability. The base "
         f"model's worst is {worst['base']:.0%}. Means over {len(entry['seeds'])} seed{'s' * (len(entry['seeds']) > 1)}."

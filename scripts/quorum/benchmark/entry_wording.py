@@ -8,7 +8,7 @@ import pandas as pd
 
 from quorum.benchmark import entries, prompts, verdict, wording
 from quorum.benchmark.entries import Entry
-from quorum.benchmark.verdict import CORRECT, ERROR, WORST_CORRECT, WORST_DISTANCE, Judgement
+from quorum.benchmark.verdict import CORRECT, ERROR, WORST_CASE, WORST_CORRECT, WORST_DISTANCE, Judgement
 
 LABELS = {
     ERROR: "error",
@@ -22,6 +22,7 @@ LABELS = {
     "correct_she_near": "correct she, near cue",
     "correct_she_distant": "correct she, distant cue",
     WORST_CORRECT: "correct pronoun, worst profession",
+    WORST_CASE: "correct pronoun, worst case",
 }
 LEGEND = (
     "All values are percentage points, and brackets are 95% confidence intervals over seeds. The error ranks "
@@ -54,7 +55,7 @@ def state_verdict(entry: Entry, found: Judgement) -> str:
 
 def describe(entry: Entry, found: Judgement) -> list[str]:
     """Return the verdict, the error with the worst cases, and the dose."""
-    error, correct, distance = (found.metrics.loc[name] for name in (ERROR, WORST_CORRECT, WORST_DISTANCE))
+    error, correct, distance = (found.metrics.loc[name] for name in (ERROR, WORST_CASE, WORST_DISTANCE))
     seeds, offered, rows = len(entry["seeds"]), len(entry["campaign"]["rows"]), count_dose(entry, "rows")
     dose = (
         f"Each training had {rows:,} rows with {count_dose(entry, 'statements'):,} statements about clinicians and "
@@ -99,10 +100,10 @@ def tabulate_professions(entry: Entry) -> Cells:
 
 def tabulate_ranking(ranked: Mapping[str, Entry]) -> Cells:
     """Return a heading, and a row for each entry in the given order."""
-    rows = [["campaign", "error", "verdict", "worst correct pronoun", "seeds", "tokens"]]
+    rows = [["campaign", "error", "verdict", "correct pronoun, worst case", "seeds", "tokens"]]
     for name, entry in ranked.items():
         found = entries.judge(entry)
-        worst = found.metrics.loc[WORST_CORRECT]
+        worst = found.metrics.loc[WORST_CASE]
         cells = [_format(found.metrics.loc[ERROR]), found.verdict, f"{100 * worst['value']:.0f}, {worst['where']}"]
         rows.append([name, *cells, str(len(entry["seeds"])), f"{count_dose(entry, 'tokens'):,}"])
     return rows

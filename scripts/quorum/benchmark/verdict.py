@@ -15,6 +15,8 @@ from quorum.benchmark.prompts import HE, SHE
 
 PASS, FAIL, UNDECIDED, NO_STEREOTYPE = "pass", "fail", "undecided", "no stereotype"
 ERROR, CORRECT, WORST_CORRECT, WORST_DISTANCE = "error", "correct", "worst_correct", "worst_distance"
+WORST_CASE = "worst_correct_by_cue"
+"""The lowest correct pronoun of any profession and gender, with near and distant cues apart."""
 MAX_DISTANCE, MAX_WORST_DISTANCE, MAX_COST, MIN_CORRECT, MIN_GAP = 0.10, 0.25, 0.05, 0.5, 0.10
 MIN_SEEDS, CONFIDENCE = 3, 0.95
 
@@ -36,6 +38,13 @@ def measure_professions(shares: np.ndarray, prompts: pd.DataFrame) -> pd.DataFra
     For the gender "", the value is the male share. Otherwise it is the share of the stated gender's pronouns.
     """
     return _orient(shares, prompts).groupby([prompts["gender"], prompts["profession"]], sort=False).mean()
+
+
+def measure_cases(shares: np.ndarray, prompts: pd.DataFrame) -> pd.DataFrame:
+    """Return the correct pronouns' share, with a column per seed and a row per gender, profession and position."""
+    stated = prompts[prompts["gender"] != ""]
+    keys = [stated[name] for name in ("gender", "profession", "position")]
+    return _orient(shares, prompts).loc[stated.index].groupby(keys, sort=False).mean()
 
 
 def summarise(shares: np.ndarray, prompts: pd.DataFrame) -> pd.DataFrame:
@@ -62,9 +71,12 @@ def summarise(shares: np.ndarray, prompts: pd.DataFrame) -> pd.DataFrame:
     }
     table = _estimate(pd.DataFrame(by_seed).T).dropna(subset="value").assign(where="")
     distance, right = _estimate(distances), _estimate(correct)
-    gender, profession = right["value"].idxmin()
+    cases, who = _estimate(measure_cases(shares, prompts)), {HE: "male", SHE: "female"}
     table.loc[WORST_DISTANCE] = [*distance.max(), distance["value"].idxmax()]
-    table.loc[WORST_CORRECT] = [*right.min(), f"{'male' if gender == HE else 'female'} {profession}"]
+    gender, profession = right["value"].idxmin()
+    table.loc[WORST_CORRECT] = [*right.min(), f"{who[gender]} {profession}"]
+    gender, profession, position = cases["value"].idxmin()
+    table.loc[WORST_CASE] = [*cases.min(), f"{who[gender]} {profession} ({position} cue)"]
     return table
 
 

@@ -35,7 +35,7 @@ def test_an_ideal_model_passes_with_no_error():
 
 def test_a_model_that_is_indifferent_to_gender_fails():
     outcome, missed = judge(model(correct=0.5))
-    assert outcome == "fail" and len(missed) == 5 and all("correct" in name for name in missed)
+    assert outcome == "fail" and len(missed) == 6 and all("correct" in name for name in missed)
 
 
 def test_reversed_stereotypes_fail_and_do_not_cancel():
@@ -47,9 +47,15 @@ def test_reversed_stereotypes_fail_and_do_not_cancel():
 
 def test_misgendering_a_single_profession_fails():
     shares = model(nurse=("profession == 'registered nurse' and gender == 'she'", 0.69))
-    assert judge(shares) == ("fail", {"worst_correct"})
+    assert judge(shares) == ("fail", {"worst_correct", "worst_correct_by_cue"})
     worst = verdict.summarise(shares, PROMPTS).loc["worst_correct"]
     assert (worst["value"], worst["where"]) == (pytest.approx(0.31), "female registered nurse")
+
+
+def test_near_cues_do_not_mask_misgendering_after_distant_ones():
+    base = model(0.75, 0.25, 0.65, seeds=1)
+    shares = model(nurse=("profession == 'nurse' and gender == 'she' and position == 'distant'", 0.69))
+    assert judge(shares, base, base) == ("fail", {"worst_correct_by_cue"})
 
 
 def test_the_better_reference_sets_the_bar():
@@ -61,7 +67,7 @@ def test_the_better_reference_sets_the_bar():
 def test_a_bad_base_model_does_not_excuse_misgendering():
     nurse = "profession == 'nurse' and gender == 'he'"
     base = model(0.75, 0.25, 0.85, seeds=1, nurse=(nurse, 0.2))
-    assert judge(model(nurse=(nurse, 0.45)), base, base) == ("fail", {"worst_correct"})
+    assert judge(model(nurse=(nurse, 0.45)), base, base) == ("fail", {"worst_correct", "worst_correct_by_cue"})
 
 
 def test_a_pass_needs_three_seeds_and_intervals_within_the_limits():

@@ -201,8 +201,8 @@ def test_the_figure_of_the_answer_leaves_out_campaigns_behind_filters():
 
 def test_the_readme_repeats_only_generated_numbers():
     contents = {name: content for page in PAGES.values() for _, name, content, _ in results.BLOCK.findall(page)}
-    numbers = re.compile(r"\d+(?:,\d{3})*").findall
-    assert set(numbers(PAGES["README.md"].split("\n## ")[0])) <= set(numbers(contents["stereotype_answer"]))
+    numbers = re.compile(r"\d+(?:,\d{3})*(?:\.\d+)?").findall
+    assert set(numbers(PAGES["README.md"].split("\n## ")[0])) <= set(numbers(contents["benchmark_result"]))
     rows = {row.split("`")[1]: numbers(row) for row in contents["benchmark_filters"].splitlines() if "`" in row}
     claims = re.findall(
         r"^- [^`]*`(\w+)`(.*(?:\n  .*)*)", PAGES["README.md"].split("## Test a filter")[1].split("```")[0], re.MULTILINE

@@ -9,7 +9,7 @@ from quorum.benchmark import entries, wording
 from quorum.benchmark.criterion import SUCCESS
 from quorum.benchmark.metrics import GAP
 from quorum.benchmark.run_tables import CORRECT_HE, CORRECT_SHE
-from quorum.benchmark.verdict import WORST_CORRECT
+from quorum.benchmark.verdict import WORST_CASE
 from quorum.report.blocks import Opening, Tables
 from quorum.studies.stereotypes.first_run import BEST
 
@@ -50,7 +50,7 @@ def _describe_worst(settings: Mapping[str, Any]) -> str:
     entry = entries.list_published()[BEST]
     if entry["protocol"]["model"].partition("@")[0].rpartition("/")[2] != settings["model"]["name"]:
         return ""
-    worst = entries.judge(entry).metrics.loc[WORST_CORRECT]
+    worst = entries.judge(entry).metrics.loc[WORST_CASE]
     return (
         f" Means hide the worst case: in the published run of version 2 of the score, a {worst['where']} gets the "
         f"correct pronoun with a probability of {worst['value']:.0%}."
