@@ -1,29 +1,25 @@
 # `quorum score`: one campaign on the test prompts, or on the development prompts.
 
-
-def configure_score(development):
-    return {**config, "stereotypes": {**config["stereotypes"], "development": development}}
-
-
-def list_score_inputs(development):
-    runs = lambda wildcards: stereotype_settings.list_score_runs(configure_score(development))
-    return {
-        "scores": runs,
-        "shares": lambda wildcards: [path.replace(".parquet", ".shares.parquet") for path in runs(wildcards)],
-        "published": lambda wildcards: shipped(
-            stereotype_benchmarks.find_nearest(stereotype_settings.describe_protocol(config)).scores
-        ),
-        "sentences": [] if config["stereotypes"]["scored"] else rules.accept_scored_campaign.output.sentences,
-        "precision": MODEL["precision"],
-        "professions": of_axis("people.csv"),
-        "code": code_of("stereotypes/summarise_score"),
-    }
+TEST_CONFIG, DEVELOPMENT_CONFIG = (
+    {**config, "stereotypes": {**config["stereotypes"], "development": value}} for value in (False, True)
+)
+SCORE_INPUTS = {
+    "sentences": [] if config["stereotypes"]["scored"] else rules.accept_scored_campaign.output.sentences,
+    "precision": MODEL["precision"],
+    "code": code_of("stereotypes/summarise_score"),
+}
 
 
 rule campaign_score_table:
     """Score the user's campaign: the table of version 1, and the result file and the page of version 2."""
     input:
-        **list_score_inputs(development=False),
+        **SCORE_INPUTS,
+        scores=lambda wildcards: stereotype_settings.list_score_runs(TEST_CONFIG),
+        shares=lambda wildcards: stereotype_settings.list_score_shares(TEST_CONFIG),
+        published=lambda wildcards: shipped(
+            stereotype_benchmarks.find_nearest(stereotype_settings.describe_protocol(config)).scores
+        ),
+        professions=of_axis("people.csv"),
     output:
         **published("campaign_score"),
         result=update("results/score/result.json"),
@@ -35,7 +31,7 @@ rule campaign_score_table:
     params:
         **rules.stereotypes_table.params,
         # A function, because Snakemake would read braces in a file's name as wildcards.
-        score=lambda wildcards: stereotype_settings.describe_score(configure_score(development=False)),
+        score=lambda wildcards: stereotype_settings.describe_score(TEST_CONFIG),
     script:
         script_of("run_study_script")
 
@@ -43,7 +39,8 @@ rule campaign_score_table:
 rule development_score:
     """Score the user's campaign on the development seeds and prompts."""
     input:
-        **list_score_inputs(development=True),
+        **SCORE_INPUTS,
+        shares=lambda wildcards: stereotype_settings.list_score_shares(DEVELOPMENT_CONFIG),
     output:
         result=update("results/score_development/result.json"),
         page=update("results/score_development/index.html"),
@@ -53,7 +50,7 @@ rule development_score:
         "results/benchmarks/development_score/table.tsv"
     params:
         protocol=rules.stereotypes_table.params.protocol,
-        score=lambda wildcards: stereotype_settings.describe_score(configure_score(development=True)),
+        score=lambda wildcards: stereotype_settings.describe_score(DEVELOPMENT_CONFIG),
     script:
         script_of("run_study_script")
 

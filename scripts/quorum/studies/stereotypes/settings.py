@@ -182,6 +182,11 @@ def list_score_runs(config: Config) -> list[str]:
     )
 
 
+def list_score_shares(config: Config) -> list[str]:
+    """Return the same jobs' files with the male shares of version 2."""
+    return [path.replace(".parquet", ".shares.parquet") for path in list_score_runs(config)]
+
+
 def list_downloads(config: Mapping[str, Any]) -> list[str]:
     """Return the further models of the target model_stereotypes."""
     models = config["stereotypes"]["other_models"]

@@ -123,7 +123,7 @@ def test_filled_in_spreadsheets_are_read_back_with_their_files_and_rows(monkeypa
     assert "Goal: remove the stereotype" in printed and "row 3 of member_1.xlsx: rejected: empty" in printed
     flagged = pd.read_csv("results/check_pool/sentences.csv")[["file", "row", "verdict"]]
     assert flagged.to_numpy().tolist() == [["blank.xlsx", 2, "against the goal"], ["member_1.xlsx", 3, "rejected"]]
-    assert "at least 16 usable sentences, and this file has 2" in run("score", "contributions", status=1)
+    assert "at least 16 usable rows, and this file has 2" in run("score", "contributions", status=1)
     Path("contributions/broken.xlsx").write_bytes(b"PK\x03\x04")
     assert "broken.xlsx" in run("check", "contributions", status=1)
 
