@@ -64,6 +64,8 @@ rule accept_scored_campaign:
         "results/logs/accept_scored_campaign.log",
     benchmark:
         "results/benchmarks/accept_scored_campaign/table.tsv"
+    # Before the control's training, because it may refuse the campaign.
+    priority: 5
     params:
         axis=AXIS.counting,
         columns=config["collective"]["pool_columns"],
