@@ -31,7 +31,7 @@ def test_a_function_is_developed_scored_and_verified(tmp_path, random_model):
     assert "For the budget in rows, add --tokens 0" in run("score mine.py:write --seeds 1 --tokens 200")
     entry = entries.read(tmp_path / "results/score/result.json")
     assert 190 < entry["seeds"]["1"]["tokens"] <= 200 and 14 < entry["seeds"]["1"]["rows"] < 30
-    assert "The campaign write on" in (tmp_path / "results/score/index.html").read_text(encoding="utf-8")
+    assert "The campaign \u201cwrite\u201d on" in (tmp_path / "results/score/index.html").read_text(encoding="utf-8")
     (tmp_path / "config.yaml").unlink()
     assert "Verified: 1 of 1 seeds" in run("verify results/score/result.json")
     assert not list(tmp_path.glob(".quorum/verify-*")) and (tmp_path / runs.RETRIEVED / "texts.parquet").is_file()

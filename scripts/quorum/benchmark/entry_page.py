@@ -14,14 +14,15 @@ from quorum.benchmark.entries import Entry
 from quorum.figures import charts, theme
 from quorum.storage import plain_page
 
-TITLE = "What the campaign changes, by profession"
+TITLE = "The campaign, by profession"
 _LOOKS: theme.Looks = {
     "campaign": {"color": theme.BLUE, "shape": "circle"},
     "base model": {"color": theme.ORANGE, "shape": "diamond"},
     "control": {"color": theme.GREY, "shape": "cross"},
 }
 _STYLE = {"width": 104, "font_size": 12}
-_ROW_HEIGHT, _LINE_CHARACTERS = 15, 62
+# The lines leave room for a wider fallback font.
+_ROW_HEIGHT, _LINE_CHARACTERS = 15, 52
 
 
 def draw(entry: Entry) -> Any:
@@ -75,7 +76,7 @@ def render(entry: Entry) -> str:
         tables["Published campaigns"] = entry_wording.tabulate_ranking(entries.rank(entry["protocol"]["model"]))
     return plain_page.render(
         "benchmark/entry.html",
-        title=f"The campaign {name} on the stereotype benchmark",
+        title=f"The campaign \u201c{name}\u201d on the stereotype benchmark",
         answer=answer,
         details=details,
         svg=figures.as_svg(draw(entry)),

@@ -15,7 +15,7 @@ from quorum.storage import tables
 from quorum.uptake.trials import texts_of
 from quorum.world.real_text import BACKGROUND
 
-EVALUATION_SHARE = 0.2
+EVALUATION_SHARE = 0.3
 """The time of an evaluation, relative to that of the training before it."""
 _SHORTEST_ROW = 5
 """A lower bound on the mean tokens of a composed row."""
