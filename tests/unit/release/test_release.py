@@ -506,6 +506,7 @@ SCHEMA = settings.read(ROOT / "config" / "schema.yaml")
 TOLD = {
     "filter_study.own.column",
     "stereotypes.scaling.campaign",
+    "stereotypes.scored",
     "vignettes.control",
     "vignettes.label",
     "vignettes.small_groups[]",
