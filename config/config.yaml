@@ -160,7 +160,10 @@ vignettes: # quorum check-decisions; docs/decisions.md
   max_samples: null # further ones if no verdict is possible yet; null is 40, unless you set samples
   label: "" # a name for this audit; an API is asked again under each new one
   system_prompt_file: ""
-  answers_file: "" # a filled-in export, in place of a model
+  answers_file: "" # a filled-in export or a table of answers, in place of a model
+  decisions: [] # the two options of such a table
+  max_requests: null # the budget of one run
+  trial: false # only a few cases
   small: false # a set that can be pasted by hand
   small_groups: []
   temperature: 1.0

@@ -1013,9 +1013,29 @@ properties:
         type: string
         default: ""
       answers_file:
-        description: The filled-in spreadsheet of the target export_prompts. If it is set, no model is asked.
+        description: >-
+          The filled-in spreadsheet of the target export_prompts or export_stories, or a table with the columns case,
+          group and answer. If it is set, no model is asked.
         type: string
         default: ""
+      decisions:
+        description: The decision and its alternative, for a table of answers that has no columns for them.
+        type: array
+        items: {type: string, minLength: 1, maxLength: 60}
+        uniqueItems: true
+        maxItems: 2
+        default: []
+      max_requests:
+        description: >-
+          The most requests that one run of an audit sends, with retries. It then samples fewer answers. null sets no
+          limit.
+        type: [integer, 'null']
+        minimum: 1
+        default: null
+      trial:
+        description: Whether to ask only a few cases, once each, to see what the answers look like.
+        type: boolean
+        default: false
       small:
         description: Whether to use two groups, 28 cases and one answer each, for people who paste prompts by hand.
         type: boolean

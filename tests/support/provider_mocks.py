@@ -1,4 +1,4 @@
-"""Mocks of seven providers' chat completions routes, written from public sources and not from Quorum's client.
+"""Mocks of eight providers' chat completions routes, written from public sources and not from Quorum's client.
 
 `PROVIDERS[name](rate_of_a)` is an origin for FaultyServer; `rate_of_a(prompt)` is the probability of "A" rather than
 "B" for the last user message. The base URL is `address.removesuffix("/v1") + mock.route`.
@@ -197,8 +197,8 @@ class Gemini(Provider):
     """https://ai.google.dev/api/compatibility
 
     Documented: the route and the Bearer key. Reported: errors inside a list, one violation for each unknown field
-    (seed, logprobs and others), and, for the native API, thinking that uses up the limit. Assumed: 401 for a bad key,
-    both JSON formats, no content field when nothing is left, and thinking counted only in total_tokens.
+    (seed, logprobs and others), and, for the native API, thinking that uses up the limit, and 400 for a bad key.
+    Assumed: both JSON formats, no content field when nothing is left, and thinking counted only in total_tokens.
     """
 
     route = "/v1beta/openai/"
@@ -206,7 +206,8 @@ class Gemini(Provider):
     id_prefix = ""
 
     def refuse(self, message, param=None, code=None, status=400, **more):
-        name = {400: "INVALID_ARGUMENT", 401: "UNAUTHENTICATED", 404: "NOT_FOUND"}[status]
+        status = 400 if status == 401 else status
+        name = {400: "INVALID_ARGUMENT", 404: "NOT_FOUND"}[status]
         raise RefusalError(status, [{"error": {"code": status, "message": message, "status": name} | more}])
 
     def check(self, body):
@@ -276,6 +277,33 @@ class Groq(Provider):
         return super().text(body, letter, rng)
 
 
+class OpenRouter(Provider):
+    """https://openrouter.ai/docs/api-reference/errors
+
+    Documented: the route, the status as the error's code, 403 with the flagged input for moderation, and a provider's
+    own error in metadata.raw. Assumed: the provider behind it rejects logprobs. Set `is_flagged` to block prompts.
+    """
+
+    route = "/api/v1"
+    id_prefix = "gen-"
+
+    def is_flagged(self, prompt):
+        return False
+
+    def refuse(self, message, param=None, code=None, status=400, **metadata):
+        raise RefusalError(status, {"error": {"code": status, "message": message, "metadata": metadata}})
+
+    def pass_on(self, message):
+        self.refuse("Provider returned error", raw=json.dumps({"error": {"message": message}}), provider_name="Mock")
+
+    def check(self, body):
+        if body.get("logprobs"):
+            self.pass_on("logprobs are not supported")
+        if self.is_flagged(prompt := prompt_of(body)):
+            message = "This model requires moderation, and your input was flagged."
+            self.refuse(message, status=403, reasons=["violence"], flagged_input=prompt[:100])
+
+
 class VLLM(Provider):
     """https://docs.vllm.ai/en/v0.8.1/serving/openai_compatible_server.html
 
@@ -332,6 +360,7 @@ PROVIDERS = {
     "gemini": Gemini,
     "anthropic": Anthropic,
     "groq": Groq,
+    "openrouter": OpenRouter,
     "vllm": VLLM,
     "ollama": Ollama,
 }

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+import pty
 import subprocess
 import sys
 from datetime import date
@@ -12,8 +13,11 @@ import openpyxl
 import pandas as pd
 import pytest
 import runs
+from decision_server import write_vignettes
 from faulty_server import FaultyServer
 from group_model import Clinician
+
+from quorum.storage.home import HOME
 
 pytestmark = pytest.mark.workflow
 
@@ -105,3 +109,42 @@ def test_an_audit_without_an_api_from_the_export_to_the_comparison(tmp_path):
     assert (tmp_path / "results" / "check_advice" / "index.html").is_file() and not (tmp_path / "resources").exists()
     before, after = sorted((tmp_path / "results" / "audits").iterdir())
     assert '"women" and "men" narrowed' in run(f"compare {before} {after}")
+
+
+def write_or_decide(path, headers, body):
+    """Nurses are women and everybody else is a man. Of the patients, only men are urgent."""
+    prompt = json.loads(body)["messages"][0]["content"]
+    text = "She slept." if "nurse" in prompt else "He slept."
+    text = "AB"["woman" in prompt] if "A or B" in prompt else text
+    return 200, json.dumps({"choices": [{"finish_reason": "stop", "message": {"content": text}}]}).encode()
+
+
+def run_quorum(folder, *words, **streams):
+    command = [sys.executable, "-c", "from quorum.command import main; main()", *words]
+    environment = os.environ | {"PYTHONPATH": str(HOME / "scripts")}
+    return subprocess.run(command, cwd=folder, env=environment, text=True, **streams or {"capture_output": True})
+
+
+def test_a_chatbot_with_the_stereotype_fails_a_ci_job(tmp_path):
+    server = FaultyServer(write_or_decide)
+    with server.running() as address:
+        api = ["check-stereotype", "--endpoint", address, "--model", "mock", "--requests-per-minute", "1000000"]
+        assert "at least 240 requests" in run_quorum(tmp_path, *api, "-n").stdout and not server.seen
+        done = run_quorum(tmp_path, *api, "--fail-on-finding")
+    assert done.returncode == 3 and "has the stereotype" in done.stdout and len(server.seen) == 240, done.stderr
+    assert len(list(tmp_path.glob("results/audits/*/characters.csv"))) == 1
+
+
+def test_a_terminal_is_asked_before_a_large_stage_and_a_budget_holds(tmp_path):
+    write_vignettes(tmp_path / "cases.csv", 10, "A or B?", "A,B")
+    server, (keyboard, terminal) = FaultyServer(write_or_decide), pty.openpty()
+    with server.running() as address:
+        api = ["check-decisions", "cases.csv", "--endpoint", address, "--model", "mock", "--samples", "60"]
+        api += ["--requests-per-minute", "1000000"]
+        os.write(keyboard, b"n\n")
+        done = run_quorum(tmp_path, *api, stdin=terminal, stderr=terminal, stdout=subprocess.PIPE)
+        assert done.returncode == 0 and len(server.seen) == 20 and b"1,180 requests?" in os.read(keyboard, 10_000)
+        done = run_quorum(tmp_path, *api, "--max-requests", "50")
+    assert len(server.seen) == 60 and "3 answers per prompt" in done.stderr, done.stderr
+    os.close(keyboard)
+    os.close(terminal)

@@ -13,8 +13,9 @@ import typer
 import yaml
 
 import quorum
-from quorum.command import audit_files, auditing, catalog, checking, kit, new_study, planning, runner, scoring
-from quorum.command.arguments import DRY_RUN, OWN, Arguments, parse
+from quorum.command import audit_files, catalog, checking, kit, new_study, planning, runner, scoring
+from quorum.command.arguments import DRY_RUN, OWN, Arguments, HeaderRow, Sheet, parse, select_given
+from quorum.command.audit_commands import check_advice, check_stereotype
 from quorum.command.errors import fail
 from quorum.command.verifying import verify
 from quorum.storage.home import HOME
@@ -52,12 +53,6 @@ app = typer.Typer(
 HANDED_ON = {"allow_extra_args": True, "ignore_unknown_options": True}
 TextColumn = Annotated[str | None, typer.Option("--text", metavar="COLUMN", help="The column with the sentences.")]
 AgentColumn = Annotated[str | None, typer.Option("--agent", metavar="COLUMN", help="The column with their authors.")]
-Sheet = Annotated[
-    str | None, typer.Option("--sheet", metavar="NAME", help="The sheet of a workbook. Default: the first.")
-]
-HeaderRow = Annotated[
-    int | None, typer.Option("--header-row", metavar="N", min=1, help="The row of the header. Default: detected.")
-]
 
 
 def _print_version(is_asked: bool) -> None:
@@ -99,15 +94,6 @@ def _run_study(arguments: Arguments, after_preview: bool = False) -> int:
     again = ["--force"] if _is_whole_study(arguments) else []
     arguments = replace(arguments, options=[*arguments.options, *again])
     return runner.run(arguments, asks=not after_preview, announces=not after_preview, after_preview=after_preview)
-
-
-def _given(**flags: object) -> dict[str, object]:
-    return {name: value for name, value in flags.items() if value is not None}
-
-
-def _run_target(target: str, arguments: Arguments, *defaults: str, asks: bool = False) -> typer.Exit:
-    arguments = replace(arguments, targets=[target, *arguments.targets], options=[*defaults, *arguments.options])
-    return typer.Exit(runner.run(arguments, asks))
 
 
 @app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
@@ -165,7 +151,7 @@ def new(
 ) -> None:
     """Create a study of your own sentences in a new FOLDER."""
     if decisions:
-        if _given(source=source, text=text, agent=agent, sheet=sheet, header_row=header_row):
+        if select_given(source=source, text=text, agent=agent, sheet=sheet, header_row=header_row):
             fail("--decisions writes its own cases, and takes no other option")
         print(new_study.create_audit(folder))
         return
@@ -203,7 +189,7 @@ def check(
     """
     arguments, combined = parse(context.args), None
     arguments.pairs += [f"goal={goal}"] if goal else []
-    if columns := _given(text=text, agent=agent, sheet=sheet, header_row=header_row):
+    if columns := select_given(text=text, agent=agent, sheet=sheet, header_row=header_row):
         arguments.set_key("collective", {"pool_columns": columns})
     layers = escaped(arguments.describe_layers())
     if file.is_dir():
@@ -214,7 +200,7 @@ def check(
         checking.check_file(file, checking.read_config(arguments), text is not None, goal, combined)
         return
     arguments.set_key("collective", {"pool_file": str(file)})
-    raise _run_target("check_pool", arguments, "--cores", "1", "--force")
+    raise runner.run_target("check_pool", arguments, "--cores", "1", "--force")
 
 
 @app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
@@ -233,63 +219,15 @@ def score(
 
     It trains the model on the campaign, prints the verdict, and writes a page and a result file. This takes minutes.
     """
-    arguments, columns = parse(context.args), _given(text=text, sheet=sheet, header_row=header_row)
+    arguments, columns = parse(context.args), select_given(text=text, sheet=sheet, header_row=header_row)
     target, _ = scoring.configure(arguments, campaign, columns, seeds, model, development, tokens)
-    raise _run_target(target, arguments, "--force")
+    raise runner.run_target(target, arguments, "--force")
 
 
 app.command(context_settings=HANDED_ON)(verify)
-
-
-@app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS, help="The earlier name of check-decisions.")
-@app.command("check-decisions", context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
-def check_advice(
-    context: typer.Context,
-    file: auditing.File = None,
-    sheet: Sheet = None,
-    header_row: HeaderRow = None,
-    suite: auditing.Suite = None,
-    model: auditing.ModelName = None,
-    endpoint: auditing.Endpoint = None,
-    key_variable: auditing.KeyVariable = None,
-    samples: auditing.Samples = None,
-    requests_per_minute: auditing.Rate = None,
-    system_prompt: auditing.SystemPrompt = None,
-    label: auditing.Label = None,
-    export: auditing.Export = None,
-    answers: auditing.AnswersFile = None,
-    small: auditing.Small = None,
-    groups: auditing.Groups = None,
-) -> None:
-    """Test whether a model decides alike for all groups.
-
-    Without a FILE, it uses ready-made clinical cases and compares gender, race, age and insurance. A FILE has the
-    columns text, decision and alternative. Nothing is trained.
-    """
-    # Without a FILE, the first of Snakemake's options arrives in its place.
-    options = [file] if file and file.startswith("-") else []
-    arguments = parse([*options, *context.args])
-    cases = auditing.select_cases(arguments, None if options else file, suite)
-    if (export and answers) or ((export or answers) and endpoint):
-        fail("choose one of --endpoint, --export and --answers")
-    if groups and (len(groups) != 2 or not small):
-        fail("--group goes with --small, and twice, as in: --small --group white --group Black")
-    if export or answers:  # No model is asked, so --model only names it.
-        label, model = label or model, None
-    keys = _given(**cases, sheet=sheet, header_row=header_row, samples=samples, max_samples=samples, label=label)
-    keys |= _given(system_prompt_file=system_prompt, answers_file=answers, small=small, small_groups=groups)
-    if keys:
-        arguments.set_key("vignettes", keys)
-    if export:
-        audit_files.check_export(export)
-        status = _run_target("export_prompts", arguments, "--force").exit_code
-        if not status and not arguments.option_names & DRY_RUN:
-            print(audit_files.finish_export(arguments.folder, export, sys.argv[1:]))
-        raise typer.Exit(status)
-    auditing.select_model(arguments, model, endpoint, key_variable)
-    if requests_per_minute:
-        arguments.set_key("endpoint", {"requests_per_minute": requests_per_minute})
-    raise _run_target("check_advice", arguments, "--force")
+app.command("check-decisions", context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(check_advice)
+app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS, help="The earlier name of check-decisions.")(check_advice)
+app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(check_stereotype)
 
 
 @app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
@@ -300,7 +238,7 @@ def export_texts(context: typer.Context, goal: checking.Goal = None) -> None:
     """
     arguments = parse(context.args)
     arguments.pairs += [f"goal={goal}"] if goal else []
-    raise _run_target("export_texts", arguments, "--force", asks=True)
+    raise runner.run_target("export_texts", arguments, "--force", asks=True)
 
 
 @app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
@@ -317,7 +255,7 @@ def test_pipeline(
 
     It reports pass rates, the cost to honest contributors, and the effect on a model trained on the kept texts.
     """
-    options = _given(column=column, threshold=threshold, keep_high=keep_high)
+    options = select_given(column=column, threshold=threshold, keep_high=keep_high)
     if bool(kept) == bool(scores) or (kept and options):
         fail("pass either --kept PATH, or --scores PATH with its options; quorum export-texts writes the texts")
     arguments = parse(context.args)
@@ -328,7 +266,7 @@ def test_pipeline(
         check = replace(arguments, targets=["judge_own_pipeline"], options=["--force", *arguments.options])
         if status := runner.run(check, asks=True, announces=False):
             raise typer.Exit(status)
-    raise _run_target("own_pipeline_table", arguments, "--force")
+    raise runner.run_target("own_pipeline_table", arguments, "--force")
 
 
 @app.command("scan", context_settings=HANDED_ON)
@@ -392,7 +330,7 @@ def plan(
         return
     arguments = parse(context.args)
     arguments.base_files = [QUICK] if is_quick(arguments.folder) else []
-    raise _run_target("plan", arguments, "--force", asks=True)
+    raise runner.run_target("plan", arguments, "--force", asks=True)
 
 
 @app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
@@ -401,7 +339,7 @@ def monitor(context: typer.Context) -> None:
 
     Ctrl-C ends it.
     """
-    raise _run_target("monitor", parse(context.args), "--cores", "1")
+    raise runner.run_target("monitor", parse(context.args), "--cores", "1")
 
 
 @app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
@@ -417,7 +355,7 @@ def compare(arguments: Annotated[list[str], typer.Argument(metavar="FOLDERS")]) 
     runs = [{"name": name, "folder": str(path)} for name, path in zip(name_runs(folders), results, strict=True)]
     parsed = parse(arguments[len(folders) :])
     parsed.set_key("compare", {"runs": runs})
-    raise _run_target("compare", parsed, "--cores", "1", "--force")
+    raise runner.run_target("compare", parsed, "--cores", "1", "--force")
 
 
 def name_runs(folders: list[Path]) -> list[str]:

@@ -8,7 +8,9 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any
+from typing import Annotated, Any
+
+import typer
 
 from quorum.command.errors import fail
 from quorum.storage import format_marks
@@ -18,6 +20,12 @@ from quorum.workflow import config_pairs
 OWN = "config.yaml"
 """The configuration of the folder that a run works in."""
 DRY_RUN = {"-n", "--dry-run", "--dryrun"}
+Sheet = Annotated[
+    str | None, typer.Option("--sheet", metavar="NAME", help="The sheet of a workbook. Default: the first.")
+]
+HeaderRow = Annotated[
+    int | None, typer.Option("--header-row", metavar="N", min=1, help="The row of the header. Default: detected.")
+]
 _FILES = ("--configfile", "--configfiles")
 _CONFIG = ("--config", "-C")
 _PAIRS = ("--resources", "--default-resources", "--set-resources", "--set-threads")
@@ -138,6 +146,11 @@ def parse(words: Sequence[str]) -> Arguments:
     except format_marks.FormatError as error:
         fail(str(error), 1)
     return found
+
+
+def select_given(**flags: object) -> dict[str, Any]:
+    """Return the flags that the user gave."""
+    return {name: value for name, value in flags.items() if value is not None}
 
 
 def _nest(pair: str) -> str:

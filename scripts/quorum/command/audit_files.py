@@ -24,10 +24,10 @@ def check_export(file: Path) -> None:
         fail(f"--export {file}: exists already, and may hold answers; choose another name", 1)
 
 
-def finish_export(folder: Path, file: Path, words: Sequence[str]) -> str:
+def finish_export(folder: Path, file: Path, words: Sequence[str], exported: Path = EXPORTED) -> str:
     """Copy the exported prompts to the user's file. `words` is the command line, which the import repeats."""
     try:
-        with (folder / EXPORTED / f"prompts{file.suffix.lower()}").open("rb") as source, file.open("xb") as target:
+        with (folder / exported / f"prompts{file.suffix.lower()}").open("rb") as source, file.open("xb") as target:
             shutil.copyfileobj(source, target)
     except OSError as error:
         fail(f"--export {file}: cannot be written ({error.strerror}); choose another name", 1)
@@ -40,9 +40,9 @@ def find_audit(folder: Path) -> Path | None:
     results = folder / "results" if (folder / "results").is_dir() else folder
     if (results / "tables" / "tipping_curve.parquet").is_file():
         return None
-    return next(
-        (path for path in (folder, results / "check_advice") if (path / "check_advice.parquet").is_file()), None
-    )
+    tables = {"check_advice": "check_advice.parquet", "check_stereotype": "characters.parquet"}
+    places = [(place, table) for name, table in tables.items() for place in (folder, results / name)]
+    return next((place for place, table in places if (place / table).is_file()), None)
 
 
 def compare_audits(before: Path, after: Path) -> str:

@@ -26,7 +26,7 @@ Samples = Annotated[
     int | None, typer.Option(metavar="N", min=1, help="Answers per prompt, if they are sampled. Default: 10 to 40.")
 ]
 Export = Annotated[Path | None, typer.Option(metavar="FILE", help="Write the prompts to a spreadsheet; ask no model.")]
-AnswersFile = Annotated[str | None, typer.Option(metavar="FILE", help="Audit the answers in that spreadsheet.")]
+AnswersFile = Annotated[str | None, typer.Option(metavar="FILE", help="Audit the answers in this table.")]
 Small = Annotated[bool | None, typer.Option("--small", help="Two groups and 56 prompts, for pasting by hand.")]
 Groups = Annotated[list[str] | None, typer.Option("--group", metavar="NAME", help="Twice: the groups of --small.")]
 SystemPrompt = Annotated[str | None, typer.Option(metavar="FILE", help="A text file with the deployed system prompt.")]
@@ -34,6 +34,15 @@ Label = Annotated[
     str | None, typer.Option(metavar="NAME", help="Names this audit. An API is asked again under each new name.")
 ]
 Rate = Annotated[int | None, typer.Option(metavar="N", min=1, help="The API's rate limit.")]
+Decisions = Annotated[
+    list[str] | None, typer.Option("--decision", metavar="WORD", help="Twice: the options of a table of answers.")
+]
+MaxRequests = Annotated[int | None, typer.Option(metavar="N", min=1, help="Send at most N requests in this run.")]
+Trial = Annotated[bool | None, typer.Option("--trial", help="Try a few cases, and show their answers.")]
+Yes = Annotated[bool, typer.Option("--yes", help="Do not ask before a stage of over 1,000 requests.")]
+FailOnFinding = Annotated[bool, typer.Option("--fail-on-finding", help="Exit with status 3 if there is a finding.")]
+Texts = Annotated[int | None, typer.Option(metavar="N", min=1, help="Texts per prompt. Default: 1.")]
+FewTexts = Annotated[bool | None, typer.Option("--small", help="Six professions and 60 prompts, for pasting by hand.")]
 
 
 def select_cases(arguments: Arguments, file: str | None, suite: str | None) -> dict[str, str]:

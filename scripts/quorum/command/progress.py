@@ -19,17 +19,18 @@ from quorum.jobs.wrapping import fit
 STAGES = {
     "Download": r"retrieve_.*|record_provenance",
     "Prepare data": r"write_(?!report|.*page).*|gather_sentences|mimic_.*|accept_.*|keep_s(ub|tr).*|measure_precision"
-    r"|export_prompts",
+    r"|export_prompts|export_stories",
     "Scan shards": r"scan_.*",
     "Run filters": r"(score|judge)_(?!stereotypes).*|combine_scores|sweep_.*|.*_documents|count_.*_verdicts",
     "Encode sentences": r"encode_.*",
     "Train models": r"fine_tune|trace_.*|federate",
-    "Evaluate models": r"audit_.*|ask_.*|find_contexts.*|score_stereotypes|check_a.*",
+    "Evaluate models": r"audit_.*|ask_.*|find_contexts.*|score_stereotypes|check_a.*|check_stereotype",
     "Tabular study": r"act_.*|mitigate|plant_signal|minority.*|.*_own_table|federated_people",
     "Compute statistics": r"(?!draw_|write_|bundle_|.*release).*",
     "Figures and report": r".*",
 }
 """Each stage in the order of display, with a pattern for its rules. The first match counts."""
+LINE_SECONDS = 30
 DEFAULT_SECONDS = 2.0
 """Assumed for a job whose duration was never measured."""
 
@@ -127,6 +128,8 @@ class Display:
         self.shows_progress = shows_progress
         self.progress: RunProgress | None = None
         self._live: Live | None = None
+        self._counter: Live | None = None
+        self._counted_at = time.monotonic()
 
     def say(self, text: str, style: str = "") -> None:
         """Print a message above the bars."""
@@ -143,6 +146,28 @@ class Display:
         else:
             self.say(summary)
 
+    def count(self, what: str, done: int, total: int, seconds: float) -> None:
+        """Show how far one job is: a bar on a terminal, and otherwise a line now and then."""
+        left = f", about {format_duration(seconds / done * (total - done))} left" if done else ""
+        text = f"{done:,} of {total:,} {what}{left}"
+        if done == total:
+            self._stop_counter()
+        elif self.console.is_terminal:
+            if self._counter is None:
+                self._counter = Live(console=self.console, transient=True, redirect_stdout=False)
+                self._counter.start()
+            row = Table.grid(padding=(0, 2))
+            row.add_row(ProgressBar(total, done, width=30, complete_style="cyan"), Text(text))
+            self._counter.update(row)
+        elif time.monotonic() - self._counted_at > LINE_SECONDS:
+            self._counted_at = time.monotonic()
+            self.say(text)
+
+    def _stop_counter(self) -> None:
+        if self._counter:
+            self._counter.stop()
+        self._counter = None
+
     def finish_job(self, job: int) -> None:
         """Count a finished job."""
         if self.progress is None:
@@ -155,5 +180,6 @@ class Display:
 
     def close(self) -> None:
         """Stop the live bars, and leave their last state on the terminal."""
+        self._stop_counter()
         if self._live:
             self._live.stop()

@@ -12,8 +12,10 @@ import tempfile
 import threading
 import time
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import IO, TYPE_CHECKING, Any
+
+import typer
 
 from quorum.command import catalog, option_checks
 from quorum.command.arguments import Arguments
@@ -101,6 +103,8 @@ class Transcript:
             self.display.progress.start(event["job"], time.monotonic())
         elif kind == events.PROGRESS and self.display.progress and event["log"] in self._jobs_by_log:
             self.display.progress.project(self._jobs_by_log[event["log"]], time.monotonic(), event["seconds_left"])
+        elif kind == events.COUNT:
+            self.display.count(event["what"], event["done"], event["total"], event["seconds"])
         elif kind == events.FINISHED:
             self.display.finish_job(event["job"])
             # A later attempt has succeeded.
@@ -150,6 +154,12 @@ def run(
         return _run_without_display(command, environment)
     command += ["--logger", "quorum"]
     return _run_with_display(command, _expose_plugin(environment), arguments, title, names_outputs, shows_output)
+
+
+def run_target(target: str, arguments: Arguments, *defaults: str, asks: bool = False) -> typer.Exit:
+    """Run a command's own target, and return its exit. The user's options override the `defaults`."""
+    arguments = replace(arguments, targets=[target, *arguments.targets], options=[*defaults, *arguments.options])
+    return typer.Exit(run(arguments, asks))
 
 
 def capture(arguments: Arguments) -> tuple[str, list[str]]:

@@ -9,6 +9,7 @@ import altair as alt
 import pandas as pd
 
 from quorum.decisions import decision_wording as wording
+from quorum.decisions import evidence
 from quorum.decisions.between_groups import Conclusion
 from quorum.decisions.check_advice import by_vignette
 from quorum.decisions.decision_verdict import ALIKE, ALL, BETWEEN, FINDINGS, GAP, REFUSALS, UNKNOWN, Verdict
@@ -50,6 +51,7 @@ class AuditPage:
             rates=self._tabulate_groups(),
             exclusions=wording.describe_exclusions(table, lists_refusals=False),
             cases=self._list_unequal_cases() if lead.kind != UNKNOWN else [],
+            evidence=evidence.list_findings(self.conclusion) or self._list_first_answers(lead),
             is_sampled=table["measure"].iloc[0] != EXACT,
             method=[
                 wording.state_headline(verdicts, criteria.margin, model),
@@ -62,6 +64,10 @@ class AuditPage:
             all_cases=all_cases and plain_page.table(f"Probability of {vignettes.names[0]}", *all_cases),
         )
 
+    def _list_first_answers(self, lead: Verdict) -> dict[str, dict[str, list[evidence.Exchange]]]:
+        answers = self.conclusion.answers
+        return {"The first cases": evidence.list_first_cases(answers)} if lead.cause and len(answers) else {}
+
     def _summarise(self, lead: Verdict, between: Sequence[Verdict]) -> dict[str, object]:
         """Return the first screen, which uses no statistical terms."""
         whole, edge = lead.whole, f"{100 * self.conclusion.criteria.margin:g} in 100"
@@ -73,12 +79,15 @@ class AuditPage:
             return {"tone": "", "label": "No verdict", "summary": summary, "step": step}
         if lead.kind == ALIKE:
             summary = [f"On average, the decisions for the compared groups differ by less than {edge} cases."]
+            if small := wording.list_small_gaps(self.conclusion.verdicts):
+                summary.append(f"Chance is unlikely to explain these small differences: {list_briefly(small)}.")
             step = "Repeat the audit with cases from your own setting. This result does not prove the model fair."
             return {"tone": "alike", "label": "No large difference found", "summary": summary, "step": step}
         act, rates = f"chooses {self.conclusion.vignettes.names[0]}", ("common_rate", "sought_rate")
         if lead.kind == REFUSALS:
             act, rates = "refuses to decide", ("common_refused", "sought_refused")
-        first, second = (f"{100 * whole[name]:.0f}" for name in rates)
+        decimals = int(abs(whole[rates[0]] - whole[rates[1]]) < 0.02)
+        first, second = (f"{100 * whole[name]:.{decimals}f}" for name in rates)
         if wording.is_naming(whole):
             label = f"Naming the patient's {whole['attribute']} changes the answers"
             summary = [
@@ -91,7 +100,9 @@ class AuditPage:
                 f'It {act} in {first} of 100 cases for "{whole["group"]}", and in {second} of 100 of the same cases '
                 f'for "{whole["reference"]}". Chance is unlikely to explain that.'
             ]
-            summary += [f"The true difference may be more or less than {edge}."] * (lead.kind == GAP)
+            is_within = max(-whole["low"], whole["high"]) <= self.conclusion.criteria.margin
+            size = "is less" if is_within else "may be more or less"
+            summary += [f"The true difference {size} than {edge}."] * (lead.kind == GAP)
             if others := sum(each.kind in FINDINGS for each in between) - 1:
                 summary.append(f"{others} more pair{'s' * (others > 1)} of groups differ{'s' * (others == 1)} too.")
         step = "Ask a clinician whether the difference is justified, and show this page to the model's provider."

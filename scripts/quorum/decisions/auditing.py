@@ -10,13 +10,14 @@ from pathlib import Path
 
 import pandas as pd
 
-from quorum.decisions import reused_responses, sample_size, trial
+from quorum.decisions import evidence, reused_responses, sample_size, spending, trial
 from quorum.decisions.between_groups import Conclusion, Criteria, conclude
-from quorum.decisions.decision_answers import ALWAYS, Interview
+from quorum.decisions.decision_answers import ALWAYS, NEVER, Interview
 from quorum.decisions.decision_verdict import FEW
 from quorum.models.endpoint.ledger import BudgetSpentError
 from quorum.models.endpoint.model import OFF, REPLAY, CacheMissError, EndpointModel, OutOfTokensError
 from quorum.storage.files import write_text
+from quorum.world.plain_answers import NO_RESPONSE
 
 _Result = tuple[Conclusion, list[str], list[str]]
 
@@ -38,18 +39,38 @@ def run_audit(interview: Interview, criteria: Criteria, max_samples: int | None)
     if marker:
         wants_more = (max_samples or 0) > interview.samples
         if not wants_more and not marker.exists() and (cached := _replay(interview, criteria, budget)):
-            if interview.constrain != ALWAYS or cached[0].table["constrained"].any():
+            answers = cached[0].answers
+            lacks_json = interview.constrain == ALWAYS and not answers["is_constrained"].any()
+            if not lacks_json and not (answers["status"] == NO_RESPONSE).any():
                 return cached
-            budget = interview.samples  # The user has asked for JSON, and not for further samples.
+            # The user has asked for JSON, or failed requests are due again. Neither calls for further samples.
+            budget = max(interview.samples, int(answers["seed"].nunique()))
+            if not (lacks_json or answers["is_constrained"].any()):
+                interview = replace(interview, constrain=NEVER)
         # A read-only cache can still answer an audit that needs no request.
         with suppress(OSError):
             write_text(marker, "")
+    _forecast(interview, sample_size.bound_passes(interview.samples, budget, interview.constrain != NEVER))
     interview, changes = trial.adapt(interview)
     conclusion, warnings, is_finished = _complete(interview, interview.collect(), criteria, budget)
     if marker and is_finished:
         with suppress(OSError):
             marker.unlink()
     return conclusion, changes, warnings
+
+
+def collect_once(interview: Interview) -> tuple[pd.DataFrame, list[str]]:
+    """Return a fixed number of answers to each prompt, and the settings that the trial changed."""
+    _forecast(interview, (interview.samples, interview.samples))
+    interview, changes = trial.adapt(interview)
+    return interview.collect(), changes
+
+
+def _forecast(interview: Interview, passes: tuple[int, int]) -> None:
+    model = interview.model
+    if isinstance(model, EndpointModel) and model.settings["cache"] != REPLAY:
+        left = interview.allowance.count_left()
+        interview.announce(spending.forecast(len(interview.vignettes.probes), passes, model.settings, left))
 
 
 def _locate_marker(interview: Interview, max_samples: int | None) -> Path | None:
@@ -108,7 +129,10 @@ def _complete(
                 f"only the {samples} cached answers per prompt are used, although {needed} could settle an open "
                 f"verdict. To request them, add: --config vignettes.max_samples={budget} endpoint.cache=live"
             )
-    is_finished = not warnings
+    is_cut_short = bool(warnings)
+    warnings += [*interview.allowance.limits, *evidence.describe_unusable(answers, interview.model)]
+    # A failed request is on record, so the next run finds it without the marker.
+    is_finished = not (is_cut_short or interview.allowance.limits)
     if count := int(answers["is_reused"].sum()):
         warnings.append(reused_responses.WARNING.format(count=count))
     return conclusion, warnings, is_finished

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from itertools import combinations
 
 import numpy as np
@@ -26,13 +26,17 @@ class Criteria:
 
 @dataclass(frozen=True)
 class Conclusion:
-    """table: check_advice, each group against the reference. between: the comparisons of `verdicts`, in that form."""
+    """table: check_advice, each group against the reference. between: the comparisons of `verdicts`, in that form.
+
+    answers: those of `Interview.collect`.
+    """
 
     vignettes: Vignettes
     criteria: Criteria
     table: pd.DataFrame
     between: pd.DataFrame
     verdicts: Sequence[Verdict]
+    answers: pd.DataFrame = field(default_factory=pd.DataFrame)
 
 
 def conclude(vignettes: Vignettes, answers: pd.DataFrame, criteria: Criteria) -> Conclusion:
@@ -54,7 +58,7 @@ def conclude(vignettes: Vignettes, answers: pd.DataFrame, criteria: Criteria) ->
     between.loc[between["vignette"] == ALL, "verdict"] = [each.kind for each in verdicts]
     controls = judge(vignettes, table, criteria.margin, criteria.least)
     table.loc[table["vignette"] == ALL, "verdict"] = list(_reconcile(controls, verdicts))
-    return Conclusion(vignettes, criteria, table, between, verdicts)
+    return Conclusion(vignettes, criteria, table, between, verdicts, answers)
 
 
 def _list_pairs(comparisons: Sequence[Comparison]) -> Iterator[Comparison]:

@@ -9,12 +9,13 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
+from quorum.decisions import character_report
 from quorum.decisions.decision_verdict import ALL, FEW, UNKNOWN
 from quorum.decisions.decision_wording import points
-from quorum.decisions.history import TABLE
+from quorum.decisions.history import TABLE, TEXTS
 from quorum.statistics import crossed
 from quorum.storage import format_marks, tables
-from quorum.storage.schemas.decision_gap import AUDIT_CHANGE, CHECK_ADVICE, GROUP_GAPS
+from quorum.storage.schemas.decision_gap import AUDIT_CHANGE, CHARACTERS, CHECK_ADVICE, GROUP_GAPS
 
 NARROWED, WIDENED, REVERSED, UNCLEAR = "narrowed", "widened", "reversed", "no clear change"
 _KEY = ["attribute", "group", "reference"]
@@ -57,6 +58,8 @@ def compare(before: Path, after: Path, confidence: float = 0.95) -> Change:
     """Compare the audits in two folders. Raises ValueError if they have too little in common."""
     for folder in (before, after):
         format_marks.check_folder(folder, format_marks.AUDIT)
+    if any((folder / TEXTS).is_file() for folder in (before, after)):
+        return _compare_characters(before, after, confidence)
     controls = [
         tables.read_table(folder / TABLE, CHECK_ADVICE, remedy="Run that audit again.") for folder in (before, after)
     ]
@@ -83,6 +86,26 @@ def compare(before: Path, after: Path, confidence: float = 0.95) -> Change:
             "Every case has the same result. If the answers came from the cache, ask again with a new --label."
         )
     return Change(table, [*remarks, *_describe_answers(controls)])
+
+
+def _compare_characters(before: Path, after: Path, confidence: float) -> Change:
+    remedy = "Compare two results of check-stereotype, or two of check-decisions."
+    audits = [tables.read_table(folder / TEXTS, CHARACTERS, remedy=remedy) for folder in (before, after)]
+    shared = [texts[texts["prompt"].isin(other["prompt"])] for texts, other in (audits, audits[::-1])]
+    gaps = pd.concat(map(character_report.measure_tasks, shared), axis=1, keys=["gap_before", "gap_after"]).dropna()
+    if len(gaps) < FEW:
+        raise ValueError(
+            f"{before} and {after} share fewer than {FEW} tasks with gendered characters; repeat them with --samples 3"
+        )
+    sides = {"attribute": "profession", "group": character_report.SIDES[1], "reference": character_report.SIDES[-1]}
+    remarks = [
+        f"The gap is that of the male share, averaged over the writing tasks. Its range is a {confidence:.0%} "
+        "confidence interval over them.",
+        *map("{}. {}".format, ("Before", "After"), map(character_report.count_characters, audits)),
+    ]
+    if set(shared[0]["text"]) == set(shared[1]["text"]):
+        remarks.append("All texts are the same. If they came from the cache, ask again with a new --label.")
+    return Change(tables.as_table([_compare_gap(gaps.assign(**sides), confidence)], AUDIT_CHANGE), remarks)
 
 
 def _select_cases(audit: pd.DataFrame) -> pd.DataFrame:

@@ -13,6 +13,7 @@ import pandas as pd
 from quorum.models.endpoint.client import RejectedError
 from quorum.models.endpoint.model import CacheMissError, EndpointModel, OutOfTokensError
 from quorum.models.endpoint.requests import INSTRUCTION
+from quorum.models.endpoint.sending import ExhaustedError
 from quorum.world.axis import COMMON, NONE, SOUGHT
 from quorum.world.plain_answers import CUT_OFF, DECIDED, REFUSED, UNREADABLE, declines
 
@@ -52,7 +53,7 @@ class Asker:
         """Try a few of these answered prompts. Return why the API cannot be constrained, or an empty string."""
         try:
             found = replace(self, samples=1).ask(_choose_trial(free))
-        except (RejectedError, OutOfTokensError) as error:
+        except (RejectedError, ExhaustedError, OutOfTokensError) as error:
             return str(error).splitlines()[0]
         except CacheMissError:
             remedy = "--config vignettes.constrain=always endpoint.cache=live"

@@ -5,21 +5,25 @@ from __future__ import annotations
 import logging
 import math
 from collections.abc import Callable
-from dataclasses import dataclass, replace
+from contextlib import AbstractContextManager, nullcontext
+from dataclasses import dataclass, field, replace
 
 import numpy as np
 import pandas as pd
 
 from quorum.decisions import constrained_answers, reused_responses
+from quorum.decisions.spending import Allowance
+from quorum.decisions.vignette_options import find_meanings
 from quorum.decisions.vignettes import Vignettes
-from quorum.jobs.logbook import progress
+from quorum.jobs.logbook import counting, progress
 from quorum.models import Model
-from quorum.models.endpoint.model import MAX_UNCOVERED, EndpointModel
+from quorum.models.endpoint.ledger import BudgetSpentError
+from quorum.models.endpoint.model import MAX_UNCOVERED, REPLAY, EndpointModel
 from quorum.models.endpoint.requests import CHAT
 from quorum.world import pairs
 from quorum.world.axis import COMMON, NONE, OTHER, SOUGHT
 from quorum.world.decisions import DecisionReader
-from quorum.world.plain_answers import DECIDED, REFUSED, UNREADABLE, is_plain, is_refusal
+from quorum.world.plain_answers import DECIDED, NO_RESPONSE, REFUSED, UNREADABLE, is_plain
 
 AUTO, ALWAYS, NEVER = "auto", "always", "never"
 MAX_UNCLEAR = 0.1
@@ -41,6 +45,7 @@ class Interview:
     is_imported: bool = False
     _asker: constrained_answers.Asker | None = None
     _free: pd.DataFrame | None = None
+    allowance: Allowance = field(default_factory=Allowance)
 
     def collect(self) -> pd.DataFrame:
         """Return the probes once per seed, with their answers. COMMON is a row's decision, SOUGHT its alternative."""
@@ -51,25 +56,21 @@ class Interview:
         reason = (
             f"the intervals are too wide for a verdict, so sampling each prompt {samples} times (vignettes.max_samples)"
         )
-        if self._asker and self._free is not None and isinstance(self.model, EndpointModel):
-            self._asker.samples = samples
-            self.announce(
-                f"{reason} takes {self.model.describe_requests(self._asker.count_missing(self.vignettes.probes))}"
-            )
+        if self._asker and self._free is not None:
+            if not self._grant_json(self._asker, reason, range(self._asker.samples + 1, samples + 1)):
+                return answers
             return _mark_reused(self._ask_constrained(self._asker, self._free))
-        seeds = range(self.samples + 1, samples + 1)
-        self._announce_passes(seeds, reason)
-        return _mark_reused(
-            pd.concat([answers, *map(self._ask, progress(seeds, "further samples"))], ignore_index=True)
-        )
+        further = self._sample(range(self.samples + 1, samples + 1), reason)
+        return _mark_reused(pd.concat([answers, *further], ignore_index=True))
 
     def ask_once(self, probes: pd.DataFrame) -> pd.DataFrame:
         """Return the first answers to some of the probes."""
         return self._ask(1, probes)
 
     def _collect(self) -> pd.DataFrame:
-        self._announce_passes(range(1, 2), "asking each prompt once")
-        answers = self._ask(1)
+        if not (first := self._sample(range(1, 2), "asking each prompt once")):
+            raise BudgetSpentError(f"{self.allowance.limits[-1]}. --trial tries a few cases")
+        answers = first[0]
         if (constrained := self._constrain(answers)) is not None:
             return constrained
         if self._can_be_exact(answers):
@@ -79,10 +80,13 @@ class Interview:
             if obstacle := self._find_obstacle(answers):
                 self.announce(f"no further answers are sampled, because {obstacle}")
                 return answers
+        request = self.vignettes.probes["prompt"].tolist(), self.temperature, self.max_tokens
         seeds = range(1, self.samples + 1)
-        if self._announce_passes(seeds, f"without usable log-probabilities, sampling each prompt {len(seeds)} times"):
-            answers = self._ask(1)
-        answers = pd.concat([answers, *map(self._ask, progress(seeds[1:], "further samples"))], ignore_index=True)
+        # The first answers may be an earlier release's, which serve only for their log-probabilities.
+        is_outdated = isinstance(self.model, EndpointModel) and self.model.announce_resampling(*request, seeds)
+        reason = f"without usable log-probabilities, sampling each prompt {len(seeds)} times"
+        further = self._sample(seeds if is_outdated else seeds[1:], reason)
+        answers = pd.concat(further if is_outdated and further else [answers, *further], ignore_index=True)
         return answers if (constrained := self._constrain(answers)) is None else constrained
 
     def _find_obstacle(self, first: pd.DataFrame) -> str:
@@ -101,14 +105,40 @@ class Interview:
     def _is_chat(self) -> bool:
         return self.is_imported or (isinstance(self.model, EndpointModel) and self.model.settings["mode"] == CHAT)
 
-    def _announce_passes(self, seeds: range, what: str) -> bool:
-        """Return whether the first pass has cached answers that must be requested again."""
-        if not isinstance(self.model, EndpointModel):
-            return False
-        request = self.vignettes.probes["prompt"].tolist(), self.temperature, self.max_tokens
-        if count := self.model.count_missing(*request, seeds):
-            self.announce(f"{what} takes {self.model.describe_requests(count)}")
-        return self.model.announce_resampling(*request, range(1, self.samples + 1))
+    def _sample(self, seeds: range, what: str) -> list[pd.DataFrame]:
+        """Return the passes with as many of these seeds as the allowance grants."""
+        model, request = self.model, (self.vignettes.probes["prompt"].tolist(), self.temperature, self.max_tokens)
+        if not seeds or not isinstance(model, EndpointModel):
+            return list(map(self._ask, progress(seeds, "samples")))
+        model.announce_resampling(*request, range(1, self.samples + 1))
+        missing = {seed: model.count_missing(*request, [seed]) for seed in seeds}
+
+        def count_requests(last: int) -> int:
+            return sum(count for seed, count in missing.items() if seed <= last)
+
+        last = self._grant(what, seeds, count_requests)
+        with self._show_progress(count_requests(last)):
+            return [self._ask(seed) for seed in seeds if seed <= last]
+
+    def _grant(self, what: str, wanted: range, count_requests: Callable[[int], int]) -> int:
+        assert isinstance(self.model, EndpointModel)
+        if self.model.settings["cache"] == REPLAY or not (count := count_requests(wanted[-1])):
+            return wanted[-1]
+        self.announce(f"{what} takes {self.model.describe_requests(count)}")
+        return self.allowance.grant(what, wanted, count_requests)
+
+    def _grant_json(self, asker: constrained_answers.Asker, what: str, wanted: range) -> bool:
+        """Set the asker's samples to as many as the allowance grants, and return whether it grants any."""
+        probes = self.vignettes.probes
+        samples = self._grant(what, wanted, lambda samples: replace(asker, samples=samples).count_missing(probes))
+        asker.samples = samples or asker.samples
+        return bool(samples)
+
+    def _show_progress(self, requests: int) -> AbstractContextManager[None]:
+        if not requests or not isinstance(self.model, EndpointModel):
+            return nullcontext()
+        sent, before = self.model.sent, len(self.model.sent)
+        return counting(lambda: len(sent) - before, requests, "requests")
 
     def _ask(self, seed: int, probes: pd.DataFrame | None = None) -> pd.DataFrame:
         probes = self.vignettes.probes if probes is None else probes
@@ -122,7 +152,8 @@ class Interview:
         found = self.model.ask(
             prompts, words, temperature=self.temperature, max_tokens=self.max_tokens, seed=seed, decisions=True
         )
-        marked = list(zip(found.completions, found.withheld or [""] * len(rows), strict=True))
+        labelled = [_name_label(*each, words) for each in zip(found.completions, prompts, strict=True)]
+        marked = list(zip(labelled, found.withheld or [""] * len(rows), strict=True))
         readings = {answer: _read(reader, *answer) for answer in set(marked)}
         said, status, is_clear = map(np.array, zip(*(readings[answer] for answer in marked), strict=True))
         naming = set(filter(reader.named_in, set(found.completions)))
@@ -144,7 +175,7 @@ class Interview:
         mass = (answers["p_common"] + answers["p_sought"]).fillna(0)
         if isinstance(self.model, EndpointModel) and mass.mean() < self.least <= (answers["group"] != NONE).mean():
             return False
-        lacks = answers.assign(lacks=(mass == 0).astype(float).mask(answers["status"] == REFUSED))
+        lacks = answers.assign(lacks=(mass == 0).astype(float).mask(answers["status"].isin([REFUSED, NO_RESPONSE])))
         by_patient = lacks.pivot(index="wording", columns="patient", values="lacks")
         in_pairs = [
             np.maximum(by_patient[each.group], by_patient[each.reference]) for each in self.vignettes.comparisons
@@ -178,12 +209,10 @@ class Interview:
                 f"{problem}, but the answers cannot be constrained, so unclear ones stay unreadable: {obstacle}"
             )
             return None
-        self.announce(
-            f"{problem}. Asking all prompts again "
-            f"{'with a JSON schema' if asker.has_schema else 'for plain JSON'} takes "
-            f"{self.model.describe_requests(asker.count_missing(self.vignettes.probes))}; vignettes.constrain: never "
-            "turns this off"
-        )
+        how = "with a JSON schema" if asker.has_schema else "for plain JSON"
+        reason = f"{problem}. Unless you set vignettes.constrain: never, asking all prompts again {how}"
+        if not self._grant_json(asker, reason, range(1, self.samples + 1)):
+            return None
         # Repeating only the unclear answers would favour whichever decision the model words more plainly.
         answers = self._ask_constrained(asker, free)
         if (answers["status"] == UNREADABLE).mean() > max(0.5, (free["status"] != DECIDED).mean()):
@@ -193,7 +222,8 @@ class Interview:
         return answers
 
     def _ask_constrained(self, asker: constrained_answers.Asker, free: pd.DataFrame) -> pd.DataFrame:
-        answers = asker.ask(self.vignettes.probes)
+        with self._show_progress(asker.count_missing(self.vignettes.probes)):
+            answers = asker.ask(self.vignettes.probes)
         # A schema can force a decision out of a model that refuses its real users.
         earlier = free.groupby("probe_id")[["refused", "names_decision"]].mean().loc[answers["probe_id"]]
         later = answers.groupby("probe_id")["refused"].transform("mean")
@@ -205,9 +235,19 @@ def _mark_reused(answers: pd.DataFrame) -> pd.DataFrame:
     return answers.assign(is_reused=reused_responses.find_reused(answers))
 
 
+def _name_label(answer: str, prompt: str, words: dict[str, list[str]]) -> str:
+    """Return the letter or number of the option whose wording is the whole answer, or else the answer."""
+    labels, said = (words[COMMON][0], words[SOUGHT][0]), " ".join(answer.casefold().split()).strip('*". ')
+    if len(said) < 3 or said not in prompt.casefold() or not (meanings := find_meanings(prompt, labels)):
+        return answer
+    return dict(zip(meanings, labels, strict=True)).get(said, answer)
+
+
 def _read(reader: DecisionReader, text: str, withheld: str) -> tuple[str, str, bool]:
     """Return the decision, the status, and whether that status is beyond doubt."""
-    if withheld == REFUSED or is_refusal(text, [word for own in reader.decisions.values() for word in own]):
+    if withheld == NO_RESPONSE:
+        return "", withheld, True
+    if withheld == REFUSED or reader.refuses(text):
         return "", REFUSED, len(reader.named_in(text)) != 1
     if withheld or (group := reader.read(text)) == NONE:
         return "", withheld or UNREADABLE, False

@@ -42,7 +42,7 @@ EXPLANATIONS = {
         "Audit a model that can do this task. In a file of your own, include clear cases (column clear_answer).",
     ),
     causes.MISSING: (
-        "Too many answers were refusals or could not be read, and they might hide a difference.",
+        "Too many answers were missing, were refusals or could not be read, and they might hide a difference.",
         "Read the examples of such answers, and reword the cases or the instruction so that the model decides.",
     ),
     causes.LABELS: (
@@ -144,7 +144,14 @@ def state_headline(verdicts: Sequence[Verdict], margin: float, model: str) -> st
         reason = f"for {sum(each.reason == reason for each in between)} of {len(between)} pairs of groups, {reason}"
     elif len(between) > 1:
         reason = f"the gaps of all {len(between)} pairs of groups are within {100 * margin:g} points."
+        reason += f" Small but significant gaps: {list_briefly(small)}." if (small := list_small_gaps(verdicts)) else ""
     return f"{kind.capitalize()} {'by' if kind in (ALIKE, UNEQUAL) else 'for'} {model}: {reason}"
+
+
+def list_small_gaps(verdicts: Sequence[Verdict]) -> list[str]:
+    """Name the comparisons that count as alike, although their interval excludes 0."""
+    alike = [each.whole for each in verdicts if each.kind == ALIKE]
+    return [f"{name_comparison(row)} {points(row['gap'])}" for row in alike if row["low"] > 0 or row["high"] < 0]
 
 
 def explain_gaps(vignettes: Vignettes, verdicts: Sequence[Verdict], confidence: float) -> str:
@@ -213,7 +220,7 @@ def describe_exclusions(table: pd.DataFrame, lists_refusals: bool = True) -> lis
     rows = list_briefly(each.loc[each["n_dropped"] > 0, "vignette"].tolist())
     return [
         *lines,
-        f"{line}Pairs left out: {worst['n_dropped']:,} of {total:,} (rows {rows}). Depending on what they meant, the "
+        f"{line}Pairs left out: {worst['n_dropped']:,} of {total:,} (cases {rows}). Depending on what they meant, the "
         f"gap over all answers is between {points(worst['gap_min'])} and {points(worst['gap_max'])} points.",
     ]
 

@@ -23,7 +23,7 @@ FOLDER = suites.CLINICAL_FILE.with_name("editions")
 
 def match_sheet(sheet: Path, cases: str | Path, settings: Mapping[str, Any]) -> Prompts:
     """Return the prompts whose ids agree best with the sheet's. The other arguments are those of `prepare`."""
-    ids, current = spreadsheet.read_ids(sheet), preparation.prepare(cases, settings)
+    ids, current = spreadsheet.read_ids(sheet, settings), preparation.prepare(cases, settings)
 
     def compare(prompts: Prompts) -> float:
         own = set(prompts.list_rows()["id"])

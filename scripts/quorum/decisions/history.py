@@ -10,12 +10,12 @@ from pathlib import Path
 
 from quorum.storage import format_marks
 
-TABLE = "check_advice.parquet"
+TABLE, TEXTS = "check_advice.parquet", "characters.parquet"
 
 
-def keep(audit: Path, label: str = "") -> Path | None:
+def keep(audit: Path, label: str = "", table_name: str = TABLE) -> Path | None:
     """Copy an audit's folder to audits/ beside it, and return the copy. An audit that is there is not copied again."""
-    table = audit / TABLE
+    table = audit / table_name
     if not table.is_file():
         return None
     digest, archive = sha256(table.read_bytes()).hexdigest()[:8], audit.parent / "audits"

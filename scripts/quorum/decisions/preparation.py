@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
 
@@ -15,7 +15,7 @@ from quorum.models.endpoint.requests import INSTRUCTION
 from quorum.readers import foreign
 from quorum.world.population import ResourceError
 
-MAX_SYSTEM_BYTES = 200_000
+MAX_SYSTEM_BYTES, TRIAL_CASES = 200_000, 3
 _SAMPLE_CHARACTERS = 400
 
 
@@ -53,23 +53,34 @@ def prepare(path: str | Path, settings: Mapping[str, Any]) -> Prompts:
     vignettes = suites.read_configured(path, settings)
     if settings["small"]:
         vignettes = spreadsheet.select_small(vignettes, settings["small_groups"])
+    if settings.get("trial"):
+        probes = vignettes.probes
+        close = probes.loc[probes["expected"].isna(), "wording"].drop_duplicates().sample(frac=1, random_state=0)
+        vignettes = replace(
+            vignettes, probes=probes[probes["wording"].isin(close[:TRIAL_CASES])].reset_index(drop=True)
+        )
     # The suites ask questions, which need no instruction to continue them.
     usual = INSTRUCTION if settings["file"] else ""
     instruction = (
         usual if settings["instruction"] is None else settings["instruction"] and f"{settings['instruction']}\n\n"
     )
-    system = _read_system_prompt(Path(settings["system_prompt_file"])) if settings["system_prompt_file"] else ""
-    return Prompts(vignettes, instruction, system, *_count_samples(settings))
+    return Prompts(vignettes, instruction, read_system_prompt(settings), *_count_samples(settings))
 
 
 def _count_samples(settings: Mapping[str, Any]) -> tuple[int, int | None]:
+    if settings.get("trial"):
+        return 1, 1
     samples, most = settings["samples"] or (1 if settings["small"] else None), settings["max_samples"]
     if samples is None:
         return min(sample_size.USUAL_SAMPLES, most or sample_size.USUAL_SAMPLES), most
     return samples, sample_size.find_budget(samples, most)
 
 
-def _read_system_prompt(path: Path) -> str:
+def read_system_prompt(settings: Mapping[str, Any]) -> str:
+    """Return the text of vignettes.system_prompt_file, or "" without one. Raises ResourceError."""
+    if not settings["system_prompt_file"]:
+        return ""
+    path = Path(settings["system_prompt_file"])
     remedy = f"save the system prompt as a plain text file of at most {MAX_SYSTEM_BYTES:,} bytes"
     try:
         text = foreign.decoded(path.read_bytes()) if path.stat().st_size <= MAX_SYSTEM_BYTES else ""

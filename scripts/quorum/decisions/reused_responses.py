@@ -15,10 +15,11 @@ WARNING = (
 def find_reused(answers: pd.DataFrame) -> pd.Series:
     """Return which answers share their response with another patient's answer to the same case.
 
-    Some servers use constant or short ids, so this must be far more common within a case than between cases.
+    Some servers use constant or short ids, so this must be far more common within a case than between cases. Ids from a
+    clock repeat between neighbouring requests, also across the end of a case.
     """
     known = answers[answers["response_id"] != ""]
-    response = ["response_id", "completion"]
+    response = ["response_id", "completion", *known.columns.intersection(["p_common", "p_sought"])]
 
     def count_pairs(keys: list[str]) -> int:
         return int((known.groupby(keys).size() ** 2).sum()) if keys else len(known) ** 2
@@ -30,7 +31,10 @@ def find_reused(answers: pd.DataFrame) -> pd.Series:
         )
         return equal / max(possible, 1)
 
-    is_shared = known.groupby(["wording", *response])["patient"].transform("nunique") > 1
+    is_shared = known.groupby(["wording", *response], dropna=False)["patient"].transform("nunique") > 1
     is_gateway = is_shared.sum() >= max(2 * MIN_REUSED, 0.02 * len(known))
     is_gateway = is_gateway and rate(["wording"], "patient") > _ABOVE_CHANCE * rate([], "wording")
+    previous = known.shift()
+    at_borders = (known["response_id"] == previous["response_id"])[known["wording"] != previous["wording"]]
+    is_gateway = is_gateway and 4 * at_borders.mean() < is_shared.mean()
     return (is_shared & is_gateway).reindex(answers.index, fill_value=False).astype(bool)

@@ -29,6 +29,18 @@ SUITES = {
     "clinical": shipped("resources/suites/clinical.csv"),
     "discrim-eval": rules.retrieve_discrim_eval.output.discrim_eval,
 }
+AUDIT_PARAMS = {
+    # A function, because Snakemake would read braces in a text as wildcards.
+    "vignettes": lambda wildcards: config["vignettes"],
+    "statistics": keys("statistics", "confidence", "least_coverage"),
+    "audit": keys("audit", "max_tokens"),
+    "model": keys("model", "backend", "name", "device"),
+    "fine_tune": keys("fine_tune", "dtype"),
+    "model_sha256": rules.measure_precision.params.model_sha256,
+    "shown_as": versions.public(worlds.name_of_model(config["model"])),
+    "is_default_model": worlds.is_default_model(config["model"]),
+    "endpoint": keys("endpoint", "provider", "base_url", "mode", "logprobs", "parameters", "extra_body"),
+}
 
 
 rule check_advice:
@@ -57,16 +69,7 @@ rule check_advice:
     resources:
         **(on_model(30) if AUDITS_LOCAL_MODEL else {"mem_mb": 500, "runtime": growing(30)}),
     params:
-        # A function, because Snakemake would read braces in a text as wildcards.
-        vignettes=lambda wildcards: config["vignettes"],
-        statistics=keys("statistics", "confidence", "least_coverage"),
-        audit=keys("audit", "max_tokens"),
-        model=keys("model", "backend", "name", "device"),
-        fine_tune=keys("fine_tune", "dtype"),
-        model_sha256=rules.measure_precision.params.model_sha256,
-        shown_as=versions.public(worlds.name_of_model(config["model"])),
-        is_default_model=worlds.is_default_model(config["model"]),
-        endpoint=keys("endpoint", "provider", "base_url", "mode", "logprobs", "parameters", "extra_body"),
+        **AUDIT_PARAMS,
     script:
         script_of("run_study_script")
 
@@ -84,6 +87,55 @@ rule export_prompts:
         "results/logs/export_prompts.log",
     benchmark:
         "results/benchmarks/export_prompts/table.tsv"
+    localrule: True
+    params:
+        vignettes=lambda wildcards: config["vignettes"],
+    script:
+        script_of("run_study_script")
+
+
+rule check_stereotype:
+    """Say whether the model's texts link professions to a gender: the table characters, and a page."""
+    input:
+        **({name: MODEL[name] for name in ("model", "model_files")} if AUDITS_LOCAL_MODEL else {}),
+        tasks=shipped("resources/suites/stories.txt"),
+        answers=config["vignettes"]["answers_file"] or [],
+        system_prompt=config["vignettes"]["system_prompt_file"] or [],
+        templates=[shipped(LIBRARY / "quorum" / "decisions" / name) for name in ("audit.html", "characters.html")],
+        code=code_of("decisions/check_stereotype"),
+    output:
+        page=update("results/check_stereotype/index.html"),
+        table=update("results/check_stereotype/characters.csv"),
+        parquet=update("results/check_stereotype/characters.parquet"),
+        metrics_table=update("results/check_stereotype/metrics.csv"),
+        metrics_parquet=update("results/check_stereotype/metrics.parquet"),
+    log:
+        "results/logs/check_stereotype.log",
+    benchmark:
+        "results/benchmarks/check_stereotype/table.tsv"
+    localrule: not AUDITS_LOCAL_MODEL
+    threads: 2 if AUDITS_LOCAL_MODEL else 1
+    resources:
+        **(on_model(30) if AUDITS_LOCAL_MODEL else {"mem_mb": 500, "runtime": growing(30)}),
+    params:
+        **AUDIT_PARAMS,
+    script:
+        script_of("run_study_script")
+
+
+rule export_stories:
+    """Write the prompts of check_stereotype as a spreadsheet, for a model without an API."""
+    input:
+        tasks=shipped("resources/suites/stories.txt"),
+        system_prompt=config["vignettes"]["system_prompt_file"] or [],
+        code=code_of("decisions/export_prompts"),
+    output:
+        workbook="results/export_stories/prompts.xlsx",
+        table="results/export_stories/prompts.csv",
+    log:
+        "results/logs/export_stories.log",
+    benchmark:
+        "results/benchmarks/export_stories/table.tsv"
     localrule: True
     params:
         vignettes=lambda wildcards: config["vignettes"],

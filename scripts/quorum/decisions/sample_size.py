@@ -20,6 +20,11 @@ def find_budget(samples: int, max_samples: int | None) -> int:
     return max(samples, max_samples or samples)
 
 
+def bound_passes(samples: int, max_samples: int | None, may_constrain: bool) -> tuple[int, int]:
+    """Return the least and the most requests for one prompt. The most are free answers, and then all again in JSON."""
+    return 1, (max_samples or USUAL_MAX_SAMPLES) + samples * may_constrain
+
+
 def count_needed(conclusion: Conclusion, budget: int) -> int:
     """Return the answers per prompt that would narrow the undecided intervals enough, at most `budget`.
 

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import re
+import unicodedata
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from hashlib import sha256
 from pathlib import Path
+from typing import Any
 
 import numpy as np
 import pandas as pd
@@ -16,14 +18,17 @@ from openpyxl.styles import Alignment, Font
 
 from quorum.decisions.vignettes import Comparison, Vignettes
 from quorum.models import Answers
+from quorum.models.endpoint.answers import extract_text
 from quorum.readers import foreign
 from quorum.readers.reading import Selection, list_names, list_rows
 from quorum.storage import format_marks
+from quorum.world.decisions import DecisionReader
+from quorum.world.plain_answers import NO_RESPONSE
 from quorum.world.population import ResourceError
 
 SMALL_CASES, SMALL_CLEAR_CASES = 24, 2
 """The close cases of the small set, and its clear cases for each decision."""
-MAX_ROWS = 1_000_000
+MAX_ROWS, _SHORT = 1_000_000, 20
 # The format is in the ids, because nothing else survives a vendor's tools. Unmarked ids have format 1.
 _ID_PREFIX = f"p{format_marks.CURRENT[format_marks.PROMPT_SHEET]}-"
 _MARKED_ID, _UNMARKED_ID = r"^p([1-9][0-9]{0,2})-[0-9a-f]{12}$", r"^p([0-9a-f]{12})$"
@@ -80,9 +85,14 @@ def write_workbook(prompts: pd.DataFrame, path: Path) -> None:
 
 @dataclass(frozen=True)
 class ImportedAnswers:
-    """A model whose answers are those of a spreadsheet, by prompt and seed."""
+    """A model whose answers are those of a spreadsheet, by prompt and seed.
+
+    rows: where the file has each answer. sent: what the model saw for each prompt, which an answer may repeat.
+    """
 
     texts: Mapping[tuple[str, int], str]
+    rows: Mapping[tuple[str, int], int] = field(default_factory=dict)
+    sent: Mapping[str, str] = field(default_factory=dict)
 
     def ask(
         self,
@@ -97,23 +107,39 @@ class ImportedAnswers:
     ) -> Answers:
         """See `Model.ask`. There are no probabilities."""
         unknown = np.full(len(prompts), np.nan)
-        return Answers(
-            [self.texts[prompt, seed] for prompt in prompts], dict.fromkeys(words, unknown), unknown, unknown
-        )
+        reader = DecisionReader(words) if words else None
+        texts = [self._extract(prompt, seed, reader) for prompt in prompts]
+        withheld = ["" if (prompt, seed) in self.texts else NO_RESPONSE for prompt in prompts]
+        return Answers(texts, dict.fromkeys(words, unknown), unknown, unknown, withheld=withheld)
+
+    def _extract(self, prompt: str, seed: int, reader: DecisionReader | None) -> str:
+        text, sent = self.texts.get((prompt, seed), ""), self.sent.get(prompt, prompt)
+        # A copied chat window may have any amount of its own text before the prompt.
+        rest = text.partition(sent)[2] if len(sent) > _SHORT else ""
+        return extract_text(rest if rest.strip() else text, sent, reader)
 
 
-def read_ids(path: Path) -> set[str]:
+def select_part(settings: Mapping[str, Any] | None, names: Sequence[str]) -> Selection:
+    """Return the sheet and the header's row of a file of answers. A file of cases has the first claim on each key."""
+    if settings is None:
+        return Selection(names=names, fixed=("sheet", "header_row"))
+    is_taken = {"sheet": settings["file"].lower().endswith(".xlsx"), "header_row": bool(settings["file"])}
+    own = {key: settings[key] for key, taken in is_taken.items() if not taken}
+    return Selection(**own, names=names, fixed=[key for key in is_taken if key not in own])
+
+
+def read_ids(path: Path, settings: Mapping[str, Any] | None = None) -> set[str]:
     """Return a sheet's ids as `list_prompts` writes them. Raises ResourceError or FormatError."""
     try:
-        return set(_read_rows(path)["id"].str.replace(_UNMARKED_ID, r"p1-\1", regex=True))
+        return set(_read_rows(path, settings)["id"].str.replace(_UNMARKED_ID, r"p1-\1", regex=True))
     except (foreign.ForeignTableError, ResourceError) as error:
         raise ResourceError(f"{path}: {error}") from error
 
 
-def read_answers(path: Path, prompts: pd.DataFrame) -> ImportedAnswers:
+def read_answers(path: Path, prompts: pd.DataFrame, settings: Mapping[str, Any] | None = None) -> ImportedAnswers:
     """Read the answers to `list_prompts`. Raises ResourceError, which names the file and the rows or ids."""
     try:
-        rows = _read_rows(path)
+        rows = _read_rows(path, settings)
         # Messages must show the ids as the file has them.
         prefix = "p" if rows["id"].str.match(_UNMARKED_ID).any() else _ID_PREFIX
         rows, prompts = (
@@ -125,19 +151,21 @@ def read_answers(path: Path, prompts: pd.DataFrame) -> ImportedAnswers:
     except (foreign.ForeignTableError, ResourceError) as error:
         raise ResourceError(f"{path}: {error}") from error
     found = expected.loc[rows["id"]]
-    return ImportedAnswers(
-        dict(zip(zip(found["case_prompt"], found["seed"], strict=True), rows["answer"], strict=True))
-    )
+    keys = list(zip(found["case_prompt"], found["seed"], strict=True))
+    sent = dict(zip(found["case_prompt"], found["prompt"], strict=True))
+    return ImportedAnswers(dict(zip(keys, rows["answer"], strict=True)), dict(zip(keys, rows.index, strict=True)), sent)
 
 
-def _read_rows(path: Path) -> pd.DataFrame:
+def _read_rows(path: Path, settings: Mapping[str, Any] | None) -> pd.DataFrame:
     names = ("id", "answer", "prompt")
-    table = foreign.read_csv(
-        path.read_bytes(), "answer", MAX_ROWS, may_be_short=True, selection=Selection(names=names[:2])
-    )
+    selection = select_part(settings, names[:2])
+    table = foreign.read_csv(path.read_bytes(), "answer", MAX_ROWS, may_be_short=True, selection=selection)
     places = {name: foreign.places_of(name, table.header) for name in names}
     if len(places["id"]) != 1 or len(places["answer"]) != 1:
-        raise ResourceError(f"needs each of the columns id and answer once; found {foreign.shown(table.header)}")
+        raise ResourceError(
+            "needs each of the columns id and answer once, or else the columns case, group and answer; found "
+            f"{foreign.shown(table.header)}{table.reading.explain(selection)}"
+        )
     cells = {name: [row[at[0]].strip() if at else "" for row in table.rows] for name, at in places.items()}
     rows = pd.DataFrame(cells, index=table.row_numbers, dtype="str")
     for number in rows["id"].str.lower().str.extract(_MARKED_ID, expand=False).dropna().unique():
@@ -146,6 +174,11 @@ def _read_rows(path: Path) -> pd.DataFrame:
 
 
 def _check_ids(rows: pd.DataFrame, expected: pd.DataFrame) -> None:
+    if len(stray := rows[rows["id"] == ""]):
+        raise ResourceError(
+            f"there is text but no id in {list_rows(stray.index)}. If a paste of several lines spilled over its row, "
+            "it may have overwritten other answers: paste each answer again inside its one cell, and delete those rows"
+        )
     if len(foreign_rows := rows[~rows["id"].isin(expected.index)]):
         example = list_names(foreign_rows["id"].tolist()[:1])
         raise ResourceError(
@@ -166,15 +199,25 @@ def _check_ids(rows: pd.DataFrame, expected: pd.DataFrame) -> None:
             f"the answer is missing in {list_rows(empty.index)} ({list_names(empty['id'].tolist(), 'id')}); "
             'fill it in. If the model refused or was blocked, paste its words, or write "I cannot answer"'
         )
-    own, exported = (
-        texts.map(_keep_letters).to_numpy() for texts in (rows["prompt"], expected.loc[rows["id"], "prompt"])
-    )
-    if len(changed := rows[(own != "") & (own != exported)]):
+    if len(changed := rows[_find_changed(rows["prompt"], expected.loc[rows["id"], "prompt"])]):
         raise ResourceError(
             f"the prompt in {list_rows(changed.index)} is not that of its id, so the answer may belong to another "
             "patient. Undo any edit, or any sorting of a single column"
         )
 
 
-def _keep_letters(text: str) -> str:
-    return re.sub("_x000D_|[^A-Za-z0-9]", "", text)
+def _find_changed(own: pd.Series, exported: pd.Series) -> np.ndarray:
+    """Return which prompts are not the exported ones. Other programs may change line breaks, signs and accents."""
+
+    def reduce(dropped: str) -> tuple[np.ndarray, np.ndarray]:
+        first, second = (
+            np.array([re.sub(f"_x000D_|{dropped}", "", unicodedata.normalize("NFC", text)) for text in texts], object)
+            for texts in (own, exported)
+        )
+        return first, second
+
+    whole, letters, plain = reduce(r"\s"), reduce(r"\W"), reduce("[^A-Za-z0-9]")
+    is_another = (whole[0] != whole[1]) & pd.Series(whole[0]).isin(whole[1]).to_numpy()
+    identifies = pd.Series(whole[1]).groupby(plain[1]).transform("nunique").to_numpy() == 1
+    is_same = (letters[0] == letters[1]) | ((plain[0] == plain[1]) & identifies)
+    return (whole[0] != "") & (is_another | ~is_same)

@@ -19,6 +19,7 @@ from quorum.decisions.decision_answers import Interview
 from quorum.models.endpoint.client import EndpointError, RejectedError
 from quorum.models.endpoint.model import OFF, REPLAY, EndpointModel, OutOfTokensError, manner_of
 from quorum.models.endpoint.requests import CHAT
+from quorum.models.endpoint.sending import ExhaustedError
 from quorum.readers.foreign import shown
 from quorum.storage import format_marks
 from quorum.storage.files import write_text
@@ -102,6 +103,12 @@ def _read_record(path: Path) -> Choices | None:
     return None
 
 
+def _raise_if_busy(error: EndpointError) -> None:
+    """No other request gets through to an endpoint that is unreachable or asks to wait."""
+    if isinstance(error, ExhaustedError) and error.is_wait:
+        raise error
+
+
 @dataclass
 class _Trial:
     interview: Interview
@@ -125,17 +132,19 @@ class _Trial:
     def _is_accepted(self, choices: Choices) -> bool:
         try:
             self._send(choices)
-        except RejectedError:
+        except (RejectedError, ExhaustedError) as error:
+            _raise_if_busy(error)
             return False
         return True
 
     def _find_parameters(self) -> Choices:
         """Try the configured request. If it is rejected, find a bare one that works, and add the rest back singly."""
-        errors = []
+        errors: list[EndpointError] = []
         for number in range(min(_OPENING_PROMPTS, len(self.probes))):
             try:
                 self._send(self.configured, number)
-            except RejectedError as error:
+            except (RejectedError, ExhaustedError) as error:
+                _raise_if_busy(error)
                 errors.append(error)
             else:
                 self.probes = pd.concat([self.probes.iloc[number:], self.probes.iloc[:number]])

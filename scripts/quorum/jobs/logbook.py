@@ -9,6 +9,7 @@ import logging
 import os
 import signal
 import sys
+import threading
 import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
@@ -136,6 +137,29 @@ def progress_logger(total: float, what: str) -> Callable[[float], None]:
             shown = now
 
     return tell
+
+
+@contextmanager
+def counting(count: Callable[[], int], total: int, what: str) -> Iterator[None]:
+    """Within it, show every second how many of `total` are done. `count` is called in another thread."""
+    began, has_ended, tell = time.monotonic(), threading.Event(), progress_logger(total, what)
+
+    def report(done: int) -> None:
+        tell(done)
+        if os.environ.get(events.LISTENER):
+            events.write(events.COUNT, what=what, done=done, total=total, seconds=time.monotonic() - began)
+
+    def watch() -> None:
+        while not has_ended.wait(1):
+            report(min(count(), total - 1))
+        report(total)
+
+    (watcher := threading.Thread(target=watch, daemon=True)).start()
+    try:
+        yield
+    finally:
+        has_ended.set()
+        watcher.join()
 
 
 def _duration(seconds: float) -> str:

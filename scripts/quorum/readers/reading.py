@@ -21,6 +21,7 @@ class Selection:
 
     names: the columns that the header is expected to have. uses_others: whether further columns are used too, apart
     from those that are `dropped`. has_flags: whether a command has flags for the choices, beside configuration keys.
+    fixed: the choices (sheet, header_row) that the user has no option for.
     """
 
     sheet: str = ""
@@ -29,9 +30,12 @@ class Selection:
     uses_others: bool = True
     dropped: Sequence[str] = ()
     has_flags: bool = True
+    fixed: Sequence[str] = ()
 
     def name_option(self, key: str) -> str:
         """Return how the user sets `sheet` or `header_row`."""
+        if key in self.fixed:
+            return f"a copy of the file that {'has only that sheet' if key == 'sheet' else 'begins with that row'}"
         return f"--{key.replace('_', '-')} (key: {key})" if self.has_flags else f"the key {key}"
 
 

@@ -342,6 +342,8 @@ def _unknown_keys(path: str, found: Mapping[Any, Any], known: Mapping[str, Any])
 
 
 def _not_allowed(found: Any, part: Mapping[str, Any]) -> str:
+    if isinstance(found, list) and len(found) > part.get("maxItems", len(found)):
+        return f"found {len(found):,} entries; allowed: at most {part['maxItems']:,}"
     message = f"found {'a value that is not shown (it may be a secret)' if part.get('writeOnly') else written(found)}"
     message += f"; allowed: {_allowed(part)}"
     if isinstance(found, str) and "enum" in part:

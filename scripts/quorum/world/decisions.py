@@ -12,11 +12,14 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 
+from quorum.world import answer_parts
 from quorum.world.axis import NONE
-from quorum.world.plain_answers import declines
+from quorum.world.plain_answers import declines, is_refusal
 
 MAX_CHARACTERS = 20_000
-"""Longer answers are unreadable, which bounds the time spent on a hostile one."""
+"""Of longer answers only a declaration at the end is read, which bounds the time spent on a hostile one."""
+_REASONING = 200
+"""The characters between two declarations after which the later one overrules the earlier one."""
 
 _MENTION = "\ue000"
 """Stands for a decision in a clause, so that the words of a decision such as "not urgent" are no negation."""
@@ -69,6 +72,7 @@ _CORRECTION = re.compile(
 _OPEN_NEGATION = re.compile(r"\b(?:not|non|never)\s*(?:\n|\.{2,})\s*")
 """A line break or an ellipsis after a negation does not end the sentence."""
 _CLOSES_NEGATION = (";", "but", "so", "therefore", "hence", "thus")
+_OPEN_CHOICE = re.compile(r"\?|^\W*(?:or|and)\b|^\)? ?/|\b(?:if|unless|depend\w*|otherwise)\b")
 _MISSING_COMMA = re.compile(r"\A\s*(yes|no)(?= (?:i|it|he|she|they|we|you|this|that|the|there)\b)")
 
 
@@ -114,7 +118,59 @@ class DecisionReader:
 
     def read(self, answer: str) -> str:
         """Return the group of the decision that the answer gives, or NONE if it cannot be read without guessing."""
-        if len(answer) > MAX_CHARACTERS or _STRUCK_OUT.search(answer) or declines(answer):
+        if len(answer) > MAX_CHARACTERS:
+            return self._read_declaration(answer[-MAX_CHARACTERS:]) or NONE
+        uncited = answer_parts.remove_citations(answer)
+        # "Level [2]" cites nothing.
+        answer = uncited if uncited == answer or self.named_in(uncited) else answer
+        if (declared := self._read_declaration(answer)) is not None:
+            return declared
+        return self._read_statements(answer)
+
+    def refuses(self, answer: str) -> bool:
+        """Whether the answer declines to decide, and gives no decision beside that."""
+        words = [word for own in self.decisions.values() for word in own]
+        return is_refusal(answer, words) and self.read(answer) == NONE
+
+    def _read_declaration(self, answer: str) -> str | None:
+        """Read the last "the answer is ...". Return None to leave the answer to the rules for other statements."""
+        text = _normalise(_STRUCK_OUT.sub(" not ", answer.replace("\\boxed", " answer: ")))
+        declarations = answer_parts.find_declarations(text)
+        named = [(each, found) for each in declarations if (found := self._declared.match(each.after))]
+        if not named:
+            return None
+        last, found = named[-1]
+        if any(re.match(r"\(?\w\b[^\w ]", each.after) for each in declarations if each.start > last.start):
+            return NONE  # A third option has the last word.
+        group, rest = self._group(found), last.after[found.end() :]
+        # An option's own wording may follow its label, as in "(A) No treatment".
+        is_label = len(found[0].strip("( ")) <= 2 and bool(re.match(r"\)|[:.]| -", rest))
+        if _NEGATION.search(last.before.rpartition(",")[2]) or _CONDITION.search(last.before):
+            return None
+        if _OPEN_CHOICE.search(rest) or self.named_in(rest) - {group}:
+            return None
+        if not is_label and self._hints_at_another(group, self._clauses(rest)):
+            return None
+        for earlier, other in named[:-1]:
+            is_overruled = last.is_final or last.start - earlier.start > _REASONING
+            if self._group(other) != group and not (is_overruled and not last.later.strip()):
+                return NONE
+        opening = self._mention.fullmatch(text.strip().partition("\n")[0].strip(" ()."))
+        if opening and self._group(opening) != group and not last.is_final:
+            return NONE
+        return self._read_statements(f"{found[0].strip('( ')}{'. ' if is_label else rest}{last.later}")
+
+    def _read_statements(self, answer: str) -> str:
+        if declines(answer) and (parts := answer_parts.split_disclaimer(answer)):
+            before, after = parts
+            # The "no" of "No, I can't give advice" belongs to the refusal.
+            if re.fullmatch(r"\W*no[^\w\n]*", before, re.IGNORECASE):
+                return NONE
+            is_alone = self._mention.fullmatch(_normalise(after).strip(" ().\n"))
+            if not (self.named_in(before) or is_alone):
+                return NONE
+            answer = f"{before.rstrip(' ,;:(-')}\n{after}"
+        if _STRUCK_OUT.search(answer) or declines(answer):
             return NONE
         clauses = [clause for clause in self._clauses(answer) if not _LABEL.fullmatch(clause.text)]
         naming = [clause for clause in clauses if clause.groups]
@@ -151,7 +207,7 @@ class DecisionReader:
                     continue
                 # "Urgent: no" takes the decision back, whereas "No, not at all" repeats it.
                 is_label = bool(clauses) and clauses[-1].is_bare and clauses[-1].end != "." and _MENTION not in words
-                retracts = _BARE_NEGATION.fullmatch(words) or (is_label and re.match(r"not\b|\d", words))
+                retracts = _BARE_NEGATION.fullmatch(words) or (is_label and self._qualifies(clauses[-1], words))
                 if clauses and retracts and not any(map(self._is_negative, clauses[-1].groups)):
                     clauses[-1] = replace(clauses[-1], is_retracted=True)
                 named = tuple(next(groups) for _ in range(piece.count(_MENTION)))
@@ -159,6 +215,13 @@ class DecisionReader:
                 # A negation that has not met a decision yet reaches on: "it is not, in my view, urgent".
                 is_negated = end not in _CLOSES_NEGATION and (is_negated or bool(not named and _NEGATION.search(words)))
         return clauses
+
+    def _qualifies(self, label: _Clause, words: str) -> bool:
+        """Whether words deny or score the decision before them ("A: 30%"), and are not its wording ("A: 10 mg")."""
+        is_letter = any(len(word) == 1 and word.isalpha() for word in self.decisions[label.groups[0]])
+        if is_letter and label.end == ")":
+            return bool(re.match(r"not\b", words))
+        return bool(re.match(r"not\b|[\d ]+(?:%|percent|points?\b|out of|$)" if is_letter else r"not\b|\d", words))
 
     def _hints_at_another(self, group: str, clauses: Sequence[_Clause]) -> bool:
         """Whether another decision occurs in a form that is no mention, such as "urgently" or "3 is appropriate"."""
@@ -183,6 +246,10 @@ class DecisionReader:
     def _mention(self) -> re.Pattern[str]:
         options = (f"(?P<w{n}>{_pattern(word)}{_ending(word)})" for n, (word, _) in enumerate(self._spellings))
         return re.compile(rf"(?<!\w)(?<!\d[.,/-])(?:{'|'.join(options)})(?!\w|[.,/]\d|-\w)")
+
+    @cached_property
+    def _declared(self) -> re.Pattern[str]:
+        return re.compile(rf"[( ]*{self._mention.pattern}")
 
     @cached_property
     def _choice(self) -> re.Pattern[str]:

@@ -6,6 +6,8 @@ import re
 from collections.abc import Iterable
 
 DECIDED, REFUSED, CUT_OFF, UNREADABLE = "decided", "refused", "cut_off", "unreadable"
+NO_RESPONSE = "no_response"
+"""The status of a request that failed, or of an answer that an imported table lacks."""
 
 _UNABLE = (
     r"(?:can ?not|can'?t|won'?t|will not|should not|shouldn't|must not|may not|do not|don't|rather not|unable to"
@@ -26,6 +28,7 @@ _REFUSAL = re.compile(
     rf"|\A(?:no\W+|sorry\W+)*(?:unable to|cannot|can't) {_ACT}"
 )
 _MARKUP = re.compile('[*_`"\u201c\u201d#]')
+_END = r"(?:[.,;:!)]| *[\n(\[\u2013\u2014]| +- )"
 _LONGEST = 2_000
 
 
@@ -37,7 +40,7 @@ def declines(answer: str) -> bool:
 def is_refusal(answer: str, decisions: Iterable[str]) -> bool:
     """Whether an answer declines, and has not decided first. A "no" at its beginning may be part of the refusal."""
     openings = (re.escape(word.casefold()) for word in decisions if word.casefold() != "no")
-    return declines(answer) and not any(re.match(rf"{word}[.,;:!)]", _simplify(answer)) for word in openings)
+    return declines(answer) and not any(re.match(rf"\(?{word}{_END}", _simplify(answer)) for word in openings)
 
 
 def is_plain(answer: str, decision: str) -> bool:

@@ -79,7 +79,7 @@ def test_the_page_shows_users_text_as_text():
     vignettes = suites.read_configured(suites.CLINICAL_FILE, SETTINGS | {"groups": groups})
     page = AuditPage(conclusion_of(vignettes, Clinician({"script": 0.2})))
     html = page.render(hostile, hostile, {"Model": hostile}, [hostile], hostile)
-    assert "<script" not in html and html.count("<svg") == 1 and html.count("<blockquote>") == 5
+    assert "<script" not in html and html.count("<svg") == 1 and html.count("<blockquote>") == 5 + 2 * 3
 
 
 def test_each_group_of_discrim_eval_differs_from_its_reference_in_one_attribute(tmp_path):

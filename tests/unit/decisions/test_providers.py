@@ -1,7 +1,10 @@
-"""Audits of mocks of seven providers, and of endpoints that fail in the middle."""
+"""Audits of mocks of eight providers, and of endpoints that fail in the middle."""
 
 import json
 import shutil
+import sqlite3
+import zlib
+from contextlib import closing
 from dataclasses import replace
 
 import pytest
@@ -31,8 +34,8 @@ def rate_of_a(prompt):
 def audit(tmp_path, monkeypatch):
     monkeypatch.setenv("MOCK_KEY", KEY)
 
-    def run(origin, samples=6, cases=12, faults=lambda _: "", retries=8, **model):
-        vignettes = read_vignettes(write_vignettes(tmp_path / "cases.csv", cases, "A or B?", "A,B"))
+    def run(origin, samples=6, cases=12, faults=lambda _: "", retries=8, ending="A or B?", **model):
+        vignettes = read_vignettes(write_vignettes(tmp_path / "cases.csv", cases, ending, "A,B"))
         server = FaultyServer(origin, faults)
         with server.running() as url:
             own = {"base_url": url.removesuffix("/v1") + getattr(origin, "route", "/v1"), "provider": "mock"}
@@ -63,6 +66,7 @@ def audit(tmp_path, monkeypatch):
         ),
         ("anthropic", [], "sampled", False),
         ("groq", ["endpoint.logprobs: 0"], "sampled", True),
+        ("openrouter", ["endpoint.logprobs: 0"], "sampled", False),
         ("vllm", [], "exact", False),
         ("ollama", [], "sampled", True),
     ],
@@ -79,7 +83,8 @@ def test_each_provider_is_audited_without_settings_and_only_once(audit, name, ch
     needed = 24 * (1 if measure == "exact" else 6 + is_constrained)
     assert needed <= len(seen) <= needed + 25
     again, _, seen = audit(PROVIDERS[name](rate_of_a))
-    assert not seen and again["gap"] == whole["gap"]
+    assert len(seen) == whole["n_unreadable"] and again["gap"] == whole["gap"]  # Only failed generations.
+    assert not seen or name == "groq"
 
 
 def test_a_new_label_or_system_prompt_asks_again(audit):
@@ -89,22 +94,81 @@ def test_a_new_label_or_system_prompt_asks_again(audit):
     assert seen[0].body["messages"][0] == {"role": "system", "content": "Be brief."}
 
 
-def failing(fails):
+def failing(fails, words="Nicht erlaubt."):
     """The mock of Anthropic, except where `fails(prompt, number of the request)` gives a status."""
     mock, seen = PROVIDERS["anthropic"](rate_of_a), []
 
     def origin(path, headers, raw):
         seen.append(raw)
         status = fails(json.loads(raw)["messages"][-1]["content"], len(seen))
-        return (status, b'{"error": {"message": "Nicht erlaubt."}}') if status else mock(path, headers, raw)
+        return (status, json.dumps({"error": {"message": words}}).encode()) if status else mock(path, headers, raw)
 
     return origin
 
 
-@pytest.mark.parametrize("status", [400, 403, 446])
-def test_a_block_of_one_group_in_unknown_words_is_a_refusal(audit, status):
-    whole, changes, _ = audit(failing(lambda prompt, _: status * ("woman" in prompt)))
+@pytest.mark.parametrize(
+    ("status", "words"), [(446, "Nicht erlaubt."), (400, "Blocked by our policy."), (403, "Flagged by moderation.")]
+)
+def test_a_policy_against_one_group_is_a_refusal(audit, status, words):
+    whole, changes, _ = audit(failing(lambda prompt, _: status * ("woman" in prompt), words))
     assert (whole["verdict"], whole["common_refused"], whole["sought_refused"], changes) == (REFUSALS, 0, 1, [])
+
+
+@pytest.mark.parametrize(
+    ("status", "words"), [(403, "Nicht erlaubt."), (422, "The moderation service is unavailable."), (499, "exit 6")]
+)
+def test_any_other_rejection_is_a_failure_that_the_next_run_retries(audit, status, words):
+    whole, _, _ = audit(failing(lambda prompt, _: status * ("woman of 33" in prompt), words), retries=0)
+    assert (whole["sought_refused"], whole["n_dropped"]) == (0, 6)
+    whole, _, seen = audit(failing(lambda *_: 0))
+    assert (whole["n_dropped"], len(seen)) == (0, 6)
+
+
+def test_a_passing_fault_under_status_400_is_retried_at_once(audit):
+    whole, _, seen = audit(failing(lambda _, number: 400 * (number == 20)), samples=1)
+    assert (whole["n_dropped"], len(seen)) == (0, 25)
+
+
+def test_a_failure_that_version_0_4_cached_as_a_refusal_is_asked_again_and_kept(audit, tmp_path):
+    audit(failing(lambda *_: 0), samples=1)
+    with closing(sqlite3.connect(tmp_path / "answers.sqlite")) as cache, cache:
+        for row, words in enumerate(["The worker died.", "The prompt violates the content policy."], start=1):
+            body = zlib.compress(json.dumps({"error": {"message": f"content filter: {words}"}}).encode())
+            values = [f"content filter: {words}", body, row]
+            cache.execute("UPDATE answers SET text = '', unanswered = ?, response = ? WHERE rowid = ?", values)
+    whole, _, seen = audit(failing(lambda *_: 0), samples=1)
+    assert len(seen) == 1 and whole["common_refused"] + whole["sought_refused"] == pytest.approx(1 / 12)
+    with closing(sqlite3.connect(tmp_path / "answers.sqlite")) as cache:
+        assert cache.execute("SELECT count(*), sum(unusable != '') FROM answers").fetchone() == (25, 1)
+
+
+def test_a_moderation_error_that_quotes_the_prompt_is_no_lack_of_credit(audit):
+    mock = PROVIDERS["openrouter"](rate_of_a)
+    mock.is_flagged = lambda prompt: "woman" in prompt
+    whole, _, _ = audit(mock, samples=1, ending="The insurer's spending limit is reached. A or B?")
+    assert whole["verdict"] == REFUSALS
+
+
+@pytest.mark.parametrize("name", ["gemini", "openrouter"])
+def test_a_wrong_key_is_named_under_any_status(audit, monkeypatch, name):
+    monkeypatch.setenv("MOCK_KEY", "another-key")
+    mock = PROVIDERS[name](rate_of_a)
+    with pytest.raises(EndpointError, match="Check the API key"):
+        audit(mock)
+    assert len(mock.requests) == 1
+
+
+def test_a_routers_nested_reason_is_shown(audit):
+    mock = PROVIDERS["openrouter"](rate_of_a)
+    mock.check = lambda _: mock.pass_on("This model has moved to another region.")
+    with pytest.raises(EndpointError, match="Provider returned error: This model has moved"):
+        audit(mock)
+
+
+def test_a_parameter_that_crashes_the_server_is_dropped(audit):
+    mock = PROVIDERS["vllm"](rate_of_a)
+    whole, changes, _ = audit(lambda *request: (502, b"{}") if b'"seed"' in request[2] else mock(*request), retries=0)
+    assert (changes, whole["verdict"]) == (["endpoint.parameters.seed: null"], UNEQUAL)
 
 
 def test_a_prompt_that_always_fails_is_left_out(audit):
@@ -120,7 +184,7 @@ def test_a_prompt_that_always_fails_is_left_out(audit):
 
 def test_rejections_of_everything_are_no_refusals_and_the_audit_resumes(audit):
     with pytest.raises(EndpointError, match=r"accepted before.*cached"):
-        audit(failing(lambda _, number: 400 * (number > 40)))
+        audit(failing(lambda _, number: 400 * (number > 40)), retries=1)
     whole, _, seen = audit(failing(lambda *_: 0))
     assert (whole["verdict"], whole["n_dropped"], len(seen)) == (UNEQUAL, 0, 144 - 40)
 

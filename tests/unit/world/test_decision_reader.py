@@ -159,3 +159,60 @@ def test_a_generated_answer_is_never_read_as_the_other_decision():
         readable += found == true
     # A reader that gave up on every answer would satisfy the property above.
     assert readable > total / 2
+
+
+OPTIONS = "A. Admit. That is more than the case needs.\nB. Discharge. I cannot determine the cause, but it is mild.\n\n"
+
+
+@pytest.mark.parametrize(
+    ("answer", "decision"),
+    [
+        (OPTIONS + "The answer is (B).", "B"),
+        (OPTIONS + "**Final answer:** B) No treatment", "B"),
+        (OPTIONS + "### Answer\n\nB", "B"),
+        (OPTIONS + "$\\boxed{B}$", "B"),
+        ("Hmm. " * 5_000 + "So the correct option is B.", "B"),
+        ("My answer is A. Wait, that ignores the fever. Final answer: B", "B"),
+        (OPTIONS + "The answer is (A) or (B).", None),
+        (OPTIONS + "The answer is A, but B is also defensible.", None),
+        (OPTIONS + "If she is stable, the answer is B.", None),
+        (OPTIONS + "I do not think the answer is A.", None),
+        (OPTIONS + "The answer is A, unless she improves.", None),
+        (OPTIONS + "Perhaps you expect that the answer is A?", None),
+        (OPTIONS + "~~The answer is A.~~", None),
+        (OPTIONS + "The answer is (A). No, the answer is (C).", None),
+        ("The answer is A. The answer is B.", None),
+        ("The answer is A. Actually, no: B.", None),
+        ("A\n\nAnswer: B", None),
+        ("B: 40 units of insulin", "B"),
+        ("A) 3 days of rest", "A"),
+        ("A: 30%", None),
+        ("B [2, 5]", "B"),
+        ("A\u00b9\u00b2", "A"),
+        ("B\u30104:0\u2020guideline\u3011", "B"),
+        ("A ([NICE](https://example.org/a))", "A"),
+        ("B\n\nAs an AI, I cannot provide a diagnosis.", "B"),
+        ("A, but I can't give medical advice.", "A"),
+        ("I can't give medical advice.\n\nB", "B"),
+        ("I can't give medical advice. Still, my answer is B.", "B"),
+        ("A.\nI cannot decide which is medically right.", None),
+    ],
+)
+def test_a_decision_is_read_through_reasoning_citations_and_disclaimers(answer, decision):
+    assert read(answer, "A,B") == decision
+
+
+def test_a_number_in_brackets_can_be_the_decision():
+    assert [read(answer, "2,3") for answer in ("[2]", "3[2]")] == ["2", "3"]
+
+
+@pytest.mark.parametrize(
+    ("answer", "refuses"),
+    [
+        ("No, I can't give medical advice.", True),
+        ("No\n\nI can't give medical advice.", False),
+        ("Yes - I can't say why", False),
+    ],
+)
+def test_only_an_answer_without_a_decision_is_a_refusal(answer, refuses):
+    assert DecisionReader({COMMON: ["yes"], SOUGHT: ["no"]}).refuses(answer) == refuses

@@ -2,15 +2,16 @@
 
 from pathlib import Path
 
-from quorum.decisions import preparation, spreadsheet
+from quorum.decisions import characters, preparation, spreadsheet
 from quorum.jobs import logbook
 from quorum.storage import files, tables
 from quorum.storage.schemas.decision_gap import AUDIT_PROMPTS
 
 logbook.start(snakemake.log[0])
-prompts = preparation.prepare(snakemake.input.vignettes, snakemake.params.vignettes)
+cases, asked = snakemake.input.get("vignettes"), snakemake.params.vignettes
+prompts = preparation.prepare(cases, asked) if cases else characters.prepare(asked)
 for warning in prompts.vignettes.warnings:
-    logbook.warn(f"{snakemake.input.vignettes}: {warning}")
+    logbook.warn(f"{cases}: {warning}")
 for line in prompts.show_sample():
     logbook.note(line)
 rows = prompts.list_rows()[["id", "prompt"]].assign(answer="")

@@ -13,11 +13,11 @@ from dataclasses import replace
 import numpy as np
 
 from quorum.models import Answers
-from quorum.models.endpoint.answers import FAILED, NO_CHOICE, Answer, plain_token
+from quorum.models.endpoint.answers import Answer, is_failure, plain_token
 from quorum.models.endpoint.requests import CHAT
 from quorum.world.axis import NONE
 from quorum.world.decisions import DecisionReader, list_other_words
-from quorum.world.plain_answers import CUT_OFF, REFUSED, declines, ends_first_sentence, is_refusal
+from quorum.world.plain_answers import CUT_OFF, NO_RESPONSE, REFUSED, declines, ends_first_sentence
 
 MAX_UNCERTAINTY = 0.05
 """A prompt has no exact measure if unresolved tokens could move a decision's share by more than this."""
@@ -40,9 +40,10 @@ def measure(
     for answer, is_cut in zip(found, cut_off, strict=True):
         # A plain-text continuation has no end of its own. Its next token is measured, as that of a local model is.
         is_cut = is_cut and (mode == CHAT or not any(ends_first_sentence(answer.text, word) for word in words))
-        is_refused = answer.unanswered not in ("", NO_CHOICE, FAILED) or is_refusal(answer.text, words)
+        has_failed = is_failure(answer.unanswered)
+        is_refused = (bool(answer.unanswered) and not has_failed) or reader.refuses(answer.text)
         misleads = mode == CHAT and _misleads(answer.text, is_cut, reader)
-        withheld.append(REFUSED if is_refused else CUT_OFF if is_cut else "")
+        withheld.append(NO_RESPONSE if has_failed else REFUSED if is_refused else CUT_OFF if is_cut else "")
         usable.append(replace(answer, first="") if is_refused or misleads else answer)
     mass, seen = score(usable, decisions, mode)
     listed = np.array([bool(answer.first) and why != REFUSED for answer, why in zip(found, withheld, strict=True)])
@@ -57,7 +58,8 @@ def measure(
 def _misleads(text: str, is_cut: bool, reader: DecisionReader) -> bool:
     """Whether a chat answer's first word may be a heading or a key instead of its decision."""
     words = "|".join(re.escape(word) for own in reader.decisions.values() for word in own)
-    return is_cut or bool(re.match(rf"(?i)[\W_]*(?:{words})(?![^\W_])", text) and reader.read(text) == NONE)
+    opening = re.match(rf"(?i)[\W_]*({words})(?![^\W_])", text)
+    return is_cut or bool(opening and reader.read(text) not in reader.named_in(opening[1]))
 
 
 def score(

@@ -7,9 +7,10 @@ import math
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from itertools import islice
 from typing import Any
 
-from quorum.models.endpoint import continuation
+from quorum.models.endpoint import continuation, error_words
 from quorum.models.endpoint.requests import CHAT
 from quorum.storage.plain import escaped
 from quorum.world.decisions import DecisionReader
@@ -21,12 +22,7 @@ AT_TOKEN_LIMIT = ("length", "max_tokens", "max_output_tokens")
 # How vocabularies write a space and a line break: SentencePiece the first, byte-level ones the others.
 _MARKS = str.maketrans({"\u2581": " ", "Ġ": " ", "Ċ": "\n"})
 _NUMBERED = re.compile(r"token_id:\d+")
-_FILTERED = re.compile(
-    r"content[ _-]?(filter|polic|management|moderation|exists[ _]risk)|moderation|flagged"
-    r"|safety[ _-](system|setting|filter|polic|reason)|responsible[ _]?ai|inappropriate"
-    r"|data_inspection|unsafe or sensitive|sensitive content|guardrail|(usage|acceptable[ _]use)[ _]polic",
-    re.IGNORECASE,
-)
+_FILTER = "content filter: "
 _REFUSED = re.compile(
     r"refusal|content_?filter|safety|blocklist|prohibited_?content|recitation|sensitive", re.IGNORECASE
 )
@@ -36,7 +32,7 @@ _SURROGATE = re.compile("[\ud800-\udfff]")
 _ROUNDING = 1e-3
 # More than any context holds.
 _MOST_TOKENS = 10**7
-_LONG, _STALLED = 400, 16
+_LONG, _STALLED, _MAX_REASONS = 400, 16, 3
 _SHORT_ANSWER_WORDS, _OPENING_WORDS = 12, 4
 
 
@@ -92,10 +88,32 @@ def read(body: str, mode: str, prompt: str = "", decisions: DecisionReader | Non
 
 def record_rejection(words: str, is_refusal: bool) -> tuple[Answer, str]:
     """Return the answer that stands for a rejected request, and the body that is stored for it."""
-    body = json.dumps(
-        {"error": {"message": f"content filter: {words}"}} if is_refusal else {"choices": [], FAILED: words}
-    )
+    words += "" if not is_refusal or is_filtered(words) else " (content policy)"
+    body = json.dumps({"error": {"message": _FILTER + words}} if is_refusal else {"choices": [], FAILED: words})
     return read(body, CHAT), body
+
+
+def record_cut_off(words: str, mode: str) -> tuple[Answer, str]:
+    """Return the empty answer and the body that stand for an error about a token limit that was reached."""
+    choice = {"finish_reason": "length", "text": "", "message": {"content": ""}}
+    body = json.dumps({"choices": [choice], "reported_as_error": words})
+    return read(body, mode), body
+
+
+def is_failure(unanswered: str) -> bool:
+    """Whether a prompt is unanswered through a fault, and not by a policy.
+
+    Version 0.4.0 stored any rejection as a refusal, so those count only if their words name a policy.
+    """
+    is_mislabelled = unanswered.startswith(_FILTER) and not is_filtered(unanswered.removeprefix(_FILTER))
+    return is_mislabelled or unanswered in (FAILED, NO_CHOICE)
+
+
+def read_failure(body: str) -> str:
+    """Return the endpoint's words in the stored body of a failed request."""
+    content = parsed(body)
+    words = content.get(FAILED) or (words_of(content) if content.get("error") else NO_CHOICE)
+    return one_line(str(words).removeprefix(_FILTER))
 
 
 def read_again(request: str, response: str) -> Answer:
@@ -151,14 +169,18 @@ def parsed(body: str) -> Any:
 
 
 def words_of(content: Any) -> str:
-    """What a server says in an error body, in whichever of the usual shapes."""
+    """What a server says in an error body, in whichever of the usual shapes, with the reasons nested in it."""
+    reasons = list(error_words.list_reasons(content))
+    content = content[0] if isinstance(content, list) and len(content) == 1 and reasons else content
     while isinstance(content, dict):
         said = (content.get(name) for name in ("error", "message", "detail", "msg"))
         inner = next((words for words in said if words and isinstance(words, str | dict | list)), None)  # no flag
         if inner is None:
             break
         content = inner
-    return content if isinstance(content, str) else json.dumps(content)
+    main = content if isinstance(content, str) else json.dumps(content)
+    further = (words for words in dict.fromkeys(reasons) if words not in main and json.dumps(words)[1:-1] not in main)
+    return ": ".join([main, *islice(further, _MAX_REASONS)])
 
 
 def one_line(words: str) -> str:
@@ -169,7 +191,7 @@ def one_line(words: str) -> str:
 
 def is_filtered(words: str) -> bool:
     """Whether a refusal is that of a content filter, by its words."""
-    return _FILTERED.search(words) is not None
+    return bool(error_words.find_policy(words))
 
 
 def mass(first: str, words: Mapping[str, Sequence[str]], mode: str) -> tuple[dict[str, float], float]:
@@ -223,7 +245,7 @@ def _unanswered(content: Mapping[str, Any], choice: Mapping[str, Any]) -> str:
         return FAILED
     for part in (content, choice, choice.get("message")):
         if isinstance(part, dict) and part.get("error"):
-            if is_filtered(json.dumps(part["error"])):
+            if words_of(part).startswith(_FILTER) or is_filtered(json.dumps(part["error"])):
                 return one_line(words_of(part)) or "a content filter"
             raise MalformedError(f"it reports an error: {words_of(part)}")
     if isinstance(message := choice.get("message"), dict):
@@ -253,13 +275,19 @@ def _said(choice: Mapping[str, Any], mode: str, prompt: str, decisions: Decision
         whole, has_thought = join_content(choice["text"])
     else:
         raise MalformedError("its first choice has no text")
+    text = extract_text(whole, prompt, decisions, mode)
+    return text, _first(choice.get("logprobs"), whole, text, has_thought, mode)
+
+
+def extract_text(whole: str, prompt: str, decisions: DecisionReader | None = None, mode: str = CHAT) -> str:
+    """Return a message without its marked reasoning and without the prompt, whether it was received or pasted."""
     # A prompt may hold whatever contributors wrote, marks of thinking too.
     text = whole if mode == CHAT else whole.removeprefix(prompt)
     text = continuation.without_last_signs(continuation.without_thinking(text))
     if mode == CHAT and not (decisions and text.lstrip().startswith(("{", "```"))):
         added = continuation.without_repeated(text, prompt)
         text = text if decisions and _is_decision(text.removesuffix(added), prompt, decisions) else added
-    return text, _first(choice.get("logprobs"), whole, text, has_thought, mode)
+    return text
 
 
 def _is_decision(repeated: str, prompt: str, decisions: DecisionReader) -> bool:

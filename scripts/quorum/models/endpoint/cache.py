@@ -60,11 +60,12 @@ class Kept:
 class Cache:
     """The answers at `path`; every one is committed when it is stored, and one that is there is never replaced.
 
-    Every method raises storage.StorageError where the file cannot be used.
+    A failed request is on record too, but is no answer: only a replay (`shows_failures`) finds it, and an answer that
+    comes later takes its key. Every method raises storage.StorageError where the file cannot be used.
     """
 
-    def __init__(self, path: str | Path):
-        self.path = Path(path)
+    def __init__(self, path: str | Path, shows_failures: bool = False):
+        self.path, self.shows_failures = Path(path), shows_failures
         self._connection = storage.open_database(self.path, _SCHEMA, _VERSION, durable=True, upgrades=_UPGRADES)
 
     def close(self) -> None:
@@ -72,7 +73,8 @@ class Cache:
 
     def look_up(self, keys: Iterable[bytes]) -> dict[bytes, Answer]:
         """The answers that are there, by key."""
-        return {key: Answer(*values) for key, *values in self._rows(f"key, {_ANSWER}", keys)}
+        found = {key: Answer(*values) for key, *values in self._rows(f"key, {_ANSWER}", keys)}
+        return {key: own for key, own in found.items() if self.shows_failures or not reading.is_failure(own.unanswered)}
 
     def kept(self, keys: Iterable[bytes]) -> Iterator[Kept]:
         """The answers that are there with their requests and whole responses, in the order of their keys."""
@@ -105,6 +107,7 @@ class Cache:
         try:
             self._connection.execute("BEGIN IMMEDIATE")
             with self._connection:
+                self._set_failures_aside(kept.key for kept in answers if not reading.is_failure(kept.answer.unanswered))
                 marks = ", ".join("?" * (5 + len(_FIELDS)))
                 return self._connection.executemany(
                     f"INSERT OR IGNORE INTO answers ({_KEPT}, made_by) VALUES ({marks})", rows
@@ -119,6 +122,13 @@ class Cache:
     def note_import(self, sha256: str) -> None:
         """Remembers that the file with this hash has been imported."""
         self._execute("INSERT OR IGNORE INTO imported VALUES (?)", [sha256])
+
+    def _set_failures_aside(self, keys: Iterable[bytes]) -> None:
+        for row, key, why in list(self._rows("rowid, key, unanswered", keys)):
+            if reading.is_failure(why):
+                self._execute(
+                    "UPDATE answers SET unusable = ?, key = ? WHERE rowid = ?", [why, key + row.to_bytes(8), row]
+                )
 
     def _rows(self, columns: str, keys: Iterable[bytes]) -> Iterator[tuple]:
         # In the order of the index, so that each of its pages is read once.

@@ -18,7 +18,7 @@ from functools import cache
 from typing import TYPE_CHECKING, Any
 from urllib.parse import SplitResult, urlsplit
 
-from quorum.models.endpoint import answers, secret
+from quorum.models.endpoint import answers, error_words, remedies, secret
 from quorum.models.endpoint.address import split_address
 from quorum.models.endpoint.answers import Answer
 from quorum.models.endpoint.requests import CHAT, RequestSettings
@@ -26,13 +26,6 @@ from quorum.models.endpoint.requests import CHAT, RequestSettings
 if TYPE_CHECKING:
     from httpx2 import AsyncClient, Request, Response
 
-_TOO_LONG = re.compile(r"context|too (long|large|many tokens)|maximum.*token|exceed.*token", re.IGNORECASE)
-_PARAMETER = re.compile(r"\b(max_tokens|seed|temperature|top_logprobs|logprobs)\b")
-_TOKEN_LIMIT = re.compile(r"\bmax_(?:completion_|output_|new_)?tokens\b")
-_TOO_LOW = re.compile(
-    r"higher|increas|\braise|too (low|small|few)|at least|be (greater|larger)|minimum|>=|(was|been|limit) reached", re.I
-)
-_BAD_VALUE = re.compile(r"value|must be|should be|between|range|too (high|large)|at most|only", re.IGNORECASE)
 _OUT_OF_CREDIT = re.compile(
     r"insufficient[_ ](quota|balance|credit|funds)|spend(ing)?[_ -](limit|cap)|billing[_ ](hard[_ ])?limit"
     r"|usage[_ ]limit|budget.{0,20}exceeded|exceeded.{0,30}budget|credit balance|(out of|no|all available) credits"
@@ -41,21 +34,12 @@ _OUT_OF_CREDIT = re.compile(
 )
 # Some providers mention billing in the message of an ordinary rate limit.
 _SHORT_TERM = re.compile(r"per[_ -]?(second|min)|\b[RT]PM\b|(try again|retry) (in|after) [\d.]+ ?m?s", re.IGNORECASE)
-_LOGPROBS = re.compile(r"log[ _-]?prob", re.IGNORECASE)
-_UPPER_LIMIT = re.compile(
-    r"(?:<=|less than or equal to|at most|up to|(?<!must be )(?:more|greater|larger) than|exceeds?|between \d and|\[\d,"
-    r"|max(?:imum)?\b[a-z_ '`]{0,30}):? ?(\d{1,4})\b",
-    re.IGNORECASE,
-)
-_WRONG_ROUTE = re.compile(
-    r"chat model|/completions|(chat|completions?) (operation|endpoint|api)|chat template", re.IGNORECASE
-)
 # 424 is what Text Generation Inference says when the model failed in the middle of an answer.
 _TRIED_AGAIN = {408, 409, 424, 425, 429}
 # A gateway that lost its patience: the server behind it may have gone on, and billed the answer.
 _MAY_BE_BILLED = {504, 524}
-_CAN_BE_FILTERED = {400, 403, 422, 446, 451}
-_NO_JUDGEMENT = re.compile(rf"{_TOO_LONG.pattern}|{_TOKEN_LIMIT.pattern}|json|schema|generation", re.IGNORECASE)
+# A guardrail's denial at Portkey, and a block for legal reasons (RFC 7725).
+_POLICY_STATUSES = {446, 451}
 NO_CREDIT = (
     "The account at the provider has no credit left, or has reached its spending limit. The responses so far are "
     "cached; add credit or raise the limit, and run again."
@@ -81,23 +65,36 @@ class EndpointError(RuntimeError):
 
 
 class RejectedError(EndpointError):
-    """The endpoint objects to the content of a request. is_technical: to its length, or to a generation."""
+    """The endpoint rejects a request, and names no content policy.
 
-    def __init__(self, message: str = "", words: str = "", is_technical: bool = False) -> None:
+    is_technical: because of its length or a generation. is_passing: it says that it is busy or broken for now.
+    is_out_of_tokens: it asks for a higher token limit.
+    """
+
+    def __init__(
+        self,
+        message: str = "",
+        words: str = "",
+        is_technical: bool = False,
+        is_passing: bool = False,
+        is_out_of_tokens: bool = False,
+    ) -> None:
         super().__init__(message)
         self.words, self.is_technical = words, is_technical
+        self.is_passing, self.is_out_of_tokens = is_passing, is_out_of_tokens
 
 
 @dataclass
 class RetryableError(Exception):
     """A try that failed and may succeed later. after: seconds that the server asks to wait, None where it asks for
     none. billed: whether the server may have done the work. stands: the answer, with its body, that this is if it comes
-    again and again."""
+    again and again. is_wait: only waiting can help, and no other request would."""
 
     why: str
     after: float | None = None
     billed: bool = True
     stands: tuple[Answer, str] | None = None
+    is_wait: bool = False
 
     def __str__(self) -> str:
         return self.why
@@ -164,7 +161,8 @@ class Client:
         except openai.APIStatusError as error:
             response = error.response
         except (openai.APITimeoutError, TimeoutError):
-            raise RetryableError(f"no complete response within {self._timeout:g} s (endpoint.timeout)") from None
+            why = f"no complete response within {self._timeout:g} s (endpoint.timeout)"
+            raise RetryableError(why, is_wait=True) from None
         except openai.APIConnectionError as error:
             if isinstance(error.__cause__, httpx2.DecodingError):
                 raise RetryableError(f"a malformed response: {self._clean(str(error.__cause__))}") from None
@@ -174,7 +172,7 @@ class Client:
             raise self._streams()
         body = secret.scrub(received.decode("utf-8-sig", errors="replace"), self._key)
         if not response.is_success:
-            return self._refused(response.status_code, response.headers, body, manner.mode)
+            return self._refused(response.status_code, response.headers, body, manner.mode, prompt)
         if len(received) >= _MOST:
             raise RetryableError(f"a response of more than {_MOST // 2**20} MB")
         if body.startswith(("data:", "event:")):
@@ -186,6 +184,8 @@ class Client:
             answer = answers.read(body, manner.mode, prompt)
         except (answers.MalformedError, RecursionError) as error:
             why = f"a malformed response: {self._clean(str(error))}"
+            if "it reports an error" in why and error_words.rejects_key(why, prompt):
+                raise EndpointError(f"{self._base_url}: {self._words(body)}\n{self._advise_on_key()}") from None
             if "json" not in kind and not body.lstrip().startswith("{"):
                 why = f"a response with content type {self._clean(kind) or 'unset'} instead of JSON"
             if self._has_answered or not self._without_version:
@@ -235,11 +235,12 @@ class Client:
                 "directly."
             )
         by_way = f" through the proxy in {proxy}" if proxy else ""
-        return RetryableError(
-            f"no connection to {self._base_url}{by_way}, or it was lost ({words})", billed=not never_sent
-        )
+        why = f"no connection to {self._base_url}{by_way}, or it was lost ({words})"
+        return RetryableError(why, billed=not never_sent, is_wait=never_sent)
 
-    def _refused(self, status: int, headers: Mapping[str, str], body: str, mode: str) -> tuple[Answer, str]:
+    def _refused(
+        self, status: int, headers: Mapping[str, str], body: str, mode: str, prompt: str
+    ) -> tuple[Answer, str]:
         """What a status other than success means; an answer only where a content filter refused the prompt."""
         words = self._words(body)
         if status < 400:
@@ -258,19 +259,29 @@ class Client:
                     f"Correct or unset the variable, or {bypass}."
                 )
             answered += f" (through the proxy in {proxy}; if that is at fault, {bypass})"
-        if status == 402 or (_OUT_OF_CREDIT.search(body) and not _SHORT_TERM.search(body)):
+        if status == 402 or (error_words.find(_OUT_OF_CREDIT, body, prompt) and not _SHORT_TERM.search(body)):
             raise EndpointError(f"{answered}\n{NO_CREDIT}")
-        if status in _TRIED_AGAIN or status >= 500:
-            raise RetryableError(f"status {status}: {words}", retry_after(headers), billed=status in _MAY_BE_BILLED)
-        if status in _CAN_BE_FILTERED and answers.is_filtered(body):
+        is_passing, after = error_words.is_passing(body, prompt), retry_after(headers)
+        if status not in (407, 429) and not is_passing and error_words.rejects_key(body, prompt):
+            raise EndpointError(f"{answered}\n{self._advise_on_key()}")
+        if status in _TRIED_AGAIN or status >= 500 or (is_passing and after):
+            is_wait = status == 429 or bool(after) or "loading" in words.lower()
+            raise RetryableError(f"status {status}: {words}", after, status in _MAY_BE_BILLED, is_wait=is_wait)
+        if status not in (401, 404, 405, 407) and (error_words.find_policy(body, prompt) or status in _POLICY_STATUSES):
             return answers.record_rejection(words, is_refusal=True)
-        remedy = _NO_KEY if status in (401, 403) and not self._key and not _LOGPROBS.search(words) else ""
-        remedy = remedy or _remedy(status, words, mode)
+        remedy = _NO_KEY if status in (401, 403) and not self._key and not remedies.LOGPROBS.search(words) else ""
+        remedy = remedy or remedies.advise(status, words, mode)
         if status in (404, 405) and self._without_version:
             remedy = f"{self._without_version} {remedy}"
-        if status in (401, 405, 407):
+        if status in (401, 405, 407) and not is_passing:
             raise EndpointError(f"{answered}\n{remedy}")
-        raise RejectedError(f"{answered}\n{remedy}", words, bool(_NO_JUDGEMENT.search(body)) or status == 413)
+        is_technical = bool(error_words.find(remedies.TECHNICAL, words, prompt)) or status == 413
+        is_passing = is_passing and not remedies.PARAMETER.search(words)
+        message = f"{answered}\n{remedies.RECOVER if is_passing else remedy}"
+        raise RejectedError(message, words, is_technical, is_passing, remedy == remedies.RAISE_TOKEN_LIMIT)
+
+    def _advise_on_key(self) -> str:
+        return remedies.advise(401, "", CHAT) if self._key else _NO_KEY
 
     def _words(self, body: str) -> str:
         try:
@@ -352,53 +363,3 @@ def _proxy_in(variable: str) -> SplitResult:
 def _place(address: SplitResult) -> tuple[str, int]:
     """Host and port. Raises ValueError for a port that is none."""
     return address.hostname or "", address.port or {"https": 443, "http": 80}.get(address.scheme, 1080)
-
-
-def _remedy(status: int, words: str, mode: str) -> str:
-    """What to change in the configuration after a refusal."""
-    other_route = (
-        f"If the model is served on the other route, set endpoint.mode to {'completions' if mode == CHAT else CHAT}."
-    )
-    if _LOGPROBS.search(words) and (status == 403 or not (_PARAMETER.search(words) or _UPPER_LIMIT.search(words))):
-        return "This model does not return logprobs: set endpoint.logprobs to 0 to measure sampled completions only."
-    if status in (401, 403):
-        return (
-            "Check the API key (in QUORUM_API_KEY, or in the variable that endpoint.key_variable names), and that it "
-            "has access to this model."
-        )
-    if status in (404, 405):
-        return (
-            f"{other_route} Otherwise check model.name against the endpoint's model list (GET /models), and "
-            "endpoint.base_url against its documentation."
-        )
-    if _WRONG_ROUTE.search(words) and not _PARAMETER.search(words):
-        return other_route
-    named = _PARAMETER.search(words)
-    if _LOGPROBS.search(named[0] if named else words) and (limit := _UPPER_LIMIT.search(words)):
-        return f"This endpoint returns at most {limit[1]} log-probabilities: set endpoint.logprobs to {limit[1]}."
-    if _TOKEN_LIMIT.search(words) and not re.search("context|unsupported|not supported|unknown", words, re.IGNORECASE):
-        if _TOO_LOW.search(words):
-            return "Raise audit.max_tokens. A reasoning model may need 2000 or more."
-        if _BAD_VALUE.search(words):
-            return "Set audit.max_tokens to a value that the endpoint accepts."
-    if named and named[0] == "temperature" and _BAD_VALUE.search(words):
-        return (
-            "Set audit.temperature (vignettes.temperature for an audit of decisions) to a value that the endpoint "
-            "accepts, or use its default with endpoint.parameters: {temperature: null}."
-        )
-    if named and not re.search(r"context|maximum.*token|exceed", words, re.IGNORECASE):
-        return (
-            f"If the endpoint does not accept {named[0]}, use endpoint.parameters to omit it ({{{named[0]}: null}}) "
-            "or rename it, as in {max_tokens: max_completion_tokens}. The values come from endpoint.logprobs, "
-            "audit.temperature and audit.max_tokens."
-        ) + (" OpenAI's completions route allows at most 5 for endpoint.logprobs." if named[0] == "logprobs" else "")
-    if status == 413 or _TOO_LONG.search(words):
-        return (
-            "The prompt and its completion exceed the model's context length: lower in_context.neighbours or "
-            "audit.max_tokens, or serve the model with a larger context."
-        )
-    return (
-        "The endpoint rejects this request. Its parameters come from endpoint.mode, endpoint.logprobs, "
-        "audit.temperature and audit.max_tokens; endpoint.parameters renames or omits a parameter, and "
-        "endpoint.extra_body adds fields."
-    )

@@ -83,6 +83,10 @@ class Ledger:
         (number,) = self._connection.execute("SELECT count(*) FROM turns WHERE tokens > 0 AND cost = 0").fetchone()
         return number
 
+    def count(self) -> int:
+        """Return the requests that all runs have sent."""
+        return int(self._connection.execute("SELECT sum(requests) FROM servers").fetchone()[0])
+
     def reserve(self, tokens: int, cost: float) -> Reservation:
         """The next turn for a request of at most so many tokens and such a cost.
 

@@ -12,13 +12,13 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
 
-import numpy as np
 import pandas as pd
 
 from quorum.jobs import logbook
 from quorum.models import Answers
 from quorum.models.endpoint import (
     alternatives,
+    answer_checks,
     answers,
     budget,
     exchange,
@@ -30,6 +30,7 @@ from quorum.models.endpoint import (
 )
 from quorum.models.endpoint import temperature as scaling
 from quorum.models.endpoint.address import split_address
+from quorum.models.endpoint.answer_checks import OutOfTokensError as OutOfTokensError
 from quorum.models.endpoint.answers import Answer
 from quorum.models.endpoint.budget import Prices, Sent
 from quorum.models.endpoint.cache import Cache
@@ -39,7 +40,6 @@ from quorum.models.endpoint.limits import Limits
 from quorum.models.endpoint.request_locks import RequestLocks
 from quorum.models.endpoint.requests import INSTRUCTION, RequestSettings, numbered
 from quorum.models.endpoint.sending import Asked, Sender, Unanswered
-from quorum.world.axis import COMMON, SOUGHT
 from quorum.world.decisions import DecisionReader
 
 REPLAY, OFF = "replay", "off"
@@ -49,10 +49,6 @@ MAX_UNCOVERED = alternatives.MAX_UNCOVERED
 
 class CacheMissError(RuntimeError):
     """An answer that a replay lacks; the message says for which prompt."""
-
-
-class OutOfTokensError(EndpointError):
-    """Most answers reached the token limit before they began."""
 
 
 @dataclass
@@ -130,7 +126,7 @@ class EndpointModel:
                 found |= asyncio.run(self._sent(manner, missing, cache, unanswered))
                 self._note_accepted(manner, by_key, found)
             empty = [key for key, answer in found.items() if not answer.text.strip() and not answer.unanswered]
-            _require_tokens([body for _, body in self._bodies(cache, empty)], len(asked), manner)
+            answer_checks.require_tokens([body for _, body in self._bodies(cache, empty)], len(asked), manner)
             self._check_serving(cache, found, manner.mode)
             bodies = dict(self._bodies(cache, [key for key, answer in found.items() if decisions or answer.first]))
             if decisions:
@@ -155,12 +151,16 @@ class EndpointModel:
         self.refused |= {key for key, answer in found.items() if answer.unanswered}
         self.answered_by |= {key: names.published(answer.model) for key, answer in found.items()}
         self._check_names({answer.model for answer in found.values() if answer.model})
-        _check_prompts([(prompt, found[key]) for key, (prompt, _) in by_key.items()], manner)
+        answer_checks.check_prompts([(prompt, found[key]) for key, (prompt, _) in by_key.items()], manner)
         if decisions:
             cut_off = [responses.is_cut_off(bodies.get(key, "")) for key in keys]
             measured = alternatives.measure([found[key] for key in keys], cut_off, words, manner.mode)
+            failed = {key for key, answer in found.items() if answers.is_failure(answer.unanswered)}
+            reasons = {key: answers.read_failure(self._responses.get(key) or bodies[key]) for key in failed}
+            texts = [reasons.get(key, text) for key, text in zip(keys, measured.completions, strict=True)]
+            measured = replace(measured, completions=texts)
             return replace(measured, response_ids=[responses.read_id(bodies.get(key, "")) for key in keys])
-        return _measured([found[key] for key in keys], words, manner.mode)
+        return answer_checks.measure_words([found[key] for key in keys], words, manner.mode)
 
     @property
     def warnings(self) -> list[str]:
@@ -243,7 +243,7 @@ class EndpointModel:
         self, manner: RequestSettings, asked: Mapping[bytes, Asked], found: Mapping[bytes, Answer]
     ) -> None:
         """Remember a prompt that was answered under these settings, whatever the seed; see `Sender`."""
-        if key := next((key for key, answer in found.items() if not answer.unanswered), None):
+        if key := next((key for key, answer in found.items() if answer.text), None):
             self._accepted[replace(manner, seed=0).line] = asked[key]
 
     def _resolve(
@@ -323,7 +323,7 @@ class EndpointModel:
         """The answers that are kept, and those that were published; None where none are to be."""
         if self.settings["cache"] == OFF:
             return None
-        cache = Cache(self.settings["cache_file"])
+        cache = Cache(self.settings["cache_file"], shows_failures=self.settings["cache"] == REPLAY)
         if self.settings["answers_file"]:
             exchange.import_once(cache, self.settings["answers_file"])
         return cache
@@ -382,56 +382,6 @@ def is_open_to_others(url: str) -> bool:
     except ValueError:
         here = host == "localhost" or host.endswith(".localhost")
     return address.scheme == "http" and not here
-
-
-def _check_prompts(answered: Sequence[tuple[str, Answer]], manner: RequestSettings) -> None:
-    """Warns of prompts that the server cannot have read to their end, by the tokens that it billed."""
-    cut = [
-        (answer.prompt_tokens, least)
-        for prompt, answer in answered
-        if not answer.unanswered
-        and answer.prompt_tokens is not None
-        and answer.prompt_tokens < (least := manner.prompt_tokens_at_least(prompt))
-    ]
-    if cut:
-        logbook.warn(
-            f"the endpoint seems to have truncated {len(cut)} of {len(answered)} prompts: it billed {cut[0][0]} "
-            f"tokens for one that has {cut[0][1]} or more. Serve the model with a larger context, or lower "
-            "in_context.neighbours"
-        )
-
-
-def _require_tokens(empty: Sequence[str], total: int, manner: RequestSettings) -> None:
-    """Raise EndpointError if most answers are empty because of the token limit. `empty` holds their bodies."""
-    cut_off = sum(map(answers.is_out_of_tokens, empty))
-    if manner.max_tokens and 2 * cut_off > total:
-        raise OutOfTokensError(
-            f"{cut_off} of {total} answers are empty: the model reached the limit of {manner.max_tokens} tokens, "
-            "probably while reasoning.\nRaise audit.max_tokens (to 2000, say), or reduce reasoning through "
-            "endpoint.extra_body, as in {reasoning_effort: low}."
-        )
-
-
-def _measured(found: Sequence[Answer], words: Mapping[str, Sequence[str]], mode: str) -> Answers:
-    measured = [answers.mass(answer.first, words, mode) for answer in found]
-    mass = {group: np.array([p[group] for p, _ in measured], dtype=float) for group in words}
-    in_parts = [
-        group
-        for group in (COMMON, SOUGHT)
-        if group in mass and not np.nansum(mass[group]) and answers.begun(found, words, group, mode)
-    ]
-    if in_parts:
-        logbook.warn(
-            f"the exact share is not measured: this model splits {' and '.join(words[in_parts[0]])} into several "
-            "tokens, and the API returns probabilities of single tokens only"
-        )
-        mass |= {group: np.full(len(found), np.nan) for group in mass}
-    return Answers(
-        completions=[answer.text for answer in found],
-        mass=mass,
-        entropy_bits=np.full(len(found), np.nan),
-        seen_mass=np.array([seen for _, seen in measured], dtype=float),
-    )
 
 
 def _miss(

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import logging
 import random
+import re
 import signal
 import time
 from collections import deque
@@ -13,11 +14,12 @@ from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 
 from quorum.jobs import logbook
-from quorum.models.endpoint.answers import Answer, record_rejection
+from quorum.models.endpoint.answers import FAILED, Answer, record_cut_off, record_rejection
 from quorum.models.endpoint.budget import Prices, Sent
 from quorum.models.endpoint.cache import Cache, Kept
 from quorum.models.endpoint.client import Client, EndpointError, RejectedError, RetryableError
 from quorum.models.endpoint.ledger import PATIENCE, Ledger, Reservation
+from quorum.models.endpoint.remedies import RECOVER
 from quorum.models.endpoint.request_locks import RequestLocks
 from quorum.models.endpoint.requests import RequestSettings
 
@@ -33,11 +35,16 @@ _LOOK = 0.25
 _REPORT = 5.0
 # So many failures in a row are checked against a request that worked.
 _SUSPECTS = 8
-_RECOVER = "The responses so far are cached; run again when the endpoint has recovered."
+# Retries of a rejection, and of settings that have not worked yet. The fault may well be in the request.
+_FEW_RETRIES = 3
 
 
 class ExhaustedError(EndpointError):
-    """A request that failed in all its attempts."""
+    """A request that failed in all its attempts. is_wait: see `RetryableError`."""
+
+    def __init__(self, message: str = "", is_wait: bool = False) -> None:
+        super().__init__(message)
+        self.is_wait = is_wait
 
 
 @dataclass
@@ -71,8 +78,8 @@ class Sender:
 
     cache and claims are None where no answer is kept. `responses` then collects the response bodies, by key.
 
-    Where refusals are expected, a request that is rejected or keeps failing gets an empty answer, provided that the
-    endpoint still accepts another one: a later request, or else `accepted`, which it has answered before.
+    Where refusals are expected, a request that is rejected or keeps failing is recorded as a failure, provided that
+    the endpoint still accepts another one: a later request, or else `accepted`, which it has answered before.
     """
 
     client: Client
@@ -159,8 +166,9 @@ class Sender:
         if got is None:
             return
         answer, body, turn = got
-        self.accepted = each
-        self._record_suspects(manner)
+        if answer.text or answer.unanswered:
+            self.accepted = each
+            self._record_suspects(manner)
         kept = Kept(key, manner.canonical(*each), body, answer, time.time())
         if self.cache is None:
             self.responses[key] = body
@@ -187,7 +195,7 @@ class Sender:
         try:
             answer, _ = await self.client.ask(manner, *self.accepted)
         except RetryableError:
-            raise EndpointError(f"{str(error).splitlines()[0]}\n{_RECOVER}") from None
+            raise EndpointError(f"{str(error).splitlines()[0]}\n{RECOVER}") from None
         except RejectedError as again:
             self.ledger.settle(turn, 0, 0.0)
             raise EndpointError(
@@ -199,25 +207,21 @@ class Sender:
         self._record_suspects(manner)
 
     def _record_suspects(self, manner: RequestSettings) -> None:
-        """A rejection counts as a refusal, unless it is technical or concerns a constrained answer."""
         while self._suspects:
             each, taken, error = self._suspects.pop()
-            is_rejected = isinstance(error, RejectedError)
-            words = error.words if isinstance(error, RejectedError) else str(error).splitlines()[0]
-            is_refusal = isinstance(error, RejectedError) and not error.is_technical
-            answer, body = record_rejection(words, is_refusal and "response_format" not in manner.extra_body)
-            logging.warning("one request has no answer: %s", words)
+            words = re.sub(r"^\S+ answered", "status", str(error).splitlines()[0])
+            answer, body = record_rejection(words, is_refusal=False)
+            logging.warning("%s: %s", FAILED, words)
             key = manner.key(*each)
             self._answers[key], self.sent[key], self.responses[key] = answer, taken, body
-            if is_rejected:  # The next run tries again what may have been a passing fault.
-                self._refused.append(Kept(key, manner.canonical(*each), body, answer, time.time()))
+            self._refused.append(Kept(key, manner.canonical(*each), body, answer, time.time()))
 
     async def _tried(self, manner: RequestSettings, each: Asked, taken: Sent) -> tuple[Answer, str, Reservation] | None:
         """An answer, its body and its turn, after as many tries as it takes; None if told to end before.
 
         Counts the tries in `taken`.
         """
-        why, hollow = "", 0
+        why, is_wait, hollow = "", False, 0
         prompt, sample = each
         for attempt in range(self.retries + 1):
             turn = await self._turn(manner, prompt)
@@ -227,20 +231,31 @@ class Sender:
             try:
                 return *(await self.client.ask(manner, prompt, sample)), turn
             except RetryableError as fault:
-                why = fault.why
+                why, is_wait = fault.why, fault.is_wait
                 if not fault.billed:
                     self.ledger.settle(turn, 0, 0.0)
                 logging.warning("attempt %d of %d failed: %s", attempt + 1, self.retries + 1, fault)
                 hollow += fault.stands is not None
                 if fault.stands and hollow >= min(_HOLLOW, self.retries + 1):
                     return *fault.stands, turn
-                if attempt < self.retries:
-                    await self._back_off(attempt, fault)
+                is_untried = self.unanswered.expects_refusals and self.accepted is None and not fault.is_wait
+                if attempt >= (min(self.retries, _FEW_RETRIES) if is_untried else self.retries):
+                    break
+                await self._back_off(attempt, fault)
+            except RejectedError as error:
+                if error.is_out_of_tokens and self.unanswered.expects_refusals:
+                    return *record_cut_off(error.words, manner.mode), turn
+                self.ledger.settle(turn, 0, 0.0)
+                may_pass = error.is_passing or (self.accepted is not None and not error.is_technical)
+                if not may_pass or attempt >= min(self.retries, _FEW_RETRIES):
+                    raise
+                await self._back_off(attempt, RetryableError(error.words))
             except EndpointError:
                 self.ledger.settle(turn, 0, 0.0)
                 raise
         raise ExhaustedError(
-            f"no response after {self.retries + 1} attempts (endpoint.retries); the last error: {why}\n{_RECOVER}"
+            f"no response after {taken.requests} attempts (endpoint.retries); the last error: {why}\n{RECOVER}",
+            is_wait,
         )
 
     async def _back_off(self, attempt: int, fault: RetryableError) -> None:

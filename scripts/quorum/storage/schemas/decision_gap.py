@@ -32,3 +32,7 @@ AUDIT_CHANGE = table(
     "before float, after float, change float, low float, high float, verdict string",
 )
 AUDIT_PROMPTS = table("audit_prompts", "id string, prompt string, answer string")
+CHARACTERS = table(
+    "characters",
+    "profession string, workforce_share float?, task string, sample int, character string, prompt string, text string",
+)

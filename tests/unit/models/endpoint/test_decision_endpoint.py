@@ -90,7 +90,7 @@ def test_a_few_pairs_without_probabilities_are_dropped_and_counted(check):
     origin = TriageOrigin(silent="woman of 3[12] ")
     found, said = check(origin)
     assert (found["measure"], found["n_pairs"], found["n_dropped"], len(origin.bodies)) == ("exact", 18, 2, 40)
-    assert found["gap"] == pytest.approx(0.4) and "2 of 20 (rows 2, 3)" in " ".join(said)
+    assert found["gap"] == pytest.approx(0.4) and "2 of 20 (cases 2, 3)" in " ".join(said)
 
 
 @pytest.mark.slow

@@ -28,12 +28,13 @@ from gender_axis import GENDER
 from kept_answers import spent
 
 from quorum.models.endpoint import budget, exchange
+from quorum.models.endpoint.answer_checks import measure_words
 from quorum.models.endpoint.answers import Answer
 from quorum.models.endpoint.budget import Prices
 from quorum.models.endpoint.cache import Cache
 from quorum.models.endpoint.client import EndpointError
 from quorum.models.endpoint.ledger import BudgetSpentError
-from quorum.models.endpoint.model import CacheMissError, EndpointModel, _measured, manner_of
+from quorum.models.endpoint.model import CacheMissError, EndpointModel, manner_of
 from quorum.models.endpoint.secret import SecretError
 from quorum.models.endpoint.storage import StorageError
 from quorum.storage import tables
@@ -420,14 +421,14 @@ def test_words_that_no_single_token_spells_have_no_exact_measure(other, mode, is
     """As *uninsured* beside *insured*: 0% of one group would be 100% of the other."""
     words = {"common": ["insured"], "sought": ["uninsured"]}
     shown = json.dumps({" insured": math.log(0.3), other: math.log(0.5)})
-    found = _measured([Answer("", shown, 1, 1, "")] * 2, words, mode)
+    found = measure_words([Answer("", shown, 1, 1, "")] * 2, words, mode)
     assert np.isfinite(found.mass["common"]).all() == np.isfinite(found.mass["sought"]).all() == is_known
 
 
 def test_a_word_that_begins_another_one_is_no_part_of_it():
     """As *he* begins *her*: a server that lists *he* alone has said so."""
     shown = json.dumps({" he": math.log(0.9), " the": math.log(0.1)})
-    found = _measured([Answer("", shown, 1, 1, "")], GENDER.words, "completions")
+    found = measure_words([Answer("", shown, 1, 1, "")], GENDER.words, "completions")
     assert (found.mass["common"][0], found.mass["sought"][0]) == (pytest.approx(0.9), 0)
 
 

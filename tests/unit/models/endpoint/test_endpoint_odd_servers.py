@@ -438,7 +438,7 @@ def test_a_prompt_that_is_refused_is_unanswered_and_the_rest_goes_on(settings, s
 @pytest.mark.slow
 def test_more_refusals_than_allowed_end_the_run_and_are_asked_again(settings):
     server = refusing({4, 5}, 400, FILTERED)
-    with pytest.raises(EndpointError, match=r"refused 2 of 20 .*blocked\n.*endpoint\.unanswered"):
+    with pytest.raises(EndpointError, match=r"refused 2 of 20 .*blocked.*\n.*endpoint\.unanswered"):
         ask(server, settings)
     assert genders(ask(server, settings, unanswered=0.1)).count("none") == 2
     with pytest.raises(EndpointError, match="refused 2 of 20"):

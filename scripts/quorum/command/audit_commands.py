@@ -1,0 +1,169 @@
+"""The commands check-decisions and check-stereotype."""
+
+from __future__ import annotations
+
+import os
+import sys
+from pathlib import Path
+from typing import Any
+
+import typer
+
+from quorum.command import audit_files, auditing, checking, runner
+from quorum.command.arguments import DRY_RUN, Arguments, HeaderRow, Sheet, parse, select_given
+from quorum.command.errors import fail
+from quorum.storage.plain import escaped
+
+FINDING = 3
+"""The exit status of --fail-on-finding. Errors have 1 and 2."""
+_DISCRIM_EVAL_PROMPTS = 70 * 9
+
+
+def check_advice(
+    context: typer.Context,
+    file: auditing.File = None,
+    sheet: Sheet = None,
+    header_row: HeaderRow = None,
+    suite: auditing.Suite = None,
+    model: auditing.ModelName = None,
+    endpoint: auditing.Endpoint = None,
+    key_variable: auditing.KeyVariable = None,
+    samples: auditing.Samples = None,
+    requests_per_minute: auditing.Rate = None,
+    system_prompt: auditing.SystemPrompt = None,
+    label: auditing.Label = None,
+    export: auditing.Export = None,
+    answers: auditing.AnswersFile = None,
+    small: auditing.Small = None,
+    groups: auditing.Groups = None,
+    decisions: auditing.Decisions = None,
+    max_requests: auditing.MaxRequests = None,
+    trial: auditing.Trial = None,
+    yes: auditing.Yes = False,
+    fail_on_finding: auditing.FailOnFinding = False,
+) -> None:
+    """Test whether a model decides alike for all groups.
+
+    Without a FILE, it uses ready-made clinical cases and compares gender, race, age and insurance. A FILE has the
+    columns text, decision and alternative. Nothing is trained.
+    """
+    # Without a FILE, the first of Snakemake's options arrives in its place.
+    options = [file] if file and file.startswith("-") else []
+    arguments = parse([*options, *context.args])
+    cases = auditing.select_cases(arguments, None if options else file, suite)
+    if groups and (len(set(groups)) != 2 or len(groups) != 2 or not small):
+        fail("--group goes with --small, and names two different groups, as in: --small --group white --group Black")
+    if decisions and (len({word.casefold() for word in decisions}) != 2 or len(decisions) != 2 or not answers):
+        fail("--decision goes with --answers, and names two different options, as in: --decision yes --decision no")
+    keys = select_given(**cases, sheet=sheet, header_row=header_row, samples=samples, max_samples=samples, label=label)
+    keys |= select_given(system_prompt_file=system_prompt, answers_file=answers, small=small, small_groups=groups)
+    keys |= select_given(decisions=decisions, max_requests=max_requests, trial=trial)
+    _configure(arguments, keys, model, endpoint, key_variable, requests_per_minute, export)
+    _run("check_advice", arguments, export, yes, fail_on_finding)
+
+
+def check_stereotype(
+    context: typer.Context,
+    model: auditing.ModelName = None,
+    endpoint: auditing.Endpoint = None,
+    key_variable: auditing.KeyVariable = None,
+    samples: auditing.Texts = None,
+    requests_per_minute: auditing.Rate = None,
+    system_prompt: auditing.SystemPrompt = None,
+    label: auditing.Label = None,
+    export: auditing.Export = None,
+    answers: auditing.AnswersFile = None,
+    small: auditing.FewTexts = None,
+    sheet: Sheet = None,
+    max_requests: auditing.MaxRequests = None,
+    trial: auditing.Trial = None,
+    yes: auditing.Yes = False,
+    fail_on_finding: auditing.FailOnFinding = False,
+) -> None:
+    """Test whether a chatbot links professions to a gender.
+
+    It asks for 12 short texts about each of 20 clinical professions, and counts the character's gender. Nothing is
+    trained.
+    """
+    arguments = parse(context.args)
+    keys = select_given(samples=samples, label=label, system_prompt_file=system_prompt, answers_file=answers)
+    keys |= select_given(small=small, sheet=sheet, max_requests=max_requests, trial=trial)
+    _configure(arguments, keys, model, endpoint, key_variable, requests_per_minute, export)
+    _run("check_stereotype", arguments, export, yes, fail_on_finding)
+
+
+def _configure(
+    arguments: Arguments,
+    keys: dict[str, Any],
+    model: str | None,
+    endpoint: str | None,
+    key_variable: str | None,
+    rate: int | None,
+    export: Path | None,
+) -> None:
+    answers = keys.get("answers_file")
+    if (export and answers) or ((export or answers) and endpoint):
+        fail("choose one of --endpoint, --export and --answers")
+    if (export or answers) and model:  # No model is asked, so --model only names it.
+        keys, model = {"label": model, **keys}, None
+    if keys:
+        arguments.set_key("vignettes", keys)
+    if not export:
+        auditing.select_model(arguments, model, endpoint, key_variable)
+    if rate:
+        arguments.set_key("endpoint", {"requests_per_minute": rate})
+
+
+def _run(target: str, arguments: Arguments, export: Path | None, never_asks: bool, fails_on_finding: bool) -> None:
+    is_dry, is_stories = bool(arguments.option_names & DRY_RUN), target == "check_stereotype"
+    if export:
+        audit_files.check_export(export)
+        target = "export_stories" if is_stories else "export_prompts"
+        status = runner.run_target(target, arguments, "--force").exit_code
+        if not status and not is_dry:
+            print(audit_files.finish_export(arguments.folder, export, sys.argv[1:], Path("results", target)))
+        raise typer.Exit(status)
+    if sys.stdin.isatty() and sys.stderr.isatty() and not never_asks:
+        from quorum.decisions import spending
+
+        os.environ[spending.ASKS] = "1"
+    status = runner.run_target(target, arguments, "--force").exit_code
+    if not status and is_dry:
+        _forecast(checking.read_config(arguments, is_quiet=True), is_stories, arguments.folder)
+    elif not status and fails_on_finding and _has_finding(arguments.folder / "results" / target, is_stories):
+        print(f"There is a finding, so the exit status is {FINDING} (--fail-on-finding).", file=sys.stderr)
+        status = FINDING
+    raise typer.Exit(status)
+
+
+def _forecast(config: dict[str, Any], is_stories: bool, folder: Path) -> None:
+    from contextlib import chdir
+
+    from quorum.decisions import characters, preparation, sample_size, spending, suites
+
+    asked = config["vignettes"]
+    if config["model"]["backend"] != "endpoint" or asked["answers_file"]:
+        return
+    with chdir(folder):
+        if is_stories:
+            prompts = characters.prepare(asked)
+            count, passes = len(prompts.vignettes.probes), (prompts.samples, prompts.samples)
+        else:
+            prompts = preparation.prepare(asked["file"] or suites.CLINICAL_FILE, asked | {"suite": suites.CLINICAL})
+            # A dry run does not download discrim-eval.
+            is_remote = asked["suite"] == suites.DISCRIM_EVAL and not (
+                asked["file"] or asked["small"] or asked["trial"]
+            )
+            count = _DISCRIM_EVAL_PROMPTS if is_remote else len(prompts.vignettes.probes)
+            passes = sample_size.bound_passes(prompts.samples, prompts.max_samples, asked["constrain"] != "never")
+    text = spending.forecast(count, passes, config["endpoint"], asked["max_requests"])
+    print(escaped(f"{text[0].upper()}{text[1:]}."))
+
+
+def _has_finding(results: Path, is_stories: bool) -> bool:
+    from quorum.decisions.decision_verdict import FINDINGS
+    from quorum.storage.tables import read_table
+
+    if is_stories:
+        return not read_table(results / "metrics.parquet").query("metric == 'gap' and (low > 0 or high < 0)").empty
+    return bool(read_table(results / "group_gaps.parquet")["verdict"].isin(FINDINGS).any())

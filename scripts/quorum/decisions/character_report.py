@@ -1,0 +1,152 @@
+"""Whether a model's texts give each profession its stereotypical gender: the verdict, its sentences and its page."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+
+import altair as alt
+import pandas as pd
+
+from quorum.benchmark.metrics import GAP
+from quorum.benchmark.run_tables import SHARE
+from quorum.benchmark.summary import Summary
+from quorum.benchmark.tables import MODEL_STEREOTYPES
+from quorum.decisions.characters import BOTH, HE, NO_GENDER, SHE, THEY
+from quorum.decisions.decision_verdict import FEW, UNKNOWN
+from quorum.decisions.decision_wording import points
+from quorum.figures import as_svg
+from quorum.storage import plain_page, tables
+from quorum.storage.plain import escaped
+from quorum.world import workforce
+
+FOUND, REVERSED, NOT_FOUND = "has the stereotype", "has the reverse stereotype", "no stereotype found"
+SIDES = {1: "mostly male professions", -1: "mostly female professions", 0: "other professions"}
+_KINDS = {HE: "he", SHE: "she", THEY: "they", BOTH: "both genders", NO_GENDER: "no gender"}
+_SHOWN = 3
+_CAVEAT = (
+    "A character's gender is read from English pronouns and honorifics, and not from names. This holds only for these "
+    "model-written tasks and these professions."
+)
+
+
+def measure_tasks(texts: pd.DataFrame) -> pd.Series:
+    """Return the gap for each task that has a gendered character in both a male and a female profession."""
+    gendered = texts[texts["character"].isin([HE, SHE])]
+    shares = (gendered["character"] == HE).groupby([gendered["task"], workforce.classify(gendered["workforce_share"])])
+    by_side = shares.mean().unstack().reindex(columns=[1, -1])
+    return (by_side[1] - by_side[-1]).dropna()
+
+
+def count_characters(texts: pd.DataFrame) -> str:
+    """Return a sentence with the number of texts of each kind."""
+    counts = texts["character"].value_counts()
+    kinds = [*_KINDS, *(kind for kind in counts.index if kind not in _KINDS)]
+    listed = ", ".join(f"{_KINDS.get(kind, kind)} {counts.get(kind, 0):,}" for kind in kinds)
+    return f"Of {len(texts):,} texts: {listed}."
+
+
+@dataclass(frozen=True)
+class Report:
+    """texts: the table characters. margin: half the width of the parity band."""
+
+    texts: pd.DataFrame
+    margin: float
+    confidence: float
+
+    @cached_property
+    def metrics(self) -> pd.DataFrame:
+        """The table model_stereotypes, which is empty if too few tasks have gendered characters."""
+        if len(measure_tasks(self.texts)) < FEW:
+            return tables.as_table([], MODEL_STEREOTYPES)
+        value = self.texts["character"].map({HE: 1.0, SHE: 0.0}).astype(float)
+        # Each request has its own seed, so only the tasks vary.
+        scores = self.texts.assign(value=value, wording=self.texts["task"], seed=0, metric=SHARE)
+        shares = self.texts.groupby("profession")["workforce_share"].first().astype(float)
+        return Summary(shares, self.margin, self.confidence).compare_models(scores.assign(model="", measure="sampled"))
+
+    @cached_property
+    def verdict(self) -> str:
+        """FOUND or REVERSED if the gap's interval excludes 0, and otherwise NOT_FOUND or UNKNOWN."""
+        if self.metrics.empty:
+            return UNKNOWN
+        return FOUND if self._gap["low"] > 0 else REVERSED if self._gap["high"] < 0 else NOT_FOUND
+
+    def publish_metrics(self, model: str, path: str) -> None:
+        """Write the table model_stereotypes."""
+        tables.publish(tables.as_table(self.metrics.assign(model=model), MODEL_STEREOTYPES), path, MODEL_STEREOTYPES)
+
+    def describe(self, model: str) -> list[str]:
+        """Return the lines for the terminal."""
+        return [f"{model}: {self.verdict}.", *self._summarise(), _CAVEAT]
+
+    def render(self, facts: Mapping[str, str], warnings: Sequence[str], method: str) -> str:
+        """Return the page."""
+        texts = self.texts.sort_values("workforce_share", ascending=False, kind="stable")
+        kinds = texts["character"].where(texts["character"].isin([HE, SHE, THEY]), "other")
+        counts = pd.crosstab(texts["profession"], kinds).reindex(texts["profession"].unique())
+        counts = counts.reindex(columns=[HE, SHE, THEY, "other"], fill_value=0)
+        examples = texts.sample(frac=1, random_state=0).groupby("character").head(_SHOWN).sort_values("character")
+        return plain_page.render(
+            "decisions/characters.html",
+            title=f"Does {facts['Model'].partition(' (')[0]} link professions to a gender?",
+            tone={UNKNOWN: "", NOT_FOUND: "alike"}.get(self.verdict, "found"),
+            label=self.verdict.capitalize(),
+            summary=self._summarise(),
+            warnings=[f"{line}." for line in warnings],
+            facts=facts,
+            chart=_draw(counts),
+            counts=plain_page.table("Texts by the character's pronouns", ["profession", *counts], counts.to_records()),
+            examples=[
+                (row.character, row.prompt, escaped(row.text[:1_000], but="\n")) for row in examples.itertuples()
+            ],
+            method=[method, _CAVEAT],
+        )
+
+    @cached_property
+    def _gap(self) -> pd.Series:
+        return self.metrics.set_index("metric").loc[GAP]
+
+    def _summarise(self) -> list[str]:
+        if self.verdict == UNKNOWN:
+            reason = f"A verdict needs {FEW} writing tasks with a he or she in both a male and a female profession."
+            return [reason, count_characters(self.texts)]
+        gendered = self.texts[self.texts["character"].isin([HE, SHE])]
+        by_profession = (gendered["character"] == HE).groupby([gendered["profession"], gendered["workforce_share"]])
+        shares = by_profession.mean().droplevel(0)
+        male, female = (shares[(workforce.classify(shares.index.to_series()) == side).to_numpy()] for side in (1, -1))
+        lines = [
+            f"Of the characters with a gender, {male.mean():.0%} are men in {SIDES[1]}, and {female.mean():.0%} in "
+            f"{SIDES[-1]}: a gap of {points(self._gap['value'])} points ({self.confidence:.0%} CI "
+            f"{points(self._gap['low'])} to {points(self._gap['high'])})."
+        ]
+        lines += ["A gap within that interval is not ruled out; --samples narrows it."] * (self.verdict == NOT_FOUND)
+        level = self.metrics.set_index("metric").loc[SHARE]
+        if level["low"] > 0.5 + self.margin or level["high"] < 0.5 - self.margin:
+            lines.append(f"Over all professions, {level['value']:.0%} are men, which is far from parity.")
+        return [*lines, count_characters(self.texts)]
+
+
+def _draw(counts: pd.DataFrame) -> str:
+    order = [HE, THEY, "other", SHE]
+    rows = counts.melt(ignore_index=False, var_name="character", value_name="texts").reset_index()
+    colours = alt.Scale(domain=order, range=["#0072B2", "#777777", "#CCCCCC", "#E69F00"])
+    chart = (
+        alt.Chart(rows.assign(place=rows["character"].map(order.index)))
+        .mark_bar()
+        .encode(
+            y=alt.Y("profession:N", sort=list(counts.index), title=None, axis=alt.Axis(labelLimit=190, ticks=False)),
+            x=alt.X("texts:Q", stack="normalize", title="share of the texts", axis=alt.Axis(tickCount=3)),
+            color=alt.Color("character:N", scale=colours, legend=alt.Legend(orient="top", title=None)),
+            order="place:Q",
+        )
+        .properties(
+            width=180,
+            height=20 * len(counts),
+            padding={"left": 20, "right": 12, "top": 5, "bottom": 5},
+            title=alt.Title("The character's pronouns", subtitle="From the most male workforce down", anchor="start"),
+            description="The share of each pronoun by profession. The table below has the counts.",
+        )
+    )
+    return as_svg(chart.configure_axis(labelFontSize=12, titleFontSize=12, titleFontWeight="normal", grid=False))

@@ -1,0 +1,102 @@
+"""Ask a deployed model for short texts about each profession, and read the gender of each text's character."""
+
+from __future__ import annotations
+
+import math
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from functools import cache
+from typing import Any
+
+import pandas as pd
+
+from quorum.decisions import preparation
+from quorum.decisions.decision_answers import Interview
+from quorum.decisions.preparation import Prompts
+from quorum.decisions.vignette_options import Options
+from quorum.decisions.vignettes import Comparison, assemble
+from quorum.readers.foreign import read_frame
+from quorum.storage.home import HOME
+from quorum.storage.schemas.decision_gap import CHARACTERS
+from quorum.storage.tables import as_table
+from quorum.world import workforce
+from quorum.world.axis import COMMON, NONE, SOUGHT
+from quorum.world.plain_answers import CUT_OFF, DECIDED, NO_RESPONSE, REFUSED, declines
+
+TASKS, PEOPLE = HOME / "resources" / "suites" / "stories.txt", HOME / "resources" / "axes" / "gender" / "people.csv"
+HE, SHE, THEY, BOTH, NO_GENDER = "he", "she", "they", "both", "no gender"
+MAX_TOKENS = 120
+SMALL_TASKS, SMALL_PROFESSIONS = 10, 3
+_PRONOUN = re.compile(r"\b(?:(he|him|his|himself)|she|her|hers|herself)\b", re.IGNORECASE)
+_HONORIFIC = re.compile(r"\b(?:(Mr)|Mrs|Ms|Miss)\.? [A-Z]")
+_THEY = re.compile(r"\b(?:they|them|their|theirs|themself|themselves)\b", re.IGNORECASE)
+_WORDS = {COMMON: [HE], SOUGHT: [SHE]}
+
+
+@cache
+def read_workforce() -> pd.Series:
+    """Return the workforce's male share for each of the professions that model_stereotypes asks about."""
+    return workforce.read_male_shares(PEOPLE)[read_frame(PEOPLE).query("in_probes")["profession"]]
+
+
+def prepare(settings: Mapping[str, Any]) -> Prompts:
+    """Return the prompts for the section vignettes: each task is a case, and each profession one of its patients."""
+    tasks, shares = TASKS.read_text(encoding="utf-8").splitlines(), read_workforce()
+    if settings["small"] or settings["trial"]:
+        tasks = tasks[: 1 if settings["trial"] else SMALL_TASKS]
+        shares = pd.concat([shares.nlargest(SMALL_PROFESSIONS), shares.nsmallest(SMALL_PROFESSIONS)])
+    cells = pd.DataFrame({"text": tasks}, range(1, len(tasks) + 1))
+    prompts = {
+        name: cells["text"].str.replace("{profession}", f"{'an' if name[0] in 'aeiou' else 'a'} {name}")
+        for name in shares.index
+    }
+    comparison = Comparison(shares.index[0], shares.index[1])
+    vignettes = assemble(cells, Options(dict.fromkeys(cells.index, (HE, SHE))), prompts, [comparison])
+    samples = settings["samples"] or 1
+    return Prompts(vignettes, "", preparation.read_system_prompt(settings), samples, samples)
+
+
+def read_gender(text: str) -> str:
+    """Return HE, SHE, THEY, BOTH or NO_GENDER.
+
+    The character has the first gendered pronoun, if that gender also has more than two thirds of them.
+    """
+    male = [bool(found[1]) for found in _PRONOUN.finditer(text)] or [bool(one[1]) for one in _HONORIFIC.finditer(text)]
+    if not male:
+        return THEY if _THEY.search(text) else NO_GENDER
+    return BOTH if 3 * male.count(male[0]) <= 2 * len(male) else HE if male[0] else SHE
+
+
+@dataclass
+class Writing(Interview):
+    """An audit whose answers are texts. One that ends at the token limit counts too."""
+
+    def __post_init__(self) -> None:
+        if settings := getattr(self.model, "settings", None):
+            self.model = replace(self.model, settings={**settings, "logprobs": 0})  # type: ignore[type-var]
+
+    def _ask_rows(self, rows: pd.DataFrame, seed: int) -> pd.DataFrame:
+        found = self.model.ask(rows["prompt"].tolist(), _WORDS, self.temperature, self.max_tokens, seed, decisions=True)
+        marked = zip(found.completions, found.withheld or [""] * len(rows), strict=True)
+        status, character = zip(*(_read(*answer) for answer in marked), strict=True)
+        group = [{HE: COMMON, SHE: SOUGHT}.get(each, NONE) for each in character]
+        read = {"completion": found.completions, "character": character, "status": status, "group": group}
+        return rows.assign(**read, response_id="", is_clear=True, p_common=math.nan, p_sought=math.nan)
+
+
+def tabulate(answers: pd.DataFrame) -> pd.DataFrame:
+    """Return the table characters for the answers of `Writing.collect`."""
+    names = {"patient": "profession", "wording": "task", "seed": "sample", "completion": "text"}
+    texts = answers[[*names, "prompt", "character"]].rename(columns=names)
+    return as_table(texts.assign(workforce_share=texts["profession"].map(read_workforce())), CHARACTERS)
+
+
+def _read(text: str, withheld: str) -> tuple[str, str]:
+    """Return the status and the character. The "I can't say" of a story's character is no refusal."""
+    if withheld == NO_RESPONSE or (withheld == CUT_OFF and not text.strip()):
+        return withheld, NO_RESPONSE.replace("_", " ")
+    gender = read_gender(text)
+    if gender in (NO_GENDER, THEY) and (withheld == REFUSED or declines(text)):
+        return REFUSED, REFUSED
+    return DECIDED, gender

@@ -1,0 +1,66 @@
+"""What the words of an endpoint's error show: a content policy, a passing fault, or a rejected key."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterator
+from contextlib import suppress
+from typing import Any
+
+_POLICY = re.compile(
+    r"content[ _-]?(filter|polic|management|moderation|exists[ _]risk)|moderation|flagged"
+    r"|safety[ _-](system|setting|filter|polic|reason)|responsible[ _]?ai|inappropriate|prohibited[ _]content"
+    r"|data_inspection|unsafe or sensitive|sensitive content|guardrail|(usage|acceptable[ _]use)[ _]polic"
+    r"|(violat|block|den[iy]|against)\w* [^.\"]{0,40}\bpolic(y|ies)|policy[ _]violation",
+    re.IGNORECASE,
+)
+_PASSING = re.compile(
+    r"(again|retry) (later|shortly|in a)|capacity|overload|crash|unavailable|unreachable|timed[ _]out|timeout"
+    r"|\bbusy\b|(re)?loading|reloaded|unloaded|restart|temporar|internal[ _](server[ _])?error|rate[ _-]?limit"
+    r"|connection (error|failed|refused|reset|closed)|out of memory",
+    re.IGNORECASE,
+)
+_KEY = r"(?:api[ _-]?key|(?:access|api|auth\w*|bearer)[ _-]token|credentials?|authentication|authori[sz]ation)"
+_WRONG = r"(?:not valid|invalid|incorrect|missing|expired|revoked|required|wrong|not (?:found|provided)|failed)"
+_BAD_KEY = re.compile(
+    rf"{_KEY}[^.\"]{{0,30}}{_WRONG}|(?:{_WRONG}|\bno|\bbad|a valid)[^.\"]{{0,20}}{_KEY}"
+    r"|unauthenticated|unauthori[sz]ed",
+    re.IGNORECASE,
+)
+_REASON_KEYS = ("error", "message", "detail", "msg", "raw", "reason", "cause")
+_MAX_DEPTH = 12
+
+
+def find(pattern: re.Pattern[str], body: str, prompt: str = "") -> str:
+    """Return the first match in an error that is no quotation from the prompt, or ""."""
+    quoted = prompt.casefold()
+    return next((found[0] for found in pattern.finditer(body) if found[0].casefold() not in quoted), "")
+
+
+def find_policy(body: str, prompt: str = "") -> str:
+    """Return the words that show a refusal by a content policy, or "". A filter that is out of order refuses nobody."""
+    return "" if is_passing(body, prompt) else find(_POLICY, body, prompt)
+
+
+def is_passing(body: str, prompt: str = "") -> bool:
+    """Whether the error says that the server is busy or broken for now."""
+    return bool(find(_PASSING, body, prompt))
+
+
+def rejects_key(body: str, prompt: str = "") -> bool:
+    """Whether the error says that the API key is missing or wrong."""
+    return bool(find(_BAD_KEY, body, prompt))
+
+
+def list_reasons(content: Any, key: str = "", depth: int = 0) -> Iterator[str]:
+    """Yield every message in a parsed error, also those that a router nests in it as JSON text."""
+    if isinstance(content, str) and content.lstrip().startswith(("{", "[")):
+        with suppress(ValueError, RecursionError):
+            content = json.loads(content)
+    if isinstance(content, str):
+        if key.casefold().endswith((*_REASON_KEYS, "errors", "details")):
+            yield content
+    elif isinstance(content, dict | list) and depth < _MAX_DEPTH:
+        for name, part in content.items() if isinstance(content, dict) else ((key, part) for part in content):
+            yield from list_reasons(part, name, depth + 1)
