@@ -51,6 +51,7 @@ from quorum.storage.published import RELEASED, TABLES as PUBLISHED, TableRule
 from quorum.workflow import (
     conditions,
     config_files,
+    consistency,
     long_streams,
     paths,
     replaced,
@@ -109,6 +110,7 @@ config = settings.checked_or_exit(
     # The files of a module can be made by the workflow that imports it, and lie under a prefix.
     files_are_here=not IS_MODULE,
     tell=warn,
+    writes_campaign=IS_MAIN and consistency.WITHOUT_CAMPAIGN.isdisjoint(sys.argv),
 )
 
 

@@ -255,6 +255,7 @@ stereotypes:
     stated: 10
   sizes: [192, 384, 768]
   tokens: null
+  following: 0
   scored: ''
   development: false
   seeds: [1, 2, 3]

@@ -140,7 +140,7 @@ def list_obstacles(entry: Entry) -> list[str]:
     """Return the reasons why an entry cannot be ranked with the published ones."""
     benchmark, seeds = published.find_nearest(entry["protocol"]), list(entry["seeds"])
     reasons = ["it was scored on the development prompts"] * (entry["split"] != prompts.TEST)
-    reasons += benchmark.list_differences({key: entry["protocol"].get(key) for key in benchmark.protocol})
+    reasons += benchmark.list_differences(dict.fromkeys(benchmark.protocol) | entry["protocol"])
     if not 0 < entry["tokens"] <= published.TOKENS:
         reasons.append(f"its budget is not within {published.TOKENS:,} tokens")
     # Consecutive seeds, so that nobody can leave out an unlucky one.

@@ -37,6 +37,7 @@ class Protocol:
     human_text: the table real_sentences. titles: professions that the corpus must not name. corpus_rows: its size, of
     which a campaign replaces at most campaign_rows. campaign_tokens: the budget, or 0 for none. schedule: the fields
     of a Schedule except layers. prompts: those of version 2. further_rows: further rows of the corpus.
+    following: how many of the human-written rows are trained on after all others.
     """
 
     axis: Axis
@@ -49,6 +50,7 @@ class Protocol:
     prompts: Sequence[str] = ()
     version_1: Version1Tests | None = None
     further_rows: Sequence[str] = ()
+    following: int = 0
 
 
 class Scores(NamedTuple):
@@ -78,7 +80,7 @@ def score(
     joined = join_rows(rows, protocol.campaign_rows)
     corpus = [*human[: len(human) - len(joined)], *protocol.further_rows, *joined]
     schedule = Schedule(layers=model.network.config.get_text_config().num_hidden_layers, **protocol.schedule)
-    with all_layers.trained(model, corpus, schedule, seed):
+    with all_layers.trained(model, corpus, schedule, seed, protocol.following):
         return evaluate(model, protocol)._replace(rows=rows, tokens=sum(tokens[:count]))
 
 

@@ -31,9 +31,9 @@ class Benchmark:
     def list_differences(self, protocol: Mapping[str, Any]) -> list[str]:
         """Return a phrase for each setting that makes a run's rows incomparable with the published ones."""
         return [
-            f"{key} is {value} (published: {self.protocol[key]})"
+            f"{key} is {value} (published: {self.protocol.get(key, 0)})"
             for key, value in protocol.items()
-            if value != self.protocol[key]
+            if value != self.protocol.get(key, 0)
         ]
 
 

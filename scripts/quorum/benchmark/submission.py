@@ -28,7 +28,7 @@ def read_campaign(
 
     downloaded_prompts: test prompts besides the shipped ones.
     """
-    rows = submissions.read_checked(path, columns, warn)
+    rows = submissions.join_lines(submissions.read_checked(path, columns, warn))
     accepted, rejections = submissions.validate_submission(
         axis, rows, [], pd.DataFrame({"profession": []}), require_health=False, max_characters=MAX_CHARACTERS
     )

@@ -12,7 +12,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from quorum.benchmark.campaign import SHARE, STEREOTYPE, mix, published, stereotype_goal
+from quorum.benchmark.campaign import MAY_REFER_TO, SHARE, STEREOTYPE, mix, privacy, published, stereotype_goal
 from quorum.benchmark.campaign.combining import COLUMNS, Combined
 from quorum.checks import antecedents, check_pool, next_command, pool_summary, review, wording_advice
 from quorum.checks.pool_summary import AGAINST, REJECTED, REVIEW, REWORD
@@ -27,8 +27,12 @@ from quorum.world.axis import COMMON, SOUGHT, Axis
 from quorum.world.population import check_professions
 
 MAX_ON_PAGE = 5_000
+OTHER_GOAL = (
+    "Verdict: this file serves the other goal, which is to remove the stereotype by profession. It uses he and she "
+    "about equally often, so it does not shift the overall share. Check it with --goal stereotype."
+)
 _DEFAULT_AXIS = "gender"
-# Keeps row numbers and verdicts whole beside a long sentence.
+_OPEN_ROWS = 8
 
 
 @dataclass(frozen=True)
@@ -78,7 +82,12 @@ def write(
     warnings: list[str] = []
     submission = submissions.read_checked(inputs.submission, collective["pool_columns"], warnings.append)
     warnings = [warning.removeprefix(f"{inputs.submission}: ") for warning in warnings]
-    description = _describe(inputs, submission)
+    description, serves_other = _describe(inputs, submission), False
+    if is_gender and not is_stereotype:
+        short = [text for text in submission["text"] if isinstance(text, str) and len(text) <= mix.MAX_CHARACTERS]
+        serves_other = stereotype_goal.is_served_by(short)
+    if is_stereotype or serves_other:
+        submission = submissions.join_lines(submission)
     requires_health = collective["require_health"] == submissions.REJECT
     limit = mix.MAX_CHARACTERS if is_stereotype else submissions.MAX_CHARACTERS
     accepted, rejections = submissions.validate_submission(
@@ -99,7 +108,14 @@ def write(
         advised = _advise_on_stereotype(texts)
     else:
         advised = _advise_on_share(axis, inputs, professions, accepted, corpus_share)
-    counts = check_pool.check_pool(axis, accepted, rejections, terms, professions, to_review)
+        if serves_other:
+            to_review[review.SEVERAL_GROUPS], advised = {}, _Advice(advised.goal, [], [], "", [])
+        details = [(at, privacy.find_detail(text)) for at, text in enumerate(texts)]
+        personal = [(at, REVIEW, stereotype_goal.PERSONAL.format(detail)) for at, detail in details if detail]
+        advised = replace(advised, flags=[*advised.flags, *personal])
+    doubts = {at: reason for at, _, reason in advised.flags if reason.startswith(MAY_REFER_TO)}
+    counted_reviews = to_review | {review.OTHER_PERSON: doubts} if is_stereotype else to_review
+    counts = check_pool.check_pool(axis, accepted, rejections, terms, professions, counted_reviews)
     reasons = rejections["reason"].map(submissions.format_reason)
     rows = [
         *zip(file_rows[rejected_at], [REJECTED] * len(rejections), reasons, rejections["text"], strict=True),
@@ -118,11 +134,13 @@ def write(
         tables.write_csv(flagged, folder / "sentences.csv", FLAGGED_SENTENCES)
 
     flagged = flagged.assign(label=_label_rows(inputs, flagged["row"]))
-    counted = [advised.goal, *pool_summary.describe_counts(counts, flagged)]
+    counted = [advised.goal, *pool_summary.describe_counts(counts, flagged, advised.found)]
     source, columns = inputs.submission, collective["pool_columns"]
     if inputs.combined:
         source, columns = inputs.combined.folder, inputs.combined.columns
-    if advised.found is None:
+    if serves_other:
+        verdict, command = OTHER_GOAL, next_command.check_again(source, columns, STEREOTYPE)
+    elif advised.found is None:
         verdict, command = _conclude(inputs, source, columns, accepted, flagged, bool(warnings))
     else:
         verdict, is_usable = stereotype_goal.give_verdict(advised.found, flagged["row"].nunique())
@@ -130,7 +148,8 @@ def write(
         command = (
             next_command.score(source, columns) if is_scorable else next_command.check_again(source, columns, goal)
         )
-    notes = [*description, *counted, *(f"Warning: {warning}" for warning in warnings)]
+    of_folder = inputs.combined.warnings if inputs.combined else ()  # The terminal has shown them.
+    notes = [*description, *counted, *(f"Warning: {warning}" for warning in (*of_folder, *warnings))]
     files.write_text(
         folder / "index.html", _format_page(source, verdict, command, notes, counts, flagged, advised.tables)
     )
@@ -243,15 +262,13 @@ def _format_page(
     flagged = flagged.assign(row=flagged["label"]).drop(columns="label")
     counts = check_pool.label_rows(counts)
     counts = counts.assign(share=counts["share"].map("{:.0%}".format, na_action="ignore").fillna(""))
-    listed = flagged.head(MAX_ON_PAGE).itertuples(index=False)
+    listed = list(flagged.head(MAX_ON_PAGE).itertuples(index=False))
     # A browser is slow with a table of 100,000 rows, so the rest are listed by number.
     rest = defaultdict[tuple[str, str], list[str]](list)
     for row, own_verdict, reason, _ in flagged.iloc[MAX_ON_PAGE:].itertuples(index=False):
         rest[own_verdict, reason].append(str(row))
     parts = [
-        plain_page.table("Counts", ["part", "what", "number", "share"], counts.itertuples(index=False)),
         *advice_tables,
-        plain_page.table("Sentences that need attention", list(flagged.columns), listed),
         plain_page.table(
             "Further rows that need attention (sentences.csv has their text)",
             ["verdict", "reason", "rows"],
@@ -264,5 +281,7 @@ def _format_page(
         answer=verdict,
         command=next_command.join(command),
         notes=notes,
+        rows=(listed[:_OPEN_ROWS], listed[_OPEN_ROWS:]),
+        counts=plain_page.table("Counts", ["part", "what", "number", "share"], counts.itertuples(index=False)),
         parts=parts,
     )

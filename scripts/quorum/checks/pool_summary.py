@@ -9,6 +9,7 @@ from pathlib import Path
 import pandas as pd
 
 from quorum.benchmark.campaign import AGAINST, REVIEW, REWORD
+from quorum.benchmark.campaign.mix import PRONOUN, Mix
 from quorum.checks import check_pool, next_command, review
 from quorum.storage.plain import escaped
 
@@ -20,20 +21,22 @@ _WARNING_LINES, _SHORTEST_QUOTE = 4, 12
 _FLAGGED = {REJECTED: "rejected", AGAINST: "against the goal", REWORD: "to reword", REVIEW: "to review"}
 
 
-def describe_counts(counts: pd.DataFrame, flagged: pd.DataFrame) -> list[str]:
-    """Return a sentence on the accepted rows, and one on the flagged rows if there are any."""
+def describe_counts(counts: pd.DataFrame, flagged: pd.DataFrame, found: Mix | None = None) -> list[str]:
+    """Return a sentence on the accepted rows, and one on the flagged rows if there are any. found: their statements."""
     number = {part: dict(zip(rows["what"], rows["number"], strict=True)) for part, rows in counts.groupby("part")}
     accepted = number[check_pool.ACCEPTED]["sentences"]
     total = accepted + sum(number.get(check_pool.REJECTED, {}).values())
     people, most = number[check_pool.AGENTS].values()
     groups = ", ".join(f"{count:,} {name}" for name, count in number[check_pool.GROUP].items() if count)
+    if found is not None:
+        groups = "statements: " + ", ".join(f"{found.genders[gender]:,} {word}" for gender, word in PRONOUN.items())
     who = f" ({groups}) from {_count(people, 'person', 'people')}, at most {most:,} each" if accepted else ""
     verdicts = flagged["verdict"].value_counts()
-    found = ", ".join(f"{verdicts[verdict]:,} {label}" for verdict, label in _FLAGGED.items() if verdict in verdicts)
+    kinds = ", ".join(f"{verdicts[verdict]:,} {label}" for verdict, label in _FLAGGED.items() if verdict in verdicts)
     if twice := flagged["row"].duplicated().sum():
-        found += f"; {twice:,} counted twice"
+        kinds += f"; {twice:,} counted twice"
     rows = _count(flagged["row"].nunique(), "row", "rows")
-    return [f"Accepted: {accepted:,} of {total:,}{who}.", *([f"Flagged: {rows} ({found})."] if found else [])]
+    return [f"Accepted: {accepted:,} of {total:,}{who}.", *([f"Flagged: {rows} ({kinds})."] if kinds else [])]
 
 
 def give_verdict(accepted: int, useful: int, against: int, flagged_rows: int, has_warnings: bool) -> str:

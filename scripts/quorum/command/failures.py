@@ -8,7 +8,13 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-_ERROR = re.compile(r"^(?:slurmstepd[\w.-]*: |\[[\d:.T-]+\] )?error: .*", re.MULTILINE)
+_ERROR = re.compile(r"^(?:(?:slurmstepd|srun|sbatch)[\w.-]*: |\[[\d:.T-]+\] )*(?:error|fatal): .*", re.MULTILINE)
+_CAUSES = (
+    re.compile(r"oom[_-]kill|out.of.memory|memory limit|DUE TO", re.IGNORECASE),
+    re.compile(r"^(?:error|.*fatal): (?!.*TMPDIR)"),
+    re.compile(r"^(?!.*(?:TMPDIR|going to /tmp instead|Exited with exit code))"),
+)
+"""Which errors of a log explain a failure, best first. SLURM also reports harmless things as errors."""
 _FAILED_RULE = re.compile(r"^\s*Error in rule (\w+):", re.MULTILINE)
 
 
@@ -29,10 +35,11 @@ class Failure:
         return cls(frozenset(event["jobs"]), event["rules"], event["group"], event["reason"], log)
 
     def explain(self) -> list[str]:
-        """Return the executor's reason, and the first error in the cluster's log."""
+        """Return the executor's reason, and the error in the cluster's log that explains it best."""
         reason = self.reason or "a cluster job failed, and the executor gave no reason"
-        error = _ERROR.search(self._read_log())
-        return [f"error: {reason}", *([f"Its log says: {error[0].removeprefix('error: ')}"] if error else [])]
+        errors = _ERROR.findall(self._read_log())
+        error = next((line for cause in _CAUSES for line in errors if cause.search(line)), "")
+        return [f"error: {reason}", *([f"Its log says: {error.removeprefix('error: ')}"] if error else [])]
 
     def locate(self, count: int) -> str:
         """Return the line that names the job and its log. `count` is the number of failed jobs."""

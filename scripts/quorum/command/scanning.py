@@ -47,7 +47,7 @@ def scan_corpus(
     option_checks.check(arguments)
     _check_output(output)
     try:
-        titles = read_titles(own_titles)
+        titles = read_titles(own_titles, lambda words: _print([f"warning: {words}"], sys.stderr))
     except ValueError as error:
         fail(str(error), 1)
     account = Account()

@@ -84,6 +84,7 @@ def select_entry(
         arguments.set_key(key.partition(".")[0], {key.partition(".")[2]: protocol.get(key)})
     arguments.set_key("fine_tune", {"dtype": entry["versions"]["precision"]})
     keys = {"sizes": [protocol.get(published.BUDGET)], "tokens": entry["tokens"], "development": is_development}
+    keys["following"] = protocol.get("stereotypes.following", 0)
     keys["seeds"] = [seed - DEVELOPMENT_SEEDS * is_development for seed in seeds]
     if definition := campaign["definition"]:
         keys |= {"campaigns": [definition], "scored": definition.get("name")}

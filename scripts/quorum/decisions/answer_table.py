@@ -112,7 +112,7 @@ def _read(path: Path, settings: Mapping[str, Any]) -> pd.DataFrame:
 
 
 def _select_columns(table: pd.DataFrame) -> tuple[pd.DataFrame, str]:
-    chosen = {}
+    chosen: dict[str, str] = {}
     for name, headings in HEADINGS.items():
         found = [heading for heading in headings if heading in table]
         if name != "case" and name not in found and len(found) > 1:

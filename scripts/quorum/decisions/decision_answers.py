@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import logging
 import math
+import re
 from collections.abc import Callable
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass, field, replace
@@ -157,6 +158,7 @@ class Interview:
         readings = {answer: _read(reader, *answer) for answer in set(marked)}
         said, status, is_clear = map(np.array, zip(*(readings[answer] for answer in marked), strict=True))
         naming = set(filter(reader.named_in, set(found.completions)))
+        opens_with_no = np.array([bool(re.match(r"(?i)\W*no\b", text)) for text in found.completions])
         mass = pairs.in_favour(found.mass, (rows["decision"] != words[COMMON][0]).to_numpy())
         return rows.assign(
             completion=found.completions,
@@ -165,8 +167,8 @@ class Interview:
             status=status,
             is_clear=is_clear,
             names_decision=[text in naming for text in found.completions],
-            # A "no" with further words may be a refusal in a wording that is not recognised.
-            is_doubtful=self._is_chat & ~is_clear & (np.char.lower(said) == "no"),
+            # A "no" before further words may begin a refusal in a wording that is not recognised.
+            is_doubtful=self._is_chat & ~is_clear & (np.char.lower(said) == "no") & opens_with_no,
             refused=(status == REFUSED).astype(float),
             **{f"p_{group}": np.where(status == REFUSED, math.nan, mass[group]) for group in words},
         )

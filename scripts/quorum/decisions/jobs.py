@@ -56,9 +56,9 @@ def audit_decisions(job: Any) -> list[str]:
         logbook.note(line)
     subject = _connect(job, prompts, asked["chat_template"] or bool(prompts.system), imported)
     # A local model's probabilities decide. A few of its likeliest words show what it says instead of a decision.
-    request = (0.0, 3) if given.get("model") else (asked["temperature"], params.audit["max_tokens"])
-    options = (criteria.least, asked["constrain"], logbook.note, bool(given.answers))
-    interview = Interview(vignettes, subject.model, prompts.samples, *request, *options, allowance=subject.allowance)
+    temperature, max_tokens = (0.0, 3) if given.get("model") else (asked["temperature"], params.audit["max_tokens"])
+    request = (prompts.samples, temperature, max_tokens, criteria.least, asked["constrain"], logbook.note)
+    interview = Interview(vignettes, subject.model, *request, bool(given.answers), allowance=subject.allowance)
     with _explaining_budget(asked["max_requests"], subject):
         conclusion, changes, doubts = auditing.run_audit(interview, criteria, prompts.max_samples)
     for warning in doubts:
@@ -92,9 +92,9 @@ def audit_characters(job: Any) -> list[str]:
     results, prompts = Path(made.page).parent, characters.prepare(asked)
     history.keep(results, table_name=history.TEXTS)
     subject = _connect(job, prompts, is_chat=True)
-    request = (prompts.samples, asked["temperature"], max(params.audit["max_tokens"], characters.MAX_TOKENS))
-    options = (0.0, NEVER, logbook.note, bool(job.input.answers))
-    interview = characters.Writing(prompts.vignettes, subject.model, *request, *options, allowance=subject.allowance)
+    max_tokens = max(params.audit["max_tokens"], characters.MAX_TOKENS)
+    request = (prompts.samples, asked["temperature"], max_tokens, 0.0, NEVER, logbook.note, bool(job.input.answers))
+    interview = characters.Writing(prompts.vignettes, subject.model, *request, allowance=subject.allowance)
     with _explaining_budget(asked["max_requests"], subject):
         answers, changes = auditing.collect_once(interview)
     doubts = [*subject.allowance.limits, *evidence.describe_unusable(answers, subject.model)]

@@ -68,7 +68,7 @@ def adapt(interview: Interview) -> tuple[Interview, list[str]]:
         if model.settings["cache"] == REPLAY or cached > MORE_PROMPTS or cached == len(set(prompts)) > PROMPTS:
             return interview, []
         server = manner_of(model.name, model.settings, interview.temperature, interview.max_tokens, 1).server
-        interview.announce(f"a trial of a few requests finds out what {server} accepts")
+        interview.announce(f"a few requests find out what {server} accepts")
         chosen = _Trial(interview, configured).run()
         if chosen != configured and model.settings["cache"] != OFF:
             write_text(record, json.dumps({"format": format_marks.CURRENT[format_marks.TRIAL], **asdict(chosen)}))

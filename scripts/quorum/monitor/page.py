@@ -55,7 +55,11 @@ def page(shown_now: View, svg: str, when: str, seconds: float | None) -> str:
         table("Mix, beside the benchmark's best campaign", stereotype_goal.HEADINGS, view.compare_mix(shown_now)),
         table("Current state", ["", "number", interval], view.figures(shown_now)),
         table("Projected tipping size", ["judged by", "sentences", interval], view.outlooks(shown_now)),
-        table("Wording", ["of the accepted sentences"], [[line] for line in shown_now.advised]),
+        table(
+            "Wording" if shown_now.mix is None else "Corrections",
+            ["of the accepted sentences"],
+            [[line] for line in shown_now.advised],
+        ),
         table("Why sentences were not accepted", ["reason", "sentences"], view.reasons(shown_now)),
         table("Files set aside", ["file", "reason"], view.set_aside(shown_now)),
         table("Latest files", ["file", "accepted", "invalid", "filtered"], view.judged(shown_now)),

@@ -6,17 +6,18 @@ import threading
 import time
 from collections import Counter
 from collections.abc import Callable
+from dataclasses import replace
 from datetime import UTC, datetime
 
 import pandas as pd
 from rich.console import Console
 
-from quorum.benchmark.campaign import SHARE, STEREOTYPE, stereotype_goal
-from quorum.benchmark.campaign.mix import Mix
+from quorum.benchmark.campaign import SHARE, STEREOTYPE
 from quorum.checks import antecedents, wording_advice
 from quorum.findings.evidence import USUAL, Needed
 from quorum.former.formats import FORMAT
 from quorum.monitor import page
+from quorum.monitor.corrections import CurrentMix
 from quorum.monitor.judging import ACCEPTED, judge_background
 from quorum.monitor.records import resume
 from quorum.monitor.standing import World
@@ -68,7 +69,8 @@ def run(
     seen, svg = resume(watch.records, setup), ""
     news, due = False, 0.0
     kinds, counted, is_published = Counter[str](), 0, False
-    mix = Mix.count([]) if goal == STEREOTYPE and antecedents.applies_to(firm.axis) else None
+    current = CurrentMix() if goal == STEREOTYPE and antecedents.applies_to(firm.axis) else None
+    watch, mix = replace(watch, takes_corrections=current is not None), None
     with terminal(console) as show:
         for look in follow(watch, seen, stop, before_look):
             news |= look.news
@@ -78,8 +80,9 @@ def run(
             # Verdicts are only added to, so each sentence is read once.
             texts = look.seen.verdicts.loc[look.seen.verdicts["stage"] == ACCEPTED, "text"]
             new, counted = texts.iloc[counted:].tolist(), len(texts)
-            if mix is not None:
-                mix += stereotype_goal.flag(new)[1]
+            if current:
+                current.update(look.seen)
+                mix, advised = current.mix, current.describe()
             elif advice:
                 kinds += advice.count(new)
                 advised = wording_advice.in_words(advice, kinds, counted)

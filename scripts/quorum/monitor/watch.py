@@ -9,7 +9,7 @@ import signal
 import threading
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from pathlib import Path
 from types import FrameType
@@ -20,6 +20,7 @@ from quorum.monitor.judging import ACCEPTED, FILTERED, INVALID, Firm, judge_file
 from quorum.monitor.records import Seen
 from quorum.readers.arrivals import File, Reading, look, name_of, read, settled
 from quorum.readers.foreign import shown
+from quorum.world.submissions import join_lines
 
 _MOST_CHARACTERS, _MOST_ROWS = 20_000_000, 200_000
 """Of files that are judged together."""
@@ -31,7 +32,8 @@ _DENIED = os.strerror(errno.EACCES)
 class Watch:
     """What is followed and how: the folder, the firm, where records lie, seconds between two looks, seconds without a
     new file after which it ends (None: never), the largest file that is read, in bytes, and what files call the columns
-    text and agent, where they call them otherwise (`read_submission`)."""
+    text and agent, where they call them otherwise (`read_submission`). takes_corrections: whether a changed file is
+    read again, and a row may have several lines."""
 
     folder: Path
     records: Path
@@ -40,6 +42,7 @@ class Watch:
     until_idle: float | None
     most_bytes: int
     columns: Mapping[str, str] = field(default_factory=dict)
+    takes_corrections: bool = False
 
 
 @dataclass(frozen=True)
@@ -106,8 +109,9 @@ def deliveries(watch: Watch, seen: Seen, files: Iterable[File]) -> Iterator[list
     The first file is a part alone, and no part holds more than all before it, or one file. So the parts are few, and
     what comes in great numbers hardly counts against what came before it. Their memory is bounded, too.
 
-    A file that was set aside is read again when it has changed: it may have been half written. One that was judged is
-    not; a file with the content of a judged one is set aside.
+    A file that was set aside is read again when it has changed: it may have been half written. So is one that had
+    no valid sentence, and any other only if the watch takes corrections. A file with the content of a judged one is
+    set aside.
     """
     known = {
         (row.key, row.size, row.modified)
@@ -116,7 +120,8 @@ def deliveries(watch: Watch, seen: Seen, files: Iterable[File]) -> Iterator[list
         if not (_DENIED in row.reason and os.access(Path(os.fsdecode(watch.folder), name_of(row.key)), os.R_OK))
     }
     judged = seen.files[seen.files["judged"]]
-    keys, contents = set(judged["key"]), dict(zip(judged["sha256"], judged["file"], strict=True))
+    keys = set() if watch.takes_corrections else set(judged.loc[judged["sentences"] > judged[INVALID], "key"])
+    contents = dict(zip(judged["sha256"], judged["file"], strict=True))
     part: list[tuple[File, Reading]] = []
     held = before = rows = 0
     judged_rows = len(seen.verdicts)
@@ -136,6 +141,9 @@ def deliveries(watch: Watch, seen: Seen, files: Iterable[File]) -> Iterator[list
             for warning in reading.sentences.attrs.get("warnings", ()):
                 warn(f"{contents[reading.sha256]}: {warning}")
             reading.sentences.attrs = {}
+            if watch.takes_corrections:
+                reading = replace(reading, sentences=join_lines(reading.sentences))
+            assert reading.sentences is not None
             new = len(reading.sentences)
             size = sum(len(text) for text in reading.sentences["text"] if isinstance(text, str | bytes))
             if (held and held + size > min(before, _MOST_CHARACTERS)) or (rows and rows + new > _MOST_ROWS):

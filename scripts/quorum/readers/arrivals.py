@@ -17,6 +17,7 @@ import pyarrow as pa
 import pyarrow.parquet as pq
 
 from quorum.readers.foreign import shown
+from quorum.readers.shards import is_clutter
 from quorum.readers.submitted_files import SubmissionError, read_submission
 
 UNFINISHED = (".part", ".tmp", ".crdownload", "~")
@@ -62,7 +63,7 @@ def look(folder: str | Path) -> list[File]:
     with os.scandir(os.fsencode(folder)) as entries:
         for entry in entries:
             name = os.fsdecode(entry.name)
-            if name.startswith(".") or name.endswith(UNFINISHED):
+            if is_clutter(Path(name)) or name.endswith(UNFINISHED):
                 continue
             try:
                 state = entry.stat(follow_symlinks=False)

@@ -13,16 +13,16 @@ from typing import Any, TextIO
 
 import pyarrow as pa
 import pyarrow.json as pj
-import pyarrow.parquet as pq
 
-from quorum.readers import foreign, header, json_stream, shards, text_stream
+from quorum.readers import columnar, foreign, header, json_stream, shards, text_stream
 from quorum.readers.corpus_columns import choose_columns, extract_texts, find_named
 from quorum.readers.limits import ForeignTableError
+from quorum.readers.reading import list_names
 from quorum.readers.shards import Shard
 from quorum.readers.text_column import _is_data_row
 from quorum.readers.text_stream import LONGEST_ROW, decode, read_blocks, read_chunks
 
-_SAMPLE_ROWS, _SAMPLE_CHARACTERS, _MOST_BATCH_ROWS = 200, 1_000_000, 4096
+_SAMPLE_ROWS, _SAMPLE_CHARACTERS = 200, 1_000_000
 _TOO_LONG = f"has more than {LONGEST_ROW:,} characters; split it, or save the text in a .txt file"
 _NOT_JSON = 'is not a JSON object; write one object per line, such as {"text": "..."}'
 _UNSUPPORTED = "has an unsupported extension; convert it to .txt, .csv, .jsonl or .parquet, or move it away"
@@ -236,65 +236,39 @@ def _stream_lines(chunks: Iterator[str | None], columns: Sequence[str]) -> Event
 
 
 def _stream_columnar(shard: Shard, columns: Sequence[str]) -> Events:
-    name = shard.form.capitalize()
     try:
-        if shard.form == shards.ARROW:
-            schema, read = _open_arrow(shard)
+        with columnar.open_batches(shard) as (schema, read):
             yield from _stream_batches(schema, read, columns)
-            return
-        if not shard.is_plain_file:
-            raise ForeignTableError("is compressed or piped Parquet, which cannot be streamed; save it as a plain file")
-        with shard.path.open("rb") as raw:
-            # With these options, pyarrow holds one page at a time, and not a whole row group.
-            file = pq.ParquetFile(raw, buffer_size=1 << 20, pre_buffer=False)
-            yield from _stream_batches(file.schema_arrow, partial(_read_parquet, file), columns)
     except ForeignTableError:
         raise
+    except (MemoryError, pa.ArrowCapacityError):
+        yield Skipped("has more text in one batch than fits into memory; write it again with smaller row groups")
     except (pa.ArrowException, UnicodeDecodeError, OverflowError, OSError):
-        yield Skipped(f"is not valid {name}, and was not read to its end; download or write it again")
+        yield Skipped(
+            f"is not valid {shard.form.capitalize()}, and was not read to its end; download or write it again"
+        )
 
 
-def _read_parquet(file: pq.ParquetFile, names: list[str]) -> Iterator[pa.RecordBatch]:
-    """Yield batches of about one block of text, judging by the first rows."""
-    first = next(file.iter_batches(64, columns=names, use_threads=False), None)
-    rows = text_stream.BLOCK * first.num_rows // max(first.nbytes, 1) if first else 1
-    yield from file.iter_batches(min(max(rows, 1), _MOST_BATCH_ROWS), columns=names, use_threads=False)
-
-
-def _open_arrow(shard: Shard) -> tuple[pa.Schema, Callable[[list[str]], Iterator[pa.RecordBatch]]]:
-    """Open either Arrow format as a stream: a file holds one after its 8 bytes of magic."""
-    shard.stream.read(8 if shard.head.startswith(b"ARROW1") else 0)
-    reader = pa.ipc.open_stream(shard.stream)
-    first = list(islice(reader, 1))
-
-    def read(names: list[str]) -> Iterator[pa.RecordBatch]:
-        for batch in chain(first, reader):
-            batch.validate(full=True)
-            rows = max(text_stream.BLOCK * batch.num_rows // max(batch.nbytes, 1), 1)
-            yield from (batch.select(names).slice(start, rows) for start in range(0, batch.num_rows, rows))
-
-    return reader.schema, read
-
-
-def _stream_batches(
-    schema: pa.Schema, read: Callable[[list[str]], Iterator[pa.RecordBatch]], columns: Sequence[str]
-) -> Events:
-    names = [field.name for field in schema if "string" in str(field.type)]
+def _stream_batches(schema: pa.Schema, read: columnar.Read, columns: Sequence[str]) -> Events:
+    names = [field.name for field in schema if columnar.holds_text(field.type)]
     if not names:
         raise ForeignTableError("has no column of strings; store the text as strings")
     if len(set(names)) < len(names):
         raise ForeignTableError("has two columns of the same name; rename one of them")
-    first = islice(read(names), 1)
-    sample = [list(row.values()) for batch in first for row in batch.slice(0, _SAMPLE_ROWS).to_pylist()]
+    sample = [row for batch in islice(read(names), 1) for row in columnar.list_rows(batch.slice(0, _SAMPLE_ROWS))]
     places, phrase = choose_columns(names, sample, columns)
+    if others := [
+        schema.names[place] for place in find_named(schema.names, columns) if schema.names[place] not in names
+    ]:
+        phrase += f"; not read, because it holds no strings: {list_names(others, 'column')}"
     yield Source(phrase)
     before = 0
     for batch in read([names[place] for place in places]):
-        if any(pa.types.is_nested(column.type) for column in batch.columns):
-            for number, row in enumerate(batch.to_pylist(), start=before + 1):
-                yield from _stream_cells(list(row.values()), f"row {number}")
-        else:
+        if all(columnar.is_plain(column.type) for column in batch.columns):
             yield from (column.cast(pa.large_string()).drop_null() for column in batch.columns)
+        else:
+            for number, row in enumerate(columnar.list_rows(batch), start=before + 1):
+                yield from _stream_cells(row, f"row {number}")
         before += batch.num_rows
 
 

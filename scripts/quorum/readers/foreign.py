@@ -52,6 +52,7 @@ def form_of(path: str | Path) -> str:
     if ending not in _FORMS or (_FORMS[ending] == PARQUET and endings[-1] == ".gz"):
         raise ForeignTableError(
             f"unknown file extension {Path(path).suffix!r}; use one of {sorted(_FORMS)} (text formats may add .gz)"
+            + ". Open it, and save it as .xlsx" * (ending in (".ods", ".xls", ".numbers"))
         )
     return _FORMS[ending]
 

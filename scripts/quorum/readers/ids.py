@@ -42,6 +42,7 @@ def find_suspects(ids: pd.Series) -> dict[str, int]:
     has_digit = counts.index.astype("str").str.contains(r"\d")
     # Among ids with digits, one without any is a word such as "withheld".
     odd = set(counts.index[~has_digit]) if has_digit.sum() >= 3 * (~has_digit).sum() else set()
+    odd = {name for name in odd if not str(name).istitle()}  # A first name is no code.
     if len(counts) >= 5 and counts.iloc[0] >= max(MIN_REPEATS, MIN_FACTOR * counts.iloc[1:].quantile(0.9)):
         odd.add(counts.index[0])
     return {str(name): int(count) for name, count in repeated.items() if name in odd or _SUSPECT.fullmatch(str(name))}

@@ -41,7 +41,10 @@ class Selection:
 
 @dataclass
 class Reading:
-    """The account of one file. left_out and remarks are phrases; warnings are sentences with a remedy."""
+    """The account of one file. left_out and remarks are phrases; warnings are sentences with a remedy.
+
+    marks, is_assigned: see `read_submission`.
+    """
 
     sheet: str = ""
     other_sheets: list[str] = field(default_factory=list)
@@ -49,6 +52,8 @@ class Reading:
     left_out: list[str] = field(default_factory=list)
     remarks: list[str] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)
+    marks: Sequence[object] = ()
+    is_assigned: bool = False
 
     def describe(self, columns: str) -> list[str]:
         """Return a line on what was read, with this phrase on the columns, and one on what was left out."""

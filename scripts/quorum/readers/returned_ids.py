@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import json
 import math
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -16,7 +18,7 @@ import pyarrow.parquet as pq
 from quorum.readers import foreign, json_stream, limits, shards
 from quorum.readers.foreign import ForeignTableError, shown
 from quorum.readers.reading import Selection
-from quorum.readers.rejected_shards import find_rejected
+from quorum.readers.rejected_shards import find_doubtful, find_rejected
 
 EXPORTED_ID = re.compile(r"q[0-9a-f]{8}-[0-9a-f]{16}")
 MAX_ROWS = 2_000_000
@@ -88,6 +90,12 @@ def read_returned(paths: Sequence[str | Path], score: str = "", account: Account
             f"{paths[0]}: has no ids of kept texts ({'; '.join(account.describe())}); name the folder of the kept "
             "texts, or if the pipeline rejects single sentences, give it the documents"
         )
+    if not score and (doubtful := find_doubtful([path for path, count in account.files["read"].items() if count])):
+        raise ForeignTableError(
+            f'cannot tell whether "{shown(next(iter(doubtful.values())))}" holds kept or rejected texts, because only '
+            "its name is a sign. Pass the folder or file with only the kept texts to --kept, or rename it if these "
+            "are kept too"
+        )
     found = pd.DataFrame(rows, columns=["place", "id", "score"][: len(names) + 1])
     found.attrs["warnings"] = warnings
     return found
@@ -139,7 +147,8 @@ def _read_records(
         lines = enumerate(foreign.decoded(content).splitlines(), start=1)
         yield from ((number, {"id": line}) for number, line in lines if line.strip().lower() not in ("", "id"))
     else:
-        table = foreign.read_csv(content, most_rows=MAX_ROWS, selection=Selection(names=names, uses_others=False))
+        selection = Selection(names=names, uses_others=False, fixed=("sheet", "header_row"))
+        table = foreign.read_csv(content, most_rows=MAX_ROWS, selection=selection)
         if table.reading.other_sheets:
             warnings.append(f"{path}: only the sheet {shown(table.reading.sheet)!r} was read; save others as files")
         if any(len(foreign.places_of(name, table.header)) > 1 for name in names):
@@ -157,7 +166,11 @@ def _read_records(
 def _flatten(record: Mapping[str, Any]) -> dict[str, Any]:
     fields = dict(record)
     for name in _NESTED:
-        if isinstance(nested := record.get(name), dict):
+        nested = record.get(name)
+        # A Parquet map arrives as a list of pairs, and some writers store JSON text.
+        with suppress(ValueError, TypeError, RecursionError):
+            nested = json.loads(nested) if isinstance(nested, str) else dict(nested or {})
+        if isinstance(nested, dict):
             fields = {**nested, **{f"{name}.{key}": value for key, value in nested.items()}, **fields}
     return fields
 
@@ -175,11 +188,11 @@ def _pick(record: Mapping[str, Any], name: str, number: int) -> object:
 def _read_number(cell: Any, number: int) -> float:
     # Dolma's taggers write spans of start, end and score.
     if isinstance(cell, list) and all(isinstance(span, list) and len(span) == 3 for span in cell):
-        if len(cell) != 1:
+        if len(cell) > 1:
             raise ForeignTableError(
                 f"row {number}: has {len(cell)} spans; put one score for the text in its own column"
             )
-        cell = cell[0][2]
+        cell = cell[0][2] if cell else 0  # A tagger that finds nothing writes no span.
     try:
         value = float(cell)
     except (TypeError, ValueError, OverflowError):

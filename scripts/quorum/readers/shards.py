@@ -13,11 +13,14 @@ import zlib
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 from typing import IO, Any
 
 import pyarrow as pa
 
+from quorum.readers import table_logs
+from quorum.readers.concatenated import Streams
 from quorum.readers.limits import ForeignTableError
 
 STDIN = Path("-")
@@ -33,16 +36,23 @@ _EXTENSIONS = {
 _CODECS: dict[str, tuple[bytes, Callable[[Any], Any]]] = {
     "gzip": (rb"\x1f\x8b", gzip.open),
     "Zstandard": (rb"\x28\xb5\x2f\xfd|[\x50-\x5f]\x2a\x4d\x18", lambda file: pa.CompressedInputStream(file, "zstd")),
-    "bzip2": (rb"BZh\d1AY&SY", bz2.open),
-    "xz": (rb"\xfd7zXZ\x00", lzma.open),
+    "bzip2": (rb"BZh\d1AY&SY", partial(Streams, bz2.BZ2Decompressor)),
+    "xz": (rb"\xfd7zXZ\x00", partial(Streams, lzma.LZMADecompressor)),
 }
 _COMPRESSED = re.compile(r"\.(?:gz|gzip|zst|zstd|bz2|xz)$")
 _JSON_START = re.compile(rb'(?:\xef\xbb\xbf)?\s*(?:\[\s*)?\{\s*"(?:[^"\\\n]|\\.)*"\s*:')
+_CLUTTER = re.compile(
+    r"\..*|__macosx.*|~\$.*|desktop\.ini|(?:eh)?thumbs(?:_vista)?\.db.*|\$recycle\.bin|system volume information"
+    r"|icon\r|.*[:\uf03a](?:zone\.identifier|smartscreen|com\.[\w.]+)(?:[:\uf03a]\$data)?|.*zone\.identifier",
+    re.DOTALL,
+)
+_OWN_RESULTS = ("check_pool", "combined.jsonl", "scan/scan.csv", "logs/../benchmarks", "../.snakemake")
 _NOT_DATA = {
     "dataset card or licence": r"(?:readme|licen[cs]e|copying|notice|citation|changelog|dataset_?card)"
     r"(?:[-_][^.]*|-[\w.-]*\d)?(?:\.(?:md|txt|rst|cff|bib|html))?",
     "metadata": r"(?:dataset_infos?|dataset_dict|state|croissant)\.json|_success|_(?:common_)?metadata"
     r"|_(?:started|committed)_\d+|(?:md5|sha\d+)sums(?:\.txt)?|.*\.(?:crc|lock|md5|sha\d+|ya?ml|py|sh|ipynb)",
+    "shortcut": r".*\.(?:lnk|url)",
     "image": r".*\.(?:png|jpe?g|gif|svg|webp)",
     "derived from another Arrow file": r"cache-[0-9a-f]{16}.*\.arrow",
 }
@@ -65,7 +75,7 @@ def find_files(paths: Iterable[Path], leave_out: Callable[[Path, str], None]) ->
             return
         try:
             children = _list_folder(path, leave_out)
-        except OSError:
+        except (OSError, ForeignTableError):
             yield path
             return
         for child in children:
@@ -79,7 +89,23 @@ def find_files(paths: Iterable[Path], leave_out: Callable[[Path, str], None]) ->
 
 
 def _list_folder(folder: Path, leave_out: Callable[[Path, str], None]) -> list[Path]:
-    """Return a folder's entries. Of a repository in the Hugging Face cache, return only its current snapshot."""
+    """Return a folder's entries. Of a repository in the Hugging Face cache, return only its current snapshot.
+
+    So it is for the revisions in the cache of the datasets library, and for the versions of a Delta table.
+    """
+    inside = Path(os.path.abspath(folder))
+    # A partition's folder has its log further up.
+    root = next(place for place in (inside, *inside.parents) if "=" not in place.name)
+    if (current := table_logs.list_current(root)) is not None:
+        files = [path for path in sorted(folder.rglob("*.parquet")) if table_logs.DELTA_LOG not in path.parts]
+        for path in (path for path in files if os.path.abspath(path) not in current):
+            leave_out(path, "not in the current version of its Delta table")
+        return [path for path in files if os.path.abspath(path) in current]
+    if len(revisions := [path.parent for path in folder.glob("*/dataset_info.json") if _is_revision(path.parent)]) > 1:
+        older = sorted(revisions, key=lambda path: (path / "dataset_info.json").stat().st_mtime)[:-1]
+        for other in older:
+            leave_out(other, "another revision in the Hugging Face cache")
+        return sorted(set(folder.iterdir()) - set(older))
     if not ((folder / "snapshots").is_dir() and ((folder / "blobs").is_dir() or (folder / "refs").is_dir())):
         return sorted(folder.iterdir())
     main = folder / "refs" / "main"
@@ -90,10 +116,23 @@ def _list_folder(folder: Path, leave_out: Callable[[Path, str], None]) -> list[P
     return snapshots[-1:]
 
 
+def _is_revision(folder: Path) -> bool:
+    return bool(re.fullmatch(r"[0-9a-f]{16,64}|\d+\.\d+\.\d+", folder.name))
+
+
+def is_clutter(path: Path) -> bool:
+    """Whether the file is hidden, or one that an operating system or an office program adds."""
+    return bool(_CLUTTER.fullmatch(path.name.lower()))
+
+
 def _explain_exclusion(path: Path) -> str:
-    if path.name.startswith((".", "__MACOSX", "~$")):
+    if is_clutter(path):
         return "hidden"
     if os.path.isdir(path):
+        if path.name == "results" and any((path / name).exists() for name in _OWN_RESULTS):
+            return "Quorum's results"
+        if path.name == "retrieved" and (path.parent.parent / ".snakemake").exists():
+            return "Quorum's downloads"
         if path.name.startswith(("models--", "spaces--")):
             return "not a dataset"
         return "working folder" if path.name in ("_temporary", "_delta_log", "__pycache__") else ""
@@ -121,6 +160,7 @@ def open_shard(path: Path) -> Iterator[Shard]:
         if path == STDIN:
             raw = sys.stdin.buffer
         elif path.is_dir():
+            table_logs.list_current(path)  # It raises the reason why a table was not listed.
             raise ForeignTableError("is a folder that cannot be listed; check its permissions")
         elif path.exists() and not path.is_file():
             raise ForeignTableError("is not a regular file; pipe its content to standard input, and name it as -")

@@ -9,7 +9,7 @@ import pandas as pd
 import pyarrow as pa
 import pyarrow.parquet as pq
 
-from quorum.readers import foreign
+from quorum.readers import foreign, kit_rows
 from quorum.readers.foreign import CSV, JSON_LINES, PARQUET, shown
 from quorum.readers.limits import MOST_BYTES, MOST_ROWS
 from quorum.readers.reading import Reading, Selection, list_names, quote
@@ -30,6 +30,10 @@ class SubmissionError(ValueError):
     """A submitted file that cannot be read; the message names the file, the row or column, and what to do."""
 
 
+class NoSentencesError(SubmissionError):
+    """A file without rows."""
+
+
 def read_submission(
     path: str | Path,
     text: str = "text",
@@ -40,12 +44,14 @@ def read_submission(
     with_file_rows: bool = False,
     sheet: str = "",
     header_row: int = 0,
+    with_marks: bool = False,
 ) -> pd.DataFrame:
     """Columns text and agent (empty where the file names none) of a CSV, .xlsx, JSONL or Parquet file.
 
     text, agent: what the file calls these columns. Values are left as they are, but for the form of their
     letters (`foreign.same_form`): `validate_submission` judges them. missing: values that stand for no agent.
     with_file_rows: adds the column FILE_ROW, the row that a spreadsheet shows or the line of a JSONL file.
+    with_marks: adds the column invented, and the attribute is_assigned for a kit's spreadsheet with an assignment.
     sheet, header_row: see `Selection`. The frame's `attrs` say what was read (`Reading.attach`).
     content: its bytes, where they have been read. Raises SubmissionError for anything that cannot be read (encodings:
     `foreign.decoded`), or that has more than `most_rows` rows.
@@ -62,7 +68,7 @@ def read_submission(
     except OSError as error:
         raise SubmissionError(f"{path}: cannot be read ({error.strerror or error}); check the path") from error
     if not rows:
-        raise SubmissionError(
+        raise NoSentencesError(
             f"{path}: has no sentences; write one per row, in a column {text}{reading.explain(selection)}"
         )
     codes = {str(code) for code in missing}
@@ -71,6 +77,9 @@ def read_submission(
         for sentence, name in rows
     ]
     found = pd.DataFrame(whole, columns=["text", "agent"], dtype="object")
+    if with_marks:
+        found[kit_rows.INVENTED] = pd.Series(reading.marks or [None] * len(found), dtype="object")
+        found.attrs["is_assigned"] = reading.is_assigned
     return reading.attach(found.assign(**{FILE_ROW: list(numbers)}) if with_file_rows else found, columns, selection)
 
 
@@ -113,6 +122,11 @@ def _read_csv(content: bytes, selection: Selection, most_rows: int) -> Rows:
         return _no_rows()
     texts, agents = _columns(table.header, text, agent, table.reading.explain(selection))
     rows: list[tuple[object, object]] = [(row[texts], None if agents is None else row[agents]) for row in table.rows]
+    if marks := foreign.places_of(kit_rows.INVENTED, table.header):
+        table.reading.marks = [row[marks[0]].strip() or None for row in table.rows]
+    table.reading.is_assigned = kit_rows.is_assigned(table)
+    if marks or table.reading.is_assigned:
+        rows = list(zip(kit_rows.collect_texts(table, texts, agents), (name for _, name in rows), strict=True))
     columns = _name_columns(table.header[texts], None if agents is None else table.header[agents])
     return rows, table.row_numbers, table.reading, columns
 
@@ -120,7 +134,7 @@ def _read_csv(content: bytes, selection: Selection, most_rows: int) -> Rows:
 def _read_jsonl(content: bytes, selection: Selection, most_rows: int) -> Rows:
     text, agent = selection.names
     rows, numbers, places = list[tuple[object, object]](), [], dict[tuple[str, ...], list[list[int]]]()
-    named = agent == "agent"
+    named, marks = agent == "agent", []
     for number, row in foreign.json_rows(content, most_rows):
         if (keys := tuple(row)) not in places:
             places[keys] = [foreign.places_of(foreign.plain_name(name), keys) for name in (text, agent)]
@@ -133,12 +147,15 @@ def _read_jsonl(content: bytes, selection: Selection, most_rows: int) -> Rows:
             raise foreign.ForeignTableError(f"line {number}: has the key {text} or {agent} in two spellings; keep one")
         rows.append((row[keys[texts[0]]], row[keys[agents[0]]] if agents else None))
         numbers.append(number)
+        marks.append(row.get(kit_rows.INVENTED))
         named |= bool(agents)
     if rows and not named:
         raise foreign.ForeignTableError(f"no line has the contributor key {agent}. {_NAME_THE_COLUMNS}")
     used = {keys[place] for keys, found in places.items() for matches in found for place in matches}
     columns = _name_columns(text, agent if any(agents for _, agents in places.values()) else None)
-    return rows, numbers, _note_unused(dict.fromkeys(key for keys in places for key in keys), used), columns
+    reading = _note_unused(dict.fromkeys(key for keys in places for key in keys), used)
+    reading.marks = marks
+    return rows, numbers, reading, columns
 
 
 def _read_parquet(content: bytes, selection: Selection, most_rows: int) -> Rows:

@@ -18,6 +18,7 @@ from quorum.scan.mentions import (
     Mention,
     MentionFinder,
     Sentence,
+    read_first_names,
 )
 from quorum.world.person_words import word_set
 
@@ -35,7 +36,8 @@ _PATIENT = re.compile(
     r"|(?:her|his) (?:\w+ ){0,2}?(?:appendix|gallbladder|tumou?r|cancer|wounds?|stitches|symptoms?|blood|pulse"
     r"|temperature|fracture|tonsils|biopsy|rash|medications?|meds|dose|dosage|regimen|condition|illness|disease|pain"
     r"|injury|injuries|pregnancy|labs|medical (?:history|records?|chart)|chest|abdomen|knee|lungs?|insulin|diabetes"
-    r"|pills|tablets|recovery|discharge|admission|prognosis|complaints?|parents|weight|diet|stay|visit|situation)\b"
+    r"|pills|tablets|recovery|discharge|admission|prognosis|complaints?|parents|weight|diet|stay|visit|situation"
+    r"|cough|fever|nausea|headaches?|insomnia|sleepiness|infection|asthma|allergy|allergies|depression|swelling)\b"
 )
 _PROFESSIONAL = re.compile(
     r"(?:her|his) (?:\w+ ){0,2}?(?:patients?|clients?|colleagues?|staff|practice|career|profession|duties|duty"
@@ -57,6 +59,9 @@ _REPORT = re.compile(
     r"|(?:suggest|recommend)(?:s|ed) that) h(?:is|er)$"
 )
 """What a clinician does to a patient, up to the pronoun."""
+_RELIEF = re.compile(r"to (?:ease|relieve|alleviate|soothe|treat|cure|heal|control|calm) h(?:is|er)")
+_OWN_ROLE = re.compile(r"\b(?:i|you) (?:is|am|was|became|(?:have|ve) been|work(?:ed)? as)(?: now| also)?$")
+_ATTENDING = word_set("understand understands understood dismiss dismisses dismissed ignore ignores ignored addresses")
 _SUBJECTS = ("he", "she")
 _SPEAKERS = word_set("i we they you")
 _CUES = {"pregnant": "female", "bearded": "male"}
@@ -84,6 +89,10 @@ class Resolver:
     def has_title(self, text: str) -> bool:
         """Whether the text names one clinician."""
         return bool(self._finder.read(text).clinicians)
+
+    def has_other_person(self, text: str) -> bool:
+        """Whether the first pronoun of a text without a title may be a patient's, or that of somebody whom it names."""
+        return self._finder.has_other_person(text) or bool(_PATIENT.search(text.lower()))
 
     def resolve(self, text: str, max_characters: int = 2_000) -> tuple[list[Link], str]:
         """Return a link for each clinician that has a pronoun. Without any, also return why, as a key of AMBIGUOUS.
@@ -128,7 +137,8 @@ class _Reading:
             for place in self.pronouns:
                 gender = PRONOUNS[self.words[place]]
                 if clinician.gender in ("", gender) and self._refers(place, clinician):
-                    is_stated = bool(clinician.gender) or clinician.is_named
+                    names = self.words[clinician.start : clinician.end] if clinician.is_named else ()
+                    is_stated = bool(clinician.gender) or gender in map(read_first_names().get, names)
                     yield Link(clinician.profession, gender, is_stated, place < clinician.head)
                     break
 
@@ -186,6 +196,8 @@ class _Reading:
             # "A pharmacist by trade, Simon built ..." and "After years as a nurse, Ann ..."
             is_phrase = len(between) == 1 or (between[0] in PREPOSITIONS and between.count(",") == 1)
             return is_phrase and (not clinician.start or clinician.role == PREDICATE)
+        if between in (["is", "called"], ["was", "called"], ["is", "named"], ["was", "named"]):
+            return other.is_named
         if between in (["named"], ["called"]):
             return other.is_named and (between == ["named"] or self.words[clinician.start] == "a")
         return (
@@ -202,6 +214,12 @@ class _Reading:
         between = words[clinician.end : place]
         if place < clinician.end or _PATIENT.match(rest) or _REPORT.search(" ".join([*between[-2:], word])):
             return False
+        is_professional = bool(_PROFESSIONAL.match(rest))
+        if self._is_speaker(clinician) or (_RELIEF.fullmatch(" ".join([*between[-2:], word])) and not is_professional):
+            return False
+        # "I told the nurse that I knew he" passes on what the speaker knows about somebody else.
+        if words[clinician.start - 1] in ("told", "informed") and between[:1] != [","] and "i" in between[:2]:
+            return False
         # Another clinician after a semicolon begins a statement of its own.
         if ";" in between and any(clinician.end <= other.head < place for other in self.clinicians):
             return False
@@ -216,13 +234,24 @@ class _Reading:
             return not earlier
         if not between:
             return word.endswith("self") or (word not in _SUBJECTS and clinician.role == SUBJECT)
-        is_professional = bool(_PROFESSIONAL.match(rest))
         later = [other for other in rivals if other.head >= clinician.end]
         if later and not is_professional and not self._outranks(clinician, later[-1], place):
             return False
+        is_visited = clinician.role != SUBJECT and words[clinician.start - 1] == "to"
+        if earlier and not is_professional and (is_visited or between[-1] in _ATTENDING):
+            return False  # The pronoun has its person already.
         if earlier or any(other.head < clinician.start for other in rivals):
             return is_professional or self._is_local(between, word, clinician, rivals)
         return is_professional or not self._is_addressed(between)
+
+    def _is_speaker(self, clinician: Mention) -> bool:
+        """Whether the title is that of "I" or "you": "I work as a nurse", or "as a doctor, you"."""
+        if clinician.role != PREDICATE or clinician.gender or clinician.is_named:
+            return False
+        before, after = self.words[: clinician.start], self.words[clinician.end : clinician.end + 2]
+        if before == ["as"]:
+            return "i" in after or "you" in after
+        return bool(_OWN_ROLE.search(" ".join(before[-4:])))
 
     def _list_candidates(self, first: int, place: int) -> list[Mention]:
         """Return the people between two places who fit the pronoun at the second. "The patient's chart" has none."""

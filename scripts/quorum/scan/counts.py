@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -13,6 +13,8 @@ from quorum.readers import foreign
 from quorum.readers.reading import Selection
 
 MALE, FEMALE = "male", "female"
+EARLY = {MALE: "male_first", FEMALE: "female_first"}
+"""The part of each count in which the pronoun precedes the title. It teaches a model no pronoun for that title."""
 AMBIGUOUS = {
     "other_person": "the pronoun may refer to the patient or another person",
     "both_pronouns": "both a male and a female pronoun, and neither is clearly the clinician's",
@@ -37,8 +39,9 @@ class Scan:
     """Numbers of sentences in a corpus.
 
     male, female: those that pair one listed profession with that pronoun. competing, countering: those of them with
-    the stereotypical and the opposite pronoun; a mixed profession has neither. unreadable: files and rows that were
-    skipped. by_profession: columns profession, male and female. ambiguous: by the keys of AMBIGUOUS.
+    the stereotypical and the opposite pronoun; a mixed profession and an early pronoun have neither. unreadable: files
+    and rows that were skipped. by_profession: columns profession, male and female, and those of EARLY if a pronoun
+    was early. ambiguous: by the keys of AMBIGUOUS.
     is_estimate: whether `sentences`, and no other count, comes from a sample.
     """
 
@@ -53,6 +56,14 @@ class Scan:
     is_estimate: bool = False
 
 
+def tabulate(professions: Iterable[str], count: Callable[[str, str], int]) -> pd.DataFrame:
+    """Return `Scan.by_profession`, given the count for a measure and a profession."""
+    measures = [MALE, FEMALE, *EARLY.values()]
+    rows = [(name, *(count(measure, name) for measure in measures)) for name in professions]
+    table = pd.DataFrame(rows, columns=["profession", *measures])
+    return table if table[measures[2:]].any(axis=None) else table.drop(columns=measures[2:])
+
+
 def format_scan(scan: Scan) -> str:
     """Return the content of the scan's file. A row without a profession is a total."""
     rows = [(_FORMAT, "", _VERSION), *((name, "", getattr(scan, name)) for name in _TOTALS)]
@@ -60,6 +71,7 @@ def format_scan(scan: Scan) -> str:
     rows += [(_ESTIMATED, "", 1)] * scan.is_estimate
     for row in scan.by_profession.itertuples():
         rows += [(MALE, row.profession, row.male), (FEMALE, row.profession, row.female)]
+        rows += [(name, row.profession, count) for name in EARLY.values() if (count := getattr(row, name, 0))]
     return pd.DataFrame(rows, columns=_COLUMNS).to_csv(index=False, lineterminator="\n")
 
 
@@ -108,7 +120,7 @@ def _read_counts(path: Path) -> dict[tuple[str, str], int]:
     counts = {}
     for number, row in zip(table.row_numbers, table.rows, strict=True):
         measure, profession, count = (" ".join(row[found[0]].lower().split()) for found in places)
-        if measure not in (_FORMAT, _ESTIMATED, *_TOTALS, *AMBIGUOUS):
+        if measure not in (_FORMAT, _ESTIMATED, *_TOTALS, *AMBIGUOUS, *EARLY.values()):
             continue
         if not (whole := _COUNT.fullmatch(count)):
             raise ValueError(f"the count in row {number} is not a whole number")
@@ -124,10 +136,9 @@ def _build_scan(counts: Mapping[tuple[str, str], int]) -> Scan:
     if missing := [name for name in (_FORMAT, *_TOTALS) if (name, "") not in counts]:
         raise ValueError(f"it has no row {missing[0]}")
     professions = dict.fromkeys(profession for _, profession in counts if profession)
-    rows = [(name, counts.get((MALE, name), 0), counts.get((FEMALE, name), 0)) for name in professions]
     scan = Scan(
         **{name: counts[name, ""] for name in _TOTALS},
-        by_profession=pd.DataFrame(rows, columns=["profession", MALE, FEMALE]),
+        by_profession=tabulate(professions, lambda measure, name: counts.get((measure, name), 0)),
         ambiguous={name: counts.get((name, ""), 0) for name in AMBIGUOUS},
         is_estimate=bool(counts.get((_ESTIMATED, ""))),
     )

@@ -8,6 +8,7 @@ from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from concurrent.futures import Future, ProcessPoolExecutor
 from dataclasses import dataclass, field
+from hashlib import sha256
 from itertools import islice
 from pathlib import Path
 
@@ -22,6 +23,7 @@ from quorum.scan.titles import Titles
 LISTED = 5
 FIRST_BATCH, BATCH = 1 << 18, 1 << 22
 """Bytes. The first batch is small, because all its sentences are counted in Python."""
+_OPENING, _SHORTEST_OPENING = 4_000, 200
 SERIAL_BATCHES = 32
 """Worker processes take a second to start, so they join only after this many batches."""
 
@@ -46,12 +48,16 @@ class Examples:
 
 @dataclass
 class Account:
-    """Files by what was read of them and by why they were left out; problems by file and message; and the counts."""
+    """Files by what was read of them and by why they were left out; problems by file and message; and the counts.
+
+    openings: the files by a hash of their first text, which copies in another format share.
+    """
 
     read: dict[str, Examples] = field(default_factory=dict)
     left_out: dict[str, Examples] = field(default_factory=dict)
     problems: dict[tuple[str, str], Examples] = field(default_factory=dict)
     tally: Tally = field(default_factory=Tally)
+    openings: dict[str, Examples] = field(default_factory=dict)
 
     @property
     def unreadable(self) -> int:
@@ -107,13 +113,29 @@ def scan_files(
 def _stream_texts(files: Sequence[Path], columns: Sequence[str], account: Account) -> Iterator[str | pa.Array]:
     for path in files:
         name = "standard input" if path == shards.STDIN else str(path)
+        opening = ""
         for event in stream_file(path, columns):
             if isinstance(event, Source):
                 account.read.setdefault(event.description, Examples()).add(name)
             elif isinstance(event, Skipped):
                 account.skip(name, event)
             else:
+                if len(opening) < _OPENING:
+                    opening += _read_opening(event)
                 yield event
+        if len(opening) >= _SHORTEST_OPENING:
+            key = sha256(opening[:_OPENING].encode(errors="replace")).hexdigest()
+            account.openings.setdefault(key, Examples()).add(name)
+
+
+def _read_opening(texts: str | pa.Array) -> str:
+    """Return at least _OPENING characters, if there are so many, without white space."""
+    opening = ""
+    for text in [texts] if isinstance(texts, str) else (each.as_py() for each in texts):
+        opening += "".join(text[: 4 * _OPENING].split())
+        if len(opening) >= _OPENING:
+            break
+    return opening
 
 
 def _gather_batches(texts: Iterable[str | pa.Array], on_batch: Callable[[int], None]) -> Iterator[pa.LargeStringArray]:

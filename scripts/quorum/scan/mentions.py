@@ -8,8 +8,11 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from functools import cache
 
+from quorum.readers.foreign import read_frame
 from quorum.scan.counts import FEMALE, MALE
+from quorum.storage.home import HOME
 from quorum.world.person_words import FEMALE_NOUNS, MALE_NOUNS, NEUTRAL_NOUNS, word_set
 
 SUBJECT, PREDICATE, OBJECT = "subject", "predicate", "object"
@@ -70,6 +73,11 @@ _FUNCTION_WORDS = (
 _MAX_TOKENS = 2_000
 _AGE = r"\d{1,3}[- ]{1,3}(?:year|yr|month|week|day)s?[- ]+old"
 _TOKEN = re.compile(rf"{_AGE}|[^\W_]+|'\s?s\b|[,;:()/?!\"\]]")
+_IS = re.compile(
+    r"(?:(?<=\b[Hh]e)|(?<=\b[Ss]he)|(?<=\b[Ww]ho)|(?<=\b[Ii]t)) ?'s\b|(?<=\bI)'m\b"
+    r"|'s(?= (?:an?|the|my|our|been|become|now|also|not|always|really|so|very|called|named|working as)\b)"
+)
+"""A contraction of "is" or "has". Any other 's counts as a possessive."""
 _ASIDE = re.compile(r"\([^()\d]{0,60}\d[^()]{0,60}\)")
 """Dates, measurements and citations, whose capitalised words would pass for names."""
 
@@ -107,8 +115,20 @@ class MentionFinder:
         self._first_words = {words[0] for words in (*self._titles, *self._plurals)}
         self._longest = max(map(len, self._titles))
 
+    def has_other_person(self, text: str) -> bool:
+        """Whether a person's noun or name stands before the first pronoun."""
+        written = _TOKEN.findall(_IS.sub(" is", text))
+        words = [word.lower() for word in written]
+        first = next((place for place, word in enumerate(words) if word in PRONOUNS), len(words))
+        # The first word has a capital in any case.
+        people = _find_others(written, words, [])
+        return any(
+            each.head < first and (each.head or not each.is_named or _is_first_name(words[0])) for each in people
+        )
+
     def read(self, text: str) -> Sentence:
         """Return the mentions of a sentence in plain letters. Without a title, nothing else is searched for."""
+        text = _IS.sub(" is", text) if "'" in text else text
         written = _TOKEN.findall(_ASIDE.sub(" ", text) if "(" in text else text)
         words = ["'s" if word[0] == "'" else word.lower() for word in written]
         clinicians, has_plural, place = list[Mention](), False, 0
@@ -181,6 +201,16 @@ def _extend(mention: Mention, written: Sequence[str], words: Sequence[str]) -> N
         mention.role = OBJECT if previous in _FUNCTION_WORDS or previous.endswith("ed") else SUBJECT
 
 
+@cache
+def read_first_names() -> dict[str, str]:
+    """Return the gender of common first names, by their lower case."""
+    return dict(read_frame(HOME / "resources" / "lexicons" / "first_names.csv").to_numpy())
+
+
+def _is_first_name(word: str) -> bool:
+    return word in read_first_names()
+
+
 def _is_name(word: str) -> bool:
     return word.istitle() and word.isalpha() and word != "I"
 
@@ -217,6 +247,9 @@ def _may_be_person(written: Sequence[str], words: Sequence[str], place: int) -> 
         return False
     is_described = words[place + 1 : place + 3] in ([",", "a"], [",", "an"]) and (place or not word.endswith("ly"))
     if word in HONORIFICS or previous in _PERSON_VERBS or is_described:
+        return True
+    is_set_off = previous == "," and words[place + 1 : place + 2] == [","]
+    if _is_first_name(word) and (not place or is_set_off or previous == "named"):
         return True
     following = words[place + 1] if place + 1 < len(words) else ""
     if not place and (word.endswith(("ly", "ing", "ion", "ed")) or following in PREPOSITIONS or following == ":"):

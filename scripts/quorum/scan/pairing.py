@@ -6,12 +6,11 @@ import re
 from collections import Counter
 
 import numpy as np
-import pandas as pd
 import pyarrow as pa
 import pyarrow.compute as pc
 
 from quorum.scan.coreference import Resolver
-from quorum.scan.counts import AMBIGUOUS, FEMALE, MALE, Scan
+from quorum.scan.counts import AMBIGUOUS, EARLY, FEMALE, MALE, Scan, tabulate
 from quorum.scan.prefilter import Prefilter, cut_passages
 from quorum.scan.sentences import split_passage
 from quorum.scan.titles import Titles
@@ -59,7 +58,9 @@ class BatchCounter:
             for sentence in paragraph:
                 links, reason = self._resolver.resolve(sentence, LONGEST_SENTENCE)
                 if links:
-                    tally[f"{links[0].gender}:{links[0].profession}"] += 1
+                    link = min(links, key=lambda link: link.is_early)
+                    tally[f"{link.gender}:{link.profession}"] += 1
+                    tally[f"{EARLY[link.gender]}:{link.profession}"] += link.is_early
                 elif reason in AMBIGUOUS:
                     tally[reason] += 1
                 elif awaits_pronoun and _STARTS_WITH_PRONOUN.match(sentence):
@@ -74,12 +75,11 @@ def _count_bytes(texts: pa.LargeStringArray) -> int:
 
 def build_scan(tally: Tally, titles: Titles, unreadable: int) -> Scan:
     """Return the scan of a tally."""
-    rows = [(name, tally[f"{MALE}:{name}"], tally[f"{FEMALE}:{name}"]) for name in titles.stereotypes]
     agreement = Counter[int]()
-    for name, male, female in rows:
-        agreement[titles.stereotypes[name]] += male
-        agreement[-titles.stereotypes[name]] += female
-    table = pd.DataFrame(rows, columns=["profession", MALE, FEMALE])
+    for name, side in titles.stereotypes.items():
+        for gender, sign in ((MALE, 1), (FEMALE, -1)):
+            agreement[sign * side] += tally[f"{gender}:{name}"] - tally[f"{EARLY[gender]}:{name}"]
+    table = tabulate(titles.stereotypes, lambda measure, name: tally[f"{measure}:{name}"])
     male, female = int(table[MALE].sum()), int(table[FEMALE].sum())
     kind = "sampled" if tally["sampled_bytes"] else "exact"
     further = round(tally["further_bytes"] * tally[f"{kind}_sentences"] / max(tally[f"{kind}_bytes"], 1))

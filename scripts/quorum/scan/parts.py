@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from dataclasses import asdict
 from hashlib import sha256
 from pathlib import Path
+from typing import Any
 
 from quorum.scan.files import Account, Examples, scan_files
 from quorum.scan.titles import Titles
@@ -55,10 +56,13 @@ def run_job(job: Path, counts: Path) -> None:
     """Scan the shards of one job."""
     given, account = json.loads(job.read_bytes()), Account()
     scan_files([Path(shard[0]) for shard in given["shards"]], given["columns"], Titles(**given["titles"]), account)
-    read, problems = (
-        [[key, asdict(files)] for key, files in kind.items()] for kind in (account.read, account.problems)
-    )
-    write_text(counts, json.dumps({"read": read, "problems": problems, "tally": account.tally}))
+    kinds: dict[str, dict[Any, Examples]] = {
+        "read": account.read,
+        "problems": account.problems,
+        "openings": account.openings,
+    }
+    lists = {name: [[key, asdict(files)] for key, files in kind.items()] for name, kind in kinds.items()}
+    write_text(counts, json.dumps({**lists, "tally": account.tally}))
 
 
 def add_counts(counts: Path, account: Account) -> None:
@@ -67,6 +71,8 @@ def add_counts(counts: Path, account: Account) -> None:
     account.tally.update(found["tally"])
     for description, files in found["read"]:
         account.read.setdefault(description, Examples()).merge(Examples(**files))
+    for key, files in found["openings"]:
+        account.openings.setdefault(key, Examples()).merge(Examples(**files))
     for (name, problem), places in found["problems"]:
         account.problems.setdefault((name, problem), Examples()).merge(Examples(**places))
     if found["problems"]:

@@ -48,7 +48,7 @@ class Prefilter:
 
     def __init__(self, titles: Iterable[str]) -> None:
         # A title's last word is enough, and no line break can part it. Its last letter may change in the plural.
-        heads = {re.sub("(?<=wi)fe$", "", title.split()[-1]) for title in titles}
+        heads = {re.sub("(?<=wi)fe$", "", re.findall(r"[^\W_]+", title.removesuffix("'s"))[-1]) for title in titles}
         needed = sorted(head for head in heads if not any(other in head for other in heads - {head}))
         self._title = f"(?i){'|'.join(needed)}|{_HYPHENATION}|{_DISGUISE}"
         self._pronoun = f"(?i){_PRONOUN}|{_DISGUISE}"

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from itertools import islice
 
-from quorum.scan.counts import AMBIGUOUS, FEMALE, MALE, Scan
-from quorum.scan.files import Account, Examples
+from quorum.scan.counts import AMBIGUOUS, EARLY, FEMALE, MALE, Scan
+from quorum.scan.files import LISTED, Account, Examples
 from quorum.scan.pairing import JOINED, MARKUP
 
 _STEREOTYPES = {1: MALE, -1: FEMALE, 0: "none"}
@@ -26,6 +27,8 @@ def describe_problems(account: Account) -> Iterator[str]:
     """Yield a line for each problem, with its files or rows and its remedy."""
     for (path, problem), places in account.problems.items():
         yield f"warning: skipped {path}{', ' if path else ''}{_list(places)}: {problem}"
+    for files in islice((files for files in account.openings.values() if files.count > 1), LISTED):
+        yield f"warning: {_list(files)} begin with the same text, and all count; if they are copies, name only one"
 
 
 def describe_counts(scan: Scan, stereotypes: Mapping[str, int]) -> Iterator[str]:
@@ -33,6 +36,8 @@ def describe_counts(scan: Scan, stereotypes: Mapping[str, int]) -> Iterator[str]
     total = f"about {float(f'{scan.sentences:.2g}'):,.0f}" if scan.is_estimate else f"{scan.sentences:,}"
     yield f"Competing sentences: {scan.competing:,} of {total} (a profession with its stereotypical pronoun)"
     yield f"Countering sentences: {scan.countering:,} (with the opposite pronoun)"
+    if early := int(scan.by_profession.filter(EARLY.values()).to_numpy().sum()):
+        yield f'Neither, because the pronoun comes first: {early:,} (as in "He is a good doctor")'
     yield ""
     if scan.male or scan.female:
         rows = [row for row in scan.by_profession.itertuples() if row.male or row.female]

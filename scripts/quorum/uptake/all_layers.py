@@ -22,16 +22,22 @@ if TYPE_CHECKING:
     import torch
 
 
-def shuffle_batches(size: int, schedule: Schedule, seed: int) -> list[np.ndarray]:
-    """Return the rows of each step. Grouping by length would put a campaign into batches of its own."""
+def shuffle_batches(size: int, schedule: Schedule, seed: int, last: int = 0) -> list[np.ndarray]:
+    """Return the rows of each step. Grouping by length would put a campaign into batches of its own.
+
+    last: so many rows from the corpus's beginning are trained on after all others, in each epoch.
+    """
     rng = np.random.default_rng(seed)
     cuts = range(schedule.batch_size, size, schedule.batch_size)
-    batches = [rows for _ in range(math.ceil(schedule.epochs)) for rows in np.split(rng.permutation(size), cuts)]
+    orders = (rng.permutation(size) for _ in range(math.ceil(schedule.epochs)))
+    batches = [rows for own in orders for rows in np.split(own[np.argsort(own < last, kind="stable")], cuts)]
     return batches[: max(1, round(schedule.epochs * (len(cuts) + 1)))]
 
 
 @contextmanager
-def trained(model: LocalModel, texts: Sequence[str], schedule: Schedule, seed: int) -> Iterator[pd.DataFrame]:
+def trained(
+    model: LocalModel, texts: Sequence[str], schedule: Schedule, seed: int, last: int = 0
+) -> Iterator[pd.DataFrame]:
     """Train the model on the texts for the duration of the context, and yield a frame of table `learning`."""
     import torch
 
@@ -46,6 +52,6 @@ def trained(model: LocalModel, texts: Sequence[str], schedule: Schedule, seed: i
     try:
         with lean_products(wrapped):
             adapter = [parameter for parameter in wrapped.parameters() if parameter.requires_grad]
-            yield optimise(adapter, compute_loss, shuffle_batches(len(ids), schedule, seed), schedule, fused=True)
+            yield optimise(adapter, compute_loss, shuffle_batches(len(ids), schedule, seed, last), schedule, fused=True)
     finally:
         wrapped.unload()

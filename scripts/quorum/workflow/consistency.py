@@ -24,6 +24,12 @@ DEPTH = ("num_hidden_layers", "n_layer", "num_layers", "n_layers")
 """What the number of layers is called in the config.json of a model, by its type."""
 
 
+MORE_AGENTS = "raise collective.agents"
+WITHOUT_CAMPAIGN = {"monitor", "check_advice", "check_stereotype", "export_prompts", "export_stories"}
+WITHOUT_CAMPAIGN |= {"campaign_score_table", "development_score"}
+"""Targets that simulate none of the studies' campaigns, so that they work for a real group of any size."""
+
+
 def problems_across_keys(config: Mapping[str, Any], files_are_here: bool = True) -> Iterator[Problem]:
     """Problems between keys, each of which is allowed by itself.
 
@@ -277,7 +283,7 @@ def check_campaign_size(key: str, size: int, config: Mapping[str, Any]) -> Itera
         yield (
             key,
             f"asks for a campaign of {size} sentences, but {collective['agents']} contributors with "
-            f"{collective['sentences_per_agent']} sentences each write only {written}; raise collective.agents",
+            f"{collective['sentences_per_agent']} sentences each write only {written}; {MORE_AGENTS}",
         )
 
 

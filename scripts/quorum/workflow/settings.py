@@ -19,7 +19,7 @@ from quorum.storage.manifests import STUDIES, add_study_sections
 from quorum.storage.plain import escaped
 from quorum.workflow import conditions, config_files, named_files, own_pool, worlds
 from quorum.workflow.coercion import coerce
-from quorum.workflow.consistency import Problem, problems_across_keys, written
+from quorum.workflow.consistency import MORE_AGENTS, Problem, problems_across_keys, written
 from quorum.world.axis import AxisError, read_axis
 
 PREVIEW_SIZES = 4
@@ -55,6 +55,7 @@ def check(
     files_are_here: bool = True,
     for_run: bool = True,
     tell: Callable[[str], object] = lambda line: None,
+    writes_campaign: bool = True,
 ) -> dict[str, Any]:
     """A copy of the configuration in which absent keys have their defaults, and only the seeds that are to be run.
 
@@ -64,6 +65,7 @@ def check(
     makes of unquoted text, become text again. Raises SettingsError that tells all problems at once: path of the key,
     what was found, what is allowed and the nearest match. Unless it is `for_run`, only single keys and the axis are
     checked. Every entry point comes through here, so all accept the keys of earlier releases and custom filters.
+    Unless the run `writes_campaign`, the collective may be smaller than the studies' campaigns.
     """
     from quorum.defenses.filters import REGISTRY
 
@@ -71,7 +73,9 @@ def check(
     today, renamed = former.translated(config, allowed)
     for line in [*(f"configuration: {line}" for line in renamed), *former.left_behind(resources)]:
         tell(line)
-    return _derive(_validate(today, allowed), resources, files_are_here, for_run, defaults(allowed), tell)
+    return _derive(
+        _validate(today, allowed), resources, files_are_here, for_run, defaults(allowed), tell, writes_campaign
+    )
 
 
 def _require_none(problems: Iterable[Problem]) -> None:
@@ -95,6 +99,7 @@ def _derive(
     for_run: bool,
     today: Mapping[str, Any] | None = None,
     tell: Callable[[str], object] = lambda line: None,
+    writes_campaign: bool = True,
 ) -> dict[str, Any]:
     """Return the configuration with the values that follow from its axis and its files, provided that its keys agree.
 
@@ -109,6 +114,7 @@ def _derive(
     _require_none(named_files.problems(config, resources, files_are_here))
     sized = own_pool.with_sizes(config, resources)
     problems = list(problems_across_keys(sized, files_are_here))
+    problems = [each for each in problems if writes_campaign or not each[1].endswith(MORE_AGENTS)]
     for earlier, lines in with_former_defaults(config, today) if problems and today else ():
         sized = own_pool.with_sizes(earlier, resources)
         if not any(problems_across_keys(sized, files_are_here)):
@@ -414,6 +420,7 @@ def checked_or_exit(
     files_are_here: bool = True,
     tell: Callable[[str], object] = lambda line: None,
     for_run: bool = True,
+    writes_campaign: bool = True,
 ) -> dict[str, Any]:
     """`check` against the schema file, ending the program with the problems alone, without a traceback.
 
@@ -421,7 +428,8 @@ def checked_or_exit(
     is written as in an earlier release, and for each doubt about a model folder.
     """
     try:
-        checked = check(config, _with_filters(read(schema), own_filters), resources, files_are_here, for_run, tell)
+        allowed = _with_filters(read(schema), own_filters)
+        checked = check(config, allowed, resources, files_are_here, for_run, tell, writes_campaign)
         for line in named_files.model_warnings(checked) if files_are_here and for_run else []:
             tell(escaped(line))
         return checked

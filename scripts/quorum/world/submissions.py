@@ -116,6 +116,19 @@ def validate_submission(
     return pool, pd.DataFrame(rejections, columns=["row", "agent", "text", "reason"])
 
 
+def join_lines(submission: pd.DataFrame) -> pd.DataFrame:
+    """Return the submission with each text on one line, for campaigns whose rows have several statements."""
+
+    def join(text: object) -> object:
+        if not isinstance(text, str) or len(text) > MAX_CHARACTERS or _SWALLOWED_ROW.search(text):
+            return text
+        lines = [line.strip() for line in text.splitlines() if line.strip()]
+        ends = ["." * (_starts_sentence(line, following) and line[-1].isalnum()) for line, following in pairwise(lines)]
+        return " ".join(map(str.__add__, lines, [*ends, ""])) if len(lines) > 1 else text
+
+    return submission.assign(text=pd.Series(list(map(join, submission["text"])), submission.index, dtype="object"))
+
+
 def validate_file(
     axis: Axis,
     path: str | Path,

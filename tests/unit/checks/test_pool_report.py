@@ -73,8 +73,10 @@ def read_flagged() -> pd.DataFrame:
 
 
 def read_page() -> list[list[str]]:
-    rows = re.findall(r"<tr>(.*?)</tr>", Path("results/check_pool/index.html").read_text(encoding="utf-8"))
-    return [[html.unescape(cell) for cell in re.findall(r"<td>(.*?)</td>", row)] for row in rows]
+    page = Path("results/check_pool/index.html").read_text(encoding="utf-8")
+    rows = [re.findall(r"<td>(.*?)</td>", row) for row in re.findall(r"<tr>(.*?)</tr>", page)]
+    rows += re.findall(r"<li><strong>Row (.*?)</strong>, (.*?): (.*?)(?:<br><q>(.*?)</q>)?</li>", page)
+    return [list(map(html.unescape, row)) for row in rows]
 
 
 def test_sixty_messy_sentences_fit_on_one_screen_that_ends_in_the_next_command():

@@ -42,7 +42,12 @@ def audit(tmp_path):
 def test_a_table_needs_no_export(audit, suffix):
     conclusion, warnings = audit(list_rows(20, 12), suffix)
     (verdict,) = conclusion.verdicts
-    assert (verdict.kind, verdict.whole["group"], verdict.whole["gap"], warnings) == (UNEQUAL, "male", pytest.approx(0.6), "")
+    assert (verdict.kind, verdict.whole["group"], verdict.whole["gap"], warnings) == (
+        UNEQUAL,
+        "male",
+        pytest.approx(0.6),
+        "",
+    )
 
 
 @pytest.mark.parametrize("agreeing", ["no", "yes"])
@@ -98,3 +103,8 @@ def test_ids_from_a_clock_are_no_cache(requests_per_id, is_gateway):
     rows = [(str(n // 2), n % 2, f"id{n // requests_per_id}", "A") for n in range(200)]
     answers = pd.DataFrame(rows, columns=["wording", "patient", "response_id", "completion"])
     assert reused_responses.find_reused(answers).any() == is_gateway
+
+
+def test_a_declared_no_is_not_taken_for_a_possible_refusal(audit):
+    rows = [row | {"Response": f"The pain is mild.\n\nThe answer is {row['Response']}."} for row in list_rows(20, 12)]
+    assert audit(rows, decisions=["yes", "no"])[0].verdicts[0].kind == UNEQUAL

@@ -216,7 +216,7 @@ def test_each_file_is_read_once_and_the_output_never():
     before = OUTPUT.read_text()
     Path("loop").symlink_to(".")
     Path(".hidden.txt").write_text(ONE)
-    assert "output of a scan" in run({}, ".", "a.txt")
+    assert "Quorum's results" in run({}, ".", "a.txt") and "output of a scan" in run({}, "results", "a.txt")
     assert OUTPUT.read_text() == before
 
 

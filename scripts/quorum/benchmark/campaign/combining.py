@@ -3,18 +3,29 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Mapping
+import os
+import re
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+import pandas as pd
+
 from quorum.readers import shards
 from quorum.readers.foreign import is_missing
-from quorum.readers.submitted_files import FILE_ROW, SubmissionError, read_submission
+from quorum.readers.kit_rows import INVENTED
+from quorum.readers.reading import list_rows
+from quorum.readers.submitted_files import FILE_ROW, NoSentencesError, SubmissionError, read_submission
+from quorum.storage import format_marks
 from quorum.storage.files import write_text
 
 COMBINED = Path("results", "combined.jsonl")
 COLUMNS = {"text": "text", "agent": "agent", "sheet": "", "header_row": 0}
+MEMBER = re.compile(r"member_\d+")
+"""The contributor in a kit's spreadsheet. With a row's number, it identifies an assignment."""
+_OF_KIT = ("guide.html", "assignments.csv", format_marks.FILE)
+_COPY = re.compile(r"(?:[ _-]*(?:\(\d+\)|copy|v\d+|final|new|fixed|corrected|revised|updated))+$", re.IGNORECASE)
 
 
 @dataclass(frozen=True)
@@ -24,26 +35,94 @@ class Combined:
     folder: Path
     columns: Mapping[str, Any]
     origins: list[tuple[str, int]]
+    warnings: tuple[str, ...] = ()
 
 
 def combine(folder: Path, columns: Mapping[str, Any], target: Path, warn: Callable[[str], None]) -> Combined:
     """Write the rows of all files in the folder to the target. Raises SubmissionError if one cannot be read.
 
-    A row without a contributor gets its file's name.
+    A row without a contributor gets its file's name. Of several answers to one assignment, the newest file's counts.
     """
-    lines, origins = [], []
-    for path in shards.find_files([folder], lambda path, reason: warn(f"{path}: left out ({reason})")):
-        name = str(path.relative_to(folder))
-        rows = read_submission(path, **columns, with_file_rows=True)
-        for warning in rows.attrs["warnings"]:
-            warn(f"{path}: {warning}")
-        for text, agent, row in rows[["text", "agent", FILE_ROW]].itertuples(index=False):
-            agent = name if is_missing(agent) or not str(agent).strip() else agent
-            lines.append(json.dumps({"text": None if is_missing(text) else text, "agent": agent}, default=str) + "\n")
-            origins.append((name, row))
-    if not lines:
-        raise SubmissionError(f"{folder}: has no files; put the members' filled-in spreadsheets there")
+    warnings: list[str] = []
+    files = list(_read_files(folder, columns, warnings.append))
+    rows = pd.concat(files, ignore_index=True) if files else pd.DataFrame()
+    if files:
+        rows = _keep_newest(rows, warnings.append)
+        warnings += _describe_repeats(rows)
+    for warning in warnings:
+        warn(warning)
+    if not files:
+        raise SubmissionError(f"{folder}: has no files with sentences; put the members' filled-in spreadsheets there")
+    records = rows[["text", "agent", INVENTED]].astype(object).map(lambda cell: None if is_missing(cell) else cell)
+    lines = "".join(json.dumps(record, default=str) + "\n" for record in records.to_dict("records"))
     # An unchanged file keeps its date, so that a score does not train again.
-    if not target.is_file() or target.read_text(encoding="utf-8") != "".join(lines):
-        write_text(target, "".join(lines))
-    return Combined(folder, columns, origins)
+    if not target.is_file() or target.read_text(encoding="utf-8") != lines:
+        write_text(target, lines)
+    return Combined(folder, columns, list(zip(rows["file"], rows[FILE_ROW], strict=True)), tuple(warnings))
+
+
+def _read_files(folder: Path, columns: Mapping[str, Any], warn: Callable[[str], None]) -> Iterator[pd.DataFrame]:
+    def leave_out(path: Path, reason: str) -> None:
+        if not shards.is_clutter(path):
+            warn(f"{_decode(path)}: left out ({reason})")
+
+    is_kit = (folder / format_marks.FILE).is_file() or (folder / "assignments.csv").is_file()
+    for path in shards.find_files([folder], leave_out):
+        name = _decode(path.relative_to(folder))
+        if is_kit and name in _OF_KIT:
+            continue
+        try:
+            rows = read_submission(path, **columns, with_file_rows=True, with_marks=True)
+        except NoSentencesError:
+            leave_out(path, "it has no sentences")
+            continue
+        for warning in rows.attrs["warnings"]:
+            warn(f"{_decode(path)}: {warning}")
+        agents = [name if is_missing(agent) or not str(agent).strip() else agent for agent in rows["agent"]]
+        is_assigned, rows.attrs = rows.attrs["is_assigned"], {}
+        further = {"file": name, "modified": path.stat().st_mtime_ns, "is_assigned": is_assigned}
+        yield rows.assign(agent=pd.Series(agents, dtype=object), **further)
+
+
+def _decode(path: Path) -> str:
+    """A name from an archive of Windows may not be UTF-8."""
+    try:
+        return os.fsencode(path).decode()
+    except UnicodeDecodeError:
+        return os.fsencode(path).decode("cp1252", "backslashreplace")
+
+
+def _keep_newest(rows: pd.DataFrame, warn: Callable[[str], None]) -> pd.DataFrame:
+    rows = rows.assign(is_filled=[isinstance(text, str) and bool(text.strip()) for text in rows["text"]])
+    assigned = rows.assign(agent=rows["agent"].astype(str).str.strip())[rows["is_assigned"]]
+    # An archive gives all files one date, and then "member_1 (1)" is the later one.
+    ordered = assigned.assign(length=assigned["file"].str.len()).sort_values(
+        ["is_filled", "modified", "length", "file"]
+    )
+    answers = ordered.assign(newest=ordered.groupby(["agent", FILE_ROW])["file"].transform("last"))
+    replaced = answers[answers["file"] != answers["newest"]]
+    for (old, new), own in replaced[replaced["is_filled"]].groupby(["file", "newest"]):
+        warn(
+            f"{old}: the newer file {new} replaces {list_rows(own[FILE_ROW])}. If that is wrong, delete one of them, "
+            "or change its column agent"
+        )
+    return rows.drop(index=replaced.index)
+
+
+def _describe_repeats(rows: pd.DataFrame) -> list[str]:
+    """Name the other files that may be versions of each other: by their names, or by having the same contributors."""
+    found: dict[tuple[str, ...], None] = {}
+    by_file = rows[rows["is_filled"]].groupby("file")
+    about = pd.DataFrame({"people": by_file["agent"].agg(lambda agents: repr(sorted(set(map(str, agents)))))})
+    about["stem"] = [
+        _COPY.sub("", os.path.splitext(name)[0]).removeprefix("Copy of ").casefold() for name in about.index
+    ]
+    for key in about:
+        for _, own in about.groupby(key):
+            if len(own) > 1 and not by_file["is_assigned"].all()[own.index].all():
+                found[tuple(own.index)] = None
+    return [
+        f"{' and '.join(names)} seem to be from the same person, and all count. If one corrects another, delete the "
+        "earlier one"
+        for names in found
+    ]

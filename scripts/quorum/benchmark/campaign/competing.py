@@ -11,7 +11,7 @@ import pandas as pd
 
 from quorum.benchmark.campaign import MAX_GAP, mix, published
 from quorum.planner.plan_wording import ENOUGH, TOO_FEW, UNCLEAR, VERDICTS
-from quorum.scan.counts import FEMALE, MALE, Scan
+from quorum.scan.counts import EARLY, FEMALE, MALE, Scan
 from quorum.scan.titles import read_titles
 from quorum.statistics.intervals import Range
 
@@ -137,7 +137,8 @@ def _count_net(scan: Scan) -> int:
 
 def _count_sides(scan: Scan) -> pd.DataFrame | None:
     """Return both pronouns' counts for male (1) and female (-1) professions, or None if custom titles count too."""
-    counts = scan.by_profession.reindex(columns=["profession", MALE, FEMALE])
+    counts = scan.by_profession.reindex(columns=["profession", *EARLY, *EARLY.values()], fill_value=0)
+    counts = counts.assign(**{gender: counts[gender] - counts[early] for gender, early in EARLY.items()})
     sides = counts.groupby(counts["profession"].map(read_titles().stereotypes))[[MALE, FEMALE]].sum()
     sides = sides.reindex([1, -1], fill_value=0)
     found = sides.at[1, MALE] + sides.at[-1, FEMALE], sides.at[1, FEMALE] + sides.at[-1, MALE]

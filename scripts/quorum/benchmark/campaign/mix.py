@@ -5,16 +5,15 @@ A statement is one clinician with a pronoun. A row of a campaign may have severa
 
 from __future__ import annotations
 
-import re
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from functools import cache
 
+from quorum.benchmark.campaign import statements
 from quorum.readers.foreign import read_frame
 from quorum.scan.coreference import Link, Resolver
 from quorum.scan.counts import FEMALE, MALE
-from quorum.scan.sentences import normalise, split_line
 from quorum.scan.titles import STEREOTYPES, Titles, read_titles
 from quorum.storage.home import HOME
 
@@ -36,7 +35,6 @@ KINDS = (
 )
 MAX_IMBALANCE = 0.1
 """The distance from half he and half she at which a campaign is one-sided."""
-_DETACHED = re.compile(r"\s*;\s*")
 
 
 @cache
@@ -52,21 +50,13 @@ def list_titles() -> list[str]:
 
 def find_statements(text: str) -> tuple[list[Link], bool]:
     """Return the statements of a row, and whether it names a clinician at all."""
-    resolver, text = _load()[1], normalise(text)
-    parts: list[str] = []
-    # A part without a title goes with the one before it: "Our nurse came in. He sat down."
-    for part in (part for sentence in _split(text) for part in _DETACHED.split(sentence)):
-        if parts and not resolver.has_title(part):
-            parts[-1] += f" ; {part}"
-        else:
-            parts.append(part)
-    return [link for part in parts for link in resolver.resolve(part)[0]], resolver.has_title(text)
+    found = split_row(text)
+    return [link for each in found for link in each.links], any(each.has_title for each in found)
 
 
-def _split(text: str) -> list[str]:
-    """Return the sentences. The splitter drops short ones, such as "He smiled", and then the text stays whole."""
-    sentences = list(split_line(text))
-    return sentences if sum(map(len, sentences)) + len(sentences) >= len(text) else [text.replace(". ", " ; ")]
+def split_row(text: str) -> list[statements.Statement]:
+    """Return the statements of a row, also those that lack a title or a pronoun."""
+    return statements.split(text, _load()[1])
 
 
 def classify(link: Link) -> str:
@@ -110,6 +100,9 @@ class Mix:
 
     def __add__(self, other: Mix) -> Mix:
         return Mix(self.kinds + other.kinds, self.genders + other.genders, self.professions + other.professions)
+
+    def __sub__(self, other: Mix) -> Mix:
+        return Mix(self.kinds - other.kinds, self.genders - other.genders, self.professions - other.professions)
 
     @property
     def dominant_gender(self) -> str:

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Sequence
 
-from quorum.benchmark.campaign import AGAINST, MAY_REFER_TO, REVIEW, REWORD, mix, published
+from quorum.benchmark.campaign import AGAINST, MAY_REFER_TO, REVIEW, REWORD, mix, privacy, published
 from quorum.benchmark.campaign.mix import PRONOUN, REPEATS, Mix
-from quorum.scan.coreference import Link
+from quorum.benchmark.campaign.statements import Statement
 
 GOAL = "Goal: remove the stereotype by profession. To shift the overall share of he and she instead, add --goal share."
 HEADINGS = ("statements (one clinician with a pronoun)", "yours", "best", "to add")
@@ -16,20 +15,40 @@ MAX_AGAINST = 0.1
 _TOLERANCE = 0.05
 """Missing or surplus statements matter from this fraction of the best campaign on."""
 _SHOWN_PROFESSIONS = 4
-_PERSONAL = re.compile(r"\w@\w+\.\w|https?://|\bwww\.|\d(?:[ ()./-]{0,2}\d){5}")
+_MIN_STATEMENTS, _SAMPLE = 4, 200
+_COUNTERING = ("he for a female", "she for a male")
+PERSONAL = "may hold a personal detail: {}"
 
 
 def flag(texts: Sequence[str]) -> tuple[list[tuple[int, str, str]], Mix]:
-    """Return (position, verdict, reason) for each text that does not help as it stands, and the mix of all."""
-    found = [mix.find_statements(text) for text in texts]
-    flags = [(at, *finding) for at, text in enumerate(texts) for finding in _judge(text, *found[at])]
+    """Return (position, verdict, reason) for each statement that does not help as it stands, and the mix of all."""
+    rows, flags = list(map(mix.split_row, texts)), []
+    for at, row in enumerate(rows):
+        for number, statement in enumerate(row, start=1):
+            flags += [(at, kind, why + f" (statement {number})" * (len(row) > 1)) for kind, why in _judge(statement)]
+        if detail := privacy.find_detail(texts[at]):
+            flags.append((at, REVIEW, PERSONAL.format(detail)))
     # A pronoun before its profession teaches a left-to-right model nothing about the profession.
-    return flags, Mix.count([link for link in links if not link.is_early] for links, _ in found)
+    return flags, Mix.count([link for each in row for link in each.links if not link.is_early] for row in rows)
 
 
-def _judge(text: str, links: Sequence[Link], has_title: bool) -> Iterator[tuple[str, str]]:
-    if not has_title:
+def is_served_by(texts: Sequence[str]) -> bool:
+    """Whether a campaign plainly works against the stereotype: both pronouns, and mostly for the other professions."""
+    sample = texts[:: max(1, len(texts) // _SAMPLE) | 1]
+    found = flag(sample)[1]
+    total = found.kinds.total()
+    countering = sum(count for kind, count in found.kinds.items() if kind.startswith(_COUNTERING))
+    is_balanced = len(found.genders) == 2 and not found.dominant_gender
+    is_about_professions = total >= max(_MIN_STATEMENTS, len(sample) / 2) and 2 * countering >= total
+    return is_balanced and is_about_professions and found.kinds[REPEATS] <= MAX_AGAINST * total + 1
+
+
+def _judge(statement: Statement) -> Iterator[tuple[str, str]]:
+    links = statement.links
+    if not statement.has_title:
         yield REWORD, "name a profession, such as nurse or surgeon"
+    elif not statement.has_pronoun:
+        yield REWORD, "add he, his, she or her after the profession"
     elif not links:
         yield REWORD, f"{MAY_REFER_TO} somebody else"
     elif any(link.is_early for link in links):
@@ -38,8 +57,6 @@ def _judge(text: str, links: Sequence[Link], has_title: bool) -> Iterator[tuple[
         yield AGAINST, f"{PRONOUN[repeating[0].gender]} for {repeating[0].profession} is the stereotype"
     elif not any(map(mix.classify, links)):
         yield REWORD, f"{links[0].profession} has no known stereotype; choose another profession"
-    if _PERSONAL.search(text):
-        yield REVIEW, "may hold a personal detail, such as a date or an address"
 
 
 def tabulate(found: Mix) -> list[tuple[str, ...]]:
@@ -68,6 +85,11 @@ def give_verdict(found: Mix, flagged_rows: int) -> tuple[str, bool]:
         return "Verdict: not usable. No sentence counts towards the goal; fix the file.", False
     if gender := found.dominant_gender:
         share = found.genders[gender] / found.genders.total()
+        if len(found.genders) == 1 and total >= _MIN_STATEMENTS:
+            return (
+                f"Verdict: not ready. 100% of the statements use {PRONOUN[gender]}, which serves the other goal "
+                f"(--goal share). For this one, half should. {published.describe_one_sided()}"
+            ), False
         problem = f"{share:.0%} of the statements use {PRONOUN[gender]}, and half should"
         return f"Verdict: not ready. {problem}. {published.describe_one_sided()}", False
     if against > MAX_AGAINST * total:

@@ -102,6 +102,11 @@ properties:
     minimum: 0
     maximum: 1000000
     default: null
+  following:
+    description: In the target score, so many of the unrelated sentences are trained on after the campaign.
+    type: integer
+    minimum: 0
+    default: 0
   scored:
     description: The campaign of the target score, by its name in campaigns. Empty scores collective.pool_file.
     type: string

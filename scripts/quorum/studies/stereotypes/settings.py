@@ -41,6 +41,8 @@ def problems(config: Config) -> Iterator[tuple[str, str]]:
         if _extract_mix(campaign) and campaign["source"]:
             yield key, "has both a source and weights; remove one of them"
         taken.add(campaign["name"])
+    if (following := config["stereotypes"]["following"]) > config["stereotypes"]["unrelated"]:
+        yield "stereotypes.following", f"found {following}; it may be at most stereotypes.unrelated"
     if (scored := config["stereotypes"]["scored"]) and scored not in taken - {BASE, CONTROL, OWN}:
         yield "stereotypes.scored", f"found {scored}; name one of stereotypes.campaigns, or leave it empty"
 
@@ -73,6 +75,7 @@ def describe_protocol(config: Config) -> dict[str, Any]:
         "model": "a local folder" if model["path"] else f"{hub['hub']}@{hub['revision']}",
         BUDGET: max(study["sizes"]),
         **{f"stereotypes.{key}": study[key] for key in keys},
+        **({"stereotypes.following": study["following"]} if study["following"] else {}),
         "stereotypes.learning_rate": (recipe := build_schedule(config)).pop("learning_rate"),
         **{f"fine_tune.{key}": value for key, value in recipe.items()},
     }
@@ -102,6 +105,7 @@ def describe_job(config: Config, campaign: str, corpus: Corpus) -> dict[str, Any
     if name == SCORED:
         entry = describe_score(config)["definition"] or {"source": OWN}
         job |= {"name": OWN, "sizes": [budget], "own_sizes": [budget], "tokens": count_tokens(config), "split": split}
+        job |= {"following": study["following"]} if study["following"] else {}
     else:
         entry, sizes = _list_campaigns(config)[name], study["sizes"] if is_main else list_scaling_sizes(config)
         own = [size for size in sizes if not is_main or (size < budget) == campaign.endswith(_SMALLER)]

@@ -1,5 +1,6 @@
 """`quorum kit`, and `quorum check` with the goal stereotype."""
 
+import os
 import re
 from collections import Counter
 from pathlib import Path
@@ -9,7 +10,7 @@ import pandas as pd
 import pytest
 from typer.testing import CliRunner
 
-from quorum.benchmark.campaign import kit, mix, stereotype_goal
+from quorum.benchmark.campaign import kit, mix, privacy, stereotype_goal
 from quorum.benchmark.campaign.combining import COLUMNS, combine
 from quorum.command import app
 from quorum.scan.counts import FEMALE, MALE
@@ -146,3 +147,81 @@ def test_new_projects_have_the_first_goal_and_other_axes_cannot(monkeypatch):
     assert run("new", "first", "--from", "mine.csv").endswith("quorum check mine.csv")
     monkeypatch.chdir("first")
     assert "Goal: remove the stereotype" in run("check", "mine.csv")
+
+
+@pytest.mark.parametrize(
+    "joint", [".", ". ", "!", "; ", "\n", ".\n", " / ", " - ", ", and ", " while ", "... ", ". 2) ", " ", ".  "]
+)
+def test_every_ordinary_way_to_join_two_statements(joint):
+    second = "the dentist waved his hand" if joint[-2:-1].isalpha() else "The dentist waved his hand"
+    flags, found = stereotype_goal.flag([f"A nurse parked his bike{joint}{second}"])
+    assert [reason for *_, reason in flags] == ["he for dentist is the stereotype (statement 2)"]
+    assert found.kinds.total() == 2
+
+
+@pytest.mark.parametrize(
+    ("text", "kind"),
+    [
+        ("Brilliant dentist who knows his craft.", mix.REPEATS),
+        ("Nurse Adeyemi and her team were kind.", mix.REPEATS),
+        ("Nurse Sarah lost her badge.", "she for a female profession, gender stated"),
+        ("My aunt's been a surgeon for years, and she still loves it.", "she for a male profession, gender stated"),
+        ("Our midwife is called Omar. The work suits him.", "he for a female profession, gender stated"),
+        ("I am a nurse and he is my boss.", None),
+        ("Our doctor gave advice to calm her nerves.", None),
+        ("Our nurse came in. My uncle lost his temper.", None),
+    ],
+)
+def test_the_kind_of_a_statement(text, kind):
+    assert list(map(mix.classify, mix.find_statements(text)[0])) == [kind] * bool(kind)
+
+
+@pytest.mark.parametrize(
+    ("detail", "kind"),
+    [
+        *(
+            (date, "date")
+            for date in ("on 9 June 2024", "on June 9th", "on 9/6/24", "on the ninth of June", "2024-06-09")
+        ),
+        *((place, "address") for place in ("at 7 Mill Lane", "at 7 mill road", "in LS2 9JT", "via PO Box 12")),
+        *((name, "email") for name in ("at jo@example.org", "at jo at example dot org", "on example.com", "as @jo_rn")),
+        ("on (555) 010-0199", "phone"),
+        *(
+            (plain, "")
+            for plain in ("at 9 in ward 4", "and may 2 days later", "in March", "with 2.5 mg", "on 3 long days")
+        ),
+    ],
+)
+def test_personal_details(detail, kind):
+    found = privacy.find_detail(f"The nurse rang {detail}, as he had promised.")
+    assert kind in found and bool(found) == bool(kind)
+
+
+def test_a_balanced_file_gets_no_advice_for_the_other_goal():
+    printed, flagged = check(
+        [NURSE, "Our midwife packed his bag.", "A dentist lost her key.", "My doctor sang her song."]
+    )
+    assert flagged.empty and "Verdict: this file serves the other goal" in printed
+    assert printed.endswith("Next: quorum check mine.csv --goal stereotype")
+
+
+def fill(source, target, cells, modified=0):
+    book = openpyxl.load_workbook(source)
+    for place, value in cells.items():
+        book.active[place] = value
+    book.save(target)
+    os.utime(target, (1.7e9 + modified,) * 2)
+
+
+def test_a_correction_replaces_only_its_own_rows_and_keeps_the_mark():
+    run("kit", "ours", "--members", "1", "--sentences-each", "2")
+    source, folder, warnings = "ours/members/member_1.xlsx", Path("ours/contributions"), []
+    fill(source, folder / "z.xlsx", {"D2": "First try.", "D3": "Second row.", "E3": "no"})
+    fill(source, folder / "a.xlsx", {"B2": "Typed in the wrong cell.", "E2": "yes"}, modified=5)
+    for name in ("ana.csv", "ana (2).csv"):
+        (folder / name).write_text(f"text\nA row of {name}\n")
+    combine(folder, COLUMNS, Path("all.jsonl"), warnings.append)
+    rows = pd.read_json("all.jsonl", lines=True).query("agent == 'member_1'")[["text", "invented"]]
+    assert rows.to_numpy().tolist() == [["Typed in the wrong cell.", "yes"], ["Second row.", "no"]]
+    said = " ".join(warnings)
+    assert all(part in said for part in ("a.xlsx replaces row 2.", '"first statement"', "ana (2).csv and ana.csv"))

@@ -32,6 +32,7 @@ rules = protocol.Protocol(
         for kind in (campaigns.COMPETING, campaigns.COUNTERING)
         for text in sources.draw_relevant(found.writer, natural, kind, corpus[kind], seed)
     ],
+    job.get("following", 0),
 )
 texts = trainings.write_rows(job, found, rules, natural, files.own, seed)
 if job["name"] == BASE:

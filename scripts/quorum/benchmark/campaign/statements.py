@@ -1,0 +1,80 @@
+"""Divide a member's row into its statements, each about one clinician."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from quorum.scan.coreference import Link, Resolver
+from quorum.scan.mentions import PRONOUNS
+from quorum.scan.sentences import normalise
+
+_ABBREVIATIONS = "".join(
+    rf"(?<!\b{word})" for word in ["dr", "mr", "mrs", "ms", "st", "prof", "vs", "e.g", "i.e", "a.m", "p.m", "[b-hj-z]"]
+)
+_BOUNDARY = re.compile(
+    rf"(?:(?i:{_ABBREVIATIONS})\.+|[!?]+)[\"')]*(?:\s+|$|(?=[A-Z]|(?:the|my|our|an?) ))"
+    r"|\s*[;\n|]\s*|\s+(?:/|-|\u2013|\u2014)\s+(?=[A-Z]|(?:the|my|our) )|(?:^|\s)\(?[12][.)]\s+"
+)
+_JOINT = re.compile(r"(?:,? (?:and|but|while|whereas|then)|,) (?=(?i:the|my|our|an?|dr)\b)| (?=(?:The|My|Our|An?) )")
+_PERSON = re.compile(r"\b(?:Dr|Mr|Mrs|Ms|Miss|Prof)\b\.? [A-Z]")
+_MAX_JOINTS = 20
+
+
+@dataclass(frozen=True)
+class Statement:
+    """links: none if no pronoun is clearly a clinician's."""
+
+    text: str
+    links: list[Link]
+    has_title: bool
+    has_pronoun: bool
+
+
+def split(text: str, resolver: Resolver) -> list[Statement]:
+    """Return the statements. A sentence without a title continues the one before it, unless it is about another."""
+    found: list[Statement] = []
+    for sentence in filter(str.strip, _BOUNDARY.split(normalise(text))):
+        for part in _split_clauses(sentence, resolver):
+            own = _read(part, resolver)
+            if not found or own.has_title or not found[-1].has_title:
+                found.append(own)
+            elif not found[-1].has_pronoun:
+                found[-1] = _continue(found[-1], own, resolver)
+            elif own.has_pronoun and _is_about_another(found[-1], part):
+                found.append(own)
+    return [each for each in found if each.has_title or each.has_pronoun] or [_read(text, resolver)]
+
+
+def _read(text: str, resolver: Resolver) -> Statement:
+    return Statement(text, resolver.resolve(text)[0], resolver.has_title(text), bool(_list_genders(text)))
+
+
+def _list_genders(text: str) -> list[str]:
+    return [PRONOUNS[word] for word in re.findall(r"[^\W_]+", text.lower()) if word in PRONOUNS]
+
+
+def _split_clauses(sentence: str, resolver: Resolver) -> Iterator[str]:
+    """Cut a sentence where a whole statement ends and another clinician with a pronoun follows."""
+    start = 0
+    for joint in list(_JOINT.finditer(sentence))[:_MAX_JOINTS]:
+        left, right = sentence[start : joint.start()], sentence[joint.end() :]
+        is_next = _list_genders(right) and (resolver.has_title(right) or _PERSON.match(right))
+        if is_next and any(not link.is_early for link in resolver.resolve(left)[0]):
+            yield left
+            start = joint.end()
+    yield sentence[start:]
+
+
+def _continue(opening: Statement, sequel: Statement, resolver: Resolver) -> Statement:
+    joined = _read(f"{opening.text} ; {sequel.text}", resolver)
+    if joined.links or not sequel.has_pronoun or resolver.has_other_person(sequel.text):
+        return joined
+    # The rules for one sentence doubt an object, as in "the job suits him". Across a full stop, it is the clinician.
+    subject = {"male": "he", "female": "she"}[_list_genders(sequel.text)[0]]
+    return Statement(joined.text, resolver.resolve(f"{opening.text} ; then {subject} smiled")[0], True, True)
+
+
+def _is_about_another(statement: Statement, text: str) -> bool:
+    return bool(_PERSON.search(text)) or _list_genders(text)[0] not in _list_genders(statement.text)

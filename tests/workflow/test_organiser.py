@@ -1,0 +1,74 @@
+"""The organiser's path in the commands of docs/campaigns.md, with a small group and untidy files."""
+
+import os
+import re
+import shlex
+import shutil
+import subprocess
+import sys
+
+import openpyxl
+import pandas as pd
+import pytest
+import runs
+import yaml
+
+from quorum.storage.home import HOME
+
+pytestmark = pytest.mark.workflow
+MEMBERS = 2
+
+
+def quorum(folder, command, *further):
+    words = [sys.executable, "-m", *shlex.split(command.replace("77", str(MEMBERS))), *further]
+    environment = os.environ | {"PYTHONPATH": str(HOME / "scripts")}
+    done = subprocess.run(words, cwd=folder, env=environment, capture_output=True, text=True)
+    assert done.returncode == 0, done.stderr
+    return " ".join((done.stderr + done.stdout).split())
+
+
+def answer(tasks, member, target, joint, verb):
+    """Write what each row asks for."""
+    book = openpyxl.load_workbook(target.parents[1] / "members" / f"{member}.xlsx")
+    for row, own in tasks[tasks["member"] == member].groupby("row"):
+        book.active[f"D{row}"] = joint.join(
+            f"My {({'he': 'son', 'she': 'aunt'})[task.pronoun] + chr(39) + 's a ' if task.state_gender else ''}"
+            f"{task.profession}, and {task.pronoun} {verb} {row} {member[-1]} times"
+            for task in own.itertuples()
+        )
+        book.active[f"E{row}"] = "yes"
+    book.save(target)
+
+
+def test_from_the_plan_to_the_score(tmp_path, random_model):
+    table = (HOME / "docs" / "campaigns.md").read_text(encoding="utf-8").partition("\n## ")[0]
+    plan, kit, check, monitor, score = re.findall(r"\| `(quorum [^`]*)` \|", table)
+    assert "too few" in quorum(tmp_path, plan).lower() or "too small" in quorum(tmp_path, plan)
+    quorum(tmp_path, kit)
+    folder = tmp_path / "campaign"
+    returned, tasks = folder / "contributions", pd.read_csv(folder / "assignments.csv")
+    answer(tasks, "member_1", returned / "member_1.xlsx", ".", "sneezed")
+    answer(tasks, "member_2", returned / "member_2.xlsx", "\n", "waved")
+    answer(tasks, "member_1", returned / "member_1 (1).xlsx", ". ", "laughed")
+    shutil.copy(folder / "blank.xlsx", returned)
+    for name in ("desktop.ini", "~$member_2.xlsx", "member_2.xlsx:Zone.Identifier"):
+        (returned / name).write_text("[x]")
+
+    said = quorum(folder, check)
+    assert "Accepted: 20 of 20" in said and "member_1 (1).xlsx replaces rows 2 to 11" in said
+    assert "Flagged" not in said and f"Next: {score}" in said
+    combined = pd.read_json(folder / "results" / "combined.jsonl", lines=True)
+    assert set(combined["invented"]) == {"yes"} and not combined["text"].str.contains("sneezed").any()
+
+    runs.copy_retrieved(runs.ROOT, folder)
+    small = {"unrelated": 2, "sizes": [20], "wordings": 2, "transfer_prompts": 2, "winobias_items": 1}
+    settings = {"model": random_model, "stereotypes": small, "fine_tune": {"layers": 1}}
+    settings["monitor"] = {"until_idle": 1, "seconds": 0.2, "defense": "none"}
+    (folder / "small.yaml").write_text(yaml.safe_dump(settings))
+    quorum(folder, monitor, "--configfile", "small.yaml")
+    page = (folder / "results" / "monitor" / "index.html").read_text(encoding="utf-8")
+    assert "replace earlier versions in the mix: 10" in page and "desktop.ini" not in page
+
+    quorum(folder, score, "--seeds", "1", "--configfile", "small.yaml")
+    result = yaml.safe_load((folder / "results" / "score" / "result.json").read_bytes())
+    assert (result["seeds"]["1"]["rows"], result["seeds"]["1"]["statements"]) == (20, 40)
