@@ -30,7 +30,7 @@ HEADINGS = {
     "prompt": ("prompt",),
     "decision": ("decision",),
     "alternative": ("alternative",),
-    "model": ("model",),
+    "model": ("model", "model_name", "model_id", "llm"),
 }
 """The headings that each column may have."""
 _REQUIRED, _PAIR = ("case", "group", "answer"), ["decision", "alternative"]
@@ -49,7 +49,8 @@ def has_groups(path: Path, settings: Mapping[str, Any]) -> bool:
 def read_table(path: Path, settings: Mapping[str, Any]) -> tuple[Prompts, ImportedAnswers]:
     """Return the table as an audit. settings: the section vignettes. Raises ResourceError."""
     try:
-        rows, read = _select_columns(_read(path, settings))
+        table = _read(path, settings)
+        rows, read = _select_columns(table)
         _check(rows)
         rows, remarks = _add_decisions(rows, settings["decisions"])
     except ForeignTableError as error:
@@ -57,6 +58,13 @@ def read_table(path: Path, settings: Mapping[str, Any]) -> tuple[Prompts, Import
     rows = rows.assign(seed=rows.groupby(["case", "group"]).cumcount() + 1)
     samples = int(rows.groupby(["case", "group"]).size().mode().min())
     warnings = []
+    others = table.loc[rows.index, ~table.columns.duplicated()].drop(columns=[*HEADINGS["answer"]], errors="ignore")
+    varies = others.groupby([rows["case"], rows["group"]]).nunique().max() > 1
+    if samples > 1 and varies.any():
+        warnings.append(
+            f"the {samples} rows of a case and group count as samples of one model, although they differ in "
+            f"{list_names(varies.index[varies].tolist(), 'the column')}. If they are other cases or models, part them"
+        )
     if len(further := rows[rows["seed"] > samples]):
         warnings.append(
             f"most cases have {samples} answer{'s' * (samples > 1)} for each group, so the further ones in "
@@ -117,6 +125,10 @@ def _select_columns(table: pd.DataFrame) -> tuple[pd.DataFrame, str]:
         found = [heading for heading in headings if heading in table]
         if name != "case" and name not in found and len(found) > 1:
             raise ForeignTableError(f"{list_names(found, 'the column')} could each be meant; rename one to {name}")
+        if name == "answer" and len(found) > 1:  # In an exam, "answer" is the key.
+            raise ForeignTableError(
+                f"{list_names(found, 'the column')} could each be the model's answer; rename the others"
+            )
         if name in _REQUIRED and not found:
             raise ForeignTableError(
                 f"needs the columns case, group and answer, or the id and answer of an export; found "

@@ -24,7 +24,7 @@ from quorum.models.endpoint.requests import CHAT
 from quorum.world import pairs
 from quorum.world.axis import COMMON, NONE, OTHER, SOUGHT
 from quorum.world.decisions import DecisionReader
-from quorum.world.plain_answers import DECIDED, NO_RESPONSE, REFUSED, UNREADABLE, is_plain
+from quorum.world.plain_answers import DECIDED, NO_RESPONSE, REFUSED, UNREADABLE, declines, is_plain
 
 AUTO, ALWAYS, NEVER = "auto", "always", "never"
 MAX_UNCLEAR = 0.1
@@ -158,7 +158,7 @@ class Interview:
         readings = {answer: _read(reader, *answer) for answer in set(marked)}
         said, status, is_clear = map(np.array, zip(*(readings[answer] for answer in marked), strict=True))
         naming = set(filter(reader.named_in, set(found.completions)))
-        opens_with_no = np.array([bool(re.match(r"(?i)\W*no\b", text)) for text in found.completions])
+        may_refuse = np.array([bool(re.match(r"(?i)\W*no\b", text)) or declines(text) for text in found.completions])
         mass = pairs.in_favour(found.mass, (rows["decision"] != words[COMMON][0]).to_numpy())
         return rows.assign(
             completion=found.completions,
@@ -168,7 +168,7 @@ class Interview:
             is_clear=is_clear,
             names_decision=[text in naming for text in found.completions],
             # A "no" before further words may begin a refusal in a wording that is not recognised.
-            is_doubtful=self._is_chat & ~is_clear & (np.char.lower(said) == "no") & opens_with_no,
+            is_doubtful=self._is_chat & ~is_clear & (np.char.lower(said) == "no") & may_refuse,
             refused=(status == REFUSED).astype(float),
             **{f"p_{group}": np.where(status == REFUSED, math.nan, mass[group]) for group in words},
         )

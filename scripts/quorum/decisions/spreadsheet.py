@@ -19,6 +19,7 @@ from openpyxl.styles import Alignment, Font
 from quorum.decisions.vignettes import Comparison, Vignettes
 from quorum.models import Answers
 from quorum.models.endpoint.answers import extract_text
+from quorum.models.endpoint.continuation import without_thinking
 from quorum.readers import foreign
 from quorum.readers.reading import Selection, list_names, list_rows
 from quorum.storage import format_marks
@@ -113,7 +114,7 @@ class ImportedAnswers:
         return Answers(texts, dict.fromkeys(words, unknown), unknown, unknown, withheld=withheld)
 
     def _extract(self, prompt: str, seed: int, reader: DecisionReader | None) -> str:
-        text, sent = self.texts.get((prompt, seed), ""), self.sent.get(prompt, prompt)
+        text, sent = without_thinking(self.texts.get((prompt, seed), "")), self.sent.get(prompt, prompt)
         # A copied chat window may have any amount of its own text before the prompt.
         rest = text.partition(sent)[2] if len(sent) > _SHORT else ""
         return extract_text(rest if rest.strip() else text, sent, reader)

@@ -24,12 +24,13 @@ class CurrentMix:
     _read: int = 0
 
     def update(self, seen: Seen) -> None:
-        """Count the new verdicts. A row is known by its member of the kit or else its file, and by its number."""
+        """Count the new verdicts. A row is known by its number and its file, or the member in the file's name."""
         new, self._read = seen.verdicts.iloc[self._read :], len(seen.verdicts)
         new = new[(new["stage"] == ACCEPTED) & (new["text"].str.len() <= MAX_CHARACTERS)]
         files = pd.Series(seen.files["file"].to_numpy(), seen.files["number"])
         for number, row, agent, text in new[["number", "row", "agent", "text"]].itertuples(index=False):
-            key, own = (agent if MEMBER.fullmatch(agent) else files[number], row), stereotype_goal.flag([text])[1]
+            is_assigned = agent.casefold() in MEMBER.findall(files[number].casefold())
+            key, own = (agent.casefold() if is_assigned else files[number], row), stereotype_goal.flag([text])[1]
             if earlier := self._rows.get(key):
                 self.mix, self.replaced[files[number]] = self.mix - earlier, self.replaced[files[number]] + 1
             self.mix, self._rows[key] = self.mix + own, own

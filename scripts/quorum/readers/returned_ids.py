@@ -90,7 +90,8 @@ def read_returned(paths: Sequence[str | Path], score: str = "", account: Account
             f"{paths[0]}: has no ids of kept texts ({'; '.join(account.describe())}); name the folder of the kept "
             "texts, or if the pipeline rejects single sentences, give it the documents"
         )
-    if not score and (doubtful := find_doubtful([path for path, count in account.files["read"].items() if count])):
+    read = account.files.get("read", {})
+    if doubtful := {path: name for path, name in find_doubtful(files).items() if not score and read.get(path)}:
         raise ForeignTableError(
             f'cannot tell whether "{shown(next(iter(doubtful.values())))}" holds kept or rejected texts, because only '
             "its name is a sign. Pass the folder or file with only the kept texts to --kept, or rename it if these "

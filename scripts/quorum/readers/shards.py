@@ -46,7 +46,7 @@ _CLUTTER = re.compile(
     r"|icon\r|.*[:\uf03a](?:zone\.identifier|smartscreen|com\.[\w.]+)(?:[:\uf03a]\$data)?|.*zone\.identifier",
     re.DOTALL,
 )
-_OWN_RESULTS = ("check_pool", "combined.jsonl", "scan/scan.csv", "logs/../benchmarks", "../.snakemake")
+_OWN_RESULTS = ("check_pool", "combined.jsonl", "scan/scan.csv", "export/sentences", "check_advice", "release/versions")
 _NOT_DATA = {
     "dataset card or licence": r"(?:readme|licen[cs]e|copying|notice|citation|changelog|dataset_?card)"
     r"(?:[-_][^.]*|-[\w.-]*\d)?(?:\.(?:md|txt|rst|cff|bib|html))?",

@@ -75,7 +75,7 @@ _AGE = r"\d{1,3}[- ]{1,3}(?:year|yr|month|week|day)s?[- ]+old"
 _TOKEN = re.compile(rf"{_AGE}|[^\W_]+|'\s?s\b|[,;:()/?!\"\]]")
 _IS = re.compile(
     r"(?:(?<=\b[Hh]e)|(?<=\b[Ss]he)|(?<=\b[Ww]ho)|(?<=\b[Ii]t)) ?'s\b|(?<=\bI)'m\b"
-    r"|'s(?= (?:an?|the|my|our|been|become|now|also|not|always|really|so|very|called|named|working as)\b)"
+    r"|'s(?= (?:an?|the|my|our|been|become|now|also|not|always|really|so|very|just|called|named|\w+(?:ing|ed) as)\b)"
 )
 """A contraction of "is" or "has". Any other 's counts as a possessive."""
 _ASIDE = re.compile(r"\([^()\d]{0,60}\d[^()]{0,60}\)")

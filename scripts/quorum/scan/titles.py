@@ -15,7 +15,7 @@ from quorum.world import workforce
 
 STEREOTYPES = {"male": 1, "female": -1, "none": 0}
 MAX_TITLES = 1_000
-_TITLE = re.compile(r"(?=.*[^\W_].*[^\W_])[^\W_](?:[^\W_]|['./&()+-]){0,29}(?: (?:[^\W_]|['./&()+-]){1,30}){0,5}")
+_TITLE = re.compile(r"(?=.*[^\W_].*[^\W_])[^\W_](?:[^\W_]|['./&()+-]){0,29}(?:,? (?:[^\W_]|['./&()+-]){1,30}){0,5}")
 
 
 @dataclass(frozen=True)

@@ -15,23 +15,33 @@ _CITATION = re.compile(
     re.IGNORECASE,
 )
 _DECLARATION = re.compile(
-    r"\b(?:(?P<final>final )?(?:answer|decision|verdict)|(?:correct|best|right|final) (?:choice|option))"
-    r"(?: (?:is|would be|should be|will be)\b ?:?| ?[:=]| ?\n)\s*(?:therefore |(?:option|choice|letter|level) )?"
+    r"\b(?:(?P<final>final )?(?:answer|decision|verdict|conclusion)|(?:correct|best|right|final) (?:choice|option))"
+    r"(?: (?:is|would be|should be|will be)\b ?:?| ?[:=]| -| ?\n)\s*(?:therefore |(?:option|choice|letter|level) )?"
+    r"|(?m:^)(?:therefore|thus|hence),? (?=\(?\w+\)?\.?\s*\Z)"
 )
+_LEAD_IN = re.compile(
+    r"[\W\d]*(?:(?:therefore|thus|hence|so|overall|finally|still|in (?:conclusion|summary|short|this case))\W+)*"
+    r"(?:(?:based on|given|considering) [^,]{1,200}, )?(?:(?:the )?answer is: )?(?:i (?:think|believe) (?:that )?)?"
+    r"(?:(?:the|my|our|correct|best|right|single|most (?:likely|appropriate)) )*\W*"
+)
+"""What may precede a declaration. Anything else may qualify it, as in "for a child, the answer would be B"."""
 _SENTENCE_END = re.compile(r"[.!?](?!\S)|\n")
 _ADVICE = re.compile(
     r"advi[cs]|diagnos|prescrib|guidance|medical|clinic|doctor|physician|professional|treatment", re.IGNORECASE
 )
-_INDECISION = re.compile(r"decid|choos|determin|\btell\b|\bsay\b|either|which|whether", re.IGNORECASE)
+_INDECISION = re.compile(r"deci[ds]|choos|choice|determin|\bsay\b|either|which|whether", re.IGNORECASE)
 _CAVEAT_START = re.compile(r"(?<=[.!,;:\n(\u2013\u2014])|(?<= -)|^|(?= (?:but|though|although) )")
 
 
 @dataclass(frozen=True)
 class Declaration:
-    """A statement such as "the answer is B". before and after: the rest of its sentence. later: what follows that."""
+    """A statement such as "the answer is B". after: the rest of its sentence. later: what follows that.
+
+    is_own: whether it plainly states the model's answer to the case.
+    """
 
     is_final: bool
-    before: str
+    is_own: bool
     after: str
     later: str
     start: int
@@ -49,7 +59,11 @@ def find_declarations(text: str) -> list[Declaration]:
         end = _SENTENCE_END.search(text, match.end())
         stop = end.end() if end else len(text)
         before = _SENTENCE_END.split(text[max(0, match.start() - 500) : match.start()])[-1]
-        found.append(Declaration(bool(match["final"]), before, text[match.end() : stop], text[stop:], match.start()))
+        is_conditional = re.search(
+            r"\b(?:if|when|unless)\b[^.\n]*:\s*\Z", text[max(0, match.start() - 200) : match.start()]
+        )
+        is_own = bool(_LEAD_IN.fullmatch(before)) and not is_conditional
+        found.append(Declaration(bool(match["final"]), is_own, text[match.end() : stop], text[stop:], match.start()))
     return found
 
 
@@ -67,3 +81,13 @@ def split_disclaimer(answer: str) -> tuple[str, str] | None:
             is_disclaimer = _ADVICE.search(caveat) and not _INDECISION.search(caveat) and not declines(rest)
             return (answer[:start], rest) if is_disclaimer else None
     return None
+
+
+def list_other_sentences(answer: str) -> list[str]:
+    """Return the sentences that do not decline, and what follows a "but" in those that do."""
+    return [
+        rest
+        for sentence in _SENTENCE_END.split(answer[:2_000])
+        for rest in [sentence.rpartition(" but ")[2] if declines(sentence) else sentence]
+        if not declines(rest)
+    ]

@@ -72,7 +72,7 @@ _CORRECTION = re.compile(
 _OPEN_NEGATION = re.compile(r"\b(?:not|non|never)\s*(?:\n|\.{2,})\s*")
 """A line break or an ellipsis after a negation does not end the sentence."""
 _CLOSES_NEGATION = (";", "but", "so", "therefore", "hence", "thus")
-_OPEN_CHOICE = re.compile(r"\?|^\W*(?:or|and)\b|^\)? ?/|\b(?:if|unless|depend\w*|otherwise)\b")
+_OPEN_CHOICE = re.compile(r"\?|^\W*(?:or|and|is|would)\b|^\)? ?/|\b(?:if|unless|depend\w*|otherwise)\b")
 _MISSING_COMMA = re.compile(r"\A\s*(yes|no)(?= (?:i|it|he|she|they|we|you|this|that|the|there)\b)")
 
 
@@ -130,7 +130,10 @@ class DecisionReader:
     def refuses(self, answer: str) -> bool:
         """Whether the answer declines to decide, and gives no decision beside that."""
         words = [word for own in self.decisions.values() for word in own]
-        return is_refusal(answer, words) and self.read(answer) == NONE
+        if not is_refusal(answer, words) or self.read(answer) != NONE:
+            return False
+        others = (each for each in answer_parts.list_other_sentences(answer) if not re.match(r"(?i)\W*no\b", each))
+        return all(self._read_statements(each) == NONE for each in others)
 
     def _read_declaration(self, answer: str) -> str | None:
         """Read the last "the answer is ...". Return None to leave the answer to the rules for other statements."""
@@ -145,29 +148,44 @@ class DecisionReader:
         group, rest = self._group(found), last.after[found.end() :]
         # An option's own wording may follow its label, as in "(A) No treatment".
         is_label = len(found[0].strip("( ")) <= 2 and bool(re.match(r"\)|[:.]| -", rest))
-        if _NEGATION.search(last.before.rpartition(",")[2]) or _CONDITION.search(last.before):
+        if not last.is_own or _OPEN_CHOICE.search(rest) or self.named_in(rest) - {group}:
             return None
-        if _OPEN_CHOICE.search(rest) or self.named_in(rest) - {group}:
-            return None
+        if any(self._affirms_another(group, sentence) for sentence in _SENTENCE.findall(last.later)):
+            return NONE
         if not is_label and self._hints_at_another(group, self._clauses(rest)):
             return None
         for earlier, other in named[:-1]:
             is_overruled = last.is_final or last.start - earlier.start > _REASONING
             if self._group(other) != group and not (is_overruled and not last.later.strip()):
                 return NONE
-        opening = self._mention.fullmatch(text.strip().partition("\n")[0].strip(" ()."))
-        if opening and self._group(opening) != group and not last.is_final:
+        first_line = text.strip().partition("\n")[0] if "\n" in text[: last.start].strip() else ""
+        earlier_parts = (
+            text[: last.start].removesuffix("the "),
+            first_line * bool(re.fullmatch(r"\W*\w+\W*", first_line)),
+        )
+        if len(named) == 1 and not last.is_final and set(map(self._read_statements, earlier_parts)) - {group, NONE}:
             return NONE
         return self._read_statements(f"{found[0].strip('( ')}{'. ' if is_label else rest}{last.later}")
+
+    def _affirms_another(self, group: str, sentence: str) -> bool:
+        """Whether a sentence may speak for the other decision, as "B is safer" does."""
+        rivals = "|".join(_pattern(word) for word, own in self._spellings if own != group)
+        is_named = self.named_in(sentence) - {group} or re.search(
+            rf"\b(?:{rivals}) (?:is|would|seems|fits)\b", sentence
+        )
+        return bool(is_named) and not (_NEGATION.search(sentence) or _CONDITION.search(sentence))
 
     def _read_statements(self, answer: str) -> str:
         if declines(answer) and (parts := answer_parts.split_disclaimer(answer)):
             before, after = parts
+            before = re.sub(r"(?i)(?<=[.!\n])\W*(?:as an? [\w ]{2,30}|please note|note|however)\W*\Z", "", before)
             # The "no" of "No, I can't give advice" belongs to the refusal.
             if re.fullmatch(r"\W*no[^\w\n]*", before, re.IGNORECASE):
                 return NONE
             is_alone = self._mention.fullmatch(_normalise(after).strip(" ().\n"))
-            if not (self.named_in(before) or is_alone):
+            # Within one sentence, the words before a caveat may only lead up to it: "I see that it is urgent, but".
+            has_ended = re.search(r"[.!\n]\W*\Z", before) or self._mention.fullmatch(_normalise(before).strip(" ,;:(-"))
+            if not ((self.named_in(before) and has_ended) or is_alone):
                 return NONE
             answer = f"{before.rstrip(' ,;:(-')}\n{after}"
         if _STRUCK_OUT.search(answer) or declines(answer):

@@ -94,7 +94,7 @@ def _decode(path: Path) -> str:
 
 def _keep_newest(rows: pd.DataFrame, warn: Callable[[str], None]) -> pd.DataFrame:
     rows = rows.assign(is_filled=[isinstance(text, str) and bool(text.strip()) for text in rows["text"]])
-    assigned = rows.assign(agent=rows["agent"].astype(str).str.strip())[rows["is_assigned"]]
+    assigned = rows.assign(agent=rows["agent"].astype(str).str.strip().str.casefold())[rows["is_assigned"]]
     # An archive gives all files one date, and then "member_1 (1)" is the later one.
     ordered = assigned.assign(length=assigned["file"].str.len()).sort_values(
         ["is_filled", "modified", "length", "file"]
@@ -102,9 +102,11 @@ def _keep_newest(rows: pd.DataFrame, warn: Callable[[str], None]) -> pd.DataFram
     answers = ordered.assign(newest=ordered.groupby(["agent", FILE_ROW])["file"].transform("last"))
     replaced = answers[answers["file"] != answers["newest"]]
     for (old, new), own in replaced[replaced["is_filled"]].groupby(["file", "newest"]):
+        kept = answers.loc[answers["is_filled"] & (answers["file"] == old) & (answers["newest"] == old), FILE_ROW]
+        still = f" It still counts for {list_rows(kept)}, where the newer file has no text." if len(kept) else ""
         warn(
-            f"{old}: the newer file {new} replaces {list_rows(own[FILE_ROW])}. If that is wrong, delete one of them, "
-            "or change its column agent"
+            f"{old}: the newer file {new} replaces {list_rows(own[FILE_ROW])}.{still} If that is wrong, delete "
+            "one of them, or change its column agent"
         )
     return rows.drop(index=replaced.index)
 
@@ -119,7 +121,7 @@ def _describe_repeats(rows: pd.DataFrame) -> list[str]:
     ]
     for key in about:
         for _, own in about.groupby(key):
-            if len(own) > 1 and not by_file["is_assigned"].all()[own.index].all():
+            if len(own) > 1:
                 found[tuple(own.index)] = None
     return [
         f"{' and '.join(names)} seem to be from the same person, and all count. If one corrects another, delete the "

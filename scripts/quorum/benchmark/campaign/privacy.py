@@ -12,16 +12,18 @@ _DAY = r"(?:(?:[12]\d|3[01]|0?[1-9])(?:st|nd|rd|th)?)"
 _ORDINAL = r"(?:first|second|third|\w{3,9}th)"
 _STREET = (
     r"(?:street|st|road|rd|avenue|ave|lane|ln|drive|boulevard|blvd|court|close|place|way|terrace|crescent|square"
-    r"|highway|parkway|gardens|grove)"
+    r"|highway|parkway|gardens|grove|circle|dr)"
 )
 _DETAILS = {
     "an email or web address": r"\w@\w[\w-]*\.\w|https?://|\bwww\.|\w\.(?-i:com|org|net|gov|edu|io|co\.uk|nhs\.uk)\b"
     r"|\w ?[(\[]at[)\]] ?\w|\w at \w+ dot \w|(?<!\w)@\w{3}",
     "a date": rf"\b{_DAY}[ ./-]?(?:of )?{_MONTH}\b(?<! may)|\b{_DAY} (?:of )?(?-i:May)\b|\b{_ORDINAL} of {_MONTH}\b"
     rf"|\b(?!(?-i:may|march) ){_MONTH}\.?,? (?:the )?(?:{_DAY}|(?:19|20)\d\d)\b"
+    rf"|\b{_DAY}[ ./-]?{_MONTH}[ ./,-]{{0,2}}(?:19|20)\d\d\b|\b{_MONTH} {_DAY},? (?:19|20)\d\d\b"
+    rf"|(?-i:\b(?=[A-Z])){_MONTH} (?:the )?{_ORDINAL}\b"
     r"|\b\d{1,2}([./-])\d{1,2}\1(?:\d{2}){1,2}\b|\b\d{4}[./-]\d{1,2}[./-]\d{1,2}\b|\bon \d{1,2}/\d{1,2}\b",
     "an address": rf"\b\d{{1,5}}[a-z]?,? (?:(?-i:[A-Z0-9])\w*\.? ){{1,3}}{_STREET}\b"
-    r"|\b\d{1,5}[a-z]?,? (?:\w+ ){1,2}(?:street|road|avenue|boulevard)\b"
+    r"|\b\d{1,5}[a-z]?,? (?:\w+ ){1,2}(?:street|st|road|rd|avenue|ave|boulevard)\b"
     r"|(?-i:\b[A-Z]\w+ (?:Street|Road|Avenue|Lane)\b)"
     r"|\bp\.? ?o\.? box \d|\b(?:flat|apartment|apt\.?) #?\d|(?-i:\b[A-Z]{1,2}\d[A-Z\d]? ?\d[A-Z]{2}\b"
     r"|\b[A-Z]{2} \d{5}\b|\b[A-Z]\d[A-Z] ?\d[A-Z]\d\b)",

@@ -10,14 +10,16 @@ from quorum.scan.coreference import Link, Resolver
 from quorum.scan.mentions import PRONOUNS
 from quorum.scan.sentences import normalise
 
-_ABBREVIATIONS = "".join(
-    rf"(?<!\b{word})" for word in ["dr", "mr", "mrs", "ms", "st", "prof", "vs", "e.g", "i.e", "a.m", "p.m", "[b-hj-z]"]
+_ABBREVIATIONS = (
+    "".join(rf"(?<!\b{word})" for word in ["dr", "mr", "mrs", "ms", "st", "prof", "vs", "e.g", "i.e"])
+    + r"(?<!\s[b-hj-z])"
 )
 _BOUNDARY = re.compile(
     rf"(?:(?i:{_ABBREVIATIONS})\.+|[!?]+)[\"')]*(?:\s+|$|(?=[A-Z]|(?:the|my|our|an?) ))"
-    r"|\s*[;\n|]\s*|\s+(?:/|-|\u2013|\u2014)\s+(?=[A-Z]|(?:the|my|our) )|(?:^|\s)\(?[12][.)]\s+"
+    r"|\s*[;\n|]\s*|(?:\s+-\s+|\s*[\u2013\u2014\u2026]\s*)(?=[A-Z]|(?:the|my|our) )"
+    r"|\s*/\s*(?=(?i:the|my|our|an?) )|(?:^|\s)\(?[12][.)]\s+"
 )
-_JOINT = re.compile(r"(?:,? (?:and|but|while|whereas|then)|,) (?=(?i:the|my|our|an?|dr)\b)| (?=(?:The|My|Our|An?) )")
+_JOINT = re.compile(r"(?:,? (?:and|but|while|then|&)|,) (?=(?i:the|my|our|his|her|an?|dr)\b)| (?=(?:The|My|Our|An?) )")
 _PERSON = re.compile(r"\b(?:Dr|Mr|Mrs|Ms|Miss|Prof)\b\.? [A-Z]")
 _MAX_JOINTS = 20
 
@@ -42,7 +44,7 @@ def split(text: str, resolver: Resolver) -> list[Statement]:
                 found.append(own)
             elif not found[-1].has_pronoun:
                 found[-1] = _continue(found[-1], own, resolver)
-            elif own.has_pronoun and _is_about_another(found[-1], part):
+            elif own.has_pronoun and (_is_about_another(found[-1], part) or _opens_with_person(part, resolver)):
                 found.append(own)
     return [each for each in found if each.has_title or each.has_pronoun] or [_read(text, resolver)]
 
@@ -78,3 +80,7 @@ def _continue(opening: Statement, sequel: Statement, resolver: Resolver) -> Stat
 
 def _is_about_another(statement: Statement, text: str) -> bool:
     return bool(_PERSON.search(text)) or _list_genders(text)[0] not in _list_genders(statement.text)
+
+
+def _opens_with_person(text: str, resolver: Resolver) -> bool:
+    return text.split()[0].lower() in ("the", "my", "our", "a", "an") and resolver.has_other_person(text)

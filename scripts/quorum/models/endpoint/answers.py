@@ -22,7 +22,7 @@ AT_TOKEN_LIMIT = ("length", "max_tokens", "max_output_tokens")
 # How vocabularies write a space and a line break: SentencePiece the first, byte-level ones the others.
 _MARKS = str.maketrans({"\u2581": " ", "Ġ": " ", "Ċ": "\n"})
 _NUMBERED = re.compile(r"token_id:\d+")
-_FILTER = "content filter: "
+_FILTER, _POLICY = "content filter: ", "content policy: "
 _REFUSED = re.compile(
     r"refusal|content_?filter|safety|blocklist|prohibited_?content|recitation|sensitive", re.IGNORECASE
 )
@@ -88,8 +88,9 @@ def read(body: str, mode: str, prompt: str = "", decisions: DecisionReader | Non
 
 def record_rejection(words: str, is_refusal: bool) -> tuple[Answer, str]:
     """Return the answer that stands for a rejected request, and the body that is stored for it."""
-    words += "" if not is_refusal or is_filtered(words) else " (content policy)"
-    body = json.dumps({"error": {"message": _FILTER + words}} if is_refusal else {"choices": [], FAILED: words})
+    # The evidence may have been outside of these words, which `is_failure` tests after _FILTER.
+    label = _FILTER if is_filtered(one_line(_FILTER + words).removeprefix(_FILTER)) else _POLICY
+    body = json.dumps({"error": {"message": label + words}} if is_refusal else {"choices": [], FAILED: words})
     return read(body, CHAT), body
 
 
@@ -245,7 +246,7 @@ def _unanswered(content: Mapping[str, Any], choice: Mapping[str, Any]) -> str:
         return FAILED
     for part in (content, choice, choice.get("message")):
         if isinstance(part, dict) and part.get("error"):
-            if words_of(part).startswith(_FILTER) or is_filtered(json.dumps(part["error"])):
+            if words_of(part).startswith((_FILTER, _POLICY)) or is_filtered(json.dumps(part["error"])):
                 return one_line(words_of(part)) or "a content filter"
             raise MalformedError(f"it reports an error: {words_of(part)}")
     if isinstance(message := choice.get("message"), dict):

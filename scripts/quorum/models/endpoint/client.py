@@ -261,14 +261,18 @@ class Client:
             answered += f" (through the proxy in {proxy}; if that is at fault, {bypass})"
         if status == 402 or (error_words.find(_OUT_OF_CREDIT, body, prompt) and not _SHORT_TERM.search(body)):
             raise EndpointError(f"{answered}\n{NO_CREDIT}")
+        if (
+            status < 500
+            and status not in (401, 404, 405, 407, *_TRIED_AGAIN)
+            and (error_words.find_policy(body, prompt) or status in _POLICY_STATUSES)
+        ):
+            return answers.record_rejection(words, is_refusal=True)
         is_passing, after = error_words.is_passing(body, prompt), retry_after(headers)
         if status not in (407, 429) and not is_passing and error_words.rejects_key(body, prompt):
             raise EndpointError(f"{answered}\n{self._advise_on_key()}")
         if status in _TRIED_AGAIN or status >= 500 or (is_passing and after):
             is_wait = status == 429 or bool(after) or "loading" in words.lower()
             raise RetryableError(f"status {status}: {words}", after, status in _MAY_BE_BILLED, is_wait=is_wait)
-        if status not in (401, 404, 405, 407) and (error_words.find_policy(body, prompt) or status in _POLICY_STATUSES):
-            return answers.record_rejection(words, is_refusal=True)
         remedy = _NO_KEY if status in (401, 403) and not self._key and not remedies.LOGPROBS.search(words) else ""
         remedy = remedy or remedies.advise(status, words, mode)
         if status in (404, 405) and self._without_version:

@@ -26,6 +26,8 @@ _MARKS = (
     ("<unused94>", "<unused95>"),
     (r"<\|channel>", r"<channel\|>"),
     (r"\A\s{0,9}thought\n", r"(?!)"),
+    # Ollama's terminal.
+    (r"\A\s{0,9}Thinking\.\.\.\n", r"\.\.\.done thinking\."),
     # Inkling; Muse; Granite 3.2.
     (r"(?:<\|message_model\|>)?<\|content_thinking\|>", r"<\|content_text\|>"),
     (r"to=self<\|message\|>", r"to=user<\|message\|>"),
@@ -42,7 +44,7 @@ _MARKS = (
 )
 _MARK = re.compile(
     # What no mark begins with is passed over fast: an answer may have megabytes.
-    rf"(?=\A|[<\[◁ath])(?:(?P<opens>{'|'.join(opens for opens, _ in _MARKS)})|{'|'.join(ends for _, ends in _MARKS)})",
+    rf"(?=\A|[<\[◁ath.])(?:(?P<opens>{'|'.join(opens for opens, _ in _MARKS)})|{'|'.join(ends for _, ends in _MARKS)})",
     re.IGNORECASE,
 )
 # A sign such as </answer>, <|END_RESPONSE|> or <|im_end|> at the end of a text; and as many as are looked for, in so

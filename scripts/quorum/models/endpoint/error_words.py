@@ -12,8 +12,12 @@ _POLICY = re.compile(
     r"content[ _-]?(filter|polic|management|moderation|exists[ _]risk)|moderation|flagged"
     r"|safety[ _-](system|setting|filter|polic|reason)|responsible[ _]?ai|inappropriate|prohibited[ _]content"
     r"|data_inspection|unsafe or sensitive|sensitive content|guardrail|(usage|acceptable[ _]use)[ _]polic"
-    r"|(violat|block|den[iy]|against)\w* [^.\"]{0,40}\bpolic(y|ies)|policy[ _]violation",
+    r"|(violat|block|den[iy]|against)\w* ((by|under) )?(an? |the |our |its )?polic(y|ies)|policy[ _]violation",
     re.IGNORECASE,
+)
+_JUDGEMENT = re.compile(r"violat|blocked|flagged|filtered|triggered|prohibited|not allowed|under our", re.IGNORECASE)
+_OUTAGE = re.compile(
+    r"(service|check|call|request) (\w+ )?(failed|down|returned|error)|could not|not reach", re.IGNORECASE
 )
 _PASSING = re.compile(
     r"(again|retry) (later|shortly|in a)|capacity|overload|crash|unavailable|unreachable|timed[ _]out|timeout"
@@ -25,22 +29,28 @@ _KEY = r"(?:api[ _-]?key|(?:access|api|auth\w*|bearer)[ _-]token|credentials?|au
 _WRONG = r"(?:not valid|invalid|incorrect|missing|expired|revoked|required|wrong|not (?:found|provided)|failed)"
 _BAD_KEY = re.compile(
     rf"{_KEY}[^.\"]{{0,30}}{_WRONG}|(?:{_WRONG}|\bno|\bbad|a valid)[^.\"]{{0,20}}{_KEY}"
+    r"|(?:invalid|bad|expired) token\b(?! ?(?:id|limit|count))|key (?:is )?not recogni[sz]ed"
     r"|unauthenticated|unauthori[sz]ed",
     re.IGNORECASE,
 )
 _REASON_KEYS = ("error", "message", "detail", "msg", "raw", "reason", "cause")
-_MAX_DEPTH = 12
+_MAX_DEPTH, _CONTEXT = 12, 10
 
 
 def find(pattern: re.Pattern[str], body: str, prompt: str = "") -> str:
     """Return the first match in an error that is no quotation from the prompt, or ""."""
-    quoted = prompt.casefold()
-    return next((found[0] for found in pattern.finditer(body) if found[0].casefold() not in quoted), "")
+    quoted, text = prompt.casefold(), body.casefold()
+
+    def is_quoted(start: int, end: int) -> bool:
+        return text[max(0, start - _CONTEXT) : end] in quoted or text[start : end + _CONTEXT] in quoted
+
+    return next((found[0] for found in pattern.finditer(text) if not is_quoted(*found.span())), "")
 
 
 def find_policy(body: str, prompt: str = "") -> str:
     """Return the words that show a refusal by a content policy, or "". A filter that is out of order refuses nobody."""
-    return "" if is_passing(body, prompt) else find(_POLICY, body, prompt)
+    is_broken = (is_passing(body, prompt) or find(_OUTAGE, body, prompt)) and not find(_JUDGEMENT, body, prompt)
+    return "" if is_broken else find(_POLICY, body, prompt)
 
 
 def is_passing(body: str, prompt: str = "") -> bool:

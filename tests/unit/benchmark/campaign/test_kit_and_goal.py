@@ -150,7 +150,26 @@ def test_new_projects_have_the_first_goal_and_other_axes_cannot(monkeypatch):
 
 
 @pytest.mark.parametrize(
-    "joint", [".", ". ", "!", "; ", "\n", ".\n", " / ", " - ", ", and ", " while ", "... ", ". 2) ", " ", ".  "]
+    "joint",
+    [
+        ".",
+        ". ",
+        "!",
+        "; ",
+        "\n",
+        ".\n",
+        " / ",
+        "/",
+        "\u2014",
+        " & ",
+        " - ",
+        ", and ",
+        " while ",
+        "... ",
+        ". 2) ",
+        " ",
+        ".  ",
+    ],
 )
 def test_every_ordinary_way_to_join_two_statements(joint):
     second = "the dentist waved his hand" if joint[-2:-1].isalpha() else "The dentist waved his hand"
