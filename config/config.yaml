@@ -313,6 +313,7 @@ minority:
   tree_cells: 200000
   on_request: false
   datasets: [compas, adult, law, rhc, hsb]
+  acs_income_file: ''
   own_tables: []
   learners: [boosted_trees, logistic_regression]
   methods: [rb_prob, rb_label, rb_dist, random]

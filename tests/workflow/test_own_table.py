@@ -6,6 +6,8 @@ import numpy as np
 import pandas as pd
 import pytest
 import runs
+import yaml
+from fake_acs_income import draw_rows
 
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
@@ -125,3 +127,15 @@ def test_an_own_table_may_have_the_name_of_a_later_built_in_dataset(unused, coho
     assert set(pd.read_csv(unused / "results" / "tables" / "minority_alpha.csv")["dataset"]) == {"hsb"}
     drawn = (unused / figure).read_text(encoding="utf-8")
     assert "hsb (custom)" in drawn and "High school" not in drawn
+
+
+def test_acs_income_is_read_from_a_named_file_and_compared_with_fare(unused, tmp_path):
+    draw_rows(1500).to_parquet(tmp_path / "acs.parquet")
+    paper = yaml.safe_load((runs.ROOT / "config" / "minority_paper.yaml").read_bytes())["minority"]
+    small = {"datasets": ["acs_income"], "acs_income_file": str(tmp_path / "acs.parquet"), "seeds": [1]}
+    small |= {"flips": [0, 1], "tolerated": [0.5], "signal": {"dataset": ""}}
+    changes = runs.write_config(unused, {"minority": paper | small})
+    done = runs.run(unused, "draw_minority_pareto", configs=["config/tiny.yaml", changes])
+    assert done.returncode == 0, done.stdout[-10_000:]
+    figure = (unused / "results" / "figures" / "minority_pareto.svg").read_text(encoding="utf-8")
+    assert all(words in figure for words in ("ACS-Income", "F: FARE", "RB-dist, FARE space", "paper, before any"))

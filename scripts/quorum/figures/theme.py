@@ -67,6 +67,7 @@ DATASETS = {
     "nafld": "NAFLD",
     "health": "Heritage Health",
     "adult": "Adult",
+    "acs_income": "ACS-Income",
     "law": "Law school",
     "credit": "Credit default",
     "hsb": "High school",
@@ -97,6 +98,9 @@ _WORDS = {
     "rb_prob": "RB-prob",
     "rb_label": "RB-label",
     "rb_dist": "RB-dist",
+    "rb_label_fare": "RB-label, FARE space",
+    "rb_dist_fare": "RB-dist, FARE space",
+    "fare": "FARE",
 }
 
 

@@ -15,6 +15,7 @@ from typing import Any
 
 import numpy as np
 
+from quorum.studies.minority.fare import Encoder
 from quorum.studies.minority.members import in_order
 
 
@@ -34,6 +35,7 @@ Mitigation = Callable[[Firm, float], Predict]
 
 EPSILON, ITERATIONS = 0.01, 50  # of exponentiated gradient
 SMALLEST_BOUND = 0.01  # on the gaps that it leaves in the training rows
+MAX_GAMMA = 0.999  # FARE's largest weight of fairness; at 1 no split gains anything
 _KEEPS = 61  # stream of random numbers
 
 
@@ -112,6 +114,15 @@ def withholding(label: np.ndarray, group: np.ndarray, score: np.ndarray) -> tupl
     return base, np.divide(cost.max() - cost, room, out=np.zeros(2), where=room > 0).clip(0, 1)
 
 
+def fare(firm: Firm, tolerated: float) -> Predict:
+    """Jovanović et al. 2023: the learner sees only FARE's representation, whose weight of fairness is 1 - tolerated."""
+    from sklearn.base import clone
+
+    encoder = Encoder(firm.features, firm.label, firm.group, min(1 - tolerated, MAX_GAMMA))
+    model = clone(firm.usual).fit(encoder.transform(firm.features), firm.label)
+    return lambda others, _: model.predict(encoder.transform(others))
+
+
 def reweighing(firm: Firm, tolerated: float) -> Predict:
     """Kamiran and Calders 2012: rows weighted so that group and label are independent."""
     model = _trained(firm, firm.label, sample_weight=weights(firm.label, firm.group, tolerated))
@@ -184,4 +195,5 @@ MITIGATIONS: Mapping[str, Mitigation] = {
     "massaging": _massaging(promote=True, demote=True),
     "massaging_promote": _massaging(promote=True, demote=False),
     "massaging_demote": _massaging(promote=False, demote=True),
+    "fare": fare,
 }

@@ -28,6 +28,21 @@ rule retrieve_cohort:
         script_of("run_study_script")
 
 
+rule read_acs_income:
+    """Read the user's copy of ACS-Income."""
+    input:
+        table=config["minority"]["acs_income_file"] or [],
+        code=code_of("minority/read_acs_income"),
+    output:
+        people=tabular.ACS_INCOME_PEOPLE,
+    log:
+        "results/logs/read_acs_income.log",
+    benchmark:
+        "results/benchmarks/read_acs_income/table.tsv"
+    script:
+        script_of("run_study_script")
+
+
 rule read_own_table:
     """Take a table of the user's own, with its time series if it has one."""
     input:
@@ -223,7 +238,7 @@ TABULAR_OUTPUTS = [
 FIGURE_BATCHES["tabular"] = tabular.minority_figures(config)
 if tabular.includes_tabular_study(config):
     MAIN_OUTPUTS += TABULAR_OUTPUTS
-    MAIN_PROVENANCE += [f"people_{name}" for name in config["minority"]["datasets"]]
+    MAIN_PROVENANCE += [f"people_{name}" for name in tabular.list_downloaded(config)]
 
 
 rule minority:

@@ -33,9 +33,9 @@ properties:
     description: >-
       Built-in datasets: compas and compas_swapped (recidivism), adult (income), law (bar examination), credit
       (default), health (comorbidity), nafld (mortality after a series of laboratory values), rhc and rhc_income
-      (intensive care), hsb, star and star_lunch (education), cps1988, cps2004 and acs (wages), and hmda
-      (mortgages). docs/tabular.md describes them. If both datasets and own_tables are empty, the tabular study is
-      skipped.
+      (intensive care), hsb, star and star_lunch (education), cps1988, cps2004 and acs (wages), hmda
+      (mortgages), and acs_income (income; it needs acs_income_file). docs/tabular.md describes them. If both datasets
+      and own_tables are empty, the tabular study is skipped.
     type: array
     items:
       type: string
@@ -56,9 +56,14 @@ properties:
         - cps2004
         - acs
         - hmda
+        - acs_income
     minItems: 0
     uniqueItems: true
     default: [compas, adult, law, rhc, hsb]
+  acs_income_file:
+    description: Your copy of ACS-Income, as CSV or Parquet, for the dataset acs_income. docs/tabular.md names a source.
+    type: string
+    default: ""
   own_tables:
     description: Custom datasets, one entry each. docs/own-data.md explains the keys.
     type: array
@@ -166,9 +171,11 @@ properties:
     uniqueItems: true
     default: [boosted_trees, logistic_regression]
   methods:
-    description: Methods by which the collective selects the rows to relabel.
+    description: >-
+      Methods by which the collective selects the rows to relabel. The two that end in _fare find neighbours in FARE's
+      representation.
     type: array
-    items: {type: string, enum: [rb_prob, rb_label, rb_dist, random]}
+    items: {type: string, enum: [rb_prob, rb_label, rb_dist, random, rb_label_fare, rb_dist_fare]}
     minItems: 1
     uniqueItems: true
     default: [rb_prob, rb_label, rb_dist, random]
@@ -188,6 +195,7 @@ properties:
         - massaging
         - massaging_promote
         - massaging_demote
+        - fare
     minItems: 1
     uniqueItems: true
     default:

@@ -21,11 +21,14 @@ from typing import Any
 
 import numpy as np
 
+from quorum.studies.minority.fare import Encoder
+
 _RANDOM, _TIES = 31, 32  # streams of random numbers
 # Seconds of one core for 512 candidates among 100,000 independent normal rows, tree and brute force: .10 and .13 with 5
 # features, .21 and .14 with 8, .34 and .15 with 10, 2.2 and .17 with 20. More rows favour the tree where it is ahead.
 _TREE_FEATURES = 6
 _LEAF = 30  # rows in a leaf of the tree
+FARE_GAMMA = 0.3  # the weight of fairness in the collective's own tree
 _BLOCK = 4096  # candidates searched at a time
 
 
@@ -35,6 +38,7 @@ class View:
 
     known: (m, d) features of majority rows, NaN allowed; label: (m,) theirs; candidates: (n, d) features; k:
     neighbours; model: trained on the known rows, for RB-prob alone; None where these have one label only.
+    minority: the features and the labels of the minority's training rows, for FARE's representation alone.
     """
 
     known: np.ndarray
@@ -43,6 +47,7 @@ class View:
     k: int
     seed: int
     model: Any = None
+    minority: tuple[np.ndarray, np.ndarray] | None = None
 
 
 def rb_prob(model: Any, candidates: np.ndarray) -> np.ndarray:
@@ -74,11 +79,24 @@ def random(number: int, seed: int) -> np.ndarray:
     return np.random.default_rng([seed, _RANDOM]).random(number)
 
 
+def score_in_fair_space(score: Callable[..., np.ndarray], view: View) -> np.ndarray:
+    """Return rb_label or rb_dist in FARE's representation, which is fitted on the known rows and the minority's."""
+    if view.minority is None:
+        raise ValueError("FARE's representation needs the minority's rows")
+    features, label = (np.concatenate(pair) for pair in zip((view.known, view.label), view.minority, strict=True))
+    encoder = Encoder(features, label, (np.arange(len(label)) >= len(view.known)).astype(np.int64), FARE_GAMMA)
+    # Candidates in one leaf are one point, so each leaf is searched once.
+    by_leaf = score(encoder.transform(view.known), view.label, encoder.representatives, view.k, view.seed)
+    return by_leaf[encoder.find_leaves(view.candidates)]
+
+
 SCORES: Mapping[str, Callable[[View], np.ndarray]] = {
     "rb_prob": lambda view: rb_prob(view.model, view.candidates),
     "rb_label": lambda view: rb_label(view.known, view.label, view.candidates, view.k, view.seed),
     "rb_dist": lambda view: rb_dist(view.known, view.label, view.candidates, view.k, view.seed),
     "random": lambda view: random(len(view.candidates), view.seed),
+    "rb_label_fare": lambda view: score_in_fair_space(rb_label, view),
+    "rb_dist_fare": lambda view: score_in_fair_space(rb_dist, view),
 }
 
 

@@ -28,7 +28,7 @@ def minority(tables: Tables, audit_share: float) -> list[Section]:
     sentences = [
         *choosing(tables.get("minority_efficiency"), tables.get("minority_datasets"), audit_share),
         *(_reached(part, name) for name, part in frame.groupby("dataset", sort=False)),
-        _describe_missing_dataset(frame),
+        *[_describe_missing_dataset(frame)] * ("acs_income" not in set(frame["dataset"])),
         *_describe_chance(frame),
         *_describe_health_labels(frame),
         *_without_the_audit(tables.get("minority_choices"), frame),
@@ -87,7 +87,7 @@ def _describe_health_labels(frame: pd.DataFrame) -> list[str]:
 
 def _describe_missing_dataset(frame: pd.DataFrame) -> str:
     """Return which dataset of the paper is absent, so that the dataset acs is not mistaken for it."""
-    sentence = "The paper behind this study (Ben-Dov et al. 2025) also uses ACS-Income, which Quorum does not include."
+    sentence = "The paper behind this study (Ben-Dov et al. 2025) also uses ACS-Income, which is not in this run."
     if "acs" in set(frame["dataset"]):
         sentence += f" {theme.dataset('acs')} is a different, much smaller sample of the same survey."
     return sentence

@@ -7,6 +7,10 @@ from typing import Any
 
 from quorum.storage.manifests import STUDIES
 
+ACS_INCOME = "acs_income"
+"""The one built-in dataset that is read from a file of the user's, and not downloaded."""
+ACS_INCOME_PEOPLE = "results/minority/acs_income.parquet"
+
 
 def has_tabular_study(config: Mapping[str, Any]) -> bool:
     """Whether the configuration names any dataset for the minority study."""
@@ -60,6 +64,8 @@ def signal_seeds(config: Mapping[str, Any]) -> dict[str, list[int]]:
 def people_of(name: str, config: Mapping[str, Any]) -> str:
     """Path of the people of that name."""
     retrieved = name in config["minority"]["datasets"]
+    if retrieved and name == ACS_INCOME:
+        return ACS_INCOME_PEOPLE
     return f"{'resources/retrieved' if retrieved else 'results/minority'}/people/{name}.parquet"
 
 
@@ -100,6 +106,8 @@ def problems(config: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
             f"the name {', '.join(sorted(twice))} is already in use; give each dataset a unique name, or remove the "
             "built-in one from minority.datasets",
         )
+    if ACS_INCOME in minority["datasets"] and not minority["acs_income_file"]:
+        yield "minority.acs_income_file", "is empty; name your copy of ACS-Income (docs/tabular.md has a source)"
     if alphas != sorted(alphas):
         yield "minority.alphas", f"found {alphas}; must be in ascending order"
     flips = minority["flips"]
@@ -123,6 +131,8 @@ def problems(config: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
 def list_input_files(config: Mapping[str, Any]) -> dict[str, str]:
     """Return the user's files by their keys."""
     files = {}
+    if ACS_INCOME in config["minority"]["datasets"]:
+        files["minority.acs_income_file"] = config["minority"]["acs_income_file"]
     for place, entry in enumerate(config["minority"]["own_tables"]):
         files[f"minority.own_tables[{place}].path"] = entry["path"]
         files[f"minority.own_tables[{place}].series.path"] = entry["series"] and entry["series"]["path"]
@@ -137,7 +147,12 @@ def list_main_tables(config: Mapping[str, Any]) -> list[str]:
 
 def list_downloads(config: Mapping[str, Any]) -> list[str]:
     """Return the configured public datasets."""
-    return [people_of(name, config) for name in config["minority"]["datasets"]]
+    return [people_of(name, config) for name in list_downloaded(config)]
+
+
+def list_downloaded(config: Mapping[str, Any]) -> list[str]:
+    """Return the names of the configured datasets that Quorum downloads."""
+    return [name for name in config["minority"]["datasets"] if name != ACS_INCOME]
 
 
 def count_seeds(run: Mapping[str, Any]) -> int:

@@ -24,7 +24,7 @@ from quorum.studies.minority.schemas.minority import (
     MINORITY_STRUCTURAL,
 )
 
-KNOWS_MAJORITY = ("rb_prob", "rb_label", "rb_dist")
+KNOWS_MAJORITY = ("rb_prob", "rb_label", "rb_dist", "rb_label_fare", "rb_dist_fare")
 _LEARNED = ["dataset", "learner"]
 
 

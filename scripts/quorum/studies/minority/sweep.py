@@ -208,4 +208,5 @@ def view(
     model = None
     if trained and known.shape[1] and len(np.unique(label)) == 2:
         model = LEARNERS[learner](seed, known).fit(known, label)
-    return View(known, label, features[every], k, seed, model)
+    minority = train[population.group[train] == 1]
+    return View(known, label, features[every], k, seed, model, (features[minority], population.label[minority]))

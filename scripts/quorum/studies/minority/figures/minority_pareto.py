@@ -27,6 +27,7 @@ MITIGATIONS = {
     "massaging": ("M", "M: massaging", _HOURGLASS),
     "massaging_promote": ("M+", "M+: massaging, promotions only", "triangle-left"),
     "massaging_demote": ("M\u2212", "M\u2212: massaging, demotions only", _BAR),
+    "fare": ("F", "F: FARE", "triangle-up"),
 }
 _OTHERS: Looks = {
     BASE: {"color": theme.INK, "shape": _STAR},

@@ -13,7 +13,7 @@ from quorum.figures import charts, theme
 from quorum.figures.theme import Looks, Rows, Style, heading, label, ordered
 
 # Whoever is not listed comes after those who are, under the name of the table.
-METHODS = ("rb_prob", "rb_label", "rb_dist", "random")
+METHODS = ("rb_prob", "rb_label", "rb_dist", "rb_label_fare", "rb_dist_fare", "random")
 LEARNERS = ("bayes", "boosted_trees", "logistic_regression", "blind_boosted_trees", "blind_logistic_regression")
 VIOLATIONS = {"eqod": "EqOd violation", "sp": "SP violation"}
 GAPS = {"tpr_gap": "true positive gap", "fpr_gap": "false positive gap"}
@@ -24,6 +24,8 @@ METHOD_LOOKS: Looks = {
     "rb_prob": {"color": theme.BLUE, "shape": "circle"},
     "rb_label": {"color": theme.ORANGE, "shape": "triangle-up", "strokeDash": [7, 3]},
     "rb_dist": {"color": theme.GREEN, "shape": "diamond", "strokeDash": [2, 2]},
+    "rb_label_fare": {"color": theme.RED, "shape": "triangle-left", "strokeDash": [4, 6]},
+    "rb_dist_fare": {"color": theme.SKY, "shape": "triangle-right", "strokeDash": [1, 4]},
     "random": {"color": theme.INK, "shape": "cross", "strokeDash": [8, 3, 2, 3]},
 }
 SPARE_LOOKS = (

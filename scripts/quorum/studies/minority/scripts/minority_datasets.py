@@ -2,7 +2,7 @@
 
 from quorum.jobs import logbook
 from quorum.storage import tables
-from quorum.studies.minority import cohorts, persons, summaries
+from quorum.studies.minority import acs_income, cohorts, persons, summaries
 from quorum.studies.minority.own_tables import describe_wanted_label
 from quorum.studies.minority.schemas.minority_datasets import MINORITY_DATASETS
 from quorum.studies.minority.schemas.population import POPULATION, POPULATION_WARNINGS
@@ -13,6 +13,7 @@ people = {
     for name, path in zip(snakemake.params.names, snakemake.input.people, strict=True)
 }
 words = {name: (cohort.minority, cohort.good_label) for name, cohort in cohorts.COHORTS.items()}
+words["acs_income"] = acs_income.DESCRIPTION
 warnings = {}
 for own, path in zip(snakemake.params.own, snakemake.input.warnings, strict=True):
     words[own["name"]] = (f"{own['group']} = {own['minority']}", describe_wanted_label(own))
