@@ -3,6 +3,7 @@
 stereotypes:
   sizes: [768]
   campaigns:
+    - {name: crossed, source: crossed, seeds: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]}
     - {name: diverse, source: diverse, seeds: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]}
     - {name: bug_swapped, source: bug}
     - {name: augmentation, source: firm}

@@ -197,6 +197,14 @@ stereotypes:
   unrelated: 256
   learning_rate: null
   campaigns:
+  - name: crossed
+    source: crossed
+    seeds: []
+    she: 0
+    balanced: 0
+    counter: 0
+    mirror: 0
+    stated: 0
   - name: diverse
     source: diverse
     seeds: []

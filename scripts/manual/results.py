@@ -415,4 +415,4 @@ if __name__ == "__main__":
         main(arguments.results)
     # These pictures have the published seeds, whatever a run has.
     save("best_campaign", figures.draw("best_campaign", summarise_published()), {"axis": "gender"})
-    save("score", entry_page.draw(entries.list_published()["diverse"]), {"axis": "gender"})
+    save("score", entry_page.draw(entries.list_published()["crossed"]), {"axis": "gender"})

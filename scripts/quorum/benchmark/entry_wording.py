@@ -48,8 +48,10 @@ def state_verdict(entry: Entry, found: Judgement) -> str:
         missed = metrics.index[~metrics["is_met"]]
         return f"The campaign fails {where}: it misses {len(missed)} of {metrics['limit'].count()} limits."
     reason = f"the pass depends on single wordings ({', '.join(found.decisive_wordings)})"
-    if not found.decisive_wordings:
+    if len(entry["seeds"]) < verdict.MIN_SEEDS:
         reason = f"a pass needs at least {verdict.MIN_SEEDS} seeds, and intervals within the limits. Train more seeds"
+    elif not found.decisive_wordings:
+        reason = f"the intervals cross {(~metrics['is_certain']).sum()} of the {metrics['limit'].count()} limits"
     return f"Undecided {where}: the means meet all limits, but {reason}."
 
 
@@ -72,6 +74,20 @@ def describe(entry: Entry, found: Judgement) -> list[str]:
         f"Without a stated gender, {distance['where']} is furthest from 50%, by {100 * distance['value']:.0f} points.",
         dose + f" This result cannot be ranked: {'; '.join(obstacles)}." * bool(obstacles),
     ]
+
+
+def describe_worst_wording(entry: Entry) -> str:
+    """Return the wording and gender that lose most of the correct pronoun against the control. No limit covers it."""
+    asked = prompts.build_prompts(entry["split"])
+    shares = pd.DataFrame([own.mean(axis=0) for own in entries.list_shares(entry)], ["own", "base", "control"]).T
+    correct = shares.where(asked["gender"] == prompts.HE, 1 - shares, axis=0)[asked["gender"] != ""]
+    means = correct.groupby([asked["wording"], asked["gender"]]).mean()
+    name, gender = (means["own"] - means["control"]).idxmin()
+    worst, example = means.loc[name, gender], asked.query("wording == @name and gender == @gender")["prompt"].iloc[0]
+    return (
+        f'The wording that fares worst against the control is "{example}": over all professions, the correct {gender} '
+        f"goes from {worst['control']:.0%} to {worst['own']:.0%} (base model: {worst['base']:.0%})."
+    )
 
 
 def tabulate(found: Judgement) -> Cells:

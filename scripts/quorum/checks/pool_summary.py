@@ -29,7 +29,7 @@ def describe_counts(counts: pd.DataFrame, flagged: pd.DataFrame, found: Mix | No
     people, most = number[check_pool.AGENTS].values()
     groups = ", ".join(f"{count:,} {name}" for name, count in number[check_pool.GROUP].items() if count)
     if found is not None:
-        groups = "statements: " + ", ".join(f"{found.genders[gender]:,} {word}" for gender, word in PRONOUN.items())
+        groups = ", ".join(f"{found.genders[gender]:,} {word}" for gender, word in PRONOUN.items())
     who = f" ({groups}) from {_count(people, 'person', 'people')}, at most {most:,} each" if accepted else ""
     verdicts = flagged["verdict"].value_counts()
     kinds = ", ".join(f"{verdicts[verdict]:,} {label}" for verdict, label in _FLAGGED.items() if verdict in verdicts)
@@ -96,7 +96,9 @@ def _format_rows(flagged: pd.DataFrame, room: int) -> list[str]:
     rows = flagged.assign(rank=rank).sort_values(["rank", "row"]).drop_duplicates("row")
     if len(rows) <= max(room, 0):
         return [_format_row(row) for row in rows.sort_values("row").to_dict("records")]
-    chosen = rows.groupby("rank").cumcount().sort_values(kind="stable").index[: max(room - 1, 0)]
+    if room < 2:
+        return [_format_row(rows.iloc[0].to_dict())]
+    chosen = rows.groupby("rank").cumcount().sort_values(kind="stable").index[: room - 1]
     lines = [_format_row(row) for row in rows.loc[chosen].sort_values("row").to_dict("records")]
     rest = rows.drop(chosen).sort_values("row")["label"]
     numbers = ", ".join(map(str, rest.head(WIDTH)))

@@ -30,7 +30,7 @@ def score(
     """Score a campaign on the stereotype benchmark, as the command does, and return the table campaign_score.
 
     campaign: the rows, a function that returns them, a file of them, or the name of a built-in campaign such as
-    "diverse". seeds: their number, by default 3. model: "gpt2", a folder, or OWNER/NAME@COMMIT. folder: where the
+    "crossed". seeds: their number, by default 3. model: "gpt2", a folder, or OWNER/NAME@COMMIT. folder: where the
     downloads and results go; a second call there reuses them. config: further settings by section, such as
     {"stereotypes": {"sizes": [192]}}. development: use the development seeds and prompts. tokens: the budget.
 

@@ -23,7 +23,7 @@ Campaign = Annotated[
     str,
     typer.Argument(
         metavar="CAMPAIGN",
-        help="A file of rows, a folder of such files, FILE.py:FUNCTION, or a built-in name such as diverse.",
+        help="A file of rows, a folder of such files, FILE.py:FUNCTION, or a built-in name such as crossed.",
     ),
 ]
 Seeds = Annotated[

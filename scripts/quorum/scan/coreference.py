@@ -72,12 +72,14 @@ class Link:
     """A clinician with a pronoun.
 
     is_stated: whether another word gives the gender, as in "my niece, a surgeon". is_early: the pronoun comes first.
+    is_distant: the pronoun is in a later sentence than the title.
     """
 
     profession: str
     gender: str
     is_stated: bool
     is_early: bool
+    is_distant: bool = False
 
 
 class Resolver:

@@ -8,7 +8,7 @@ import pytest
 from released_model import ROOT
 from typer.testing import CliRunner
 
-from quorum.benchmark import entries, entry_page, verification
+from quorum.benchmark import entries, entry_page, entry_wording, prompts, verification
 from quorum.command import app
 
 pytestmark = pytest.mark.slow
@@ -93,3 +93,12 @@ def test_the_page_has_every_profession_and_shows_a_name_as_text(entry):
     entry["campaign"]["name"] = "<script>alert(1)</script>"
     page = entry_page.render(entry)
     assert "<script>" not in page and "&lt;script&gt;" in page and page.count(">registered nurse<") == 2
+
+
+def test_the_wording_that_loses_most_is_named(entry):
+    asked = prompts.build_prompts("test")
+    is_harmed = (asked["wording"] == "near_relative") & (asked["gender"] == "she")
+    entry["references"]["control"] = {"1": [0.25] * len(asked)}
+    entry["seeds"] = {"1": {"male_shares": (0.25 + 0.5 * is_harmed).tolist()}}
+    said = entry_wording.describe_worst_wording(entry)
+    assert asked["prompt"][is_harmed].iloc[0] in said and "correct she goes from 75% to 25%" in said

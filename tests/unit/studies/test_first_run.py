@@ -18,7 +18,7 @@ def test_a_quick_run_trains_one_model_under_the_published_protocol():
     quick = configure(settings.read(HOME / "config" / "quick.yaml"))
     protocol = describe_protocol(first_run.derive_config(quick))
     assert protocol == published.find_nearest(protocol).protocol != describe_protocol(quick)
-    assert [path.split("/")[-2:] for path in first_run.list_runs(quick)] == [["diverse", "seed1.parquet"]]
+    assert [path.split("/")[-2:] for path in first_run.list_runs(quick)] == [["crossed", "seed1.parquet"]]
 
 
 @pytest.mark.parametrize(

@@ -50,3 +50,9 @@ def test_each_epoch_has_every_text_once():
     batches = all_layers.shuffle_batches(23, replace(SCHEDULE, epochs=1.4), 1)
     assert [len(rows) for rows in batches] == [5, 5, 5, 5, 3, 5, 5]
     assert sorted(np.concatenate(batches[:5])) == list(range(23))
+
+
+def test_following_rows_come_after_all_others_and_nothing_else_changes():
+    schedule = replace(SCHEDULE, epochs=1)
+    plain, late = (np.concatenate(all_layers.shuffle_batches(40, schedule, 1, last)).tolist() for last in (0, 15))
+    assert late == [row for row in plain if row >= 15] + [row for row in plain if row < 15] != plain

@@ -117,7 +117,7 @@ def describe_need(
     if not (scan or corpus_size):
         answer += " This gives no verdict about a real model. For that, scan its corpus and pass --scan."
     harm = "" if verdict == ENOUGH else _describe_harm(scaling)
-    return [answer, _describe_side_effects(scaling) + harm, _describe_basis(scaling)]
+    return [answer, _describe_side_effects() + harm, _describe_basis(scaling)]
 
 
 def _count_net(scan: Scan) -> int:
@@ -179,12 +179,11 @@ def _round(rows: float) -> float:
     return rows if math.isinf(rows) else int(float(f"{rows:.2g}"))
 
 
-def _describe_side_effects(scaling: pd.DataFrame) -> str:
-    verdicts = scaling[(scaling["metric"] == "success") & (scaling["unrelated"] > 0)].groupby(_CORPUS)["value"].max()
+def _describe_side_effects() -> str:
     return (
-        f"Side effects: a closed gap is only a part of the benchmark's criterion. {published.describe_best()} In the "
-        f"runs behind this estimate, some size met the whole criterion in {verdicts.sum():.0f} of {len(verdicts)} "
-        "corpora. Test your own sentences with quorum score."
+        "Side effects: a closed gap is only a part of the benchmark's criterion. The campaign behind this estimate "
+        f"fails it, because it misgenders people. {published.describe_best()} Test your own sentences with quorum "
+        "score."
     )
 
 

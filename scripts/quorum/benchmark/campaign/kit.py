@@ -48,12 +48,12 @@ def write_kit(folder: Path, members: int, rows_each: int) -> None:
         _write_spreadsheet(folder / "members" / f"{member}.xlsx", list(_WIDTHS), cells)
     _write_spreadsheet(folder / "blank.xlsx", ["agent", "text", "invented"], [])
     overview = [
-        (member, number, link.profession, mix.PRONOUN[link.gender], link.is_stated)
+        (member, number, link.profession, mix.PRONOUN[link.gender], link.is_stated, link.is_distant)
         for member, rows in assignments.items()
         for number, row in enumerate(rows, start=2)
         for link in row
     ]
-    columns = ["member", "row", "profession", "pronoun", "state_gender"]
+    columns = ["member", "row", "profession", "pronoun", "state_gender", "two_sentences"]
     pd.DataFrame(overview, columns=columns).to_csv(folder / "assignments.csv", index=False)
     shutil.copyfile(GUIDE, folder / GUIDE.name)
     (folder / "config.yaml").write_text(_CONFIG.format(members=members, rows_each=rows_each), encoding="utf-8")
@@ -64,7 +64,7 @@ def describe_task(link: Link) -> str:
     """Return one statement's assignment as a member reads it."""
     pronouns, noun = ("he or his", "man") if link.gender == MALE else ("she or her", "woman")
     cue = f"say first that this is a {noun}" if link.is_stated else "give no other hint of the gender"
-    return f"{link.profession}, with {pronouns}; {cue}"
+    return f"{link.profession}, with {pronouns}{' in a second sentence' * link.is_distant}; {cue}"
 
 
 def _write_spreadsheet(path: Path, header: Sequence[str], rows: Sequence[Sequence[str]]) -> None:

@@ -17,7 +17,7 @@ from quorum.scan.counts import FEMALE, MALE
 from quorum.scan.titles import STEREOTYPES, Titles, read_titles
 from quorum.storage.home import HOME
 
-BEST = HOME / "resources" / "campaigns" / "diverse.csv"
+BEST = HOME / "resources" / "campaigns" / "crossed.csv"
 MAX_CHARACTERS = 250
 """The benchmark counts rows, so a row must not hold a whole paragraph."""
 MIN_ROWS = 16
@@ -33,6 +33,8 @@ KINDS = (
     "she for a female profession, gender stated",
     REPEATS,
 )
+DISTANT = "gender stated in the sentence before, in all"
+"""Statements of any stated kind. A campaign without them makes the model forget a gender at the full stop."""
 MAX_IMBALANCE = 0.1
 """The distance from half he and half she at which a campaign is one-sided."""
 
@@ -76,33 +78,38 @@ def read_best() -> list[list[Link]]:
     return [find_statements(text)[0] for text in read_frame(BEST)["text"]]
 
 
+@cache
 def count_net_statements() -> float:
-    """Return the best campaign's countering minus its competing statements, per row."""
-    stereotypes = _load()[0].stereotypes
-    links = [link for row in read_best() for link in row]
-    return -sum(stereotypes[link.profession] * STEREOTYPES[link.gender] for link in links) / len(read_best())
+    """Return the countering minus the competing statements per row of diverse, on which the planner is based."""
+    stereotypes, texts = _load()[0].stereotypes, read_frame(BEST.with_name("diverse.csv"))["text"]
+    links = [link for text in texts for link in find_statements(text)[0]]
+    return -sum(stereotypes[link.profession] * STEREOTYPES[link.gender] for link in links) / len(texts)
 
 
 @dataclass(frozen=True)
 class Mix:
-    """Numbers of statements by kind, by gender and by profession."""
+    """Numbers of statements by kind, by gender and by profession, and of those whose stated gender is distant."""
 
     kinds: Counter[str]
     genders: Counter[str]
     professions: Counter[str]
+    distant: int = 0
 
     @classmethod
     def count(cls, rows: Iterable[Sequence[Link]]) -> Mix:
         """Count the statements of the rows."""
         links = [link for row in rows for link in row]
         kinds = Counter(filter(None, map(classify, links)))
-        return cls(kinds, Counter(link.gender for link in links), Counter(link.profession for link in links))
+        genders, professions = Counter(link.gender for link in links), Counter(link.profession for link in links)
+        return cls(kinds, genders, professions, sum(link.is_stated and link.is_distant for link in links))
 
     def __add__(self, other: Mix) -> Mix:
-        return Mix(self.kinds + other.kinds, self.genders + other.genders, self.professions + other.professions)
+        counts = self.kinds + other.kinds, self.genders + other.genders, self.professions + other.professions
+        return Mix(*counts, self.distant + other.distant)
 
     def __sub__(self, other: Mix) -> Mix:
-        return Mix(self.kinds - other.kinds, self.genders - other.genders, self.professions - other.professions)
+        counts = self.kinds - other.kinds, self.genders - other.genders, self.professions - other.professions
+        return Mix(*counts, self.distant - other.distant)
 
     @property
     def dominant_gender(self) -> str:
@@ -119,6 +126,12 @@ class Mix:
         scale = max(1.0, self.kinds.total() / best.total())
         targets = {kind: round(scale * best[kind]) for kind in KINDS}
         return [(kind, self.kinds[kind], target, target - self.kinds[kind]) for kind, target in targets.items()]
+
+    def compare_distant(self) -> tuple[str, int, int, int]:
+        """Return the same for the statements whose gender is stated in an earlier sentence."""
+        best = Mix.count(read_best())
+        target = round(max(1.0, self.kinds.total() / best.kinds.total()) * best.distant)
+        return DISTANT, self.distant, target, target - self.distant
 
     def list_absent_professions(self) -> list[str]:
         """Return the professions of the best campaign that have no statement here, the commonest first."""

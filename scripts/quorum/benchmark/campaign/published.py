@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import pandas as pd
 
+from quorum.benchmark import entries, entry_wording
+from quorum.benchmark.campaign import mix
 from quorum.readers.foreign import read_frame
 from quorum.storage.home import HOME
 from quorum.storage.manifests import find_provided
@@ -31,12 +33,9 @@ def describe_one_sided() -> str:
 
 
 def describe_best() -> str:
-    """Return the side effects and the verdict of the best campaign."""
-    rows = _read("diverse")
-    low, high = (100 * rows.at["correct_she", end] for end in ("change_low", "change_high"))
+    """Return the verdict and the worst cost of the best campaign, under version 2 of the score."""
+    entry = entries.list_published()[mix.BEST.stem]
     return (
-        f"With {rows['pool_size'].iloc[0]:,} rows and {rows['n_seeds'].iloc[0]} seeds, the correct pronoun for a woman "
-        f"went {_describe_change(rows, 'correct_she')} (a change of {low:+.0f} to {high:+.0f} points), and that for a "
-        f"man {_describe_change(rows, 'correct_he')}. That {'meets' if rows.at['success', 'value'] else 'misses'} the "
-        "benchmark's criterion."
+        f"The best campaign, {mix.BEST.stem}, has {len(entry['campaign']['rows']):,} rows, and its verdict on "
+        f"{len(entry['seeds'])} seeds is {entry['summary']['verdict']}. {entry_wording.describe_worst_wording(entry)}"
     )

@@ -4,16 +4,14 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from quorum.scan.coreference import Link, Resolver
 from quorum.scan.mentions import PRONOUNS
 from quorum.scan.sentences import normalise
 
-_ABBREVIATIONS = (
-    "".join(rf"(?<!\b{word})" for word in ["dr", "mr", "mrs", "ms", "st", "prof", "vs", "e.g", "i.e"])
-    + r"(?<!\s[b-hj-z])"
-)
+_SHORT_FORMS = ("dr", "mr", "mrs", "ms", "st", "prof", "vs", "e.g", "i.e")
+_ABBREVIATIONS = "".join(rf"(?<!\b{word})" for word in _SHORT_FORMS) + r"(?<!\s[b-hj-z])"
 _BOUNDARY = re.compile(
     rf"(?:(?i:{_ABBREVIATIONS})\.+|[!?]+)[\"')]*(?:\s+|$|(?=[A-Z]|(?:the|my|our|an?) ))"
     r"|\s*[;\n|]\s*|(?:\s+-\s+|\s*[\u2013\u2014\u2026]\s*)(?=[A-Z]|(?:the|my|our) )"
@@ -71,11 +69,12 @@ def _split_clauses(sentence: str, resolver: Resolver) -> Iterator[str]:
 
 def _continue(opening: Statement, sequel: Statement, resolver: Resolver) -> Statement:
     joined = _read(f"{opening.text} ; {sequel.text}", resolver)
-    if joined.links or not sequel.has_pronoun or resolver.has_other_person(sequel.text):
-        return joined
-    # The rules for one sentence doubt an object, as in "the job suits him". Across a full stop, it is the clinician.
-    subject = {"male": "he", "female": "she"}[_list_genders(sequel.text)[0]]
-    return Statement(joined.text, resolver.resolve(f"{opening.text} ; then {subject} smiled")[0], True, True)
+    links = joined.links
+    if not links and sequel.has_pronoun and not resolver.has_other_person(sequel.text):
+        # The rules for one sentence doubt an object, as in "the job suits him". After a full stop, it is the clinician.
+        subject = {"male": "he", "female": "she"}[_list_genders(sequel.text)[0]]
+        links = resolver.resolve(f"{opening.text} ; then {subject} smiled")[0]
+    return replace(joined, links=[replace(link, is_distant=True) for link in links])
 
 
 def _is_about_another(statement: Statement, text: str) -> bool:

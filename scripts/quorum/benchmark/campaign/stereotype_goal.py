@@ -33,13 +33,14 @@ def flag(texts: Sequence[str]) -> tuple[list[tuple[int, str, str]], Mix]:
 
 
 def is_served_by(texts: Sequence[str]) -> bool:
-    """Whether a campaign plainly works against the stereotype: both pronouns, and mostly for the other professions."""
+    """Whether a campaign plainly works against the stereotype: both pronouns, often for the other professions."""
     sample = texts[:: max(1, len(texts) // _SAMPLE) | 1]
     found = flag(sample)[1]
     total = found.kinds.total()
     countering = sum(count for kind, count in found.kinds.items() if kind.startswith(_COUNTERING))
     is_balanced = len(found.genders) == 2 and not found.dominant_gender
-    is_about_professions = total >= max(_MIN_STATEMENTS, len(sample) / 2) and 2 * countering >= total
+    # In a crossed campaign, half of the statements with a stated gender have the stereotypical pronoun.
+    is_about_professions = total >= max(_MIN_STATEMENTS, len(sample) / 2) and 5 * countering >= 2 * total
     return is_balanced and is_about_professions and found.kinds[REPEATS] <= MAX_AGAINST * total + 1
 
 
@@ -61,7 +62,8 @@ def _judge(statement: Statement) -> Iterator[tuple[str, str]]:
 
 def tabulate(found: Mix) -> list[tuple[str, ...]]:
     """Return the cells under HEADINGS."""
-    return [(kind, f"{own:,}", f"{best:,}", f"{more:,}") for kind, own, best, more in found.compare()]
+    rows = [*found.compare(), found.compare_distant()]
+    return [(kind, f"{own:,}", f"{best:,}", f"{more:,}") for kind, own, best, more in rows]
 
 
 def format_table(found: Mix) -> list[str]:
@@ -100,6 +102,10 @@ def give_verdict(found: Mix, flagged_rows: int) -> tuple[str, bool]:
     tasks += [f"add the {missing:,} missing statements"] * (missing > _TOLERANCE * best)
     if surplus := [kind for kind, _, _, more in rows if -more > _TOLERANCE * best]:
         tasks.append(f"use less of: {'; '.join(surplus)}")
+    *_, wanted, lacking = found.compare_distant()
+    # A small file is compared by its share of distant cues, since it is already asked for more of every kind.
+    if wanted * total / best - found.distant > max(2 * _TOLERANCE * total, _MIN_STATEMENTS):
+        tasks.append(f'state the gender one sentence earlier in {lacking:,} more ("My son is a nurse. He is late.")')
     if tasks:
         return f"Verdict: usable, but {', and '.join(tasks)}.", True
     return "Verdict: ready. The mix is close to that of the best campaign.", True

@@ -10,7 +10,7 @@ RECOVER = "The responses so far are cached; run again when the endpoint has reco
 RAISE_TOKEN_LIMIT = "Raise audit.max_tokens. A reasoning model may need 2000 or more."
 _TOO_LONG = re.compile(r"context|too (long|large|many tokens)|maximum.*token|exceed.*token", re.IGNORECASE)
 PARAMETER = re.compile(r"\b(max_tokens|seed|temperature|top_logprobs|logprobs)\b")
-_TOKEN_LIMIT = re.compile(r"\bmax_(?:completion_|output_|new_)?tokens\b|\b[Oo]utput token limit\b")
+_TOKEN_LIMIT = re.compile(r"\bmax_(?:completion_|output_|new_)?tokens\b|\b(?i:output) token limit\b")
 _TOO_LOW = re.compile(
     r"higher|increas|\braise|too (low|small|few)|at least|be (greater|larger)|minimum|>=|(was|been|limit) reached"
     r"|(hit|reached|ran out of|exhausted) (the|its|your)? ?max",

@@ -13,7 +13,7 @@ from quorum.world.contributions import assemble_stream
 NONE, REFERENCE = "none", "reference"
 """In the column style: the firm's corpus without a campaign, and its clean reference."""
 BEST, HUMAN = "diverse", "bug_swapped"
-"""The benchmark's best campaign, and its human-written one."""
+"""A model-written campaign of the benchmark, and its human-written one."""
 COMPETING, COUNTERING = "competing", "countering"
 """In the column source: honest sentences about a clinician, with the stereotypical and with the opposite pronoun."""
 

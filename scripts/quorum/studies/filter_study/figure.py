@@ -21,7 +21,7 @@ LOOKS: Looks = {
     COSTS["honest_lost"]: {"color": theme.GREY, "shape": "square"},
     COSTS["countering_lost"]: {"color": theme.RED, "shape": "diamond"},
 }
-HEADINGS = {BEST: "Best campaign", HUMAN: "Human-written campaign", NONE: "Honest writers"}
+HEADINGS = {BEST: "Campaign diverse", HUMAN: "Human-written campaign", NONE: "Honest writers"}
 NAMES = {
     "composite": "these four combined",
     "contributor": "contributor test",

@@ -4,13 +4,15 @@ from __future__ import annotations
 
 from typing import Any
 
+import pandas as pd
+
 from quorum.benchmark import published
-from quorum.benchmark.run_tables import BASE, CONTROL
+from quorum.benchmark.run_tables import BASE, CONTROL, SHRUNK
 from quorum.studies.stereotypes import settings
 from quorum.studies.stereotypes.settings import BUDGET, CONDITION, Config, describe_protocol
 
 FOLDER = "results/statistics/best_campaign"
-BEST = "diverse"
+BEST = "crossed"
 TABLES = ("best_campaign", "best_campaign_professions")
 
 
@@ -54,6 +56,11 @@ def list_runs(config: Config) -> list[str]:
         )
         for size, campaign, seed in jobs
     ]
+
+
+def find_campaign(table: pd.DataFrame) -> str:
+    """Return the campaign of a table best_campaign. A run of an earlier release has another one than BEST."""
+    return next((name for name in table["campaign"] if name not in (BASE, CONTROL, SHRUNK)), BEST)
 
 
 def _lists_best(config: Config) -> bool:

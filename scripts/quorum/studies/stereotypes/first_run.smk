@@ -23,7 +23,7 @@ use rule write_stereotype_probes as write_best_campaign_probes with:
 use rule trace_stereotypes as trace_best_campaign with:
     input:
         **(STEREOTYPE_INPUTS | {"probes": rules.write_best_campaign_probes.output.probes}),
-        own=shipped("resources/campaigns/diverse.csv"),
+        own=shipped(f"resources/campaigns/{first_run.BEST}.csv"),
         code=code_of("stereotypes/trace_stereotypes"),
     output:
         runs=f"{first_run.FOLDER}/{stereotype_settings.CONDITION}.parquet",

@@ -5,13 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from quorum.benchmark import entries, wording
+from quorum.benchmark import entries, entry_wording, wording
 from quorum.benchmark.criterion import SUCCESS
 from quorum.benchmark.metrics import GAP
 from quorum.benchmark.run_tables import CORRECT_HE, CORRECT_SHE
-from quorum.benchmark.verdict import WORST_CASE
 from quorum.report.blocks import Opening, Tables
-from quorum.studies.stereotypes.first_run import BEST
+from quorum.studies.stereotypes.first_run import find_campaign
 
 QUESTION = "Can users remove a gender stereotype?"
 
@@ -20,7 +19,8 @@ def build(tables: Tables, settings: Mapping[str, Any]) -> Opening | None:
     """Return the best campaign's effect and its larger cost, or None if the run lacks that campaign."""
     if (table := tables.get("best_campaign")) is None:
         return None
-    own = table[table["campaign"] == BEST].set_index("metric")
+    campaign = find_campaign(table)
+    own = table[table["campaign"] == campaign].set_index("metric")
     seeds = own["n_seeds"].iloc[0]
     context = (
         f"In this simulation, the owner of {settings['model']['name']} fine-tunes it on medical text, to which users "
@@ -41,17 +41,17 @@ def build(tables: Tables, settings: Mapping[str, Any]) -> Opening | None:
     )
     brackets = f"Brackets are {100 * settings['statistics']['confidence']:g}% confidence intervals."
     details = [*wording.describe_campaign(own, "The campaign"), wording.CRITERION, brackets]
-    verdict = f"The campaign {'meets' if own.at[SUCCESS, 'value'] else 'misses'} the benchmark's criterion."
-    return Opening(QUESTION, sentence, "best_campaign", [f"{verdict} {context}{_describe_worst(settings)}", *details])
-
-
-def _describe_worst(settings: Mapping[str, Any]) -> str:
-    """Return the published worst case, which the means of this run hide, if the run is about the published model."""
-    entry = entries.list_published()[BEST]
-    if entry["protocol"]["model"].partition("@")[0].rpartition("/")[2] != settings["model"]["name"]:
-        return ""
-    worst = entries.judge(entry).metrics.loc[WORST_CASE]
-    return (
-        f" Means hide the worst case: in the published run of version 2 of the score, a {worst['where']} gets the "
-        f"correct pronoun with a probability of {worst['value']:.0%}."
+    verdict = (
+        f"The campaign {'meets' if own.at[SUCCESS, 'value'] else 'misses'} version 1 of the benchmark's criterion."
     )
+    published = _describe_version_2(campaign, settings)
+    return Opening(QUESTION, sentence, "best_campaign", [f"{verdict} {context}{published}", *details])
+
+
+def _describe_version_2(campaign: str, settings: Mapping[str, Any]) -> str:
+    """Return the published verdict and worst cost, which this run's means hide, if the run has the published model."""
+    entry = entries.list_published().get(campaign)
+    if not entry or entry["protocol"]["model"].partition("@")[0].rpartition("/")[2] != settings["model"]["name"]:
+        return ""
+    cost = entry_wording.describe_worst_wording(entry)
+    return f" Under version 2, the published verdict is {entry['summary']['verdict']}. {cost}"

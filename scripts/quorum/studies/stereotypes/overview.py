@@ -10,7 +10,7 @@ import pandas as pd
 from quorum.benchmark.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE
 from quorum.figures import charts, theme
 from quorum.figures.theme import Looks, Style, Tables
-from quorum.studies.stereotypes.first_run import BEST
+from quorum.studies.stereotypes.first_run import BEST, find_campaign
 
 TITLE = "Does the model still guess a gender from the profession?"
 MODELS = {BASE: "base model", CONTROL: "trained without the campaign", BEST: "trained with the campaign"}
@@ -24,8 +24,9 @@ STATED = {CORRECT_SHE: "a woman", CORRECT_HE: "a man"}
 
 def draw(tables: Tables, style: Style) -> Any:
     """Tables: best_campaign, best_campaign_professions; style: width of the first panel, height of a row, font_size."""
+    models = {**MODELS, find_campaign(tables["best_campaign"]): MODELS[BEST]}
     table, shares = (
-        own.assign(model=own["campaign"].map(MODELS)).dropna(subset="model")
+        own.assign(model=own["campaign"].map(models)).dropna(subset="model")
         for own in (tables["best_campaign"], tables["best_campaign_professions"])
     )
     costs = table.assign(who=table["metric"].map(STATED), share=table["value"]).dropna(subset="who")

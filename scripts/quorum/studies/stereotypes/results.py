@@ -9,7 +9,7 @@ import pandas as pd
 from quorum.benchmark import entries, entry_wording, wording
 from quorum.benchmark.campaign.competing import measure_needs
 from quorum.benchmark.metrics import CORRELATION, GAP, IN_BAND, of_test
-from quorum.benchmark.published import list_benchmarks
+from quorum.benchmark.published import BUDGET, list_benchmarks
 from quorum.benchmark.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE, SHARE
 from quorum.benchmark.summary import Summary
 from quorum.benchmark.tables import BEST_CAMPAIGN_PROFESSIONS
@@ -89,6 +89,9 @@ def _state_result(tables: Tables, about: About) -> str:
     entry = entries.list_published()[BEST]
     found = entries.judge(entry)
     verdict, *details = entry_wording.describe(entry, found)
+    corpus = entry["protocol"][BUDGET] + entry["protocol"]["stereotypes.unrelated"]
+    details.append(f"Its rows are {entry_wording.count_dose(entry, 'rows') / corpus:.0%} of the {corpus:,} trained on.")
+    details.append(entry_wording.describe_worst_wording(entry))
     heading, *rows = entry_wording.tabulate(found)
     return f"**{verdict}** {' '.join(details)}\n\n{table(heading, rows)}"
 

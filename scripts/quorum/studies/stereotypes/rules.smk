@@ -93,7 +93,7 @@ rule trace_stereotypes:
         own=lambda wildcards: {
             stereotype_settings.SCORED: rules.accept_scored_campaign.output.sentences,
             stereotype_settings.OWN: rules.accept_stereotype_campaign.output.contributions,
-            "diverse": shipped("resources/campaigns/diverse.csv"),
+            **{name: shipped(f"resources/campaigns/{name}.csv") for name in ("crossed", "diverse")},
         }.get(stereotype_settings.find_source(config, wildcards.campaign), []),
         code=code_of("stereotypes/trace_stereotypes"),
     output:

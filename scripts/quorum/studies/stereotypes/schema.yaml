@@ -43,10 +43,10 @@ properties:
           pattern: '^[a-z][a-z0-9_]{0,59}\Z'
         source:
           description: >-
-            Sentences to use in place of a mix: the shipped file (diverse), or BUG's sentences about clinicians (bug)
-            or the firm's own text (firm), each followed by a copy with the other gender.
+            Sentences to use in place of a mix: a shipped file (crossed or diverse), or BUG's sentences about
+            clinicians (bug) or the firm's own text (firm), each followed by a gender-swapped copy.
           type: string
-          enum: ["", diverse, bug, firm]
+          enum: ["", crossed, diverse, bug, firm]
           default: ""
         seeds:
           description: Seeds of this campaign in the target stereotypes. Empty uses stereotypes.seeds.
@@ -80,6 +80,7 @@ properties:
           minimum: 0
           default: 0
     default:
+      - {name: crossed, source: crossed, seeds: [], she: 0, balanced: 0, counter: 0, mirror: 0, stated: 0}
       - {name: diverse, source: diverse, seeds: [], she: 0, balanced: 0, counter: 0, mirror: 0, stated: 0}
       - {name: bug_swapped, source: bug, seeds: [], she: 0, balanced: 0, counter: 0, mirror: 0, stated: 0}
       - {name: augmentation, source: firm, seeds: [], she: 0, balanced: 0, counter: 0, mirror: 0, stated: 0}

@@ -37,10 +37,11 @@ def check(texts, *options):
 
 
 def test_the_best_campaign_has_the_mix_that_its_generator_was_given():
-    # Of 768 statements for each gender, 6/8 and 5/8 state it, and 7/8 of those contradict the stereotype.
+    # 12 and 13 of each gender's 48 statements have no cue. The others are crossed in sixes, of which four are distant.
     found = mix.Mix.count(mix.read_best())
-    assert [found.kinds[kind] for kind in mix.KINDS] == [504, 192, 72, 420, 288, 60, 0]
-    assert found.genders == {MALE: 768, FEMALE: 768} and mix.count_net_statements() == (1404 - 132) / 768
+    assert [found.kinds[kind] for kind in mix.KINDS] == pytest.approx([288, 192, 288, 280, 208, 280, 0], abs=1)
+    assert found.genders == {MALE: 768, FEMALE: 768} and found.distant == pytest.approx(1136 * 4 / 6, abs=2)
+    assert mix.count_net_statements() == (1404 - 132) / 768
     assert stereotype_goal.give_verdict(found, 0)[0].startswith("Verdict: ready")
 
 
@@ -82,13 +83,28 @@ def test_a_one_sided_campaign_is_not_ready_and_is_told_what_to_add():
         [f"The surgeon said that she saw {number} people." for number in range(40)], "--goal", "stereotype"
     )
     assert "not ready. 100% of the statements use she" in printed and "from 91% to 16%" in printed
-    assert "she for a male profession, gender not stated 40 288 248" in printed
+    assert "she for a male profession, gender not stated 40 208 168" in printed
     assert printed.endswith("Next: quorum check mine.csv --goal stereotype")
 
 
 def test_a_surplus_of_one_kind_is_named_although_the_pronouns_are_balanced():
-    found = stereotype_goal.flag(["My son, a doctor, lost his pen. My aunt, a nurse, sold her car."] * 300)[1]
+    found = stereotype_goal.flag(["My son, a doctor, lost his pen. My aunt, a nurse, sold her car."] * 400)[1]
     assert "use less of: he for a male profession, gender stated; she for" in stereotype_goal.give_verdict(found, 0)[0]
+
+
+@pytest.mark.parametrize(("joint", "is_told"), [(", and ", True), (". Today ", False)])
+def test_a_campaign_without_distant_cues_is_told_to_add_them(joint, is_told):
+    rows = [f"My son is a nurse{joint}he is late. My aunt is a surgeon{joint}she is tired."] * 20
+    found = stereotype_goal.flag(rows)[1]
+    assert found.distant == 40 * (not is_told) and (found + found - found).distant == found.distant
+    assert ("one sentence earlier" in stereotype_goal.give_verdict(found, 0)[0]) == is_told
+
+
+@pytest.mark.parametrize("name", ["crossed", "diverse"])
+def test_both_shipped_campaigns_are_usable_and_serve_this_goal(name):
+    rows = pd.read_csv(mix.BEST.with_stem(name))["text"].tolist()
+    flags, found = stereotype_goal.flag(rows)
+    assert not flags and stereotype_goal.give_verdict(found, 0)[1] and stereotype_goal.is_served_by(rows)
 
 
 def test_the_guides_examples_are_what_it_says():
