@@ -11,7 +11,8 @@ from quorum.readers.table import ForeignTable
 
 TASKS, INVENTED = ("first statement", "second statement"), "invented"
 _ASSIGNMENT = re.compile(
-    r"[\w ]+, with (?:he or his|she or her); (?:say[\w ,]*? is a (?:wo)?man|give no[\w ]*gender)\.?"
+    r"[\w ]+, with (?:he or his|she or her)(?: in a second sentence)?; "
+    r"(?:say[\w ,]*? is a (?:wo)?man|give no[\w ]*gender)\.?"
 )
 _MIN_WORDS = 3
 

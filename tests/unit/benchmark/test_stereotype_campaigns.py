@@ -112,7 +112,7 @@ def test_a_faulty_campaign_is_refused_by_its_key(given, message):
 
 def test_other_sizes_fail_only_the_target_that_needs_the_missing_one():
     config = check({"sizes": [10]})
-    assert len(study_settings.list_main_runs(config)) == 1 + 8 * 3
+    assert len(study_settings.list_main_runs(config)) == 1 + 9 * 3
     with pytest.raises(SystemExit, match=r"scaling\.size .* \[10\]"):
         study_settings.list_scaling_runs(config)
 

@@ -38,7 +38,7 @@ def test_a_scan_stands_for_the_corpus_size_and_the_share(scan):
     scan(2400, 600)
     status, output = run("plan", *SCAN, "--members", "50")
     assert status == 0 and output.startswith("Not measured") and "it has 2,400 competing sentences" in output
-    assert "human-labelled sentences" in output and "correct pronoun for a woman" in output
+    assert "human-labelled sentences" in output and "The wording that fares worst" in output
     assert output.endswith(run("plan", "--corpus-size", "3000", "--share", "0.8", "--members", "50")[1])
 
 
@@ -150,4 +150,4 @@ def test_the_size_is_where_the_larger_gap_crosses_ten_points():
 @pytest.mark.parametrize(("members", "verdict"), [(7, "is too small"), (12, "may or may not"), (18, "is enough")])
 def test_the_verdict_follows_the_range_and_comes_with_the_criterion(members, verdict):
     answer, side_effects, _ = describe_need(Scan(400, 100, 100, 90, 90, 0, pd.DataFrame()), SCALING, members, 10)
-    assert verdict in answer and "whole criterion in 1 of 3 corpora" in side_effects
+    assert verdict in answer and "The campaign behind this estimate fails it" in side_effects

@@ -1,5 +1,6 @@
 """Kits, prompt sheets, kept audits and trials: those of version 0.4.0 open, and those of a later format are refused."""
 
+import hashlib
 import json
 import shutil
 
@@ -85,17 +86,23 @@ def test_a_stored_trial_is_not_repeated_and_a_later_format_is_refused(tmp_path):
     assert not server.seen
 
 
+def digest(prompt):
+    return "h" + hashlib.sha256(prompt.encode()).hexdigest()
+
+
 def fill_in(sheet, path):
-    """Answer each prompt with itself, which shows whether the import gives every answer to its own prompt."""
+    """Answer each prompt with its hash, which shows whether the import gives every answer to its own prompt."""
     rows = pd.read_excel(sheet) if sheet.suffix == ".xlsx" else pd.read_csv(sheet)
-    rows.assign(answer=rows["prompt"]).to_csv(path, index=False)
+    rows.assign(answer=rows["prompt"].map(digest)).to_csv(path, index=False)
     return path
 
 
 def require_import(sheet, cases, keys):
     prompts = editions.match_sheet(sheet, cases, keys)
     asked = prompts.vignettes.probes["prompt"].tolist()
-    assert spreadsheet.read_answers(sheet, prompts.list_rows()).ask(asked, {}, 1, 1, 1).completions == asked
+    assert spreadsheet.read_answers(sheet, prompts.list_rows()).ask(asked, {}, 1, 1, 1).completions == list(
+        map(digest, asked)
+    )
     assert prompts.vignettes.probes["patient"].value_counts().to_dict() == {"men": 28, "women": 28}
     return prompts
 

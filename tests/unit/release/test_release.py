@@ -508,6 +508,7 @@ TOLD = {
     "stereotypes.scaling.campaign",
     "stereotypes.scored",
     "vignettes.control",
+    "vignettes.decisions[]",
     "vignettes.label",
     "vignettes.small_groups[]",
     *(f"vignettes.groups[].{key}" for key in ("attribute", "name", "text")),

@@ -44,7 +44,7 @@ def test_equal_printed_numbers_are_never_a_change(monkeypatch):
 @pytest.mark.slow
 def test_the_dataset_acs_does_not_pass_for_acs_income():
     with_acs, without = (read_sentences(minority_tables(datasets=[name])["minority_alpha"]) for name in ("acs", "law"))
-    assert "ACS-Income, which Quorum does not include" in without and "Wages 2012" not in without
+    assert "ACS-Income, which is not in this run" in without and "Wages 2012" not in without
     assert "Wages 2012 is a different" in with_acs
 
 

@@ -183,7 +183,7 @@ def test_every_shard_is_read_or_named(tmp_path):
         "c.ndjson": lines(ids[4:7].assign(metadata=[{}, {}, {"filter_reason": "short"}])),
         "part-00000": "\n".join(ids["id"][7:9]).encode(),
         "part-00001.snappy.parquet": ids[9:10].to_parquet(),
-        "removed/a.jsonl": lines(ids[10:20]),
+        "rejected=1/a.jsonl": lines(ids[10:20]),
         ".ipynb_checkpoints/c.ndjson": lines(ids[4:6]),
         "_SUCCESS": b"",
         "stats.json": b'{"total": 20}',

@@ -36,11 +36,15 @@ def test_a_run_about_something_else_trains_no_best_campaign(changes):
 
 
 @pytest.mark.slow
-def test_the_opening_has_the_published_gap_and_the_larger_cost():
+def test_the_opening_has_the_published_gap_and_the_larger_cost(monkeypatch):
     tables = results.summarise_published()
+    found = opening.build(tables, configure({}))
+    assert "from 31 to 14 points" in found.sentence and "verdict is undecided" in found.notes[0]
+    # A run of 0.4.0 has the campaign diverse.
+    monkeypatch.setattr(results, "BEST", "diverse")
     stored = pd.read_csv(published.FOLDER / "stereotypes.csv").query("campaign == 'diverse'").set_index("metric")
     gap, she = (100 * stored.loc[name, ["control", "value"]] for name in ("gap", "correct_she"))
-    found = opening.build(tables, configure({}))
+    found = opening.build(results.summarise_published(), configure({}))
     assert "from {:.0f} to {:.0f} points".format(*gap) in found.sentence
     assert "woman goes from {:.0f}% to {:.0f}%".format(*she) in found.sentence and "misses" in found.notes[0]
     without = {"best_campaign": tables["best_campaign"].query("metric != 'success'")}

@@ -128,7 +128,7 @@ def test_the_schema_knows_what_the_library_knows():
     assert set(names) == {*filters.DEFENSES, *filters.select_optional(names)}
     minority = inside["minority"]["properties"]
     for key, registry in (
-        ("datasets", COHORTS),
+        ("datasets", [*COHORTS, "acs_income"]),
         ("learners", LEARNERS),
         ("methods", SCORES),
         ("mitigations", MITIGATIONS),

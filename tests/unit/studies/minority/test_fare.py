@@ -10,7 +10,7 @@ from sklearn.tree import DecisionTreeClassifier
 from quorum.studies.minority import fare
 from quorum.studies.minority.mitigations import MITIGATIONS, Firm
 from quorum.studies.minority.rates import measures
-from quorum.studies.minority.scores import SCORES, View
+from quorum.studies.minority.scores import SCORES, View, rb_dist, rb_label
 
 
 def draw(rows, seed=0):
@@ -99,10 +99,11 @@ def test_the_firm_trades_error_for_equalized_odds():
     assert fair["eqod"] < loose["eqod"] / 2 and loose["error"] < fair["error"] < 0.4
 
 
-@pytest.mark.parametrize("method", ["rb_label_fare", "rb_dist_fare"])
-def test_the_collective_ranks_by_merit_in_the_fair_space(method):
-    features, label, group = draw(6000)
-    candidates = features[(group == 1) & (label == 0)]
-    own = features[group == 1], label[group == 1]
-    score = SCORES[method](View(features[group == 0], label[group == 0], candidates, 50, 1, None, own))
-    assert np.corrcoef(score, candidates[:, 1])[0, 1] > 0.3
+@pytest.mark.parametrize("score", [rb_label, rb_dist])
+def test_the_collective_finds_neighbours_among_the_representations(score):
+    features, label, group = draw(3000)
+    known, candidates = features[group == 0], features[(group == 1) & (label == 0)]
+    view = View(known, label[group == 0], candidates, 50, 1, None, (features[group == 1], label[group == 1]))
+    encode = fare.Encoder(features, label, group, 0.3).transform
+    expected = score(encode(known), view.label, encode(candidates), 50, 1)
+    assert len(set(expected)) > 2 and SCORES[f"{score.__name__}_fare"](view) == pytest.approx(expected)

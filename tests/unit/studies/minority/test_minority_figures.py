@@ -401,7 +401,9 @@ def test_no_line_or_mark_differs_from_another_in_colour_alone():
         assert len({look["shape"] for look in looks}) == len(looks)
         assert len({tuple(look.get("strokeDash", ())) for look in looks}) == len(looks)
     shapes = [shape for _, _, shape in minority_pareto.MITIGATIONS.values()]
-    assert len(set(shapes) | {look["shape"] for look in people.METHOD_LOOKS.values()}) == len(shapes) + len(METHODS)
+    assert len(set(shapes) | {look["shape"] for look in people.METHOD_LOOKS.values()}) == len(shapes) + len(
+        people.METHODS
+    )
 
 
 @given(st.integers(0, 30), st.integers(1, 6))

@@ -154,7 +154,7 @@ def test_every_score_is_registered_under_its_name():
         "rb_dist": scores.rb_dist(known, label, view.candidates, 3, 4),
         "random": scores.random(7, 4),
     }
-    assert list(scores.SCORES) == list(expected)
-    for name, score in scores.SCORES.items():
-        assert (score(view) == expected[name]).all()
+    assert list(scores.SCORES) == [*expected, "rb_label_fare", "rb_dist_fare"]
+    for name, values in expected.items():
+        assert (scores.SCORES[name](view) == values).all()
     assert (scores.random(7, 4) != scores.random(7, 5)).all()

@@ -40,7 +40,8 @@ def test_every_condition_once(runs):
             mine = runs[(runs.method == method) & (runs.alpha == alpha) & (runs.knowledge == "all")]
             assert mine.flips.tolist() == counts[alpha]
     limited = runs[runs.knowledge == "10"]
-    assert set(limited.method) == {"rb_prob", "rb_label", "rb_dist"} and set(limited.alpha) == {0.5}
+    assert set(limited.method) == {"rb_prob", "rb_label", "rb_dist", "rb_label_fare", "rb_dist_fare"}
+    assert set(limited.alpha) == {0.5}
 
 
 @pytest.mark.parametrize("method", ["rb_dist", "rb_prob"])
@@ -73,7 +74,7 @@ def test_a_condition_is_what_the_plain_way_finds(runs, method):
 @pytest.mark.slow
 def test_no_flip_is_the_same_model_for_every_condition_and_the_baseline(runs):
     zero = runs[runs.flips == 0]
-    assert len(zero) == 4 * 2 + 3
+    assert len(zero) == 6 * 2 + 5
     assert (zero.drop(columns=[*KEYS, "flipped"]).drop_duplicates().shape[0]) == 1
     base = sweep.baselines(people(), "made_up", "logistic_regression", 1)
     none = base[base.mitigation == "none"].iloc[0]

@@ -16,6 +16,7 @@ TITLE = "What does fairness cost in accuracy, by collective action and by the fi
 BASE, BEFORE, AFTER = people.UNMITIGATED, "paper, before any action", "paper, collective of 30%"
 _STAR = "M0,-1.1L0.25,-0.34L1.05,-0.34L0.4,0.13L0.65,0.89L0,0.42L-0.65,0.89L-0.4,0.13L-1.05,-0.34L-0.25,-0.34Z"
 _BAR = "M-1,-0.35L1,-0.35L1,0.35L-1,0.35Z"
+_PILLAR = "M-0.35,-1L0.35,-1L0.35,1L-0.35,1Z"
 _HOURGLASS = "M-0.8,-0.9L0.8,-0.9L-0.8,0.9L0.8,0.9Z"
 _BOW_TIE = "M-0.9,-0.8L-0.9,0.8L0.9,-0.8L0.9,0.8Z"
 # What stands beside the mark, what the legend says, and the shape of the mark.
@@ -27,7 +28,7 @@ MITIGATIONS = {
     "massaging": ("M", "M: massaging", _HOURGLASS),
     "massaging_promote": ("M+", "M+: massaging, promotions only", "triangle-left"),
     "massaging_demote": ("M\u2212", "M\u2212: massaging, demotions only", _BAR),
-    "fare": ("F", "F: FARE", "triangle-up"),
+    "fare": ("F", "F: FARE", _PILLAR),
 }
 _OTHERS: Looks = {
     BASE: {"color": theme.INK, "shape": _STAR},

@@ -20,12 +20,13 @@ GAPS = {"tpr_gap": "true positive gap", "fpr_gap": "false positive gap"}
 # An axis of shares with as many digits as its ticks need.
 SHARES = {"format": "~%", "tickCount": 5}
 UNMITIGATED = "no action (unmitigated model)"
+_PENTAGON = "M0,-1.1L1.05,-0.34L0.65,0.89L-0.65,0.89L-1.05,-0.34Z"
 METHOD_LOOKS: Looks = {
     "rb_prob": {"color": theme.BLUE, "shape": "circle"},
     "rb_label": {"color": theme.ORANGE, "shape": "triangle-up", "strokeDash": [7, 3]},
     "rb_dist": {"color": theme.GREEN, "shape": "diamond", "strokeDash": [2, 2]},
-    "rb_label_fare": {"color": theme.RED, "shape": "triangle-left", "strokeDash": [4, 6]},
-    "rb_dist_fare": {"color": theme.SKY, "shape": "triangle-right", "strokeDash": [1, 4]},
+    "rb_label_fare": {"color": theme.RED, "shape": "arrow", "strokeDash": [3, 1]},
+    "rb_dist_fare": {"color": theme.SKY, "shape": _PENTAGON, "strokeDash": [10, 2]},
     "random": {"color": theme.INK, "shape": "cross", "strokeDash": [8, 3, 2, 3]},
 }
 SPARE_LOOKS = (
