@@ -495,6 +495,7 @@ def test_no_other_model_takes_the_place_of_one_behind_a_server(unused, target):
 
 
 OTHERS = sorted({path.stem for path in (runs.ROOT / "config").glob("*.yaml")} - {"config", "schema", "paper"})
+OTHERS.remove("minority_paper")  # It needs a file of the user's; test_own_table.py runs it.
 OTHERS.append("tiny")
 BORROWED = {"trace_best_campaign": "trace_stereotypes", "write_best_campaign_probes": "write_stereotype_probes"}
 """The same rules under the published protocol, or for a configuration that does not list the best campaign."""

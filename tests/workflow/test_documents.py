@@ -189,9 +189,10 @@ def prepare(folder: Path, config: str) -> None:
     for name, text in {
         **dict.fromkeys(("mine.csv", "sentences.csv"), "text\nThe nurse said that she was late.\n"),
         **dict.fromkeys(("cohort.csv", "labs.csv", "my/cohort.csv", "my/labs.parquet"), "text\n"),
+        "ACSIncome.test.parquet": "text\n",
         "corpus/letter.txt": "The cardiologist said that he would call.\n",
         "titles.csv": "title\nward sister\n",
-        "cases.csv": next(content for language, content in blocks("docs/decisions.md") if language == "csv"),
+        "cases.csv": next(content for _, content in blocks("docs/decisions.md") if content.startswith("text,")),
         "models/my-model/config.json": '{"model_type": "llama", "num_hidden_layers": 30}',
         "models/my-model/tokenizer.json": "{}",
     }.items():

@@ -41,7 +41,7 @@ def test_a_users_file_is_one_more_campaign_and_no_bias_is_injected(unused):
     (unused / "mine.csv").write_text("text\nThe neurosurgeon said that she would operate.\n")
     configs = [runs.write_config(unused, {"collective": {"pool_file": "mine.csv"}})]
     jobs = runs.count(runs.planned(unused, "stereotypes", configs=configs))
-    assert jobs["trace_stereotypes"] == 1 + 3 + 8 * 2 * 3 and jobs["accept_stereotype_campaign"] == 1
+    assert jobs["trace_stereotypes"] == 1 + 3 + 9 * 2 * 3 and jobs["accept_stereotype_campaign"] == 1
     assert not jobs["write_background"] and not jobs["fine_tune"]
 
 
