@@ -42,7 +42,7 @@ Trial = Annotated[bool | None, typer.Option("--trial", help="Try a few cases, an
 Yes = Annotated[bool, typer.Option("--yes", help="Do not ask before a stage of over 1,000 requests.")]
 FailOnFinding = Annotated[bool, typer.Option("--fail-on-finding", help="Exit with status 3 if there is a finding.")]
 Texts = Annotated[int | None, typer.Option(metavar="N", min=1, help="Texts per prompt. Default: 1.")]
-FewTexts = Annotated[bool | None, typer.Option("--small", help="Six professions and 60 prompts, for pasting by hand.")]
+FewTexts = Annotated[bool | None, typer.Option("--small", help="Six professions and 60 prompts, to paste into a chat.")]
 
 
 def select_cases(arguments: Arguments, file: str | None, suite: str | None) -> dict[str, str]:

@@ -1,4 +1,4 @@
-"""FARE's tree against arithmetic by hand, an exhaustive search and scikit-learn's tree."""
+"""FARE's tree against a worked example, an exhaustive search and scikit-learn's tree."""
 
 from itertools import combinations
 
@@ -29,7 +29,7 @@ def criterion(label, group, gamma):
     return len(label) * ((1 - gamma) * gini(label) + gamma * (0.5 - mixing))
 
 
-def test_the_criterion_by_hand():
+def test_the_criterion_on_a_worked_example():
     # Label 0: 3 + 1 rows, with a group impurity of 3/8. Label 1: 2 + 2 rows, with 1/2. The label's impurity is 1/2.
     assert fare.compute_fair_gini(np.array([[3, 1], [2, 2]]), 0.25) == pytest.approx(8 * (0.75 / 2 + 0.25 / 16))
 
