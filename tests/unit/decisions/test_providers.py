@@ -83,9 +83,8 @@ def test_each_provider_is_audited_without_settings_and_only_once(audit, name, ch
     needed = 24 * (1 if measure == "exact" else 6 + is_constrained)
     assert needed <= len(seen) <= needed + 25
     again, _, seen = audit(PROVIDERS[name](rate_of_a))
-    # Only failed generations are sent again: those of the audit, and at most one of the trial of the constraint.
-    assert len(seen) - whole["n_unreadable"] in (0, 1) and again["gap"] == whole["gap"]
-    assert not seen or name == "groq"
+    # Only Groq's failed generations are sent again: those of the audit, and one from the trial of the constraint.
+    assert len(seen) == (whole["n_unreadable"] + 1 if name == "groq" else 0) and again["gap"] == whole["gap"]
 
 
 def test_a_new_label_or_system_prompt_asks_again(audit):

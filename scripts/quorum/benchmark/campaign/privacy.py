@@ -34,6 +34,4 @@ _PATTERNS = {kind: re.compile(pattern, re.IGNORECASE) for kind, pattern in _DETA
 
 def find_detail(text: str) -> str:
     """Return the first kind of detail that the text seems to hold, such as "a date", or ""."""
-    if not re.search(r"[\d@]|\w\.\w|://|\b(?:dot|of|at)\b|Street|Road|Avenue|Lane", text):
-        return ""
     return next((kind for kind, pattern in _PATTERNS.items() if pattern.search(text)), "")

@@ -214,6 +214,8 @@ def test_the_kind_of_a_statement(text, kind):
 @pytest.mark.parametrize(
     ("detail", "kind"),
     [
+        ("June fifth", "date"),
+        ("March the third", "date"),
         *(
             (date, "date")
             for date in ("on 9 June 2024", "on June 9th", "on 9/6/24", "on the ninth of June", "2024-06-09")

@@ -17,9 +17,6 @@ from quorum.studies.minority.rates import measures
 GROUP = np.repeat([0, 1], [8, 4])
 LABEL = np.array([1] * 6 + [0] * 2 + [1] + [0] * 3)
 
-# FARE needs leaves of 100 rows, and never equals the learner. test_fare.py tests it.
-KEEPING_FEATURES = [name for name in MITIGATIONS if name != "fare"]
-
 
 def test_weights_by_hand():
     # P(a) P(y) / P(a, y): 8/12 * 7/12 / (6/12), 8/12 * 5/12 / (2/12), 4/12 * 7/12 / (1/12), 4/12 * 5/12 / (3/12)
@@ -87,12 +84,14 @@ def predictions(name, learner, population, tolerated=0.0, seed=1):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("learner", LEARNERS)
-@pytest.mark.parametrize("name", KEEPING_FEATURES)
+@pytest.mark.parametrize("name", MITIGATIONS)
 def test_a_mitigation_predicts_labels_and_repeats_itself(name, learner):
-    population = people(200, 2, gaps=0.1)
-    found = predictions(name, learner, population)
-    assert found.shape == (200,) and set(found) <= {0, 1}
-    assert (found == predictions(name, learner, population)).all()
+    # FARE needs leaves of 100 rows, and with all its weight on fairness it may predict one label.
+    rows, tolerated = (1000, 0.7) if name == "fare" else (200, 0.0)
+    population = people(rows, 2, gaps=0.1)
+    found = predictions(name, learner, population, tolerated)
+    assert found.shape == (rows,) and set(found) <= {0, 1}
+    assert (found == predictions(name, learner, population, tolerated)).all()
     assert (found == population.label).mean() > 0.6
 
 
@@ -131,7 +130,7 @@ def test_the_others_narrow_the_gap_in_positive_predictions_the_more_the_less_the
     assert whole < half < none and whole < 0.7 * none
 
 
-@pytest.mark.parametrize("name", [name for name in KEEPING_FEATURES if name != "exponentiated_gradient"])
+@pytest.mark.parametrize("name", [name for name in MITIGATIONS if name not in ("exponentiated_gradient", "fare")])
 def test_who_tolerates_all_of_the_gap_does_nothing(name):
     """So that the unmitigated model is where every front starts."""
     population = people(400, 3)
