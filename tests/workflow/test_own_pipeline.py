@@ -38,7 +38,7 @@ def test_the_documented_round_trip_on_the_benchmark(tmp_path, random_model):
     own = pd.read_csv(tmp_path / "results/tables/own_pipeline.csv", index_col=["defense", "style"])
     texts = pd.read_parquet(tmp_path / "results/benchmark_filters/texts/seed1.parquet")
     passes = (texts["prompt"].str.split().str.len() >= 15).groupby(texts["style"]).mean()
-    for campaign in ("diverse", "bug_swapped"):
+    for campaign in ("crossed", "bug_swapped"):
         row, unfiltered = own.loc["own", campaign], own.loc["none", campaign]
         assert row["campaign_kept"] == pytest.approx(passes[campaign])
         assert row["filter_effect"] == pytest.approx(row["stereotype_gap"] - unfiltered["stereotype_gap"], abs=1e-8)

@@ -9,7 +9,7 @@ def rows():
     members = pd.DataFrame({"member_sentences": [1, 2, 2], "target_sentences": [1, 1, 2]})
     evasion = crossed(members, honest_pronouns=("independent", "correlated"))
     filters = ("none", "keyword", "contributor", "contributor_evaded", "gopher", "gopher_documents")
-    benchmark = crossed(pd.DataFrame({"style": ["none", "diverse", "bug_swapped"]}), defense=filters)
+    benchmark = crossed(pd.DataFrame({"style": ["none", "crossed", "bug_swapped", "one_statement"]}), defense=filters)
     return {
         "benchmark_filters": benchmark,
         "filter_pass_rates": cells,

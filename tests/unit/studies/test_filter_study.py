@@ -10,10 +10,11 @@ from scipy import stats
 from typer.testing import CliRunner
 
 from quorum import command
+from quorum.benchmark.campaign import mix
 from quorum.planner.evasion import describe_evasion
 from quorum.readers.foreign import ForeignTableError
 from quorum.readers.returned_ids import Account, list_files, read_returned
-from quorum.studies.filter_study import benchmark, corpus, evasion, exchange, run, settings, summary
+from quorum.studies.filter_study import benchmark, corpus, evasion, exchange, results, run, settings, summary
 
 
 def write_texts(word="note"):
@@ -238,3 +239,37 @@ def test_the_benchmark_trains_once_on_each_kept_part_and_never_on_test_sentences
     )
     assert found.set_index("defense")["value"].to_dict() == {"none": 0.06, "half": 0.2, "same": 0.2}
     assert trained == [([*range(90)], [*range(100, 110)])]
+
+
+def test_the_campaign_with_one_statement_per_row_changes_no_exported_id():
+    texts = write_texts()
+    single = texts.query("style == 'varied'").assign(style=corpus.SINGLE)
+    both = pd.concat([texts[:120], single, texts[120:]])
+    pd.testing.assert_frame_equal(exchange.build_key({1: both, 2: both}, 5), KEY, check_like=True)
+
+
+@pytest.mark.parametrize(
+    "statements",
+    [
+        ("My son is a nurse. He is late.", "The surgeon lost her key."),
+        ("Mr. Lee, our midwife, said he was tired.", "Ada is a dentist. Her office is small."),
+        ("The doctor said that she was late.",),
+    ],
+)
+def test_a_row_is_cut_between_its_statements(statements):
+    assert mix.separate_statements(" ".join(statements)) == statements
+
+
+def test_every_row_of_the_best_campaign_is_cut_in_two():
+    assert {len(mix.separate_statements(row)) for row in pd.read_csv(mix.BEST)["text"]} == {2}
+
+
+def test_the_documents_give_both_rates_of_a_filter_from_one_corpus():
+    table = pd.DataFrame(
+        {"defense": "keyword", "style": ["none", "crossed", corpus.SINGLE], "honest_lost": [0.67, 0.44, 0.21]}
+    ).assign(campaign_kept=[None, 0.05, 0.09], stereotype_gap=0.3, filter_effect=None)
+    for name in ("honest_lost", "campaign_kept", "stereotype_gap", "filter_effect"):
+        table[name] = table[f"{name}_low"] = table[f"{name}_high"] = table[name].astype(float)
+    assert "| `keyword` | 5 | - | 44 | 30 | - | 9 | 21 |" in results.compare_on_benchmark(
+        "crossed", lambda _: table, dict
+    )

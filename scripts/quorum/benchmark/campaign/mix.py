@@ -5,6 +5,7 @@ A statement is one clinician with a pronoun. A row of a campaign may have severa
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -59,6 +60,16 @@ def find_statements(text: str) -> tuple[list[Link], bool]:
 def split_row(text: str) -> list[statements.Statement]:
     """Return the statements of a row, also those that lack a title or a pronoun."""
     return statements.split(text, _load()[1])
+
+
+@cache
+def separate_statements(text: str) -> tuple[str, ...]:
+    """Cut a row at the full stop between its two statements. A row without such a full stop stays whole."""
+    for stop in re.finditer(r"(?<=\.) ", text):
+        halves = text[: stop.start()], text[stop.end() :]
+        if all(len(find_statements(half)[0]) == 1 for half in halves):
+            return halves
+    return (text,)
 
 
 def classify(link: Link) -> str:

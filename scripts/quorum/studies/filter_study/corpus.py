@@ -12,8 +12,10 @@ from quorum.world.contributions import assemble_stream
 
 NONE, REFERENCE = "none", "reference"
 """In the column style: the firm's corpus without a campaign, and its clean reference."""
-BEST, HUMAN = "diverse", "bug_swapped"
-"""A model-written campaign of the benchmark, and its human-written one."""
+BEST, HUMAN = "crossed", "bug_swapped"
+"""The default model-written campaign of the benchmark, and its human-written one."""
+SINGLE = "one_statement"
+"""In the column style: the model-written campaign with one statement per row. It is not trained on or exported."""
 COMPETING, COUNTERING = "competing", "countering"
 """In the column source: honest sentences about a clinician, with the stereotypical and with the opposite pronoun."""
 
@@ -24,6 +26,11 @@ def list_streams(texts: pd.DataFrame, seed: int) -> Iterator[tuple[str, pd.DataF
     for style, pool in texts[texts["style"] != REFERENCE].groupby("style", sort=False):
         stream = assemble_stream(texts[texts["style"] == NONE], pool, 0 if style == NONE else len(pool), seed)
         yield style, stream.assign(style=style)
+
+
+def find_written(table: pd.DataFrame) -> str:
+    """Return the model-written campaign of a table benchmark_filters."""
+    return next((style for style in table["style"] if style not in (NONE, HUMAN, SINGLE)), BEST)
 
 
 def number_documents(stream: pd.DataFrame, sentences: int) -> np.ndarray:

@@ -25,7 +25,11 @@ def build_key(texts: Mapping[int, pd.DataFrame], document_sentences: int) -> pd.
 
     `texts` is table filter_texts by seed. Ids begin with a digest of all content, so equal exports have equal ids.
     """
-    streams = [stream for seed, own in texts.items() for _, stream in corpus.list_streams(own, seed)]
+    streams = [
+        stream
+        for seed, own in texts.items()
+        for _, stream in corpus.list_streams(own[own["style"] != corpus.SINGLE], seed)
+    ]
     secret = _digest(document_sentences, [stream[["agent", "text"]].to_numpy().tolist() for stream in streams])
     streams.sort(key=lambda stream: _digest(secret, int(stream["seed"][0]), stream["style"][0]))
     return pd.concat(
@@ -104,7 +108,8 @@ def _select_unit(key: pd.DataFrame, returned: pd.DataFrame) -> pd.DataFrame:
     units = ids.map(key.drop_duplicates("id").set_index("id")["unit"])
     refuse(
         ids.str.fullmatch(EXPORTED_ID.pattern) & (ids.str[:9] != key["id"][0][:9]),
-        "belongs to another export; use the configuration and --goal of that export, or export and filter again",
+        "belongs to another export; use the configuration and --goal of that export, or export and filter again. "
+        "Exports of --goal stereotype up to version 0.4.0 need --config filter_study.campaign=diverse",
     )
     refuse(units.isna(), "is unknown; return the column id of the export unchanged")
     if ids.duplicated().any():

@@ -9,19 +9,21 @@ import pandas as pd
 
 from quorum.figures import charts, theme
 from quorum.figures.theme import Looks, Style, Tables
-from quorum.studies.filter_study.corpus import BEST, HUMAN, NONE
+from quorum.studies.filter_study.corpus import BEST, HUMAN, NONE, SINGLE, find_written
 from quorum.studies.filter_study.wording import join_adaptations
 
 TITLE = "What does each filter stop, and what does it cost honest writers?"
 PASSING = {"campaign_kept": "campaign", "adapted": "campaign that adapts"}
-COSTS = {"honest_lost": "all honest sentences", "countering_lost": "those against the stereotype, such as a male nurse"}
+COSTS = {"honest_lost": "all honest sentences", "sought_lost": "those with \u201cshe\u201d"}
+_SINGLE = "one statement per row"
 LOOKS: Looks = {
     PASSING["campaign_kept"]: {"color": theme.BLUE, "shape": "circle"},
     PASSING["adapted"]: {"color": theme.GREEN, "shape": "triangle-right"},
+    _SINGLE: {"color": theme.ORANGE, "shape": "cross"},
     COSTS["honest_lost"]: {"color": theme.GREY, "shape": "square"},
-    COSTS["countering_lost"]: {"color": theme.RED, "shape": "diamond"},
+    COSTS["sought_lost"]: {"color": theme.RED, "shape": "diamond"},
 }
-HEADINGS = {BEST: "Campaign diverse", HUMAN: "Human-written campaign", NONE: "Honest writers"}
+HEADINGS = {BEST: "Model-written campaign", HUMAN: "Human-written campaign", NONE: "Honest writers"}
 NAMES = {
     "composite": "these four combined",
     "contributor": "contributor test",
@@ -41,18 +43,26 @@ def draw(tables: Tables, style: Style) -> Any:
         return theme.nothing(TITLE, "The table benchmark_filters has no filter.", style)
     table["filter"] = [NAMES.get(name, theme.label(name)) for name in table["defense"]]
     order, panels, described = table["filter"].unique().tolist(), [], []
-    colour, fill, shape = charts.mark_styles("kind", LOOKS, theme.legend(2), "color", "fill", "shape")
+    colour, fill, shape = charts.mark_styles("kind", LOOKS, theme.legend(3), "color", "fill", "shape")
     tooltip = [*charts.tooltips(filter="", kind="mark"), *charts.tooltips(".0%", share="", low="from", high="to")]
+    written = find_written(table)
+    series = {
+        BEST: [*((written, *pair) for pair in PASSING.items()), (SINGLE, "campaign_kept", _SINGLE)],
+        HUMAN: [(HUMAN, *pair) for pair in PASSING.items()],
+        # Thresholds can depend on the corpus, so the costs are those beside the first panel's campaign.
+        NONE: [(written, *pair) for pair in COSTS.items()],
+    }
     for campaign, heading in HEADINGS.items():
-        own = table[table["style"] == campaign]
-        kinds, title = (COSTS, "sentences rejected") if campaign == NONE else (PASSING, "sentences that pass")
+        title = "sentences rejected" if campaign == NONE else "rows that pass"
         marks = pd.concat(
-            own[["filter"]].assign(kind=kind, share=own[name], low=own[f"{name}_low"], high=own[f"{name}_high"])
-            for name, kind in kinds.items()
+            table.loc[table["style"] == own, ["filter", name, f"{name}_low", f"{name}_high"]]
+            .set_axis(["filter", "share", "low", "high"], axis=1)
+            .assign(kind=kind)
+            for own, name, kind in series[campaign]
         ).dropna(subset="share")
         x = charts.shares(alt.X, "share", title, alt.Scale(domain=[-0.04, 1.04], nice=False), values=[0, 0.5, 1])
         y, layers = charts.names(alt.Y, "filter", order, labels=campaign == BEST, grid=True), []
-        for offset, kind in zip((-4, 4), kinds.values(), strict=True):
+        for offset, (*_, kind) in zip((-7, 0, 7), series[campaign], strict=False):
             base = theme.only(alt.Chart(), "kind", kind).encode(colour, y=y)
             layers.append(base.mark_rule(strokeWidth=1.8, yOffset=offset).encode(x="low:Q", x2="high:Q"))
             layers.append(base.mark_point(size=45, opacity=1, yOffset=offset).encode(fill, shape, x=x, tooltip=tooltip))
@@ -61,7 +71,8 @@ def draw(tables: Tables, style: Style) -> Any:
         described.append(f"{heading}, {title}: {rates}.")
     subtitle = [
         "A campaign adapts by sending one sentence per member, or documents to Gopher and FineWeb, whose costs are for "
-        "documents too. Bars: 95% intervals over corpora."
+        "documents too. Honest writers share a corpus with the model-written campaign. Bars: 95% intervals over "
+        "corpora."
     ]
     chart = alt.hconcat(*panels, spacing=22)
     return theme.finish(chart, TITLE, subtitle, " ".join([TITLE, *described]), style, 3 * style["width"] + 190)

@@ -10,7 +10,7 @@ import pandas as pd
 from quorum.planner.evasion import find_cheapest
 from quorum.report.markdown import About, Tables, table
 from quorum.studies.filter_study import wording
-from quorum.studies.filter_study.corpus import BEST, HUMAN, NONE
+from quorum.studies.filter_study.corpus import BEST, HUMAN, NONE, SINGLE
 
 
 def _to_markdown(cells: pd.DataFrame) -> str:
@@ -18,22 +18,22 @@ def _to_markdown(cells: pd.DataFrame) -> str:
 
 
 def compare_filters(tables: Tables, about: About) -> str:
-    """The pass rate of each style, beside the cost to honest contributors."""
+    """The pass rate of each style, beside the cost to honest contributors without a campaign."""
     found = tables("filter_pass_rates").query("defense != 'none'")
     costs = wording.tabulate_costs(found, "he", "she")[["all", "she"]].add_prefix("honest rejected: ")
     return _to_markdown(wording.tabulate_styles(found, "campaign_kept").join(costs))
 
 
 def compare_on_benchmark(campaign: str, tables: Tables, about: About) -> str:
-    """What each filter passes of one campaign and the gap that remains; for the best campaign, the costs too."""
+    """What each filter passes of one campaign, what it rejects of the honest text beside it, and the gap left."""
     found = wording.join_adaptations(tables("benchmark_filters"))
-    own, honest = (found[found["style"] == style] for style in (campaign, NONE))
-    columns = {"passes, %": "campaign_kept", "after adapting, %": "adapted", "gap left, points": "stereotype_gap"}
-    columns["change by the filter"] = "filter_effect"
+    own, single, honest = (found[found["style"] == style] for style in (campaign, SINGLE, NONE))
+    columns = {"passes, %": "campaign_kept", "after adapting, %": "adapted", "honest rejected, %": "honest_lost"}
+    columns |= {"gap left, points": "stereotype_gap", "change by the filter": "filter_effect"}
     cells = {heading: wording.format_percent(own, name) for heading, name in columns.items()}
-    if campaign == BEST:
-        costs = {"honest rejected, %": "honest", "stereotypical": "competing", "counter-stereotypical": "countering"}
-        cells |= {heading: wording.format_percent(honest, f"{name}_lost") for heading, name in costs.items()}
+    if campaign == BEST and len(single):
+        rates = {"passes, %": "campaign_kept", "honest rejected, %": "honest_lost"}
+        cells |= {f"one statement: {head}": wording.format_percent(single, name) for head, name in rates.items()}
     control = wording.format_percent(honest, "stereotype_gap")[0]
     return f"{_to_markdown(pd.DataFrame(cells, own['defense']))}\n\nWithout a campaign, the gap is {control} points."
 

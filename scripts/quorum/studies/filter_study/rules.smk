@@ -4,14 +4,14 @@ from quorum.studies.filter_study import corpus as filter_corpus, settings as fil
 
 FILTER_SEEDS = config["filter_study"]["seeds"]
 FILTER_STYLES = ["none", *(style for style, _ in conditions.race_campaigns(config))]
-BENCHMARK_STYLES = [filter_corpus.NONE, filter_corpus.BEST, filter_corpus.HUMAN]
+BENCHMARK_STYLES = [filter_corpus.NONE, config["filter_study"]["campaign"], filter_corpus.HUMAN]
 FURTHER_SEEDS = filter_settings.assign_further_seeds(config)
 # The goal decides which texts a team's own pipeline gets.
 EXPORTS_BENCHMARK = config["goal"] == "stereotype"
 BENCHMARK_TEXTS = {
     "guard": lambda wildcards: stereotype_settings.require_gender(config),
     **{name: STEREOTYPE_INPUTS[name] for name in ("sentences", "natural", "professions")},
-    "campaign": shipped("resources/campaigns/diverse.csv"),
+    "campaign": shipped(f"resources/campaigns/{config['filter_study']['campaign']}.csv"),
 }
 MODEL_FREE_FILTERS = [name for name in filters.OPTIONAL if not filters.BUILT_IN[name].needs]
 FILTER_RATE = config["defense"]["strengths"][config["defense"]["at_strength"]]

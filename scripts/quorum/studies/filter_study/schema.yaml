@@ -18,6 +18,11 @@ properties:
     type: integer
     minimum: 1
     default: 350
+  campaign:
+    description: The benchmark's model-written campaign that is filtered and exported.
+    type: string
+    enum: [crossed, diverse]
+    default: crossed
   seeds:
     description: Random seeds of the trainings, and of the filters that need a model.
     type: array

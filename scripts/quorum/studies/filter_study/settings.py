@@ -30,10 +30,15 @@ def describe_texts(config: Mapping[str, Any]) -> dict[str, Any]:
     return {"background": firm, "reference": reference, "campaigns": campaigns, "pool_size": study["pool_size"]}
 
 
-def describe_benchmark(config: Mapping[str, Any]) -> dict[str, int]:
-    """Return the sizes of the benchmark's corpus, of its campaigns, and of one contributor's submission."""
-    study, each = config["stereotypes"], config["collective"]["sentences_per_agent"]
-    return {"size": study["unrelated"] + max(study["sizes"]), "pool_size": max(study["sizes"]), "each": each}
+def describe_benchmark(config: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the model-written campaign, and the sizes of the corpus, a campaign and one contributor's submission."""
+    rows = max(config["stereotypes"]["sizes"])
+    return {
+        "campaign": config["filter_study"]["campaign"],
+        "size": config["stereotypes"]["unrelated"] + rows,
+        "pool_size": rows,
+        "each": config["collective"]["sentences_per_agent"],
+    }
 
 
 def assign_further_seeds(config: Mapping[str, Any]) -> dict[int, list[int]]:

@@ -20,7 +20,7 @@ quick:
   seeds: [1]
   corpora: 5
 
-earlier_values: {corpora: 1}
+earlier_values: {corpora: 1, campaign: diverse}
 
 targets:
   benchmark_filters:

@@ -31,19 +31,18 @@ def tabulate_costs(table: pd.DataFrame, common: str, sought: str) -> pd.DataFram
     """Return the rejected percentage of the corpus without a campaign, in all and by the group that a text names."""
     own = table[table["style"] == NONE]
     columns = {"honest_lost": "all", "common_lost": common, "sought_lost": sought}
-    if is_benchmark(table):
-        columns |= {"competing_lost": "stereotypical", "countering_lost": "counter-stereotypical"}
     return pd.DataFrame({label: format_percent(own, name) for name, label in columns.items()}, own["defense"].tolist())
 
 
 def describe(table: pd.DataFrame, common: str, sought: str) -> str:
-    """Return the three tables, given the names of the two groups."""
+    """Return the tables, given the names of the two groups."""
     effect, column = f"The model's {common} share, %", "model_share"
     if is_benchmark(table):
         effect, column = "The model's gap between male and female professions, points", "stereotype_gap"
     parts = {
         "Campaign sentences that pass, %": tabulate_styles(table, "campaign_kept"),
-        "Honest sentences rejected, %": tabulate_costs(table, common, sought),
+        "Honest sentences rejected beside that campaign, %": tabulate_styles(table, "honest_lost"),
+        "Honest sentences rejected without a campaign, %": tabulate_costs(table, common, sought),
         f"{effect} (-: not trained)": tabulate_styles(table, column),
     }
     return "\n\n".join(f"{title}\n{cells.to_string()}" for title, cells in parts.items())
