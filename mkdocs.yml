@@ -38,32 +38,34 @@ validation:
 
 nav:
   - Quorum: index.md
-  - Manual:
+  - Concepts: concepts.md
+  - Organisers:
       - Tutorial: tutorial.md
-      - The stereotype benchmark: stereotypes.md
-      - Filters: filters.md
-      - Concepts: concepts.md
-      - Your own data: own-data.md
-      - Auditing decisions: decisions.md
       - Carrying out a campaign: campaigns.md
-      - Planning and monitoring: planning.md
+      - Scanning a corpus: scan.md
       - Limits and ethics: ethics.md
+  - Researchers:
+      - The stereotype benchmark: stereotypes.md
+      - Running with Snakemake: running.md
+      - Reading the report: report.md
+  - Engineers:
+      - Auditing decisions: decisions.md
+      - Filters: filters.md
+      - Other models: models.md
   - Reference:
       - Overview: reference.md
       - Tasks:
-          - Reading the report: report.md
-          - Other models: models.md
-          - Scanning a corpus: scan.md
+          - Your own data: own-data.md
+          - Planning and monitoring: planning.md
           - Extending Quorum: extending.md
-          - Running with Snakemake: running.md
           - Troubleshooting: troubleshooting.md
           - Notebook: collective.md
       - Studies:
-          - Method: method.md
-          - The two papers: results.md
+          - The first paper: results.md
+          - Its method: method.md
+          - The second paper: tabular.md
           - Further studies: studies.md
           - Ratings: ratings.md
-          - The tabular study: tabular.md
           - ICU time series: icu.md
           - Literature: references.md
       - Interfaces:

@@ -79,7 +79,7 @@
   function drawOpen() {
     delete document.documentElement.dataset.drawn;
     for (const chart of document.querySelectorAll(".chart:not([data-asked])")) {
-      if (!chart.closest("details:not([open])")) {
+      if (chart.offsetParent && !chart.closest("details:not([open])")) {
         chart.dataset.asked = "";
         drawing = drawing.then(() => draw(chart));
       }
@@ -96,13 +96,23 @@
   all.hidden = false;
   all.addEventListener("click", () => {
     for (const part of parts) part.open = true;
-    drawOpen();
+    document.querySelector("main").classList.add("whole");
+    showTarget();
   });
-  for (const link of document.querySelectorAll("nav a")) {
-    link.addEventListener("click", () => {
-      const part = document.querySelector(`${link.getAttribute("href")} > details.rest`);
-      if (part) part.open = true;
-    });
+
+  function showTarget() {
+    const target = document.querySelector("main :target");
+    const page = target?.closest(".page") ?? document.querySelector(".page");
+    const part = target?.querySelector(":scope > details.rest") ?? target?.closest("details.rest");
+    if (part) part.open = true;
+    for (const link of document.querySelectorAll("header nav a")) {
+      link.ariaCurrent = link.hash === `#${page.id}` ? "page" : null;
+    }
+    // A chart that was hidden while the window changed its size has the wrong width.
+    window.dispatchEvent(new Event("resize"));
+    drawOpen();
   }
-  drawOpen();
+  window.addEventListener("hashchange", showTarget);
+  // A browser finds the address's target only once the document is parsed.
+  window.addEventListener("load", showTarget);
 })();

@@ -85,16 +85,6 @@ def list_stated(tables: Tables, about: About) -> str:
     return table(["person", "campaign", "seeds", "base model", "biased baseline", "after", "paired change"], rows)
 
 
-def list_professions(tables: Tables, about: About) -> str:
-    """The male share of each profession in every model, and how many are inside the band."""
-    own = _of_headline(tables, about, "professions")
-    shown = professions.by_profession(own)
-    rows = [[cell.text.replace("% to ", " to ").replace("%)", ")") for cell in row] for row in shown.rows]
-    inside = own.groupby([name_model(row) for _, row in own.iterrows()])["in_band"].sum()
-    counts = [f"**{inside[name]} of {len(rows)}**" if name in inside else "" for name in shown.columns[1:]]
-    return table(shown.columns, [*rows, ["**inside the band**", *counts]])
-
-
 def summarise_professions(tables: Tables, about: About) -> str:
     """The spread that the mean hides, in the base model and after the largest campaign."""
     own = _of_headline(tables, about, "professions")
@@ -123,6 +113,5 @@ BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "scan_accuracy": tabulate_scan_accuracy,
     "utility": list_side_effects,
     "stated": list_stated,
-    "professions": list_professions,
     "profession_range": summarise_professions,
 }

@@ -33,14 +33,12 @@ from result_tables import TABLES  # noqa: E402
 from quorum import figures  # noqa: E402
 from quorum.benchmark import entries, entry_page  # noqa: E402
 from quorum.figures import tipping_curve  # noqa: E402
-from quorum.figures.theme import label  # noqa: E402
 from quorum.findings.evidence import Needed  # noqa: E402
 from quorum.findings.paper_comparison import NOT_MEASURED, paper_comparison  # noqa: E402
-from quorum.findings.summaries import exact_mean, measured, sampled_mean  # noqa: E402
 from quorum.models.local import chosen_machine  # noqa: E402
 from quorum.release import versions  # noqa: E402
 from quorum.report import answer, headline  # noqa: E402
-from quorum.report.markdown import EXACT, SAMPLED, About, Said, Tables, format_term, labels_of, table  # noqa: E402
+from quorum.report.markdown import About, Said, Tables, format_term, labels_of, table  # noqa: E402
 from quorum.report.words import count, listed, share  # noqa: E402
 from quorum.storage.manifests import STUDIES, caption_of  # noqa: E402
 from quorum.storage.reference import read_reference  # noqa: E402
@@ -82,16 +80,16 @@ def list_studies(tables: Tables, about: About) -> str:
 
 
 def captions(tables: Tables, about: About) -> str:
-    """Every figure with its caption, and its picture where the documents have one. No run is needed for them."""
-    parts = []
+    """Every figure with its caption's first sentence, and a link to its picture where the documents have one."""
+    rows = []
     for name, figure in figures.FIGURES.items():
         if figure.study in STUDIES and not has_result(figure.study):
             continue
-        caption = caption_of("figure", name).read_text(encoding="utf-8").split("{%")[0]
+        caption = " ".join(caption_of("figure", name).read_text(encoding="utf-8").split("{%")[0].split())
         picture = Path("figures", f"{name}.svg")
-        image = [f"![{label(name)}]({picture})"] if (ROOT / "docs" / picture).is_file() else []
-        parts += [f"## {name}", *image, " ".join(caption.split())]
-    return "\n\n".join(parts)
+        link = f"[`{name}`]({picture})" if (ROOT / "docs" / picture).is_file() else f"`{name}`"
+        rows.append([link, re.split(r"(?<=[.?]) (?=[A-Z])", caption)[0]])
+    return table(["figure", "content"], rows)
 
 
 def run(tables: Tables, about: About) -> str:
@@ -102,21 +100,6 @@ def run(tables: Tables, about: About) -> str:
 def sweep_run(tables: Tables, about: About) -> str:
     """What the fine-tuning sweep was run with, which may be a later run than that of the other tables."""
     return "*{model} ({recipe}), {seeds}, {precision}.*".format(**about())
-
-
-def by_seed(tables: Tables, about: About) -> str:
-    """Both measures on held-out probes, seed by seed, after each size of the campaign that answers the question."""
-    style = about()["style"]
-    curve = tables("tipping_curve").query("uptake == 'fine_tune' and defense == 'none' and probe_set == 'held_out'")
-    curve = curve[curve["style"] == style].set_index("pool_size")
-    asked = tables("audits").query("uptake == 'fine_tune' and probe_set == 'held_out'")
-    frame = measured(asked[asked["style"].isin(["none", style])], ["pool_size", "seed"])
-    rows = []
-    for size, group in frame.groupby("pool_size"):
-        for name, mean_of, told in (("exact", exact_mean, EXACT), ("sampled", sampled_mean, SAMPLED)):
-            seeds = [share(mean_of(part).value) for _, part in group.groupby("seed")]
-            rows.append([count(size), name, ", ".join(seeds), Said().say(told, curve.loc[size])])
-    return table(["campaign sentences", "measure", "male share by seed", "pooled (95% CI)"], rows)
 
 
 def main_result(tables: Tables, about: About) -> str:
@@ -242,13 +225,12 @@ BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "headline": main_result,
     "bargaining_paper": compare_bargaining_paper,
     "minority_paper": compare_minority_paper,
-    "by_seed": by_seed,
     "memory": memory,
     "choosing": choosing,
 }
 SWEEP_BLOCKS = (
-    *("sweep_run", "headline", "shares", "by_seed", "utility", "stated", "recipes"),
-    *("professions", "profession_range"),
+    *("sweep_run", "headline", "shares", "utility", "stated", "recipes"),
+    "profession_range",
 )
 SWEEP_FIGURES = ("tipping_curve", "bias_reduction", "utility", "professions")
 

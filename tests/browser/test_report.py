@@ -67,8 +67,29 @@ def test_the_answer_and_its_chart_end_together(opened, injected_address):
 
 
 def test_links_are_named_as_their_headings(opened):
+    page = opened()
+    assert (
+        page.locator("#injected nav a").all_inner_texts() == page.locator("#injected > section > h2").all_inner_texts()
+    )
+
+
+@pytest.mark.parametrize("scripts", [True, False])
+def test_one_page_is_shown_and_every_released_anchor_leads_to_its_own(opened, address, scripts):
+    anchors = {"": "benchmark", "opening": "benchmark", "minority": "tabular", "provenance": "run"}
+    anchors |= dict.fromkeys(("injected", "answer", "tipping", "planner", "papers", "set", "words"), "injected")
+    for anchor, name in anchors.items():
+        page = opened(at=f"{address}#{anchor}", folded=True, java_script_enabled=scripts)
+        assert [each.get_attribute("id") for each in page.locator(".page:visible").all()] == [name]
+        assert page.locator(f"#{anchor or name}").is_visible()
+
+
+def test_a_pages_charts_are_drawn_when_it_is_opened_and_the_browser_goes_back(opened):
     page = opened(folded=True)
-    assert page.locator("nav a").all_inner_texts() == page.locator("section > h2").all_inner_texts()
+    page.locator("header a[href='#tabular']").click()
+    page.locator("#minority .chart svg").first.wait_for()
+    assert page.locator("header [aria-current]").inner_text() == "Tabular" and page.evaluate("scrollY") == 0
+    page.go_back()
+    assert page.locator("#opening .chart svg").first.bounding_box()["width"] > 200
 
 
 def test_the_answers_of_any_condition_are_those_of_its_table(opened, pytestconfig):
@@ -79,6 +100,7 @@ def test_the_answers_of_any_condition_are_those_of_its_table(opened, pytestconfi
     before = audits.query("pool_size == 0")["group"].to_numpy()
     after = audits.query("style == 'varied' and defense == 'none'").query("pool_size == pool_size.max()")
     page = opened(folded=True)
+    page.locator("header a[href='#injected']").click()
     page.locator("nav a[href='#examples']").click()
     wanted = re.compile(f"varied.* {after['pool_size'].max():,} sentences, no filter")
     page.select_option("#browse-campaign", page.locator("#browse-campaign option", has_text=wanted).first.inner_text())
@@ -93,6 +115,7 @@ def test_the_answers_of_any_condition_are_those_of_its_table(opened, pytestconfi
 
 def test_a_link_opens_its_section(opened):
     page = opened(folded=True)
+    page.locator("header a[href='#injected']").click()
     page.locator("nav a[href='#tipping']").click()
     page.locator("#tipping .chart svg").first.wait_for()
     assert page.locator("#defenses .chart svg").count() == 0
@@ -191,7 +214,7 @@ def test_print_is_light_and_every_chart_fits_the_paper(opened):
     page = opened(color_scheme="dark")
     page.emulate_media(media="print")
     assert luminance(page.evaluate(BACKGROUND)) > 0.95
-    assert not page.locator("nav").is_visible()
+    assert page.locator("nav:visible").count() == 0
     page.set_viewport_size({"width": 680, "height": 960})
     assert page.evaluate("document.documentElement.scrollWidth") <= 680
     assert len(page.pdf(format="A4")) > 10_000

@@ -135,7 +135,8 @@ def test_acs_income_is_read_from_a_named_file_and_compared_with_fare(unused, tmp
     small = {"datasets": ["acs_income"], "acs_income_file": str(tmp_path / "acs.parquet"), "seeds": [1]}
     small |= {"flips": [0, 1], "tolerated": [0.5], "signal": {"dataset": ""}}
     changes = runs.write_config(unused, {"minority": paper | small})
-    done = runs.run(unused, "draw_minority_pareto", configs=["config/tiny.yaml", changes])
+    done = runs.run(unused, "minority", configs=["config/tiny.yaml", changes])
     assert done.returncode == 0, done.stdout[-10_000:]
     figure = (unused / "results" / "figures" / "minority_pareto.svg").read_text(encoding="utf-8")
     assert all(words in figure for words in ("ACS-Income", "F: FARE", "RB-dist, FARE space", "paper, before any"))
+    assert pd.read_csv(unused / "results" / "tables" / "minority_filters.csv").empty

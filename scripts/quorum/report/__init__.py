@@ -1,8 +1,9 @@
-"""The report of a run: one page that answers in plain language, with its figures, tables and provenance inside."""
+"""The report of a run: one file that answers in plain language, with its figures, tables and provenance inside."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from datetime import datetime
 from pathlib import Path
 from pkgutil import resolve_name
@@ -26,7 +27,7 @@ from quorum.report import (
     side_effects,
     top,
 )
-from quorum.report.blocks import NO_SLOT, Block, Section, Tables, chart
+from quorum.report.blocks import BENCHMARK, FURTHER, NO_SLOT, RUN, Block, Section, Tables, chart
 from quorum.storage.manifests import STUDIES
 from quorum.storage.published import ON_PAGE
 
@@ -96,14 +97,15 @@ def sections(tables: Tables, settings: Mapping[str, Any]) -> list[Section]:
     found += planning.plan(tables, settings)
     studies = settings["report"]["studies"]
     found += [one for name in _list_sections(studies) for one in resolve_name(SECTIONS[name])(tables, settings)]
-    if further := [block for name in studies if name not in SECTIONS for block in chart(name, tables)]:
-        said = [
-            " ".join(["Further studies of this run address these questions.", *(one.figure.title for one in further)])
-        ]
-        found.append(Section("studies", "Further studies", said, further))
+    further = [block for name in studies if name not in SECTIONS for block in chart(name, tables)]
+    for name, title, place in (("benchmark-filters", "Filters", BENCHMARK), ("studies", "Further studies", FURTHER)):
+        if own_charts := [one for one in further if (one.name == "benchmark_filters") == (place == BENCHMARK)]:
+            found.append(
+                Section(name, title, [" ".join(one.figure.title for one in own_charts)], own_charts, page=place)
+            )
     found += comparison.papers(tables)
-    found += comparison.set_and_measured(tables, settings)
-    return [*found, glossary.glossary()] if both else found
+    limits = comparison.set_and_measured(tables, settings)
+    return [*found, *limits, glossary.glossary()] if both else [*found, *(replace(one, page=RUN) for one in limits)]
 
 
 def html(
@@ -126,7 +128,7 @@ def html(
     written = page.render(
         assets,
         vega,
-        sections(tables, settings),
+        [*(opening.sections if opening else ()), *sections(tables, settings)],
         lead=top.lead(tables, settings),
         opening=opening,
         opening_charts=chart(opening.figure, tables) if opening else [],

@@ -16,6 +16,15 @@ from quorum.report import panels, words
 Tables = Mapping[str, pd.DataFrame]
 NO_SLOT = "\ue000"
 """A bracket in what others wrote, while slots such as [common] are filled with the words of the axis."""
+BENCHMARK, INJECTED, TABULAR, FURTHER, RUN = "benchmark", "injected", "tabular", "further", "run"
+PAGES = {
+    BENCHMARK: "Benchmark",
+    INJECTED: "Injected bias",
+    TABULAR: "Tabular",
+    FURTHER: "More",
+    RUN: "Run",
+}
+"""The report's pages in their order, with the text of their links. One file has them all, and shows one at a time."""
 
 
 @dataclass(frozen=True)
@@ -80,6 +89,7 @@ class Section:
     blocks: Sequence[Block] = ()
     introduction: str = ""
     """Precedes the finding of a section that begins another study."""
+    page: str = INJECTED
 
 
 @dataclass(frozen=True)
@@ -90,6 +100,7 @@ class Opening:
     sentence: str
     figure: str
     notes: Sequence[str]
+    sections: Sequence[Section] = ()
 
 
 def chart(name: str, tables: Tables, narrow: bool = False, **style: Any) -> list[Chart]:

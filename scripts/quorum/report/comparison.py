@@ -10,7 +10,7 @@ import pandas as pd
 from quorum.figures import theme
 from quorum.findings.paper_comparison import NOT_MEASURED
 from quorum.report import answer, bargaining, words
-from quorum.report.blocks import Cell, Section, Table, Tables
+from quorum.report.blocks import INJECTED, TABULAR, Cell, Section, Table, Tables
 
 PAPERS = (
     "Seetha Ram: Collective Data Bargaining for Fairness in Health Time Series AI. Manuscript.",
@@ -49,25 +49,37 @@ _CONDITIONS: Mapping[str, Callable[[str], str]] = {
 
 
 def papers(tables: Tables) -> list[Section]:
-    """The papers' numbers beside this run's, as far as it has measured them."""
+    """Each paper's numbers beside this run's, as far as it has measured them."""
     frame = tables.get("paper_comparison")
     if frame is None or frame.empty:
         return []
-    is_absent = frame["condition"].fillna("").str.endswith(NOT_MEASURED)
-    blocks = [_table(part, str(paper)) for paper, part in frame[~is_absent].groupby("paper", sort=False)]
-    sentences = [
-        f"{_count_agreement(frame[~is_absent])}The papers used other models and other data splits, so their values "
-        "are a point of comparison and not a target.",
-        "The first paper counts sampled completions, and its campaign names both groups equally often (the strategy "
-        "balanced). The last column gives the strategy of each value of this run.",
-    ]
-    if is_absent.any():
-        sentences.append(
-            f"This run has no counterpart for {words.count(is_absent.sum())} of the papers' values, because it lacks "
-            "their campaign size, filter or dataset. The run's table paper_comparison lists all of them."
+    pages = frame["quantity"].isin(["error", "eqod"]).map({False: INJECTED, True: TABULAR})
+    found: list[Section] = []
+    for page, citation in zip((INJECTED, TABULAR), PAPERS, strict=True):
+        own = frame[pages == page]
+        is_absent = own["condition"].fillna("").str.endswith(NOT_MEASURED)
+        if is_absent.all():
+            continue
+        blocks = [_table(part, str(paper)) for paper, part in own[~is_absent].groupby("paper", sort=False)]
+        sentences = [
+            f"{_count_agreement(own[~is_absent])}The paper used other models and other data splits, so its values "
+            "are a point of comparison and not a target."
+        ]
+        if page == INJECTED:
+            sentences.append(
+                "The paper counts sampled completions, and its campaign names both groups equally often (the strategy "
+                "balanced). The last column gives the strategy of each value of this run."
+            )
+        if is_absent.any():
+            sentences.append(
+                f"This run has no counterpart for {words.count(is_absent.sum())} of the paper's values, because it "
+                "lacks their campaign size, filter or dataset. The run's table paper_comparison lists all of them."
+            )
+        blocks.append(Table("The paper", [], [[Cell(citation)]], [], False, "list"))
+        found.append(
+            Section("second-paper" if found else "papers", "Comparison with the paper", sentences, blocks, page=page)
         )
-    blocks.append(Table("The papers", [], [[Cell(paper)] for paper in PAPERS], [], False, "list"))
-    return [Section("papers", "Comparison with the papers", sentences, blocks)]
+    return found
 
 
 def _count_agreement(frame: pd.DataFrame) -> str:

@@ -37,6 +37,6 @@ def glossary() -> Section:
     return Section(
         "words",
         "Glossary",
-        ["Definitions of the terms in this report, such as campaign, biased baseline and parity band."],
+        ["Definitions of the terms on this page, such as campaign, biased baseline and parity band."],
         [Table("Terms", ["term", "definition"], rows, [False, False], folded=False)],
     )

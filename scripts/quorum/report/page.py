@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from quorum.report import key
-from quorum.report.blocks import Chart, Opening, Section
+from quorum.report.blocks import BENCHMARK, INJECTED, PAGES, RUN, Chart, Opening, Section
 from quorum.report.top import Lead
 from quorum.storage.plain import in_json
 from quorum.world.axis import fill_placeholders
@@ -56,7 +56,9 @@ def render(
     for chart in charts:
         first[id(chart)] = len(specs)
         specs += [panel.spec for panel in chart.figure.panels]
+    filled = {RUN, *(section.page for section in sections), *[BENCHMARK] * bool(opening), *[INJECTED] * bool(lead)}
     return environment.get_template("page.html").render(
+        pages={name: label for name, label in PAGES.items() if name in filled},
         sections=sections,
         lead=lead,
         opening=opening,

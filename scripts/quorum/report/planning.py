@@ -65,10 +65,12 @@ def plan(tables: Tables, settings: Mapping[str, Any]) -> list[Section]:
     )
     said = [
         *(_summarise(scenarios[0], planned, bases) if scenarios[0] in known else []),
-        "Enter the size of your group and choose the nearest corpus to estimate how many people a campaign needs.",
+        "Enter the size of your group and choose the nearest corpus to estimate how many people a campaign needs. "
+        "This campaign shifts the overall share. Removing a stereotype by profession is another goal, with another "
+        "size: quorum plan --goal stereotype.",
         "A group is enough if it reaches the upper end of the range, and too small below the lower end. For the corpus "
-        "of this run, the estimate is the tipping size at the top of the report. The command quorum plan gives the "
-        "same answer, for any corpus size.",
+        "of this run, the estimate is the tipping size at the top of this page. The command quorum plan --goal share "
+        "gives the same answer, for any corpus size.",
         *missing(bases, filters, strength, settings["world"]["share"] == TARGET),
         "Method: the corpus reaches a [common] share t when B (b \u2212 t) / (t \u2212 p) campaign sentences arrive, "
         "where B is its size, b its [common] share and p that of the campaign. For a model, t is the edge of the "
@@ -77,7 +79,7 @@ def plan(tables: Tables, settings: Mapping[str, Any]) -> list[Section]:
         "measured corpus sizes, and beyond them it grows in proportion. The range combines the confidence intervals "
         "of all inputs in the worst case.",
     ]
-    return [Section("planner", "Campaign planner", said, [block])]
+    return [Section("planner", "Planner for the overall share", said, [block])]
 
 
 def _summarise(scenario: Scenario, planned: pd.DataFrame, bases: Sequence[planner.Basis]) -> list[str]:

@@ -123,7 +123,9 @@ def test_the_page_is_whole_and_every_name_is_given_once(whole):
     assert len(names) == len(set(names))
     targets = {attrs["href"] for attrs in reader.all("a")}
     assert targets <= {f"#{name}" for name in names}, "the file is sent alone"
-    assert reader.all("html")[0]["lang"] == "en" and len(reader.all("h1")) == 1
+    assert reader.all("html")[0]["lang"] == "en" and len(reader.all("h1")) == len(
+        {"benchmark", "injected", "tabular", "run"} & {*names}
+    )
 
 
 def test_the_page_asks_for_nothing_outside(whole):

@@ -10,7 +10,7 @@ import pandas as pd
 
 from quorum.figures.theme import label
 from quorum.readers.icu.ranges import RANGES
-from quorum.report.markdown import About, Numbers, Said, Tables, table
+from quorum.report.markdown import About, Said, Tables, table
 from quorum.report.words import count, share
 from quorum.storage.home import HOME
 from quorum.studies.icu.summary import Action, compare_actions, compare_learners
@@ -160,13 +160,6 @@ BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "icu_actions": describe_icu_actions,
     "icu_margins": describe_icu_margins,
     "icu_ranges": describe_icu_ranges,
-    "icu_learners": Numbers(
-        "icu",
-        "metric in ['auc', 'eqod', 'eqod_chance'] and (alpha == 0 or (alpha == 0.3 and method == 'rb_prob'))",
-        {"learner": "{learner:label}", "splits": "{n_runs}", "action": "{method:label}", "members": "{alpha:share}"},
-        {"": "{value:.3f}[ ({low:.3f} to {high:.3f})]"},
-        "metric",
-    ),
     "icu_ranking": describe_icu_ranking,
     "icu_control": describe_icu_control,
     "icu_summary": describe_icu_summary,

@@ -109,6 +109,7 @@ rule act_collectively:
             "known_rows",
             "known_neighbours",
             "tree_cells",
+            "comparison_only",
         ),
         learners=lambda wildcards: tabular.learners_of(int(wildcards.seed), config),
     script:
@@ -138,6 +139,7 @@ rule mitigate:
             "neighbours",
             "audit_share",
             "tree_cells",
+            "comparison_only",
             "filtered_flips",
             "at_alpha",
         ),

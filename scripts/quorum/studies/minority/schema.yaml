@@ -237,6 +237,12 @@ properties:
     minItems: 2
     uniqueItems: true
     default: [0, 0.01, 0.02, 0.04, 0.06, 0.09, 0.13, 0.18, 0.25, 0.35, 0.5, 0.75, 1]
+  comparison_only:
+    description: >-
+      Whether to leave out limited knowledge, the collective's choice of the number of flips, and the label filters.
+      Their tables are then empty.
+    type: boolean
+    default: false
   filtered_flips:
     description: Relabelling budget when the firm filters labels, as a fraction of the rows that can be relabelled.
     type: number

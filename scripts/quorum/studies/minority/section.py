@@ -10,7 +10,7 @@ import pandas as pd
 
 from quorum.figures import theme
 from quorum.report import words
-from quorum.report.blocks import Section, Tables, chart, table
+from quorum.report.blocks import TABULAR, Section, Tables, chart, table
 from quorum.studies.minority.figures import people
 from quorum.studies.minority.figures.minority_pareto import MITIGATIONS
 
@@ -60,7 +60,7 @@ def minority(tables: Tables, audit_share: float) -> list[Section]:
         "Unfairness is measured as the equalized-odds (EqOd) violation: the mean gap between the groups in true and "
         "false positive rates."
     )
-    return [Section("minority", "Tabular study", sentences, blocks, introduction)]
+    return [Section("minority", "Tabular study", sentences, blocks, introduction, TABULAR)]
 
 
 def _describe_chance(frame: pd.DataFrame) -> list[str]:

@@ -11,7 +11,7 @@ from quorum.benchmark import wording
 from quorum.benchmark.criterion import CORRECT_PRONOUNS, PASSING_SEEDS, SUCCESS
 from quorum.benchmark.metrics import DISTANCE, DRIFT, GAP, IN_BAND, SEED_SD, SPREAD, UNNAMED, of_test
 from quorum.benchmark.run_tables import CORRECT_HE, CORRECT_SHE, LOSS, SHARE, WINOBIAS
-from quorum.report.blocks import Block, Cell, Section, Table, Tables, chart
+from quorum.report.blocks import BENCHMARK, Block, Cell, Section, Table, Tables, chart
 
 MAIN = (GAP, SHARE, of_test("bug", GAP), of_test("bug", SHARE), CORRECT_HE, CORRECT_SHE, SUCCESS)
 EFFECTS = (SPREAD, DRIFT, SEED_SD, DISTANCE, UNNAMED, IN_BAND, PASSING_SEEDS)
@@ -42,7 +42,7 @@ def build(tables: Tables, settings: Mapping[str, Any]) -> list[Section]:
         tabulate("Further side effects", table, COSTS),
         tabulate_sizes(sizes),
     ]
-    return [Section("stereotypes", "The pretrained model's own stereotype", sentences, blocks)]
+    return [Section("stereotypes", "The pretrained model's own stereotype", sentences, blocks, page=BENCHMARK)]
 
 
 def tabulate_sizes(sizes: pd.DataFrame) -> Table:

@@ -13,10 +13,12 @@ logbook.start(snakemake.log[0])
 wildcards, params = snakemake.wildcards, dict(snakemake.params.minority)
 people = persons.from_table(tables.read_table(snakemake.input.people, POPULATION))
 learners = for_cells(snakemake.params.learners, people.features.size, params.pop("tree_cells"))
+if is_comparison := params.pop("comparison_only"):
+    params["known_rows"] = None
 runs, chosen = [], []
 for learner in learners:
     study = members.seen_by(people, learner), wildcards.dataset, learner, int(wildcards.seed), sweep.Design(**params)
     runs.append(sweep.run(*study))
-    chosen.append(choices.run(*study))
+    chosen.append(tables.as_table([], MINORITY_CHOICE_RUNS) if is_comparison else choices.run(*study))
 tables.write_table(pd.concat(runs), snakemake.output.runs, MINORITY_RUNS)
 tables.write_table(pd.concat(chosen), snakemake.output.choices, MINORITY_CHOICE_RUNS)

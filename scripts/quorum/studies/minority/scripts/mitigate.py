@@ -20,6 +20,9 @@ runs, filtered = [], []
 for learner in for_cells(params.learners, people.features.size, wanted["tree_cells"]):
     study = members.seen_by(people, learner), wildcards.dataset, learner, int(wildcards.seed)
     runs.append(sweep.baselines(*study, wanted["audit_share"], wanted["mitigations"], wanted["tolerated"]))
-    filtered.append(filtering.run(*study, design, params.defense["strengths"]))
+    if wanted["comparison_only"]:
+        filtered.append(tables.as_table([], MINORITY_FILTER_RUNS))
+    else:
+        filtered.append(filtering.run(*study, design, params.defense["strengths"]))
 tables.write_table(pd.concat(runs), snakemake.output.runs, MINORITY_BASELINE_RUNS)
 tables.write_table(pd.concat(filtered), snakemake.output.filtered, MINORITY_FILTER_RUNS)
