@@ -31,7 +31,7 @@ import reference_results  # noqa: E402
 from result_tables import TABLES  # noqa: E402
 
 from quorum import figures  # noqa: E402
-from quorum.benchmark import entries, entry_page  # noqa: E402
+from quorum.benchmark import dilution_figure, entries, entry_page, variations  # noqa: E402
 from quorum.figures import tipping_curve  # noqa: E402
 from quorum.findings.evidence import Needed  # noqa: E402
 from quorum.findings.paper_comparison import NOT_MEASURED, paper_comparison  # noqa: E402
@@ -398,3 +398,4 @@ if __name__ == "__main__":
     # These pictures have the published seeds, whatever a run has.
     save("best_campaign", figures.draw("best_campaign", summarise_published()), {"axis": "gender"})
     save("score", entry_page.draw(entries.list_published()["crossed"]), {"axis": "gender"})
+    save("dilution", dilution_figure.draw(variations.tabulate()), {"axis": "gender"})

@@ -69,9 +69,9 @@ def summarise(shares: np.ndarray, prompts: pd.DataFrame) -> pd.DataFrame:
             for position in ("near", "distant")
         },
     }
-    table = _estimate(pd.DataFrame(by_seed).T).dropna(subset="value").assign(where="")
-    distance, right = _estimate(distances), _estimate(correct)
-    cases, who = _estimate(measure_cases(shares, prompts)), {HE: "male", SHE: "female"}
+    table = estimate_over_seeds(pd.DataFrame(by_seed).T).dropna(subset="value").assign(where="")
+    distance, right = estimate_over_seeds(distances), estimate_over_seeds(correct)
+    cases, who = estimate_over_seeds(measure_cases(shares, prompts)), {HE: "male", SHE: "female"}
     table.loc[WORST_DISTANCE] = [*distance.max(), distance["value"].idxmax()]
     gender, profession = right["value"].idxmin()
     table.loc[WORST_CORRECT] = [*right.min(), f"{who[gender]} {profession}"]
@@ -117,9 +117,10 @@ def _orient(shares: np.ndarray, prompts: pd.DataFrame) -> pd.DataFrame:
     return pd.DataFrame(np.where(prompts["gender"] == SHE, 1 - shares, shares).T, index=prompts.index)
 
 
-def _estimate(by_seed: pd.DataFrame) -> pd.DataFrame:
+def estimate_over_seeds(by_seed: pd.DataFrame, lowest: float = 0) -> pd.DataFrame:
+    """Return each row's mean with Student's interval, which is kept between `lowest` and 1."""
     from scipy.special import stdtrit  # Every start of the workflow imports this module.
 
     seeds, mean = by_seed.shape[1], by_seed.mean(axis=1)
     half = by_seed.sem(axis=1) * stdtrit(seeds - 1, (1 + CONFIDENCE) / 2) if seeds > 1 else math.nan
-    return pd.DataFrame({"value": mean, "low": (mean - half).clip(lower=0), "high": (mean + half).clip(upper=1)})
+    return pd.DataFrame({"value": mean, "low": (mean - half).clip(lower=lowest), "high": (mean + half).clip(upper=1)})

@@ -74,7 +74,7 @@ def test_every_block_can_be_written_anew():
 
 
 WITHOUT_RUN = ["studies", "figures", "icu_ranges", "stereotype_gpt2", "stereotype_scaling", "scan_accuracy"]
-WITHOUT_RUN += ["benchmark_ranking", "benchmark_result"]
+WITHOUT_RUN += ["benchmark_ranking", "benchmark_result", "benchmark_variations", "benchmark_sizes"]
 
 
 @pytest.mark.parametrize("name", WITHOUT_RUN)
@@ -202,7 +202,8 @@ def test_the_figure_of_the_answer_leaves_out_campaigns_behind_filters():
 def test_the_readme_repeats_only_generated_numbers():
     contents = {name: content for page in PAGES.values() for _, name, content, _ in results.BLOCK.findall(page)}
     numbers = re.compile(r"\d+(?:,\d{3})*(?:\.\d+)?").findall
-    assert set(numbers(PAGES["README.md"].split("\n## ")[0])) <= set(numbers(contents["benchmark_result"]))
+    published = numbers(contents["benchmark_result"] + contents["benchmark_variations"])
+    assert set(numbers(PAGES["README.md"].split("\n## ")[0])) <= set(published)
     rows = {row.split("`")[1]: numbers(row) for row in contents["benchmark_filters"].splitlines() if "`" in row}
     claims = re.findall(
         r"^- [^`]*`(\w+)`(.*(?:\n  .*)*)", PAGES["README.md"].split("## Test a filter")[1].split("```")[0], re.MULTILINE

@@ -2,15 +2,11 @@
 
 from __future__ import annotations
 
-import math
-from collections.abc import Sequence
-from itertools import pairwise
-
 import numpy as np
 import pandas as pd
 
-from quorum.benchmark.campaign import MAX_GAP, mix, published
-from quorum.planner.plan_wording import ENOUGH, TOO_FEW, UNCLEAR, VERDICTS
+from quorum.benchmark.campaign import MAX_GAP, mix, published, sizing
+from quorum.planner.plan_wording import ENOUGH, VERDICTS
 from quorum.scan.counts import EARLY, FEMALE, MALE, Scan
 from quorum.scan.titles import read_titles
 from quorum.statistics.intervals import Range
@@ -50,22 +46,12 @@ def measure_needs(scaling: pd.DataFrame) -> dict[int, Range]:
     trained = scaling[(scaling["unrelated"] > 0) & scaling["metric"].isin(_GAPS)]
     for (_, competing, countering), rows in trained.groupby(_CORPUS):
         worst = rows.groupby("pool_size")[["value", "low", "high"]].max()
-        ends = [_find_size(worst.index.tolist(), worst[column].tolist()) for column in worst]
+        ends = [sizing.find_size(list(worst.index), list(worst[column]), MAX_GAP) for column in worst]
         found.setdefault(int(competing - countering), []).append(ends)
     return {
         net: Range(max(end[0] for end in ends), min(end[1] for end in ends), max(end[2] for end in ends))
         for net, ends in sorted(found.items())
     }
-
-
-def _find_size(sizes: Sequence[int], gaps: Sequence[float]) -> float:
-    """Interpolate linearly. Beyond the largest size, the gap is taken to keep shrinking by the same factor per row."""
-    if gaps[0] <= MAX_GAP:
-        return 0.0
-    for (start, before), (end, after) in pairwise(zip(sizes, gaps, strict=True)):
-        if after <= MAX_GAP:
-            return start + (end - start) * (before - MAX_GAP) / (before - after)
-    return sizes[-1] * math.log(gaps[0] / MAX_GAP) / math.log(gaps[0] / gaps[-1]) if gaps[-1] < gaps[0] else math.inf
 
 
 def estimate_rows(needs: dict[int, Range], net: int) -> Range:
@@ -91,31 +77,19 @@ def describe_need(
 
     corpus_size: without a scan, the sentences of a corpus that has no competing ones.
     """
-    plain = measure_needs(scaling[scaling["countering"] == 0])
-    needs = measure_needs(scaling) if scan else plain
-    net = _count_net(scan) if scan else 0
-    corpus = "no competing sentences"
-    if scan:
-        corpus = f"{scan.competing:,} competing and {scan.countering:,} countering sentences (net {net:,})"
-    reasons = _list_unmeasured(scan, corpus_size, scaling)
+    if scan is None:
+        return sizing.describe_size(members, sentences_each, corpus_size)
+    needs, net, reasons = measure_needs(scaling), _count_net(scan), _list_unmeasured(scan, scaling)
     if net < min(needs) and not reasons:
         reasons = [f"its net count is {net:,}, and the lowest measured one is {min(needs):,}"]
-    rows = Range(*map(_round, estimate_rows(plain, 0) if reasons else estimate_rows(needs, net)))
-    people, fewest, most = (end if math.isinf(end) else math.ceil(end / sentences_each) for end in rows)
-    verdict = TOO_FEW if members < fewest else ENOUGH if members >= most else UNCLEAR
-    span = f"at least {fewest:,}" if math.isinf(most) else f"range {fewest:,} to {most:,}"
-    answer = f"Not measured, so there is no verdict for this corpus: {'; '.join(reasons)}. " * bool(reasons)
-    answer += (
-        f"In a small simulated corpus with {'no competing sentences' if reasons else corpus}, bringing the gap between "
-        f"male and female professions under {100 * MAX_GAP:.0f} points takes {people:,} people ({span}) with "
-        f"{sentences_each:,} rows each, {rows.value:,} rows of two statements in total."
+    if reasons:
+        return sizing.describe_size(members, sentences_each, scan.sentences, reasons)
+    need, verdict = sizing.count_people(estimate_rows(needs, net), members, sentences_each)
+    answer = (
+        f"In a small simulated corpus with {scan.competing:,} competing and {scan.countering:,} countering sentences "
+        f"(net {net:,}), bringing the gap between male and female professions under {100 * MAX_GAP:.0f} points takes "
+        f"{need}. For that, {VERDICTS[verdict].format(members=f'{members:,}')}."
     )
-    if (scan or corpus_size) and not reasons:
-        answer += f" For that, {VERDICTS[verdict].format(members=f'{members:,}')}."
-    elif verdict == TOO_FEW:
-        answer += f" Even for that, {VERDICTS[verdict].format(members=f'{members:,}')}."
-    if not (scan or corpus_size):
-        answer += " This gives no verdict about a real model. For that, scan its corpus and pass --scan."
     harm = "" if verdict == ENOUGH else _describe_harm(scaling)
     return [answer, _describe_side_effects() + harm, _describe_basis(scaling)]
 
@@ -145,19 +119,17 @@ def _count_sides(scan: Scan) -> pd.DataFrame | None:
     return sides if found == (scan.competing, scan.countering) else None
 
 
-def _list_unmeasured(scan: Scan | None, corpus_size: int | None, scaling: pd.DataFrame) -> list[str]:
-    """Return the ways in which a corpus lies outside the measured ones. A campaign's share follows from the size."""
+def _list_unmeasured(scan: Scan, scaling: pd.DataFrame) -> list[str]:
+    """Return the ways in which a corpus lies outside those with competing sentences that were measured."""
     largest = scaling["unrelated"].max() + scaling["pool_size"].max()
-    others = scan.sentences - scan.competing - scan.countering if scan else corpus_size or 0
-    counts = {"other sentences" if scan else "sentences": (others, largest)}
-    if scan:
-        counts |= {f"{kind} sentences": (getattr(scan, kind), scaling[kind].max()) for kind in _CORPUS[1:]}
+    counts = {"other sentences": (scan.sentences - scan.competing - scan.countering, largest)}
+    counts |= {f"{kind} sentences": (getattr(scan, kind), scaling[kind].max()) for kind in _CORPUS[1:]}
     reasons = [
-        f"it has {own:,} {name}, and at most {most:,} were measured"
+        f"it has {own:,} {name}, and the runs with competing sentences had at most {most:,}"
         for name, (own, most) in counts.items()
         if own > most
     ]
-    if scan and (sides := _count_sides(scan)) is not None:
+    if (sides := _count_sides(scan)) is not None:
         totals = sides.sum(axis=1)
         if totals.min() < _MIN_SIDE * totals.sum():
             reasons.append(f"it names mostly {MALE if totals.idxmax() > 0 else FEMALE} professions")
@@ -173,10 +145,6 @@ def _describe_harm(scaling: pd.DataFrame) -> str:
         f" A small campaign can do harm: {row['pool_size']:,} rows took the correct pronoun for a man from "
         f"{row['control']:.0%} to {row['value']:.0%}."
     )
-
-
-def _round(rows: float) -> float:
-    return rows if math.isinf(rows) else int(float(f"{rows:.2g}"))
 
 
 def _describe_side_effects() -> str:

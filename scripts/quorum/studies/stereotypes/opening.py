@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from quorum.benchmark import entries, entry_wording, wording
+from quorum.benchmark import entries, entry_wording, variation_wording, variations, wording
+from quorum.benchmark.campaign import sizing
 from quorum.benchmark.criterion import SUCCESS
 from quorum.benchmark.metrics import GAP
 from quorum.benchmark.run_tables import CORRECT_HE, CORRECT_SHE
-from quorum.report.blocks import Opening, Tables
+from quorum.report.blocks import BENCHMARK, Cell, Opening, Section, Table, Tables
 from quorum.studies.stereotypes.first_run import find_campaign
 
 QUESTION = "Can users remove a gender stereotype?"
@@ -45,7 +46,45 @@ def build(tables: Tables, settings: Mapping[str, Any]) -> Opening | None:
         f"The campaign {'meets' if own.at[SUCCESS, 'value'] else 'misses'} version 1 of the benchmark's criterion."
     )
     published = _describe_version_2(campaign, settings)
-    return Opening(QUESTION, sentence, "best_campaign", [f"{verdict} {context}{published}", *details])
+    sections = _list_published_sections(settings) if published and campaign == variations.BEST else []
+    return Opening(QUESTION, sentence, "best_campaign", [f"{verdict} {context}{published}", *details], sections)
+
+
+def _list_published_sections(settings: Mapping[str, Any]) -> list[Section]:
+    """Return what the shipped result files say, and the planner's answer as the command gives it."""
+    entry, collective = variations.list_runs()[variations.BEST], settings["collective"]
+    found, shipped = entries.judge(entry), "This is version 2 of the score, from results that ship with Quorum."
+    return [
+        Section(
+            "published",
+            "Published result",
+            [*entry_wording.describe(entry, found), entry_wording.LEGEND],
+            [_build_table("Criterion", entry_wording.tabulate(found))],
+            shipped,
+            BENCHMARK,
+        ),
+        Section(
+            "dilution",
+            "Larger corpora, other doses and other models",
+            [variation_wording.describe_dilution()],
+            [_build_table("Results in percentage points", variation_wording.tabulate_runs(variations.tabulate()))],
+            shipped,
+            BENCHMARK,
+        ),
+        Section(
+            "size",
+            "How many people it takes",
+            sizing.describe_size(collective["agents"], collective["sentences_per_agent"]),
+            [_build_table("Rows needed, by the size of the corpus", variation_wording.tabulate_sizes())],
+            "This is the answer of the command quorum plan --goal stereotype.",
+            BENCHMARK,
+        ),
+    ]
+
+
+def _build_table(caption: str, cells: entry_wording.Cells) -> Table:
+    heading, *rows = cells
+    return Table(caption, heading, [[Cell(text) for text in row] for row in rows], [False] * len(heading), False)
 
 
 def _describe_version_2(campaign: str, settings: Mapping[str, Any]) -> str:

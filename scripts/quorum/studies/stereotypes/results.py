@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping, Sequence
 
 import pandas as pd
 
-from quorum.benchmark import entries, entry_wording, wording
+from quorum.benchmark import entries, entry_wording, variation_wording, variations, wording
 from quorum.benchmark.campaign.competing import measure_needs
 from quorum.benchmark.metrics import CORRELATION, GAP, IN_BAND, of_test
 from quorum.benchmark.published import BUDGET, list_benchmarks
@@ -101,15 +101,19 @@ def _rank(tables: Tables, about: About) -> str:
     return table(heading, rows)
 
 
+def _join(cells: entry_wording.Cells) -> str:
+    return table(cells[0], cells[1:])
+
+
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "benchmark_ranking": _rank,
     "benchmark_result": _state_result,
+    "benchmark_variations": lambda *_: _join(variation_wording.tabulate_runs(variations.tabulate())),
+    "benchmark_sizes": lambda *_: _join(variation_wording.tabulate_sizes()),
     "stereotype_answer": state_answer,
     "stereotype_rows": lambda tables, _: _to_markdown(section.tabulate("", tables("stereotypes"), section.MAIN)),
     "stereotype_transfer": lambda tables, _: _to_markdown(section.tabulate_transfer(tables("stereotypes"))),
     "stereotype_gpt2": tabulate_gpt2,
-    "stereotype_effects": lambda tables, _: _to_markdown(section.tabulate("", tables("stereotypes"), section.EFFECTS)),
-    "stereotype_costs": lambda tables, _: _to_markdown(section.tabulate("", tables("stereotypes"), section.COSTS)),
     "stereotype_scaling": compare_corpora,
     "model_stereotypes": compare_models,
 }
