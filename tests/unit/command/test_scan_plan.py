@@ -87,14 +87,14 @@ def test_the_net_count_is_that_of_the_gap_and_other_corpora_get_no_verdict(scan,
 
 
 @pytest.mark.parametrize("members", ["12", "77", "5000"])
-@pytest.mark.parametrize("size", ["1000", "1e6", "1e9"])
+@pytest.mark.parametrize("size", ["100", "1000", "6144", "6145", "1e6", "1e9"])
 def test_only_a_measured_size_gets_a_verdict_and_a_small_group_is_told(tmp_path, monkeypatch, members, size):
     monkeypatch.chdir(tmp_path)
     output = run("plan", "--goal", "stereotype", "--members", members, "--corpus-size", size)[1]
-    assert output.startswith("Not measured") == (size != "1000")
-    assert ("is enough" in output) == ((members, size) == ("5000", "1000"))
+    assert output.startswith("Not measured") == (size not in ("1000", "6144"))
+    assert ("is enough" in output) == (members == "5000" and size in ("1000", "6144"))
     assert ("is too small" in output) == (members == "12")
-    assert ("can do harm: 256 rows" in output) == (members != "5000")
+    assert ("can do harm" in output) == (members == "12") and "the campaign crossed" in output
 
 
 def test_the_folders_goal_applies_unless_a_flag_belongs_to_the_other(tmp_path, monkeypatch):

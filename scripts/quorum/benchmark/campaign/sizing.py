@@ -97,7 +97,7 @@ def describe_size(
     unmeasured: further ways in which the corpus is unlike the measured ones. Any of them withholds the verdict.
     """
     table = select_runs()
-    measured, dose = measure_sizes(table), table["rows"].max()
+    measured, dose = measure_sizes(table), int(table["rows"].max())
     smallest, largest = min(measured), max(measured)
     reasons = list(unmeasured)
     # In the smallest corpus, only these rows were not the campaign's.
