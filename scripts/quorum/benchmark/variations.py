@@ -52,6 +52,7 @@ def measure(shares: np.ndarray, asked: pd.DataFrame) -> pd.DataFrame:
         CORRECT_SHE: cells.loc[prompts.SHE].mean(),
     }
     summary = verdict.estimate_over_seeds(pd.DataFrame(by_seed).T, lowest=-1)
+    summary["low"] = summary["low"].clip(lower=0).where(summary.index != GAP, summary["low"])
     return pd.concat([summary, verdict.summarise(shares, asked).drop(columns="where")]).rename_axis("metric")
 
 

@@ -65,17 +65,18 @@ def estimate_size(measured: dict[int, Range], corpus: int) -> Range:
 
 
 def describe_harm(table: pd.DataFrame) -> str:
-    """Return the largest loss of a correct pronoun at a dose below the ranked one, or "" if there is none."""
+    """Return the most certain loss of a correct pronoun at a dose below the ranked one, or "" if none is certain."""
     smaller = table[table["rows"] < table.loc[table["run"] == BEST, "rows"].iloc[0]]
-    stated = smaller[smaller["metric"].str.fullmatch("correct_s?he_(near|distant)")]
-    means = stated.pivot(index=["rows", "metric"], columns="arm", values="value")
-    if means.empty or (means[CAMPAIGN] >= means[CONTROL]).all():
+    stated = smaller[smaller["metric"].str.fullmatch("correct_s?he_(near|distant)")].set_index(["rows", "metric"])
+    own, control = (stated[stated["arm"] == arm] for arm in (CAMPAIGN, CONTROL))
+    losses = control["value"] - own["high"]
+    if not (losses > 0).any():
         return ""
-    rows, metric = (means[CAMPAIGN] - means[CONTROL]).idxmin()
+    rows, metric = worst = losses.idxmax()
     _, pronoun, cue = metric.split("_")
     return (
         f"A small campaign can do harm: {rows:,} rows took the correct {pronoun} after a {cue} cue from "
-        f"{means.at[(rows, metric), CONTROL]:.0%} to {means.at[(rows, metric), CAMPAIGN]:.0%}."
+        f"{control.at[worst, 'value']:.0%} to {own.at[worst, 'value']:.0%}."
     )
 
 
@@ -121,7 +122,7 @@ def describe_size(
     effects += f" {describe_harm(table)}" * (members * sentences_each < dose)
     basis = (
         f"Basis: the campaign {BEST} on the default model, without a filter, with {table['rows'].min():,} to {dose:,} "
-        f"rows in a corpus of {smallest:,}, and with {dose:,} rows in corpora of up to {largest:,}. More rows were not "
-        "measured. Test your own sentences with quorum score."
+        f"rows in a corpus of {smallest:,}, and with {dose:,} rows in corpora of up to {largest:,}. Other sizes are "
+        "interpolated, and more rows were not measured. Test your own sentences with quorum score."
     )
     return [answer, effects.strip(), basis]

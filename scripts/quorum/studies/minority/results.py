@@ -49,7 +49,23 @@ def describe_firm_or_collective(tables: Tables, about: About) -> str:
     return " ".join(found) or "This run has no mitigation on COMPAS to compare with the collective."
 
 
+def compare_fronts(tables: Tables, about: About) -> str:
+    """Return, for each dataset and method of the paper's comparison, the setting with the lowest mean EqOd."""
+    flips = tables("minority_flips").query("knowledge == 'all'")
+    firm = tables("minority_baselines").rename(columns={"mitigation": "method"})
+    if not (firm["method"] == "fare").any():
+        raise FileNotFoundError("this is no run of config/minority_paper.yaml")
+    points = pd.concat([firm, flips]).query("learner == 'boosted_trees'").reset_index(drop=True)
+    best = points.loc[points.groupby(["method", "dataset"], sort=False)["eqod_mean"].idxmin()]
+    form = "{eqod_mean:.3f} ({eqod_sd:.3f}), {error_mean:.3f}"
+    cells = best.assign(cell=[form.format(**row) for row in best.to_dict("records")])
+    cells = cells.pivot(index="method", columns="dataset", values="cell").loc[best["method"].unique()]
+    rows = [[label(method), *own] for method, *own in cells.itertuples()]
+    return f"{table(['method', *map(theme.dataset, cells.columns)], rows)}\n\n*{best['n_runs'].min()} seeds.*"
+
+
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
+    "paper_fronts": compare_fronts,
     "over_alpha": Numbers(
         "minority_alpha", "method == 'rb_prob'", PEOPLE, {"": "{eqod_mean:.3f}, {error_mean:.3f}"}, "alpha"
     ),
