@@ -99,7 +99,7 @@ def sections(tables: Tables, settings: Mapping[str, Any]) -> list[Section]:
     found += [one for name in _list_sections(studies) for one in resolve_name(SECTIONS[name])(tables, settings)]
     further = [block for name in studies if name not in SECTIONS for block in chart(name, tables)]
     for name, title, place in (("benchmark-filters", "Filters", BENCHMARK), ("studies", "Further studies", FURTHER)):
-        if own_charts := [one for one in further if (one.name == "benchmark_filters") == (place == BENCHMARK)]:
+        if own_charts := [one for one in further if one.name.startswith(BENCHMARK) == (place == BENCHMARK)]:
             found.append(
                 Section(name, title, [" ".join(one.figure.title for one in own_charts)], own_charts, page=place)
             )
