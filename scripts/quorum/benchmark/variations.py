@@ -1,4 +1,4 @@
-"""The best campaign at other doses, in larger corpora and on other models, from its shipped result files."""
+"""The best campaign under other conditions than the ranked one, from its shipped result files."""
 
 from __future__ import annotations
 

@@ -65,7 +65,7 @@ def _list_published_sections(settings: Mapping[str, Any]) -> list[Section]:
         ),
         Section(
             "dilution",
-            "Larger corpora, other doses and other models",
+            "Count or share",
             [variation_wording.describe_dilution()],
             [_build_table("Results in percentage points", variation_wording.tabulate_runs(variations.tabulate()))],
             shipped,
