@@ -199,13 +199,13 @@ def compare_bargaining_paper(tables: Tables, about: About) -> str:
 
 
 def compare_minority_paper(tables: Tables, about: About) -> str:
-    """The second paper's numbers beside RB-prob with both classifiers. Table paper_comparison has only the trees,
-    which the default run does not train on Adult."""
-    learners = ("boosted_trees", "logistic_regression")
-    measurements = pd.concat([paper_answers(tables("minority_alpha"), learner) for learner in learners])
+    """The second paper's numbers beside RB-prob, from a run of config/minority_paper.yaml."""
+    if "fare" not in set(tables("minority_baselines")["mitigation"]):
+        raise FileNotFoundError("this is another run")
+    measurements = paper_answers(tables("minority_alpha"))
     reference = read_reference(ROOT / "resources" / "paper_reference.csv", "gender")
     reference = reference[reference["quantity"].isin(TABULAR_CLAIMS)]
-    columns = {format_term(name): {"learner": [name], "method": ["none", "rb_prob"]} for name in learners}
+    columns = {"Quorum, RB-prob": {"method": ["none", "rb_prob"]}}
     return compare_claims(paper_comparison(reference, {"minority": measurements}, ""), columns)
 
 

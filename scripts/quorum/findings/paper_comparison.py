@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+import re
 from collections.abc import Mapping
 
 import pandas as pd
@@ -36,7 +37,7 @@ _HERE = ["uptake", "style", "strategy", "probe_set", "learner", "method", "flips
 
 
 def _plain(value: object) -> str:
-    return str(value).casefold().replace("_", " ").strip()
+    return re.sub(r"_|(?<=[a-z])-(?=[a-z])", " ", str(value).casefold()).strip()
 
 
 def _parse(condition: str) -> dict[str, str]:

@@ -49,6 +49,18 @@ def _find_shared_rows() -> dict[str, str]:
     return {name: row for (name, row), count in reversed(counts.most_common()) if count >= 6}
 
 
+def _list_bounded(rows: dict[str, str]) -> list[str]:
+    """The columns whose confidence bounds need no definition of their own."""
+    return [
+        name
+        for name in rows
+        if all(
+            rows.get(f"{name}_{end}", "").endswith(f"| {side} confidence bound of {name} |")
+            for end, side in (("low", "lower"), ("high", "upper"))
+        )
+    ]
+
+
 def describe() -> str:
     """All tables and their columns as a Markdown page, in the order of PARTS."""
     lines = [
@@ -61,7 +73,8 @@ def describe() -> str:
         "- Columns that several tables have in common are defined once, under [Shared columns](#shared-columns).",
         "- The unit *share* is a fraction from 0 to 1. Reductions are in percentage points. SD is standard deviation.",
         "- Confidence intervals have the level `statistics.confidence`, 95% by default.",
-        "- A column can have missing values only if its type says *may be empty*.",
+        "- A column listed *with bounds* has its confidence interval in the columns `NAME_low` and `NAME_high`.",
+        "- Only those bounds, and columns whose type says *may be empty*, can have missing values.",
         "- In CSV files, text that begins with `=`, `+`, `-`, `@`, a tab or a carriage return is prefixed with an",
         "  apostrophe, so that spreadsheets do not evaluate it as a formula. Parquet files store the text unchanged.",
         "",
@@ -94,7 +107,11 @@ def describe() -> str:
             lines += ["", f"### {table.name}"]
             if names := [f"`{name}`" for name, row in rows.items() if shared.get(name) == row]:
                 lines += ["", f"[Shared columns](#shared-columns): {', '.join(names)}"]
-            own = [row for name, row in rows.items() if shared.get(name) != row]
+            rows = {name: row for name, row in rows.items() if shared.get(name) != row}
+            if bounded := _list_bounded(rows):
+                lines += ["", f"With bounds: {', '.join(f'`{name}`' for name in bounded)}"]
+            bounds = {f"{name}_{end}" for name in bounded for end in ("low", "high")}
+            own = [row for name, row in rows.items() if name not in bounds]
             if table.with_features:
                 own.append("| every other column | float, may be empty | | a feature of the model |")
             if own:

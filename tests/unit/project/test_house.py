@@ -125,11 +125,15 @@ def test_the_page_of_tables_leads_to_each_columns_own_definition():
     shared = dict(definition.findall(shared))
     sections = dict(section.split("\n", 1) for section in page.split("\n### ")[1:])
     for name, table in catalogue.SCHEMAS.items():
-        referred = re.findall(r"`(\w+)`", sections[name].split("| column")[0])
+        shared_part, _, bounded = sections[name].split("| column")[0].partition("With bounds:")
+        bounds = {f"{column}_{end}" for column in re.findall(r"`(\w+)`", bounded) for end in ("low", "high")}
+        referred = re.findall(r"`(\w+)`", shared_part)
         found = dict(definition.findall(sections[name])) | {column: shared[column] for column in referred}
+        assert bounds <= set(table.names)
         assert found == {
             column.name: " | ".join([column.dtype + ", may be empty" * column.optional, *meaning(column.name, name)])
             for column in table.columns
+            if column.name not in bounds
         }
 
 

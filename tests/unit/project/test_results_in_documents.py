@@ -179,6 +179,9 @@ def test_every_number_of_both_papers_is_compared():
     )
     assert len(first) + len(second) == len(reference)
     assert not any("not measured" in row for row in second if "COMPAS" in row)
+    found["minority_alpha"] = found["minority_alpha"].replace({"dataset": {"compas": "acs_income"}})
+    second = results.BLOCKS["minority_paper"](found.__getitem__, dict).splitlines()
+    assert ["not measured" in row for row in second if "ACS-Income" in row] == [False] * 4
 
 
 def test_only_the_default_configuration_is_called_so():

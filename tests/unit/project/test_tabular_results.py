@@ -12,13 +12,6 @@ def write(name, **tables):
     return (TABULAR_BLOCKS | BLOCKS)[name](tables.__getitem__, dict).splitlines()
 
 
-def test_the_table_over_alpha_has_a_column_per_share():
-    rows = [("rb_prob", 0.3, 0.05, 0.35), ("rb_prob", 0.0, 0.25, 0.31), ("random", 0.3, 0.9, 0.9)]
-    frame = pd.DataFrame(rows, columns=["method", "alpha", "eqod_mean", "error_mean"])
-    head, _, row = write("over_alpha", minority_alpha=frame.assign(dataset="compas", learner=LOGISTIC))
-    assert head.endswith("| 0% | 30% |") and row == "| COMPAS | logistic regression | 0.250, 0.310 | 0.050, 0.350 |"
-
-
 def test_limited_knowledge_gives_no_number_for_a_target_that_most_runs_miss():
     rows = [
         ("rb_prob", "all", 70, -30, -50, -10, 1.0),
@@ -73,3 +66,15 @@ def test_the_icu_tables_give_paired_differences():
     assert "| yes | no action | 0% | 61% / 30% | 0.060 | +0.010 | 0.750 |" in write("icu_control", **tables)
     with pytest.raises(SystemExit, match="default settings"):
         write("icu_summary", **tables | {"icu": tables["icu"].query("learner == @LOGISTIC")})
+
+
+def test_the_papers_comparison_takes_each_methods_lowest_violation_with_its_own_error():
+    common = {"dataset": "compas", "learner": "boosted_trees", "eqod_sd": 0.01, "n_runs": 10}
+    points = pd.DataFrame({"eqod_mean": [0.2, 0.05, 0.1], "error_mean": [0.3, 0.35, 0.4]}).assign(**common)
+    flips = points.assign(method="rb_prob", knowledge=["all", "10", "all"])
+    assert write("paper_fronts", minority_flips=flips, minority_baselines=points.assign(mitigation="fare"))[2:4] == [
+        "| FARE | 0.050 (0.010), 0.350 |",
+        "| RB-prob | 0.100 (0.010), 0.400 |",
+    ]
+    with pytest.raises(FileNotFoundError):
+        write("paper_fronts", minority_flips=flips, minority_baselines=points.assign(mitigation="none"))

@@ -66,9 +66,6 @@ def compare_fronts(tables: Tables, about: About) -> str:
 
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "paper_fronts": compare_fronts,
-    "over_alpha": Numbers(
-        "minority_alpha", "method == 'rb_prob'", PEOPLE, {"": "{eqod_mean:.3f}, {error_mean:.3f}"}, "alpha"
-    ),
     "limited_knowledge": describe_limited_knowledge,
     "firm_or_collective": describe_firm_or_collective,
     "unfairness": Numbers(
