@@ -123,6 +123,7 @@ def describe_size(
     basis = (
         f"Basis: the campaign {BEST} on the default model, without a filter, with {table['rows'].min():,} to {dose:,} "
         f"rows in a corpus of {smallest:,}, and with {dose:,} rows in corpora of up to {largest:,}. Other sizes are "
-        "interpolated, and more rows were not measured. Test your own sentences with quorum score."
+        "interpolated, and more rows were not measured. Another model can respond differently. Test your own sentences "
+        "with quorum score."
     )
     return [answer, effects.strip(), basis]
