@@ -27,7 +27,7 @@ from quorum.report import (
     side_effects,
     top,
 )
-from quorum.report.blocks import BENCHMARK, FURTHER, NO_SLOT, RUN, Block, Section, Tables, chart
+from quorum.report.blocks import FURTHER, NO_SLOT, RUN, Block, Section, Tables, chart
 from quorum.storage.manifests import STUDIES
 from quorum.storage.published import ON_PAGE
 
@@ -97,12 +97,9 @@ def sections(tables: Tables, settings: Mapping[str, Any]) -> list[Section]:
     found += planning.plan(tables, settings)
     studies = settings["report"]["studies"]
     found += [one for name in _list_sections(studies) for one in resolve_name(SECTIONS[name])(tables, settings)]
-    further = [block for name in studies if name not in SECTIONS for block in chart(name, tables)]
-    for name, title, place in (("benchmark-filters", "Filters", BENCHMARK), ("studies", "Further studies", FURTHER)):
-        if own_charts := [one for one in further if one.name.startswith(BENCHMARK) == (place == BENCHMARK)]:
-            found.append(
-                Section(name, title, [" ".join(one.figure.title for one in own_charts)], own_charts, page=place)
-            )
+    if further := [block for name in studies if name not in SECTIONS for block in chart(name, tables)]:
+        said = [" ".join(one.figure.title for one in further)]
+        found.append(Section("studies", "Further studies", said, further, page=FURTHER))
     found += comparison.papers(tables)
     limits = comparison.set_and_measured(tables, settings)
     return [*found, *limits, glossary.glossary()] if both else [*found, *(replace(one, page=RUN) for one in limits)]

@@ -151,3 +151,9 @@ def test_the_size_is_where_the_larger_gap_crosses_ten_points():
 def test_the_verdict_follows_the_range_and_comes_with_the_criterion(members, verdict):
     answer, side_effects, _ = describe_need(Scan(400, 100, 100, 90, 90, 0, pd.DataFrame()), SCALING, members, 10)
     assert verdict in answer and "The campaign behind this estimate fails it" in side_effects
+
+
+def test_a_corpus_between_the_measured_ones_is_called_interpolated(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    answers = [run("plan", "--goal", "stereotype", "--corpus-size", size)[1] for size in ("5000", "6144")]
+    assert [answer.startswith("Interpolated") for answer in answers] == [True, False]

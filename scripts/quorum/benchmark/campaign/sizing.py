@@ -107,9 +107,10 @@ def describe_size(
     corpus = min(max(corpus_size or 0, smallest), largest)
     need, verdict = count_people(estimate_size(measured, corpus), members, sentences_each)
     answer = f"Not measured, so there is no verdict for this corpus: {'; '.join(reasons)}. " * bool(reasons)
+    opening = "In" if corpus in (smallest, largest) else "Interpolated between measured corpora: in"
     answer += (
-        f"In a simulated corpus of {corpus:,} sentences, none of which competes, bringing the professions within "
-        f"{100 * MAX_DISTANCE:.0f} points of an even split on average takes {need}."
+        f"{opening} a simulated corpus of {corpus:,} sentences, none of which competes, bringing the professions "
+        f"within {100 * MAX_DISTANCE:.0f} points of an even split on average takes {need}."
     )
     judged = VERDICTS[verdict].format(members=f"{members:,}")
     if corpus_size and not reasons:

@@ -97,8 +97,7 @@ def _state_result(tables: Tables, about: About) -> str:
 
 
 def _rank(tables: Tables, about: About) -> str:
-    heading, *rows = entry_wording.tabulate_ranking(entries.rank(entries.list_published()[BEST]["protocol"]["model"]))
-    return table(heading, rows)
+    return _join(entry_wording.tabulate_ranking(entries.rank(entries.list_published()[BEST]["protocol"]["model"])))
 
 
 def _join(cells: entry_wording.Cells) -> str:
