@@ -50,7 +50,7 @@ def estimate(benchmarks: Iterable[str | None], seconds: Mapping[str, float], cor
     without = f", without {words.listed(unknown)}, whose time is unknown" if unknown else ""
     return (
         f"{words.counted(len(benchmarks), 'job')}, about {words.seconds(sum(seconds.values()) / cores)} on "
-        f"{words.counted(cores, 'core')} (longer on an older machine){without}"
+        f"{words.counted(cores, 'core')} (longer on an older machine, or with a larger model or corpus){without}"
     )
 
 
