@@ -25,7 +25,7 @@ earlier_values: {corpora: 1, campaign: diverse}
 targets:
   benchmark_filters:
     group: Main targets
-    time: 40 min
+    time: 60 min
     output: results/tables/benchmark_filters.csv
     description: Which filters stop a campaign against the real stereotype?
   export_texts:
