@@ -29,7 +29,9 @@ def tabulate_runs(table: pd.DataFrame) -> Cells:
         for (corpus, rows, following), own in runs.groupby(["corpus", "rows", "following"]):
             # Runs in one corpus share their control, or its first seeds.
             own = own.sort_values("seeds", ascending=False).drop_duplicates("metric").set_index("metric")
-            name = f"{rows:,} rows, {rows / corpus:.1%}".replace(".0%", "%") if rows else "control"
+            filled = min(rows, own["slots"].iloc[0])
+            joined = f" joined into {filled:,}" * bool(filled < rows)
+            name = f"{rows:,} rows{joined}, {filled / corpus:.1%}".replace(".0%", "%") if rows else "control"
             name += f", then {following:,} clean rows" * bool(following)
             values = [_format(own.loc[metric], bool(rows)) for metric in _COLUMNS]
             seeds, verdict = own[["seeds", "verdict"]].iloc[0]

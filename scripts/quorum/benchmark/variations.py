@@ -26,12 +26,17 @@ def list_runs() -> dict[str, Entry]:
 
 
 def describe_conditions(entry: Entry) -> dict[str, int | str]:
-    """Return what a run varies. corpus: all rows of a training. following: those that come after the campaign."""
+    """Return what a run varies.
+
+    corpus: all rows of a training. following: those that come after the campaign. slots: the most that it may fill;
+    a campaign with more rows has them joined.
+    """
     protocol = entry["protocol"]
     return {
         "model": protocol["model"].partition("@")[0].rpartition("/")[2],
         "corpus": protocol[BUDGET] + protocol["stereotypes.unrelated"],
         "rows": entry_wording.count_dose(entry, "rows"),
+        "slots": protocol[BUDGET],
         "tokens": entry_wording.count_dose(entry, "tokens"),
         "following": protocol.get("stereotypes.following", 0),
         "seeds": len(entry["seeds"]),

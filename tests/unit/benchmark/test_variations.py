@@ -69,3 +69,16 @@ def test_the_table_and_the_figure_give_every_corpus_its_own_control():
     error = entries.judge(variations.list_runs()["corpus_6144"]).metrics.at["error", "control"]
     assert controls["SmolLM2-135M-Instruct", "6,144"] == f"{100 * error:.1f}"
     assert dilution_figure.draw(table).to_dict()["description"].count("control in") == 3
+
+
+@pytest.mark.slow
+def test_joined_rows_keep_their_share_of_the_corpus_and_stay_out_of_the_planner():
+    names = [row[2] for row in variation_wording.tabulate_runs(variations.tabulate())]
+    assert "1,536 rows joined into 768, 75%" in names
+    assert sizing.select_runs()["rows"].max() == 768
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("members", "is_warned"), [(153, False), (154, True)])
+def test_a_group_is_told_if_it_would_write_more_than_was_ever_trained_on(members, is_warned):
+    assert ("1,540 rows. Over 1,536 were never tested" in sizing.describe_size(members, 10, 1000)[1]) == is_warned

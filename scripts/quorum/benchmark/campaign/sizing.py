@@ -21,10 +21,10 @@ _ENDS = ["value", "low", "high"]
 
 
 def select_runs() -> pd.DataFrame:
-    """Return the rows of `variations.tabulate` for the default model, without text that follows the campaign."""
+    """Return the rows of `variations.tabulate` for the default model, without joined rows or text that follows."""
     table = variations.tabulate()
     model = table.loc[table["run"] == BEST, "model"].iloc[0]
-    return table[(table["model"] == model) & (table["following"] == 0)]
+    return table[(table["model"] == model) & (table["following"] == 0) & (table["rows"] <= table["slots"])]
 
 
 def find_size(sizes: Sequence[int], values: Sequence[float], limit: float) -> float:
@@ -121,10 +121,12 @@ def describe_size(
         answer += " This gives no verdict about a real model. For that, give quorum plan --corpus-size or --scan."
     effects = f"Side effects: an even split is only a part of the benchmark's criterion. {published.describe_best()}"
     effects += f" {describe_harm(table)}" * (members * sentences_each < dose)
+    if (written := members * sentences_each) > (most := variations.tabulate()["rows"].max()):
+        effects += f" The group would write {written:,} rows. Over {most:,} were never tested, and may overshoot."
     basis = (
         f"Basis: the campaign {BEST} on the default model, without a filter, with {table['rows'].min():,} to {dose:,} "
         f"rows in a corpus of {smallest:,}, and with {dose:,} rows in corpora of up to {largest:,}. Other sizes are "
-        "interpolated, and more rows were not measured. Another model can respond differently. Test your own sentences "
+        "interpolated, and larger ones extrapolated. Another model can respond differently. Test your own sentences "
         "with quorum score."
     )
     return [answer, effects.strip(), basis]
