@@ -12,7 +12,7 @@ def write(name, **tables):
     return (TABULAR_BLOCKS | BLOCKS)[name](tables.__getitem__, dict).splitlines()
 
 
-def test_limited_knowledge_gives_no_number_for_a_target_that_most_runs_miss():
+def test_limited_knowledge_gives_no_number_for_a_missed_target_or_a_fair_classifier():
     rows = [
         ("rb_prob", "all", 70, -30, -50, -10, 1.0),
         ("rb_prob", "10", 90, -10, -25, 5, 0.8),
@@ -23,8 +23,10 @@ def test_limited_knowledge_gives_no_number_for_a_target_that_most_runs_miss():
     frame = pd.DataFrame(
         rows, columns=["method", "knowledge", "flips", "flips_minus_random", "low", "high", "reached_share"]
     ).assign(dataset="compas", learner=LOGISTIC, measure="eqod", target=0.5)
+    efficiency = pd.concat([frame.assign(target=0.25, flips=1), frame, frame.assign(dataset="rhc")])
+    start = pd.DataFrame({"dataset": ["compas", "rhc"], "eqod_mean": [0.25, 0.04], "eqod_chance_mean": [0.06, 0.07]})
     head, _, row = write(
-        "limited_knowledge", minority_efficiency=pd.concat([frame.assign(target=0.25, flips=1), frame])
+        "limited_knowledge", minority_efficiency=efficiency, minority_alpha=start.assign(learner=LOGISTIC, alpha=0)
     )
     assert head.endswith("| RB-prob, all / 10 rows | RB-dist, all / 10 rows | random |")
     assert row == "| COMPAS | logistic regression | 70 / 90 (-10: -25 to +5) | 80 / not halved | 100 |"

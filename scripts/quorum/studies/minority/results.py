@@ -64,9 +64,20 @@ def compare_fronts(tables: Tables, about: About) -> str:
     return f"{table(['method', *map(theme.dataset, cells.columns)], rows)}\n\n*{best['n_runs'].min()} seeds.*"
 
 
+def _where_unfair(block: Callable[[Tables, About], str]) -> Callable[[Tables, About], str]:
+    """Return the block without the classifiers whose EqOd before any action is within its chance level."""
+
+    def write(tables: Tables, about: About) -> str:
+        start = tables("minority_alpha").query("alpha == 0 and eqod_mean > eqod_chance_mean")
+        unfair = start[["dataset", "learner"]].drop_duplicates()
+        return block(lambda name: tables(name).merge(unfair), about)
+
+    return write
+
+
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "paper_fronts": compare_fronts,
-    "limited_knowledge": describe_limited_knowledge,
+    "limited_knowledge": _where_unfair(describe_limited_knowledge),
     "firm_or_collective": describe_firm_or_collective,
     "unfairness": Numbers(
         "minority_alpha",
@@ -74,26 +85,32 @@ BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
         PEOPLE,
         {"seeds": "{n_runs}", "EqOd (SD)": "{eqod_mean:.3f} ({eqod_sd:.3f})", "chance level": "{eqod_chance_mean:.3f}"},
     ),
-    "relabelled": Numbers(
-        "minority_efficiency",
-        "measure == 'eqod' and target == 0.5 and knowledge == 'all'",
-        PEOPLE,
-        {"": "{flips:count}[ ({flips_minus_random:more}: {low:more} to {high:more})]"},
-        "method",
+    "relabelled": _where_unfair(
+        Numbers(
+            "minority_efficiency",
+            "measure == 'eqod' and target == 0.5 and knowledge == 'all'",
+            PEOPLE,
+            {"": "{flips:count}[ ({flips_minus_random:more}: {low:more} to {high:more})]"},
+            "method",
+        )
     ),
-    "mitigated": Numbers(
-        "minority_baselines",
-        "tolerated == 0 or mitigation == 'none'",
-        PEOPLE,
-        {"": "{eqod_mean:.3f}, {error_mean:.3f}"},
-        "mitigation",
+    "mitigated": _where_unfair(
+        Numbers(
+            "minority_baselines",
+            "tolerated == 0 or mitigation == 'none'",
+            PEOPLE,
+            {"": "{eqod_mean:.3f}, {error_mean:.3f}"},
+            "mitigation",
+        )
     ),
-    "chosen": Numbers(
-        "minority_choices",
-        "method in ('none', 'rb_prob')",
-        PEOPLE,
-        {"": "{eqod_mean:.3f}, {error_mean:.3f}"},
-        "chosen_by",
+    "chosen": _where_unfair(
+        Numbers(
+            "minority_choices",
+            "method in ('none', 'rb_prob')",
+            PEOPLE,
+            {"": "{eqod_mean:.3f}, {error_mean:.3f}"},
+            "chosen_by",
+        )
     ),
     "filtered": Numbers(
         "minority_filters",
