@@ -55,7 +55,7 @@ nav:
   - Reference:
       - Overview: reference.md
       - Tasks:
-          - Your own data: own-data.md
+          - Custom data: own-data.md
           - Planning and monitoring: planning.md
           - Extending Quorum: extending.md
           - Troubleshooting: troubleshooting.md
