@@ -1,5 +1,5 @@
 question: Which campaigns remove the model's own stereotype? (the whole benchmark)
-time: 80 min
+time: 110 min
 position: 0
 downloads: settings.list_downloads
 checks: settings.problems
@@ -53,7 +53,7 @@ quick:
 targets:
   best_campaign:
     group: Main targets
-    time: 12 min
+    time: 15 min
     output: results/figures/best_campaign.svg
     description: The benchmark's best campaign against its control
   score:
@@ -63,7 +63,7 @@ targets:
     description: Score a campaign on the stereotype benchmark (quorum score)
   stereotype_scaling:
     group: Further studies
-    time: 50 min
+    time: 80 min
     output: results/tables/stereotype_scaling.csv
     description: Does a campaign act by its count or by its share?
   model_stereotypes:
