@@ -93,7 +93,7 @@ def describe(
         )
     elif precision != benchmark.precision:
         paragraphs.append(
-            f"The published rows were computed in {benchmark.precision} and yours in {precision}, so the same seed "
+            f"Most published rows were computed in {benchmark.precision} and yours in {precision}, so the same seed "
             "gives slightly different numbers."
         )
     if accepted != (budget := protocol[BUDGET]):
