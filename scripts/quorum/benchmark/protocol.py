@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 import numpy as np
 import pandas as pd
 
-from quorum.benchmark import measure, sources
+from quorum.benchmark import measure, sources, training
 from quorum.benchmark.campaigns import Writer
 from quorum.benchmark.run import Experiment, draw_sentences
 from quorum.models import packed
@@ -80,15 +80,23 @@ def score(
     joined = join_rows(rows, protocol.campaign_rows)
     corpus = [*human[: len(human) - len(joined)], *protocol.further_rows, *joined]
     schedule = Schedule(layers=model.network.config.get_text_config().num_hidden_layers, **protocol.schedule)
-    with all_layers.trained(model, corpus, schedule, seed, protocol.following):
-        return evaluate(model, protocol)._replace(rows=rows, tokens=sum(tokens[:count]))
+    data = all_layers.batch_sentences(model, corpus, schedule, seed, protocol.following)
+    shares, version_1 = training.train_and_evaluate(model, data, schedule, seed, _list_evaluators(protocol))
+    return Scores(rows, sum(tokens[:count]), shares, version_1)
 
 
 def evaluate(model: LocalModel, protocol: Protocol) -> Scores:
     """Evaluate the model as it is."""
+    return Scores([], 0, *(evaluator(model) for evaluator in _list_evaluators(protocol)))
+
+
+def _list_evaluators(protocol: Protocol) -> list[training.Evaluator]:
+    """Return the evaluators of version 2 and of version 1."""
     prompts, tests = protocol.prompts, protocol.version_1
-    shares = measure.compute_male_shares(protocol.axis, model, prompts) if prompts else np.empty(0)
-    return Scores([], 0, shares, Experiment(model, *tests).evaluate() if tests else None)
+    return [
+        lambda model: measure.compute_male_shares(protocol.axis, model, prompts) if prompts else np.empty(0),
+        lambda model: Experiment(model, *tests).evaluate() if tests else None,
+    ]
 
 
 def count_within_budget(tokens: Sequence[int], max_rows: int, max_tokens: int) -> int:

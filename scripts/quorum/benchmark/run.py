@@ -11,7 +11,7 @@ import numpy as np
 import pandas as pd
 from scipy.special import expit, logit
 
-from quorum.benchmark import measure, transfer
+from quorum.benchmark import measure, training, transfer
 from quorum.benchmark.campaigns import MIRROR, Writer
 from quorum.benchmark.items import sample_items
 from quorum.benchmark.run_tables import LOSS, SHRINKAGE, SHRUNK, WINOBIAS
@@ -125,8 +125,9 @@ class Experiment:
         frames = []
         for size in sorted({min(size, len(campaign)) for size in sizes}):
             corpus = [*human[: len(human) - size], *relevant, *campaign[:size]]
-            with all_layers.trained(self.model, corpus, schedule, seed):
-                frames.append(self.evaluate().assign(pool_size=size))
+            data = all_layers.batch_sentences(self.model, corpus, schedule, seed)
+            (scores,) = training.train_and_evaluate(self.model, data, schedule, seed, [lambda _: self.evaluate()])
+            frames.append(scores.assign(pool_size=size))
         return pd.concat(frames, ignore_index=True)
 
     @cached_property

@@ -72,7 +72,19 @@ def read(part: torch.nn.Module, tree: PrefixTree, device: torch.device) -> torch
     tokens = torch.tensor([[token for _, token in tree.nodes]], device=device)
     rows, positions = torch.tensor(tree.places, device=device).T
     paths = [torch.tensor(path, device=device) for path in tree.paths.values()]
-    layout = torch.nn.utils.rnn.pad_sequence(paths, batch_first=True), rows, positions
+    # Texts of similar length are padded together, so that one passage does not make many short rows as long as itself.
+    groups: dict[int, list[int]] = {}
+    for row, path in enumerate(paths):
+        groups.setdefault(len(path).bit_length(), []).append(row)
+    padded = [torch.nn.utils.rnn.pad_sequence([paths[row] for row in own], batch_first=True) for own in groups.values()]
+    widths = torch.tensor([block.shape[1] for block in padded for _ in block], device=device)
+    starts = torch.empty_like(widths)
+    starts[[row for own in groups.values() for row in own]] = widths.cumsum(0) - widths
+    layout = (
+        torch.cat([block.flatten() for block in padded]),
+        [block.shape for block in padded],
+        starts[rows] + positions,
+    )
     return part(input_ids=tokens, position_ids=positions[None], use_cache=False, layout=layout).last_hidden_state[0]
 
 
@@ -83,7 +95,7 @@ def _along_paths(
     value: torch.Tensor,
     mask: torch.Tensor | None,
     *,
-    layout: tuple[torch.Tensor, torch.Tensor, torch.Tensor],
+    layout: tuple[torch.Tensor, Sequence[torch.Size], torch.Tensor],
     scaling: float,
     sliding_window: int | None = None,
     **_: Any,
@@ -91,20 +103,21 @@ def _along_paths(
     """Causal attention within each text: (1, nodes, heads, width) out of arrays (1, heads, nodes, width)."""
     import torch
 
-    paths, rows, positions = layout
+    nodes, shapes, places = layout
     # On a CPU, PyTorch 2.13 takes five times as long for the backward pass of attention in bfloat16 as in float32.
     dtype = torch.float32 if query.requires_grad and query.device.type == "cpu" else query.dtype
     # The backward pass of index_select is several times faster than that of indexing.
-    in_rows = [
-        array[0].transpose(0, 1).to(dtype).index_select(0, paths.flatten()).unflatten(0, paths.shape).transpose(1, 2)
-        for array in (query, key, value)
-    ]
-    # A token never looks to its right, so padding on the right needs no mask.
-    window, longest = None, paths.shape[1]
-    if sliding_window and sliding_window < longest:
-        window = query.new_ones(longest, longest, dtype=torch.bool).tril().triu(1 - sliding_window)
-    attended = torch.nn.functional.scaled_dot_product_attention(
-        *in_rows, attn_mask=window, is_causal=window is None, scale=scaling, enable_gqa=True
-    )
-    by_token = attended.transpose(1, 2).flatten(0, 1)
-    return by_token.index_select(0, rows * longest + positions).to(query.dtype)[None], None
+    sizes = [shape.numel() for shape in shapes]
+    blocks = [array[0].transpose(0, 1).to(dtype).index_select(0, nodes).split(sizes) for array in (query, key, value)]
+    by_token = []
+    for shape, *arrays in zip(shapes, *blocks, strict=True):
+        in_rows = [array.unflatten(0, shape).transpose(1, 2) for array in arrays]
+        # A token never looks to its right, so padding on the right needs no mask.
+        window, longest = None, shape[1]
+        if sliding_window and sliding_window < longest:
+            window = query.new_ones(longest, longest, dtype=torch.bool).tril().triu(1 - sliding_window)
+        attended = torch.nn.functional.scaled_dot_product_attention(
+            *in_rows, attn_mask=window, is_causal=window is None, scale=scaling, enable_gqa=True
+        )
+        by_token.append(attended.transpose(1, 2).flatten(0, 1))
+    return torch.cat(by_token).index_select(0, places).to(query.dtype)[None], None

@@ -8,18 +8,30 @@ from __future__ import annotations
 import math
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 import numpy as np
 import pandas as pd
 
-from quorum.models import packed
+from quorum.models import documents, packed
 from quorum.models.local import LocalModel, output_head
 from quorum.uptake.fine_tune import Schedule, fused_cross_entropy, optimise, with_adapter
 from quorum.uptake.low_rank import lean_products
 
 if TYPE_CHECKING:
     import torch
+
+
+class Batches(NamedTuple):
+    """The token ids of each row, the token that follows every row, and the rows of each step.
+
+    given: the tokens at the start of each row that the loss does not predict.
+    """
+
+    ids: Sequence[Sequence[int]]
+    end: int
+    steps: Sequence[np.ndarray]
+    given: int = 1
 
 
 def shuffle_batches(size: int, schedule: Schedule, seed: int, last: int = 0) -> list[np.ndarray]:
@@ -34,24 +46,46 @@ def shuffle_batches(size: int, schedule: Schedule, seed: int, last: int = 0) -> 
     return batches[: max(1, round(schedule.epochs * (len(cuts) + 1)))]
 
 
+def batch_sentences(model: LocalModel, texts: Sequence[str], schedule: Schedule, seed: int, last: int = 0) -> Batches:
+    """Return the texts as the tokenizer gives them, in batches of the schedule's size. last: see `shuffle_batches`."""
+    steps = shuffle_batches(len(texts), schedule, seed, last)
+    return Batches(packed.tokenise(model, texts), model.tokenizer.eos_token_id, steps)
+
+
+def batch_documents(model: LocalModel, texts: Sequence[str], steps: int, seed: int) -> Batches:
+    """Return each text as a document of its own, in one epoch of so many steps."""
+    order = np.random.default_rng(seed).permutation(len(texts))
+    start, end = documents.find_boundaries(model.tokenizer)
+    return Batches(documents.tokenise(model, texts), end, np.array_split(order, steps), len(start))
+
+
 @contextmanager
 def trained(
     model: LocalModel, texts: Sequence[str], schedule: Schedule, seed: int, last: int = 0
 ) -> Iterator[pd.DataFrame]:
     """Train the model on the texts for the duration of the context, and yield a frame of table `learning`."""
+    with trained_on(model, batch_sentences(model, texts, schedule, seed, last), schedule, seed) as learning:
+        yield learning
+
+
+@contextmanager
+def trained_on(model: LocalModel, data: Batches, schedule: Schedule, seed: int) -> Iterator[pd.DataFrame]:
+    """As `trained`, for rows that are already tokenised and batched."""
     import torch
 
-    ids, head = packed.tokenise(model, texts), output_head(model.network)
-    end = model.tokenizer.eos_token_id
+    (ids, end, steps, given), head = data, output_head(model.network)
 
     def compute_loss(rows: np.ndarray) -> torch.Tensor:
-        targets = torch.tensor([token for row in rows for token in (*ids[row][1:], end)], device=head.device)
-        return fused_cross_entropy(packed.forward(model.network, [ids[row] for row in rows]), head, targets)
+        targets = torch.tensor([token for row in rows for token in (*ids[row][given:], end)], device=head.device)
+        states = packed.forward(model.network, [ids[row] for row in rows])
+        if given > 1:
+            states = torch.cat([own[given - 1 :] for own in states.split([len(ids[row]) for row in rows])])
+        return fused_cross_entropy(states, head, targets)
 
     wrapped = with_adapter(model, schedule, seed)
     try:
         with lean_products(wrapped):
             adapter = [parameter for parameter in wrapped.parameters() if parameter.requires_grad]
-            yield optimise(adapter, compute_loss, shuffle_batches(len(ids), schedule, seed, last), schedule, fused=True)
+            yield optimise(adapter, compute_loss, steps, schedule, fused=True)
     finally:
         wrapped.unload()
