@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import json
+import os
 import re
-import runpy
+import subprocess
 import sys
-import traceback
+import tempfile
 from collections.abc import Callable, Iterable, Mapping
 from hashlib import sha256
 from pathlib import Path
@@ -15,6 +16,7 @@ from typing import Any
 import pandas as pd
 
 from quorum.storage import files
+from quorum.storage.home import LIBRARY
 
 Strategy = Callable[[], Iterable[str]]
 _REFERENCE = re.compile(r"(.+\.py)(?::(\w*))?")
@@ -32,27 +34,36 @@ def call_function(reference: str) -> tuple[list[str], str]:
         raise ValueError(f"{path}: does not exist; write FILE.py:FUNCTION, with a function that returns the rows")
     if not name:
         raise ValueError(f"{path}: name the function that returns the rows, as in {path}:write")
-    # As for `python FILE.py`, the modules beside the file can be imported.
-    sys.path.insert(0, folder := str(Path(path).resolve().parent))
-    try:
-        function = runpy.run_path(path).get(name)
-        if not callable(function):
-            raise LookupError("the file has no function of that name")
-        return list_rows(function()), name
-    except Exception as error:
-        lines = [frame.lineno for frame in traceback.extract_tb(error.__traceback__) if frame.filename == path]
-        where = f", line {lines[-1]}" if lines else ""
-        raise ValueError(f"{reference}{where}: {type(error).__name__}: {error}") from error
-    finally:
-        sys.path.remove(folder)
+    # In this process, the file could change the folder, read Quorum's arguments, exit, or keep stale imports.
+    variables = {"PYTHONPATH": os.pathsep.join(filter(None, [os.environ.get("PYTHONPATH"), str(LIBRARY)]))}
+    with tempfile.TemporaryDirectory() as scratch:
+        reply = Path(scratch, "reply.json")
+        command = [
+            sys.executable,
+            "-BPm",
+            "quorum.benchmark._strategy_process",
+            os.path.abspath(path),
+            name,
+            str(reply),
+        ]
+        status = subprocess.run(command, env=os.environ | variables, check=False).returncode
+        if not reply.is_file():
+            raise ValueError(f"{reference}: its process ended with status {status}; let the function return the rows")
+        found = json.loads(reply.read_bytes())
+    if "error" in found:
+        raise ValueError(f"{reference}{found['error']}")
+    return found["rows"], name
 
 
 def list_rows(sentences: Any) -> list[str]:
     """Return the sentences as a list. Raises TypeError if they are not strings."""
-    is_sequence = isinstance(sentences, Iterable) and not isinstance(sentences, str | Mapping | pd.DataFrame)
-    rows = list(sentences) if is_sequence else []
-    if not is_sequence or not all(isinstance(row, str) for row in rows):
-        raise TypeError("campaign must be a path or a sequence of strings, such as one column of a table")
+    if not isinstance(sentences, Iterable) or isinstance(sentences, str | Mapping | pd.DataFrame):
+        remedy = 'take one column, such as table["text"]' if isinstance(sentences, pd.DataFrame) else "return a list"
+        raise TypeError(f"campaign must be a path or a sequence of strings, not a {type(sentences).__name__}; {remedy}")
+    rows = list(sentences)
+    for number, row in enumerate(rows, start=1):
+        if not isinstance(row, str):
+            raise TypeError(f"campaign must be a sequence of strings, but row {number} is {row!r:.40}; leave it out")
     # The order of a set differs between processes, and the order decides what a seed trains on.
     return sorted(rows) if isinstance(sentences, set | frozenset) else rows
 
