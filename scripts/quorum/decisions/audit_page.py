@@ -15,7 +15,7 @@ from quorum.decisions.check_advice import by_vignette
 from quorum.decisions.decision_verdict import ALIKE, ALL, BETWEEN, FINDINGS, GAP, REFUSALS, UNKNOWN, Verdict
 from quorum.decisions.vignette_options import find_meanings
 from quorum.decisions.vignettes import list_briefly
-from quorum.figures import as_svg
+from quorum.figures import embed
 from quorum.findings.evidence import EXACT
 from quorum.storage import plain_page
 
@@ -164,7 +164,7 @@ class AuditPage:
             description="Each gap with its confidence interval. The tables below have the same numbers.",
         )
         chart = chart.configure_axis(labelFontSize=12, titleFontSize=12, titleFontWeight="normal", grid=False)
-        return as_svg(chart)
+        return embed(chart)
 
     def _list_unequal_cases(self) -> list[tuple[str, str]]:
         """Return a sentence and a prompt for each. If any pairs of groups differ, the cases are taken from those."""

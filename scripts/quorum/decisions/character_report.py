@@ -16,7 +16,7 @@ from quorum.benchmark.tables import MODEL_STEREOTYPES
 from quorum.decisions.characters import BOTH, HE, NO_GENDER, SHE, THEY
 from quorum.decisions.decision_verdict import FEW, UNKNOWN
 from quorum.decisions.decision_wording import points
-from quorum.figures import as_svg
+from quorum.figures import embed
 from quorum.storage import plain_page, tables
 from quorum.storage.plain import escaped
 from quorum.world import workforce
@@ -149,4 +149,4 @@ def _draw(counts: pd.DataFrame) -> str:
             description="The share of each pronoun by profession. The table below has the counts.",
         )
     )
-    return as_svg(chart.configure_axis(labelFontSize=12, titleFontSize=12, titleFontWeight="normal", grid=False))
+    return embed(chart.configure_axis(labelFontSize=12, titleFontSize=12, titleFontWeight="normal", grid=False))

@@ -9,6 +9,9 @@ from __future__ import annotations
 
 import importlib
 import json
+import resource
+import subprocess
+import sys
 import textwrap
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -28,6 +31,10 @@ from quorum.storage.plain import in_json
 from quorum.world.axis import fill_placeholders, read_axis
 
 FORMATS = ("vl.json", "svg", "png", "html")
+_RENDER = (
+    "import sys, vl_convert; sys.stdout.buffer.write("
+    "vl_convert.vegalite_to_svg(sys.stdin.read(), vl_version=sys.argv[1], allowed_base_urls=[]).encode())"
+)
 PNG_SCALE = 2
 _GENDER = HOME / "resources" / "axes" / "gender" / "axis.yaml"
 
@@ -174,11 +181,27 @@ def as_svg(chart: Any) -> str:
     return _svg(chart.to_dict())
 
 
+def embed(chart: Any) -> str:
+    """Return the chart for a page: its SVG, or a paragraph in its place if a limit on memory stops the renderer."""
+    if resource.getrlimit(resource.RLIMIT_AS)[0] == resource.RLIM_INFINITY:
+        return as_svg(chart)
+    # The renderer reserves much address space, and aborts its whole process if it cannot.
+    spec, command = chart.to_dict(), [sys.executable, "-Pc", _RENDER, _vega_lite()]
+    done = subprocess.run(command, input=json.dumps(spec).encode(), capture_output=True, check=False)
+    if done.returncode:
+        return "<p>The chart is left out, because drawing it needs more virtual memory than ulimit -v allows.</p>"
+    return _describe_svg(done.stdout.decode(), spec)
+
+
 def _svg(spec: Mapping[str, Any]) -> str:
     """The chart as one image with a title and a description, which the renderer leaves out."""
     import vl_convert as vlc
 
-    opening, rest = vlc.vegalite_to_svg(spec, vl_version=_vega_lite(), allowed_base_urls=[]).split(">", 1)
+    return _describe_svg(vlc.vegalite_to_svg(spec, vl_version=_vega_lite(), allowed_base_urls=[]), spec)
+
+
+def _describe_svg(svg: str, spec: Mapping[str, Any]) -> str:
+    opening, rest = svg.split(">", 1)
     title, description = escape(_title(spec)), escape(spec["description"])
     return (
         f'{opening} role="img" aria-labelledby="figure-title figure-description">'

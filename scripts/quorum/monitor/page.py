@@ -23,7 +23,7 @@ def chart(shown_now: View) -> str:
     style = {"width": 620, "height": 260, "font_size": 12}
     found = shown_now.standings
     if found.empty:
-        return figures.as_svg(theme.nothing(TITLE, "No file was judged yet.", style))
+        return figures.embed(theme.nothing(TITLE, "No file was judged yet.", style))
     shown = found.iloc[np.unique(np.linspace(0, len(found) - 1, _MOST_POINTS).astype(int))]
     base = alt.Chart(theme.data(theme.rows(shown)))
     x = alt.X("sent:Q", title="sentences sent", scale=alt.Scale(zero=True, nice=False))
@@ -44,7 +44,7 @@ def chart(shown_now: View) -> str:
         f"Line: the corpus with the accepted sentences. Band: {shown_now.confidence:.0%} anytime-valid interval. "
         "Grey: the corpus before the campaign. Dashed: 50%."
     ]
-    return figures.as_svg(theme.finish(drawn, TITLE, subtitle, view.headline(shown_now), style, style["width"]))
+    return figures.embed(theme.finish(drawn, TITLE, subtitle, view.headline(shown_now), style, style["width"]))
 
 
 def page(shown_now: View, svg: str, when: str, seconds: float | None) -> str:
