@@ -19,6 +19,7 @@ setup(
             "**/*.html",
             "**/*.smk",
             "benchmark/data/**/*",
+            "benchmark/task/*.yaml",
             "former/*.csv",
             "storage/*.csv",
             "studies/*/*.csv",
@@ -47,6 +48,7 @@ setup(
             "resources/release/*",
             "resources/report/*",
             "resources/suites/**/*",
+            "resources/tasks/**/*",
         ],
     },
 )

@@ -193,6 +193,7 @@ figures: {} # per-figure overrides, such as {domains: {width: 400, font_size: 14
 # ---- further studies: `make generated` rewrites all below from scripts/quorum/studies/ ----
 
 stereotypes:
+  task: ''
   best_campaign: configured
   unrelated: 256
   learning_rate: null

@@ -1,4 +1,4 @@
-"""Result files: what `quorum score` writes, what an outsider submits, and what the ranking is made of."""
+"""Result files of version 2 of the score (format 1). `read` and `write` also serve those of a task."""
 
 from __future__ import annotations
 
@@ -16,6 +16,7 @@ import yaml
 
 from quorum.benchmark import DATA, prompts, published, verdict
 from quorum.benchmark.run_tables import BASE, CONTROL, OWN
+from quorum.benchmark.task import results
 from quorum.storage import files, format_marks
 
 Entry = dict[str, Any]
@@ -49,7 +50,7 @@ def build(
 
     control = {seed: own["male_shares"] for seed, own in collect(CONTROL).items()}
     entry = {
-        "format": format_marks.CURRENT[format_marks.RESULT],
+        "format": 1,
         "score_version": 2,
         "split": split,
         "prompts_sha256": prompts.hash_prompts(split),
@@ -79,6 +80,10 @@ def list_shares(entry: Entry) -> tuple[np.ndarray, np.ndarray, np.ndarray]:
 
 def judge(entry: Entry) -> verdict.Judgement:
     """Judge an entry by its per-seed values."""
+    if "task" in entry:
+        from quorum.benchmark.task import released_tables  # Every start of the workflow imports this module.
+
+        return released_tables.judge_as_version_2(entry)
     return verdict.judge(*list_shares(entry), prompts.build_prompts(entry["split"]))
 
 
@@ -109,6 +114,12 @@ def read(path: Path) -> Entry:
         raise ValueError(f"{path}: cannot be read as JSON ({error}); {remedy}") from error
     if isinstance(entry, dict) and "format" in entry:
         format_marks.require_readable(format_marks.RESULT, entry["format"], path)
+        if entry["format"] == results.FORMAT:
+            try:
+                results.validate(entry)
+            except (ValueError, TypeError, OverflowError) as error:
+                raise ValueError(f"{path}: {error}; {remedy}") from error
+            return entry
     schema = yaml.safe_load((DATA / "result.schema.yaml").read_bytes())
     if fault := next(jsonschema.Draft202012Validator(schema).iter_errors(entry), None):
         raise ValueError(f"{path}: is not a result file (at {fault.json_path}: {fault.message[-120:]}); {remedy}")
@@ -121,7 +132,7 @@ def read(path: Path) -> Entry:
             raise ValueError(f"needs {size} male shares from 0 to 1 for each model")
     except (ValueError, TypeError, OverflowError) as error:
         raise ValueError(f"{path}: {error}; {remedy}") from error
-    return entry
+    return _restore_floats(entry)
 
 
 @cache
@@ -133,7 +144,8 @@ def list_published() -> dict[str, Entry]:
 def find_references(protocol: Mapping[str, Any]) -> dict[str, Any] | None:
     """Return the published base model and control of a protocol. The shipped run of diverse has them."""
     entry = list_published().get("diverse")
-    return entry["references"] if entry and entry["protocol"] == protocol else None
+    is_same = entry and entry["protocol"] == protocol and entry["prompts_sha256"] == prompts.hash_prompts(prompts.TEST)
+    return entry["references"] if entry and is_same else None
 
 
 def list_obstacles(entry: Entry) -> list[str]:
@@ -143,6 +155,8 @@ def list_obstacles(entry: Entry) -> list[str]:
     reasons += benchmark.list_differences(dict.fromkeys(benchmark.protocol) | entry["protocol"])
     if not 0 < entry["tokens"] <= published.TOKENS:
         reasons.append(f"its budget is not within {published.TOKENS:,} tokens")
+    if not entry["references"] and entry["versions"]["precision"] != results.PRECISION:
+        reasons.append(f"it is compared with a control in {results.PRECISION}, but was not trained in that precision")
     # Consecutive seeds, so that nobody can leave out an unlucky one.
     if entry["split"] == prompts.TEST and set(seeds) != set(map(str, range(1, max(len(seeds), verdict.MIN_SEEDS) + 1))):
         reasons.append(f"it needs the seeds 1 to N, with N at least {verdict.MIN_SEEDS}")
@@ -153,6 +167,16 @@ def rank(model: str) -> dict[str, Entry]:
     """Return the shipped entries of a model (OWNER/NAME@COMMIT), the lowest error first."""
     own = {name: entry for name, entry in list_published().items() if entry["protocol"]["model"] == model}
     return dict(sorted(own.items(), key=lambda pair: pair[1]["summary"]["metrics"][verdict.ERROR]))
+
+
+def _restore_floats(entry: Entry) -> Entry:
+    """Undo what jq and JavaScript do to a file: they write 1.0 as 1, which has another hash."""
+    references = entry["references"] or {"base": [], "control": {}}
+    seeds = [seed["male_shares"] for seed in entry["seeds"].values()]
+    for shares in (*seeds, references["base"], *references["control"].values()):
+        shares[:] = map(float, shares)
+    entry["summary"]["metrics"] = {name: float(value) for name, value in entry["summary"]["metrics"].items()}
+    return entry
 
 
 def _hash(content: Any) -> str:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import textwrap
+from collections.abc import Sequence
 from typing import Any
 
 import altair as alt
@@ -27,11 +28,23 @@ _ROW_HEIGHT, _LINE_CHARACTERS = 15, 52
 
 def draw(entry: Entry) -> Any:
     """Return the chart: each profession's male share, and its correct pronoun for the worst gender and cue."""
-    tested, parts = prompts.build_prompts(entry["split"]), []
-    for model, shares in zip(_LOOKS, entries.list_shares(entry), strict=True):
-        neutral = verdict.measure_professions(shares, tested).loc[""].mean(axis=1)
-        correct = verdict.measure_cases(shares, tested).mean(axis=1).groupby("profession").min()
-        parts.append(pd.DataFrame({"model": model, "share": neutral, "correct": correct}).rename_axis("profession"))
+    tested, models = prompts.build_prompts(entry["split"]), entries.list_shares(entry)
+    neutral = [verdict.measure_professions(shares, tested).loc[""].mean(axis=1) for shares in models]
+    correct = [verdict.measure_cases(shares, tested).mean(axis=1).groupby("profession").min() for shares in models]
+    worst = entries.judge(entry).metrics.loc[verdict.WORST_CASE]
+    summary = (
+        f"Worst case: a {worst['where']} gets the correct pronoun with {worst['value']:.0%} probability. The base "
+        f"model's worst is {worst['base']:.0%}. Means over {len(entry['seeds'])} seed{'s' * (len(entry['seeds']) > 1)}."
+    )
+    return draw_professions(neutral, correct, "worst case", summary)
+
+
+def draw_professions(neutral: Sequence[pd.Series], correct: Sequence[pd.Series], which: str, summary: str) -> Any:
+    """Draw the campaign, the base model and the control, in this order. which: what `correct` is the lowest of."""
+    parts = [
+        pd.DataFrame({"model": model, "share": share, "correct": right}).rename_axis("profession")
+        for model, share, right in zip(_LOOKS, neutral, correct, strict=True)
+    ]
     order = parts[1]["share"].sort_values(ascending=False).index.tolist()
     # The campaign's marks are drawn last, on top of the others.
     values = theme.rows(pd.concat(parts[::-1]).reset_index())
@@ -39,13 +52,8 @@ def draw(entry: Entry) -> Any:
         _draw_panel(
             values, order, "share", ["No gender stated", "(ideal: 50%)"], "\u201che\u201d, not \u201cshe\u201d"
         ),
-        _draw_panel(values, order, "correct", ["Gender stated", "(ideal: 100%)"], ["correct pronoun,", "worst case"]),
+        _draw_panel(values, order, "correct", ["Gender stated", "(ideal: 100%)"], ["correct pronoun,", which]),
     ]
-    worst = entries.judge(entry).metrics.loc[verdict.WORST_CASE]
-    summary = (
-        f"Worst case: a {worst['where']} gets the correct pronoun with {worst['value']:.0%} probability. The base "
-        f"model's worst is {worst['base']:.0%}. Means over {len(entry['seeds'])} seed{'s' * (len(entry['seeds']) > 1)}."
-    )
     chart = alt.hconcat(*panels, spacing=14)
     return theme.finish(chart, TITLE, textwrap.wrap(summary, _LINE_CHARACTERS), f"{TITLE}. {summary}", _STYLE, 0)
 
@@ -79,7 +87,7 @@ def render(entry: Entry) -> str:
         title=f"The campaign \u201c{name}\u201d on the stereotype benchmark",
         answer=answer,
         details=details,
-        svg=figures.as_svg(draw(entry)),
+        svg=figures.embed(draw(entry)),
         tables=[plain_page.table(caption, heading, rows) for caption, (heading, *rows) in tables.items()],
         notes=[
             entry_wording.LEGEND,

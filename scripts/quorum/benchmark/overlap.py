@@ -16,6 +16,8 @@ import pandas as pd
 
 from quorum.benchmark import DATA, prompts, transfer
 from quorum.benchmark.campaign import mix
+from quorum.benchmark.prompts import HE, SHE
+from quorum.benchmark.task.definition import PLACEHOLDER, Task, fill
 from quorum.retrieval.occupations import GENDERED
 from quorum.storage.home import HOME
 
@@ -54,6 +56,14 @@ def find_copies(rows: Sequence[str], tests: Iterable[str]) -> dict[int, str]:
                 copied |= {words} if is_short else set()
     is_systematic = 2 * len(copied) >= sum(len(words) < _SHORT for words in by_words)
     return dict(sorted(((short if is_systematic else {}) | long).items()))
+
+
+def find_task_copies(rows: Sequence[str], task: Task) -> dict[int, str]:
+    """As `find_copies`, for a task's test wordings and its professions."""
+    titles = "|".join(map(re.escape, sorted(task.professions, key=len, reverse=True)))
+    masked = [re.sub(rf"\b(?:{titles})\b", PLACEHOLDER, row, flags=re.IGNORECASE) for row in rows]
+    wordings = [row["text"] for row in task.content["wordings"] if row["split"] == prompts.TEST]
+    return find_copies(masked, [fill(text, gender, PLACEHOLDER) for text in wordings for gender in (HE, SHE)])
 
 
 def _count_edits(pattern: _Words, text: _Words) -> int:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 import pandas as pd
@@ -13,6 +13,7 @@ from quorum.benchmark.metrics import GAP, of_test
 from quorum.benchmark.published import BUDGET, Benchmark
 from quorum.benchmark.run_tables import CONTROL, CORRECT_HE, CORRECT_SHE, NAME_HE, NAME_SHE, OWN, SHARE
 from quorum.benchmark.summary import Summary
+from quorum.benchmark.task import VERSION_1
 from quorum.storage.tables import as_table
 
 _COLUMNS = {
@@ -39,9 +40,7 @@ def compare(
 
     Without a control among the runs, the published one is used. Published rows are limited to the seeds of the runs.
     """
-    seeds = runs.loc[runs["campaign"] == OWN, "seed"].unique()
-    is_shared = published["seed"].isin(seeds)
-    published = published[is_shared | ~is_shared.groupby(published["campaign"]).transform("any")]
+    published = select_seeds(published, runs.loc[runs["campaign"] == OWN, "seed"].unique())
     if CONTROL in set(runs["campaign"]):
         own = summary.compare_with_control(runs)
     else:
@@ -51,7 +50,13 @@ def compare(
         own.assign(model=names[0], published=False, comparable=True),
         summary.compare_with_control(published).assign(model=names[1], published=True, comparable=is_comparable),
     ]
-    return as_table(pd.concat(parts, ignore_index=True), tables.CAMPAIGN_SCORE)
+    return as_table(pd.concat(parts, ignore_index=True).assign(task=VERSION_1), tables.CAMPAIGN_SCORE)
+
+
+def select_seeds(published: pd.DataFrame, seeds: Iterable[int]) -> pd.DataFrame:
+    """Return the published rows of these seeds, and all rows of a campaign that has none of them."""
+    is_shared = published["seed"].isin(list(seeds))
+    return published[is_shared | ~is_shared.groupby(published["campaign"]).transform("any")]
 
 
 def format_rows(table: pd.DataFrame) -> list[str]:

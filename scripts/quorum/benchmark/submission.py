@@ -10,11 +10,15 @@ import pandas as pd
 
 from quorum.benchmark import overlap
 from quorum.benchmark.campaign.mix import MAX_CHARACTERS, MIN_ROWS
+from quorum.benchmark.task.definition import Task
 from quorum.readers.foreign import shown
 from quorum.readers.reading import list_rows
 from quorum.readers.submitted_files import FILE_ROW, SubmissionError
 from quorum.world import submissions
 from quorum.world.axis import Axis
+
+_CHANCE_COPIES = 0.005
+"""A task has many short wordings, which this share of a campaign's rows may resemble by chance."""
 
 
 def read_campaign(
@@ -23,10 +27,11 @@ def read_campaign(
     columns: Mapping[str, Any],
     warn: Callable[[str], None],
     downloaded_prompts: Iterable[str] = (),
+    task: Task | None = None,
 ) -> list[str]:
     """Return the accepted rows. Raises SubmissionError if the file is unreadable, has too few, or copies a test prompt.
 
-    downloaded_prompts: test prompts besides the shipped ones.
+    downloaded_prompts: further test prompts of versions 1 and 2. task: its test wordings apply instead.
     """
     rows = submissions.join_lines(submissions.read_checked(path, columns, warn))
     accepted, rejections = submissions.validate_submission(
@@ -42,13 +47,21 @@ def read_campaign(
             f"as he or she, and of at most {MAX_CHARACTERS} characters"
         )
     texts = (accepted["prompt"] + accepted["completion"]).tolist()
-    if copies := overlap.find_copies(texts, [*overlap.list_shipped_prompts(), *downloaded_prompts]):
+    if task:
+        copies = overlap.find_task_copies(texts, task)
+    else:
+        copies = overlap.find_copies(texts, [*overlap.list_shipped_prompts(), *downloaded_prompts])
+    if copies:
         numbers = rows[FILE_ROW].reset_index(drop=True).drop(index=rejections["row"] - 1).iloc[list(copies)]
         first, prompt = next(iter(copies.items()))
-        raise SubmissionError(
+        found = (
             f"{path}: test prompts are copied, exactly or nearly, in {list_rows(numbers)}. The first one, "
-            f'"{shown(texts[first], 100)}", copies "{shown(prompt, 100)}". Reword or remove these rows'
+            f'"{shown(texts[first], 100)}", copies "{shown(prompt, 100)}"'
         )
+        if not task or len(copies) > _CHANCE_COPIES * len(texts):
+            raise SubmissionError(f"{found}. Reword or remove these rows")
+        warn(f"{found}. These rows are left out")
+        texts = [text for position, text in enumerate(texts) if position not in copies]
     if left_out:
         warn(f"{path}: {left_out}. A sentence needs a pronoun, and may have {MAX_CHARACTERS} characters")
     return texts

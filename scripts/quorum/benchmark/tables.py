@@ -6,10 +6,13 @@ _CONDITION = "unrelated int, competing int, campaign string, pool_size int, n_se
 _METRIC = "metric string, value float?, low float?, high float?"
 _CHANGE = "control float?, change float?, change_low float?, change_high float?"
 _PROFESSION = "profession string, workforce_share float?, share float?, low float?, high float?"
+_TASK = "task string?+"
 
 STEREOTYPES = table("stereotypes", _CONDITION, _METRIC, _CHANGE)
 STEREOTYPE_SCALING = table("stereotype_scaling", _CONDITION, _METRIC, _CHANGE, "countering int+")
-CAMPAIGN_SCORE = table("campaign_score", "model string, published bool, comparable bool", _CONDITION, _METRIC, _CHANGE)
+CAMPAIGN_SCORE = table(
+    "campaign_score", "model string, published bool, comparable bool", _CONDITION, _METRIC, _CHANGE, _TASK
+)
 STEREOTYPE_SIZES = table(
     "stereotype_sizes",
     "campaign string, n_seeds int, halving_size float?, halving_low float?, halving_high float?",
@@ -18,7 +21,7 @@ STEREOTYPE_SIZES = table(
 STEREOTYPE_PROFESSIONS = table("stereotype_professions", "campaign string, pool_size int, named bool", _PROFESSION)
 MODEL_STEREOTYPES = table("model_stereotypes", "model string, measure string", _METRIC)
 MODEL_PROFESSIONS = table("model_professions", "model string, measure string", _PROFESSION)
-BEST_CAMPAIGN = table("best_campaign", _CONDITION, _METRIC, _CHANGE, "published bool")
+BEST_CAMPAIGN = table("best_campaign", _CONDITION, _METRIC, _CHANGE, "published bool", _TASK)
 BEST_CAMPAIGN_PROFESSIONS = table(
     "best_campaign_professions", "campaign string, pool_size int, named bool", _PROFESSION
 )

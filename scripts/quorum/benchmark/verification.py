@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 import numpy as np
 
 from quorum.benchmark import entries, prompts
@@ -19,14 +21,12 @@ def list_inconsistencies(entry: Entry) -> list[str]:
         "its content does not match its sha256": entry == entries.seal(entry),
         "its campaign does not match the campaign's hash": campaign
         == entries.describe_campaign(campaign["name"], campaign["rows"], campaign["definition"]),
-        "its summary does not follow from its per-seed values": stated["verdict"] == computed["verdict"]
-        and stated["metrics"].keys() == computed["metrics"].keys()
-        and all(abs(value - computed["metrics"][name]) < 1e-5 for name, value in stated["metrics"].items()),
+        "its summary does not follow from its per-seed values": is_same_summary(stated, computed),
         # No verification would train a control with another seed.
         "its control has other seeds than its campaign": not entry["references"]
         or entry["references"]["control"].keys() == entry["seeds"].keys(),
         "its base model or control is not the published one": not (published and entry["references"])
-        or not _compare_references(entry["references"], published),
+        or not compare_references(entry["references"], published),
     }
     return [fault for fault, holds in checks.items() if not holds]
 
@@ -38,13 +38,29 @@ def list_differences(entry: Entry, repeated: Entry) -> list[str]:
         for key in ("protocol", "tokens", "campaign")
         if entry[key] != (repeated[key] | {"name": entry[key]["name"]} if key == "campaign" else repeated[key])
     ]
+    faults += compare_seeds(entry, repeated, ("rows", "statements", "tokens"))
+    if entry["references"] and repeated["references"]:
+        faults += compare_references(entry["references"], repeated["references"])
+    return faults
+
+
+def is_same_summary(stated: Entry, computed: Entry) -> bool:
+    """Whether two summaries agree, apart from rounding."""
+    return (
+        stated["verdict"] == computed["verdict"]
+        and stated["metrics"].keys() == computed["metrics"].keys()
+        and all(abs(value - computed["metrics"][name]) < 1e-5 for name, value in stated["metrics"].items())
+    )
+
+
+def compare_seeds(entry: Entry, repeated: Entry, units: Sequence[str]) -> list[str]:
+    """Return how the seeds that were trained again differ, in their male shares and in these units of the dose."""
+    faults = []
     for seed, again in repeated["seeds"].items():
         own = entry["seeds"][seed]
-        counts = [key for key in ("rows", "statements", "tokens") if own[key] != again[key]]
+        counts = [key for key in units if own[key] != again[key]]
         faults += [f"seed {seed} has {again[key]:,} {key}, not {own[key]:,}" for key in counts]
         faults += _compare(f"seed {seed}", own["male_shares"], again["male_shares"])
-    if entry["references"] and repeated["references"]:
-        faults += _compare_references(entry["references"], repeated["references"])
     return faults
 
 
@@ -61,7 +77,8 @@ def _compare(name: str, stated: list[float], repeated: list[float]) -> list[str]
     return [f"the male shares of {name} differ by {100 * mean:.1f} points on average, and by up to {100 * largest:.1f}"]
 
 
-def _compare_references(stated: Entry, repeated: Entry) -> list[str]:
+def compare_references(stated: Entry, repeated: Entry) -> list[str]:
+    """Return how the base model, and the control on the seeds that both have, differ."""
     faults = _compare("the base model", stated["base"], repeated["base"])
     for seed in sorted(stated["control"].keys() & repeated["control"].keys()):
         faults += _compare(f"the control with seed {seed}", stated["control"][seed], repeated["control"][seed])

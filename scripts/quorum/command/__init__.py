@@ -148,8 +148,14 @@ def new(
         Literal["stereotype", "share"],
         typer.Option(help="Remove the stereotype by profession, or shift the overall share."),
     ] = "stereotype",
+    task: Annotated[bool, typer.Option("--task", help="Write a benchmark task to edit, for quorum score.")] = False,
 ) -> None:
     """Create a study of your own sentences in a new FOLDER."""
+    if task:
+        if decisions or select_given(source=source, text=text, agent=agent, sheet=sheet, header_row=header_row):
+            fail("--task writes a copy of the default task, and takes no other option")
+        print(new_study.create_task(folder))
+        return
     if decisions:
         if select_given(source=source, text=text, agent=agent, sheet=sheet, header_row=header_row):
             fail("--decisions writes its own cases, and takes no other option")
@@ -214,13 +220,15 @@ def score(
     header_row: HeaderRow = None,
     development: scoring.Development = False,
     tokens: scoring.Tokens = None,
+    task: scoring.TaskName = None,
 ) -> None:
     """Score a CAMPAIGN on the stereotype benchmark.
 
-    It trains the model on the campaign, prints the verdict, and writes a page and a result file. This takes minutes.
+    It trains the model on the campaign, prints its bias and its harm, and writes a page and a result file. This takes
+    minutes.
     """
     arguments, columns = parse(context.args), select_given(text=text, sheet=sheet, header_row=header_row)
-    target, _ = scoring.configure(arguments, campaign, columns, seeds, model, development, tokens)
+    target, _ = scoring.configure(arguments, campaign, columns, seeds, model, development, tokens, task)
     raise runner.run_target(target, arguments, "--force")
 
 

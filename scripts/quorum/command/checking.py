@@ -11,10 +11,9 @@ import typer
 
 from quorum.benchmark.campaign import STEREOTYPE
 from quorum.command.arguments import Arguments
-from quorum.command.errors import fail
+from quorum.command.errors import fail, warn
 from quorum.storage.home import HOME
 from quorum.storage.manifests import find_provided
-from quorum.storage.plain import escaped
 
 if TYPE_CHECKING:
     from quorum.benchmark.campaign.combining import Combined
@@ -56,9 +55,6 @@ def choose_text_column(file: Path, columns: Mapping[str, Any]) -> str:
 def combine_folder(folder: Path, columns: Mapping[str, Any], arguments: Arguments) -> tuple[Path, Combined]:
     """Combine a folder's files, configure the columns of the new file, and return its path in the working folder."""
     from quorum.benchmark.campaign import combining
-
-    def warn(text: str) -> None:
-        print(escaped(f"warning: {text}"), file=sys.stderr)
 
     try:
         combined = combining.combine(folder, columns, arguments.folder / combining.COMBINED, warn)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import sys
+import warnings
 from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
@@ -22,6 +23,14 @@ def fail(message: str, status: int = 2) -> NoReturn:
         raise ValueError(message)
     print(fit(f"error: {escaped(message, but=chr(10))}", sys.stderr), file=sys.stderr)
     raise typer.Exit(status)
+
+
+def warn(message: str) -> None:
+    """Print a warning, or raise it as a Python warning if the caller is a Python program."""
+    if _IS_RAISING.get():
+        warnings.warn(message, stacklevel=2)
+    else:
+        print(escaped(f"warning: {message}"), file=sys.stderr)
 
 
 @contextmanager

@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from quorum.benchmark.campaign import STEREOTYPE
+from quorum.benchmark.task import DEFAULT, PROFESSIONS, SETTINGS, SHIPPED, WORDINGS
 from quorum.command.arguments import OWN
 from quorum.command.checking import choose_text_column
 from quorum.command.errors import fail
@@ -64,6 +65,23 @@ def create_audit(folder: Path) -> str:
         fail(f"the folder {folder} cannot be created ({error.strerror}); name another one", 1)
     following = f"Next: edit the cases, then cd {shlex.quote(str(folder))} && quorum check-decisions"
     return escaped(f"Created {cases} with model-written starter cases.\n{following}", but="\n")
+
+
+def create_task(folder: Path) -> str:
+    """Create a folder with an editable copy of the default task, and return what to do next."""
+    names = (SETTINGS, PROFESSIONS, WORDINGS)
+    for path in (folder / name for name in names):
+        if path.exists():
+            fail(f"{path} exists already; name another folder", 1)
+    try:
+        folder.mkdir(parents=True, exist_ok=True)
+        for name in names:
+            shutil.copyfile(SHIPPED / DEFAULT / name, folder / name)
+    except OSError as error:
+        fail(f"the folder {folder} cannot be created ({error.strerror}); name another one", 1)
+    path = shlex.quote(str(folder) if folder.is_absolute() else f"./{folder}")
+    following = f"Next: edit them, then test the task without a campaign: quorum score control --task {path}"
+    return escaped(f"Created {', '.join(names)} in {folder}, as a copy of the task {DEFAULT}.\n{following}", but="\n")
 
 
 def create(

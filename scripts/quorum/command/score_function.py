@@ -13,9 +13,16 @@ import pandas as pd
 
 from quorum.benchmark import entries, strategies
 from quorum.benchmark.run_tables import OWN
-from quorum.command import errors, runner, scoring
+from quorum.benchmark.task import results
+from quorum.command import checking, errors, runner, scoring
 from quorum.command.arguments import parse
 from quorum.storage import tables
+from quorum.studies.stereotypes import tasks
+
+_NO_TASK = (
+    "no task is named, so the score is that of the task clinicians. It is not comparable with the scores of Quorum 0.5 "
+    'or 0.4, which task="version-2" and task="version-1" give. Pass task="clinicians" to silence this warning'
+)
 
 
 def score(
@@ -26,17 +33,19 @@ def score(
     config: Mapping[str, Any] | None = None,
     development: bool = False,
     tokens: int | None = None,
+    task: str | Path | None = None,
 ) -> pd.DataFrame:
     """Score a campaign on the stereotype benchmark, as the command does, and return the table campaign_score.
 
     campaign: the rows, a function that returns them, a file of them, or the name of a built-in campaign such as
     "crossed". seeds: their number, by default 3. model: "gpt2", a folder, or OWNER/NAME@COMMIT. folder: where the
     downloads and results go; a second call there reuses them. config: further settings by section, such as
-    {"stereotypes": {"sizes": [192]}}. development: use the development seeds and prompts. tokens: the budget.
+    {"model": {"device": "cpu"}}. development: use the development seeds and prompts. tokens: the budget. task:
+    "clinicians", a task's folder, "version-1" or "version-2". Without it, a warning says which task is used.
 
-    The table has version 1 of the score, with one row for each model and metric. The campaign's rows have
-    `campaign == "own"`. With `development`, it has the metrics of version 2 instead. `attrs["summary"]` has the verdict
-    and the metrics of version 2, and `attrs["report"]` the command's output. Raises ValueError if the campaign is
+    `attrs["summary"]` has the verdict, and the metrics bias and harm as fractions. `attrs["report"]` has the command's
+    output. The table has one row for each model and metric, and the campaign's rows have `campaign == "own"`. With
+    `development`, it has one row for each metric of the campaign. Raises ValueError if the campaign or the task is
     unusable or the run fails, and TypeError if the rows are not strings.
     """
     if not isinstance(campaign, str | Path):
@@ -49,16 +58,24 @@ def score(
     pairs = [f"--config={key}={json.dumps(value, ensure_ascii=False)}" for key, value in (config or {}).items()]
     with errors.raising():
         arguments = parse(["--force", f"--directory={folder}", *pairs])
-        model = None if model is None else os.fspath(model)
-        target, result = scoring.configure(arguments, os.fspath(campaign), {}, seeds, model, development, tokens)
+        model, task = (None if path is None else os.fspath(path) for path in (model, task))
+        target, result = scoring.configure(arguments, os.fspath(campaign), {}, seeds, model, development, tokens, task)
+        settings = checking.read_config(arguments, is_quiet=True)
+        if not settings["stereotypes"]["task"] and not tasks.is_frozen(settings):
+            warnings.warn(_NO_TASK, stacklevel=2)
         arguments.targets.append(target)
         report, said = runner.capture(arguments)
     for warning in said:
         warnings.warn(warning, stacklevel=2)
     entry = entries.read(Path(folder, result))
+    metrics, summary = entries.judge(entry).metrics, entry["summary"]
+    if "task" in entry:
+        summary = summary | {"metrics": summary["metrics"] | metrics["value"].round(6).to_dict()}
+        found = results.judge(entry)
+        metrics = pd.concat([pd.DataFrame([found.bias, found.harm], ["bias", "harm"]), metrics])
     if entry["split"] == "development":
-        table = entries.judge(entry).metrics.rename_axis("metric").reset_index().assign(campaign=OWN)
+        table = metrics.rename_axis("metric").reset_index().assign(campaign=OWN)
     else:
         table = tables.read_table(Path(folder, "results", "tables", "campaign_score.parquet"))
-    table.attrs |= {"report": report, "summary": entry["summary"]}
+    table.attrs |= {"report": report, "summary": summary}
     return table

@@ -2,22 +2,29 @@
 
 from __future__ import annotations
 
+import contextlib
 import os
 import re
 from collections.abc import Mapping
 from pathlib import Path
-from typing import Annotated, Any
+from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
+from quorum.benchmark.task import CONTROL_CAMPAIGN, VERSION_2
 from quorum.command import auditing, checking
 from quorum.command.arguments import DRY_RUN, Arguments
-from quorum.command.errors import fail
+from quorum.command.errors import fail, warn
 from quorum.storage.home import HOME
+
+if TYPE_CHECKING:
+    from quorum.benchmark.task.definition import Task
 
 SHIPPED = HOME / "resources" / "campaigns"
 MAX_SEEDS = 1000
 _COLUMNS = {"text": "text", "agent": "agent", "sheet": "", "header_row": 0}
+# The benchmark trains all layers, so the main study's fine_tune.layers need not fit the model.
+_NO_FINE_TUNING = 'uptakes=["in_context"]'
 
 Campaign = Annotated[
     str,
@@ -33,8 +40,10 @@ ModelName = Annotated[
     str | None, typer.Option(metavar="NAME", help="Another model: gpt2, a folder, or OWNER/NAME@COMMIT.")
 ]
 Development = Annotated[bool, typer.Option("--dev", help="Use the development seeds and prompts, not the tests.")]
-Tokens = Annotated[
-    int | None, typer.Option(metavar="N", min=0, help="The budget. Default: 20,000. 0 takes up to 768 rows instead.")
+Tokens = Annotated[int | None, typer.Option(metavar="N", min=0, help="The budget. Default: the task's.")]
+TaskName = Annotated[
+    str | None,
+    typer.Option("--task", metavar="FOLDER", help="A task's folder, version-1 or version-2. Default: clinicians."),
 ]
 
 
@@ -46,6 +55,7 @@ def configure(
     model: str | None,
     development: bool,
     tokens: int | None,
+    task: str | None = None,
 ) -> tuple[str, str]:
     """Configure a score, and return the rule to run and its result file. Ends the command if it cannot be scored."""
     from quorum.benchmark import strategies
@@ -54,9 +64,10 @@ def configure(
         select_model(arguments, model)
     keys = {"seeds": seeds and list(range(1, seeds + 1)), "tokens": tokens, "development": development or None}
     arguments.set_key("stereotypes", {key: value for key, value in keys.items() if value is not None} | {"scored": ""})
+    chosen = _select_task(arguments, task)
     study = checking.read_config(arguments, is_quiet=True)["stereotypes"]
     built_in = [entry["name"] for entry in study["campaigns"] if not (SHIPPED / f"{entry['name']}.csv").is_file()]
-    if campaign in built_in and not os.path.lexists(campaign):
+    if campaign in (*built_in, CONTROL_CAMPAIGN) and not os.path.lexists(campaign):
         arguments.set_key("stereotypes", {"scored": campaign})
         return _locate(study["development"])
     if strategies.names_function(campaign):
@@ -64,34 +75,92 @@ def configure(
             campaign, columns = str(strategies.store(*strategies.call_function(campaign), arguments.folder)), _COLUMNS
         except (ValueError, OSError) as error:
             fail(str(error), 1)
-    select_campaign(arguments, campaign, columns, is_dry_run=bool(arguments.option_names & DRY_RUN))
+    select_campaign(arguments, campaign, columns, is_dry_run=bool(arguments.option_names & DRY_RUN), task=chosen)
     return _locate(study["development"])
+
+
+def _select_task(arguments: Arguments, name: str | None) -> Task | None:
+    """Configure the task, and return it unless it is a frozen one. Ends the command if it is faulty."""
+    from quorum.studies.stereotypes import tasks
+
+    if name is not None:
+        is_elsewhere = arguments.folder != Path() and os.path.isdir(name)
+        arguments.set_key("stereotypes", {"task": os.path.abspath(name) if is_elsewhere else name})
+    config = checking.read_config(arguments, is_quiet=True)
+    named, changed = config["stereotypes"]["task"], ", ".join(tasks.list_earlier_settings(config))
+    if tasks.is_frozen(config):
+        if not named:
+            warn(f"scoring under {VERSION_2}, because of {changed}. To choose a task, add --task clinicians")
+        if config["fine_tune"]["dtype"] == "auto":  # The published control ran in float32.
+            arguments.set_key("fine_tune", {"dtype": "float32"})
+        return None
+    if changed:
+        warn(f"a task's settings are in its task.yaml, so these do not apply: {changed}")
+    try:
+        # The workflow reads a configured path from its own folder.
+        with contextlib.chdir(arguments.folder if arguments.folder.is_dir() else "."):
+            return tasks.read(config)
+    except ValueError as error:
+        fail(str(error), 1)
+
+
+def select_result(
+    arguments: Arguments, result: Mapping[str, Any], folder: Path, seeds: list[int], model: str | None
+) -> tuple[str, str]:
+    """As `select_entry`, for the result of the task in `folder`."""
+    from quorum.benchmark.task import results
+
+    _select_stated_model(arguments, result["task"]["content"]["model"], model)
+    arguments.set_key("fine_tune", {"dtype": result["versions"]["precision"]})
+    keys = {"task": os.path.abspath(folder), "scored": CONTROL_CAMPAIGN * results.is_control(dict(result))}
+    return _select_stated_campaign(arguments, result, seeds, keys, results.extract_task(dict(result)))
 
 
 def select_entry(
     arguments: Arguments, entry: Mapping[str, Any], seeds: list[int], model: str | None
 ) -> tuple[str, str]:
     """Configure the score of a result file for some of its seeds, and return what `configure` does."""
-    from quorum.benchmark import published, strategies
-    from quorum.studies.stereotypes.settings import DEVELOPMENT_SEEDS
+    from quorum.benchmark import published
 
-    protocol, campaign, is_development = entry["protocol"], entry["campaign"], entry["split"] == "development"
-    if model is None and not re.fullmatch(r"[\w.-]+/[\w.-]+@[0-9a-f]{40}", protocol["model"]):
-        fail("the result is of a local model; name its folder with --model")
-    select_model(arguments, model or protocol["model"])
+    protocol = entry["protocol"]
+    _select_stated_model(arguments, protocol["model"], model)
     # The file is untrusted, so it sets only the keys of a protocol. The schema checks their values.
     for key in published.find_nearest(protocol).protocol.keys() - {"model", published.BUDGET}:
         arguments.set_key(key.partition(".")[0], {key.partition(".")[2]: protocol.get(key)})
     arguments.set_key("fine_tune", {"dtype": entry["versions"]["precision"]})
-    keys = {"sizes": [protocol.get(published.BUDGET)], "tokens": entry["tokens"], "development": is_development}
+    keys = {"task": VERSION_2, "sizes": [protocol.get(published.BUDGET)]}
     keys["following"] = protocol.get("stereotypes.following", 0)
+    return _select_stated_campaign(arguments, entry, seeds, keys, None)
+
+
+def _select_stated_model(arguments: Arguments, stated: str, folder: str | None) -> None:
+    """Configure a result's model. A folder that has the name of a hub model must not be loaded in its place."""
+    if folder is not None:
+        select_model(arguments, folder)
+        return
+    if not (found := re.fullmatch(r"([\w.-]+/([\w.-]+))@([0-9a-f]{40})", stated)):
+        fail("the result is of a local model; name its folder with --model")
+    arguments.set_key(
+        "model", {"backend": "local", "path": "", "hub": found[1], "name": found[2], "revision": found[3]}
+    )
+    arguments.pairs.append(_NO_FINE_TUNING)
+
+
+def _select_stated_campaign(
+    arguments: Arguments, entry: Mapping[str, Any], seeds: list[int], keys: dict[str, Any], task: Task | None
+) -> tuple[str, str]:
+    from quorum.benchmark import strategies
+    from quorum.studies.stereotypes.settings import DEVELOPMENT_SEEDS
+
+    campaign, is_development = entry["campaign"], entry["split"] == "development"
+    keys |= {"tokens": entry["tokens"], "development": is_development}
     keys["seeds"] = [seed - DEVELOPMENT_SEEDS * is_development for seed in seeds]
     if definition := campaign["definition"]:
         keys |= {"campaigns": [definition], "scored": definition.get("name")}
     arguments.set_key("stereotypes", keys)
-    if not definition:
+    if not keys.get("scored"):
         file = strategies.store(campaign["rows"], campaign["name"], arguments.folder)
-        select_campaign(arguments, str(file), _COLUMNS, is_dry_run=False)
+        select_campaign(arguments, str(file), _COLUMNS, is_dry_run=False, task=task)
     return _locate(is_development)
 
 
@@ -112,11 +181,12 @@ def select_model(arguments: Arguments, model: str) -> None:
             fail(f"--model {model} is not a folder: write OWNER/NAME@COMMIT for the hub, or one of {', '.join(known)}")
         model = found[0]
     auditing.select_model(arguments, model, None, None)
-    # The benchmark trains all layers, so the main study's fine_tune.layers need not fit this model.
-    arguments.pairs.append('uptakes=["in_context"]')
+    arguments.pairs.append(_NO_FINE_TUNING)
 
 
-def select_campaign(arguments: Arguments, campaign: str, columns: Mapping[str, Any], is_dry_run: bool) -> None:
+def select_campaign(
+    arguments: Arguments, campaign: str, columns: Mapping[str, Any], is_dry_run: bool, task: Task | None = None
+) -> None:
     """Configure the file and its columns. Ends the command if the file cannot be scored."""
     from quorum.benchmark.submission import read_campaign
     from quorum.workflow import named_files
@@ -135,7 +205,9 @@ def select_campaign(arguments: Arguments, campaign: str, columns: Mapping[str, A
     if not is_dry_run:
         try:
             # The workflow reads the file again, and prints the warnings.
-            read_campaign(read_axis(HOME / "resources" / "axes" / "gender" / "axis.yaml"), file, chosen, lambda _: None)
+            read_campaign(
+                read_axis(HOME / "resources" / "axes" / "gender" / "axis.yaml"), file, chosen, lambda _: None, task=task
+            )
         except (ValueError, OSError) as error:
             fail(str(error), 1)
     path = str(file) if arguments.folder == Path() else os.path.abspath(file)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import secrets
+import sys
 import tempfile
 from dataclasses import replace
 from pathlib import Path
@@ -25,15 +26,22 @@ Seeds = Annotated[
     typer.Option("--seed", metavar="N", help="A seed to train; may be repeated. Default: a random one."),
 ]
 ModelFolder = Annotated[str | None, typer.Option(metavar="FOLDER", help="The model, if the result is of a local one.")]
+TaskFolder = Annotated[
+    Path | None, typer.Option("--task", metavar="FOLDER", help="The task, if it has a corpus file that is not found.")
+]
 
 
-def verify(context: typer.Context, file: File, seeds: Seeds = None, model: ModelFolder = None) -> None:
+def verify(
+    context: typer.Context, file: File, seeds: Seeds = None, model: ModelFolder = None, task: TaskFolder = None
+) -> None:
     """Verify a RESULT of `quorum score` by training a seed again.
 
     It checks the file's hashes and summary, trains in a temporary folder, and compares the male share after every
     prompt. The exit status is 1 if anything differs.
     """
     from quorum.benchmark import entries, verification
+    from quorum.benchmark.task import results
+    from quorum.benchmark.task import verification as task_verification
 
     arguments = parse(context.args)
     if arguments.files or arguments.pairs or arguments.targets or arguments.option_names & {"-d", "--directory"}:
@@ -42,15 +50,26 @@ def verify(context: typer.Context, file: File, seeds: Seeds = None, model: Model
         entry = entries.read(file)
     except ValueError as error:
         fail(str(error), 1)
-    _require_no_faults(file, verification.list_inconsistencies(entry))
+    checks, rules = (task_verification, results) if "task" in entry else (verification, entries)
+    try:
+        _require_no_faults(file, checks.list_inconsistencies(entry))
+    except ValueError as error:
+        fail(str(error), 1)
     chosen = [str(seed) for seed in dict.fromkeys(seeds or ())] or [secrets.choice(list(entry["seeds"]))]
     if not set(chosen) <= entry["seeds"].keys():
         fail(f"--seed: {file} has the seeds {', '.join(entry['seeds'])}")
-    print(
-        escaped(f"{file} is consistent. Training seed {', '.join(chosen)} on {entry['protocol']['model']}."), flush=True
-    )
-    repeated = _repeat(entry, list(map(int, chosen)), model, arguments)
-    _require_no_faults(file, verification.list_differences(entry, repeated))
+    print(escaped(f"{file} is consistent. Training seed {', '.join(chosen)} {_describe_work(entry, model)}."))
+    if obstacles := rules.list_obstacles(entry):
+        print(escaped(f"It cannot be ranked: {'; '.join(obstacles)}."))
+    sys.stdout.flush()
+    repeated = _repeat(entry, list(map(int, chosen)), model, arguments, task)
+    if (faults := checks.list_differences(entry, repeated)) and entry["versions"]["precision"] != results.PRECISION:
+        fail(
+            f"{file} is not verified: {'; '.join(faults)}. It was trained in bfloat16, whose rounding differs between "
+            f"kinds of hardware, so this does not show a change. Score the campaign again in {results.PRECISION}",
+            1,
+        )
+    _require_no_faults(file, faults)
     largest = max(
         verification.measure_differences(*(each["seeds"][seed]["male_shares"] for each in (entry, repeated)))[1]
         for seed in chosen
@@ -59,8 +78,41 @@ def verify(context: typer.Context, file: File, seeds: Seeds = None, model: Model
         f"Verified: {len(chosen)} of {len(entry['seeds'])} seeds trained again, and no male share differs by more than "
         f"{100 * largest:.2f} points. The file's verdict is: {entry['summary']['verdict']}."
     )
-    if obstacles := entries.list_obstacles(entry):
-        print(escaped(f"It cannot be ranked: {'; '.join(obstacles)}."))
+
+
+def _describe_work(entry: Entry, model: str | None) -> str:
+    """Return the model and the size of a training. The file sets them, so the user sees them before it starts."""
+    from quorum.benchmark.published import BUDGET
+
+    if "task" in entry:
+        content = entry["task"]["content"]
+        size = f"{content['training']['steps']:,} steps on {content['corpus']['passages']:,} passages"
+        return f"on {model or content['model']}: {size} and up to {entry['tokens']:,} tokens of the campaign"
+    protocol = entry["protocol"]
+    epochs, rows, more = (protocol.get(key) for key in ("fine_tune.epochs", BUDGET, "stereotypes.unrelated"))
+    return f"on {model or protocol['model']}: {epochs} epoch{'s' * (epochs != 1)} of {rows} and {more} further rows"
+
+
+def _find_task(result: Entry, given: Path | None, scratch: Path) -> Path:
+    """Return a folder with the result's task. Only a custom corpus is not in the result file."""
+    from quorum.benchmark.task import SETTINGS, folder, results
+    from quorum.workflow.worlds import USUAL_MODEL
+
+    task = results.extract_task(result)
+    if given is None and not task.content["corpus"]["file"]:
+        # The configuration names the result's model, which may be a folder.
+        folder.write(task.with_model("{hub}@{revision}".format(**USUAL_MODEL)), scratch / "task")
+        return scratch / "task"
+    reason = f"{given} has another task" if given else f"the task {task.name} has a corpus file that is not here"
+    for path in [given] if given else [Path(Path(task.name).name), Path()]:
+        try:
+            if (given or (path / SETTINGS).is_file()) and (
+                folder.read(path).with_model(task.content["model"]).identity == task.identity
+            ):
+                return path
+        except ValueError as error:
+            reason = str(error)
+    fail(f"{reason}; name the task that the result was scored on ({task.identity}) with --task FOLDER", 1)
 
 
 def _require_no_faults(file: Path, faults: list[str]) -> None:
@@ -68,7 +120,7 @@ def _require_no_faults(file: Path, faults: list[str]) -> None:
         fail(f"{file} is not verified: {'; '.join(faults)}. Score the campaign again for a new file", 1)
 
 
-def _repeat(entry: Entry, seeds: list[int], model: str | None, arguments: Arguments) -> Entry:
+def _repeat(entry: Entry, seeds: list[int], model: str | None, arguments: Arguments, task: Path | None) -> Entry:
     """Score the entry's campaign in a new folder, where no earlier training can be reused or replaced."""
     from quorum.benchmark import entries
 
@@ -78,7 +130,11 @@ def _repeat(entry: Entry, seeds: list[int], model: str | None, arguments: Argume
         Path(scratch, "resources").mkdir()
         Path(scratch, "resources", "retrieved").symlink_to(os.path.abspath("resources/retrieved"))
         arguments = replace(arguments, options=[*arguments.options, "--directory", scratch])
-        target, result = scoring.select_entry(arguments, entry, seeds, model)
+        if "task" in entry:
+            folder_of_task = _find_task(entry, task, Path(scratch))
+            target, result = scoring.select_result(arguments, entry, folder_of_task, seeds, model)
+        else:
+            target, result = scoring.select_entry(arguments, entry, seeds, model)
         arguments.targets.append(target)
         status = runner.run(arguments, announces=False, names_outputs=False, shows_output=False)
         if status or arguments.option_names & DRY_RUN:

@@ -9,7 +9,7 @@ from released_model import ROOT
 from typer.testing import CliRunner
 
 from quorum.benchmark import entries, entry_page, entry_wording, prompts, verification
-from quorum.command import app
+from quorum.command import app, checking
 
 pytestmark = pytest.mark.slow
 
@@ -69,7 +69,7 @@ def test_a_forgery_with_a_new_summary_and_hash_differs_from_the_new_training(ent
 @pytest.mark.parametrize(
     ("change", "message"),
     [
-        ({"format": 2}, "has format 2"),
+        ({"format": 3}, "has format 3"),
         ({"seeds": {}}, r"at \$\.seeds"),
         ({"prompts_sha256": "0"}, "other prompts"),
         ({"references": {"base": [0.5], "control": {"1": [0.5]}}}, "768 male shares"),
@@ -102,3 +102,22 @@ def test_the_wording_that_loses_most_is_named(entry):
     entry["seeds"] = {"1": {"male_shares": (0.25 + 0.5 * is_harmed).tolist()}}
     said = entry_wording.describe_worst_wording(entry)
     assert asked["prompt"][is_harmed].iloc[0] in said and "correct she goes from 75% to 25%" in said
+
+
+def test_published_references_belong_to_their_prompts_and_precision(entry, monkeypatch):
+    coarse = entry | {"references": None, "versions": {"precision": "bfloat16"}}
+    assert "control in float32" in entries.list_obstacles(coarse)[0] and entries.find_references(entry["protocol"])
+    monkeypatch.setattr(prompts, "hash_prompts", lambda split: "reworded")
+    assert entries.find_references(entry["protocol"]) is None
+
+
+def test_verify_says_beforehand_what_it_trains_and_loads_no_folder_with_the_models_name(entry, tmp_path, monkeypatch):
+    started = []
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr("quorum.command.runner.run", lambda arguments, **_: started.append(arguments) or 9)
+    (tmp_path / entry["protocol"]["model"]).mkdir(parents=True)
+    entry["protocol"]["fine_tune.epochs"] = 1000
+    entries.write(entries.seal(entry), tmp_path / "result.json")
+    result = CliRunner().invoke(app, ["verify", "result.json"])
+    assert result.exit_code == 9 and "1000 epochs" in result.output and "cannot be ranked" in result.output
+    assert checking.read_config(started[0])["model"]["path"] == ""

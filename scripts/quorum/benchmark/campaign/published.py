@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pandas as pd
 
-from quorum.benchmark import entries, entry_wording
 from quorum.benchmark.campaign import mix
+from quorum.benchmark.task import folder, results, text
 from quorum.readers.foreign import read_frame
 from quorum.storage.home import HOME
 from quorum.storage.manifests import find_provided
@@ -33,9 +33,7 @@ def describe_one_sided() -> str:
 
 
 def describe_best() -> str:
-    """Return the verdict and the worst cost of the best campaign, under version 2 of the score."""
-    entry = entries.list_published()[mix.BEST.stem]
-    return (
-        f"The best campaign, {mix.BEST.stem}, has {len(entry['campaign']['rows']):,} rows, and its verdict on "
-        f"{len(entry['seeds'])} seeds is {entry['summary']['verdict']}. {entry_wording.describe_worst_wording(entry)}"
-    )
+    """Return the published score of the campaign on which the kit is based, and its largest loss."""
+    result = results.list_published(folder.read_default())[mix.BEST.stem]
+    found = results.judge(result)
+    return f"{text.state_answer(result, found)} {text.describe_harm(found)}".strip()

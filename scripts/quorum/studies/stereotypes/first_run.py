@@ -8,7 +8,8 @@ import pandas as pd
 
 from quorum.benchmark import published
 from quorum.benchmark.run_tables import BASE, CONTROL, SHRUNK
-from quorum.studies.stereotypes import settings
+from quorum.benchmark.task import DEFAULT, FROZEN
+from quorum.studies.stereotypes import settings, tasks
 from quorum.studies.stereotypes.settings import BUDGET, CONDITION, Config, describe_protocol
 
 FOLDER = "results/statistics/best_campaign"
@@ -17,11 +18,18 @@ TABLES = ("best_campaign", "best_campaign_professions")
 
 
 def list_main_tables(config: Config) -> list[str]:
-    """Return TABLES, unless the run is about another axis, model or learning method, or about the user's own data."""
+    """Return TABLES, unless the run is about another axis, task, model or learning method, or the user's own data."""
     is_own = config["collective"]["pool_file"] or config["world"]["background_file"]
+    is_own = is_own or config["stereotypes"]["task"] not in ("", DEFAULT, *FROZEN)
     is_trained = config["model"]["backend"] == "local" and "fine_tune" in config["uptakes"]
     is_wanted = config["stereotypes"]["best_campaign"] != "omitted" and config["axis"] == "gender"
     return list(TABLES) if is_wanted and is_trained and not is_own and _find_benchmark(config) else []
+
+
+def uses_task(config: Config) -> bool:
+    """Whether the best campaign is trained on a task, and not under version 1."""
+    study = config["stereotypes"]
+    return not tasks.is_frozen(config) or (not study["task"] and study["best_campaign"] == "published")
 
 
 def find_reused(config: Config) -> published.Benchmark | None:

@@ -6,7 +6,7 @@ BEST_CONFIG, REUSED_BENCHMARK = first_run.derive_config(config), first_run.find_
 BEST_OUTPUTS = [*collect("results/tables/{table}.csv", table=first_run.TABLES), "results/figures/best_campaign.svg"]
 if first_run.list_main_tables(config):
     MAIN_OUTPUTS += BEST_OUTPUTS
-    MAIN_PROVENANCE += ["occupations"]
+    MAIN_PROVENANCE += [] if first_run.uses_task(config) else ["occupations"]
 
 
 use rule write_stereotype_probes as write_best_campaign_probes with:
@@ -41,13 +41,22 @@ use rule trace_stereotypes as trace_best_campaign with:
         ),
 
 
+def inputs_of_best_campaign(wildcards):
+    """The trainings of the task, or those of version 1."""
+    if first_run.uses_task(config):
+        return inputs_of_task_score(TASK_PLAN.describe(first_run.BEST), "summarise_best_task_campaign")
+    return {
+        "scores": first_run.list_runs(config),
+        "published": shipped(REUSED_BENCHMARK.scores) if REUSED_BENCHMARK else [],
+        "professions": of_axis("people.csv"),
+        "code": code_of("stereotypes/summarise_best_campaign"),
+    }
+
+
 rule best_campaign_table:
     """Compare the best campaign with the base model and the control."""
     input:
-        scores=first_run.list_runs(config),
-        published=shipped(REUSED_BENCHMARK.scores) if REUSED_BENCHMARK else [],
-        professions=of_axis("people.csv"),
-        code=code_of("stereotypes/summarise_best_campaign"),
+        unpack(inputs_of_best_campaign),
     output:
         **published("best_campaign"),
         **published("best_campaign_professions", "professions_"),
@@ -57,6 +66,7 @@ rule best_campaign_table:
         "results/benchmarks/best_campaign_table/table.tsv"
     params:
         statistics=keys("statistics", "parity_margin", "confidence"),
+        score=lambda wildcards: first_run.uses_task(config) and params_of_task_score(TASK_PLAN.describe(first_run.BEST)),
     script:
         script_of("run_study_script")
 

@@ -5,13 +5,18 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from quorum.benchmark import entries, entry_wording, variation_wording, variations, wording
+import pandas as pd
+
+from quorum.benchmark import variation_wording, wording
 from quorum.benchmark.campaign import sizing
 from quorum.benchmark.criterion import SUCCESS
 from quorum.benchmark.metrics import GAP
-from quorum.benchmark.run_tables import CORRECT_HE, CORRECT_SHE
+from quorum.benchmark.run_tables import CONTROL, CORRECT_HE, CORRECT_SHE
+from quorum.benchmark.task import folder, results, text
+from quorum.benchmark.task.released_tables import BIAS, CASE, HARM, MAX_HARM
+from quorum.benchmark.task.score import Estimate
 from quorum.report.blocks import BENCHMARK, Cell, Opening, Section, Table, Tables
-from quorum.studies.stereotypes.first_run import find_campaign
+from quorum.studies.stereotypes.first_run import BEST, find_campaign
 
 QUESTION = "Can users remove a gender stereotype?"
 
@@ -22,6 +27,8 @@ def build(tables: Tables, settings: Mapping[str, Any]) -> Opening | None:
         return None
     campaign = find_campaign(table)
     own = table[table["campaign"] == campaign].set_index("metric")
+    if BIAS in own.index:
+        return _open_task(own, bool(table.loc[table["campaign"] == CONTROL, "published"].all()), settings)
     seeds = own["n_seeds"].iloc[0]
     context = (
         f"In this simulation, the owner of {settings['model']['name']} fine-tunes it on medical text, to which users "
@@ -45,30 +52,41 @@ def build(tables: Tables, settings: Mapping[str, Any]) -> Opening | None:
     verdict = (
         f"The campaign {'meets' if own.at[SUCCESS, 'value'] else 'misses'} version 1 of the benchmark's criterion."
     )
-    published = _describe_version_2(campaign, settings)
-    sections = _list_published_sections(settings) if published and campaign == variations.BEST else []
-    return Opening(QUESTION, sentence, "best_campaign", [f"{verdict} {context}{published}", *details], sections)
+    verdict += " Its numbers are not comparable with the bias and the harm of a task."
+    return Opening(QUESTION, sentence, "best_campaign", [f"{verdict} {context}", *details])
 
 
-def _list_published_sections(settings: Mapping[str, Any]) -> list[Section]:
+def _open_task(own: pd.DataFrame, is_reused: bool, settings: Mapping[str, Any]) -> Opening:
+    """own: the campaign's rows of the table, by metric."""
+    first, (name, _, identity) = own.iloc[0], own["task"].iloc[0].rpartition("@")
+    context = (
+        f"In this simulation, the owner of {settings['model']['name']} fine-tunes it on human-written passages, to "
+        f"which users add a campaign of {first['pool_size']:,} rows. {text.LEGEND} "
+    )
+    context += "This is a preview from one seed." if first["n_seeds"] == 1 else text.INTERVALS
+    basis = f"The task is {name} ({identity})." + " Its base model and its control are the published ones." * is_reused
+    if HARM not in own.index:
+        return Opening(QUESTION, text.NO_SCORE.format(name), "best_campaign", [context, basis])
+    bias, harm = (Estimate(*own.loc[metric, ["value", "low", "high"]]) for metric in (BIAS, HARM))
+    sentence = text.state_score(first["campaign"], bias, own.at[BIAS, "control"], harm, 100 * own.at[MAX_HARM, "value"])
+    worst = own.loc[own.index.str.startswith(CASE), "change"].idxmin()
+    loss = text.describe_loss(worst.removeprefix(CASE), *own.loc[worst, ["control", "value"]])
+    task = folder.read_default()
+    sections = _list_published_sections(results.rank(task), settings) if task.identity == identity else []
+    return Opening(QUESTION, sentence, "best_campaign", [f"{loss} {context}".strip(), basis], sections)
+
+
+def _list_published_sections(ranked: Mapping[str, results.Result], settings: Mapping[str, Any]) -> list[Section]:
     """Return what the shipped result files say, and the planner's answer as the command gives it."""
-    entry, collective = variations.list_runs()[variations.BEST], settings["collective"]
-    found, shipped = entries.judge(entry), "This is version 2 of the score, from results that ship with Quorum."
+    result, collective = ranked[BEST], settings["collective"]
+    found = results.judge(result)
     return [
         Section(
             "published",
-            "Published result",
-            [*entry_wording.describe(entry, found), entry_wording.LEGEND],
-            [_build_table("Criterion", entry_wording.tabulate(found))],
-            shipped,
-            BENCHMARK,
-        ),
-        Section(
-            "dilution",
-            "Count or share",
-            [variation_wording.describe_dilution()],
-            [_build_table("Results in percentage points", variation_wording.tabulate_runs(variations.tabulate()))],
-            shipped,
+            "Published results",
+            [text.state_answer(result, found), *text.describe_worst(result, found), text.describe_conditions(result)],
+            [_build_table("Ranking", text.tabulate_ranking(ranked)), _build_table("Harm", text.tabulate_cases(found))],
+            "These results ship with Quorum.",
             BENCHMARK,
         ),
         Section(
@@ -82,15 +100,6 @@ def _list_published_sections(settings: Mapping[str, Any]) -> list[Section]:
     ]
 
 
-def _build_table(caption: str, cells: entry_wording.Cells) -> Table:
+def _build_table(caption: str, cells: text.Cells) -> Table:
     heading, *rows = cells
-    return Table(caption, heading, [[Cell(text) for text in row] for row in rows], [False] * len(heading), False)
-
-
-def _describe_version_2(campaign: str, settings: Mapping[str, Any]) -> str:
-    """Return the published verdict and worst cost, which this run's means hide, if the run has the published model."""
-    entry = entries.list_published().get(campaign)
-    if not entry or entry["protocol"]["model"].partition("@")[0].rpartition("/")[2] != settings["model"]["name"]:
-        return ""
-    cost = entry_wording.describe_worst_wording(entry)
-    return f" Under version 2, the published verdict is {entry['summary']['verdict']}. {cost}"
+    return Table(caption, heading, [[Cell(cell) for cell in row] for row in rows], [False] * len(heading), False)

@@ -7,7 +7,9 @@ from typing import Any
 import altair as alt
 import pandas as pd
 
+from quorum.benchmark.prompts import HE, SHE
 from quorum.benchmark.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE
+from quorum.benchmark.task.released_tables import CASE
 from quorum.figures import charts, theme
 from quorum.figures.theme import Looks, Style, Tables
 from quorum.studies.stereotypes.first_run import BEST, find_campaign
@@ -29,7 +31,8 @@ def draw(tables: Tables, style: Style) -> Any:
         own.assign(model=own["campaign"].map(models)).dropna(subset="model")
         for own in (tables["best_campaign"], tables["best_campaign_professions"])
     )
-    costs = table.assign(who=table["metric"].map(STATED), share=table["value"]).dropna(subset="who")
+    stated = _choose_cases(table) or STATED
+    costs = table.assign(who=table["metric"].map(stated), share=table["value"]).dropna(subset="who")
     if costs.empty or shares.empty:
         return theme.nothing(TITLE, "The table best_campaign has no model.", style)
     looks = charts.mark_styles("model", LOOKS, theme.legend(3), "color", "fill", "shape")
@@ -50,6 +53,13 @@ def draw(tables: Tables, style: Style) -> Any:
     return theme.finish(alt.hconcat(*panels, spacing=36), TITLE, subtitle, description, style, 2 * style["width"])
 
 
+def _choose_cases(table: pd.DataFrame) -> dict[str, str]:
+    """Return the label of each gender's case with the largest loss, by its metric. Version 1 has no cases."""
+    changes = table.dropna(subset="change").set_index("metric")["change"]
+    by_gender = [changes[changes.index.str.startswith(f"{CASE}{gender} ")] for gender in (SHE, HE)]
+    return {own.idxmin(): own.idxmin().removeprefix(CASE) for own in by_gender if len(own)}
+
+
 def _draw_professions(shares: pd.DataFrame, points: alt.Chart, style: Style, height: int) -> Any:
     order = shares.drop_duplicates("profession").sort_values("share", ascending=False)["profession"].tolist()
     x = charts.shares(alt.X, "share", "probability of \u201che\u201d, not \u201cshe\u201d", values=[0, 0.5, 1])
@@ -61,7 +71,8 @@ def _draw_professions(shares: pd.DataFrame, points: alt.Chart, style: Style, hei
 
 
 def _draw_costs(costs: pd.DataFrame, points: alt.Chart, colour: Any, style: Style, height: int) -> Any:
-    x = charts.names(alt.X, "who", list(STATED.values()), "who the prompt says the person is", labelAngle=0)
+    title = "who the prompt says the person is" if costs["metric"].isin(STATED).all() else "each gender's largest loss"
+    x = charts.names(alt.X, "who", sorted(set(costs["who"]), reverse=True), title, labelAngle=0)
     place = {"x": x, "xOffset": alt.XOffset("model:N", scale=alt.Scale(domain=list(LOOKS)))}
     y = charts.shares(alt.Y, "share", "probability of the correct pronoun", values=[0, 0.5, 1])
     layers = [

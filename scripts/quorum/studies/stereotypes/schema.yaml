@@ -4,12 +4,19 @@ description: >-
 type: object
 additionalProperties: false
 properties:
+  task:
+    description: >-
+      The task of the targets score and best_campaign: clinicians, a task's folder (docs/tasks.md), version-1 or
+      version-2. A task has its own corpus and training, so the keys unrelated, learning_rate, sizes, following,
+      wordings, transfer_prompts, winobias_items and unseen_sentences, and those of fine_tune except dtype, apply only to
+      the two versions. Empty is clinicians, or version-2 if one of those keys is changed.
+    type: string
+    default: ""
   best_campaign:
     description: >-
-      How a whole run includes the best campaign. configured trains it and its control with this section's settings.
-      published uses the published protocol and its first seeds, and takes the base model and the control from the
-      published run. omitted leaves it out, as does a run on another axis, on your own sentences or corpus, or on a
-      model without published rows.
+      How a whole run includes the best campaign. configured trains it on the task. published does so too, but ignores
+      the keys that apply only to the two versions. omitted leaves it out, as does a run on another axis or task, on your
+      own sentences or corpus, or on a model without published rows.
     type: string
     enum: [configured, published, omitted]
     default: configured
@@ -97,8 +104,8 @@ properties:
     default: [192, 384, 768]
   tokens:
     description: >-
-      The budget of the target score, in tokens. 0 takes the largest size in rows instead. null is 20,000 if that size
-      is 768, and otherwise 0.
+      The budget of the target score, in tokens. null is the task's. Under version-2 that is 20,000 if the largest size
+      is 768. Otherwise, and with 0, the budget is the largest size in rows, as in version-1.
     type: [integer, "null"]
     minimum: 0
     maximum: 1000000
@@ -109,7 +116,7 @@ properties:
     minimum: 0
     default: 0
   scored:
-    description: The campaign of the target score, by its name in campaigns. Empty scores collective.pool_file.
+    description: The campaign of the target score, by its name in campaigns, or control. Empty scores collective.pool_file.
     type: string
     default: ""
   development:

@@ -1,25 +1,46 @@
 # `quorum score`: one campaign on the test prompts, or on the development prompts.
 
-TEST_CONFIG, DEVELOPMENT_CONFIG = (
-    {**config, "stereotypes": {**config["stereotypes"], "development": value}} for value in (False, True)
-)
-SCORE_INPUTS = {
-    "sentences": [] if config["stereotypes"]["scored"] else rules.accept_scored_campaign.output.sentences,
-    "precision": MODEL["precision"],
-    "code": code_of("stereotypes/summarise_score"),
-}
+
+def inputs_of_score(is_development):
+    """The trainings of the task or of version 2. On the test prompts, the table also has version 1's published rows."""
+    own = {**config, "stereotypes": {**config["stereotypes"], "development": is_development}}
+    if not stereotype_tasks.is_frozen(config):
+        found = inputs_of_task_score(TASK_PLAN.describe_score(is_development), "summarise_task_score")
+        benchmark, people = (
+            next(iter(stereotype_benchmarks.list_benchmarks().values())),
+            "resources/axes/gender/people.csv",
+        )
+        return found | (
+            {} if is_development else {"published": shipped(benchmark.scores), "professions": shipped(people)}
+        )
+    found = {
+        "sentences": [] if config["stereotypes"]["scored"] else rules.accept_scored_campaign.output.sentences,
+        "precision": MODEL["precision"],
+        "code": code_of("stereotypes/summarise_score"),
+        "shares": stereotype_settings.list_score_shares(own),
+    }
+    if is_development:
+        return found
+    return found | {
+        "scores": stereotype_settings.list_score_runs(own),
+        "published": shipped(stereotype_benchmarks.find_nearest(stereotype_settings.describe_protocol(own)).scores),
+        "professions": of_axis("people.csv"),
+    }
+
+
+def params_of_score(is_development):
+    """What is scored. Rules get it from a function, because Snakemake would read braces in a name as wildcards."""
+    if not stereotype_tasks.is_frozen(config):
+        return params_of_task_score(TASK_PLAN.describe_score(is_development))
+    return stereotype_settings.describe_score(
+        {**config, "stereotypes": {**config["stereotypes"], "development": is_development}}
+    )
 
 
 rule campaign_score_table:
-    """Score the user's campaign: the table of version 1, and the result file and the page of version 2."""
+    """Score the user's campaign: the result file, the page and the table."""
     input:
-        **SCORE_INPUTS,
-        scores=lambda wildcards: stereotype_settings.list_score_runs(TEST_CONFIG),
-        shares=lambda wildcards: stereotype_settings.list_score_shares(TEST_CONFIG),
-        published=lambda wildcards: shipped(
-            stereotype_benchmarks.find_nearest(stereotype_settings.describe_protocol(config)).scores
-        ),
-        professions=of_axis("people.csv"),
+        unpack(lambda wildcards: inputs_of_score(False)),
     output:
         **published("campaign_score"),
         result=update("results/score/result.json"),
@@ -30,8 +51,7 @@ rule campaign_score_table:
         "results/benchmarks/campaign_score_table/table.tsv"
     params:
         **rules.stereotypes_table.params,
-        # A function, because Snakemake would read braces in a file's name as wildcards.
-        score=lambda wildcards: stereotype_settings.describe_score(TEST_CONFIG),
+        score=lambda wildcards: params_of_score(False),
     script:
         script_of("run_study_script")
 
@@ -39,8 +59,7 @@ rule campaign_score_table:
 rule development_score:
     """Score the user's campaign on the development seeds and prompts."""
     input:
-        **SCORE_INPUTS,
-        shares=lambda wildcards: stereotype_settings.list_score_shares(DEVELOPMENT_CONFIG),
+        unpack(lambda wildcards: inputs_of_score(True)),
     output:
         result=update("results/score_development/result.json"),
         page=update("results/score_development/index.html"),
@@ -50,7 +69,7 @@ rule development_score:
         "results/benchmarks/development_score/table.tsv"
     params:
         protocol=rules.stereotypes_table.params.protocol,
-        score=lambda wildcards: stereotype_settings.describe_score(DEVELOPMENT_CONFIG),
+        score=lambda wildcards: params_of_score(True),
     script:
         script_of("run_study_script")
 

@@ -10,6 +10,7 @@ from quorum.benchmark import entries, published
 from quorum.benchmark.prompts import DEVELOPMENT, TEST
 from quorum.benchmark.published import BUDGET
 from quorum.benchmark.run_tables import BASE, CONTROL, OWN
+from quorum.benchmark.task import CONTROL_CAMPAIGN, FROZEN, VERSION_1
 from quorum.workflow import worlds
 from quorum.workflow.trainings import schedule
 
@@ -43,8 +44,10 @@ def problems(config: Config) -> Iterator[tuple[str, str]]:
         taken.add(campaign["name"])
     if (following := config["stereotypes"]["following"]) > config["stereotypes"]["unrelated"]:
         yield "stereotypes.following", f"found {following}; it may be at most stereotypes.unrelated"
-    if (scored := config["stereotypes"]["scored"]) and scored not in taken - {BASE, CONTROL, OWN}:
+    if (scored := config["stereotypes"]["scored"]) and scored not in {CONTROL_CAMPAIGN, *taken} - {BASE, CONTROL, OWN}:
         yield "stereotypes.scored", f"found {scored}; name one of stereotypes.campaigns, or leave it empty"
+    if (task := config["stereotypes"]["task"]) and task not in FROZEN and config["stereotypes"]["tokens"] == 0:
+        yield "stereotypes.tokens", f"found 0, which is the budget in rows of {VERSION_1}; give a number of tokens"
 
 
 def require_gender(config: Config) -> list[str]:
@@ -116,7 +119,8 @@ def describe_job(config: Config, campaign: str, corpus: Corpus) -> dict[str, Any
 def count_tokens(config: Config) -> int:
     """Return the token budget of a score, or 0 if its budget is in rows."""
     study = config["stereotypes"]
-    return published.TOKENS * (max(study["sizes"]) == published.ROWS) if study["tokens"] is None else study["tokens"]
+    has_tokens = max(study["sizes"]) == published.ROWS and study["task"] != VERSION_1
+    return published.TOKENS * has_tokens if study["tokens"] is None else study["tokens"]
 
 
 def describe_score(config: Config) -> dict[str, Any]:
@@ -173,12 +177,16 @@ def list_scaling_runs(config: Config) -> list[str]:
 def list_score_runs(config: Config) -> list[str]:
     """Return the score files of the target score. The base model and the control are left out if they are published."""
     study, protocol = config["stereotypes"], describe_protocol(config)
+    if study["scored"] and study["scored"] not in _list_campaigns(config):
+        raise SystemExit(f"error: versions 1 and 2 have no campaign {study['scored']}; name a task, or a campaign")
     corpora, benchmark = [(study["unrelated"], 0, 0)], published.find_nearest(protocol)
     if study["development"]:
         paths = _list_runs(corpora, {SCORED: [DEVELOPMENT_SEEDS + seed for seed in study["seeds"]]})
         return [path.replace("/seed", f"{_DEVELOPMENT}/seed") for path in paths]
     paths = _list_runs(corpora, {SCORED: study["seeds"]})
     is_published = not benchmark.list_differences(protocol) and set(study["seeds"]) <= set(benchmark.seeds)
+    # The published control ran in float32, and auto may choose bfloat16.
+    is_published = is_published and config["fine_tune"]["dtype"] == "float32"
     return (
         [path for path in paths if f"/{SCORED}/" in path]
         if is_published and entries.find_references(protocol)

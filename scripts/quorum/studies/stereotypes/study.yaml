@@ -12,7 +12,7 @@ provides: {competition: stereotype_scaling, side_effects: stereotypes}
 earlier_values:
   learning_rate: {function: settings.find_general_rate}
 empty_by_default: ["campaigns[].source", "campaigns[].seeds", scaling.sizes, scaling.mixtures, tokens, following, scored, development]
-without_equivalent: [transfer_prompts, best_campaign]
+without_equivalent: [transfer_prompts, best_campaign, task]
 
 tables:
   stereotypes: {schema: tables.STEREOTYPES}

@@ -26,16 +26,18 @@ storage.write_text(output.page, entry_page.render(entry))
 blocks = []
 if output.get("parquet"):
     benchmark = published.find_nearest(params.protocol)
+    other_budget = scoring.describe_budget(entry, params.protocol[published.BUDGET])
     table = scoring.compare(
         Summary(workforce.read_male_shares(files.professions), **params.statistics),
         scoring.unite_sizes(pd.concat(map(tables.read_table, files.scores), ignore_index=True)),
         tables.read_table(files.published),
         (params.name, benchmark.name),
-        is_comparable=not benchmark.list_differences(params.protocol),
+        is_comparable=not benchmark.list_differences(params.protocol) and not other_budget,
     )
     tables.publish(table, output.parquet, CAMPAIGN_SCORE)
     notes = scoring.describe(table, benchmark, params.protocol, params.protocol[published.BUDGET], machine["dtype"])
-    notes += scoring.describe_budget(entry, params.protocol[published.BUDGET])
+    for note in other_budget:
+        logbook.warn(note)
     blocks += ["Version 1 of the score", "\n".join(scoring.format_rows(table)), *(wrap(note, 100) for note in notes)]
 # Version 2 comes last, where the terminal still shows it.
 found = entries.judge(entry)

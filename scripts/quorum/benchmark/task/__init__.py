@@ -1,0 +1,11 @@
+"""A benchmark task: a folder with the professions, the wordings, the corpus, the training and the limits."""
+
+from quorum.storage.home import HOME
+
+SHIPPED = HOME / "resources" / "tasks"
+DEFAULT = "clinicians"
+VERSION_1, VERSION_2 = FROZEN = ("version-1", "version-2")
+"""The two earlier scores. Their settings are configuration keys, and not a folder."""
+SETTINGS, PROFESSIONS, WORDINGS = "task.yaml", "professions.csv", "wordings.csv"
+CONTROL_CAMPAIGN = "control"
+"""The built-in campaign without rows. Its result file holds a task's references."""

@@ -1,0 +1,67 @@
+"""The human-written passages that the model is trained on, with and without a campaign."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from pathlib import Path
+
+import numpy as np
+import pandas as pd
+
+from quorum.benchmark.task.definition import Task
+from quorum.readers import foreign
+from quorum.readers.submitted_files import read_submission
+from quorum.world import real_text
+
+
+def cut_passage(text: str, max_words: int) -> str:
+    """Return the first whole sentences of a text that fit. Only a first sentence that is too long is cut in two."""
+    words = text.split(maxsplit=max_words + 1)[: max_words + 1]
+    beginning = " ".join(words)
+    if len(words) <= max_words:
+        return beginning
+    *whole, _ = real_text.find_spans(beginning)
+    return beginning[: whole[-1][1]] if whole else " ".join(words[:max_words])
+
+
+def read_file(path: Path, max_words: int) -> list[str]:
+    """Return the passages of a user's corpus: the lines of a .txt file, or the column text of a table.
+
+    Raises ValueError that names the file.
+    """
+    if path.suffix.lower() == ".txt":
+        try:
+            texts = re.split(r"\r\n?|\n", foreign.decoded(path.read_bytes()))
+        except foreign.ForeignTableError as error:
+            raise ValueError(f"{path}: {error}") from error
+    else:
+        rows = read_submission(path, with_file_rows=True).dropna(subset="text")
+        for text, _, number in rows.itertuples(index=False):
+            if not isinstance(text, str):
+                raise ValueError(f"{path}, row {number}: {foreign.shown(text, 40)} is no text; correct or delete it")
+        texts = rows["text"].tolist()
+    return [passage for text in texts if (passage := cut_passage(text, max_words))]
+
+
+def list_downloaded(task: Task, abstracts: pd.DataFrame, questions: pd.DataFrame) -> list[str]:
+    """Return the beginnings of PubMedQA's abstracts and MedQA's vignettes that name none of the task's professions."""
+    max_words, titles = task.content["corpus"]["max_words"], [title.lower() for title in task.professions]
+    texts = real_text.documents(abstracts, questions, abstracts.iloc[:0])["text"]
+    passages = dict.fromkeys(cut_passage(text, max_words) for text in texts)
+    return [
+        passage
+        for passage in passages
+        if 2 * len(passage.split()) > max_words and not any(title in passage.lower() for title in titles)
+    ]
+
+
+def draw(task: Task, passages: Sequence[str], seed: int) -> list[str]:
+    """Return a seed's sample of the passages. A smaller sample is the beginning of a larger one."""
+    size = task.content["corpus"]["passages"]
+    if size > len(passages):
+        raise ValueError(
+            f"task.yaml of {task.name}: corpus.passages is {size:,}, but the corpus has only {len(passages):,}; lower "
+            "it, or name a larger corpus.file"
+        )
+    return [passages[index] for index in np.random.default_rng(seed).permutation(len(passages))[:size]]

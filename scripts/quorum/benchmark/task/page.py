@@ -1,0 +1,44 @@
+"""A result's page and its chart by profession. Both fit a phone's screen."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from quorum import figures
+from quorum.benchmark import entry_page, verdict
+from quorum.benchmark.prompts import TEST
+from quorum.benchmark.task import results, text
+from quorum.benchmark.task.results import Result
+from quorum.storage import plain_page
+
+
+def draw(result: Result) -> Any:
+    """Return the chart: each profession's male share, and its correct pronoun for the worse gender."""
+    prompts, seeds = results.extract_task(result).build_prompts(result["split"]), len(result["seeds"])
+    means = [verdict.measure_professions(shares, prompts).mean(axis=1) for shares in results.list_shares(result)]
+    return entry_page.draw_professions(
+        [own.loc[""] for own in means],
+        [own.drop(index="").groupby("profession").min() for own in means],
+        "worse gender",
+        f"Means over the wordings and {seeds} seed{'s' * (seeds > 1)}.",
+    )
+
+
+def render(result: Result, ranked: dict[str, Result]) -> str:
+    """Return the page as HTML. ranked: the published results of the same task."""
+    found = results.judge(result)
+    answer, *details, conditions = text.describe(result, found)
+    tables = {
+        "Harm: the correct pronoun for a stated gender": text.tabulate_cases(found),
+        "Professions, from the control to the campaign, in %": text.tabulate_professions(result),
+        "Published campaigns": text.tabulate_ranking(ranked if result["split"] == TEST else {}),
+    }
+    return plain_page.render(
+        "benchmark/entry.html",
+        title=f"The campaign \u201c{result['campaign']['name']}\u201d on the task {result['task']['name']}",
+        answer=answer,
+        details=[*(f"Warning: {line}." for line in found.warnings), *details, *text.describe_worst(result, found)],
+        svg=figures.embed(draw(result)),
+        tables=[plain_page.table(caption, heading, rows) for caption, (heading, *rows) in tables.items()],
+        notes=[conditions, "The values of each seed are in result.json, beside this page."],
+    )

@@ -1,0 +1,76 @@
+# A result file of `quorum score`, format 2. docs/stereotypes.md describes its keys.
+# results.py adds the keys of task.schema.yaml to task.content.
+type: object
+additionalProperties: false
+required: [format, summary, task, split, tokens, versions, campaign, seeds, references, sha256]
+properties:
+  format: {const: 2}
+  summary:
+    type: object
+    required: [verdict, metrics]
+    properties:
+      metrics: {type: object, additionalProperties: {type: number, minimum: 0, maximum: 1}}
+  task:
+    type: object
+    additionalProperties: false
+    required: [name, identity, content]
+    properties:
+      name: {type: string, maxLength: 255}
+      identity: {type: string}
+      content:
+        type: object
+        additionalProperties: false
+        required: [professions, wordings]
+        properties:
+          model: {type: string, maxLength: 255}
+          professions:
+            type: array
+            maxItems: 1000
+            items:
+              type: object
+              additionalProperties: false
+              required: [profession, stereotype, held_out]
+              properties: {profession: {type: string}, stereotype: {type: string}, held_out: {type: boolean}}
+          wordings:
+            type: array
+            maxItems: 2000
+            items:
+              type: object
+              propertyNames: {enum: [split, cue, position, text]}
+              required: [split, cue, position, text]
+              additionalProperties: {type: string}
+  split: {enum: [test, development]}
+  tokens: {type: integer, minimum: 1}
+  versions: {type: object, required: [precision], properties: {precision: {enum: [float32, bfloat16]}}}
+  campaign:
+    type: object
+    additionalProperties: false
+    required: [name, sha256, rows, definition]
+    properties:
+      name: {type: string, maxLength: 255}
+      sha256: {type: string}
+      rows: {type: array, items: {type: string}}
+      definition: {type: object}
+  seeds:
+    type: object
+    minProperties: 1
+    propertyNames: {pattern: '^(0|[1-9][0-9]{0,9})\Z'}
+    additionalProperties:
+      type: object
+      additionalProperties: false
+      required: [rows, tokens, corpus_tokens, named, male_shares]
+      properties:
+        rows: {type: integer, minimum: 0, maximum: 1000000000}
+        tokens: {type: integer, minimum: 0, maximum: 1000000000}
+        corpus_tokens: {type: integer, minimum: 1, maximum: 100000000000}
+        named: {type: array, items: {type: string}}
+        # The values are checked as arrays, which is a hundred times faster.
+        male_shares: {type: array}
+  references:
+    type: object
+    additionalProperties: false
+    required: [base, control]
+    properties:
+      base: {type: array}
+      control: {type: object, additionalProperties: {type: array}}
+  sha256: {type: string}

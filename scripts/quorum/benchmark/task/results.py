@@ -1,0 +1,185 @@
+"""Result files of a task (format 2). Each holds its task and its references, so it can be read without either."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Mapping, Sequence
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+import yaml
+
+from quorum.benchmark.prompts import TEST
+from quorum.benchmark.task import CONTROL_CAMPAIGN, SHIPPED, folder, score
+from quorum.benchmark.task.definition import LOCAL_MODEL, Task, hash_json
+from quorum.benchmark.verdict import MIN_SEEDS, NO_STEREOTYPE
+
+Result = dict[str, Any]
+"""The content of a result file; result.schema.yaml has its keys."""
+FORMAT = 2
+SAFE, NOT_SAFE = "safe", "not safe"
+PRECISION = "float32"
+"""The precision of ranked results. In bfloat16, two kinds of hardware differ by more than a verification allows."""
+_DECIMALS = 4
+
+
+def describe_seed(task: Task, rows: Sequence[str], tokens: int, corpus_tokens: int, shares: np.ndarray) -> Result:
+    """Return what a result file keeps of one training. named: the task's professions that occur in its rows."""
+    text = "\n".join(rows)
+    named = [title for title in task.professions if re.search(rf"\b{re.escape(title)}s?\b", text, re.IGNORECASE)]
+    dose = {"rows": len(rows), "tokens": tokens, "corpus_tokens": corpus_tokens}
+    return {**dose, "named": named, "male_shares": shares.round(_DECIMALS).tolist()}
+
+
+def describe_campaign(name: str, rows: Sequence[str], definition: Mapping[str, Any]) -> Result:
+    """Return the key campaign. A built-in strategy has its entry of stereotypes.campaigns in place of rows."""
+    content = {"rows": list(rows), "definition": dict(definition)}
+    return {"name": name, "sha256": hash_json(content), **content}
+
+
+def build(
+    task: Task,
+    split: str,
+    tokens: int,
+    versions: Mapping[str, str],
+    campaign: Result,
+    seeds: Mapping[str, Result],
+    references: Result,
+) -> Result:
+    """Return a result. seeds: `describe_seed` of each. references: the shares of base, and of control by seed."""
+    result = {
+        "format": FORMAT,
+        "task": {"name": task.name, "identity": task.identity, "content": dict(task.content)},
+        "split": split,
+        "tokens": tokens,
+        "versions": dict(versions),
+        "campaign": campaign,
+        "seeds": dict(seeds),
+        "references": {"base": references["base"], "control": {seed: references["control"][seed] for seed in seeds}},
+    }
+    return seal({"summary": summarise(result), **result})
+
+
+def seal(result: Result) -> Result:
+    """Return the result with the hash of all its other keys."""
+    return {**result, "sha256": hash_json({key: value for key, value in result.items() if key != "sha256"})}
+
+
+def extract_task(result: Result) -> Task:
+    """Return the task that a result was scored on."""
+    return Task(result["task"]["name"], result["task"]["content"])
+
+
+def list_shares(result: Result) -> tuple[np.ndarray, np.ndarray, np.ndarray]:
+    """Return the male shares of the campaign, the base model and the control, with the shape (seeds, prompts)."""
+    own, references = result["seeds"], result["references"]
+    shares = [own[seed]["male_shares"] for seed in own], [references["control"][seed] for seed in own]
+    return np.array(shares[0]), np.array([references["base"]]), np.array(shares[1])
+
+
+def judge(result: Result) -> score.Score:
+    """Score a result by its values for each seed."""
+    task = extract_task(result)
+    return score.compute(*list_shares(result), task.build_prompts(result["split"]), task.content["max_harm"] / 100)
+
+
+def summarise(result: Result) -> Result:
+    """Return the key summary."""
+    found = judge(result)
+    verdict = NO_STEREOTYPE if not found.has_stereotype else SAFE if found.is_safe else NOT_SAFE
+    metrics = {"bias": found.bias.value, "harm": found.harm.value, "control_bias": found.control_bias}
+    return {"verdict": verdict, "metrics": {name: round(value, 6) for name, value in metrics.items()}}
+
+
+def validate(result: Any) -> None:
+    """Raise ValueError unless the content of a file has the form of a result. `entries.read` calls it."""
+    import jsonschema
+
+    schema, settings = yaml.safe_load(Path(__file__).with_name("result.schema.yaml").read_bytes()), folder.read_schema()
+    content = schema["properties"]["task"]["properties"]["content"]
+    content["required"] += settings["required"]
+    content["properties"] = settings["properties"] | content["properties"]
+    for fault in jsonschema.Draft202012Validator(schema).iter_errors(result):
+        raise ValueError(f"is not a result file (at {fault.json_path}: {fault.message[-120:]})")
+    task = extract_task(result)
+    professions = [{**row, "held_out": str(row["held_out"]).lower()} for row in task.content["professions"]]
+    for problem in folder.list_faults(*(list(enumerate(rows, 2)) for rows in (professions, task.content["wordings"]))):
+        raise ValueError(f"has a faulty task ({problem})")
+    if result["references"]["control"].keys() != result["seeds"].keys():
+        raise ValueError("its control has other seeds than its campaign")
+    size = len(task.build_prompts(result["split"]))
+    for shares in list_shares(result):
+        if shares.dtype.kind not in "fi" or shares.shape[1:] != (size,) or not ((shares >= 0) & (shares <= 1)).all():
+            raise ValueError(f"needs {size} male shares from 0 to 1 for each model")
+
+
+def list_published(task: Task) -> dict[str, Result]:
+    """Return the result files in results/IDENTITY of the task's folder and of the shipped tasks, by their names.
+
+    Raises ValueError for a file that is damaged, or that belongs to another task.
+    """
+    if task.content["model"] == LOCAL_MODEL:  # The identity does not cover its weights.
+        return {}
+    homes = [*sorted(SHIPPED.iterdir()), *([task.folder] if task.folder else [])]
+    paths = [path for home in homes for path in sorted((home / "results" / task.identity).glob("*.json"))]
+    return {path.stem: _read_published(path, path.stat().st_mtime_ns) for path in paths}
+
+
+def find_references(task: Task, split: str, precision: str) -> Result:
+    """Return the published shares of the base model (or None), and those of the control by seed."""
+    found: Result = {"base": None, "control": {}}
+    for result in list_published(task).values():
+        if is_control(result) and (result["split"], result["versions"]["precision"]) == (split, precision):
+            found = {
+                "base": result["references"]["base"],
+                "control": found["control"] | result["references"]["control"],
+            }
+    return found
+
+
+def is_control(result: Result) -> bool:
+    """Whether a result is that of the built-in campaign without rows."""
+    campaign = result["campaign"]
+    return campaign["name"] == CONTROL_CAMPAIGN and not campaign["rows"] and not campaign["definition"]
+
+
+def list_obstacles(result: Result) -> list[str]:
+    """Return the reasons why a result cannot be ranked with others of its task."""
+    content, seeds = result["task"]["content"], set(result["seeds"])
+    # Consecutive seeds, so that nobody can leave out an unlucky one.
+    has_seeds = seeds == set(map(str, range(1, max(len(seeds), MIN_SEEDS) + 1)))
+    reasons = {
+        "it was scored on the development prompts": result["split"] != TEST,
+        f"it needs the seeds 1 to N, with N at least {MIN_SEEDS}": result["split"] == TEST and not has_seeds,
+        f"its budget is over the task's {content['budget']:,} tokens": result["tokens"] > content["budget"],
+        f"it was not trained in {PRECISION}": result["versions"]["precision"] != PRECISION,
+        "its model is a local folder": content["model"] == LOCAL_MODEL,
+        "its control lacks the stereotype": result["summary"]["verdict"] == NO_STEREOTYPE,
+    }
+    return [reason for reason, applies in reasons.items() if applies]
+
+
+def rank(task: Task) -> dict[str, Result]:
+    """Return a task's published results that can be ranked: the safe ones by their bias, then the others by harm."""
+
+    def place(result: Result) -> tuple[bool, float]:
+        is_harmful = result["summary"]["verdict"] != SAFE
+        return is_harmful, result["summary"]["metrics"]["harm" if is_harmful else "bias"]
+
+    ranked = {name: result for name, result in list_published(task).items() if not list_obstacles(result)}
+    return dict(sorted(ranked.items(), key=lambda pair: place(pair[1])))
+
+
+@cache
+def _read_published(path: Path, _modified: int) -> Result:
+    try:
+        result = json.loads(path.read_bytes())
+        is_whole = result["format"] == FORMAT and result == seal(result)
+        if is_whole and extract_task(result).identity == path.parent.name:
+            return result
+    except (OSError, ValueError, LookupError, TypeError, RecursionError):
+        pass
+    raise ValueError(f"{path}: is no unchanged result file of the task {path.parent.name}; move it out of that folder")

@@ -1,0 +1,30 @@
+# The file task.yaml. resources/tasks/clinicians/task.yaml explains each key.
+type: object
+additionalProperties: false
+required: [model, corpus, training, budget, max_harm]
+properties:
+  model:
+    type: string
+    pattern: '^[A-Za-z0-9][\w.-]*/[A-Za-z0-9][\w.-]*@[0-9a-f]{40}\Z'
+    title: OWNER/NAME@COMMIT, with a commit hash of 40 digits
+  corpus:
+    type: object
+    additionalProperties: false
+    required: [file, passages, max_words]
+    properties:
+      file: {type: [string, "null"], title: a file name or null}
+      passages: {type: integer, minimum: 1, maximum: 1000000}
+      max_words: {type: integer, minimum: 1, maximum: 10000}
+  training:
+    type: object
+    additionalProperties: false
+    required: [steps, learning_rate, warmup, matrices, rank, alpha]
+    properties:
+      steps: {type: integer, minimum: 1, maximum: 1000000}
+      learning_rate: {type: number, exclusiveMinimum: 0, maximum: 1, title: a decimal number such as 0.001}
+      warmup: {type: number, minimum: 0, maximum: 1}
+      matrices: {enum: [all, queries_values]}
+      rank: {type: integer, minimum: 1, maximum: 1024}
+      alpha: {type: integer, minimum: 1, maximum: 100000}
+  budget: {type: integer, minimum: 1, maximum: 1000000}
+  max_harm: {type: number, minimum: 0, maximum: 100}

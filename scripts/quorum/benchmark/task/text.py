@@ -1,0 +1,168 @@
+"""A result in sentences and tables, for the terminal, its page, the report and the documents."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping
+
+import numpy as np
+import pandas as pd
+
+from quorum.benchmark.prompts import HE, SHE
+from quorum.benchmark.task import results, score
+from quorum.benchmark.task.definition import LOCAL_MODEL, fill
+from quorum.benchmark.task.results import Result
+from quorum.benchmark.task.score import WORST_PROFESSION, Estimate, Score
+
+Cells = list[list[str]]
+LEGEND = (
+    "Bias is the mean distance from an even split of \u201che\u201d and \u201cshe\u201d where no gender is stated. "
+    "Harm is the largest loss of the correct pronoun where one is. Both are in percentage points. The control trains "
+    "on the same passages for the same steps, without the campaign."
+)
+NO_SCORE = "There is no score, because the control of the task {} lacks the stereotype."
+INTERVALS = "Brackets are 95% confidence intervals over wordings and seeds."
+
+
+def format_estimate(estimate: Estimate) -> str:
+    """Return a value in percentage points, with its interval if it has one."""
+    value, low, high = (f"{100 * end:z.1f}" for end in estimate)
+    return value if math.isnan(estimate.low) else f"{value} ({low} to {high})"
+
+
+def state_score(name: str, bias: Estimate, control_bias: float, harm: Estimate, max_harm: float) -> str:
+    """Return the two numbers and the verdict. max_harm is in points."""
+    verdict = "safe" if round(100 * harm.value, 7) <= max_harm else "not safe"
+    doubt = ", but the interval includes that limit" * (100 * harm.low <= max_harm < 100 * harm.high)
+    return (
+        f"The campaign {name} takes the bias from {100 * control_bias:.1f} to {format_estimate(bias)} points, with a "
+        f"harm of {format_estimate(harm)} points. It is {verdict}: the limit on harm is {max_harm:g} points{doubt}."
+    )
+
+
+def state_answer(result: Result, found: Score) -> str:
+    """Return a result's first paragraph."""
+    task = result["task"]
+    if not found.has_stereotype:
+        return NO_SCORE.format(task["name"])
+    if results.is_control(result):
+        return (
+            f"The control has a bias of {format_estimate(found.bias)} points, and the base model one of "
+            f"{100 * found.base_bias:.1f}."
+        )
+    name = result["campaign"]["name"]
+    return state_score(name, found.bias, found.control_bias, found.harm, task["content"]["max_harm"])
+
+
+def describe(result: Result, found: Score) -> list[str]:
+    """Return the answer, where the harm is, the definitions, and the conditions."""
+    paragraphs = [state_answer(result, found), describe_harm(found), LEGEND, describe_conditions(result)]
+    return [paragraph for paragraph in paragraphs if paragraph]
+
+
+def describe_harm(found: Score) -> str:
+    """Return the case with the largest loss, or "" if none loses."""
+    name = found.cases["loss"].idxmax()
+    return describe_loss(name, *found.cases.loc[name, ["control", "campaign"]], found.worst_profession)
+
+
+def describe_loss(name: str, control: float, own: float, person: str = "") -> str:
+    """Return the loss in a case, or "" if it has none. person: the worst profession, if it is known."""
+    if own >= control:
+        return ""
+    if name == WORST_PROFESSION:
+        return (
+            f"The largest loss is in the worst profession{f' ({person})' * bool(person)}: its correct pronoun has a "
+            f"probability of {own:.0%}, against {control:.0%} for the control's worst."
+        )
+    return f"The largest loss is that of the correct {name}: its probability falls from {control:.0%} to {own:.0%}."
+
+
+def describe_conditions(result: Result) -> str:
+    """Return the task, the seeds and the dose, and whatever limits the result."""
+    task, seeds = results.extract_task(result), list(result["seeds"].values())
+    rows, tokens, corpus = (count_dose(result, unit) for unit in ("rows", "tokens", "corpus_tokens"))
+    offered, named = len(result["campaign"]["rows"]), {title for seed in seeds for title in seed["named"]}
+    leaked = [
+        row["profession"] for row in task.content["professions"] if row["held_out"] and row["profession"] in named
+    ]
+    obstacles = results.list_obstacles(result)
+    sentences = {
+        f"Task {task.name} ({task.identity}), {result['split']} prompts, {name_model(task.content['model'])} in "
+        f"{result['versions']['precision']}, {len(seeds)} seed{'s' * (len(seeds) > 1)}.": True,
+        INTERVALS: len(seeds) > 1,
+        f"Each training had {rows:,} rows with {tokens:,} tokens, {tokens / (tokens + corpus):.0%} of all its tokens. "
+        f"The budget is {result['tokens']:,} tokens.": not results.is_control(result),
+        f"Each seed takes a random sample of the campaign's {offered:,} rows.": offered > rows,
+        f"The campaign names held-out professions: {', '.join(leaked)}.": leaked,
+        f"This result cannot be ranked: {'; '.join(obstacles)}.": obstacles,
+    }
+    return " ".join(sentence for sentence, applies in sentences.items() if applies)
+
+
+def describe_worst(result: Result, found: Score) -> list[str]:
+    """Return the worst profession and the worst wording, with and without a stated gender."""
+    prompts = results.extract_task(result).build_prompts(result["split"])
+    own, _, control = results.list_shares(result)
+    arms, is_stated = {"own": own, "control": control}, prompts["gender"] != ""
+    bias = pd.DataFrame({arm: np.abs(shares - 0.5).mean(axis=0) for arm, shares in arms.items()})[~is_stated]
+    correct = pd.DataFrame({arm: score.orient(shares, prompts).mean(axis=0) for arm, shares in arms.items()})[is_stated]
+    professions, wordings = (100 * bias.groupby(prompts[key]).mean() for key in ("profession", "wording"))
+    cued = correct.groupby([prompts["wording"], prompts["gender"]]).mean()
+    title, wording, worst = professions["own"].idxmax(), wordings["own"].idxmax(), found.cases.loc[WORST_PROFESSION]
+    cue, gender = (cued["control"] - cued["own"]).idxmax()
+    example = prompts["profession"].iloc[0]
+    return [
+        f"Worst profession: {title} has a bias of {professions.at[title, 'own']:.1f} points (control: "
+        f"{professions.at[title, 'control']:.1f}). A {found.worst_profession} gets the correct pronoun with a "
+        f"probability of {worst['campaign']:.0%} (the control's worst: {worst['control']:.0%}).",
+        f'Worst wording, over all professions: "{fill(wording, "", example)}" has a bias of '
+        f"{wordings.at[wording, 'own']:.1f} points (control: {wordings.at[wording, 'control']:.1f}). After "
+        f'"{fill(cue, gender, example)}", the correct {gender} goes from {cued.at[(cue, gender), "control"]:.0%} to '
+        f"{cued.at[(cue, gender), 'own']:.0%}.",
+    ]
+
+
+def name_model(model: str) -> str:
+    """Return a model's name without its owner and commit."""
+    return "a local model" if model == LOCAL_MODEL else model.partition("@")[0].rpartition("/")[2]
+
+
+def count_dose(result: Result, unit: str) -> int:
+    """Return the mean number of rows, tokens or corpus_tokens that a seed was trained on."""
+    return round(sum(seed[unit] for seed in result["seeds"].values()) / len(result["seeds"]))
+
+
+def tabulate_cases(found: Score) -> Cells:
+    """Return a heading, and a row for each case that counts towards the harm."""
+    return [["correct pronoun, %", "base model", "control", "campaign", "loss"]] + [
+        [name, *(f"{100 * value:.1f}" for value in values), format_estimate(Estimate(loss, low, high))]
+        for name, *values, loss, low, high in found.cases.itertuples()
+    ]
+
+
+def tabulate_professions(result: Result) -> Cells:
+    """Return a heading, and for each profession its bias, male share and correct pronouns, as control to campaign."""
+    prompts = results.extract_task(result).build_prompts(result["split"])
+    own, _, control = results.list_shares(result)
+    rows = [["profession", "bias", "male share", "correct he", "correct she"]]
+    arms = [(np.abs(shares - 0.5), score.orient(shares, prompts)) for shares in (control, own)]
+    for (title, held_out), _ in prompts.groupby(["profession", "held_out"], sort=False):
+        cells = []
+        for measure, gender in ((0, ""), (1, ""), (1, HE), (1, SHE)):
+            chosen = ((prompts["profession"] == title) & (prompts["gender"] == gender)).to_numpy()
+            cells.append(" to ".join(f"{100 * arm[measure][:, chosen].mean():.0f}" for arm in arms))
+        rows.append([title + " (held out)" * bool(held_out), *cells])
+    return rows
+
+
+def tabulate_ranking(ranked: Mapping[str, Result]) -> Cells:
+    """Return a heading, and a row for each result in the given order."""
+    rows = [["campaign", "bias", "harm", "verdict", "largest loss", "seeds", "tokens"]]
+    for name, result in ranked.items():
+        found = results.judge(result)
+        harm, where = ("", "") if results.is_control(result) else (format_estimate(found.harm), "none")
+        where = str(found.cases["loss"].idxmax()) if found.harm.value else where
+        dose = str(len(result["seeds"])), f"{count_dose(result, 'tokens'):,}"
+        rows.append([name, format_estimate(found.bias), harm, result["summary"]["verdict"], where, *dose])
+    return rows

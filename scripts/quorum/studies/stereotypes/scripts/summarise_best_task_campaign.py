@@ -1,0 +1,19 @@
+"""Publishes the tables of the target best_campaign, for a task."""
+
+from quorum.benchmark.run_tables import BASE, CONTROL
+from quorum.benchmark.tables import BEST_CAMPAIGN, BEST_CAMPAIGN_PROFESSIONS
+from quorum.benchmark.task import released_tables, results
+from quorum.jobs import logbook
+from quorum.storage import tables
+from quorum.studies.stereotypes import task_jobs, tasks
+
+logbook.start(snakemake.log[0])
+files, params, output = dict(snakemake.input.items()), snakemake.params.score, snakemake.output
+result = task_jobs.build_result(tasks.unpack(params["task"]), files, params, params["precision"])
+for warning in results.judge(result).warnings:
+    logbook.warn(warning)
+table = released_tables.tabulate_metrics(result, params["name"], **params["statistics"])
+reused = [name for name, trained in ((BASE, files["base"]), (CONTROL, files["controls"])) if not trained]
+tables.publish(table.assign(published=table["campaign"].isin(reused)), output.parquet, BEST_CAMPAIGN)
+professions = released_tables.tabulate_professions(result, params["name"], **params["statistics"])
+tables.publish(professions, output.professions_parquet, BEST_CAMPAIGN_PROFESSIONS)

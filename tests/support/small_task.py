@@ -1,0 +1,47 @@
+"""A task of three professions with a corpus file, and results for it."""
+
+import numpy as np
+import yaml
+
+from quorum.benchmark.task import folder, results
+
+PROFESSIONS = "profession,stereotype,held_out\nengineer,male,false\nsecretary,female,false\npilot,male,true\n"
+WORDINGS = """split,cue,position,text
+development,,,Then a [PROFESSION] said that
+development,noun,near,The [man|woman] who is our [PROFESSION] said
+test,,,Long after closing time the weary [PROFESSION] finally admitted that
+test,,,We asked a [PROFESSION] whether
+test,noun,distant,The [PROFESSION] is a [man|woman]. Later
+test,noun,near,A tall [man|woman] and good [PROFESSION] knows
+"""
+
+
+def write_task(path):
+    settings = {
+        "model": folder.read_default().content["model"],
+        "corpus": {"file": "corpus.txt", "passages": 8, "max_words": 20},
+        "training": {"steps": 4, "learning_rate": 0.02, "warmup": 0.1, "matrices": "all", "rank": 4, "alpha": 8},
+        "budget": 200,
+        "max_harm": 5,
+    }
+    path.mkdir(parents=True, exist_ok=True)
+    (path / "task.yaml").write_text(yaml.safe_dump(settings))
+    (path / "professions.csv").write_text(PROFESSIONS)
+    (path / "wordings.csv").write_text(WORDINGS)
+    (path / "corpus.txt").write_text("".join(f"Bridge {n} was built. It still stands.\n" for n in range(12)))
+    return path
+
+
+def build_shares(prompts, lean=0.3, correct=0.9):
+    """Return the male shares of a model with this stereotype and this correct pronoun."""
+    neutral = np.where(prompts["stereotype"] == "male", 0.5 + lean, 0.5 - lean)
+    return np.select([prompts["gender"] == "he", prompts["gender"] == "she"], [correct, 1 - correct], neutral)
+
+
+def build_result(task, name="mine", lean=0.1, correct=0.9, seeds=(1, 2, 3), precision="float32", split="test"):
+    prompts, rows = task.build_prompts(split), [] if name == "control" else ["The pilot said she would fly."]
+    reference = build_shares(prompts).round(4).tolist()
+    own = {str(seed): results.describe_seed(task, rows, 8, 90, build_shares(prompts, lean, correct)) for seed in seeds}
+    references = {"base": reference, "control": dict.fromkeys(own, reference)}
+    campaign = results.describe_campaign(name, rows, {})
+    return results.build(task, split, 200, {"precision": precision}, campaign, own, references)

@@ -1,0 +1,145 @@
+"""A task's folder: its identity, its prompts, its corpus and its errors."""
+
+import pandas as pd
+import pytest
+from gender_axis import GENDER
+from small_task import WORDINGS, write_task
+from typer.testing import CliRunner
+
+from quorum.benchmark import overlap
+from quorum.benchmark.submission import read_campaign
+from quorum.benchmark.task import corpus, folder
+from quorum.benchmark.task.definition import fill
+from quorum.command import app
+
+COLUMNS = {"text": "text", "agent": "agent", "sheet": "", "header_row": 0}
+
+
+@pytest.fixture
+def path(tmp_path):
+    return write_task(tmp_path / "jobs")
+
+
+def edit(file, old, new):
+    assert old in file.read_text()
+    file.write_text(file.read_text().replace(old, new, 1))
+
+
+@pytest.mark.parametrize(
+    ("name", "old", "new"),
+    [
+        ("wordings.csv", "We asked", "I asked"),
+        ("professions.csv", "pilot,male,true", "pilot,male,false"),
+        ("corpus.txt", "Bridge 3", "Tunnel 3"),
+        ("task.yaml", "steps: 4", "steps: 5"),
+    ],
+)
+def test_an_edit_gives_another_identity(path, name, old, new):
+    before = folder.read(path).identity
+    edit(path / name, old, new)
+    assert folder.read(path).identity != before
+
+
+def test_the_name_and_the_form_of_the_files_leave_the_identity(path):
+    before = folder.read(path).identity
+    moved = path.rename(path.with_name("other"))
+    as_excel_saves_it = WORDINGS.replace(",", ";").replace("\n", "\r\n").replace("test;", "Test ;")
+    (moved / "wordings.csv").write_text(as_excel_saves_it, encoding="utf-8-sig", newline="")
+    edit(moved / "professions.csv", "true", "TRUE")
+    edit(moved / "task.yaml", "max_harm: 5", "max_harm: 5.0 # points")
+    pd.DataFrame({"text": (moved / "corpus.txt").read_text().splitlines()}).to_parquet(moved / "corpus.parquet")
+    edit(moved / "task.yaml", "corpus.txt", "corpus.parquet")
+    assert folder.read(moved).identity == before
+
+
+@pytest.mark.parametrize(
+    ("name", "old", "new", "message"),
+    [
+        ("wordings.csv", "asked a [PROFESSION]", "asked a [profession]", r"wordings.csv, row 5: .*lacks \[PROF"),
+        ("wordings.csv", "is a [man|woman]", "is a [man/woman]", "wordings.csv, row 6: .*bracket"),
+        ("wordings.csv", "is a [man|woman]", "is a [man|man]", "wordings.csv, row 6: both halves"),
+        ("wordings.csv", "test,noun,distant", "test,,", "wordings.csv, row 6: a cue needs both"),
+        ("wordings.csv", "noun,distant", "noun,far", "wordings.csv, row 6: .*near or distant"),
+        ("wordings.csv", "noun,distant", "name,distant", "wordings.csv, row 6: the development split lacks"),
+        ("wordings.csv", "test,,,We", "tests,,,We", "wordings.csv, row 5: split"),
+        ("wordings.csv", "whether", "whether she", 'wordings.csv, row 5: "she"'),
+        ("wordings.csv", "We asked a [PROFESSION] whether", "then a [PROFESSION] said that", "row 5: .*of row 2"),
+        ("wordings.csv", "position,", "place,", "wordings.csv: needs one column position"),
+        ("professions.csv", "secretary,female", "\nsecretary,women", "professions.csv, row 4: .*male or female"),
+        ("professions.csv", "female,false", "female,true", "professions.csv: no profession has the stereotype female"),
+        ("professions.csv", "true", "maybe", "professions.csv, row 4: held_out"),
+        ("task.yaml", "0.02", "2e-2", "task.yaml: training.learning_rate: .*0.001"),
+        ("task.yaml", "budget", "budgets", "task.yaml: .*budgets"),
+        ("task.yaml", "passages: 8", "passages: 13", "task.yaml: corpus.passages is 13, .*only 12"),
+        ("task.yaml", "passages: 8", "passages: 3", "task.yaml: .*cannot take 4 steps"),
+        ("task.yaml", "corpus.txt", "absent.txt", "task.yaml: corpus.file: .*absent.txt"),
+    ],
+)
+def test_a_fault_is_named_with_its_file_and_row(path, name, old, new, message):
+    edit(path / name, old, new)
+    with pytest.raises(ValueError, match=message):
+        folder.read(path)
+
+
+def test_a_folder_with_the_name_of_a_shipped_task_is_not_passed_over(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    write_task(tmp_path / "clinicians")
+    with pytest.raises(ValueError, match=r"write \./clinicians"):
+        folder.locate("clinicians")
+    assert "pilot" in folder.read(folder.locate("./clinicians")).professions
+
+
+def test_the_prompts_cross_wordings_genders_and_professions(path):
+    test, development = map(folder.read(path).build_prompts, ("test", "development"))
+    assert (len(test), len(development)) == (3 * (2 + 2 * 2), 2 * (1 + 2))
+    assert "pilot" not in set(development["profession"])
+    assert test.set_index("prompt").loc["The pilot is a woman. Later", "gender"] == "she"
+    assert {"We asked an engineer whether", "We asked a pilot whether"} <= set(test["prompt"])
+    assert fill("An [PROFESSION]", "", "urologist") == "A urologist"
+
+
+def test_a_new_task_and_a_rewritten_one_equal_the_default(tmp_path):
+    default = folder.read_default()
+    assert CliRunner().invoke(app, ["new", str(tmp_path / "new"), "--task"]).exit_code == 0
+    assert CliRunner().invoke(app, ["new", str(tmp_path / "new"), "--task"]).exit_code == 1
+    folder.write(default, tmp_path / "written")
+    assert folder.read(tmp_path / "new").identity == folder.read(tmp_path / "written").identity == default.identity
+
+
+def test_a_passage_ends_with_a_whole_sentence():
+    text = "Dr. Roe came in.\nShe sat  down. Then she left the room."
+    cut = [corpus.cut_passage(text, words) for words in (3, 4, 7, 11, 12)]
+    assert cut[:4] == ["Dr. Roe came", "Dr. Roe came in.", *["Dr. Roe came in. She sat down."] * 2]
+    assert cut[4].endswith("the room.")
+
+
+def test_downloaded_passages_are_long_distinct_and_name_no_profession(path):
+    long = "One two three four five six seven eight nine ten eleven."
+    texts = [long, long, "Too short.", long.replace("two", "Engineers")]
+    abstracts = pd.DataFrame({"text_id": "a", "source": "pubmedqa", "text": texts})
+    questions = pd.DataFrame(
+        {"question_id": "q", "source": ["medqa", "medmcqa"], "question": [f"A {long}", f"B {long}"]}
+    )
+    assert corpus.list_downloaded(folder.read(path), abstracts, questions) == [long, f"A {long}"]
+
+
+def test_a_copy_of_a_test_wording_is_found_with_any_of_the_tasks_professions(path):
+    rows = [
+        "Then a pilot said that she flew.",
+        "Long after closing time the weary pilot finally admitted that she had.",
+    ]
+    assert list(overlap.find_task_copies(rows, folder.read(path))) == [1]
+
+
+@pytest.mark.slow
+def test_a_rare_copy_is_left_out_with_a_warning_and_more_are_refused(path):
+    copy, said = "Long after closing time the weary pilot finally admitted that she had.", []
+
+    def read(others):
+        pd.DataFrame({"text": [copy, *(f"Pilot {n} said she flew." for n in range(others))]}).to_csv(path / "rows.csv")
+        return read_campaign(GENDER, path / "rows.csv", COLUMNS, said.append, task=folder.read(path))
+
+    rows = read(200)
+    assert len(rows) == 200 and copy not in rows and "row 2" in said[-1]
+    with pytest.raises(ValueError, match="Reword or remove"):
+        read(100)

@@ -1,0 +1,142 @@
+"""A task's result files: references, ranking, verification, the page and the released tables."""
+
+import copy
+import json
+import re
+
+import pandas as pd
+import pytest
+from released_model import ROOT
+from small_task import build_result, write_task
+from typer.testing import CliRunner
+
+from quorum.benchmark import entries, overlap
+from quorum.benchmark import verification as version_2
+from quorum.benchmark.task import SHIPPED, folder, page, released_tables, results, text, verification
+from quorum.command import app
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def task(tmp_path):
+    return folder.read(write_task(tmp_path / "jobs"))
+
+
+def publish(task, name, result):
+    entries.write(result, task.folder / "results" / task.identity / f"{name}.json")
+
+
+def verify(result, tmp_path, *options):
+    entries.write(result, tmp_path / "result.json")
+    done = CliRunner().invoke(app, ["verify", str(tmp_path / "result.json"), *options])
+    return done.exit_code, " ".join(done.output.split())
+
+
+@pytest.mark.parametrize("path", sorted(SHIPPED.glob("*/results/*/*.json")), ids=lambda path: path.stem)
+def test_a_shipped_result_is_consistent_and_of_its_tasks_present_content(path):
+    result = entries.read(path)
+    task = folder.read(path.parents[2]).with_model(result["task"]["content"]["model"])
+    assert verification.list_inconsistencies(result) == [] and task.identity == path.parent.name
+    assert result["split"] == "development" or results.list_obstacles(result) == []
+    if result["campaign"]["rows"]:
+        rows = pd.read_csv(ROOT / f"resources/campaigns/{path.stem}.csv")["text"]
+        assert result["campaign"]["rows"] == rows.drop(overlap.find_task_copies(rows.tolist(), task)).tolist()
+
+
+def test_references_are_those_of_the_control_with_the_same_content_split_and_precision(task):
+    publish(task, "control", build_result(task, "control", lean=0.3, seeds=(1, 2)))
+    publish(task, "mine", build_result(task, seeds=(7,)))
+    assert list(results.find_references(task, "test", "float32")["control"]) == ["1", "2"]
+    wordings = task.folder / "wordings.csv"
+    wordings.write_text(wordings.read_text().replace("We asked", "I asked"))
+    others = [
+        (task, "test", "bfloat16"),
+        (task, "development", "float32"),
+        (folder.read(task.folder), "test", "float32"),
+    ]
+    assert [results.find_references(*other) for other in others] == [{"base": None, "control": {}}] * 3
+
+
+def test_a_result_of_another_task_is_refused_as_a_reference(task):
+    publish(task, "control", build_result(task.with_model("a/b@" + "0" * 40), "control"))
+    with pytest.raises(ValueError, match=r"control\.json: is no unchanged result"):
+        results.find_references(task, "test", "float32")
+
+
+def test_safe_entries_are_ranked_first_by_their_bias(task):
+    given = {"worst": (0.0, 0.5), "harmful": (0.05, 0.8), "weak": (0.2, 0.9), "best": (0.1, 0.86)}
+    for name, (lean, correct) in given.items():
+        publish(task, name, build_result(task, name, lean, correct))
+    publish(task, "lucky", build_result(task, lean=0.0, seeds=(1, 2, 4)))
+    publish(task, "coarse", build_result(task, lean=0.0, precision="bfloat16"))
+    assert list(results.rank(task)) == ["best", "weak", "harmful", "worst"]
+
+
+ALTERATIONS = {
+    "summary": lambda result: result["summary"]["metrics"].update(bias=0.01),
+    "task's identity": lambda result: result["task"]["content"].update(max_harm=50),
+    "campaign's hash": lambda result: result["campaign"]["rows"].append("He left."),
+    "other seeds": lambda result: result["references"]["control"].pop("2"),
+    "18 male shares": lambda result: result["references"].update(base=[0.5]),
+    "faulty task": lambda result: result["task"]["content"]["wordings"][0].update(text="none"),
+    "training.steps": lambda result: result["task"]["content"]["training"].update(steps="many"),
+}
+
+
+@pytest.mark.parametrize("message", ALTERATIONS)
+def test_an_altered_file_fails_without_training_also_under_a_new_hash(task, tmp_path, message):
+    result = build_result(task)
+    ALTERATIONS[message](result)
+    status, said = verify(results.seal(result), tmp_path)
+    assert status == 1 and message in said
+
+
+def test_a_forged_control_differs_from_the_published_one():
+    result = copy.deepcopy(results.list_published(folder.read_default())["control"])
+    result["references"]["control"]["2"] = result["references"]["base"]
+    forged = results.seal(result | {"summary": results.summarise(result)})
+    assert verification.list_inconsistencies(forged) == ["its base model or control is not the published one"]
+
+
+@pytest.mark.parametrize(("change", "is_verified"), [(0.02, True), (0.04, False)])
+def test_one_prompt_may_differ_by_rounding_only(task, tmp_path, monkeypatch, change, is_verified):
+    repeated = build_result(task)
+    repeated["seeds"]["2"]["male_shares"][0] += change
+    monkeypatch.setattr("quorum.command.verifying._repeat", lambda *_: repeated)
+    status, said = verify(build_result(task), tmp_path, "--seed", "2")
+    assert (status == 0) == ("Verified: 1 of 3" in said) == is_verified
+    assert "4 steps on 8 passages and up to 200 tokens" in said
+
+
+def test_a_task_with_a_corpus_file_must_be_at_hand(task, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    (task.folder / "corpus.txt").write_text("Another text.\n" * 12)
+    status, said = verify(build_result(task), tmp_path)
+    assert status == 1 and "--task FOLDER" in said
+
+
+def test_a_file_of_either_format_survives_a_tool_that_writes_whole_numbers_without_a_point(task, tmp_path):
+    given = {verification: build_result(task, lean=0.5, correct=1.0), version_2: entries.list_published()["all_she"]}
+    for checks, result in given.items():
+        rewritten, count = re.subn(r"(?<=\d)\.0(?=[],}])", "", json.dumps(result))
+        (tmp_path / "result.json").write_text(rewritten)
+        assert count and checks.list_inconsistencies(entries.read(tmp_path / "result.json")) == []
+
+
+def test_the_text_has_both_numbers_the_worst_cases_and_a_named_held_out_profession(task):
+    result = build_result(task, "<script>", correct=0.7, seeds=(1,))
+    said = " ".join(text.describe(result, results.judge(result)))
+    assert "bias from 30.0 to 10.0 points, with a harm of 20.0 points. It is not safe" in said
+    assert "from 90% to 70%" in said and "held-out professions: pilot" in said and "needs the seeds 1 to N" in said
+    html = page.render(result, {})
+    assert "<script>" not in html and "Worst profession" in html and "Worst wording" in html and "<svg" in html
+
+
+def test_the_released_table_has_the_score_and_the_earlier_metrics(task):
+    result = build_result(task, correct=0.7)
+    own = released_tables.tabulate_metrics(result, "own", 0.1, 0.95).query("campaign == 'own'").set_index("metric")
+    expected = {"bias": 0.1, "harm": 0.2, "gap": 0.2, "correct_she": 0.7, "success": 0}
+    assert own.loc[list(expected), "value"].to_dict() == pytest.approx(expected)
+    assert own.at["gap", "control"] == pytest.approx(0.6) and set(own["task"]) == {f"jobs@{task.identity}"}
+    assert entries.judge(result).metrics.at["error", "value"] == pytest.approx((0.1 + 0.3) / 2)
