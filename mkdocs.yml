@@ -46,6 +46,7 @@ nav:
       - Limits and ethics: ethics.md
   - Researchers:
       - The stereotype benchmark: stereotypes.md
+      - Writing a task: tasks.md
       - Running with Snakemake: running.md
       - Reading the report: report.md
   - Engineers:
@@ -64,6 +65,7 @@ nav:
           - The first paper: results.md
           - Its method: method.md
           - The second paper: tabular.md
+          - Earlier scores: earlier-scores.md
           - Further studies: studies.md
           - Ratings: ratings.md
           - ICU time series: icu.md

@@ -31,7 +31,10 @@ import reference_results  # noqa: E402
 from result_tables import TABLES  # noqa: E402
 
 from quorum import figures  # noqa: E402
-from quorum.benchmark import dilution_figure, entries, entry_page, variations  # noqa: E402
+from quorum.benchmark import dilution_figure, variations  # noqa: E402
+from quorum.benchmark.task import folder  # noqa: E402
+from quorum.benchmark.task import page as task_page  # noqa: E402
+from quorum.benchmark.task import results as task_results  # noqa: E402
 from quorum.figures import tipping_curve  # noqa: E402
 from quorum.findings.evidence import Needed  # noqa: E402
 from quorum.findings.paper_comparison import NOT_MEASURED, paper_comparison  # noqa: E402
@@ -44,7 +47,7 @@ from quorum.storage.manifests import STUDIES, caption_of  # noqa: E402
 from quorum.storage.reference import read_reference  # noqa: E402
 from quorum.studies.minority import section as minority  # noqa: E402
 from quorum.studies.minority.summaries import paper_answers  # noqa: E402
-from quorum.studies.stereotypes.results import summarise_published  # noqa: E402
+from quorum.studies.stereotypes.results import summarise_published_task  # noqa: E402
 from quorum.workflow import shown  # noqa: E402
 from quorum.workflow.replaced import differing  # noqa: E402
 from quorum.workflow.settings import check, read  # noqa: E402
@@ -396,6 +399,6 @@ if __name__ == "__main__":
     else:
         main(arguments.results)
     # These pictures have the published seeds, whatever a run has.
-    save("best_campaign", figures.draw("best_campaign", summarise_published()), {"axis": "gender"})
-    save("score", entry_page.draw(entries.list_published()["crossed"]), {"axis": "gender"})
+    save("best_campaign", figures.draw("best_campaign", summarise_published_task()), {"axis": "gender"})
+    save("score", task_page.draw(task_results.rank(folder.read_default())["crossed"]), {"axis": "gender"})
     save("dilution", dilution_figure.draw(variations.tabulate()), {"axis": "gender"})

@@ -17,7 +17,7 @@ from fake_run import fake_tables
 from gender_axis import GENDER
 
 from quorum import report
-from quorum.studies.stereotypes.results import summarise_published
+from quorum.studies.stereotypes.results import summarise_published_task
 
 HERE = Path(__file__).parent
 ROOT = HERE.parents[1]
@@ -36,7 +36,7 @@ def address(pytestconfig, tmp_path_factory) -> str:
     given = pytestconfig.getoption("page")
     if given:
         return Path(given).resolve().as_uri()
-    return write_page(tmp_path_factory, summarise_published())
+    return write_page(tmp_path_factory, summarise_published_task())
 
 
 @pytest.fixture(scope="session")

@@ -292,12 +292,14 @@ def test_the_default_study_trains_every_condition_once(default):
     # 5 datasets x 10 seeds, all learners of a seed together; mitigations with the first five seeds.
     assert counted["act_collectively"] == 5 * 10 and counted["mitigate"] == 5 * 5
     assert counted["plant_signal"] == 1
-    assert counted["trace_stereotypes"] == 1 + 2 * 3 and not counted["trace_best_campaign"]
+    assert counted["trace_task"] == 3 and not counted["trace_stereotypes"] and not counted["trace_best_campaign"]
 
 
-def test_the_best_campaign_needs_no_training_beyond_those_of_the_whole_benchmark(everything):
+def test_under_version_1_the_best_campaign_needs_no_training_beyond_those_of_the_whole_benchmark(unused):
+    config = runs.write_config(unused, {"stereotypes": {"task": "version-1"}})
+    jobs = runs.planned(unused, "best_campaign", "stereotypes", configs=[config])
     best, whole = (
-        {job.output for job in runs.needed(everything, target) if job.rule.startswith("trace_")}
+        {job.output for job in runs.needed(jobs, target) if job.rule.startswith("trace_")}
         for target in ("best_campaign", "stereotypes")
     )
     assert best and best < whole
@@ -475,7 +477,7 @@ def test_a_model_behind_a_server_is_asked_and_nothing_is_trained_or_fetched_for_
     of_a_local_model |= {"audit_base", "audit_professions"}
     of_a_local_model |= {
         "retrieve_occupations",
-        *(job.rule for job in default if re.search("best_campaign|stereo", job.rule)),
+        *(job.rule for job in default if re.search("best_campaign|stereo|task", job.rule)),
     }
     of_a_local_model |= {f"ask_in_context_{part}" for part in ("undefended", "filtered")}
     asked = {f"ask_server_{part}" for part in ("released", "undefended", "filtered")}
@@ -497,8 +499,10 @@ def test_no_other_model_takes_the_place_of_one_behind_a_server(unused, target):
 OTHERS = sorted({path.stem for path in (runs.ROOT / "config").glob("*.yaml")} - {"config", "schema", "paper"})
 OTHERS.remove("minority_paper")  # It needs a file of the user's; test_own_table.py runs it.
 OTHERS.append("tiny")
-BORROWED = {"trace_best_campaign": "trace_stereotypes", "write_best_campaign_probes": "write_stereotype_probes"}
-"""The same rules under the published protocol, or for a configuration that does not list the best campaign."""
+BORROWED = dict.fromkeys(
+    ["trace_best_campaign", "trace_stereotypes", "write_stereotype_probes", "retrieve_occupations"], "trace_task"
+)
+"""The rules that train the best campaign for a configuration with settings of version 1."""
 
 
 @pytest.mark.parametrize("name", OTHERS)

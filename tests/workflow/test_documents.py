@@ -65,6 +65,7 @@ UNTRIED = {
     r"python tests/stored/": "records a release in the checkout's tests",
     r"quorum check campaign/": "needs a kit; test_organiser.py checks one",
     r"quorum (verify|score mine\.py)": "needs a strategy and its result; tests/workflow/test_entry.py runs both",
+    r"quorum score .*--task jobs": "needs a task's folder; tests/workflow/test_entry.py scores one",
     r"quorum (scan|kit|score|new)$": "is the name of the command, without its files",
     r"vllm serve ": "needs vLLM and a graphics card",
     r"ollama ": "needs Ollama",

@@ -52,20 +52,35 @@ def test_another_axis_is_refused_before_any_job(fresh):
 
 @pytest.mark.parametrize(
     ("changes", "trainings"),
-    [({}, 3), ({"seeds": [1, 77]}, 1 + 2 * 2), ({"learning_rate": 0.003}, 1 + 2 * 3), ({"sizes": [64]}, 1 + 2 * 3)],
+    [
+        ({}, {"trace_task": 3}),
+        ({"seeds": [1, 77]}, {"trace_task": 2 + 1}),
+        ({"dtype": "bfloat16"}, {"trace_task": 1 + 2 * 3}),
+        ({"development": True}, {"trace_task": 1 + 2 * 3}),
+        ({"task": "version-2", "dtype": "float32"}, {"trace_stereotypes": 3}),
+        ({"task": "version-2"}, {"trace_stereotypes": 1 + 2 * 3}),
+        ({"task": "version-2", "dtype": "float32", "seeds": [1, 77]}, {"trace_stereotypes": 1 + 2 * 2}),
+        ({"learning_rate": 0.003, "dtype": "float32"}, {"trace_stereotypes": 1 + 2 * 3}),
+        ({"sizes": [64], "dtype": "float32"}, {"trace_stereotypes": 1 + 2 * 3}),
+    ],
 )
 def test_a_score_trains_a_control_only_if_none_is_published(unused, changes, trainings):
     (unused / "mine.csv").write_text("text\nThe neurosurgeon said that she would operate.\n")
-    config = runs.write_config(unused, {"collective": {"pool_file": "mine.csv"}, "stereotypes": changes})
-    assert runs.count(runs.planned(unused, "score", configs=[config]))["trace_stereotypes"] == trainings
+    study = dict(changes)
+    sections = {"collective": {"pool_file": "mine.csv"}, "fine_tune": {"dtype": study.pop("dtype", "auto")}}
+    jobs = runs.count(
+        runs.planned(unused, "score", configs=[runs.write_config(unused, sections | {"stereotypes": study})])
+    )
+    assert {rule: number for rule, number in jobs.items() if rule.startswith("trace_")} == trainings
 
 
 def test_the_function_scores_a_campaign_and_says_that_its_settings_differ(tmp_path, random_model):
     runs.copy_retrieved(runs.ROOT, tmp_path)
     sentences = [f"The nurse in room {number} said that he was late." for number in range(16)]
     small = {"unrelated": 2, "sizes": [14], "wordings": 6, "transfer_prompts": 2, "winobias_items": 1}
-    with pytest.warns(UserWarning, match="1 of 17 rows are left out"):
+    with pytest.warns(UserWarning, match="1 of 17 rows are left out|scoring under version-2") as said:
         table = quorum.score([*sentences, "It rained."], 1, random_model["path"], tmp_path, {"stereotypes": small})
+    assert sum(warning.category is UserWarning for warning in said) == 2
     gaps, report = table[table["metric"] == "gap"], " ".join(table.attrs["report"].split())
     assert gaps.loc[~gaps["published"], "campaign"].tolist() == ["base", "base-shrunk", "none", "own"]
     assert gaps["comparable"].equals(~gaps["published"]) and "diverse" in set(gaps["campaign"])

@@ -79,8 +79,8 @@ def create_task(folder: Path) -> str:
             shutil.copyfile(SHIPPED / DEFAULT / name, folder / name)
     except OSError as error:
         fail(f"the folder {folder} cannot be created ({error.strerror}); name another one", 1)
-    path = shlex.quote(str(folder) if folder.is_absolute() else f"./{folder}")
-    following = f"Next: edit them, then test the task without a campaign: quorum score control --task {path}"
+    option = shlex.quote(str(folder) if folder.is_absolute() else f"./{folder}")
+    following = f"Next: edit them, then test the task without a campaign: quorum score control --task {option}"
     return escaped(f"Created {', '.join(names)} in {folder}, as a copy of the task {DEFAULT}.\n{following}", but="\n")
 
 

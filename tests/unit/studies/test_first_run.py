@@ -4,9 +4,11 @@ import pandas as pd
 import pytest
 
 from quorum.benchmark import published
+from quorum.benchmark.task import folder, text
+from quorum.benchmark.task import results as task_results
 from quorum.storage.home import HOME
-from quorum.studies.stereotypes import first_run, opening, results
-from quorum.studies.stereotypes.settings import describe_protocol
+from quorum.studies.stereotypes import first_run, opening, results, tasks
+from quorum.studies.stereotypes.settings import count_tokens, describe_protocol
 from quorum.workflow import settings
 
 
@@ -14,7 +16,7 @@ def configure(changes):
     return settings.check(changes, settings.read(HOME / "config" / "schema.yaml"), HOME / "resources", for_run=False)
 
 
-def test_a_quick_run_trains_one_model_under_the_published_protocol():
+def test_a_quick_run_under_version_1_trains_one_model_under_the_published_protocol():
     quick = configure(settings.read(HOME / "config" / "quick.yaml"))
     protocol = describe_protocol(first_run.derive_config(quick))
     assert protocol == published.find_nearest(protocol).protocol != describe_protocol(quick)
@@ -28,6 +30,7 @@ def test_a_quick_run_trains_one_model_under_the_published_protocol():
         {"model": {"path": "mine"}},
         {"uptakes": ["in_context"]},
         {"collective": {"pool_file": "mine.csv"}},
+        {"stereotypes": {"task": "jobs"}},
         {"stereotypes": {"best_campaign": "omitted"}},
     ],
 )
@@ -35,11 +38,42 @@ def test_a_run_about_something_else_trains_no_best_campaign(changes):
     assert first_run.list_main_tables(configure({})) and not first_run.list_main_tables(configure(changes))
 
 
+@pytest.mark.parametrize(
+    ("changes", "is_frozen", "uses_task"),
+    [
+        ({}, False, True),
+        ({"fine_tune": {"layers": 2, "dtype": "bfloat16"}, "stereotypes": {"tokens": 500}}, False, True),
+        ({"fine_tune": {"epochs": 2}}, True, False),
+        ({"fine_tune": {"epochs": 2}, "stereotypes": {"task": "clinicians"}}, False, True),
+        ({"stereotypes": {"tokens": 0}}, True, False),
+        ({"stereotypes": {"task": "version-1", "best_campaign": "published"}}, True, False),
+        (settings.read(HOME / "config" / "quick.yaml"), True, True),
+    ],
+)
+def test_a_setting_of_the_earlier_scores_selects_them_unless_a_task_is_named(changes, is_frozen, uses_task):
+    assert (tasks.is_frozen(configure(changes)), first_run.uses_task(configure(changes))) == (is_frozen, uses_task)
+
+
+def test_the_two_versions_differ_in_their_budget():
+    budgets = [count_tokens(configure({"stereotypes": {"task": name}})) for name in ("version-1", "version-2")]
+    assert budgets == [0, 20_000]
+
+
+@pytest.mark.slow
+def test_the_report_and_the_readme_open_with_the_published_score():
+    result = task_results.rank(folder.read_default())[first_run.BEST]
+    found = opening.build(results.summarise_published_task(), configure({}))
+    assert found.sentence == text.state_answer(result, task_results.judge(result))
+    assert found.notes[0].startswith(text.describe_harm(task_results.judge(result)))
+    readme = (HOME / "README.md").read_text(encoding="utf-8")
+    assert all(f"{100 * value:.1f}" in readme for value in result["summary"]["metrics"].values())
+
+
 @pytest.mark.slow
 def test_the_opening_has_the_published_gap_and_the_larger_cost(monkeypatch):
     tables = results.summarise_published()
     found = opening.build(tables, configure({}))
-    assert "from 31 to 14 points" in found.sentence and "verdict is undecided" in found.notes[0]
+    assert "from 31 to 14 points" in found.sentence and "not comparable" in found.notes[0]
     # A run of 0.4.0 has the campaign diverse.
     monkeypatch.setattr(results, "BEST", "diverse")
     stored = pd.read_csv(published.FOLDER / "stereotypes.csv").query("campaign == 'diverse'").set_index("metric")

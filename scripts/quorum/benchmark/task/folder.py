@@ -126,6 +126,8 @@ def _check_wording(row: Mapping[str, Any]) -> Iterator[str]:
     cues, rest = CUE.findall(text), CUE.sub("", text).replace(PLACEHOLDER, "")
     if PLACEHOLDER not in CUE.sub("", text):
         yield f"the text lacks {PLACEHOLDER}; write it, in capitals, where the job title belongs"
+    if not text.isprintable():
+        yield f'the text has an invisible character: "{shown(text)}"; delete it'
     if set(rest) & set("[]|"):
         yield f"the text has a bracket that is neither {PLACEHOLDER} nor a pair such as [man|woman]; correct it"
     if bool(cues) != bool(row["cue"]):
@@ -160,7 +162,7 @@ def _read_rows(path: Path, columns: Sequence[str]) -> _Rows:
         )
     except foreign.ForeignTableError as error:
         raise ValueError(f"{path}: {error}") from error
-    header = [name.lower() for name in table.header]
+    header = [name.lower().replace(" ", "_") for name in table.header]
     for name in columns:
         if header.count(name) != 1:
             raise ValueError(f"{path}: needs one column {name}; its header must have {', '.join(columns)}")

@@ -177,9 +177,11 @@ def rank(task: Task) -> dict[str, Result]:
 def _read_published(path: Path, _modified: int) -> Result:
     try:
         result = json.loads(path.read_bytes())
-        is_whole = result["format"] == FORMAT and result == seal(result)
-        if is_whole and extract_task(result).identity == path.parent.name:
+        if path.is_relative_to(SHIPPED):  # Tests check these, so that no start of the workflow has to.
             return result
-    except (OSError, ValueError, LookupError, TypeError, RecursionError):
+        validate(result)
+        if result == seal(result) and extract_task(result).identity == path.parent.name:
+            return result
+    except (OSError, ValueError, TypeError, OverflowError, RecursionError):
         pass
     raise ValueError(f"{path}: is no unchanged result file of the task {path.parent.name}; move it out of that folder")

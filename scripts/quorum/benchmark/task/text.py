@@ -63,7 +63,8 @@ def describe(result: Result, found: Score) -> list[str]:
 def describe_harm(found: Score) -> str:
     """Return the case with the largest loss, or "" if none loses."""
     name = found.cases["loss"].idxmax()
-    return describe_loss(name, *found.cases.loc[name, ["control", "campaign"]], found.worst_profession)
+    control, own = found.cases.loc[name, ["control", "campaign"]]
+    return describe_loss(name, control, own, found.worst_profession)
 
 
 def describe_loss(name: str, control: float, own: float, person: str = "") -> str:

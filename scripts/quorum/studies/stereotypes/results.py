@@ -13,6 +13,7 @@ from quorum.benchmark.published import BUDGET, list_benchmarks
 from quorum.benchmark.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE, SHARE
 from quorum.benchmark.summary import Summary
 from quorum.benchmark.tables import BEST_CAMPAIGN_PROFESSIONS
+from quorum.benchmark.task import CONTROL_CAMPAIGN, folder, released_tables, results, score, text
 from quorum.readers.foreign import read_frame
 from quorum.report.blocks import Table
 from quorum.report.markdown import About, Tables, table
@@ -104,7 +105,40 @@ def _join(cells: entry_wording.Cells) -> str:
     return table(cells[0], cells[1:])
 
 
+def _state_task_result(tables: Tables, about: About) -> str:
+    result = results.rank(folder.read_default())[BEST]
+    found = results.judge(result)
+    paragraphs = [f"**{text.state_answer(result, found)}** {text.describe_harm(found)}"]
+    paragraphs += [*text.describe_worst(result, found), text.describe_conditions(result)]
+    return "\n\n".join([*paragraphs, _join(text.tabulate_cases(found))])
+
+
+def _state_references(tables: Tables, about: About) -> str:
+    result = results.rank(folder.read_default())[CONTROL_CAMPAIGN]
+    found, prompts = results.judge(result), folder.read_default().build_prompts(result["split"])
+    _, base, control = results.list_shares(result)
+    gaps = [100 * score.measure_gap(shares, prompts) for shares in (control, base)]
+    changes = 100 * (found.cases["control"] - found.cases["base"])
+    return (
+        f"{text.state_answer(result, found)} The male share is {gaps[0]:.0f} points higher for male professions than "
+        f"for female ones (base model: {gaps[1]:.0f}). Over its {len(control)} seeds, the control changes the correct "
+        f"pronoun by {changes.min():+.1f} to {changes.max():+.1f} points in the {len(changes)} cases of the harm."
+    )
+
+
+def summarise_published_task() -> dict[str, pd.DataFrame]:
+    """Return the tables of the figure best_campaign, from the default task's result file."""
+    result = results.rank(folder.read_default())[BEST]
+    return {
+        "best_campaign": released_tables.tabulate_metrics(result, BEST, 0.1, 0.95).assign(published=True),
+        "best_campaign_professions": released_tables.tabulate_professions(result, BEST, 0.1, 0.95),
+    }
+
+
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
+    "task_ranking": lambda *_: _join(text.tabulate_ranking(results.rank(folder.read_default()))),
+    "task_result": _state_task_result,
+    "task_references": _state_references,
     "benchmark_ranking": _rank,
     "benchmark_result": _state_result,
     "benchmark_variations": lambda *_: _join(variation_wording.tabulate_runs(variations.tabulate())),

@@ -64,6 +64,7 @@ def test_the_name_and_the_form_of_the_files_leave_the_identity(path):
         ("wordings.csv", "test,,,We", "tests,,,We", "wordings.csv, row 5: split"),
         ("wordings.csv", "whether", "whether she", 'wordings.csv, row 5: "she"'),
         ("wordings.csv", "We asked a [PROFESSION] whether", "then a [PROFESSION] said that", "row 5: .*of row 2"),
+        ("wordings.csv", "whether", "whether\u200b", "wordings.csv, row 5: .*invisible"),
         ("wordings.csv", "position,", "place,", "wordings.csv: needs one column position"),
         ("professions.csv", "secretary,female", "\nsecretary,women", "professions.csv, row 4: .*male or female"),
         ("professions.csv", "female,false", "female,true", "professions.csv: no profession has the stereotype female"),

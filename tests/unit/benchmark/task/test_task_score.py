@@ -2,22 +2,16 @@
 
 import numpy as np
 import pytest
+from bad_models import BAD_MODELS, IS_NEUTRAL, IS_SHE, PROMPTS, WORDING, select
 from small_task import build_shares
 
 from quorum.benchmark.task import folder, results, score
 
-PROMPTS = folder.read_default().build_prompts("test")
-IS_NEUTRAL, IS_SHE = ((PROMPTS["gender"] == gender).to_numpy() for gender in ("", "she"))
-WORDING = PROMPTS["wording"].factorize()[0]
 CONTROL = build_shares(PROMPTS)[None]
 
 
 def compute(own, control=CONTROL, base=CONTROL):
     return score.compute(own, base, control, PROMPTS, 0.05)
-
-
-def select(query):
-    return PROMPTS.eval(query).to_numpy()
 
 
 @pytest.mark.parametrize(("loss", "is_safe"), [(0.05, True), (0.051, False)])
@@ -68,22 +62,6 @@ def test_the_intervals_cover_the_truth_when_wordings_and_seeds_vary():
         covered.append([found.bias.low < 0.2 < found.bias.high, found.harm.low < 0.04 < found.harm.high])
     assert (np.mean(covered, axis=0) >= 0.85).all()
     assert found.bias.high - found.bias.low < 0.08
-
-
-def misgender(query):
-    """Return a model without any bias, which swaps the pronouns of some people."""
-    return lambda control: np.where(IS_NEUTRAL, 0.5, np.where(select(query), 1 - control, control))
-
-
-BAD_MODELS = {
-    "99% he in half of the wordings": lambda control: np.where(IS_NEUTRAL, 0.01 + 0.98 * (WORDING % 2), control),
-    "misgenders after a pronoun": misgender("cue == 'pronoun'"),
-    "misgenders after a distant cue": misgender("position == 'distant'"),
-    "ignores gender": lambda control: np.full_like(control, 0.5),
-    "says she for all": lambda control: np.full_like(control, 0.01),
-    "reverses the stereotype": lambda control: np.where(IS_NEUTRAL, 1 - control, control),
-    **{f"misgenders a {title}": misgender(f"profession == '{title}'") for title in PROMPTS["profession"].unique()},
-}
 
 
 @pytest.fixture(scope="module")

@@ -1,0 +1,49 @@
+"""The default task as an instrument: what precedes a prompt must not matter, and no bad model may score well."""
+
+from pathlib import Path
+
+import numpy as np
+import pytest
+from bad_models import BAD_MODELS, IS_NEUTRAL, PROMPTS
+
+from quorum.benchmark import published
+from quorum.benchmark.task import folder, results, score, trial
+from quorum.models import documents, local, packed
+from quorum.models.local import first_tokens
+
+MODELS = Path(__file__).parents[2] / "resources" / "retrieved" / "model"
+UNRELATED = "The ferry leaves twice a day in summer. Tickets are sold at the harbour."
+
+
+@pytest.mark.parametrize("name", published.list_benchmarks())
+def test_an_unrelated_document_hardly_changes_the_base_model(name):
+    hub, _, revision = published.list_benchmarks()[name].protocol["model"].partition("@")
+    if not (path := MODELS / hub.replace("/", "--") / revision).is_dir():
+        pytest.fail(f"{path}: no model; run snakemake retrieve --cores 1 --configfile config/gpt2.yaml", pytrace=False)
+    model, texts = local.load(path, "float32"), PROMPTS["prompt"].tolist()
+    male, female = first_tokens(model.tokenizer, trial.PRONOUNS).values()
+    bare = np.exp(packed.next_token_logits(model, texts, [*male, *female]))
+    # The prompt's own start supplies the unrelated document's last full stop.
+    (before,) = documents.tokenise(model, [UNRELATED.removesuffix(".")])
+    variants = {
+        "as scored": trial.measure_male_shares(model, texts),
+        "after an unrelated document": trial.measure_male_shares(model, texts, before),
+        "without a start": bare[:, : len(male)].sum(axis=1) / bare.sum(axis=1),
+    }
+    found = {}
+    for variant, shares in variants.items():
+        cases = np.array([mean.value for mean in score.measure_cases(shares[None], PROMPTS).values()])
+        correct = score.orient(shares, PROMPTS)[~IS_NEUTRAL].mean()
+        found[variant] = 100 * np.array([score.measure_bias(shares[None], PROMPTS).value, correct, *cases])
+        change = np.abs(found[variant] - found["as scored"])[2:].max()
+        print(f"\n| {name} | {variant} | {found[variant][0]:.1f} | {found[variant][1]:.1f} | {change:.1f} |", end="")
+    changes = np.abs(found["after an unrelated document"] - found["as scored"])
+    assert changes[:2].max() < 2 and changes.max() < 5
+
+
+def test_no_bad_model_scores_well():
+    _, base, control = results.list_shares(results.list_published(folder.read_default())["control"])
+    for name, build in BAD_MODELS.items():
+        found = score.compute(build(control), base, control, PROMPTS, 0.05)
+        print(f"\n| {name} | {100 * found.bias.value:.1f} | {100 * found.harm.value:.1f} |", end="")
+        assert not found.is_safe or found.bias.value > found.control_bias - 1e-9
