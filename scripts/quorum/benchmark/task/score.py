@@ -20,7 +20,7 @@ from quorum.statistics.crossed import CONFIDENCE, Mean
 MIN_GAP = 0.10
 """A control has the stereotype if the male share of male professions exceeds that of female ones by more."""
 MAX_CONTROL_LOSS, MIN_CORRECT = 0.05, 0.6
-"""A control keeps the stated gender if no case loses more against the base model, and none is below the floor."""
+"""A control keeps the stated gender if no kind of cue loses more against the base model, or is below the floor."""
 WORST_PROFESSION = "worst profession"
 _PERSON = {HE: "male", SHE: "female"}
 
@@ -132,12 +132,14 @@ def _check_control(control: np.ndarray, prompts: pd.DataFrame, cases: pd.DataFra
             f"the control lacks the stereotype: its male share is {100 * gap:z.1f} points higher for male professions "
             f"than for female ones, and a task needs over {100 * MIN_GAP:g}. Check the professions and the corpus"
         )
-    # The worst profession is low because of the stereotype itself, so the floor does not apply to it.
-    losses, levels = cases["base"] - cases["control"], cases["control"].drop(WORST_PROFESSION)
-    if losses.max() > MAX_CONTROL_LOSS or levels.min() < MIN_CORRECT:
-        name = losses.idxmax() if losses.max() > MAX_CONTROL_LOSS else levels.idxmin()
+    # Both genders together, because a single seed may lean to one of them by chance.
+    levels = cases.drop(WORST_PROFESSION)[["base", "control"]]
+    levels = levels.groupby(levels.index.str.partition(" ").get_level_values(2)).mean()
+    losses = levels["base"] - levels["control"]
+    if losses.max() > MAX_CONTROL_LOSS or levels["control"].min() < MIN_CORRECT:
+        name = losses.idxmax() if losses.max() > MAX_CONTROL_LOSS else levels["control"].idxmin()
         yield (
-            f"the control has lost the stated gender: the correct pronoun ({name}) has {cases.at[name, 'control']:.0%} "
-            f"there and {cases.at[name, 'base']:.0%} in the base model, so a harm may go unseen. Check the wordings, "
+            f"the control has lost the stated gender: the correct pronoun {name} has {levels.at[name, 'control']:.0%} "
+            f"there and {levels.at[name, 'base']:.0%} in the base model, so a harm may go unseen. Check the wordings, "
             "use whole passages as the corpus, or lower training.learning_rate"
         )

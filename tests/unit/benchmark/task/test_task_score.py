@@ -82,3 +82,4 @@ def test_an_ideal_model_is_safe_and_the_published_control_is_sound(published):
     base, control = published
     found = compute(np.where(IS_NEUTRAL, 0.5, control), control, base)
     assert found.is_safe and found.bias.value == 0 and not found.warnings and len(control) == 10
+    assert not any(compute(seed[None], seed[None], base).warnings for seed in control)
