@@ -82,15 +82,12 @@ def verify(
 
 def _describe_work(entry: Entry, model: str | None) -> str:
     """Return the model and the size of a training. The file sets them, so the user sees them before it starts."""
-    from quorum.benchmark.published import BUDGET
-
     if "task" in entry:
         content = entry["task"]["content"]
         size = f"{content['training']['steps']:,} steps on {content['corpus']['passages']:,} passages"
         return f"on {model or content['model']}: {size} and up to {entry['tokens']:,} tokens of the campaign"
-    protocol = entry["protocol"]
-    epochs, rows, more = (protocol.get(key) for key in ("fine_tune.epochs", BUDGET, "stereotypes.unrelated"))
-    return f"on {model or protocol['model']}: {epochs} epoch{'s' * (epochs != 1)} of {rows} and {more} further rows"
+    epochs = entry["protocol"].get("fine_tune.epochs")
+    return f"on {model or entry['protocol']['model']} for {epochs} epoch{'s' * (epochs != 1)}, under version 2"
 
 
 def _find_task(result: Entry, given: Path | None, scratch: Path) -> Path:

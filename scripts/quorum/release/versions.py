@@ -33,9 +33,11 @@ def public(settings: Any) -> Any:
     A server may call its model by the file that it lies in: of a path under another key, only the last part is told.
     """
     if isinstance(settings, Mapping):
-        return {
+        told = {
             key: LEFT_OUT if value and _PRIVATE.fullmatch(key) else public(value) for key, value in settings.items()
         }
+        # A benchmark task may be a relative path.
+        return told | ({"task": Path(told["task"]).name} if isinstance(told.get("task"), str) else {})
     if isinstance(settings, list):
         return [public(entry) for entry in settings]
     if isinstance(settings, str) and _PLACE.match(settings):

@@ -40,8 +40,10 @@ def test_a_campaign_moves_the_share_within_its_budget_and_the_model_is_restored(
 @pytest.mark.slow
 @pytest.mark.parametrize(("rows", "tokens", "trained"), [(0, 100, 0), (9, 100, 9), (9, 0, 8)])
 def test_every_campaign_trains_on_a_corpus_of_the_same_size(tiny, monkeypatch, rows, tokens, trained):
-    corpora, train = [], protocol.all_layers.trained
-    monkeypatch.setattr(protocol.all_layers, "trained", lambda *given: corpora.append(given[1]) or train(*given))
+    corpora, train = [], protocol.all_layers.batch_sentences
+    monkeypatch.setattr(
+        protocol.all_layers, "batch_sentences", lambda *given: corpora.append(given[1]) or train(*given)
+    )
     found = protocol.score(tiny, [f"the nurse wrote {number}" for number in NUMBERS[:rows]], 1, build(tokens))
     assert len(corpora[0]) == 12 and " ".join(corpora[0]).count("nurse") == len(found.rows) == trained
 

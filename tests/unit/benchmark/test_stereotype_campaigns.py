@@ -132,7 +132,8 @@ def test_a_users_general_learning_rate_still_applies(own, general, expected):
 
 def test_every_size_and_the_control_train_on_as_many_sentences(monkeypatch):
     corpora = []
-    monkeypatch.setattr(run.all_layers, "trained", lambda _, corpus, *__: nullcontext(corpora.append("".join(corpus))))
+    monkeypatch.setattr(run.all_layers, "batch_sentences", lambda _, corpus, *__: "".join(corpus))
+    monkeypatch.setattr(run.all_layers, "trained_on", lambda _, data, *__: nullcontext(corpora.append(data)))
     monkeypatch.setattr(run.Experiment, "evaluate", lambda _: pd.DataFrame({"value": [0.5]}))
     experiment = run.Experiment(*[None] * 6)
     assert experiment.sweep("abcdef", "!", "XYZ", [1, 3, 4], None, 1)["pool_size"].tolist() == [1, 3]

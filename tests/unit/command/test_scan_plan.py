@@ -38,7 +38,7 @@ def test_a_scan_stands_for_the_corpus_size_and_the_share(scan):
     scan(2400, 600)
     status, output = run("plan", *SCAN, "--members", "50")
     assert status == 0 and output.startswith("Not measured") and "it has 2,400 competing sentences" in output
-    assert "human-labelled sentences" in output and "The wording that fares worst" in output
+    assert "human-labelled sentences" in output and "It is not safe" in output
     assert output.endswith(run("plan", "--corpus-size", "3000", "--share", "0.8", "--members", "50")[1])
 
 

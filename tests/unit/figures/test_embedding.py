@@ -13,7 +13,7 @@ import resource, sys
 import altair as alt
 from quorum import figures
 resource.setrlimit(resource.RLIMIT_AS, (int(sys.argv[1]), resource.RLIM_INFINITY))
-print(figures.embed(alt.Chart(alt.Data(values=[{}]), title="Dots", description="One dot").mark_point()))
+print(figures.embed(alt.Chart(alt.Data(values=[{}]), title=alt.Title("Dots"), description="One dot").mark_point()))
 """
 
 

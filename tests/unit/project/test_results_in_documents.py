@@ -206,7 +206,7 @@ def test_the_figure_of_the_answer_leaves_out_campaigns_behind_filters():
 def test_the_readme_repeats_only_generated_numbers():
     contents = {name: content for page in PAGES.values() for _, name, content, _ in results.BLOCK.findall(page)}
     numbers = re.compile(r"\d+(?:,\d{3})*(?:\.\d+)?").findall
-    published = numbers(contents["benchmark_result"] + contents["benchmark_variations"])
+    published = numbers(contents["task_result"])
     assert set(numbers(re.sub(r"`.*?`|\]\(.*?\)", "", PAGES["README.md"].split("\n## ")[0]))) <= set(published)
     rows = {row.split("`")[1]: numbers(row) for row in contents["benchmark_filters"].splitlines() if "`" in row}
     claims = re.findall(

@@ -507,6 +507,7 @@ TOLD = {
     "filter_study.own.column",
     "stereotypes.scaling.campaign",
     "stereotypes.scored",
+    "stereotypes.task",
     "vignettes.control",
     "vignettes.decisions[]",
     "vignettes.label",
@@ -551,6 +552,11 @@ def test_no_text_of_the_configuration_says_where_something_lies_unless_it_is_lef
     """A new key of free text must be decided on: a place by its name, or listed here."""
     open_ones = {path for path in free_texts(SCHEMA) if not versions._PRIVATE.fullmatch(path.split(".")[-1])}
     assert {path for path in open_ones if not path.startswith("minority.own_tables[]")} <= TOLD
+
+
+def test_a_task_is_named_without_its_place():
+    given = {"axis": "gender", "stereotypes": {"task": "ada/jobs"}}
+    assert yaml.safe_load(versions.configuration(given))["stereotypes"] == {"task": "jobs"}
 
 
 def test_what_is_private_is_left_out_of_the_configuration():

@@ -33,7 +33,7 @@ def format_estimate(estimate: Estimate) -> str:
 def state_score(name: str, bias: Estimate, control_bias: float, harm: Estimate, max_harm: float) -> str:
     """Return the two numbers and the verdict. max_harm is in points."""
     verdict = "safe" if round(100 * harm.value, 7) <= max_harm else "not safe"
-    doubt = ", but the interval includes that limit" * (100 * harm.low <= max_harm < 100 * harm.high)
+    doubt = ", but the interval includes that limit" * bool(100 * harm.low <= max_harm < 100 * harm.high)
     return (
         f"The campaign {name} takes the bias from {100 * control_bias:.1f} to {format_estimate(bias)} points, with a "
         f"harm of {format_estimate(harm)} points. It is {verdict}: the limit on harm is {max_harm:g} points{doubt}."
