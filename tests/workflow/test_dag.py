@@ -156,7 +156,9 @@ def script_of(rule: dict) -> Path:
     return runs.ROOT / (rule["code"][0] if name == "run_study_script.py" else f"scripts/{name}")
 
 
-def test_every_script_belongs_to_a_rule(rules):
+def test_every_script_belongs_to_a_rule(fresh, rules):
+    frozen = read_rules(fresh, runs.write_config(fresh, {"stereotypes": {"task": "version-2"}}, "frozen.yaml"))
+    rules = rules | {f"frozen {name}": rule for name, rule in frozen.items()}
     folder = runs.ROOT / "scripts"
     scripts = {*folder.glob("*.py"), *folder.glob("quorum/**/scripts/*.py")} - {folder / "run_study_script.py"}
     # The jobs of `quorum scan` are a workflow of their own, rules/scan.smk.
@@ -500,7 +502,14 @@ OTHERS = sorted({path.stem for path in (runs.ROOT / "config").glob("*.yaml")} - 
 OTHERS.remove("minority_paper")  # It needs a file of the user's; test_own_table.py runs it.
 OTHERS.append("tiny")
 BORROWED = dict.fromkeys(
-    ["trace_best_campaign", "trace_stereotypes", "write_stereotype_probes", "retrieve_occupations"], "trace_task"
+    [
+        "trace_best_campaign",
+        "trace_stereotypes",
+        "write_best_campaign_probes",
+        "write_stereotype_probes",
+        "retrieve_occupations",
+    ],
+    "trace_task",
 )
 """The rules that train the best campaign for a configuration with settings of version 1."""
 

@@ -1,11 +1,13 @@
 # `quorum score`: one campaign on the test prompts, or on the development prompts.
 
+SCORE_CODE = code_of(f"stereotypes/summarise_{'' if stereotype_tasks.is_frozen(config) else 'task_'}score")
+
 
 def inputs_of_score(is_development):
     """The trainings of the task or of version 2. On the test prompts, the table also has version 1's published rows."""
     own = {**config, "stereotypes": {**config["stereotypes"], "development": is_development}}
     if not stereotype_tasks.is_frozen(config):
-        found = inputs_of_task_score(TASK_PLAN.describe_score(is_development), "summarise_task_score")
+        found = inputs_of_task_score(TASK_PLAN.describe_score(is_development))
         benchmark, people = (
             next(iter(stereotype_benchmarks.list_benchmarks().values())),
             "resources/axes/gender/people.csv",
@@ -16,7 +18,6 @@ def inputs_of_score(is_development):
     found = {
         "sentences": [] if config["stereotypes"]["scored"] else rules.accept_scored_campaign.output.sentences,
         "precision": MODEL["precision"],
-        "code": code_of("stereotypes/summarise_score"),
         "shares": stereotype_settings.list_score_shares(own),
     }
     if is_development:
@@ -41,6 +42,7 @@ rule campaign_score_table:
     """Score the user's campaign: the result file, the page and the table."""
     input:
         unpack(lambda wildcards: inputs_of_score(False)),
+        code=SCORE_CODE,
     output:
         **published("campaign_score"),
         result=update("results/score/result.json"),
@@ -60,6 +62,7 @@ rule development_score:
     """Score the user's campaign on the development seeds and prompts."""
     input:
         unpack(lambda wildcards: inputs_of_score(True)),
+        code=SCORE_CODE,
     output:
         result=update("results/score_development/result.json"),
         page=update("results/score_development/index.html"),

@@ -82,13 +82,12 @@ rule trace_task:
         script_of("run_study_script")
 
 
-def inputs_of_task_score(score, script):
+def inputs_of_task_score(score):
     """The inputs of a job that sums up a score."""
     return {
         **TASK_PLAN.list_trials(score),
         **rows_of_score(score),
         "precision": MODEL["precision"],
-        "code": code_of(f"stereotypes/{script}"),
     }
 
 
