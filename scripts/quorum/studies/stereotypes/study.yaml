@@ -58,7 +58,7 @@ targets:
     description: The benchmark's best campaign against its control
   score:
     group: Main targets
-    time: 7 min
+    time: 13 min
     output: results/tables/campaign_score.csv
     description: Score a campaign on the stereotype benchmark (quorum score)
   stereotype_scaling:
