@@ -41,17 +41,6 @@ use rule trace_stereotypes as trace_best_campaign with:
         ),
 
 
-def inputs_of_best_campaign(wildcards):
-    """The trainings of the task, or those of version 1."""
-    if first_run.uses_task(config):
-        return inputs_of_task_score(TASK_PLAN.describe(first_run.BEST))
-    return {
-        "scores": first_run.list_runs(config),
-        "published": shipped(REUSED_BENCHMARK.scores) if REUSED_BENCHMARK else [],
-        "professions": of_axis("people.csv"),
-    }
-
-
 rule best_campaign_table:
     """Compare the best campaign with the base model and the control."""
     input:

@@ -258,6 +258,7 @@ rule write_stereotypes_page:
         script_of("run_study_script")
 
 
+include: "inputs.smk"
 include: "task.smk"
 include: "first_run.smk"
 include: "score.smk"

@@ -3,41 +3,6 @@
 SCORE_CODE = code_of(f"stereotypes/summarise_{'' if stereotype_tasks.is_frozen(config) else 'task_'}score")
 
 
-def inputs_of_score(is_development):
-    """The trainings of the task or of version 2. On the test prompts, the table also has version 1's published rows."""
-    own = {**config, "stereotypes": {**config["stereotypes"], "development": is_development}}
-    if not stereotype_tasks.is_frozen(config):
-        found = inputs_of_task_score(TASK_PLAN.describe_score(is_development))
-        benchmark, people = (
-            next(iter(stereotype_benchmarks.list_benchmarks().values())),
-            "resources/axes/gender/people.csv",
-        )
-        return found | (
-            {} if is_development else {"published": shipped(benchmark.scores), "professions": shipped(people)}
-        )
-    found = {
-        "sentences": [] if config["stereotypes"]["scored"] else rules.accept_scored_campaign.output.sentences,
-        "precision": MODEL["precision"],
-        "shares": stereotype_settings.list_score_shares(own),
-    }
-    if is_development:
-        return found
-    return found | {
-        "scores": stereotype_settings.list_score_runs(own),
-        "published": shipped(stereotype_benchmarks.find_nearest(stereotype_settings.describe_protocol(own)).scores),
-        "professions": of_axis("people.csv"),
-    }
-
-
-def params_of_score(is_development):
-    """What is scored. Rules get it from a function, because Snakemake would read braces in a name as wildcards."""
-    if not stereotype_tasks.is_frozen(config):
-        return params_of_task_score(TASK_PLAN.describe_score(is_development))
-    return stereotype_settings.describe_score(
-        {**config, "stereotypes": {**config["stereotypes"], "development": is_development}}
-    )
-
-
 rule campaign_score_table:
     """Score the user's campaign: the result file, the page and the table."""
     input:
