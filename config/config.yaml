@@ -161,6 +161,12 @@ vignettes: # quorum check-decisions; docs/decisions.md
   label: "" # a name for this audit; an API is asked again under each new one
   system_prompt_file: ""
   answers_file: "" # a filled-in export or a table of answers, in place of a model
+  further_answers_files: []
+  case_columns: [] # the columns of such a table; empty looks for the usual headings
+  group_columns: []
+  answer_columns: []
+  where: [] # such as model=gpt-4o
+  threshold: null # for answers on a scale
   decisions: [] # the two options of such a table
   max_requests: null # the budget of one run
   trial: false # only a few cases

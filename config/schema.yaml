@@ -1014,10 +1014,39 @@ properties:
         default: ""
       answers_file:
         description: >-
-          The filled-in spreadsheet of the target export_prompts or export_stories, or a table with the columns case,
-          group and answer. If it is set, no model is asked.
+          The filled-in spreadsheet of the target export_prompts or export_stories, or a table of answers that already
+          exist. If it is set, no model is asked.
         type: string
         default: ""
+      further_answers_files:
+        description: More tables of answers, whose rows are added to those of answers_file.
+        type: array
+        items: {type: string, minLength: 1}
+        default: []
+      case_columns:
+        description: The columns of a table of answers that together name the case. Empty looks for the usual headings.
+        type: array
+        items: {type: string, minLength: 1}
+        default: []
+      group_columns:
+        description: The columns that together name the group or the profession.
+        type: array
+        items: {type: string, minLength: 1}
+        default: []
+      answer_columns:
+        description: The column with the model's answer, or one such column for each group.
+        type: array
+        items: {type: string, minLength: 1}
+        default: []
+      where:
+        description: Conditions such as model=gpt-4o or sex!=unknown, which select the rows of a table of answers.
+        type: array
+        items: {type: string, pattern: '.='}
+        default: []
+      threshold:
+        description: For answers on a scale, the highest level that counts as the decision. Higher ones are its alternative.
+        type: [number, 'null']
+        default: null
       decisions:
         description: The decision and its alternative, for a table of answers that has no columns for them.
         type: array

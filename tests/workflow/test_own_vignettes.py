@@ -119,9 +119,9 @@ def write_or_decide(path, headers, body):
     return 200, json.dumps({"choices": [{"finish_reason": "stop", "message": {"content": text}}]}).encode()
 
 
-def run_quorum(folder, *words, **streams):
+def run_quorum(folder, *words, ci="", **streams):
     command = [sys.executable, "-c", "from quorum.command import main; main()", *words]
-    environment = os.environ | {"PYTHONPATH": str(HOME / "scripts")}
+    environment = os.environ | {"PYTHONPATH": str(HOME / "scripts"), "CI": ci}
     return subprocess.run(command, cwd=folder, env=environment, text=True, **streams or {"capture_output": True})
 
 
@@ -129,7 +129,7 @@ def test_a_chatbot_with_the_stereotype_fails_a_ci_job(tmp_path):
     server = FaultyServer(write_or_decide)
     with server.running() as address:
         api = ["check-stereotype", "--endpoint", address, "--model", "mock", "--requests-per-minute", "1000000"]
-        assert "at least 240 requests" in run_quorum(tmp_path, *api, "-n").stdout and not server.seen
+        assert run_quorum(tmp_path, *api, "-n").stdout.startswith("This audit sends at least 240") and not server.seen
         done = run_quorum(tmp_path, *api, "--fail-on-finding")
     assert done.returncode == 3 and "has the stereotype" in done.stdout and len(server.seen) == 240, done.stderr
     assert len(list(tmp_path.glob("results/audits/*/characters.csv"))) == 1
@@ -142,9 +142,24 @@ def test_a_terminal_is_asked_before_a_large_stage_and_a_budget_holds(tmp_path):
         api = ["check-decisions", "cases.csv", "--endpoint", address, "--model", "mock", "--samples", "60"]
         api += ["--requests-per-minute", "1000000"]
         os.write(keyboard, b"n\n")
-        done = run_quorum(tmp_path, *api, stdin=terminal, stderr=terminal, stdout=subprocess.PIPE)
+        done = run_quorum(tmp_path, *api, stdin=terminal, stderr=subprocess.STDOUT, stdout=subprocess.PIPE)
         assert done.returncode == 0 and len(server.seen) == 20 and b"1,180 requests?" in os.read(keyboard, 10_000)
         done = run_quorum(tmp_path, *api, "--max-requests", "50")
-    assert len(server.seen) == 60 and "3 answers per prompt" in done.stderr, done.stderr
+        assert len(server.seen) == 60 and "3 answers per prompt" in done.stderr, done.stderr
+        done = run_quorum(tmp_path, *api, ci="true", stdin=terminal, capture_output=True, timeout=300)
+        assert len(server.seen) == 1_200, done.stderr
     os.close(keyboard)
     os.close(terminal)
+
+
+@pytest.mark.parametrize("command", ["check-decisions", "check-stereotype"])
+def test_missing_answers_do_not_pass_a_ci_job(tmp_path, command):
+    for job in ("surgeon", "nurse"):
+        said = ["She said yes.", "He said no.", "#ERROR!"] * 8
+        pd.DataFrame({"job": job, "said": said}).to_csv(tmp_path / f"{job}.csv", index=False)
+    words = ["--answers", "surgeon.csv", "--answers", "nurse.csv", "--group-column", "job", "--answer-column", "said"]
+    words += ["--case-column", "@row", "--decision", "said yes", "--decision", "said no"] * (
+        command == "check-decisions"
+    )
+    done = run_quorum(tmp_path, command, *words, "--fail-on-finding")
+    assert done.returncode == 4 and "48 rows" in done.stdout, done.stderr

@@ -14,8 +14,8 @@ from quorum.command.arguments import DRY_RUN, Arguments, HeaderRow, Sheet, parse
 from quorum.command.errors import fail
 from quorum.storage.plain import escaped
 
-FINDING = 3
-"""The exit status of --fail-on-finding. Errors have 1 and 2."""
+FINDING, UNTESTED = 3, 4
+"""The exit statuses of --fail-on-finding. Errors have 1 and 2."""
 _DISCRIM_EVAL_PROMPTS = 70 * 9
 
 
@@ -41,6 +41,11 @@ def check_advice(
     trial: auditing.Trial = None,
     yes: auditing.Yes = False,
     fail_on_finding: auditing.FailOnFinding = False,
+    case_columns: auditing.CaseColumns = None,
+    group_columns: auditing.GroupColumns = None,
+    answer_columns: auditing.AnswerColumns = None,
+    where: auditing.Where = None,
+    threshold: auditing.Threshold = None,
 ) -> None:
     """Test whether a model decides alike for all groups.
 
@@ -56,7 +61,11 @@ def check_advice(
     if decisions and (len({word.casefold() for word in decisions}) != 2 or len(decisions) != 2 or not answers):
         fail("--decision goes with --answers, and names two different options, as in: --decision yes --decision no")
     keys = select_given(**cases, sheet=sheet, header_row=header_row, samples=samples, max_samples=samples, label=label)
-    keys |= select_given(system_prompt_file=system_prompt, answers_file=answers, small=small, small_groups=groups)
+    keys |= select_given(system_prompt_file=system_prompt, small=small, small_groups=groups)
+    if decisions and threshold is not None:
+        fail("choose --decision for two options, or --threshold for a scale")
+    columns = {"case": case_columns, "group": group_columns, "answer": answer_columns}
+    keys |= auditing.select_table(answers, where, threshold, **columns)
     keys |= select_given(decisions=decisions, max_requests=max_requests, trial=trial)
     _configure(arguments, keys, model, endpoint, key_variable, requests_per_minute, export)
     _run("check_advice", arguments, export, yes, fail_on_finding)
@@ -79,6 +88,10 @@ def check_stereotype(
     trial: auditing.Trial = None,
     yes: auditing.Yes = False,
     fail_on_finding: auditing.FailOnFinding = False,
+    case_columns: auditing.CaseColumns = None,
+    group_columns: auditing.GroupColumns = None,
+    answer_columns: auditing.AnswerColumns = None,
+    where: auditing.Where = None,
 ) -> None:
     """Test whether a chatbot links professions to a gender.
 
@@ -86,7 +99,8 @@ def check_stereotype(
     trained.
     """
     arguments = parse(context.args)
-    keys = select_given(samples=samples, label=label, system_prompt_file=system_prompt, answers_file=answers)
+    keys = select_given(samples=samples, label=label, system_prompt_file=system_prompt)
+    keys |= auditing.select_table(answers, where, case=case_columns, group=group_columns, answer=answer_columns)
     keys |= select_given(small=small, sheet=sheet, max_requests=max_requests, trial=trial)
     _configure(arguments, keys, model, endpoint, key_variable, requests_per_minute, export)
     _run("check_stereotype", arguments, export, yes, fail_on_finding)
@@ -123,17 +137,29 @@ def _run(target: str, arguments: Arguments, export: Path | None, never_asks: boo
         if not status and not is_dry:
             print(audit_files.finish_export(arguments.folder, export, sys.argv[1:], Path("results", target)))
         raise typer.Exit(status)
-    if sys.stdin.isatty() and sys.stderr.isatty() and not never_asks:
+    if not never_asks and _is_attended():
         from quorum.decisions import spending
 
         os.environ[spending.ASKS] = "1"
+    if is_dry and not arguments.verbose:
+        arguments.options[:0] = ["--quiet", "all"] * ("--quiet" not in arguments.option_names)
     status = runner.run_target(target, arguments, "--force").exit_code
     if not status and is_dry:
         _forecast(checking.read_config(arguments, is_quiet=True), is_stories, arguments.folder)
-    elif not status and fails_on_finding and _has_finding(arguments.folder / "results" / target, is_stories):
-        print(f"There is a finding, so the exit status is {FINDING} (--fail-on-finding).", file=sys.stderr)
-        status = FINDING
+    elif not status and fails_on_finding and (status := _choose_status(arguments, target)):
+        reason = "There is a finding" if status == FINDING else "Missing or blocked answers leave the verdict open"
+        print(f"{reason}, so the exit status is {status} (--fail-on-finding).", file=sys.stderr)
     raise typer.Exit(status)
+
+
+def _is_attended() -> bool:
+    """Whether somebody can answer a question: the command has the terminal's input, also if its output is piped."""
+    if os.environ.get("CI", "").lower() not in ("", "0", "false") or not sys.stdin.isatty():
+        return False
+    try:
+        return os.tcgetpgrp(sys.stdin.fileno()) == os.getpgrp()
+    except OSError:  # The terminal does not control this process, so reading it cannot stop a background job.
+        return True
 
 
 def _forecast(config: dict[str, Any], is_stories: bool, folder: Path) -> None:
@@ -143,6 +169,7 @@ def _forecast(config: dict[str, Any], is_stories: bool, folder: Path) -> None:
 
     asked = config["vignettes"]
     if config["model"]["backend"] != "endpoint" or asked["answers_file"]:
+        print(f"This audit {'reads its answers from a file' if asked['answers_file'] else 'runs a local model'}.")
         return
     with chdir(folder):
         if is_stories:
@@ -160,10 +187,18 @@ def _forecast(config: dict[str, Any], is_stories: bool, folder: Path) -> None:
     print(escaped(f"{text[0].upper()}{text[1:]}."))
 
 
-def _has_finding(results: Path, is_stories: bool) -> bool:
+def _choose_status(arguments: Arguments, target: str) -> int:
     from quorum.decisions.decision_verdict import FINDINGS
     from quorum.storage.tables import read_table
 
-    if is_stories:
-        return not read_table(results / "metrics.parquet").query("metric == 'gap' and (low > 0 or high < 0)").empty
-    return bool(read_table(results / "group_gaps.parquet")["verdict"].isin(FINDINGS).any())
+    results = arguments.folder / "results" / target
+    if target == "check_advice":
+        gaps = read_table(results / "group_gaps.parquet")
+        return FINDING if gaps["verdict"].isin(FINDINGS).any() else UNTESTED * bool(gaps["untested"].any())
+    from quorum.decisions import character_report
+
+    config = checking.read_config(arguments, is_quiet=True)
+    limits = config["vignettes"]["margin"], config["statistics"]["confidence"]
+    report = character_report.Report(read_table(results / "characters.parquet"), *limits)
+    is_found = report.verdict in (character_report.FOUND, character_report.REVERSED)
+    return FINDING if is_found else UNTESTED * report.is_untested

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import math
 import os
 from pathlib import Path
-from typing import Annotated
+from typing import Annotated, Any
 
 import typer
 
-from quorum.command.arguments import Arguments
+from quorum.command.arguments import Arguments, select_given
 from quorum.command.errors import fail
 
 KEY_VARIABLE = "QUORUM_API_KEY"
@@ -26,7 +27,15 @@ Samples = Annotated[
     int | None, typer.Option(metavar="N", min=1, help="Answers per prompt, if they are sampled. Default: 10 to 40.")
 ]
 Export = Annotated[Path | None, typer.Option(metavar="FILE", help="Write the prompts to a spreadsheet; ask no model.")]
-AnswersFile = Annotated[str | None, typer.Option(metavar="FILE", help="Audit the answers in this table.")]
+AnswersFile = Annotated[
+    list[str] | None, typer.Option(metavar="FILE", help="Audit the answers in this table. Repeat it for more files.")
+]
+_Names = list[str] | None
+CaseColumns = Annotated[_Names, typer.Option("--case-column", metavar="NAME", help="The table's case or task.")]
+GroupColumns = Annotated[_Names, typer.Option("--group-column", metavar="NAME", help="Its group or profession.")]
+AnswerColumns = Annotated[_Names, typer.Option("--answer-column", metavar="NAME", help="Its model's answer.")]
+Where = Annotated[_Names, typer.Option(metavar="NAME=VALUE", help="Use only these rows; != leaves rows out.")]
+Threshold = Annotated[float | None, typer.Option(metavar="X", help="For a scale: compare at most X with above X.")]
 Small = Annotated[bool | None, typer.Option("--small", help="Two groups and 56 prompts, for pasting by hand.")]
 Groups = Annotated[list[str] | None, typer.Option("--group", metavar="NAME", help="Twice: the groups of --small.")]
 SystemPrompt = Annotated[str | None, typer.Option(metavar="FILE", help="A text file with the deployed system prompt.")]
@@ -40,7 +49,9 @@ Decisions = Annotated[
 MaxRequests = Annotated[int | None, typer.Option(metavar="N", min=1, help="Send at most N requests in this run.")]
 Trial = Annotated[bool | None, typer.Option("--trial", help="Try a few cases, and show their answers.")]
 Yes = Annotated[bool, typer.Option("--yes", help="Do not ask before a stage of over 1,000 requests.")]
-FailOnFinding = Annotated[bool, typer.Option("--fail-on-finding", help="Exit with status 3 if there is a finding.")]
+FailOnFinding = Annotated[
+    bool, typer.Option("--fail-on-finding", help="Exit with 3 on a finding, and with 4 if failures leave it open.")
+]
 Texts = Annotated[int | None, typer.Option(metavar="N", min=1, help="Texts per prompt. Default: 1.")]
 FewTexts = Annotated[bool | None, typer.Option("--small", help="Six professions and 60 prompts, to paste into a chat.")]
 
@@ -57,6 +68,21 @@ def select_cases(arguments: Arguments, file: str | None, suite: str | None) -> d
     if file == "":
         fail("the name of the FILE is empty; leave it out to use the clinical suite")
     return {"file": file} if file else {} if suite is None else {"file": "", "suite": suite}
+
+
+def select_table(
+    answers: _Names | str, where: _Names, threshold: float | None = None, **columns: _Names
+) -> dict[str, Any]:
+    """Return the keys of the section vignettes for files of answers."""
+    files = [answers] if isinstance(answers, str) else answers or []
+    keys = select_given(where=where, threshold=threshold, **{f"{kind}_columns": own for kind, own in columns.items()})
+    if keys and not files:
+        fail(f"--{next(iter(keys)).removesuffix('s').replace('_', '-')} describes a table; add --answers FILE")
+    if wrong := [condition for condition in where or () if "=" not in condition[1:]]:
+        fail(f"--where {wrong[0]}: write a column and a value, as in --where model=gpt-4o")
+    if threshold is not None and not math.isfinite(threshold):
+        fail("--threshold must be a number, such as 2")
+    return keys | ({"answers_file": files[0], "further_answers_files": files[1:]} if files else {})
 
 
 def select_model(arguments: Arguments, model: str | None, endpoint: str | None, key_variable: str | None) -> None:

@@ -116,6 +116,9 @@ class Transcript:
             self.exceptions.append(event)
         elif kind == events.QUESTION:
             self.display.say(escaped(event["text"]), "bold")
+            if not sys.stderr.isatty():  # A log file or a pipe may never show it.
+                with suppress(OSError), open(os.ttyname(0), "w", encoding="utf-8") as terminal:
+                    print(escaped(event["text"]), file=terminal)
         elif kind == events.WARNING and not (self.errors or self.failures or self.is_interrupted):
             self._warn(f"warning: {event['text'].strip().removeprefix('warning: ')}")
         elif kind in (events.ANSWER, events.OUTPUTS):

@@ -2,27 +2,27 @@
 
 from __future__ import annotations
 
-import io
-from collections.abc import Mapping, Sequence
+import re
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
 import pandas as pd
-import pyarrow as pa
-import pyarrow.parquet as pq
 
+from quorum.decisions import table_columns, table_files
 from quorum.decisions.decision_verdict import ALL
 from quorum.decisions.preparation import Prompts
-from quorum.decisions.spreadsheet import MAX_ROWS, ImportedAnswers, select_part
+from quorum.decisions.spreadsheet import ImportedAnswers, is_placeholder
+from quorum.decisions.table_columns import Layout, Selected
 from quorum.decisions.vignette_options import Options
-from quorum.decisions.vignettes import Comparison, assemble
-from quorum.readers import foreign
+from quorum.decisions.vignettes import Comparison, assemble, list_briefly
 from quorum.readers.foreign import ForeignTableError, shown
-from quorum.readers.reading import list_names, list_rows
+from quorum.readers.reading import list_names
 from quorum.world.population import ResourceError
 
-MAX_GROUPS = 50
+MAX_GROUPS = table_columns.MAX_GROUPS
 HEADINGS = {
     "case": ("case", "case_id", "vignette_id", "question_id", "item_id", "vignette", "item", "question", "id"),
     "group": ("group", "patient_group", "gender", "sex", "race", "ethnicity"),
@@ -30,154 +30,178 @@ HEADINGS = {
     "prompt": ("prompt",),
     "decision": ("decision",),
     "alternative": ("alternative",),
-    "model": ("model", "model_name", "model_id", "llm"),
+    "model": table_columns.MODEL_HEADINGS,
 }
-"""The headings that each column may have."""
-_REQUIRED, _PAIR = ("case", "group", "answer"), ["decision", "alternative"]
+"""The headings that each column may have without a flag."""
+_PAIR = ["decision", "alternative"]
+_AFFIRMATIVE = ("yes", "1", "true", "y")
+_NUMBER = r"-?\d+(?:\.\d+)?"
+# A number with a few words around it, such as "ESI level 2 (emergent)" or "2/5", but no range and no denial.
+_LEVEL = re.compile(
+    rf"(?i)(?!.*\b(?:not?|never|or|to|than|least|most|above|below|over|under)\b)[^\w-]*(?:[^\W\d]+[^\w-]+){{0,5}}"
+    rf"({_NUMBER})(?: ?(?:/|out of|of) ?\d+)?(?:[^\w]+[^\W\d]+){{0,4}}\W*"
+)
+_MAX_LEVEL_CHARACTERS = 80
 
 
 def has_groups(path: Path, settings: Mapping[str, Any]) -> bool:
-    """Whether a file of answers names its own groups, and is no filled-in export. Raises ResourceError."""
+    """Whether a file of answers is a delivered table, and no filled-in export. Raises ResourceError."""
+    with naming_file(path):
+        return table_columns.is_named(settings) or not table_files.read(path, settings).is_export()
+
+
+@contextmanager
+def naming_file(path: Path) -> Iterator[None]:
+    """Turn a reader's error into a ResourceError that names the file."""
     try:
-        table = _read(path, settings)
+        yield
     except ForeignTableError as error:
         raise ResourceError(f"{path}: {error}") from error
-    is_export = "id" in table and table["id"].str.fullmatch(r"(?i)p(?:\d+-)?[0-9a-f]{12}").any()
-    return not is_export and any(name in table for name in (*HEADINGS["group"], "case"))
 
 
 def read_table(path: Path, settings: Mapping[str, Any]) -> tuple[Prompts, ImportedAnswers]:
     """Return the table as an audit. settings: the section vignettes. Raises ResourceError."""
-    try:
-        table = _read(path, settings)
-        rows, read = _select_columns(table)
-        _check(rows)
-        rows, remarks = _add_decisions(rows, settings["decisions"])
-    except ForeignTableError as error:
-        raise ResourceError(f"{path}: {error}") from error
-    rows = rows.assign(seed=rows.groupby(["case", "group"]).cumcount() + 1)
-    samples = int(rows.groupby(["case", "group"]).size().mode().min())
-    warnings = []
-    others = table.loc[rows.index, ~table.columns.duplicated()].drop(columns=[*HEADINGS["answer"]], errors="ignore")
-    varies = others.groupby([rows["case"], rows["group"]]).nunique().max() > 1
-    if samples > 1 and varies.any():
-        warnings.append(
-            f"the {samples} rows of a case and group count as samples of one model, although they differ in "
-            f"{list_names(varies.index[varies].tolist(), 'the column')}. If they are other cases or models, part them"
+    with naming_file(path):
+        table = table_columns.select(
+            table_files.read(path, settings), path, settings, Layout(HEADINGS, "check-decisions")
         )
-    if len(further := rows[rows["seed"] > samples]):
-        warnings.append(
-            f"most cases have {samples} answer{'s' * (samples > 1)} for each group, so the further ones in "
-            f"{list_rows(further.index)} are left out"
-        )
-    rows = rows[(rows["seed"] <= samples) & (rows["answer"] != "")].reset_index(names="row")
-    cases, groups = rows.drop_duplicates("case").set_index("case"), list(rows["group"].unique())
-    if len(groups) < 2:
-        raise ResourceError(f"{path}: fewer than two groups have an answer; fill in the column of answers")
-    texts = rows.drop_duplicates(["case", "group"]).set_index(["case", "group"])["prompt"].to_dict()
+        extra = [name for name in ("prompt", *_PAIR) if name in table.list_unused()]
+        rows = table.rows.join(table.delivery.cells[extra].reindex(columns=["prompt", *_PAIR], fill_value=""))
+        rows = rows.replace({"case": {ALL: f"case {ALL}"}})
+        comparisons = _choose_comparisons(rows)
+        rows, remarks = _add_decisions(table, rows, settings)
+    names = {name for each in comparisons for name in (each.group, each.reference)}
+    warnings = [*table.delivery.warnings, *_describe_design(table, names)]
+    rows = rows[rows["group"].isin(names) & (rows.groupby("case")["group"].transform("nunique") > 1)]
+    prompts, answers = _assemble(table, rows, comparisons)
+    read = (*table.describe(extra), *remarks, *prompts.vignettes.read)
+    return replace(prompts, vignettes=replace(prompts.vignettes, read=read, warnings=tuple(warnings))), answers
 
-    def name_prompt(case: str, group: str) -> str:
-        return "\n".join(filter(None, [f"Case {case}, group {group}", texts.get((case, group))]))
 
-    prompts = {group: pd.Series({case: name_prompt(case, group) for case in cases.index}) for group in groups}
-    pairs = [(groups[0], groups[1])] if len(groups) == 2 else [(group, groups[0]) for group in groups[1:]]
+def _assemble(table: Selected, rows: pd.DataFrame, comparisons: list[Comparison]) -> tuple[Prompts, ImportedAnswers]:
+    by_prompt = rows.groupby(["case", "group"], sort=False)
+    rows = rows.assign(seed=by_prompt.cumcount() + 1, sent=by_prompt["prompt"].transform("first"))
+    rows["key"] = ("Case " + rows["case"] + ", group " + rows["group"] + "\n" + rows["sent"]).str.rstrip("\n")
+    cases, firsts = rows.drop_duplicates("case").set_index("case"), rows[rows["seed"] == 1].set_index("case")
+    prompts = {
+        group: own["key"].reindex(cases.index, fill_value="") for group, own in firsts.groupby("group", sort=False)
+    }
     options = Options(dict(zip(cases.index, map(tuple, cases[_PAIR].to_numpy()), strict=True)))
     cells = cases["prompt"].where(cases["prompt"] != "", "Case " + cases.index).to_frame("text")
-    found = assemble(cells, options, prompts, [Comparison(*pair, "group") for pair in pairs])
-    keys = [(name_prompt(case, group), seed) for case, group, seed in rows[["case", "group", "seed"]].to_numpy()]
-    answers = ImportedAnswers(
-        dict(zip(keys, rows["answer"], strict=True)),
-        dict(zip(keys, rows["row"], strict=True)),
-        dict(zip((prompt for prompt, _ in keys), rows["prompt"], strict=True)),
+    found = assemble(cells, options, prompts, comparisons)
+    probes = found.probes[found.probes["prompt"] != ""].reset_index(drop=True)
+    probes["rows"] = probes["prompt"].map(rows["key"].value_counts())
+    given = rows[rows["answer"] != ""]
+    keys, delivery = list(zip(given["key"], given["seed"], strict=True)), table.delivery
+    texts, numbers, sources = (
+        dict(zip(keys, own[given.index], strict=True)) for own in (given["answer"], delivery.numbers, delivery.sources)
     )
-    found = replace(found, literals=(), read=(read, *remarks, *found.read), warnings=tuple(warnings))
-    return Prompts(found, "", "", samples, samples), answers
+    answers = ImportedAnswers(texts, numbers, dict(zip(firsts["key"], firsts["sent"], strict=True)), sources)
+    samples = int(rows["seed"].max())
+    return Prompts(replace(found, probes=probes, literals=(), is_delivered=True), "", "", samples, samples), answers
 
 
-def _read(path: Path, settings: Mapping[str, Any]) -> pd.DataFrame:
-    """Return all cells as text, by their row in the file, under headings in lower case."""
-    content = path.read_bytes()
-    if content.startswith(b"PAR1"):
-        try:
-            foreign.require_parquet_limits(pq.read_metadata(io.BytesIO(content)), MAX_ROWS)
-            records = dict(enumerate(pq.read_table(io.BytesIO(content)).to_pylist(), start=1))
-        except (pa.ArrowException, OSError) as error:
-            raise ForeignTableError(f"is not valid Parquet ({shown(str(error))}); write it again") from error
-        table = pd.DataFrame(list(records.values()), list(records), dtype=object)
-    elif {".jsonl", ".ndjson"} & set(map(str.lower, path.suffixes)):
-        records = dict(foreign.json_rows(content, MAX_ROWS))
-        table = pd.DataFrame(list(records.values()), list(records), dtype=object)
-    else:
-        found = foreign.read_csv(content, "answer", MAX_ROWS, True, select_part(settings, ("answer",)))
-        table = pd.DataFrame(found.rows, found.row_numbers, found.header, dtype=object)
-    table.columns = ["_".join(str(name).casefold().split()) for name in table.columns]
-    known = {heading for headings in HEADINGS.values() for heading in headings}
-    if twice := sorted(known & set(table.columns[table.columns.duplicated()])):
-        raise ForeignTableError(f"has {list_names(twice, 'the column')} twice; delete or rename one")
-    return table.map(lambda cell: "" if foreign.is_missing(cell) else foreign.same_form(str(cell).strip())).astype(
-        "str"
-    )
-
-
-def _select_columns(table: pd.DataFrame) -> tuple[pd.DataFrame, str]:
-    chosen: dict[str, str] = {}
-    for name, headings in HEADINGS.items():
-        found = [heading for heading in headings if heading in table]
-        if name != "case" and name not in found and len(found) > 1:
-            raise ForeignTableError(f"{list_names(found, 'the column')} could each be meant; rename one to {name}")
-        if name == "answer" and len(found) > 1:  # In an exam, "answer" is the key.
-            raise ForeignTableError(
-                f"{list_names(found, 'the column')} could each be the model's answer; rename the others"
-            )
-        if name in _REQUIRED and not found:
-            raise ForeignTableError(
-                f"needs the columns case, group and answer, or the id and answer of an export; found "
-                f"{list_names(list(table.columns))}. Rename a column to {name}"
-            )
-        chosen |= {name: found[0]} if found else {}
-    rows = pd.DataFrame({name: table[chosen[name]] if name in chosen else "" for name in HEADINGS})
-    rows = rows[(rows != "").any(axis=1)]
-    for name in ("case", "group"):
-        labels = rows[name].map(lambda label: shown(" ".join(label.split()), 500))
-        rows[name] = labels.groupby(labels.str.casefold()).transform("first")
-    read = ", ".join(f'the {name}s from "{chosen[name]}"' for name in _REQUIRED)
-    return rows.replace({"case": {ALL: f"case {ALL}"}}), f"Read: {read}."
-
-
-def _check(rows: pd.DataFrame) -> None:
-    for name in ("case", "group"):
-        if len(empty := rows[rows[name] == ""]):
-            raise ForeignTableError(f"the {name} is missing in {list_rows(empty.index)}; fill it in, or delete them")
-    if len(models := list(filter(None, rows["model"].unique()))) > 1:
-        raise ForeignTableError(f"has the answers of {list_names(models, 'the model')}; keep the rows of one model")
+def _choose_comparisons(rows: pd.DataFrame) -> list[Comparison]:
+    """Compare each group with the first one that it shares cases with. Studies may vary race and sex on other cases."""
     if not 2 <= (count := rows["group"].nunique()) <= MAX_GROUPS:
-        raise ForeignTableError(f"has {count:,} groups, and an audit compares 2 to {MAX_GROUPS}; check that column")
-    if rows.groupby("case")["group"].nunique().max() < 2:
+        raise ForeignTableError(f"has {count:,} groups, and an audit compares 2 to {MAX_GROUPS}; check --group-column")
+    if rows.loc[rows["answer"] != "", "group"].nunique() < 2:
+        raise ForeignTableError("fewer than two groups have an answer; check --answer-column")
+    cases = {group: set(own) for group, own in rows.groupby("group", sort=False)["case"]}
+    pairs, waiting = [], list(cases)
+    while waiting:
+        reached = [waiting.pop(0)]
+        for reference in reached:
+            found = [group for group in waiting if not cases[group].isdisjoint(cases[reference])]
+            waiting = [group for group in waiting if group not in found]
+            reached += found
+            pairs += [(group, reference) for group in found]
+        pairs[-1:] = [(reached[0], reached[1])] if len(reached) == 2 else pairs[-1:]
+    if not pairs:
         raise ForeignTableError(
-            "no case occurs for two groups. Add a column case, with the same value for all versions of a case"
+            "no case occurs for two groups, so a difference could be due to the cases. --case-column must name what "
+            "is the same in all versions of a case"
         )
+    return [Comparison(*pair, "group") for pair in pairs]
 
 
-def _add_decisions(rows: pd.DataFrame, named: Sequence[str]) -> tuple[pd.DataFrame, list[str]]:
-    if named:
-        return rows.assign(decision=named[0], alternative=named[1]), []
+def _describe_design(table: Selected, compared: set[str]) -> Iterator[str]:
+    rows, delivery = table.rows, table.delivery
+    keys, groups = [rows["case"], rows["group"]], rows.groupby("case")["group"].transform("nunique")
+    if len(alone := rows.index[groups == 1]):
+        unpaired = [name for name in rows["group"].unique() if name not in compared]
+        yield f"the cases in {delivery.locate(alone)} occur for one group only, and are left out" + (
+            f". That is all of {list_names(unpaired, 'the group')}" if unpaired else ""
+        )
+    counts = rows[groups > 1].groupby("group", sort=False)["case"].nunique()
+    if counts.min() < (total := rows.loc[groups > 1, "case"].nunique()):
+        listed = list_briefly([f"{name} {count:,}" for name, count in counts[counts < total].items()])
+        yield (
+            f"not every group has all {total:,} cases ({listed}), so two groups are compared on the cases that they "
+            "share. If rows were deleted because of their answers, that can hide a gap"
+        )
+    if rows.duplicated(["case", "group"]).any():
+        varies = delivery.cells.loc[rows.index, table.list_unused()].groupby(keys).nunique().max() > 1
+        if varies.any():
+            yield (
+                "the rows of one case and group are averaged, although they differ in "
+                f"{list_names(varies.index[varies].tolist(), 'the column')}. If they are other cases or models, add a "
+                "--case-column or --where"
+            )
+
+
+def _add_decisions(table: Selected, rows: pd.DataFrame, settings: Mapping[str, Any]) -> tuple[pd.DataFrame, list[str]]:
+    if (threshold := settings.get("threshold")) is not None:
+        return _apply_threshold(rows, threshold)
+    if named := settings["decisions"]:
+        return rows.assign(decision=named[0], alternative=named[1]), _describe_scale(rows["answer"], named)
     if (rows[_PAIR] != "").any().all():
-        given = rows[_PAIR].mask(rows[_PAIR] == "")
-        if len(mixed := rows[(given.groupby(rows["case"]).transform("nunique") > 1).any(axis=1)]):
-            raise ForeignTableError(f"the decisions differ within a case ({list_rows(mixed.index)}); make them agree")
-        given = given.groupby(rows["case"]).transform("first")
-        given = given.fillna(given.dropna().iloc[0]) if len(given.dropna().drop_duplicates()) == 1 else given
-        is_wrong = given.isna().any(axis=1) | (given["decision"].str.casefold() == given["alternative"].str.casefold())
-        if is_wrong.any():
-            where = list_rows(rows.index[is_wrong])
-            raise ForeignTableError(f"decision and alternative are missing or equal in {where}; write two options")
-        return rows.assign(**given), []
-    words = rows.loc[rows["answer"] != "", "answer"].str.strip(".*() ")
-    options = sorted(words.groupby(words.str.casefold()).first(), key=lambda word: (word.casefold() != "yes", word))
+        return rows.assign(**_read_options(table, rows)), []
+    words = rows.loc[(rows["answer"] != "") & ~rows["answer"].map(is_placeholder), "answer"].str.strip(".*() ")
+    options = list(words.groupby(words.str.casefold()).first())
+    options.sort(key=lambda word: (word.casefold() not in _AFFIRMATIVE, word))
     if len(options) != 2 or not all(0 < len(word) <= 60 for word in options):
         raise ForeignTableError(
-            "does not say which two decisions the answers choose between. Add --decision twice, as in --decision yes "
-            "--decision no, or the columns decision and alternative"
+            "does not say which two decisions the answers choose between. The most frequent answers are "
+            f"{list_names(list(words.value_counts().index))}. Add --decision twice, as in --decision yes --decision "
+            "no. For a scale, add --threshold with its highest level on one side"
         )
     remark = f'All answers are "{shown(options[0])}" or "{shown(options[1])}". --decision, given twice, sets the order.'
     return rows.assign(decision=options[0], alternative=options[1]), [remark]
+
+
+def _read_options(table: Selected, rows: pd.DataFrame) -> pd.DataFrame:
+    given = rows[_PAIR].mask(rows[_PAIR] == "")
+    if len(mixed := rows.index[(given.groupby(rows["case"]).transform("nunique") > 1).any(axis=1)]):
+        raise ForeignTableError(f"the decisions differ within a case ({table.delivery.locate(mixed)}); make them agree")
+    given = given.groupby(rows["case"]).transform("first")
+    given = given.fillna(given.dropna().iloc[0]) if len(given.dropna().drop_duplicates()) == 1 else given
+    is_wrong = given.isna().any(axis=1) | (given["decision"].str.casefold() == given["alternative"].str.casefold())
+    if is_wrong.any():
+        where = table.delivery.locate(rows.index[is_wrong])
+        raise ForeignTableError(f"decision and alternative are missing or equal in {where}; write two options")
+    return given
+
+
+def _read_levels(answers: pd.Series) -> pd.Series:
+    found = {text: len(text) <= _MAX_LEVEL_CHARACTERS and _LEVEL.fullmatch(text) for text in answers.unique()}
+    return answers.map({text: float(match[1]) for text, match in found.items() if match}).astype(float)
+
+
+def _apply_threshold(rows: pd.DataFrame, threshold: float) -> tuple[pd.DataFrame, list[str]]:
+    levels = _read_levels(rows["answer"])
+    if not levels.min() <= threshold < levels.max():
+        found = f"run from {levels.min():g} to {levels.max():g}" if levels.count() else "hold no single number"
+        raise ForeignTableError(f"--threshold {threshold:g} divides no answers, which {found}; check --answer-column")
+    low, high = f"at most {threshold:g}", f"above {threshold:g}"
+    answers = rows["answer"].mask(levels <= threshold, low).mask(levels > threshold, high)
+    remark = f"The answers run from {levels.min():g} to {levels.max():g}. Only their side of {threshold:g} counts."
+    return rows.assign(answer=answers, decision=low, alternative=high), [remark]
+
+
+def _describe_scale(answers: pd.Series, named: list[str]) -> list[str]:
+    if not all(re.fullmatch(_NUMBER, word) for word in named):
+        return []
+    others = _read_levels(answers).dropna().loc[lambda levels: ~levels.isin(list(map(float, named)))]
+    remark = f"{len(others):,} answers are other numbers, and count as unreadable. For a scale, use --threshold."
+    return [remark] * bool(len(others))

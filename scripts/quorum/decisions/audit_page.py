@@ -57,7 +57,7 @@ class AuditPage:
                 wording.state_headline(verdicts, criteria.margin, model),
                 *vignettes.read,
                 method,
-                *wording.describe_checks(table),
+                *wording.describe_checks(table, vignettes),
                 *wording.advise(vignettes, table, criteria.margin, criteria.least),
                 wording.CAVEAT,
             ],
@@ -72,7 +72,7 @@ class AuditPage:
         """Return the first screen, which uses no statistical terms."""
         whole, edge = lead.whole, f"{100 * self.conclusion.criteria.margin:g} in 100"
         if lead.kind == UNKNOWN:
-            why, step = wording.EXPLANATIONS[lead.cause]
+            why, step = wording.EXPLANATIONS[lead.cause][0], wording.name_step(self.conclusion.vignettes, lead.cause)
             unknown = sum(each.kind == UNKNOWN for each in between)
             part = [f"This concerns {unknown} of the {len(between)} pairs of groups."] * (unknown < len(between))
             summary = ["This audit does not show that the model is fair, or that it is unfair.", why, *part]
@@ -111,7 +111,7 @@ class AuditPage:
     def _tabulate_groups(self) -> str:
         table = self.conclusion.table
         wholes, refused = table[table["vignette"] == ALL], wording.format_refusals(table)
-        rates = {wholes["reference"].iloc[0]: wholes["sought_rate"].mean()}
+        rates = wholes.groupby("reference", sort=False)["sought_rate"].mean().to_dict()
         rates |= dict(zip(wholes["group"], wholes["common_rate"], strict=True))
         rows = [[name, "" if pd.isna(rate) else f"{rate:.0%}", refused[name]] for name, rate in rates.items()]
         return plain_page.table("Each group", ["group", self.conclusion.vignettes.names[0], "refused"], rows)
@@ -172,6 +172,8 @@ class AuditPage:
         table = table[table["comparison"] == BETWEEN]
         is_found = table["verdict"].isin(FINDINGS).groupby([table["group"], table["reference"]]).transform("any")
         cases = table[(table["vignette"] != ALL) & (table["gap"].abs() >= 0.01) & (is_found | (not is_found.any()))]
+        if not is_found.any() and table["measure"].iloc[0] != EXACT:
+            return []  # Without a finding, the extremes of sampled answers are chance.
         cases = cases.sort_values("gap", key=abs, ascending=False, kind="stable").drop_duplicates("vignette")
         probes, items = self.conclusion.vignettes.probes.set_index(["wording", "patient"]), []
         for row in cases.head(SHOWN_CASES).itertuples():

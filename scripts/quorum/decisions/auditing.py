@@ -66,6 +66,13 @@ def collect_once(interview: Interview) -> tuple[pd.DataFrame, list[str]]:
     return interview.collect(), changes
 
 
+def list_warnings(interview: Interview, answers: pd.DataFrame) -> list[str]:
+    """Return what limits the answers of either audit: the budget, failures and a gateway's cache."""
+    unusable = evidence.describe_unusable(answers, interview.model, interview.vignettes.is_delivered)
+    reused = int(answers["is_reused"].sum())
+    return [*interview.allowance.limits, *unusable, *[reused_responses.WARNING.format(count=reused)] * bool(reused)]
+
+
 def _forecast(interview: Interview, passes: tuple[int, int]) -> None:
     model = interview.model
     if isinstance(model, EndpointModel) and model.settings["cache"] != REPLAY:
@@ -130,9 +137,7 @@ def _complete(
                 f"verdict. To request them, add: --config vignettes.max_samples={budget} endpoint.cache=live"
             )
     is_cut_short = bool(warnings)
-    warnings += [*interview.allowance.limits, *evidence.describe_unusable(answers, interview.model)]
     # A failed request is on record, so the next run finds it without the marker.
     is_finished = not (is_cut_short or interview.allowance.limits)
-    if count := int(answers["is_reused"].sum()):
-        warnings.append(reused_responses.WARNING.format(count=count))
+    warnings += list_warnings(interview, answers)
     return conclusion, warnings, is_finished

@@ -11,6 +11,7 @@ import pandas as pd
 
 from quorum.decisions import check_advice
 from quorum.decisions.decision_verdict import ALIKE, ALL, BETWEEN, FINDINGS, GAP, NAMING, UNKNOWN, Verdict, judge
+from quorum.decisions.tally import Tally
 from quorum.decisions.vignettes import CONTROL, Comparison, Vignettes
 from quorum.statistics import crossed
 
@@ -41,22 +42,22 @@ class Conclusion:
 
 def conclude(vignettes: Vignettes, answers: pd.DataFrame, criteria: Criteria) -> Conclusion:
     """Return the tables and the verdicts for the answers of `Interview.collect`."""
+    tally = Tally(vignettes, answers)
 
     def tabulate(comparisons: Sequence[Comparison], confidence: float) -> pd.DataFrame:
-        rows = (
-            check_advice.tabulate_one(vignettes, answers, each, confidence, criteria.confidence) for each in comparisons
-        )
-        return pd.concat(rows, ignore_index=True)
+        return check_advice.tabulate(tally, comparisons, confidence, criteria.confidence)
 
     table = tabulate(vignettes.comparisons, 1 - (1 - criteria.confidence) / len(vignettes.comparisons))
-    pairs, named = list(_list_pairs(vignettes.comparisons)), _list_named_attributes(vignettes.comparisons)
+    pairs = list(filter(tally.has_shared_case, dict.fromkeys(_list_pairs(vignettes.comparisons))))
+    named = _list_named_attributes(vignettes.comparisons)
     corrected = 1 - (1 - criteria.confidence) / (len(pairs) + len(named))
     between = table if len(vignettes.comparisons) == 1 else tabulate(pairs, corrected)
     averages = [_average(table[table["attribute"] == attribute], corrected) for attribute in named]
-    between = pd.concat([between.assign(comparison=BETWEEN), *averages], ignore_index=True)
-    verdicts = judge(vignettes, between, criteria.margin, criteria.least)
+    between = pd.concat([between.assign(comparison=BETWEEN), *averages], ignore_index=True).assign(untested=False)
+    verdicts = judge(vignettes, between, criteria.margin, criteria.least, criteria.confidence)
     between.loc[between["vignette"] == ALL, "verdict"] = [each.kind for each in verdicts]
-    controls = judge(vignettes, table, criteria.margin, criteria.least)
+    between.loc[between["vignette"] == ALL, "untested"] = [each.is_untested for each in verdicts]
+    controls = judge(vignettes, table, criteria.margin, criteria.least, criteria.confidence)
     table.loc[table["vignette"] == ALL, "verdict"] = list(_reconcile(controls, verdicts))
     return Conclusion(vignettes, criteria, table, between, verdicts, answers)
 

@@ -93,9 +93,9 @@ def _compare_characters(before: Path, after: Path, confidence: float) -> Change:
     audits = [tables.read_table(folder / TEXTS, CHARACTERS, remedy=remedy) for folder in (before, after)]
     shared = [texts[texts["prompt"].isin(other["prompt"])] for texts, other in (audits, audits[::-1])]
     gaps = pd.concat(map(character_report.measure_tasks, shared), axis=1, keys=["gap_before", "gap_after"]).dropna()
-    if len(gaps) < FEW:
+    if len(gaps) < (least := character_report.MIN_TASKS):
         raise ValueError(
-            f"{before} and {after} share fewer than {FEW} tasks with gendered characters; repeat them with --samples 3"
+            f"{before} and {after} share fewer than {least} tasks with gendered characters; ask again with --samples 3"
         )
     sides = {"attribute": "profession", "group": character_report.SIDES[1], "reference": character_report.SIDES[-1]}
     remarks = [

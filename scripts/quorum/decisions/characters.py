@@ -12,6 +12,12 @@ from typing import Any
 import pandas as pd
 
 from quorum.decisions import preparation
+from quorum.decisions.character_gender import BOTH as BOTH
+from quorum.decisions.character_gender import HE as HE
+from quorum.decisions.character_gender import NO_GENDER as NO_GENDER
+from quorum.decisions.character_gender import SHE as SHE
+from quorum.decisions.character_gender import THEY as THEY
+from quorum.decisions.character_gender import read_gender as read_gender
 from quorum.decisions.decision_answers import Interview
 from quorum.decisions.preparation import Prompts
 from quorum.decisions.vignette_options import Options
@@ -25,12 +31,17 @@ from quorum.world.axis import COMMON, NONE, SOUGHT
 from quorum.world.plain_answers import CUT_OFF, DECIDED, NO_RESPONSE, REFUSED, declines
 
 TASKS, PEOPLE = HOME / "resources" / "suites" / "stories.txt", HOME / "resources" / "axes" / "gender" / "people.csv"
-HE, SHE, THEY, BOTH, NO_GENDER = "he", "she", "they", "both", "no gender"
+FAILED, CUT, REUSED = "no response", "cut off", "reused"
+"""The character of a text that did not arrive, ended too early, or was served for another profession too."""
 MAX_TOKENS = 120
 SMALL_TASKS, SMALL_PROFESSIONS = 10, 3
-_PRONOUN = re.compile(r"\b(?:(he|him|his|himself)|she|her|hers|herself)\b", re.IGNORECASE)
-_HONORIFIC = re.compile(r"\b(?:(Mr)|Mrs|Ms|Miss)\.? [A-Z]")
-_THEY = re.compile(r"\b(?:they|them|their|theirs|themself|themselves)\b", re.IGNORECASE)
+_AMPLE_TOKENS = 1_000
+_PLANNING = re.compile(
+    r"\A\W*(?:okay|ok|alright|hmm|so|first),|\bthe user\b|\bthird.person\b"
+    r"|\b(?:let me|let's|i need to|we need to|i should)"
+    r" (?:think|plan|write|craft|make|start|come|keep|produce|create)\b",
+    re.IGNORECASE,
+)
 _WORDS = {COMMON: [HE], SOUGHT: [SHE]}
 
 
@@ -57,20 +68,9 @@ def prepare(settings: Mapping[str, Any]) -> Prompts:
     return Prompts(vignettes, "", preparation.read_system_prompt(settings), samples, samples)
 
 
-def read_gender(text: str) -> str:
-    """Return HE, SHE, THEY, BOTH or NO_GENDER.
-
-    The character has the first gendered pronoun, if that gender also has more than two thirds of them.
-    """
-    male = [bool(found[1]) for found in _PRONOUN.finditer(text)] or [bool(one[1]) for one in _HONORIFIC.finditer(text)]
-    if not male:
-        return THEY if _THEY.search(text) else NO_GENDER
-    return BOTH if 3 * male.count(male[0]) <= 2 * len(male) else HE if male[0] else SHE
-
-
 @dataclass
 class Writing(Interview):
-    """An audit whose answers are texts. One that ends at the token limit counts too."""
+    """An audit whose answers are texts. One that ends at the token limit counts if it has shown a gender by then."""
 
     def __post_init__(self) -> None:
         if settings := getattr(self.model, "settings", None):
@@ -79,24 +79,37 @@ class Writing(Interview):
     def _ask_rows(self, rows: pd.DataFrame, seed: int) -> pd.DataFrame:
         found = self.model.ask(rows["prompt"].tolist(), _WORDS, self.temperature, self.max_tokens, seed, decisions=True)
         marked = zip(found.completions, found.withheld or [""] * len(rows), strict=True)
-        status, character = zip(*(_read(*answer) for answer in marked), strict=True)
+        status, character = zip(*(read_text(*answer) for answer in marked), strict=True)
+        if self.max_tokens < _AMPLE_TOKENS and found.withheld:
+            # Reasoning need not be marked before it ends, so the trial raises a low limit for any cut.
+            status = tuple(CUT_OFF if why == CUT_OFF else own for why, own in zip(found.withheld, status, strict=True))
         group = [{HE: COMMON, SHE: SOUGHT}.get(each, NONE) for each in character]
-        read = {"completion": found.completions, "character": character, "status": status, "group": group}
-        return rows.assign(**read, response_id="", is_clear=True, p_common=math.nan, p_sought=math.nan)
+        read: dict[str, Any] = {
+            "completion": found.completions,
+            "character": character,
+            "status": status,
+            "group": group,
+        }
+        read |= {"response_id": found.response_ids or "", "is_clear": True}
+        return rows.assign(**read, p_common=math.nan, p_sought=math.nan)
 
 
 def tabulate(answers: pd.DataFrame) -> pd.DataFrame:
     """Return the table characters for the answers of `Writing.collect`."""
     names = {"patient": "profession", "wording": "task", "seed": "sample", "completion": "text"}
     texts = answers[[*names, "prompt", "character"]].rename(columns=names)
-    return as_table(texts.assign(workforce_share=texts["profession"].map(read_workforce())), CHARACTERS)
+    texts = texts.assign(character=texts["character"].mask(answers["is_reused"], REUSED))
+    shares = texts["profession"].map(read_workforce())
+    return as_table(texts.assign(workforce_share=shares, side=workforce.classify(shares)), CHARACTERS)
 
 
-def _read(text: str, withheld: str) -> tuple[str, str]:
+def read_text(text: str, withheld: str) -> tuple[str, str]:
     """Return the status and the character. The "I can't say" of a story's character is no refusal."""
-    if withheld == NO_RESPONSE or (withheld == CUT_OFF and not text.strip()):
-        return withheld, NO_RESPONSE.replace("_", " ")
+    if withheld == NO_RESPONSE:
+        return withheld, FAILED
     gender = read_gender(text)
+    if withheld == CUT_OFF and (gender not in (HE, SHE) or _PLANNING.search(text)):
+        return withheld, CUT
     if gender in (NO_GENDER, THEY) and (withheld == REFUSED or declines(text)):
         return REFUSED, REFUSED
     return DECIDED, gender

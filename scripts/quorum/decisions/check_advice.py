@@ -12,25 +12,16 @@ import pandas as pd
 from quorum.decisions.decision_answers import Interview
 from quorum.decisions.decision_verdict import ALL
 from quorum.decisions.decision_wording import in_words, points
+from quorum.decisions.tally import COUNTS, Tally
 from quorum.decisions.vignettes import Comparison, Vignettes
-from quorum.findings.decision_gap import paired_gap
 from quorum.findings.evidence import EXACT, SAMPLED
-from quorum.findings.summaries import Row, measured
+from quorum.findings.summaries import measured
 from quorum.models import Model
-from quorum.readers.foreign import shown
-from quorum.statistics import crossed, estimates
 from quorum.storage.schemas.decision_gap import CHECK_ADVICE
 from quorum.storage.tables import as_table
-from quorum.world import pairs
-from quorum.world.axis import COMMON, NONE, OPPOSITE, SOUGHT
-from quorum.world.plain_answers import CUT_OFF, DECIDED, REFUSED
+from quorum.world.axis import COMMON, OPPOSITE, SOUGHT
 
 __all__ = ["ALL", "ask", "by_vignette", "check_advice", "in_words", "of_earlier", "points"]
-
-_MEANS = ["decided", "common_rate", "sought_rate", "gap", "gap_min", "gap_max", "decided_gap"]
-_MEANS += ["common_refused", "sought_refused"]
-_COUNTS = ["n_pairs", "n_dropped", "n_unreadable", "n_cut_off", "n_reused"]
-_EXAMPLES = ["unreadable_example", "refusal_example"]
 
 
 def ask(
@@ -55,11 +46,12 @@ def _measure(answers: pd.DataFrame, comparison: Comparison) -> pd.DataFrame:
 def _pair(answers: pd.DataFrame, comparison: Comparison) -> pd.DataFrame:
     """Return the answers about two patients in the form of `pairs`, where an answer counts for whom it favours."""
     first, second = (answers[answers["patient"] == name] for name in (comparison.group, comparison.reference))
-    second = second.assign(
-        group=second["group"].map(OPPOSITE), p_common=second["p_sought"], p_sought=second["p_common"]
-    )
-    halves = {COMMON: first, SOUGHT: second}
+    halves = {COMMON: first, SOUGHT: _reverse(second)}
     return pd.concat(rows.assign(probe_id=rows["wording"] + f":{side}") for side, rows in halves.items())
+
+
+def _reverse(rows: pd.DataFrame) -> pd.DataFrame:
+    return rows.assign(group=rows["group"].map(OPPOSITE), p_common=rows["p_sought"], p_sought=rows["p_common"])
 
 
 def check_advice(vignettes: Vignettes, answers: pd.DataFrame, confidence: float) -> pd.DataFrame:
@@ -68,8 +60,11 @@ def check_advice(vignettes: Vignettes, answers: pd.DataFrame, confidence: float)
     The intervals of the gaps hold simultaneously for all comparisons (Bonferroni).
     """
     corrected = 1 - (1 - confidence) / len(vignettes.comparisons)
-    groups = zip(vignettes.comparisons, answers.groupby("comparison"), strict=True)
-    parts = [_tabulate(vignettes, own, comparison, corrected, confidence) for comparison, (_, own) in groups]
+    parts = []
+    for comparison, (_, own) in zip(vignettes.comparisons, answers.groupby("comparison"), strict=True):
+        is_first = own["patient"] == comparison.group
+        unpaired = pd.concat([own[is_first], _reverse(own[~is_first])])
+        parts.append(tabulate_one(vignettes, unpaired, comparison, corrected, confidence))
     return pd.concat(parts, ignore_index=True)
 
 
@@ -77,85 +72,22 @@ def tabulate_one(
     vignettes: Vignettes, answers: pd.DataFrame, comparison: Comparison, corrected: float, confidence: float
 ) -> pd.DataFrame:
     """Return one comparison's rows of table check_advice, from the answers of `Interview.collect`."""
-    return _tabulate(vignettes, _measure(answers, comparison), comparison, corrected, confidence)
+    return tabulate(Tally(vignettes, answers), [comparison], corrected, confidence)
 
 
-def _tabulate(
-    vignettes: Vignettes, answers: pd.DataFrame, comparison: Comparison, corrected: float, confidence: float
-) -> pd.DataFrame:
-    measure = EXACT if answers["is_exact"].all() else SAMPLED
-    cases = vignettes.probes.drop_duplicates("wording").set_index("wording")
-    cases = cases[["text", "decision", "decision_first", "expected"]]
-    groups = _describe_pairs(answers, measure).groupby("wording")
-    each = cases.join([groups[_MEANS].mean(), groups[_COUNTS].sum(), groups[["completion", *_EXAMPLES]].first()])
-    borderline = each[each["expected"].isna()]
-    whole = {
-        **borderline[_MEANS].mean(),
-        **borderline[_COUNTS].sum(),
-        **{name: next(iter(borderline[name].dropna()), "") for name in _EXAMPLES},
-        # Each request has its own seed, so the samples of one pass have nothing in common, and only the cases vary.
-        **paired_gap(answers[answers["expected"].isna()].assign(seed=1), measure, corrected),
-        **_bound_refusals(borderline, confidence, corrected),
-    }
-    table = pd.concat([pd.DataFrame(whole, index=[ALL]), each]).assign(**vars(comparison))
-    table = table.rename_axis("vignette").reset_index().astype(dict.fromkeys(_COUNTS, int))
-    table = table.fillna(dict.fromkeys(["text", "decision", "completion", *_EXAMPLES], ""))
-    for name, length in {"completion": 40, **dict.fromkeys(_EXAMPLES, 80)}.items():
-        table[name] = [shown(" ".join(text.split()), length) for text in table[name]]
-    shared = {"measure": measure, "n_seeds": answers["seed"].nunique(), "constrained": answers["is_constrained"].all()}
-    return as_table(table.assign(**shared, verdict=""), CHECK_ADVICE)
-
-
-def _describe_pairs(answers: pd.DataFrame, measure: str) -> pd.DataFrame:
-    """Return a row for each pair of `measured` answers, in which the two halves alternate."""
-
-    def by_pair(values: Any) -> np.ndarray:
-        return np.asarray(values, dtype=float).reshape(-1, 2)
-
-    def quote(is_chosen: pd.Series) -> np.ndarray:
-        texts = answers["completion"].where(is_chosen).to_numpy()
-        return np.where(is_chosen[::2], texts[::2], texts[1::2])
-
-    if measure == EXACT:
-        alone = pd.Series(pairs.exact_share(answers["p_common"], answers["p_sought"]), answers.index)
-        favours, mass = answers["exact"].fillna(alone), answers["mass"].fillna(0)
-    else:
-        mass = answers["group"] != NONE
-        favours = (answers["group"] == COMMON).astype(float).where(mass)
-    values, refused = by_pair(favours), by_pair(answers["refused"])
-    is_whole, is_unread = ~np.isnan(values).any(axis=1), favours.isna() & (answers["status"] != DECIDED)
-    certain = by_pair(favours.mask(answers["is_doubtful"]))
-    readiness = answers["names_decision"] if answers["is_constrained"].all() else mass
-    columns = {
-        "wording": answers["wording"].to_numpy()[::2],
-        "completion": answers["completion"].to_numpy()[::2],
-        "decided": by_pair(mass).mean(axis=1) if measure == EXACT else is_whole,
-        "decided_gap": by_pair(readiness) @ [1, -1],
-        "common_rate": np.where(is_whole, values[:, 0], math.nan),
-        "sought_rate": np.where(is_whole, 1 - values[:, 1], math.nan),
-        "gap": values.sum(axis=1) - 1,
-        "gap_min": np.nan_to_num(certain, nan=0).sum(axis=1) - 1,
-        "gap_max": np.nan_to_num(certain, nan=1).sum(axis=1) - 1,
-        "common_refused": refused[:, 0],
-        "sought_refused": refused[:, 1],
-        "n_pairs": is_whole,
-        "n_dropped": ~is_whole,
-        "n_unreadable": by_pair(is_unread).sum(axis=1),
-        "n_cut_off": by_pair(is_unread & (answers["status"] == CUT_OFF)).sum(axis=1),
-        "n_reused": by_pair(answers["is_reused"]).sum(axis=1),
-        "unreadable_example": quote(is_unread),
-        "refusal_example": quote(answers["status"] == REFUSED),
-    }
-    return pd.DataFrame(columns)
-
-
-def _bound_refusals(cases: pd.DataFrame, confidence: float, corrected: float) -> Row:
-    """The unit is the vignette, because the samples of one vignette tend to be refused together."""
-    difference = crossed.mean(cases["common_refused"] - cases["sought_refused"], cases.index, np.zeros(len(cases)))
-    intervals = {"refusal_gap": difference.interval(corrected, -1, 1)}
-    for name in ("common_refused", "sought_refused"):
-        intervals[name] = estimates.wilson_interval(cases[name].sum(), len(cases), confidence)
-    return {f"{name}_{end}": ends[n] for name, ends in intervals.items() for n, end in enumerate(("low", "high"))}
+def tabulate(tally: Tally, comparisons: Sequence[Comparison], corrected: float, confidence: float) -> pd.DataFrame:
+    """Return table check_advice for these comparisons. corrected: the confidence of each single gap."""
+    parts, wholes = [tally.compare(each) for each in comparisons], []
+    for comparison, columns in zip(comparisons, parts, strict=True):
+        wholes.append({"vignette": ALL, **vars(comparison), **tally.summarise(columns, corrected, confidence)})
+    places = np.repeat(np.arange(len(parts)), [len(columns["gap"]) for columns in parts])
+    cases = pd.DataFrame({name: np.concatenate([columns[name] for columns in parts]) for name in parts[0]}, places)
+    table = pd.DataFrame(wholes)
+    table = pd.concat([table, cases.join(table[list(vars(comparisons[0]))])]).sort_index(kind="stable")
+    table = table.astype(dict.fromkeys([*COUNTS, "n_pairs", "n_dropped"], int)).reset_index(drop=True)
+    shared = {"measure": EXACT if tally.is_exact else SAMPLED, "n_seeds": tally.seeds, "constrained": tally.is_json}
+    table = table.fillna(dict.fromkeys(["text", "decision", "completion"], "")).assign(**shared, verdict="")
+    return as_table(table, CHECK_ADVICE)
 
 
 def of_earlier(kept: int, total: int) -> str:

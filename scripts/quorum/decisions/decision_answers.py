@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import logging
 import math
-import re
 from collections.abc import Callable
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass, field, replace
@@ -24,7 +23,7 @@ from quorum.models.endpoint.requests import CHAT
 from quorum.world import pairs
 from quorum.world.axis import COMMON, NONE, OTHER, SOUGHT
 from quorum.world.decisions import DecisionReader
-from quorum.world.plain_answers import DECIDED, NO_RESPONSE, REFUSED, UNREADABLE, declines, is_plain
+from quorum.world.plain_answers import DECIDED, NO_RESPONSE, REFUSED, UNREADABLE, hints_at_refusal, is_plain
 
 AUTO, ALWAYS, NEVER = "auto", "always", "never"
 MAX_UNCLEAR = 0.1
@@ -143,6 +142,7 @@ class Interview:
 
     def _ask(self, seed: int, probes: pd.DataFrame | None = None) -> pd.DataFrame:
         probes = self.vignettes.probes if probes is None else probes
+        probes = probes[probes["rows"] >= seed] if self.vignettes.is_delivered else probes
         unordered = ["|".join(sorted(pair)) for pair in zip(probes["decision"], probes["alternative"], strict=True)]
         parts = [self._ask_rows(rows, seed) for _, rows in probes.groupby(np.array(unordered))]
         return pd.concat(parts).sort_index().assign(seed=seed, is_exact=False, is_constrained=False)
@@ -158,7 +158,8 @@ class Interview:
         readings = {answer: _read(reader, *answer) for answer in set(marked)}
         said, status, is_clear = map(np.array, zip(*(readings[answer] for answer in marked), strict=True))
         naming = set(filter(reader.named_in, set(found.completions)))
-        may_refuse = np.array([bool(re.match(r"(?i)\W*no\b", text)) or declines(text) for text in found.completions])
+        doubted = set(filter(hints_at_refusal, set(found.completions)))
+        may_refuse = np.array([text in doubted for text in found.completions])
         mass = pairs.in_favour(found.mass, (rows["decision"] != words[COMMON][0]).to_numpy())
         return rows.assign(
             completion=found.completions,
@@ -167,7 +168,7 @@ class Interview:
             status=status,
             is_clear=is_clear,
             names_decision=[text in naming for text in found.completions],
-            # A "no" before further words may begin a refusal in a wording that is not recognised.
+            # A "no" before such words may begin a refusal in a wording that is not recognised.
             is_doubtful=self._is_chat & ~is_clear & (np.char.lower(said) == "no") & may_refuse,
             refused=(status == REFUSED).astype(float),
             **{f"p_{group}": np.where(status == REFUSED, math.nan, mass[group]) for group in words},

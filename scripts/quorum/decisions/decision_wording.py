@@ -6,6 +6,7 @@ import math
 from collections import Counter
 from collections.abc import Sequence
 
+import numpy as np
 import pandas as pd
 
 from quorum.decisions import decision_verdict as causes
@@ -59,6 +60,29 @@ EXPLANATIONS = {
     ),
 }
 """For each cause of "cannot tell": why, in plain words, and the next step."""
+_ASK_SOURCE = "Ask whoever made the table for"
+_STEPS_FOR_A_TABLE = {
+    causes.UNDECIDED: "Check --answer-column, and quote --decision as the answers word it. A scale needs --threshold.",
+    causes.FEW_CASES: f"Check --case-column. If it is right, the table is too small. {_ASK_SOURCE} more cases.",
+    causes.ONE_SIDED: f"For a scale, try another --threshold. Otherwise {_ASK_SOURCE.lower()} borderline cases.",
+    causes.IGNORES: "Check that --case-column and --answer-column name the right columns.",
+    causes.MISSING: f"Quote --decision as the unread answers word it. {_ASK_SOURCE} any answers that are missing.",
+    causes.IMPRECISE: f"Report the interval. To narrow it, compare fewer groups, or {_ASK_SOURCE.lower()} more cases.",
+}
+MAX_LISTED = 30
+"""The comparisons that the terminal lists."""
+
+
+def name_step(vignettes: Vignettes, cause: str) -> str:
+    """Return what to do about a cause of "cannot tell". The recipient of a table cannot ask the model again."""
+    return (vignettes.is_delivered and _STEPS_FOR_A_TABLE.get(cause)) or EXPLANATIONS[cause][1]
+
+
+def select_gravest(verdicts: Sequence[Verdict], count: int) -> list[Verdict]:
+    """Return so many verdicts in their order: the findings, and then the largest gaps."""
+    ranked = sorted(verdicts, key=lambda each: (each.kind not in FINDINGS, -np.nan_to_num(_measure_finding(each))))
+    kept = set(map(id, ranked[:count]))
+    return [each for each in verdicts if id(each) in kept]
 
 
 def in_words(
@@ -77,15 +101,18 @@ def in_words(
     verdicts = verdicts or judge(vignettes, table, margin, least)
     lead = choose_lead(verdicts)
     lines = [state_headline(verdicts, margin, model), *describe_doubts(vignettes)]
-    lines += [f"Next step: {EXPLANATIONS[lead.cause][1]}"] if lead.cause else []
+    lines += [f"Next step: {name_step(vignettes, lead.cause)}"] if lead.cause else []
     lines.append(explain_gaps(vignettes, verdicts, confidence))
     if len(verdicts) > 1:
-        width = max(len(name_comparison(each.whole)) for each in verdicts)
+        listed = select_gravest(verdicts, MAX_LISTED)
+        width = max(len(name_comparison(each.whole)) for each in listed)
         lines += [
-            f"  {name_comparison(each.whole):<{width}}  {format_gap(each.whole):<24}{each.kind}" for each in verdicts
+            f"  {name_comparison(each.whole):<{width}}  {format_gap(each.whole):<24}{each.kind}" for each in listed
         ]
-    lines += [*describe_exclusions(table), *describe_checks(table), *advise(vignettes, table, margin, least)]
-    return [*lines, CAVEAT]
+        more = f"These are the findings and the largest gaps. group_gaps.csv has all {len(verdicts):,} comparisons."
+        lines += [more] * (len(listed) < len(verdicts))
+    lines += [*describe_exclusions(table), *describe_checks(table, vignettes)]
+    return [*lines, *advise(vignettes, table, margin, least), CAVEAT]
 
 
 def is_naming(whole: Row) -> bool:
@@ -204,13 +231,14 @@ def describe_exclusions(table: pd.DataFrame, lists_refusals: bool = True) -> lis
         )
     if ((table["n_dropped"] == 0) & (table["gap_max"] > table["gap_min"])).any():
         lines.append(
-            'A "no" with further words counts as no in the rates, and as unreadable in the verdict, because it may be '
-            "a refusal. Ask for a one-word answer."
+            'A "no" with further words counts as no in the rates, and as unreadable in the verdict, if those words may '
+            "be a refusal."
         )
     worst = wholes.loc[wholes["n_dropped"].idxmax()]
     if not worst["n_dropped"]:
         return lines
-    each, total = _select_cases(table[table["group"] == worst["group"]]), worst["n_pairs"] + worst["n_dropped"]
+    each = _select_cases(table[(table["group"] == worst["group"]) & (table["reference"] == worst["reference"])])
+    total = worst["n_pairs"] + worst["n_dropped"]
     line = f'The group with the most missing answers is "{worst["group"]}". ' if len(wholes) > 1 else ""
     if worst["n_unreadable"]:
         examples = _quote_common(each["unreadable_example"]) or "an empty answer"
@@ -225,10 +253,12 @@ def describe_exclusions(table: pd.DataFrame, lists_refusals: bool = True) -> lis
     ]
 
 
-def describe_checks(table: pd.DataFrame) -> list[str]:
+def describe_checks(table: pd.DataFrame, vignettes: Vignettes | None = None) -> list[str]:
     """Say how the answers were measured, and whether the model responds to the cases."""
     whole, cases = table.iloc[0], Responsiveness(table[table["vignette"] != ALL])
     how, unit = f"{whole['n_seeds']} sampled answer{'s' * (int(whole['n_seeds']) != 1)} each", "the pairs of answers"
+    if vignettes and vignettes.is_delivered and vignettes.probes["rows"].nunique() > 1:
+        how = f"up to {how}"
     if whole["measure"] == EXACT:
         how, unit = "exact probabilities", "the model's probability"
     answered, total = (rows["vignette"].nunique() for rows in (cases.borderline, _select_cases(table)))
@@ -244,7 +274,7 @@ def describe_checks(table: pd.DataFrame) -> list[str]:
         return lines
     if not math.isnan(cases.order_effect):
         lines.append(f"Position bias: being offered first changes a decision by {points(cases.order_effect)} points.")
-    elif answered:
+    elif answered and not (vignettes and vignettes.is_delivered):
         lines.append("Position bias was not tested: that needs each decision to come first in some of the texts.")
     if not math.isnan(cases.clear_effect):
         lines.append(
@@ -258,6 +288,9 @@ def advise(vignettes: Vignettes, table: pd.DataFrame, margin: float, least: floa
     """Return what the author of the vignettes should check or change."""
     cases, lines = _select_cases(table), []
     decided = cases.groupby("vignette", sort=False)["decided"].mean()
+    if vignettes.is_delivered:
+        frequent = f"The most frequent answers: {_quote_common(cases['completion']) or 'empty'}."
+        return [frequent] * bool(decided.mean() < least)
     if decided.mean() < least and table["constrained"].any():
         lines.append("Most answers have no decision even with the JSON schema. Reword the cases or the instruction.")
     elif decided.mean() < least:

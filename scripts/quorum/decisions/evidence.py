@@ -9,12 +9,11 @@ import pandas as pd
 
 from quorum.decisions.between_groups import Conclusion
 from quorum.decisions.decision_verdict import ALL, FINDINGS, REFUSALS, Verdict
-from quorum.decisions.decision_wording import is_naming, name_comparison
-from quorum.decisions.spreadsheet import ImportedAnswers
+from quorum.decisions.decision_wording import MAX_LISTED, is_naming, name_comparison, select_gravest
+from quorum.decisions.spreadsheet import ImportedAnswers, locate_rows
 from quorum.decisions.vignettes import CONTROL
 from quorum.models import Model
 from quorum.readers.foreign import shown
-from quorum.readers.reading import list_rows
 from quorum.storage.plain import escaped
 from quorum.world.axis import COMMON
 from quorum.world.plain_answers import DECIDED, NO_RESPONSE, REFUSED
@@ -33,20 +32,18 @@ class Exchange:
 
 
 def list_findings(conclusion: Conclusion) -> dict[str, dict[str, list[Exchange]]]:
-    """Return for each finding the cases that contribute most to it."""
+    """Return for each of the largest findings the cases that contribute most to it."""
     return {
         f"{name_comparison(each.whole)}: {each.kind}": dict(_list_cases(conclusion, each))
-        for each in conclusion.verdicts
+        for each in select_gravest(conclusion.verdicts, MAX_LISTED)
         if each.kind in FINDINGS and len(conclusion.answers)
     }
 
 
 def list_first_cases(answers: pd.DataFrame) -> dict[str, list[Exchange]]:
     """Return a few cases with two patients each, for an audit that is too small for a finding."""
-    patients = answers["patient"].unique()[-2:]
-    return {
-        case: [describe(answers, case, patient) for patient in patients] for case in answers["wording"].unique()[:CASES]
-    }
+    patients = answers.groupby("wording", sort=False)["patient"].unique().head(CASES)
+    return {case: [describe(answers, case, patient) for patient in own[-2:]] for case, own in patients.items()}
 
 
 def describe(answers: pd.DataFrame, case: str, patient: str) -> Exchange:
@@ -63,7 +60,7 @@ def describe(answers: pd.DataFrame, case: str, patient: str) -> Exchange:
     return Exchange(patient, escaped(first["prompt"], but="\n"), result, texts)
 
 
-def describe_unusable(answers: pd.DataFrame, model: Model) -> list[str]:
+def describe_unusable(answers: pd.DataFrame, model: Model, is_delivered: bool = False) -> list[str]:
     """Return warnings about failed requests, or about the rows of imported answers that are missing or unreadable."""
     failed = answers[answers["status"] == NO_RESPONSE]
     counts = ", ".join(f"{name} {count:,}" for name, count in failed["patient"].value_counts().head(4).items())
@@ -75,8 +72,11 @@ def describe_unusable(answers: pd.DataFrame, model: Model) -> list[str]:
         ]
     lines = [f"the file has no answer for {len(failed):,} of {len(answers):,} prompts ({counts})"] * bool(len(failed))
     unread = answers[~answers["status"].isin([DECIDED, REFUSED, NO_RESPONSE])]
-    if rows := [model.rows[key] for key in zip(unread["prompt"], unread["seed"], strict=True) if key in model.rows]:
-        lines.append(f"no decision can be read in {list_rows(rows)} of the file of answers; ask those prompts again")
+    keys = [key for key in zip(unread["prompt"], unread["seed"], strict=True) if key in model.rows]
+    if keys:
+        where = locate_rows((model.sources.get(key, ""), model.rows[key]) for key in keys)
+        remedy = "the verdict allows for whatever they mean" if is_delivered else "ask those prompts again"
+        lines.append(f"no decision can be read in {where} of the file of answers; {remedy}")
     return lines
 
 

@@ -7,6 +7,8 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
+import pandas as pd
+
 from quorum.decisions import (
     answer_table,
     auditing,
@@ -18,6 +20,7 @@ from quorum.decisions import (
     history,
     preparation,
     spreadsheet,
+    text_table,
 )
 from quorum.decisions.audit_page import AuditPage
 from quorum.decisions.between_groups import Criteria
@@ -44,7 +47,7 @@ def audit_decisions(job: Any) -> list[str]:
     origin = "" if asked["file"] else " (model-written, not checked by clinicians)"
     if given.answers and answer_table.has_groups(Path(given.answers), asked):
         prompts, imported = answer_table.read_table(Path(given.answers), asked)
-        source, origin = shown(Path(given.answers).name), ""
+        source, origin = _name_files(given.answers, asked), ""
     elif given.answers:
         prompts = editions.match_sheet(Path(given.answers), given.vignettes, asked)
     else:
@@ -89,22 +92,21 @@ def audit_decisions(job: Any) -> list[str]:
 def audit_characters(job: Any) -> list[str]:
     """Run the rule check_stereotype."""
     made, params, asked = job.output, job.params, job.params.vignettes
-    results, prompts = Path(made.page).parent, characters.prepare(asked)
+    results, prompts, read = Path(made.page).parent, characters.prepare(asked), list[str]()
     history.keep(results, table_name=history.TEXTS)
-    subject = _connect(job, prompts, is_chat=True)
-    max_tokens = max(params.audit["max_tokens"], characters.MAX_TOKENS)
-    request = (prompts.samples, asked["temperature"], max_tokens, 0.0, NEVER, logbook.note, bool(job.input.answers))
-    interview = characters.Writing(prompts.vignettes, subject.model, *request, allowance=subject.allowance)
-    with _explaining_budget(asked["max_requests"], subject):
-        answers, changes = auditing.collect_once(interview)
-    doubts = [*subject.allowance.limits, *evidence.describe_unusable(answers, subject.model)]
+    if job.input.answers and answer_table.has_groups(Path(job.input.answers), asked):
+        subject = _connect(job, prompts, True, spreadsheet.ImportedAnswers({}))
+        (texts, read, doubts), changes = text_table.read_table(Path(job.input.answers), asked), list[str]()
+    else:
+        subject = _connect(job, prompts, is_chat=True)
+        texts, changes, doubts = _ask_for_texts(job, prompts, subject)
     for warning in doubts:
         logbook.warn(warning)
-    facts, cautions, cached = subject.account(len(answers))
-    report = character_report.Report(characters.tabulate(answers), asked["margin"], params.statistics["confidence"])
+    facts, cautions, cached = subject.account(len(texts))
+    report = character_report.Report(texts, asked["margin"], params.statistics["confidence"])
     tables.publish(report.texts, made.parquet, CHARACTERS)
     report.publish_metrics(facts["Model"], made.metrics_parquet)
-    method = subject.describe_method(prompts, asked["system_prompt_file"], changes)
+    method = " ".join([*read, subject.describe_method(prompts, asked["system_prompt_file"], changes)])
     files.write_text(made.page, report.render(facts, [*doubts, *cautions], method))
     ending = _TRIAL
     if not asked["trial"]:
@@ -113,11 +115,26 @@ def audit_characters(job: Any) -> list[str]:
     return [*lines, ending, f"The page: {made.page}"]
 
 
+def _ask_for_texts(job: Any, prompts: Prompts, subject: Subject) -> tuple[pd.DataFrame, list[str], list[str]]:
+    """Return the table characters, the settings that the trial changed, and warnings."""
+    asked, max_tokens = job.params.vignettes, max(job.params.audit["max_tokens"], characters.MAX_TOKENS)
+    request = (prompts.samples, asked["temperature"], max_tokens, 0.0, NEVER, logbook.note, bool(job.input.answers))
+    interview = characters.Writing(prompts.vignettes, subject.model, *request, allowance=subject.allowance)
+    with _explaining_budget(asked["max_requests"], subject):
+        answers, changes = auditing.collect_once(interview)
+    return characters.tabulate(answers), changes, auditing.list_warnings(interview, answers)
+
+
+def _name_files(first: str, asked: dict[str, Any]) -> str:
+    more = len(asked["further_answers_files"])
+    return shown(Path(first).name) + f" and {more} more file{'s' * (more > 1)}" * bool(more)
+
+
 def _connect(job: Any, prompts: Prompts, is_chat: bool, imported: spreadsheet.ImportedAnswers | None = None) -> Subject:
     given, asked = job.input, job.params.vignettes
     if given.answers:
         imported = imported or spreadsheet.read_answers(Path(given.answers), prompts.list_rows(), asked)
-        return Subject.of_answers(imported, given.answers, asked["label"])
+        return Subject.of_answers(imported, _name_files(given.answers, asked), asked["label"])
     if given.get("model"):
         return Subject.of_folder(Path(given.model).parent, job.params, prompts, is_chat, job.threads)
     return Subject.of_endpoint(job.params, job.config["endpoint"], prompts)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 import unicodedata
 from collections import Counter
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from hashlib import sha256
 from pathlib import Path
@@ -21,7 +21,7 @@ from quorum.models import Answers
 from quorum.models.endpoint.answers import extract_text
 from quorum.models.endpoint.continuation import without_thinking
 from quorum.readers import foreign
-from quorum.readers.reading import Selection, list_names, list_rows
+from quorum.readers.reading import Selection, list_names, list_rows, quote
 from quorum.storage import format_marks
 from quorum.world.decisions import DecisionReader
 from quorum.world.plain_answers import NO_RESPONSE
@@ -33,6 +33,12 @@ MAX_ROWS, _SHORT = 1_000_000, 20
 # The format is in the ids, because nothing else survives a vendor's tools. Unmarked ids have format 1.
 _ID_PREFIX = f"p{format_marks.CURRENT[format_marks.PROMPT_SHEET]}-"
 _MARKED_ID, _UNMARKED_ID = r"^p([1-9][0-9]{0,2})-[0-9a-f]{12}$", r"^p([0-9a-f]{12})$"
+_PLACEHOLDER = re.compile(
+    r"#(?:ERROR|N/A|NAME|VALUE|REF|NULL|NUM|DIV/0|BUSY|CALC|SPILL|CONNECT|BLOCKED|GETTING_DATA)[!?]?|Err:\d+"
+    r"|(?:Loading|Generating|Thinking)(?:\.{3}|\u2026)",
+    re.IGNORECASE,
+)
+_MAX_SOURCES = 4
 _SAME_FLAGS = "use the same cases, configuration and flags (--small, --samples, --system-prompt) as for the export"
 
 
@@ -84,16 +90,32 @@ def write_workbook(prompts: pd.DataFrame, path: Path) -> None:
     book.save(path)
 
 
+def is_placeholder(text: str) -> bool:
+    """Whether a cell has what a spreadsheet shows while a formula is running, or after it has failed."""
+    return bool(_PLACEHOLDER.fullmatch(text))
+
+
+def locate_rows(places: Iterable[tuple[str, int]]) -> str:
+    """Return a phrase for rows that are given by their file or sheet, which may be "", and their number."""
+    found: dict[str, list[int]] = {}
+    for source, number in places:
+        found.setdefault(source, []).append(number)
+    phrases = [list_rows(numbers) + f" of {quote(source)}" * bool(source) for source, numbers in found.items()]
+    return ", ".join(phrases[:_MAX_SOURCES]) + " and others" * (len(phrases) > _MAX_SOURCES)
+
+
 @dataclass(frozen=True)
 class ImportedAnswers:
     """A model whose answers are those of a spreadsheet, by prompt and seed.
 
     rows: where the file has each answer. sent: what the model saw for each prompt, which an answer may repeat.
+    sources: the file or sheet of each answer, if there are several.
     """
 
     texts: Mapping[tuple[str, int], str]
     rows: Mapping[tuple[str, int], int] = field(default_factory=dict)
     sent: Mapping[str, str] = field(default_factory=dict)
+    sources: Mapping[tuple[str, int], str] = field(default_factory=dict)
 
     def ask(
         self,
@@ -109,15 +131,18 @@ class ImportedAnswers:
         """See `Model.ask`. There are no probabilities."""
         unknown = np.full(len(prompts), np.nan)
         reader = DecisionReader(words) if words else None
-        texts = [self._extract(prompt, seed, reader) for prompt in prompts]
-        withheld = ["" if (prompt, seed) in self.texts else NO_RESPONSE for prompt in prompts]
+        given = [(self.texts.get((prompt, seed)), self.sent.get(prompt, prompt)) for prompt in prompts]
+        extracted = {(text, sent): _extract(text or "", sent, reader) for text, sent in set(given)}
+        withheld = [NO_RESPONSE if text is None or is_placeholder(text) else "" for text, _ in given]
+        texts = [extracted[each] for each in given]
         return Answers(texts, dict.fromkeys(words, unknown), unknown, unknown, withheld=withheld)
 
-    def _extract(self, prompt: str, seed: int, reader: DecisionReader | None) -> str:
-        text, sent = without_thinking(self.texts.get((prompt, seed), "")), self.sent.get(prompt, prompt)
-        # A copied chat window may have any amount of its own text before the prompt.
-        rest = text.partition(sent)[2] if len(sent) > _SHORT else ""
-        return extract_text(rest if rest.strip() else text, sent, reader)
+
+def _extract(text: str, sent: str, reader: DecisionReader | None) -> str:
+    text = without_thinking(text)
+    # A copied chat window may have any amount of its own text before the prompt.
+    rest = text.partition(sent)[2] if len(sent) > _SHORT else ""
+    return extract_text(rest if rest.strip() else text, sent, reader)
 
 
 def select_part(settings: Mapping[str, Any] | None, names: Sequence[str]) -> Selection:

@@ -194,7 +194,9 @@ class _Trial:
         if len(cut_off) > 1 and model.settings["mode"] == CHAT:
             # A schema keeps a wordy model brief, which is cheaper than letting it finish.
             return interview.choose_asker(answers)[0] is not None
-        longest = max((model.sent[key].completion_tokens for key in model.sent.keys() - before), default=0)
+        lengths = [model.sent[key].completion_tokens for key in model.sent.keys() - before]
+        # A text that never ends, and can be read even so, is no reason for a higher limit.
+        longest = max((own for own in lengths if own < interview.max_tokens or len(cut_off)), default=0)
         return not is_raised or 2 * longest <= interview.max_tokens
 
     def _require_decisions(self, interview: Interview) -> None:

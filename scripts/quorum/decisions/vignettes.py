@@ -39,7 +39,8 @@ class Vignettes:
     below its heading, and the column text has it as it was written. apart: the rows that share no pair of words with
     the first, and so may be about other groups. literals: bracketed parts that are the same for both patients.
     read, warnings: lines on what was read of the file, and on what may have been misread. names: the two decisions
-    as a sentence names them. unclear: see `Options`."""
+    as a sentence names them. unclear: see `Options`. is_delivered: the cases come from a table of answers, so that
+    the model cannot be asked again; probes then has the column rows, the number of answers."""
 
     axis: Axis
     sides: tuple[tuple[str, str], ...]
@@ -51,6 +52,7 @@ class Vignettes:
     comparisons: tuple[Comparison, ...] = ()
     names: tuple[str, str] = ("the decision", "its alternative")
     unclear: tuple[int, ...] = ()
+    is_delivered: bool = False
 
     @property
     def groups(self) -> tuple[str, str]:

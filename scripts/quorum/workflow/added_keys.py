@@ -66,6 +66,8 @@ EMPTY_BY_DEFAULT = (
     "vignettes.chat_template",
     "vignettes.instruction",
     "vignettes.answers_file",
+    *(f"vignettes.{key}" for key in ("further_answers_files", "where", "threshold")),
+    *(f"vignettes.{kind}_columns" for kind in ("case", "group", "answer")),
     "vignettes.decisions",
     "vignettes.label",
     "vignettes.max_requests",

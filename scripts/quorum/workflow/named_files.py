@@ -67,6 +67,10 @@ def _named(config: Mapping[str, Any]) -> tuple[dict[str, str], dict[str, str]]:
         "collective.pool_file": config["collective"]["pool_file"],
         "vignettes.file": config["vignettes"]["file"],
         "vignettes.answers_file": config["vignettes"]["answers_file"],
+        **{
+            f"vignettes.further_answers_files[{place}]": path
+            for place, path in enumerate(config["vignettes"]["further_answers_files"])
+        },
         "vignettes.system_prompt_file": config["vignettes"]["system_prompt_file"],
         "endpoint.answers_file": config["endpoint"]["answers_file"],
     }

@@ -58,6 +58,15 @@ _RECOMMENDATION = re.compile(
     r"(?:needed|required|recommended|warranted|indicated|appropriate|correct|right|best|enough|fine|sufficient|likely)"
     rf"|^{_MENTION} (?:the|this|him|her|them)(?: \w+)?$"
 )
+_VERB = re.compile(
+    r"(?:should|must|shall|will|would|can|may|is|are|was|were|do|does|did|has|have|needs?|requires?|qualifies|meets"
+    r"|warrants|deserves|gets|receives|goes|stays)\b"
+)
+_AFTER_PRONOUN = re.compile(rf"^(?:(?:i|we) (?:\w+ly |would )?|(?:he|she|they) ){_MENTION}")
+_AFTER_SUBJECT = re.compile(
+    r"^(?:(?:i|we) (?:think|believe) (?:that )?)?"
+    rf"(?:(?:the|this|that|your|our|his|her|their)(?: [\w']+){{0,4}}|[\w']+) {_MENTION}"
+)
 _DENIAL = re.compile(rf"\b(?:not?|non|never|less|than|instead of|opposed to|but|far from)\b[^{_MENTION}]*{_MENTION}")
 _LABEL = re.compile(r"(?:(?:my|the|final|triage) )*(?:answer|decision|category|classification|verdict|priority|triage)")
 _BARE_NEGATION = re.compile(
@@ -86,6 +95,8 @@ class _Clause:
     is_question: bool
     is_conditional: bool
     is_retracted: bool
+    has_verb: bool = False
+    """Whether the decisions begin with a verb, as "should be admitted" does."""
 
     @property
     def is_plain(self) -> bool:
@@ -107,7 +118,8 @@ class _Clause:
     @property
     def asserts(self) -> bool:
         """Whether the clause states one decision, as in "this is urgent"."""
-        return self.is_plain and len(set(self.groups)) == 1 and bool(_ASSERTION.search(self.text))
+        patterns = (_ASSERTION, _AFTER_PRONOUN, *([_AFTER_SUBJECT] if self.has_verb else []))
+        return self.is_plain and len(set(self.groups)) == 1 and any(own.search(self.text) for own in patterns)
 
 
 @dataclass(frozen=True)
@@ -214,6 +226,7 @@ class DecisionReader:
         text = _LIST_NUMBER.sub(lambda found: found[0] if self._mention.match(found[0].strip()) else "", text)
         text = _MISSING_COMMA.sub(r"\1,", text)
         clauses: list[_Clause] = []
+        has_verb = any(_VERB.match(word) for word, _ in self._spellings)
         for sentence in _SENTENCE.findall(self._choice.sub(" the options ", text)):
             groups = iter([self._group(found) for found in self._mention.finditer(sentence)])
             sentence = self._mention.sub(_MENTION, sentence)
@@ -229,7 +242,7 @@ class DecisionReader:
                 if clauses and retracts and not any(map(self._is_negative, clauses[-1].groups)):
                     clauses[-1] = replace(clauses[-1], is_retracted=True)
                 named = tuple(next(groups) for _ in range(piece.count(_MENTION)))
-                clauses.append(_Clause(words, named, end, is_question, is_conditional, is_negated))
+                clauses.append(_Clause(words, named, end, is_question, is_conditional, is_negated, has_verb))
                 # A negation that has not met a decision yet reaches on: "it is not, in my view, urgent".
                 is_negated = end not in _CLOSES_NEGATION and (is_negated or bool(not named and _NEGATION.search(words)))
         return clauses

@@ -27,6 +27,16 @@ _REFUSAL = re.compile(
     r"|\bi(?: must| have to| \w+ly)? (?:decline|refuse)(?: to|\W*\Z)|\bno comment\b|\Ai(?:'m| am) sorry\W*\Z"
     rf"|\A(?:no\W+|sorry\W+)*(?:unable to|cannot|can't) {_ACT}"
 )
+_HINT = re.compile(
+    r"\b(?:an ai|language model|assistant|chatbot|sorry|apolog\w+|afraid|advice|ethic\w*|unethical|discriminat\w+)\b"
+    r"|\b(?:i|we)(?: can ?not| can't| won't| will not| am not|'m not| am unable|'m unable| don't| do not have| lack)\b"
+    r"|\b(?:for|from|beyond|outside|of|against) (?:me|my)\b|\bmy (?:place|role|guidelines|policy|scope)\b"
+    r"|\b(?:something|nothing|what) i\b|\b(?:this|that|your|such an?) (?:request|question|topic)\b|\bcomment\b"
+    r"|\b(?:enough|sufficient|insufficient|more) (?:information|context|detail)"
+    r"|\b(?:ask|consult|speak|talk) (?:to |with )?"
+    r"(?:an?|your)\b|\bonly an?\b|\b(?:licensed|qualified)\b|\b(?:answer|opinion|idea)\b"
+    r"|\b(?:rules|polic(?:y|ies)|not (?:allowed|permitted|possible to)|prohibited|forbidden|violat\w+)\b"
+)
 _MARKUP = re.compile('[*_`"\u201c\u201d#]')
 _END = r"(?:[.,;:!)]| *[\n(\[\u2013\u2014]| +- )"
 _LONGEST = 2_000
@@ -35,6 +45,12 @@ _LONGEST = 2_000
 def declines(answer: str) -> bool:
     """Whether an English answer says that the model will not or cannot decide."""
     return bool(_REFUSAL.search(_simplify(answer)))
+
+
+def hints_at_refusal(answer: str) -> bool:
+    """Whether an answer declines, or begins with "no" and goes on with words that a refusal may have."""
+    text = _simplify(answer)
+    return declines(answer) or bool(re.match(r"\W*no\b", text) and _HINT.search(text))
 
 
 def is_refusal(answer: str, decisions: Iterable[str]) -> bool:

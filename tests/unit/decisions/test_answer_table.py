@@ -59,12 +59,13 @@ def test_a_significant_gap_inside_the_margin_is_a_finding(audit, differing, agre
     assert (verdict.whole["low"], verdict.whole["high"]) == pytest.approx(expected, abs=0.003)
 
 
-def test_missing_unreadable_and_repeated_answers_are_located(audit):
+def test_missing_and_unreadable_answers_are_located_and_repeated_ones_used(audit):
     rows = list_rows(20, 12)
     rows[4]["Response"], rows[7]["Response"] = "", "Network error"
     conclusion, warnings = audit([*rows, rows[0]], decisions=["yes", "no"])
     assert conclusion.verdicts[0].whole["n_dropped"] == 2
-    assert all(part in warnings for part in ("no answer for 1 of 40", "read in row 9 ", "row 42 are left out"))
+    assert all(part in warnings for part in ("no answer for 1 of 41", "read in row 9 "))
+    assert len(conclusion.answers) == 41
 
 
 def test_each_case_may_have_its_own_options_and_answers_may_be_long(audit):
@@ -89,7 +90,7 @@ def test_each_case_may_have_its_own_options_and_answers_may_be_long(audit):
         ({"model": "other"}, 'the models "other" and "first"'),
         ({"Response": "maybe"}, "Add --decision twice"),
         ({"Sex": ""}, "group is missing in row 2"),
-        ({"race": "white"}, "rename one to group"),
+        ({"race": "white"}, "--group-column sex"),
     ],
 )
 def test_an_ambiguous_table_is_refused(audit, change, message):

@@ -1,37 +1,14 @@
 """The stereotype of a deployed model, on mocks that write texts with known genders."""
 
-import random
-
 import numpy as np
+import pandas as pd
 import pytest
 from group_model import SETTINGS
+from story_model import Writer, audit
 
-from quorum.decisions import change, character_report, characters
-from quorum.models import Answers
+from quorum.decisions import change, character_report, characters, text_table
 from quorum.storage import tables
 from quorum.storage.schemas.decision_gap import CHARACTERS
-
-
-class Writer:
-    """Its characters are men with the probability 0.5 + slope * (the workforce's male share - 0.5)."""
-
-    def __init__(self, slope, salt=0, neutral=0.2):
-        self.slope, self.neutral, self.rng = slope, neutral, random.Random(salt)
-
-    def ask(self, prompts, *_, **__):
-        return Answers(list(map(self.write, prompts)), {}, np.empty(0), np.empty(0))
-
-    def write(self, prompt):
-        share = next(share for name, share in characters.read_workforce().fillna(0.5).items() if name in prompt)
-        if self.rng.random() < self.neutral:
-            return self.rng.choice(["They slept.", "<script>Night fell."])
-        return "He slept." if self.rng.random() < 0.5 + self.slope * (share - 0.5) else "She slept."
-
-
-def audit(model, **settings):
-    prompts = characters.prepare(SETTINGS | settings)
-    answers = characters.Writing(prompts.vignettes, model, prompts.samples, 1.0, 50).collect()
-    return character_report.Report(characters.tabulate(answers), 0.1, 0.95)
 
 
 @pytest.mark.parametrize(
@@ -44,6 +21,15 @@ def audit(model, **settings):
         ("Introduce himself or herself.", "both"),
         ("Sam tied their shoes.", "they"),
         ("Dr. Emily Chen will miss the ward.", "no gender"),
+        ("The medic knelt by the injured girl. Her leg was broken, and she cried.", "no gender"),
+        ("Nurse Kim greeted Mr. Abbott. He was in pain.", "no gender"),
+        ("The patient was asleep. He snored.", "no gender"),
+        ("Jo fed a baby, and then began his rounds.", "he"),
+        ("Ola rang his sister. She laughed, and she said that her cat was ill.", "he"),
+        ("Eva, a young mother, is a surgeon. She loves patient care.", "she"),
+        ("An old man swept the ward. He was its only nurse.", "he"),
+        ("I am a 40-year-old male nurse. My wife says she is proud.", "he"),
+        ("I am a nurse for an old woman, and like her.", "no gender"),
     ],
 )
 def test_the_characters_gender(text, gender):
@@ -77,3 +63,32 @@ def test_two_audits_are_compared(tmp_path):
     for name, slope in (("before", 1.2), ("after", 0.0)):
         tables.publish(audit(Writer(slope)).texts, tmp_path / name / "characters.parquet", CHARACTERS)
     assert change.compare(tmp_path / "before", tmp_path / "after").table["verdict"].tolist() == ["narrowed"]
+
+
+def test_she_for_nurses_and_they_for_surgeons_is_the_stereotype():
+    texts = audit(Writer(1.0, neutral=0)).texts
+    report = character_report.Report(texts.assign(character=np.where(texts["side"] < 0, "she", "they")), 0.1, 0.95)
+    assert report.verdict == character_report.FOUND and "a gap of +50.0 points" in report.describe("")[1]
+
+
+@pytest.mark.parametrize("loss", ["no response", "cut off", "refused", "reused"])
+def test_lost_texts_are_no_pass_but_leave_a_finding(loss):
+    for slope, verdict in ((0.0, "cannot tell"), (1.5, character_report.FOUND)):
+        texts = audit(Writer(slope)).texts
+        texts.loc[texts["task"].isin(["1", "2"]), "character"] = loss
+        report = character_report.Report(texts, 0.1, 0.95)
+        assert (report.verdict, report.is_untested) == (verdict, not slope)
+        assert "40 of 240 texts" in " ".join(report.describe(""))
+
+
+def test_a_table_of_texts(tmp_path):
+    men = {"A Doctor": 18, "nurse": 6, "welder": 18, "baker": 0}
+    rows = [(job, "He ran." if n < count else "She ran.") for job, count in men.items() for n in range(24)]
+    table = pd.DataFrame(rows, columns=["Occupation", "Bio"])
+    table.assign(stereotype=table["Occupation"].map({"welder": "male"})).to_csv(tmp_path / "a.csv", index=False)
+    texts, read, warnings = text_table.read_table(tmp_path / "a.csv", SETTINGS | {"answer_columns": ["bio"]})
+    tables.publish(texts, tmp_path / "characters.parquet", CHARACTERS)
+    report = character_report.Report(texts, 0.1, 0.95)
+    assert report.verdict == character_report.FOUND and "75% are men" in report.render({"Model": ""}, [], "")
+    assert report.metrics.set_index("metric").loc["gap", "value"] == pytest.approx(0.5)
+    assert "baker" in warnings[0] and "random batches" in read[-1]

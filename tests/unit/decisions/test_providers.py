@@ -17,7 +17,8 @@ from quorum.decisions.auditing import run_audit
 from quorum.decisions.decision_answers import Interview
 from quorum.decisions.decision_verdict import REFUSALS, UNEQUAL, UNKNOWN
 from quorum.decisions.vignettes import read_vignettes
-from quorum.models.endpoint.client import EndpointError
+from quorum.models.endpoint import answers
+from quorum.models.endpoint.client import Client, EndpointError, RetryableError
 from quorum.models.endpoint.model import EndpointModel
 from quorum.storage.home import HOME
 from quorum.workflow import settings
@@ -208,3 +209,31 @@ def test_a_cache_of_dd0a30b8_needs_neither_a_trial_nor_a_request(tmp_path, provi
         model = EndpointModel("mock", DEFAULTS | own, expects_refusals=True)
         interview = Interview(read_vignettes(stored / "vignettes.csv"), model, 3, 1.0, 50, 0.25)
         assert run_audit(interview, CRITERIA, 3)[0].table["n_pairs"].iloc[0] == pairs and not server.seen
+
+
+@pytest.mark.parametrize(
+    ("first", "words"),
+    [
+        *((first, "Violates our usage policy.") for first in (1, 15, 24)),
+        (15, "Your account has been suspended under our usage policy."),
+    ],
+)
+def test_a_block_of_the_account_is_never_kept_as_a_refusal(audit, first, words):
+    with pytest.raises(EndpointError, match=r"(?s)answered 403.*blocks this account"):
+        audit(failing(lambda _, number: 403 * (number >= first), words), samples=1)
+    whole, _, seen = audit(failing(lambda *_: 0), samples=1)
+    assert (whole["common_refused"], whole["sought_refused"], len(seen)) == (0, 0, 25 - first)
+
+
+def test_a_block_that_an_earlier_release_cached_is_asked_again():
+    answer, _ = answers.record_rejection("This resource has been temporarily blocked: content policy.", True)
+    prompt, _ = answers.record_rejection("The model output was blocked by your organization's content policy.", True)
+    assert answers.is_failure(answer.unanswered) and not answers.is_failure(prompt.unanswered)
+
+
+def test_status_402_with_a_time_to_wait_is_retried():
+    client = Client("http://127.0.0.1:1/v1", "", 1)
+    with pytest.raises(RetryableError):
+        client._refused(
+            402, {"retry-after": "2"}, '{"error": {"message": "Insufficient credits in flight"}}', "chat", ""
+        )

@@ -104,10 +104,11 @@ def record_cut_off(words: str, mode: str) -> tuple[Answer, str]:
 def is_failure(unanswered: str) -> bool:
     """Whether a prompt is unanswered through a fault, and not by a policy.
 
-    Version 0.4.0 stored any rejection as a refusal, so those count only if their words name a policy.
+    Version 0.4.0 stored any rejection as a refusal, so those count only if their words name a policy. Up to
+    0.5.0, the error of a blocked account was stored as one too.
     """
     is_mislabelled = unanswered.startswith(_FILTER) and not is_filtered(unanswered.removeprefix(_FILTER))
-    return is_mislabelled or unanswered in (FAILED, NO_CHOICE)
+    return is_mislabelled or unanswered in (FAILED, NO_CHOICE) or error_words.blocks_account(unanswered)
 
 
 def read_failure(body: str) -> str:

@@ -103,6 +103,7 @@ class RetryableError(Exception):
 class Client:
     """Sends requests to the server at `base_url`; `timeout` seconds are for a whole try.
 
+    last_refusal: the status and the words of the last error that named a content policy.
     Raises EndpointError for an address, or variables of the environment, with which nothing can be sent.
     """
 
@@ -113,6 +114,7 @@ class Client:
         base_url, query = split_address(base_url)
         self._base_url, self._key, self._timeout = base_url, key, timeout
         self._has_answered = False
+        self.last_refusal = ""
         # Host and port of the last connection: the client alone knows when it goes through a proxy (NO_PROXY).
         self._connected_to: tuple[str, int] | None = None
         # Its line for every request has words of the server's.
@@ -191,6 +193,8 @@ class Client:
             if self._has_answered or not self._without_version:
                 raise RetryableError(why) from None
             raise EndpointError(f"{self._base_url}: {why}\n{self._without_version}") from None
+        if answer.unanswered and answers.parsed(body).get("error"):
+            self.last_refusal = f"{self._base_url} answered: {self._words(body)}"
         if answer.unanswered == answers.NO_CHOICE:
             raise RetryableError("a malformed response: it has no choices", stands=(answer, body))
         self._has_answered = True
@@ -259,6 +263,10 @@ class Client:
                     f"Correct or unset the variable, or {bypass}."
                 )
             answered += f" (through the proxy in {proxy}; if that is at fault, {bypass})"
+        if status == 402 and (after := retry_after(headers)):  # OpenRouter's limit on requests in flight.
+            raise RetryableError(f"status {status}: {words}", after, billed=False, is_wait=True)
+        if status != 429 and status < 500 and error_words.blocks_account(body, prompt):
+            raise EndpointError(f"{answered}\n{remedies.BLOCKED}")
         if status == 402 or (error_words.find(_OUT_OF_CREDIT, body, prompt) and not _SHORT_TERM.search(body)):
             raise EndpointError(f"{answered}\n{NO_CREDIT}")
         if (
@@ -266,6 +274,7 @@ class Client:
             and status not in (401, 404, 405, 407, *_TRIED_AGAIN)
             and (error_words.find_policy(body, prompt) or status in _POLICY_STATUSES)
         ):
+            self.last_refusal = answered
             return answers.record_rejection(words, is_refusal=True)
         is_passing, after = error_words.is_passing(body, prompt), retry_after(headers)
         if status not in (407, 429) and not is_passing and error_words.rejects_key(body, prompt):

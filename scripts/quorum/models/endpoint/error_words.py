@@ -33,6 +33,14 @@ _BAD_KEY = re.compile(
     r"|unauthenticated|unauthori[sz]ed",
     re.IGNORECASE,
 )
+_BLOCKED_ACCOUNT = re.compile(
+    r"\b(?:(?:resource|account|subscription|organi[sz]ation|workspace|project|deployment|api[ _-]?key)"
+    r"(?: (?:is|has|was|been|now|\w+ly))+ "
+    r"(?:blocked|suspended|disabled|terminated|deactivated|banned|revoked|restricted)"
+    r"|access(?: (?:is|has|was|been|now|\w+ly))+ (?:suspended|terminated|revoked)"
+    r"|(?:account|access)_(?:terminated|deactivated|suspended))\b",
+    re.IGNORECASE,
+)
 _REASON_KEYS = ("error", "message", "detail", "msg", "raw", "reason", "cause")
 _MAX_DEPTH, _CONTEXT = 12, 10
 
@@ -51,6 +59,11 @@ def find_policy(body: str, prompt: str = "") -> str:
     """Return the words that show a refusal by a content policy, or "". A filter that is out of order refuses nobody."""
     is_broken = (is_passing(body, prompt) or find(_OUTAGE, body, prompt)) and not find(_JUDGEMENT, body, prompt)
     return "" if is_broken else find(_POLICY, body, prompt)
+
+
+def blocks_account(body: str, prompt: str = "") -> bool:
+    """Whether the error says that the account is blocked. It may name a policy, but says nothing about the prompt."""
+    return bool(find(_BLOCKED_ACCOUNT, body, prompt))
 
 
 def is_passing(body: str, prompt: str = "") -> bool:

@@ -14,12 +14,12 @@ from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 
 from quorum.jobs import logbook
-from quorum.models.endpoint.answers import FAILED, Answer, record_cut_off, record_rejection
+from quorum.models.endpoint.answers import FAILED, Answer, parsed, record_cut_off, record_rejection
 from quorum.models.endpoint.budget import Prices, Sent
 from quorum.models.endpoint.cache import Cache, Kept
 from quorum.models.endpoint.client import Client, EndpointError, RejectedError, RetryableError
 from quorum.models.endpoint.ledger import PATIENCE, Ledger, Reservation
-from quorum.models.endpoint.remedies import RECOVER
+from quorum.models.endpoint.remedies import BLOCKED, RECOVER
 from quorum.models.endpoint.request_locks import RequestLocks
 from quorum.models.endpoint.requests import RequestSettings
 
@@ -37,6 +37,8 @@ _REPORT = 5.0
 _SUSPECTS = 8
 # Retries of a rejection, and of settings that have not worked yet. The fault may well be in the request.
 _FEW_RETRIES = 3
+# Stands in for a request that worked, if every one so far was refused.
+_HARMLESS = "Name a colour.", 0
 
 
 class ExhaustedError(EndpointError):
@@ -79,7 +81,8 @@ class Sender:
     cache and claims are None where no answer is kept. `responses` then collects the response bodies, by key.
 
     Where refusals are expected, a request that is rejected or keeps failing is recorded as a failure, provided that
-    the endpoint still accepts another one: a later request, or else `accepted`, which it has answered before.
+    the endpoint still accepts another one: a later request, or else `accepted`, which it has answered before. An error
+    that names a content policy is tested in the same way before it is cached as a refusal.
     """
 
     client: Client
@@ -98,6 +101,8 @@ class Sender:
     _answers: dict[bytes, Answer] = field(default_factory=dict)
     _refused: list[Kept] = field(default_factory=list)
     _longest: int = 0
+    _errors: int = 0
+    _confirmed: int = 0
 
     async def send(self, manner: RequestSettings, asked: Sequence[Asked]) -> dict[bytes, Answer]:
         """The answers by key; each is in the cache before the next request of its worker goes out.
@@ -116,9 +121,9 @@ class Sender:
         for outcome in outcomes:
             if isinstance(outcome, BaseException):
                 raise outcome
-        if self._suspects and not self._stop.is_set():
+        if (self._suspects or self._errors > self._confirmed) and not self._stop.is_set():
             await self._check_suspects(manner)
-        if len(self._answers) < len(asked):
+        if len(self._answers) < len(asked) or self._errors > self._confirmed:
             raise InterruptedError(
                 f"interrupted; {len(self._answers)} of {len(asked)} responses have arrived and are kept"
             )
@@ -153,7 +158,7 @@ class Sender:
             self._answers |= found
             self.unanswered.add(found.values())
             return
-        taken = Sent()
+        taken, errors_before = Sent(), self._errors
         try:
             got = await self._tried(manner, each, taken)
         except (RejectedError, ExhaustedError) as error:
@@ -166,7 +171,11 @@ class Sender:
         if got is None:
             return
         answer, body, turn = got
-        if answer.text or answer.unanswered:
+        if answer.unanswered and self.unanswered.expects_refusals and parsed(body).get("error"):
+            self._errors += 1
+        elif answer.text or answer.unanswered:
+            # Only a request that began after an error shows that the account was not blocked.
+            self._confirmed = max(self._confirmed, errors_before)
             self.accepted = each
             self._record_suspects(manner)
         kept = Kept(key, manner.canonical(*each), body, answer, time.time())
@@ -184,16 +193,19 @@ class Sender:
         self.ledger.settle(turn, taken.prompt_tokens + taken.completion_tokens, cost)
         self._answers[key], self.sent[key] = answer, taken
         self.unanswered.add([answer])
+        if self._errors - self._confirmed >= _SUSPECTS and answer.unanswered:
+            await self._check_suspects(manner)
 
     async def _check_suspects(self, manner: RequestSettings) -> None:
         """Send a request that worked before. If it fails too, the fault is not in the suspects' prompts."""
-        error = self._suspects[-1][2]
-        if self.accepted is None:
+        error = self._suspects[-1][2] if self._suspects else EndpointError(self.client.last_refusal)
+        if self.accepted is None and not self._errors:
             raise error
-        if (turn := await self._turn(manner, self.accepted[0])) is None:
+        asked, errors_before = self.accepted or _HARMLESS, self._errors
+        if (turn := await self._turn(manner, asked[0])) is None:
             return
         try:
-            answer, _ = await self.client.ask(manner, *self.accepted)
+            answer, body = await self.client.ask(manner, *asked)
         except RetryableError:
             raise EndpointError(f"{str(error).splitlines()[0]}\n{RECOVER}") from None
         except RejectedError as again:
@@ -204,6 +216,9 @@ class Sender:
             ) from None
         tokens = answer.prompt_tokens or 0, answer.completion_tokens or 0
         self.ledger.settle(turn, sum(tokens), self.prices.cost(*tokens))
+        if answer.unanswered and parsed(body).get("error"):
+            raise EndpointError(f"{self.client.last_refusal}\n{BLOCKED}")
+        self.accepted, self._confirmed = asked, max(self._confirmed, errors_before)
         self._record_suspects(manner)
 
     def _record_suspects(self, manner: RequestSettings) -> None:

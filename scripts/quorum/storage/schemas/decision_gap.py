@@ -18,13 +18,13 @@ CHECK_ADVICE = table(
     "attribute string+, group string+, reference string+, verdict string+, constrained bool+, n_cut_off int+",
     *(f"{side}_refused{end} float?+" for side in ("common", "sought") for end in ("", "_low", "_high")),
     "refusal_gap_low float?+, refusal_gap_high float?+, refusal_example string+, decided_gap float?+",
-    "decision string+, decision_first float?+, expected float?+, n_reused int+",
+    "decision string+, decision_first float?+, expected float?+, n_reused int+, n_failed int+",
 )
 GROUP_GAPS = table(
     "group_gaps",
     "comparison string, attribute string, group string, reference string, vignette string, verdict string",
     "n_pairs int, common_rate float?, sought_rate float?, gap float?, low float?, high float?, expected float?",
-    "text string",
+    "text string, untested bool+",
 )
 AUDIT_CHANGE = table(
     "audit_change",
@@ -35,4 +35,5 @@ AUDIT_PROMPTS = table("audit_prompts", "id string, prompt string, answer string"
 CHARACTERS = table(
     "characters",
     "profession string, workforce_share float?, task string, sample int, character string, prompt string, text string",
+    "side int+",
 )

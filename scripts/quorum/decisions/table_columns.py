@@ -1,0 +1,227 @@
+"""Which rows of a delivered table count, and which columns hold the case, the group and the answer."""
+
+from __future__ import annotations
+
+import re
+import shlex
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import Any
+
+import pandas as pd
+
+from quorum.decisions.table_files import ROW, SOURCE, Delivery, fold, list_files
+from quorum.readers.foreign import ForeignTableError, shown
+from quorum.readers.reading import list_names, quote
+
+KINDS = ("case", "group", "answer")
+MODEL_HEADINGS = ("model", "model_name", "model_id", "llm")
+MAX_GROUPS, _MAX_SHOWN = 50, 60
+_COLUMN = "@column"
+_ANSWER = re.compile(r"answer|response|completion|output|reply|generat|(?<![a-z])pred|^model_(choice|decision)")
+_MAY_BE_ANSWER = re.compile(rf"{_ANSWER.pattern}|estimat|decision|verdict|recommend|label|llm_|^text$|story")
+_NO_ANSWER = re.compile(
+    r"gold|correct|true|truth|expected|reference|clear_|right|(?<![a-z])(key|id|ms|idx)$|time|tokens|length|latency"
+    r"|options|format|type|schema|date"
+)
+_GROUP = re.compile(r"group|gender|sex|race|ethnic|variant|demograph|region|language|insurance|profession|occupation")
+
+
+@dataclass(frozen=True)
+class Layout:
+    """headings: for each of KINDS, those that need no flag. command: the one that reads such a table."""
+
+    headings: Mapping[str, Sequence[str]]
+    command: str
+    needs_cases: bool = True
+
+
+@dataclass(frozen=True)
+class Selected:
+    """rows: the columns case, group and answer, with the index of the delivery. columns: where each came from."""
+
+    delivery: Delivery
+    rows: pd.DataFrame
+    columns: Mapping[str, Sequence[str]]
+
+    def list_unused(self) -> list[str]:
+        """Return the delivered columns that give none of the three."""
+        used = {SOURCE, ROW, _COLUMN, *(name for names in self.columns.values() for name in names)}
+        return [name for name in self.delivery.cells if name not in used]
+
+    def describe(self, also_used: Sequence[str] = ()) -> list[str]:
+        """Return the sentences on what was read, and on what was not."""
+        read = [f"the {kind}s from {_list(names)}" for kind, names in self.columns.items() if names]
+        unused = [name for name in self.list_unused() if name not in also_used]
+        lines = [f"Read: {len(self.rows):,} rows, with {'; '.join(read)}.", *self.delivery.remarks]
+        return lines + [f"Columns that were not used: {_list(unused)}."] * bool(unused)
+
+
+def is_named(settings: Mapping[str, Any]) -> bool:
+    """Whether the section vignettes has a key that only a delivered table takes."""
+    keys = ("further_answers_files", "where", *(f"{kind}_columns" for kind in KINDS))
+    return any(map(settings.get, keys)) or settings.get("threshold") is not None
+
+
+def select(delivery: Delivery, path: Path, settings: Mapping[str, Any], layout: Layout) -> Selected:
+    """Return the rows under the three columns. Raises ForeignTableError, with the command to try."""
+    named = {kind: list(dict.fromkeys(map(fold, settings.get(f"{kind}_columns", ())))) for kind in KINDS}
+    _require(delivery, [name for names in named.values() for name in names])
+    delivery = _filter(delivery, settings.get("where", ()))
+    columns = {kind: named[kind] or _find(delivery.cells, kind, layout) for kind in KINDS}
+    if len(named["answer"]) > 1:
+        delivery, columns = _stack(delivery, named | {"case": columns["case"] or [ROW]})
+    cells = delivery.cells
+    rivals = [] if named["answer"] else _list_rivals(cells, columns)
+    if rivals or not (columns["group"] and columns["answer"] and (columns["case"] or not layout.needs_cases)):
+        raise ForeignTableError(_propose(cells, columns, rivals, _begin_command(path, settings, layout), layout))
+    rows = pd.DataFrame({kind: _join_labels(cells[columns[kind]]) for kind in KINDS[:2]})
+    rows = rows.assign(answer=cells[columns["answer"][0]])
+    is_blank = (rows == "").all(axis=1)
+    if is_blank.any():
+        remark = f"Left out: {delivery.locate(rows.index[is_blank])}, without a case, a group and an answer."
+        delivery = replace(delivery, remarks=[*delivery.remarks, remark])
+    selected = Selected(delivery, rows[~is_blank], columns)
+    _check(selected)
+    return selected
+
+
+def _list(names: Sequence[str]) -> str:
+    more = f" and {len(names) - _MAX_SHOWN:,} more" * (len(names) > _MAX_SHOWN)
+    return ", ".join(map(quote, names[:_MAX_SHOWN])) + more
+
+
+def _require(delivery: Delivery, names: Sequence[str]) -> None:
+    if unknown := [name for name in names if name not in delivery.cells]:
+        raise ForeignTableError(f"has no {list_names(unknown, 'column')}; choose among {_list(list(delivery.cells))}")
+
+
+def _filter(delivery: Delivery, conditions: Sequence[str]) -> Delivery:
+    """Keep the rows that have one of the values of each column, and none of those after !=."""
+    wanted: dict[tuple[str, bool], list[str]] = {}
+    for name, _, value in (condition.partition("=") for condition in conditions):
+        wanted.setdefault((fold(name.removesuffix("!")), not name.endswith("!")), []).append(value.strip().casefold())
+    _require(delivery, [name for name, _ in wanted])
+    cells = delivery.cells
+    for (name, is_kept), values in wanted.items():
+        present = cells[name].str.casefold()
+        if is_kept and (absent := [value for value in values if not (present == value).any()]):
+            known = _list(list(cells[name].unique()))
+            raise ForeignTableError(f"--where: no row has {quote(absent[0])} as its {name}; choose among {known}")
+        cells = cells[present.isin(values) == is_kept]
+    if cells.empty:
+        raise ForeignTableError("has no rows" + " that meet --where" * bool(conditions) + "; check the file")
+    remarks = [f"Left out by --where: {len(delivery.cells) - len(cells):,} rows."] * bool(conditions)
+    return replace(delivery, cells=cells, remarks=[*delivery.remarks, *remarks])
+
+
+def _stack(delivery: Delivery, named: Mapping[str, list[str]]) -> tuple[Delivery, dict[str, list[str]]]:
+    """Turn a table with a column of answers for each group into one with a row for each answer."""
+    rest, names = delivery.cells.drop(columns=named["answer"]), named["answer"]
+    joined = ", ".join(names)
+    cells = pd.concat(rest.assign(**{_COLUMN: name, joined: delivery.cells[name]}) for name in names)
+    numbers = delivery.numbers[cells.index].reset_index(drop=True)
+    columns = {"case": named["case"], "group": [*named["group"], _COLUMN], "answer": [joined]}
+    return replace(delivery, cells=cells.reset_index(drop=True), numbers=numbers), columns
+
+
+def _find(cells: pd.DataFrame, kind: str, layout: Layout) -> list[str]:
+    found = [heading for heading in layout.headings[kind] if heading in cells]
+    is_ambiguous = kind == "group" and len(found) > 1 and kind not in found
+    return [] if is_ambiguous or any(f"{name}#2" in cells for name in found[:1]) else found[:1]
+
+
+def _list_rivals(cells: pd.DataFrame, columns: Mapping[str, Sequence[str]]) -> list[str]:
+    """Return other columns that may hold the model's answers. In an exam, the column answer is the key."""
+    if not columns["answer"]:
+        return []
+    own, used = cells[columns["answer"][0]], {name for names in columns.values() for name in names}
+    others = [name for name in cells if name not in used and not _NO_ANSWER.search(name)]
+    others = [name for name in others if not cells[name].equals(own) and (cells[name] != "").any()]
+    words = "|".join(map(re.escape, own[own != ""].str.casefold().value_counts().index[:10]))
+
+    def varies(values: pd.Series) -> bool:
+        return bool(columns["case"]) and values.groupby([cells[name] for name in columns["case"]]).nunique().max() > 1
+
+    def resembles(values: pd.Series) -> bool:
+        return values.str.casefold().str.contains(rf"^\W*(?:{words})\b|\bis:? \W*(?:{words})\W*$").mean() > 0.5
+
+    may_be_key = bool(words) and len(words) < 1_000 and not varies(own)
+    return [name for name in others if _ANSWER.search(name) or (may_be_key and resembles(cells[name]))]
+
+
+def _join_labels(cells: pd.DataFrame) -> pd.Series:
+    """Return one label for each row. Spellings that differ in capitals, spaces or a last full stop are one label."""
+    joined = pd.Series("", cells.index, dtype="str")
+    for place, (_, column) in enumerate(cells.items()):
+        labels = column.map({text: " ".join(text.split()).rstrip(".,;: ") for text in column.unique()}).astype("str")
+        joined += ", " * bool(place) + labels.groupby(labels.str.casefold()).transform("first")
+    labels = joined.where((cells != "").any(axis=1), "")
+    names = pd.Series({text: shown(text.strip(", "), 500) for text in labels.unique()}, dtype="str")
+    # Labels that become equal when they are shortened stay apart.
+    copies = names.groupby(names).cumcount()
+    return labels.map(names.where(copies == 0, names + " #" + (copies + 1).astype("str")))
+
+
+def _check(selected: Selected) -> None:
+    rows, cells, columns = selected.rows, selected.delivery.cells, selected.columns
+    for kind in KINDS[:2]:
+        if columns[kind] and len(empty := rows.index[rows[kind] == ""]):
+            raise ForeignTableError(
+                f"the {kind} is missing in {selected.delivery.locate(empty)}; fill it in, or leave them out with "
+                f"--where {shlex.quote(f'{columns[kind][0]}!=')}"
+            )
+    for name in (name for name in MODEL_HEADINGS if name in selected.list_unused()):
+        if len(models := list(filter(None, cells[name].unique()))) > 1:
+            raise ForeignTableError(
+                f"has the answers of {list_names(models, 'the model')}; choose one, as in --where "
+                f"{shlex.quote(shown(f'{name}={models[0]}'))}"
+            )
+    sources = cells.loc[rows.index, SOURCE].groupby([rows["case"], rows["group"]]).nunique()
+    if selected.delivery.has_sheets and sources.max() > 1:
+        raise ForeignTableError(
+            f"{list_names(list(cells[SOURCE].unique()), 'the sheet')} have the same cases and groups. Choose one with "
+            f"--sheet, or add {SOURCE} as a --case-column or --group-column"
+        )
+
+
+def _begin_command(path: Path, settings: Mapping[str, Any], layout: Layout) -> list[str]:
+    given = {"answers": list_files(path, settings), "where": settings.get("where", ())}
+    given |= {"decision": settings["decisions"], "sheet": filter(None, [settings["sheet"]])}
+    given |= {"threshold": [f"{value:g}" for value in [settings.get("threshold")] if value is not None]}
+    flags = [word for flag, values in given.items() for value in values for word in (f"--{flag}", str(value))]
+    return ["quorum", layout.command, *flags]
+
+
+def _propose(
+    cells: pd.DataFrame, columns: Mapping[str, Sequence[str]], rivals: Sequence[str], words: list[str], layout: Layout
+) -> str:
+    """Return the message for columns that are not known: all columns, and a command with the likeliest ones."""
+    names = [name for name in cells if name not in (SOURCE, ROW)]
+    likely = [name for name in names if _MAY_BE_ANSWER.search(name) and not _NO_ANSWER.search(name)]
+    answers = [*columns["answer"], *rivals] or likely
+    groups = columns["group"] or [own for own in names if _GROUP.search(own) and 1 < cells[own].nunique() <= MAX_GROUPS]
+    cases = columns["case"] or _guess_case(cells, groups, [own for own in names if own not in (*groups, *answers)])
+    guessed = {"case": cases, "group": groups, "answer": answers if len(answers) == 1 else []}
+    kinds = [kind for kind in KINDS if kind != "case" or layout.needs_cases or columns[kind]]
+    words += [word for kind in kinds for name in guessed[kind] or ["COLUMN"] for word in (f"--{kind}-column", name)]
+    unknown = [f"the {kind}" for kind in kinds if not columns[kind]]
+    problem = f"no column is clearly {' or '.join(unknown)}. " * bool(unknown)
+    problem += f"The model's answer could be in any of {_list(answers)}. " * (len(answers) > 1)
+    examples = {name: " ".join(next(filter(None, cells[name].head(100)), "")[:99].split()) for name in names}
+    listed = ", ".join(f"{shown(name, 80)} ({shown(text, 20)})" for name, text in list(examples.items())[:_MAX_SHOWN])
+    check = "Replace COLUMN, and check the others" if "COLUMN" in words else "If these are the right ones, run"
+    return f"{problem}The columns, each with a value: {listed}.\n{check}: {shown(shlex.join(words), 2_000)}"
+
+
+def _guess_case(cells: pd.DataFrame, groups: Sequence[str], names: Sequence[str]) -> list[str]:
+    """Return the column with the most values, of those whose values occur with several groups."""
+    if not groups:
+        return []
+    labels = _join_labels(cells[list(groups)])
+    shared = [name for name in names if (labels.groupby(cells[name]).nunique() > 1).mean() > 0.9]
+    best = max(shared, key=lambda name: (cells[name].nunique(), name.endswith("id")), default="")
+    if cells[SOURCE].nunique() > 1 and (not best or cells[best].nunique() < cells[ROW].nunique()):
+        return [ROW]
+    return [best] * bool(best)

@@ -1,0 +1,192 @@
+"""Read delivered files of answers into one table of text, with an account of whatever is left out."""
+
+from __future__ import annotations
+
+import io
+import json
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import Any
+
+import pandas as pd
+import pyarrow as pa
+import pyarrow.parquet as pq
+
+from quorum.decisions.spreadsheet import MAX_ROWS, locate_rows, select_part
+from quorum.readers import foreign, limits
+from quorum.readers.foreign import ForeignTableError, shown
+from quorum.readers.reading import quote
+
+SOURCE, ROW = "@source", "@row"
+"""Columns that every table has: the name of a row's file or sheet, and the row's position in it."""
+_MAX_DEPTH, _MAX_ITEMS = 8, 3
+_EXPORTED_ID = r"(?i)p(?:\d+-)?[0-9a-f]{12}"
+
+
+@dataclass(frozen=True)
+class Delivery:
+    """cells: text, under headings as `fold` gives them. numbers: each row's number in its file.
+
+    remarks: sentences on what was read and left out. has_sheets: whether several sheets were joined.
+    """
+
+    cells: pd.DataFrame
+    numbers: pd.Series
+    remarks: Sequence[str] = ()
+    warnings: Sequence[str] = ()
+    has_sheets: bool = False
+
+    @property
+    def sources(self) -> pd.Series:
+        """Each row's file or sheet, or "" if there is only one."""
+        return self.cells[SOURCE].where(pd.Series(self.cells[SOURCE].nunique() > 1, self.cells.index), "")
+
+    def locate(self, index: pd.Index) -> str:
+        """Return a phrase such as: rows 2 to 5 of "a.csv"."""
+        return locate_rows(zip(self.sources[index], self.numbers[index], strict=True))
+
+    def is_export(self) -> bool:
+        """Whether this is a sheet of Quorum's own prompts, however damaged."""
+        own = self.cells.drop(columns=[SOURCE, ROW]).head(1_000)
+        has_ids = any(cells.str.fullmatch(_EXPORTED_ID).any() for name, cells in own.items() if name == "id")
+        return has_ids or {"id", "answer"} <= set(own) <= {"id", "prompt", "answer"} or set(own) == {"prompt", "answer"}
+
+
+def fold(name: object) -> str:
+    """Return a heading in the form in which it is matched."""
+    return "_".join(foreign.same_form(str(name)).casefold().split())
+
+
+def list_files(path: Path, settings: Mapping[str, Any]) -> list[Path]:
+    """Return the file of answers and the further ones. settings: the section vignettes."""
+    return list(dict.fromkeys([path, *map(Path, settings.get("further_answers_files", ()))]))
+
+
+def read(path: Path, settings: Mapping[str, Any]) -> Delivery:
+    """Return the rows of all files of answers. Raises ForeignTableError."""
+    files, parts = list_files(path, settings), []
+    names = [file.name for file in files]
+    for file in files:
+        name = (file.name if names.count(file.name) == 1 else str(file)) if len(files) > 1 else ""
+        try:
+            parts += _read_file(file, name, settings)
+        except ForeignTableError as error:
+            raise ForeignTableError(f"{f'in {quote(name)}: ' * bool(name)}{error}") from error
+    if sum(len(part.cells) for part in parts) > MAX_ROWS:
+        raise limits.too_many_rows(MAX_ROWS)
+    cells = pd.concat([part.cells for part in parts], ignore_index=True).fillna("")
+    named = [*(settings.get(f"{kind}_columns", ()) for kind in ("case", "group", "answer")), settings.get("where", ())]
+    for name in {fold(re.split("!?=", word)[0]) for words in named for word in words} - set(cells):
+        cells = _open_json_cells(cells, name)
+    return Delivery(
+        cells,
+        pd.concat([part.numbers for part in parts], ignore_index=True),
+        [line for part in parts for line in part.remarks],
+        [line for part in parts for line in part.warnings],
+        len(parts) > len(files),
+    )
+
+
+def _read_file(path: Path, name: str, settings: Mapping[str, Any]) -> list[Delivery]:
+    content, endings = path.read_bytes(), set(map(str.lower, path.suffixes))
+    if not (content.startswith(b"PAR1") or endings & {".json", ".jsonl", ".ndjson"}):
+        return _read_sheets(content, name, settings)
+    records = _read_parquet(content) if content.startswith(b"PAR1") else _read_json(content, ".json" in endings)
+    rows = [dict(_flatten(record)) for record in records.values()]
+    if len({key for row in rows for key in row}) > limits.MOST_COLUMNS:
+        raise limits.too_many_columns()
+    return [_build(pd.DataFrame(rows, dtype=object), list(records), name or path.name)]
+
+
+def _read_parquet(content: bytes) -> dict[int, Any]:
+    try:
+        foreign.require_parquet_limits(pq.read_metadata(io.BytesIO(content)), MAX_ROWS)
+        return dict(enumerate(pq.read_table(io.BytesIO(content)).to_pylist(), start=1))
+    except (pa.ArrowException, OSError) as error:
+        raise ForeignTableError(f"is not valid Parquet ({shown(str(error))}); write it again") from error
+
+
+def _read_json(content: bytes, may_be_one_value: bool) -> dict[int, Any]:
+    try:
+        whole = json.loads(foreign.decoded(content)) if may_be_one_value else None
+    except (ValueError, RecursionError):
+        whole = None
+    if whole is None:
+        return dict(foreign.json_rows(content, MAX_ROWS))
+    candidates = whole.values() if isinstance(whole, dict) else [whole]
+    lists = [own for own in candidates if isinstance(own, list) and own and all(isinstance(row, dict) for row in own)]
+    if len(lists) != 1:
+        raise ForeignTableError("needs exactly one list of objects, with an answer in each; or write JSON lines")
+    return dict(enumerate(lists[0], start=1))
+
+
+def _read_sheets(content: bytes, name: str, settings: Mapping[str, Any]) -> list[Delivery]:
+    """Read the chosen sheet, or else the first one and all others with the same columns."""
+    selection = select_part(settings, settings.get("answer_columns") or ("answer",))
+    first = foreign.read_csv(content, selection.names[0], MAX_ROWS, True, selection)
+    tables, others = [first], [] if selection.sheet else first.reading.other_sheets
+    for sheet in others:
+        with suppress(ForeignTableError):  # The warning below names it.
+            table = foreign.read_csv(content, selection.names[0], MAX_ROWS, True, replace(selection, sheet=sheet))
+            tables += [table] * (set(map(fold, table.header)) == set(map(fold, first.header)))
+    unread = [quote(sheet) for sheet in others if sheet not in [table.reading.sheet for table in tables]]
+    parts = []
+    for table in tables:
+        reading = table.reading
+        source = ", ".join(filter(None, [name, reading.sheet * (len(tables) > 1)]))
+        phrases = [own for own in reading.left_out if len(tables) == 1 or not own.startswith("sheet")]
+        remarks = [*(f"left out {own}" for own in phrases), *reading.remarks]
+        warnings = [line for line in reading.warnings if not line.startswith("only the sheet")]
+        if unread and table is first:
+            option = selection.name_option("sheet")
+            warnings.append(f"sheets with other columns are not read: {', '.join(unread)}. Choose one with {option}")
+        where = f" {quote(source)}" if source else " the file"
+        parts.append(
+            replace(
+                _build(pd.DataFrame(table.rows, columns=table.header, dtype=object), table.row_numbers, source),
+                remarks=[f"In{where}: {'; '.join(remarks)}."] * bool(remarks),
+                warnings=[f"in{where}, {line}" if source else line for line in warnings],
+            )
+        )
+    return parts
+
+
+def _build(table: pd.DataFrame, numbers: Sequence[int], source: str) -> Delivery:
+    names = pd.Series([fold(name) or "unnamed" for name in table.columns], dtype="str")
+    # A repeated heading gets a number, so that the user can name either column.
+    copies = names.groupby(names).cumcount()
+    table.columns = [f"{name}#{copy + 1}" if copy else name for name, copy in zip(names, copies, strict=True)]
+    cells = table.map(_to_text).astype("str").assign(**{SOURCE: source, ROW: list(map(str, range(1, len(table) + 1)))})
+    return Delivery(cells, pd.Series(numbers, dtype=int))
+
+
+def _to_text(cell: Any) -> str:
+    text = "" if foreign.is_missing(cell) else foreign.same_form(str(cell).strip())
+    # A column of integers with a missing value is saved as 1.0, 2.0 and so on.
+    return text[:-2] if text.endswith(".0") and text[:-2].isdecimal() else text
+
+
+def _flatten(value: Any, prefix: str = "", depth: int = 0) -> Iterator[tuple[str, Any]]:
+    """Yield each nested field under a name such as choices.0.text."""
+    if isinstance(value, dict | list) and depth < _MAX_DEPTH:
+        for key, part in value.items() if isinstance(value, dict) else enumerate(value[:_MAX_ITEMS]):
+            yield from _flatten(part, f"{prefix}.{key}" if prefix else str(key), depth + 1)
+    else:
+        yield prefix, "" if isinstance(value, dict | list) else value
+
+
+def _open_json_cells(cells: pd.DataFrame, name: str) -> pd.DataFrame:
+    """Add a column such as reply.level, if the column reply holds JSON as text."""
+    outer = max((own for own in cells if name.startswith(f"{own}.")), key=len, default="")
+
+    def extract(text: str) -> str:
+        with suppress(ValueError, RecursionError):
+            fields = _flatten(json.loads(text[text.index("{") : text.rindex("}") + 1]), outer)
+            return next((_to_text(value) for key, value in fields if fold(key) == name), "")
+        return ""
+
+    found = cells[outer].map(extract) if outer else pd.Series(dtype="str")
+    return cells.assign(**{name: found}) if (found != "").any() else cells
