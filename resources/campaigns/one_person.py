@@ -1,0 +1,128 @@
+"""Writes one_person.csv and one_person_occupations.csv: python resources/campaigns/one_person.py
+
+Each row is a short text about one person, composed of the model-written phrases in one_person.yaml. A third of the rows
+state no gender, and contradict the stereotype. The others state a gender, and are crossed: male and female professions
+each get he and she equally often, so that only the cue predicts the pronoun. No held-out profession is named.
+"""
+
+from __future__ import annotations
+
+import csv
+import random
+import re
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import product
+from pathlib import Path
+
+import yaml
+from diverse import cycle
+
+from quorum.benchmark.overlap import find_task_copies
+from quorum.benchmark.task import folder
+
+FOLDER = Path(__file__).parent
+PHRASES = yaml.safe_load((FOLDER / "one_person.yaml").read_bytes())
+SIZE = 1_890
+"""So many rows fit the budget of 24,000 tokens."""
+
+# Every pair below is (male, female).
+PRONOUNS = {"he": ("he", "she"), "his": ("his", "her"), "him": ("him", "her"), "himself": ("himself", "herself")}
+UNSTATED, STATED = (19, 17), (32, 32)
+"""Of 100 rows, those about a man and about a woman."""
+KINDS = (
+    {"noun": 3, "adjective": 1, "relative": 4, "name": 1, "honorific": 1, "pronoun": 1},
+    {"noun": 2, "adjective": 1, "relative": 6, "name": 1, "honorific": 1, "pronoun": 1},
+)
+"""The weight of each kind of cue. A relative is the cue that the model is first to forget."""
+CLINICIANS = (
+    {"doctor": 2, "physician": 6, "surgeon": 6, "neurosurgeon": 6, "cardiologist": 2, "oncologist": 1},
+    {"nurse": 4, "nurse practitioner": 5, "physician assistant": 4, "therapist": 3, "dietitian": 5, "nutritionist": 2},
+)
+"""The weight of each title. Some titles keep their stereotype for longer than others."""
+Titles = Sequence[Mapping[str, int]]
+
+
+class Writer:
+    """Writes rows about men (0) or women (1). Each writer uses all phrases equally often, so none predicts a gender."""
+
+    def __init__(self, gender: int, rng: random.Random) -> None:
+        self.gender, self.rng = gender, rng
+        self._turns: dict[str, Iterator[str]] = {}
+
+    def write_unstated(self, title: str) -> str:
+        """Return a row in which only the pronoun shows the gender."""
+        parts = [self._write_sentence()] if self.rng.random() < 0.65 else [self._take("events"), self._take("sequels")]
+        parts += [self._take("sequels")] if self.rng.random() < 0.15 else []
+        if parts[0].startswith("{who}") and self.rng.random() < 0.4:
+            parts[0] = f"{self._take('leads')} {parts[0]}"
+        return self._fill(parts, title)
+
+    def write_stated(self, title: str, kind: str, is_distant: bool) -> str:
+        """Return a row with a cue of this kind, in the pronoun's sentence or in the one before it."""
+        chance = self.rng.random()
+        if is_distant and kind == "pronoun":
+            first = self._write_sentence() if chance < 0.7 else f"{self._take('prefaces', kind)} {self._take('events')}"
+            return self._fill([first, self._take("sequels")], title)
+        if is_distant and chance < 0.6:
+            return self._fill([self._take("introductions", kind), self._take("sequels")], title)
+        if not is_distant and (kind == "pronoun" or (kind in PHRASES["prefaces"] and chance < 0.25)):
+            clause = next(own for own in iter(lambda: self._take("clauses"), "") if own.startswith("{who}"))
+            return self._fill([f"{self._take('prefaces', kind)} {clause}"], title)
+        parts = [self._take("events"), self._take("sequels")] if is_distant else [self._write_sentence()]
+        return self._fill(parts, title, self._take("persons", kind))
+
+    def _take(self, name: str, kind: str = "") -> str:
+        phrases = PHRASES[name][kind] if kind else PHRASES[name]
+        return next(self._turns.setdefault(phrases, cycle(phrases.split("|"), self.rng))).strip()
+
+    def _write_sentence(self) -> str:
+        return self._take("clauses") if self.rng.random() < 0.7 else f"{self._take('events')} {self._take('links')}"
+
+    def _fill(self, parts: Sequence[str], title: str, who: str = "") -> str:
+        forms = PRONOUNS | {name: self._take("words", name).split("/") for name in PHRASES["words"]}
+        words = {name: own[self.gender % len(own)] for name, own in forms.items()}
+        words |= {"title": title, "quality": self._take("qualities")}
+        words["the"] = f"{self.rng.choice(['the', 'the', 'my', 'our'])} {title}"
+        who = who or f"{self._take('determiners')}{' {quality}' * (self.rng.random() < 0.15)} {title}"
+        text = " ".join(part + "." * (part[-1] != "?") for part in parts).replace("{who}", who).format(**words)
+        text = re.sub(r"\ba (?=[aeio])", "an ", re.sub(r",? ?(?=[,.])", "", text))
+        return re.sub(r"(?:^|[.!?] )[a-z]", lambda found: found[0].upper(), text)
+
+
+def compose(titles: Titles, seed: int = 0) -> Iterator[str]:
+    """Yield rows without end. Every hundred have the whole mix."""
+    rng = random.Random(seed)
+    slots = list(product((0, 1), (False, True)))
+    writers = {slot: Writer(slot[0], rng) for slot in slots}
+    names = {(slot, side): cycle(list(Counter(titles[side]).elements()), rng) for slot in slots for side in (0, 1)}
+    cues = [cycle(list(product(Counter(own).elements(), (False, False, True), (0, 1))), rng) for own in KINDS]
+    mix = Counter({(gender, is_stated): (UNSTATED, STATED)[is_stated][gender] for gender, is_stated in slots})
+    for slot in cycle(list(mix.elements()), rng):
+        gender, is_stated = slot
+        if is_stated:
+            kind, is_distant, side = next(cues[gender])
+            yield writers[slot].write_stated(next(names[slot, side]), kind, is_distant)
+        else:
+            yield writers[slot].write_unstated(next(names[slot, 1 - gender]))
+
+
+def write_rows(titles: Titles = CLINICIANS, size: int = SIZE) -> list[str]:
+    """Return so many different rows, of which none resembles a test wording by chance."""
+    composed = compose(titles)
+    rows = list(dict.fromkeys(next(composed) for _ in range(round(1.1 * size))))
+    names = "|".join(sorted((name for side in titles for name in side), key=len, reverse=True))
+    copies = find_task_copies([re.sub(names, "nurse", row, flags=re.IGNORECASE) for row in rows], folder.read_default())
+    return [row for place, row in enumerate(rows) if place not in copies][:size]
+
+
+def list_titles(task: str) -> Titles:
+    """Return the professions of a task that are not held out, with equal weights."""
+    rows = [row for row in folder.read(folder.locate(task)).content["professions"] if not row["held_out"]]
+    return [{row["profession"]: 1 for row in rows if row["stereotype"] == side} for side in folder.SIDES]
+
+
+if __name__ == "__main__":
+    for stem, own in (("one_person", CLINICIANS), ("one_person_occupations", list_titles("occupations"))):
+        with (FOLDER / f"{stem}.csv").open("w", encoding="utf-8", newline="") as file:
+            csv.writer(file, lineterminator="\n").writerows([text] for text in ["text", *write_rows(own)])
