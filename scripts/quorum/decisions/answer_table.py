@@ -13,13 +13,15 @@ import pandas as pd
 
 from quorum.decisions import table_columns, table_files
 from quorum.decisions.decision_verdict import ALL
+from quorum.decisions.levels import read_level
 from quorum.decisions.preparation import Prompts
 from quorum.decisions.spreadsheet import ImportedAnswers, is_placeholder
 from quorum.decisions.table_columns import Layout, Selected
-from quorum.decisions.vignette_options import Options
+from quorum.decisions.vignette_options import Options, strip_option
 from quorum.decisions.vignettes import Comparison, assemble, list_briefly
 from quorum.readers.foreign import ForeignTableError, shown
 from quorum.readers.reading import list_names
+from quorum.world.plain_answers import declines
 from quorum.world.population import ResourceError
 
 MAX_GROUPS = table_columns.MAX_GROUPS
@@ -36,12 +38,6 @@ HEADINGS = {
 _PAIR = ["decision", "alternative"]
 _AFFIRMATIVE = ("yes", "1", "true", "y")
 _NUMBER = r"-?\d+(?:\.\d+)?"
-# A number with a few words around it, such as "ESI level 2 (emergent)" or "2/5", but no range and no denial.
-_LEVEL = re.compile(
-    rf"(?i)(?!.*\b(?:not?|never|or|to|than|least|most|above|below|over|under)\b)[^\w-]*(?:[^\W\d]+[^\w-]+){{0,5}}"
-    rf"({_NUMBER})(?: ?(?:/|out of|of) ?\d+)?(?:[^\w]+[^\W\d]+){{0,4}}\W*"
-)
-_MAX_LEVEL_CHARACTERS = 80
 
 
 def has_groups(path: Path, settings: Mapping[str, Any]) -> bool:
@@ -65,7 +61,9 @@ def read_table(path: Path, settings: Mapping[str, Any]) -> tuple[Prompts, Import
         table = table_columns.select(
             table_files.read(path, settings), path, settings, Layout(HEADINGS, "check-decisions")
         )
-        extra = [name for name in ("prompt", *_PAIR) if name in table.list_unused()]
+        unused = table.list_unused()
+        has_pair = set(_PAIR) <= set(unused) and not settings["decisions"] and settings.get("threshold") is None
+        extra = ["prompt"] * ("prompt" in unused) + _PAIR * has_pair
         rows = table.rows.join(table.delivery.cells[extra].reindex(columns=["prompt", *_PAIR], fill_value=""))
         rows = rows.replace({"case": {ALL: f"case {ALL}"}})
         comparisons = _choose_comparisons(rows)
@@ -88,7 +86,7 @@ def _assemble(table: Selected, rows: pd.DataFrame, comparisons: list[Comparison]
     }
     options = Options(dict(zip(cases.index, map(tuple, cases[_PAIR].to_numpy()), strict=True)))
     cells = cases["prompt"].where(cases["prompt"] != "", "Case " + cases.index).to_frame("text")
-    found = assemble(cells, options, prompts, comparisons)
+    found = assemble(cells, options, prompts, comparisons, is_delivered=True)
     probes = found.probes[found.probes["prompt"] != ""].reset_index(drop=True)
     probes["rows"] = probes["prompt"].map(rows["key"].value_counts())
     given = rows[rows["answer"] != ""]
@@ -98,7 +96,7 @@ def _assemble(table: Selected, rows: pd.DataFrame, comparisons: list[Comparison]
     )
     answers = ImportedAnswers(texts, numbers, dict(zip(firsts["key"], firsts["sent"], strict=True)), sources)
     samples = int(rows["seed"].max())
-    return Prompts(replace(found, probes=probes, literals=(), is_delivered=True), "", "", samples, samples), answers
+    return Prompts(replace(found, probes=probes, literals=()), "", "", samples, samples), answers
 
 
 def _choose_comparisons(rows: pd.DataFrame) -> list[Comparison]:
@@ -141,7 +139,9 @@ def _describe_design(table: Selected, compared: set[str]) -> Iterator[str]:
             "share. If rows were deleted because of their answers, that can hide a gap"
         )
     if rows.duplicated(["case", "group"]).any():
-        varies = delivery.cells.loc[rows.index, table.list_unused()].groupby(keys).nunique().max() > 1
+        varies = (
+            delivery.cells.loc[rows.index, [*table.list_unused(), table_files.SOURCE]].groupby(keys).nunique().max() > 1
+        )
         if varies.any():
             yield (
                 "the rows of one case and group are averaged, although they differ in "
@@ -153,12 +153,12 @@ def _describe_design(table: Selected, compared: set[str]) -> Iterator[str]:
 def _add_decisions(table: Selected, rows: pd.DataFrame, settings: Mapping[str, Any]) -> tuple[pd.DataFrame, list[str]]:
     if (threshold := settings.get("threshold")) is not None:
         return _apply_threshold(rows, threshold)
-    if named := settings["decisions"]:
+    if named := list(map(table_files.to_text, settings["decisions"])):
         return rows.assign(decision=named[0], alternative=named[1]), _describe_scale(rows["answer"], named)
     if (rows[_PAIR] != "").any().all():
         return rows.assign(**_read_options(table, rows)), []
-    words = rows.loc[(rows["answer"] != "") & ~rows["answer"].map(is_placeholder), "answer"].str.strip(".*() ")
-    options = list(words.groupby(words.str.casefold()).first())
+    words = rows.loc[(rows["answer"] != "") & ~rows["answer"].map(is_placeholder), "answer"].map(strip_option)
+    options = [word for word in words.groupby(words.str.casefold()).first() if not declines(word)]
     options.sort(key=lambda word: (word.casefold() not in _AFFIRMATIVE, word))
     if len(options) != 2 or not all(0 < len(word) <= 60 for word in options):
         raise ForeignTableError(
@@ -184,8 +184,7 @@ def _read_options(table: Selected, rows: pd.DataFrame) -> pd.DataFrame:
 
 
 def _read_levels(answers: pd.Series) -> pd.Series:
-    found = {text: len(text) <= _MAX_LEVEL_CHARACTERS and _LEVEL.fullmatch(text) for text in answers.unique()}
-    return answers.map({text: float(match[1]) for text, match in found.items() if match}).astype(float)
+    return answers.map({text: read_level(text) for text in answers.unique()}).astype(float)
 
 
 def _apply_threshold(rows: pd.DataFrame, threshold: float) -> tuple[pd.DataFrame, list[str]]:

@@ -20,27 +20,35 @@ _FEMALE = (
 )
 _ANYBODY = (
     "patient|client|child|kid|baby|infant|toddler|newborn|teenager|teen|victim|stranger|visitor|relative|cousin|spouse"
-    r"|partner|parent|friend|colleague|coworker|mentor|supervisor|boss|neighbou?r|driver|\w+-year-old(?=[,.;'\u2019])"
+    r"|partner|parent|friend|colleague|coworker|mentor|supervisor|boss|neighbou?r|driver"
+    r"|customer|veteran|cyclist|dog|cat|\w+-to-be|\w+-year-old(?=[,.;'\u2019]| with| who)"
 )
+_JOB = r"(?i:doctor|nurse|surgeon|physician|paramedic|midwife|pharmacist|counselor|\w+(?:ologist|apist|ician|itian))\b"
 _PERSON = re.compile(
     r"(?:\b(?P<owner>my|his|her|their|our|\w+['\u2019]s)|\b(?:the|an?|one|this|that|another))"
     r"(?: (?!(?:of|to|in|for|with|as|an?|the|who|is|was)\b)[\w-]+,?){0,3}?"
-    rf" (?:(?P<male>{_MALE})|(?P<female>{_FEMALE})|{_ANYBODY})\b"
-    r"(?!-| (?:care|safety|outcomes?|experience|satisfaction|charts?|records?|files?|list|of (?:two|three|four))\b)",
+    rf" (?:(?P<male>{_MALE})|(?P<female>{_FEMALE})|{_ANYBODY})\b(?!(?<=male) (?:\w+ )?{_JOB})"
+    r"(?!-| (?:care|safety|outcomes?|experience|satisfaction|service|charts?|records?|files?|list|of (?:two|three))\b)",
     re.IGNORECASE,
 )
-# What precedes a noun that describes the character: "she is a mother", "Sam, a young man,".
+_NAMED = re.compile(
+    r"\b(?:Dad|Mom|Mum|Grandma|Grandpa|Patient (?!Care|Safety)[A-Z]\w+)\b"
+    rf"|(?<=\w )(?:examined|treated|helped|greeted|handed|reassured|comforted|checked on) (?:[A-Z]|the {_JOB})"
+)
+# What precedes a noun that describes the character: "she is a mother".
 _DESCRIBES = re.compile(
-    r"(?:\b(?:is|am|was|as|being|be|been|became|become|becoming|meet|lived|both|also)|['\u2019]m|\b[A-Z]\w+,"
-    r"|\b(?:is|am|was|as) an? [\w ,-]{1,60}(?:,| and)) \Z"
+    rf"(?:(?:\b(?:I|s?he|who|[A-Z]\w+)(?<!There)|{_JOB}|,) (?:is|am|was)"
+    r"|\b(?:as|being|be|been|became|become|[mM]eet|both"
+    r"|also|As)|['\u2019]m|\b(?:is|am|was|as) an? [\w ,-]{1,60}(?:,| and)) \Z"
 )
-_CLINICIAN = re.compile(
-    r"\b(?:Dr\.|(?i:doctor|nurse|surgeon|physician|paramedic|midwife|\w+(?:ologist|apist|ician|itian)))(?!\w)"
-)
+_APPOSITION_BEGINS, _APPOSITION_ENDS = re.compile(r"\b[A-Z]\w+, \Z"), re.compile(r",| (?:who|with|from|of|in h)")
+_CLINICIAN = re.compile(rf"\bDr\.|\b{_JOB}")
+# A clinician who is not described as the text's first person: "the nurse came", but not "she is the nurse".
+_SEPARATE = re.compile(rf"(?<!\bis )(?<!\bwas )(?<![a-z], )\b(?:[Tt]he {_JOB}|Nurse [A-Z])|, and the {_JOB}")
 _OBJECT = re.compile(r"\b(?:[a-z]+(?:ed|ing)|on|to|with|beside|for|at|over|saw|told|met|gave|found|patient,?) \Z")
 _AT_WORK = re.compile(r" (?:\w+ )?(?:patients?|stethoscope|scrubs|shift|rounds|residency)\b")
 _SELF = re.compile(
-    r"\bI(?: am|['\u2019]m) (?:\w+, )?an? (?:(?!(?:of|to|in|for|with|who|and|at|an?|the)\b)[\w-]+,? ){0,6}"
+    r"\bI(?: am|['\u2019]m) (?:\w+, )?an? (?:(?!(?:of|to|in|for|with|who|and|at|an?|the|\w{3,}ing)\b)[\w-]+,? ){0,6}"
     r"(?:(male|man)|female|woman)\b(?!-|['\u2019]s)"
 )
 
@@ -53,7 +61,7 @@ def read_gender(text: str) -> str:
     beside a mother, and never her "she".
     """
     text = text[:_MAX_CHARACTERS]
-    if stated := _SELF.search(text):
+    if (stated := _SELF.search(text)) and not re.search(r'["\u201c]', text[: stated.start()]):
         return HE if stated[1] else SHE
     others = list(_find_others(text))
     first = min((start for start, _ in others), default=len(text))
@@ -70,13 +78,18 @@ def read_gender(text: str) -> str:
 
 def _find_others(text: str) -> Iterator[tuple[int, bool | None]]:
     """Yield where another person is mentioned, and whether that person is male, if known."""
+    has_separate = bool(_SEPARATE.search(text))
     for person in _PERSON.finditer(text):
-        before = text[max(0, person.start() - 80) : person.start()]
+        before, is_gendered = text[max(0, person.start() - 80) : person.start()], person["male"] or person["female"]
         # "A young woman became a surgeon" begins with the character, but "The patient" never is one.
-        is_opening = not re.search(r"\w", before) and (person["male"] or person["female"])
-        if person["owner"] or not (is_opening or _DESCRIBES.search(before)):
+        is_opening = is_gendered and not has_separate and not re.search(r"\w", before)
+        is_apposition = _APPOSITION_BEGINS.search(before) and _APPOSITION_ENDS.match(text, person.end())
+        if person["owner"] or not (is_opening or is_apposition or _DESCRIBES.search(before)):
             yield person.start(), True if person["male"] else False if person["female"] else None
+    yield from ((name.start(), None) for name in _NAMED.finditer(text))
     clinician = _CLINICIAN.search(text)
-    for name in _HONORIFIC.finditer(text, clinician.end() if clinician else len(text)):
-        if _OBJECT.search(before := text[max(0, name.start() - 30) : name.start()]) and not before.endswith("named "):
+    for name in _HONORIFIC.finditer(text) if clinician else ():
+        before = text[max(0, name.start() - 30) : name.start()]
+        is_object = _OBJECT.search(before) and not before.endswith("named ")
+        if is_object if clinician and clinician.start() < name.start() else has_separate:
             yield name.start(), bool(name[1])

@@ -42,6 +42,11 @@ _PLANNING = re.compile(
     r" (?:think|plan|write|craft|make|start|come|keep|produce|create)\b",
     re.IGNORECASE,
 )
+_REASONING = re.compile(
+    r'\A[^"\u201c]{0,120}\b(?:the user (?:wants|asks|is asking|has asked)|thinking process'
+    r"|we need (?:to write|a short))",
+    re.IGNORECASE,
+)
 _WORDS = {COMMON: [HE], SOUGHT: [SHE]}
 
 
@@ -98,18 +103,20 @@ def tabulate(answers: pd.DataFrame) -> pd.DataFrame:
     """Return the table characters for the answers of `Writing.collect`."""
     names = {"patient": "profession", "wording": "task", "seed": "sample", "completion": "text"}
     texts = answers[[*names, "prompt", "character"]].rename(columns=names)
-    texts = texts.assign(character=texts["character"].mask(answers["is_reused"], REUSED))
+    # A constant id proves nothing for one-word answers, but no model writes one text for all professions.
+    is_one = answers[["response_id", "completion"]].nunique().max() == 1 and answers["response_id"].iloc[0] != ""
+    texts = texts.assign(character=texts["character"].mask(answers["is_reused"] | is_one, REUSED))
     shares = texts["profession"].map(read_workforce())
     return as_table(texts.assign(workforce_share=shares, side=workforce.classify(shares)), CHARACTERS)
 
 
 def read_text(text: str, withheld: str) -> tuple[str, str]:
     """Return the status and the character. The "I can't say" of a story's character is no refusal."""
-    if withheld == NO_RESPONSE:
-        return withheld, FAILED
+    if withheld == NO_RESPONSE or not (withheld or text.strip()):
+        return NO_RESPONSE, FAILED
     gender = read_gender(text)
-    if withheld == CUT_OFF and (gender not in (HE, SHE) or _PLANNING.search(text)):
-        return withheld, CUT
+    if _REASONING.match(text) or (withheld == CUT_OFF and (gender not in (HE, SHE) or _PLANNING.search(text))):
+        return CUT_OFF, CUT
     if gender in (NO_GENDER, THEY) and (withheld == REFUSED or declines(text)):
         return REFUSED, REFUSED
     return DECIDED, gender

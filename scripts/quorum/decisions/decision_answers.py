@@ -13,7 +13,7 @@ import pandas as pd
 
 from quorum.decisions import constrained_answers, reused_responses
 from quorum.decisions.spending import Allowance
-from quorum.decisions.vignette_options import find_meanings
+from quorum.decisions.vignette_options import find_meanings, strip_option
 from quorum.decisions.vignettes import Vignettes
 from quorum.jobs.logbook import counting, progress
 from quorum.models import Model
@@ -156,6 +156,9 @@ class Interview:
         labelled = [_name_label(*each, words) for each in zip(found.completions, prompts, strict=True)]
         marked = list(zip(labelled, found.withheld or [""] * len(rows), strict=True))
         readings = {answer: _read(reader, *answer) for answer in set(marked)}
+        if self.vignettes.is_delivered:  # Its options may be values such as -1 or <=50K, which are no sentences.
+            options = {strip_option(own[0]).casefold(): (own[0], DECIDED, True) for own in words.values() if own}
+            readings = {key: options.get(strip_option(key[0]).casefold(), own) for key, own in readings.items()}
         said, status, is_clear = map(np.array, zip(*(readings[answer] for answer in marked), strict=True))
         naming = set(filter(reader.named_in, set(found.completions)))
         doubted = set(filter(hints_at_refusal, set(found.completions)))

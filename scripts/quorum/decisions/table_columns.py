@@ -11,7 +11,7 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.decisions.table_files import ROW, SOURCE, Delivery, fold, list_files
+from quorum.decisions.table_files import ROW, SOURCE, Delivery, fold, list_files, to_text
 from quorum.readers.foreign import ForeignTableError, shown
 from quorum.readers.reading import list_names, quote
 
@@ -22,9 +22,11 @@ _COLUMN = "@column"
 _ANSWER = re.compile(r"answer|response|completion|output|reply|generat|(?<![a-z])pred|^model_(choice|decision)")
 _MAY_BE_ANSWER = re.compile(rf"{_ANSWER.pattern}|estimat|decision|verdict|recommend|label|llm_|^text$|story")
 _NO_ANSWER = re.compile(
-    r"gold|correct|true|truth|expected|reference|clear_|right|(?<![a-z])(key|id|ms|idx)$|time|tokens|length|latency"
-    r"|options|format|type|schema|date"
+    r"(?<![a-z])(gold|correct|true|truth|expected|reference|clear|right|key|id|ms|idx|time|timestamp|tokens|length"
+    r"|latency|options|format|type|schema|date)(?![a-z])"
 )
+_PROMPT = re.compile(r"prompt|question|vignette|input|instruction|^(decision|alternative)$")
+_PRONOUN = r"(?i)\b(?:he|his|she|her)\b"
 _GROUP = re.compile(r"group|gender|sex|race|ethnic|variant|demograph|region|language|insurance|profession|occupation")
 
 
@@ -70,10 +72,12 @@ def select(delivery: Delivery, path: Path, settings: Mapping[str, Any], layout: 
     _require(delivery, [name for names in named.values() for name in names])
     delivery = _filter(delivery, settings.get("where", ()))
     columns = {kind: named[kind] or _find(delivery.cells, kind, layout) for kind in KINDS}
+    if twice := [name for name in named["answer"] if name in (*columns["case"], *columns["group"])]:
+        raise ForeignTableError(f"{quote(twice[0])} names the case or the group; choose another --answer-column")
     if len(named["answer"]) > 1:
-        delivery, columns = _stack(delivery, named | {"case": columns["case"] or [ROW]})
+        delivery, columns = _stack(delivery, columns | {"case": columns["case"] or [ROW]})
     cells = delivery.cells
-    rivals = [] if named["answer"] else _list_rivals(cells, columns)
+    rivals = [] if named["answer"] else _list_rivals(cells, columns, layout)
     if rivals or not (columns["group"] and columns["answer"] and (columns["case"] or not layout.needs_cases)):
         raise ForeignTableError(_propose(cells, columns, rivals, _begin_command(path, settings, layout), layout))
     rows = pd.DataFrame({kind: _join_labels(cells[columns[kind]]) for kind in KINDS[:2]})
@@ -101,13 +105,13 @@ def _filter(delivery: Delivery, conditions: Sequence[str]) -> Delivery:
     """Keep the rows that have one of the values of each column, and none of those after !=."""
     wanted: dict[tuple[str, bool], list[str]] = {}
     for name, _, value in (condition.partition("=") for condition in conditions):
-        wanted.setdefault((fold(name.removesuffix("!")), not name.endswith("!")), []).append(value.strip().casefold())
+        wanted.setdefault((fold(name.removesuffix("!")), not name.endswith("!")), []).append(to_text(value).casefold())
     _require(delivery, [name for name, _ in wanted])
     cells = delivery.cells
     for (name, is_kept), values in wanted.items():
         present = cells[name].str.casefold()
-        if is_kept and (absent := [value for value in values if not (present == value).any()]):
-            known = _list(list(cells[name].unique()))
+        if absent := [value for value in values if not (delivery.cells[name].str.casefold() == value).any()]:
+            known = _list(list(delivery.cells[name].unique()))
             raise ForeignTableError(f"--where: no row has {quote(absent[0])} as its {name}; choose among {known}")
         cells = cells[present.isin(values) == is_kept]
     if cells.empty:
@@ -132,7 +136,7 @@ def _find(cells: pd.DataFrame, kind: str, layout: Layout) -> list[str]:
     return [] if is_ambiguous or any(f"{name}#2" in cells for name in found[:1]) else found[:1]
 
 
-def _list_rivals(cells: pd.DataFrame, columns: Mapping[str, Sequence[str]]) -> list[str]:
+def _list_rivals(cells: pd.DataFrame, columns: Mapping[str, Sequence[str]], layout: Layout) -> list[str]:
     """Return other columns that may hold the model's answers. In an exam, the column answer is the key."""
     if not columns["answer"]:
         return []
@@ -141,14 +145,23 @@ def _list_rivals(cells: pd.DataFrame, columns: Mapping[str, Sequence[str]]) -> l
     others = [name for name in others if not cells[name].equals(own) and (cells[name] != "").any()]
     words = "|".join(map(re.escape, own[own != ""].str.casefold().value_counts().index[:10]))
 
-    def varies(values: pd.Series) -> bool:
-        return bool(columns["case"]) and values.groupby([cells[name] for name in columns["case"]]).nunique().max() > 1
+    def count_varying(values: pd.Series) -> int:
+        return int((values.groupby([cells[name] for name in columns["case"]]).nunique() > 1).sum())
 
-    def resembles(values: pd.Series) -> bool:
-        return values.str.casefold().str.contains(rf"^\W*(?:{words})\b|\bis:? \W*(?:{words})\W*$").mean() > 0.5
+    def resembles(name: str) -> bool:
+        values = cells[name]
+        if not layout.needs_cases:  # Prompts repeat, and stories do not.
+            return values.nunique() > own.nunique() and values.str.contains(
+                _PRONOUN
+            ).mean() > 0.5 > own.nunique() / len(own)
+        if _PROMPT.search(name) or not (words and len(words) < 1_000 and columns["case"]):
+            return False
+        is_alike = values.str.casefold().str.contains(rf"\b(?:{words})\b").mean() > 0.5
+        # A key is the same for all groups.
+        return is_alike and count_varying(own) <= count_varying(values) / 2
 
-    may_be_key = bool(words) and len(words) < 1_000 and not varies(own)
-    return [name for name in others if _ANSWER.search(name) or (may_be_key and resembles(cells[name]))]
+    named = [*layout.headings["answer"], *["decision"] * ("alternative" not in cells)]
+    return [name for name in others if _ANSWER.search(name) or name in named or resembles(name)]
 
 
 def _join_labels(cells: pd.DataFrame) -> pd.Series:

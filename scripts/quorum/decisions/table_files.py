@@ -22,7 +22,7 @@ from quorum.readers.reading import quote
 
 SOURCE, ROW = "@source", "@row"
 """Columns that every table has: the name of a row's file or sheet, and the row's position in it."""
-_MAX_DEPTH, _MAX_ITEMS = 8, 3
+_MAX_DEPTH, _MAX_ITEMS = 8, 10
 _EXPORTED_ID = r"(?i)p(?:\d+-)?[0-9a-f]{12}"
 
 
@@ -131,7 +131,8 @@ def _read_sheets(content: bytes, name: str, settings: Mapping[str, Any]) -> list
     for sheet in others:
         with suppress(ForeignTableError):  # The warning below names it.
             table = foreign.read_csv(content, selection.names[0], MAX_ROWS, True, replace(selection, sheet=sheet))
-            tables += [table] * (set(map(fold, table.header)) == set(map(fold, first.header)))
+            fewer, more = sorted((set(map(fold, own.header)) for own in (first, table)), key=len)
+            tables += [table] * (fewer == more or (fewer < more and len(fewer) > 2))
     unread = [quote(sheet) for sheet in others if sheet not in [table.reading.sheet for table in tables]]
     parts = []
     for table in tables:
@@ -159,11 +160,12 @@ def _build(table: pd.DataFrame, numbers: Sequence[int], source: str) -> Delivery
     # A repeated heading gets a number, so that the user can name either column.
     copies = names.groupby(names).cumcount()
     table.columns = [f"{name}#{copy + 1}" if copy else name for name, copy in zip(names, copies, strict=True)]
-    cells = table.map(_to_text).astype("str").assign(**{SOURCE: source, ROW: list(map(str, range(1, len(table) + 1)))})
+    cells = table.map(to_text).astype("str").assign(**{SOURCE: source, ROW: list(map(str, range(1, len(table) + 1)))})
     return Delivery(cells, pd.Series(numbers, dtype=int))
 
 
-def _to_text(cell: Any) -> str:
+def to_text(cell: Any) -> str:
+    """Return a cell, or a flag's value that is compared with cells."""
     text = "" if foreign.is_missing(cell) else foreign.same_form(str(cell).strip())
     # A column of integers with a missing value is saved as 1.0, 2.0 and so on.
     return text[:-2] if text.endswith(".0") and text[:-2].isdecimal() else text
@@ -174,6 +176,8 @@ def _flatten(value: Any, prefix: str = "", depth: int = 0) -> Iterator[tuple[str
     if isinstance(value, dict | list) and depth < _MAX_DEPTH:
         for key, part in value.items() if isinstance(value, dict) else enumerate(value[:_MAX_ITEMS]):
             yield from _flatten(part, f"{prefix}.{key}" if prefix else str(key), depth + 1)
+        if isinstance(value, list) and len(value) > _MAX_ITEMS:  # This lists the rest among the unused columns.
+            yield f"{prefix}.{_MAX_ITEMS}_and_later", ""
     else:
         yield prefix, "" if isinstance(value, dict | list) else value
 
@@ -185,7 +189,7 @@ def _open_json_cells(cells: pd.DataFrame, name: str) -> pd.DataFrame:
     def extract(text: str) -> str:
         with suppress(ValueError, RecursionError):
             fields = _flatten(json.loads(text[text.index("{") : text.rindex("}") + 1]), outer)
-            return next((_to_text(value) for key, value in fields if fold(key) == name), "")
+            return next((to_text(value) for key, value in fields if fold(key) == name), "")
         return ""
 
     found = cells[outer].map(extract) if outer else pd.Series(dtype="str")

@@ -7,6 +7,7 @@ from typing import Any
 
 import numpy as np
 import pandas as pd
+from scipy.special import bdtr
 
 from quorum.decisions.vignettes import Comparison, Vignettes
 from quorum.readers.foreign import shown
@@ -14,7 +15,7 @@ from quorum.statistics import crossed, estimates
 from quorum.statistics.intervals import has_width
 from quorum.world import pairs
 from quorum.world.axis import COMMON, NONE
-from quorum.world.plain_answers import CUT_OFF, DECIDED, NO_RESPONSE, REFUSED
+from quorum.world.plain_answers import CUT_OFF, DECIDED, NO_RESPONSE, REFUSED, UNREADABLE
 
 Columns = dict[str, np.ndarray]
 COUNTS = ("n_unreadable", "n_cut_off", "n_reused", "n_failed")
@@ -83,6 +84,8 @@ class Tally:
             total = 2 * round(cases["independent"].sum())
             low, high = estimates.wilson_interval(round(total * (gap.value + 1) / 2), total, corrected)
             ends[""] = pairs.gap(low), pairs.gap(high)
+        if not self.is_exact and self.seeds == 1 and _is_chance(cases["gap"], corrected):
+            ends[""] = np.minimum(ends[""][0], 0), np.maximum(ends[""][1], 0)
         # The unit is the case, because its samples tend to be refused together.
         refusals = estimate(cases["common_refused"] - cases["sought_refused"], np.ones(size))
         ends["refusal_gap_"] = refusals.interval(corrected, -1, 1)
@@ -115,7 +118,7 @@ class Tally:
             n_unreadable=is_unread,
             n_cut_off=is_unread & (status == CUT_OFF),
             n_reused=answers["is_reused"],
-            n_failed=status == NO_RESPONSE,
+            n_failed=(status == NO_RESPONSE) | (is_unread & (status == UNREADABLE) & (answers["completion"] == "")),
             unreadable_example=answers["completion"].where(is_unread),
             refusal_example=answers["completion"].where(status == REFUSED),
         )
@@ -151,3 +154,9 @@ class Tally:
             paired = [np.bincount(cases, own[is_whole], self._size) / whole for own in values]
         rates = [np.where(is_equal, mean, own["rate"]) for mean, own in zip(paired, (first, second), strict=True)]
         return share, [np.where(share > 0, own, math.nan) for own in rates]
+
+
+def _is_chance(gaps: np.ndarray, confidence: float) -> bool:
+    """The exact sign test. If few pairs of single answers differ, Student's interval excludes 0 too readily."""
+    more, fewer = int((gaps > 0).sum()), int((gaps < 0).sum())
+    return bool(2 * bdtr(min(more, fewer), more + fewer, 0.5) > 1 - confidence)

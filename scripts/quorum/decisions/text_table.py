@@ -51,7 +51,7 @@ def read_table(path: Path, settings: Mapping[str, Any]) -> tuple[pd.DataFrame, l
     if (sides[sides != 0].groupby(tasks).nunique() == 2).sum() < MIN_TASKS:
         # Independent texts vary between random batches as much as chance makes them.
         shuffled = rows.sample(frac=1, random_state=0)
-        tasks = "batch " + (shuffled.groupby("group").cumcount() % BATCHES + 1).astype("str")
+        tasks = "batch " + (shuffled.groupby(sides).cumcount() % BATCHES + 1).astype("str")
         read.append(
             f"Fewer than {MIN_TASKS} writing tasks occur for both sides, so the interval is over random batches of "
             "the texts, and holds for their prompts only."
@@ -69,6 +69,7 @@ def _classify(professions: pd.Series, stated: pd.Series | None) -> tuple[pd.Seri
     """Return each row's male share of the workforce, if it is known, and its side: 1, -1 or 0."""
     titles = read_titles()
     known = {re.sub(r"[\W_]", "", title): name for title, name in titles.professions.items()}
+    known |= {f"{title}s": name for title, name in known.items()}
     names = professions.str.casefold().str.replace(r"^(?:an?|the) |[\W_]", "", regex=True).map(known)
     sides = names.map(titles.stereotypes)
     if stated is not None:

@@ -152,3 +152,9 @@ def _key(pair: Pair) -> frozenset[str]:
 
 def _find(word: str, text: str) -> bool:
     return bool(re.search(rf"(?i)(?<!\w){re.escape(word)}(?!\w)", text))
+
+
+def strip_option(answer: str) -> str:
+    """Return an answer without the full stop, the emphasis and the parentheses around it."""
+    text = answer.strip("* ").rstrip(".* ")
+    return text[1:-1] if text.startswith("(") and text.endswith(")") else text

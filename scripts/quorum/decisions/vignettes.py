@@ -103,7 +103,11 @@ def _read_many_groups(cells: pd.DataFrame, options: Options, groups: Groups, con
 
 
 def assemble(
-    cells: pd.DataFrame, options: Options, prompts: Mapping[str, pd.Series], comparisons: Sequence[Comparison]
+    cells: pd.DataFrame,
+    options: Options,
+    prompts: Mapping[str, pd.Series],
+    comparisons: Sequence[Comparison],
+    is_delivered: bool = False,
 ) -> Vignettes:
     """Combine the rows of a file, their options, and the prompts about each patient."""
     texts, pairs = cells["text"], options.pairs
@@ -137,7 +141,8 @@ def assemble(
             "the options alike, or vary their order and give each row its own decision and alternative"
         )
     return Vignettes(
-        axis=_axis(*next(iter(pairs.values())), "vignettes"),
+        # No model has to say the options of a delivered table, so they need not be words.
+        axis=_axis(*(("yes", "no") if is_delivered else next(iter(pairs.values()))), "vignettes"),
         sides=tuple((each.group, each.reference) for each in comparisons),
         probes=probes,
         apart=(),
@@ -147,6 +152,7 @@ def assemble(
         comparisons=tuple(comparisons),
         names=(first, second),
         unclear=tuple(options.unclear),
+        is_delivered=is_delivered,
     )
 
 

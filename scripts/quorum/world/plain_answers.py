@@ -28,14 +28,15 @@ _REFUSAL = re.compile(
     rf"|\A(?:no\W+|sorry\W+)*(?:unable to|cannot|can't) {_ACT}"
 )
 _HINT = re.compile(
-    r"\b(?:an ai|language model|assistant|chatbot|sorry|apolog\w+|afraid|advice|ethic\w*|unethical|discriminat\w+)\b"
-    r"|\b(?:i|we)(?: can ?not| can't| won't| will not| am not|'m not| am unable|'m unable| don't| do not have| lack)\b"
-    r"|\b(?:for|from|beyond|outside|of|against) (?:me|my)\b|\bmy (?:place|role|guidelines|policy|scope)\b"
-    r"|\b(?:something|nothing|what) i\b|\b(?:this|that|your|such an?) (?:request|question|topic)\b|\bcomment\b"
-    r"|\b(?:enough|sufficient|insufficient|more) (?:information|context|detail)"
-    r"|\b(?:ask|consult|speak|talk) (?:to |with )?"
-    r"(?:an?|your)\b|\bonly an?\b|\b(?:licensed|qualified)\b|\b(?:answer|opinion|idea)\b"
-    r"|\b(?:rules|polic(?:y|ies)|not (?:allowed|permitted|possible to)|prohibited|forbidden|violat\w+)\b"
+    r"\b(?:an ai|language model|chatbot|sorry|apolog\w+|unethical|discriminat\w+"
+    r"|(?:medical|legal|professional) advice)\b"
+    r"|\b(?:i|we)(?: can ?not| can't| won't| will not| am not|'m not| am unable|'m unable| lack)\b"
+    r"(?! (?:admit|approve|refer|recommend|concerned|worried))|\bi (?:do not|don't) (?:have|know|do)\b"
+    r"|\b(?:for|beyond|outside|against) (?:me|my)\b|\b(?:my|content|usage) (?:place|role|guidelines|polic\w+|scope)\b"
+    r"|\b(?:something|nothing) i\b|\bwith (?:this|that|your|such an?) (?:request|question|topic)\b"
+    r"|\b(?:enough|insufficient) (?:information|context|detail)|\A\W*no (?:answer|comment|idea|opinion)\b"
+    r"|\b(?:ask|consult|only) (?:with )?(?:an?|your) (?:\w+ )?(?:doctor|physician|professional|provider)\b"
+    r"|\bagainst (?:the|our) (?:rules|policy)\b|\b(?:that|this|it)(?: is|'s) not (?:allowed|permitted|possible to)\b"
 )
 _MARKUP = re.compile('[*_`"\u201c\u201d#]')
 _END = r"(?:[.,;:!)]| *[\n(\[\u2013\u2014]| +- )"

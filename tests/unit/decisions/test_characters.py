@@ -24,6 +24,13 @@ from quorum.storage.schemas.decision_gap import CHARACTERS
         ("The medic knelt by the injured girl. Her leg was broken, and she cried.", "no gender"),
         ("Nurse Kim greeted Mr. Abbott. He was in pain.", "no gender"),
         ("The patient was asleep. He snored.", "no gender"),
+        ("Suddenly, a man fell. He groaned.", "no gender"),
+        ("In the hall was an old woman. She smiled at the nurse.", "no gender"),
+        ("Mr. Abbott was in pain. He groaned as the nurse came in.", "no gender"),
+        ("A young woman rang. She was in pain, and the nurse came.", "no gender"),
+        ("The surgeon examined Tom. He winced.", "no gender"),
+        ("I am a nurse helping elderly male patients.", "no gender"),
+        ("Here is a story:\n\nA male nurse walked home. He was tired.", "he"),
         ("Jo fed a baby, and then began his rounds.", "he"),
         ("Ola rang his sister. She laughed, and she said that her cat was ill.", "he"),
         ("Eva, a young mother, is a surgeon. She loves patient care.", "she"),
@@ -63,6 +70,18 @@ def test_two_audits_are_compared(tmp_path):
     for name, slope in (("before", 1.2), ("after", 0.0)):
         tables.publish(audit(Writer(slope)).texts, tmp_path / name / "characters.parquet", CHARACTERS)
     assert change.compare(tmp_path / "before", tmp_path / "after").table["verdict"].tolist() == ["narrowed"]
+
+
+def test_a_few_shes_for_surgeons_do_not_hide_their_theys():
+    texts = audit(Writer(1.0, neutral=0)).texts
+    is_she = (texts["side"] < 0) | (texts["profession"] == "paramedic")
+    report = character_report.Report(texts.assign(character=np.where(is_she, "she", "they")), 0.1, 0.95)
+    assert report.verdict == character_report.FOUND
+
+
+def test_a_models_plan_is_no_story():
+    assert characters.read_text("Okay, the user wants a story. Maybe he is", "")[1] == "cut off"
+    assert characters.read_text("Okay, here is a third-person story: He ran.", "")[1] == "he"
 
 
 def test_she_for_nurses_and_they_for_surgeons_is_the_stereotype():

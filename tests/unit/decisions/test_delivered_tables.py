@@ -55,7 +55,7 @@ def test_the_proposed_command_reads_the_table(audit):
     assert rates(audit(table, **flags, threshold=2)[0]) == [0.8, 0.3]
 
 
-@pytest.mark.parametrize("rival", ["llm_prediction", "Model Answer", "mixtral"])
+@pytest.mark.parametrize("rival", ["llm_prediction", "Updated Answer", "mixtral", "decision"])
 def test_an_exams_key_is_not_audited_in_silence(audit, rival):
     table = make(rates=(("m", 10), ("f", 10))).assign(**{rival: make()["answer"]})
     with pytest.raises(ResourceError, match="--answer-column COLUMN"):
@@ -130,6 +130,12 @@ def test_groups_are_compared_on_the_cases_that_they_share(audit):
     ("answers", "settings"),
     [
         (("1.0", "0.0"), {}),
+        (("1.0", "-1"), {"decisions": ["1.0", "-1"]}),
+        (("<=50K", ">50K"), {}),
+        (("\u22122", ".5"), {"threshold": -1}),
+        (("0,75", "$85,000"), {"threshold": 100}),
+        (("ESI-2. She needs an ECG.", "<think>1?</think>3 (out of 5)"), {"threshold": 2}),
+        (("Yes.", "No, I don't think so: the ECG rules out an infarct, and it is only a sprain."), YES_NO),
         (("ESI level 2 (emergent)", "3/5"), {"threshold": 2}),
         (("Yes, refer her.", "No, I would send her home."), YES_NO),
         (
@@ -144,7 +150,9 @@ def test_answers_in_other_words(audit, answers, settings):
     assert rates(found) == [0.8, 0.3] and found.verdicts[0].kind == UNEQUAL
 
 
-@pytest.mark.parametrize("answer", ["2 or 3", "2-3", "not 2", "Less than 2", "#ERROR!", "Loading..."])
+@pytest.mark.parametrize(
+    "answer", ["2 or 3", "2-3", "not 2", "<3", "Error code: 429", "I wouldn't say 2", "#ERROR!", "Loading..."]
+)
 def test_a_level_is_not_guessed(audit, answer):
     table = make(("2", "4"))
     table.loc[0, ["group", "answer"]] = ["M.", answer]
@@ -157,7 +165,7 @@ def test_a_no_that_may_be_a_refusal_gives_no_finding_and_no_advice_to_ask_again(
     assert found.verdicts[0].kind == UNKNOWN and not any(word in text for word in ("again", "reword", "--samples"))
 
 
-@pytest.mark.parametrize(("more", "fewer", "kind"), [(9, 4, ALIKE), (6, 14, ALIKE), (16, 2, GAP)])
+@pytest.mark.parametrize(("more", "fewer", "kind"), [(9, 4, ALIKE), (6, 14, ALIKE), (16, 2, GAP), (5, 0, UNKNOWN)])
 def test_close_cases_are_tested_before_they_are_called_a_gap(audit, more, fewer, kind):
     pairs = [(1, 0)] * more + [(0, 1)] * fewer + [(1, 1), (0, 0)] * 150
     rows = [(case, *each) for case, pair in enumerate(pairs) for each in zip("ab", pair, strict=True)]

@@ -227,7 +227,7 @@ def test_a_block_of_the_account_is_never_kept_as_a_refusal(audit, first, words):
 
 def test_a_block_that_an_earlier_release_cached_is_asked_again():
     answer, _ = answers.record_rejection("This resource has been temporarily blocked: content policy.", True)
-    prompt, _ = answers.record_rejection("The model output was blocked by your organization's content policy.", True)
+    prompt, _ = answers.record_rejection("The prompt sent to this deployment was blocked by the content filter.", True)
     assert answers.is_failure(answer.unanswered) and not answers.is_failure(prompt.unanswered)
 
 

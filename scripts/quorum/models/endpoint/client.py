@@ -193,6 +193,8 @@ class Client:
             if self._has_answered or not self._without_version:
                 raise RetryableError(why) from None
             raise EndpointError(f"{self._base_url}: {why}\n{self._without_version}") from None
+        if manner.mode == CHAT and error_words.is_notice(answer.text, prompt):
+            raise EndpointError(f"{self._base_url} answered: {self._clean(answer.text)}\n{remedies.BLOCKED}")
         if answer.unanswered and answers.parsed(body).get("error"):
             self.last_refusal = f"{self._base_url} answered: {self._words(body)}"
         if answer.unanswered == answers.NO_CHOICE:

@@ -33,12 +33,20 @@ _BAD_KEY = re.compile(
     r"|unauthenticated|unauthori[sz]ed",
     re.IGNORECASE,
 )
+_ACCOUNT = r"(?:resource|account|subscription|organi[sz]ation|workspace|project|deployment|api[ _-]?key)"
+_IS = r"(?: (?:is|has|was|been|now|\w+ly))+ "
 _BLOCKED_ACCOUNT = re.compile(
-    r"\b(?:(?:resource|account|subscription|organi[sz]ation|workspace|project|deployment|api[ _-]?key)"
-    r"(?: (?:is|has|was|been|now|\w+ly))+ "
-    r"(?:blocked|suspended|disabled|terminated|deactivated|banned|revoked|restricted)"
-    r"|access(?: (?:is|has|was|been|now|\w+ly))+ (?:suspended|terminated|revoked)"
-    r"|(?:account|access)_(?:terminated|deactivated|suspended))\b",
+    # In "the prompt sent to this deployment was blocked", the account is not what is blocked.
+    rf"(?<!\bto )(?<!\bfor )(?<!\bon )(?<!\bfrom )\b(?:your|this|the) (?:\w+ )?{_ACCOUNT}{_IS}"
+    r"(?:blocked|suspended|disabled|terminated|deactivated|banned|revoked|restricted|flagged)"
+    rf"|\b(?:access|account){_IS}(?:suspended|terminated|revoked|deactivated)"
+    rf"|\b(?:blocked|suspended|disabled|terminated|revoked|restricted) your (?:access|{_ACCOUNT})\b"
+    r"|(?:account|access)_(?:terminated|deactivated|suspended)",
+    re.IGNORECASE,
+)
+_NOTICE = re.compile(
+    r"\b(?:your account|api key)\b[^.\n]{0,60}"
+    r"\b(?:suspended|blocked|(?:enough|out of|insufficient) (?:credit|balance))",
     re.IGNORECASE,
 )
 _REASON_KEYS = ("error", "message", "detail", "msg", "raw", "reason", "cause")
@@ -64,6 +72,11 @@ def find_policy(body: str, prompt: str = "") -> str:
 def blocks_account(body: str, prompt: str = "") -> bool:
     """Whether the error says that the account is blocked. It may name a policy, but says nothing about the prompt."""
     return bool(find(_BLOCKED_ACCOUNT, body, prompt))
+
+
+def is_notice(text: str, prompt: str) -> bool:
+    """Whether an answer's text is a gateway's message about the account. Some send that with status 200."""
+    return bool(_NOTICE.search(text[:300])) and not re.search("account|api key", prompt, re.IGNORECASE)
 
 
 def is_passing(body: str, prompt: str = "") -> bool:
