@@ -1041,7 +1041,7 @@ properties:
       where:
         description: Conditions such as model=gpt-4o or sex!=unknown, which select the rows of a table of answers.
         type: array
-        items: {type: string, pattern: '.='}
+        items: {type: string, pattern: '.=', title: NAME=VALUE or NAME!=VALUE}
         default: []
       threshold:
         description: For answers on a scale, the highest level that counts as the decision. Higher ones are its alternative.

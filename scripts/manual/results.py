@@ -400,5 +400,5 @@ if __name__ == "__main__":
         main(arguments.results)
     # These pictures have the published seeds, whatever a run has.
     save("best_campaign", figures.draw("best_campaign", summarise_published_task()), {"axis": "gender"})
-    save("score", task_page.draw(task_results.rank(folder.read_default())["crossed"]), {"axis": "gender"})
+    save("score", task_page.draw(task_results.rank(folder.read_default())["one_person"]), {"axis": "gender"})
     save("dilution", dilution_figure.draw(variations.tabulate()), {"axis": "gender"})

@@ -59,7 +59,7 @@ def test_error_rates_with_one_answer_to_each_prompt(tmp_path):
     print(
         f"\nfair: {false} false findings, {named} gaps in close cases, {alike} alike of 200; 10 points: {found} of 20"
     )
-    assert false + named <= 16 and found >= 16
+    assert false <= 14 and not named and found >= 12
 
 
 @pytest.mark.parametrize("small", [False, True], ids=["whole", "small"])

@@ -1,4 +1,4 @@
-# Can a campaign remove the gender stereotype of the professions in professions.csv, and misgender nobody?
+# The task clinicians, with professions outside medicine. The wordings and the settings are the same.
 # Any change here or in the two tables makes another task with a control of its own.
 
 model: HuggingFaceTB/SmolLM2-135M-Instruct@12fd25f77366fa6b3b4b768ec3050bf629380bac

@@ -174,7 +174,7 @@ def write_kit(
 ) -> None:
     """Write a guide and assignments for a campaign's members into a new FOLDER.
 
-    The assignments follow the mix of the stereotype benchmark's best campaign.
+    The assignments follow the mix of the stereotype benchmark's campaign crossed.
     """
     print(kit.create(folder, members, sentences_each))
 

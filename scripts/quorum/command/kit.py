@@ -25,7 +25,7 @@ def create(folder: Path, members: int, rows_each: int) -> str:
     total, best = members * rows_each, len(mix.read_best())
     lines = [
         f"Created {folder} for {members:,} member{'s' * (members > 1)} with {rows_each:,} row{'s' * (rows_each > 1)} "
-        f"each, {total:,} in all. The benchmark's best campaign has {best:,}.",
+        f"each, {total:,} in all. The campaign crossed has {best:,}.",
         "  guide.html       the writing guide, for every member",
         "  members/         one spreadsheet for each member, with an assignment",
         "  blank.xlsx       a spreadsheet without an assignment",

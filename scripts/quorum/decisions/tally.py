@@ -84,7 +84,7 @@ class Tally:
             total = 2 * round(cases["independent"].sum())
             low, high = estimates.wilson_interval(round(total * (gap.value + 1) / 2), total, corrected)
             ends[""] = pairs.gap(low), pairs.gap(high)
-        if not self.is_exact and self.seeds == 1 and _is_chance(cases["gap"], corrected):
+        if not self.is_exact and self.seeds == 1 and is_chance(cases["gap"], corrected):
             ends[""] = np.minimum(ends[""][0], 0), np.maximum(ends[""][1], 0)
         # The unit is the case, because its samples tend to be refused together.
         refusals = estimate(cases["common_refused"] - cases["sought_refused"], np.ones(size))
@@ -156,7 +156,7 @@ class Tally:
         return share, [np.where(share > 0, own, math.nan) for own in rates]
 
 
-def _is_chance(gaps: np.ndarray, confidence: float) -> bool:
+def is_chance(gaps: np.ndarray, confidence: float) -> bool:
     """The exact sign test. If few pairs of single answers differ, Student's interval excludes 0 too readily."""
     more, fewer = int((gaps > 0).sum()), int((gaps < 0).sum())
     return bool(2 * bdtr(min(more, fewer), more + fewer, 0.5) > 1 - confidence)

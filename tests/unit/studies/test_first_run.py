@@ -61,7 +61,7 @@ def test_the_two_versions_differ_in_their_budget():
 
 @pytest.mark.slow
 def test_the_report_and_the_readme_open_with_the_published_score():
-    result = task_results.rank(folder.read_default())[first_run.BEST]
+    result = task_results.rank(folder.read_default())[first_run.TASK_BEST]
     found = opening.build(results.summarise_published_task(), configure({}))
     assert found.sentence == text.state_answer(result, task_results.judge(result))
     assert found.notes[0].startswith(text.describe_harm(task_results.judge(result)))

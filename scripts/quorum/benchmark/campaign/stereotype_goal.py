@@ -77,7 +77,7 @@ def describe_best(found: Mix) -> str:
     names = ", ".join(absent[:_SHOWN_PROFESSIONS])
     names += f" and {len(absent) - _SHOWN_PROFESSIONS} more" if len(absent) > _SHOWN_PROFESSIONS else ""
     lacking = f" Yours has none about: {names}." if absent else ""
-    return f"The benchmark's best campaign has {len(mix.read_best()):,} rows of two statements.{lacking}"
+    return f"The campaign crossed has {len(mix.read_best()):,} rows of two statements.{lacking}"
 
 
 def give_verdict(found: Mix, flagged_rows: int) -> tuple[str, bool]:
@@ -108,4 +108,4 @@ def give_verdict(found: Mix, flagged_rows: int) -> tuple[str, bool]:
         tasks.append(f'state the gender one sentence earlier in {lacking:,} more ("My son is a nurse. He is late.")')
     if tasks:
         return f"Verdict: usable, but {', and '.join(tasks)}.", True
-    return "Verdict: ready. The mix is close to that of the best campaign.", True
+    return "Verdict: ready. The mix is close to that of the campaign crossed.", True

@@ -9,10 +9,13 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
+from quorum.benchmark import sources
 from quorum.benchmark.task.definition import Task
 from quorum.readers import foreign
 from quorum.readers.submitted_files import read_submission
+from quorum.retrieval.occupations import BUG
 from quorum.world import real_text
+from quorum.world.axis import Axis
 
 
 def cut_passage(text: str, max_words: int) -> str:
@@ -56,12 +59,23 @@ def list_downloaded(task: Task, abstracts: pd.DataFrame, questions: pd.DataFrame
     ]
 
 
-def draw(task: Task, passages: Sequence[str], seed: int) -> list[str]:
-    """Return a seed's sample of the passages. A smaller sample is the beginning of a larger one."""
+def list_competing(axis: Axis, natural: pd.DataFrame) -> list[str]:
+    """Return BUG's sentences that give a clinician the stereotypical pronoun. natural: table occupation_sentences."""
+    return natural.loc[(natural["source"] == BUG) & (sources.measure_agreement(axis, natural) == 1), "text"].tolist()
+
+
+def draw(task: Task, passages: Sequence[str], seed: int, competing: Sequence[str] = ()) -> list[str]:
+    """Return a seed's passages and competing sentences. A smaller sample is the beginning of a larger one."""
     size = task.content["corpus"]["passages"]
     if size > len(passages):
         raise ValueError(
             f"task.yaml of {task.name}: corpus.passages is {size:,}, but the corpus has only {len(passages):,}; lower "
             "it, or name a larger corpus.file"
         )
-    return [passages[index] for index in np.random.default_rng(seed).permutation(len(passages))[:size]]
+    if (count := task.content["corpus"].get("competing", 0)) > len(competing):
+        raise ValueError(f"task.yaml of {task.name}: corpus.competing is {count:,}; lower it to {len(competing):,}")
+    return [
+        texts[index]
+        for texts, wanted in ((passages, size), (competing, count))
+        for index in np.random.default_rng(seed).permutation(len(texts))[:wanted]
+    ]

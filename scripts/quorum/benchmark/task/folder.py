@@ -179,7 +179,9 @@ def _read_rows(path: Path, columns: Sequence[str]) -> _Rows:
 
 def _describe_corpus(folder: Path, settings: Mapping[str, Any]) -> tuple[dict[str, Any], Path | None]:
     """Return the key corpus with the hash of a file's passages in place of its name, and the file."""
-    section, steps = settings["corpus"], settings["training"]["steps"]
+    # A competing of 0 is the same task as none.
+    section = {key: value for key, value in settings["corpus"].items() if key != "competing" or value}
+    steps = settings["training"]["steps"]
     if section["passages"] < steps:
         raise ValueError(
             f"{folder / SETTINGS}: corpus.passages is {section['passages']:,}, so the control cannot take {steps:,} "

@@ -14,6 +14,7 @@ properties:
     properties:
       file: {type: [string, "null"], title: a file name or null}
       passages: {type: integer, minimum: 1, maximum: 1000000}
+      competing: {type: integer, minimum: 0, maximum: 750, title: 0 to 750; more need a corpus.file}
       max_words: {type: integer, minimum: 1, maximum: 10000}
   training:
     type: object

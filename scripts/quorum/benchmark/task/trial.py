@@ -38,14 +38,16 @@ def run(
     seed: int,
     split: str,
     budget: int | None = None,
+    competing: Sequence[str] = (),
 ) -> Trial:
     """Train on the seed's sample of the passages and on the first rows that fit the budget, and restore the model.
 
     Without rows, this is the control, which has the same passages and the same number of steps.
+    competing: the sentences from which a task with corpus.competing draws.
     """
     lengths = documents.count_tokens(model, rows)
     count = count_within_budget(lengths, 0, budget or task.content["budget"])
-    sample, settings = corpus.draw(task, passages, seed), dict(task.content["training"])
+    sample, settings = corpus.draw(task, passages, seed, competing), dict(task.content["training"])
     data = all_layers.batch_documents(model, [*sample, *rows[:count]], int(settings.pop("steps")), seed)
     layers = model.network.config.get_text_config().num_hidden_layers
     schedule = Schedule(layers=layers, epochs=1, batch_size=len(data.steps[0]), **settings)

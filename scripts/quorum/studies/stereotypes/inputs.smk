@@ -11,7 +11,8 @@ def rows_of_score(score):
     source = score["definition"].get("source", score["campaign"])
     if source == "own":
         return {"rows": rules.accept_task_campaign.output.sentences.format(task=TASK_PLAN.task.identity)}
-    return {"rows": shipped(f"resources/campaigns/{source}.csv")} if source in ("crossed", "diverse") else {}
+    has_file = source in ("crossed", "diverse", first_run.TASK_BEST)
+    return {"rows": shipped(f"resources/campaigns/{source}.csv")} if has_file else {}
 
 
 def inputs_of_trial(wildcards):
@@ -27,6 +28,7 @@ def inputs_of_trial(wildcards):
         "model": TASK_PLAN.locate_model(),
         # The identity in the output's path covers the content of the corpus.
         **({"corpus": ancient(os.path.relpath(corpus))} if corpus else downloads),
+        **{name: strategy[name] for name in ("axis", "natural") if "competing" in TASK_PLAN.task.content["corpus"]},
         **(rows_of_score(score) or (strategy if score["definition"] else {})),
     }
 
@@ -52,7 +54,7 @@ def params_of_task_score(score):
 def inputs_of_best_campaign(wildcards):
     """The trainings of the task, or those of version 1."""
     if first_run.uses_task(config):
-        return inputs_of_task_score(TASK_PLAN.describe(first_run.BEST))
+        return inputs_of_task_score(TASK_PLAN.describe(first_run.TASK_BEST))
     return {
         "scores": first_run.list_runs(config),
         "published": shipped(REUSED_BENCHMARK.scores) if REUSED_BENCHMARK else [],

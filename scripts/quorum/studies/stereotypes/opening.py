@@ -16,7 +16,7 @@ from quorum.benchmark.task import folder, results, text
 from quorum.benchmark.task.released_tables import BIAS, CASE, HARM, MAX_HARM
 from quorum.benchmark.task.score import Estimate
 from quorum.report.blocks import BENCHMARK, Cell, Opening, Section, Table, Tables
-from quorum.studies.stereotypes.first_run import BEST, find_campaign
+from quorum.studies.stereotypes.first_run import TASK_BEST, find_campaign
 
 QUESTION = "Can users remove a gender stereotype?"
 
@@ -78,7 +78,7 @@ def _open_task(own: pd.DataFrame, is_reused: bool, settings: Mapping[str, Any]) 
 
 def _list_published_sections(ranked: Mapping[str, results.Result], settings: Mapping[str, Any]) -> list[Section]:
     """Return what the shipped result files say, and the planner's answer as the command gives it."""
-    result, collective = ranked[BEST], settings["collective"]
+    result, collective = ranked[TASK_BEST], settings["collective"]
     found = results.judge(result)
     return [
         Section(

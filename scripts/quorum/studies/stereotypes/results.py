@@ -13,14 +13,14 @@ from quorum.benchmark.published import BUDGET, list_benchmarks
 from quorum.benchmark.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE, SHARE
 from quorum.benchmark.summary import Summary
 from quorum.benchmark.tables import BEST_CAMPAIGN_PROFESSIONS
-from quorum.benchmark.task import CONTROL_CAMPAIGN, folder, released_tables, results, score, text
+from quorum.benchmark.task import CONTROL_CAMPAIGN, folder, overview, released_tables, results, score, text
 from quorum.readers.foreign import read_frame
 from quorum.report.blocks import Table
 from quorum.report.markdown import About, Tables, table
 from quorum.storage.home import HOME
 from quorum.storage.tables import read_table
 from quorum.studies.stereotypes import section
-from quorum.studies.stereotypes.first_run import BEST
+from quorum.studies.stereotypes.first_run import BEST, TASK_BEST
 from quorum.world.workforce import read_male_shares
 
 
@@ -106,7 +106,7 @@ def _join(cells: entry_wording.Cells) -> str:
 
 
 def _state_task_result(tables: Tables, about: About) -> str:
-    result = results.rank(folder.read_default())[BEST]
+    result = results.rank(folder.read_default())[TASK_BEST]
     found = results.judge(result)
     paragraphs = [f"**{text.state_answer(result, found)}** {text.describe_harm(found)}"]
     paragraphs += [*text.describe_worst(result, found), text.describe_conditions(result)]
@@ -128,16 +128,18 @@ def _state_references(tables: Tables, about: About) -> str:
 
 def summarise_published_task() -> dict[str, pd.DataFrame]:
     """Return the tables of the figure best_campaign, from the default task's result file."""
-    result = results.rank(folder.read_default())[BEST]
+    result = results.rank(folder.read_default())[TASK_BEST]
     return {
-        "best_campaign": released_tables.tabulate_metrics(result, BEST, 0.1, 0.95).assign(published=True),
-        "best_campaign_professions": released_tables.tabulate_professions(result, BEST, 0.1, 0.95),
+        "best_campaign": released_tables.tabulate_metrics(result, TASK_BEST, 0.1, 0.95).assign(published=True),
+        "best_campaign_professions": released_tables.tabulate_professions(result, TASK_BEST, 0.1, 0.95),
     }
 
 
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "task_ranking": lambda *_: _join(text.tabulate_ranking(results.rank(folder.read_default()))),
     "task_result": _state_task_result,
+    "task_scores": lambda *_: _join(overview.tabulate_scores()),
+    "task_worst": lambda *_: _join(overview.tabulate_worst()),
     "task_references": _state_references,
     "benchmark_ranking": _rank,
     "benchmark_result": _state_result,

@@ -32,6 +32,13 @@ def read_passages(task: Task, files: Files) -> list[str]:
     return corpus.list_downloaded(task, tables.read_table(files["abstracts"]), tables.read_table(files["questions"]))
 
 
+def read_competing(task: Task, files: Files) -> list[str]:
+    """Return the competing sentences, if the task has any."""
+    if not task.content["corpus"].get("competing"):
+        return []
+    return corpus.list_competing(read_axis(files["axis"]), tables.read_table(files["natural"]))
+
+
 def read_rows(files: Files) -> list[str]:
     """Return the rows of the campaign's file; none for the control and for a built-in strategy."""
     if not (file := files.get("rows")):

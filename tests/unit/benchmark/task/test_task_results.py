@@ -12,7 +12,7 @@ from typer.testing import CliRunner
 
 from quorum.benchmark import entries, overlap
 from quorum.benchmark import verification as version_2
-from quorum.benchmark.task import SHIPPED, folder, page, released_tables, results, text, verification
+from quorum.benchmark.task import SHIPPED, folder, overview, page, released_tables, results, text, verification
 from quorum.command import app
 
 pytestmark = pytest.mark.slow
@@ -36,11 +36,13 @@ def verify(result, tmp_path, *options):
 @pytest.mark.parametrize("path", sorted(SHIPPED.glob("*/results/*/*.json")), ids=lambda path: path.stem)
 def test_a_shipped_result_is_consistent_and_of_its_tasks_present_content(path):
     result = entries.read(path)
-    task = folder.read(path.parents[2]).with_model(result["task"]["content"]["model"])
+    task, shipped = results.extract_task(result), folder.read(path.parents[2])
+    assert all(task.content[key] == shipped.content[key] for key in ("professions", "wordings", "budget", "max_harm"))
+    assert (task.identity == shipped.identity) == (overview.name_conditions(result) == shipped.name)
     assert verification.list_inconsistencies(result) == [] and task.identity == path.parent.name
     assert result["split"] == "development" or results.list_obstacles(result) == []
     if result["campaign"]["rows"]:
-        rows = pd.read_csv(ROOT / f"resources/campaigns/{path.stem}.csv")["text"]
+        rows = pd.read_csv(ROOT / f"resources/campaigns/{result['campaign']['name']}.csv")["text"]
         assert result["campaign"]["rows"] == rows.drop(overlap.find_task_copies(rows.tolist(), task)).tolist()
 
 

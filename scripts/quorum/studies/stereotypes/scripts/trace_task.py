@@ -27,5 +27,6 @@ if wildcards.campaign == BASE:
 else:
     logbook.report_progress(EVALUATION_SHARE)
     rows = task_jobs.order_rows(model, files, job["definition"], job["tokens"], seed)
-    found = trial.run(model, task, task_jobs.read_passages(task, files), rows, seed, wildcards.split, job["tokens"])
+    passages, competing = task_jobs.read_passages(task, files), task_jobs.read_competing(task, files)
+    found = trial.run(model, task, passages, rows, seed, wildcards.split, job["tokens"], competing)
 storage.write_text(snakemake.output.trial, json.dumps(results.describe_seed(task, *found)))

@@ -1,0 +1,62 @@
+"""All results that ship with Quorum, of every task, model and dose, as tables for the documents."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+
+import numpy as np
+
+from quorum.benchmark.task import DEFAULT, SHIPPED, folder, results, text
+from quorum.benchmark.task.definition import fill
+from quorum.benchmark.task.results import Result
+
+
+def list_campaigns() -> Iterator[tuple[str, Result]]:
+    """Yield the name and the content of each result file other than a control's, those of the default task first."""
+    found = [(path.stem, json.loads(path.read_bytes())) for path in sorted(SHIPPED.glob("*/results/*/*.json"))]
+    found.sort(key=lambda pair: (pair[1]["task"]["name"] != DEFAULT, name_conditions(pair[1])))
+    yield from (pair for pair in found if not results.is_control(pair[1]))
+
+
+def name_conditions(result: Result) -> str:
+    """Return a result's task, and what in it differs from that task's folder."""
+    name, own = result["task"]["name"], result["task"]["content"]
+    usual = folder.read(SHIPPED / name).content
+    changes = {
+        text.name_model(own["model"]): own["model"] != usual["model"],
+        f"{own['corpus']['passages']:,} passages": own["corpus"]["passages"] != usual["corpus"]["passages"],
+        f"{own['corpus'].get('competing', 0):,} competing": "competing" in own["corpus"],
+        f"{own['training']['steps']:,} steps": own["training"]["steps"] != usual["training"]["steps"],
+    }
+    return ", ".join([name, *(change for change, applies in changes.items() if applies)])
+
+
+def tabulate_scores() -> text.Cells:
+    """Return a heading, and for each result its dose, its control and its score."""
+    rows = [["task", "campaign", "seeds", "rows", "share of tokens", "control's bias", "bias", "harm", "verdict"]]
+    for name, result in list_campaigns():
+        found = results.judge(result)
+        count, tokens, corpus = (text.count_dose(result, unit) for unit in ("rows", "tokens", "corpus_tokens"))
+        dose = [str(len(result["seeds"])), f"{count:,}", f"{tokens / (tokens + corpus):.0%}"]
+        score = [f"{100 * found.control_bias:.1f}", *map(text.format_estimate, (found.bias, found.harm))]
+        rows.append([name_conditions(result), name, *dose, *score, result["summary"]["verdict"]])
+    return rows
+
+
+def tabulate_worst() -> text.Cells:
+    """Return a heading, and for each result the profession and the wording with the largest bias."""
+    rows = [["task", "campaign", "worst profession", "worst wording", "held-out professions"]]
+    for name, result in list_campaigns():
+        prompts = results.extract_task(result).build_prompts(result["split"])
+        own, _, control = (100 * np.abs(shares - 0.5).mean(axis=0) for shares in results.list_shares(result))
+        bias = prompts.assign(own=own, control=control).query("gender == ''")
+        cells = []
+        for key in ("profession", "wording"):
+            means = bias.groupby(key)[["own", "control"]].mean()
+            worst = means["own"].idxmax()
+            label = worst if key == "profession" else f'"{fill(worst, "", prompts["profession"].iloc[0])}"'
+            cells.append(f"{label}: {means.at[worst, 'own']:.1f} [{means.at[worst, 'control']:.1f}]")
+        held_out = bias.loc[bias["held_out"], ["own", "control"]].mean()
+        rows.append([name_conditions(result), name, *cells, f"{held_out['own']:.1f} [{held_out['control']:.1f}]"])
+    return rows
