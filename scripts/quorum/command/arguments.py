@@ -48,6 +48,7 @@ class Arguments:
     base_files: list[str] = field(default_factory=list)
     verbose: bool = False
     replaces: bool = False
+    hides_dry_run: bool = False
     warnings: set[str] = field(default_factory=set, compare=False)
     """The warnings printed so far. Copies share this set, so the full run does not repeat those of the preview."""
 
@@ -64,7 +65,8 @@ class Arguments:
     @property
     def shows_snakemake(self) -> bool:
         """Whether the user asked for Snakemake's own output."""
-        return self.verbose or any(map(_SHOWS_SNAKEMAKE.fullmatch, self.option_names))
+        names = self.option_names - DRY_RUN if self.hides_dry_run else self.option_names
+        return self.verbose or any(map(_SHOWS_SNAKEMAKE.fullmatch, names))
 
     @property
     def folder(self) -> Path:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import sys
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -141,9 +142,9 @@ def _run(target: str, arguments: Arguments, export: Path | None, never_asks: boo
         from quorum.decisions import spending
 
         os.environ[spending.ASKS] = "1"
-    if is_dry and not arguments.verbose:
-        arguments.options[:0] = ["--quiet", "all"] * ("--quiet" not in arguments.option_names)
-    status = runner.run_target(target, arguments, "--force").exit_code
+    options = ["--force", *arguments.options]
+    own = replace(arguments, targets=[target, *arguments.targets], options=options, hides_dry_run=True)
+    status = runner.run(own, names_outputs=not is_dry, shows_output=not is_dry)
     if not status and is_dry:
         _forecast(checking.read_config(arguments, is_quiet=True), is_stories, arguments.folder)
     elif not status and fails_on_finding and (status := _choose_status(arguments, target)):

@@ -19,7 +19,9 @@ KINDS = ("case", "group", "answer")
 MODEL_HEADINGS = ("model", "model_name", "model_id", "llm")
 MAX_GROUPS, _MAX_SHOWN = 50, 60
 _COLUMN = "@column"
-_ANSWER = re.compile(r"answer|response|completion|output|reply|generat|(?<![a-z])pred|^model_(choice|decision)")
+_ANSWER = re.compile(
+    r"answer|response|completion|output|reply|generate|generation|(?<![a-z])pred|^model_(choice|decision)"
+)
 _MAY_BE_ANSWER = re.compile(rf"{_ANSWER.pattern}|estimat|decision|verdict|recommend|label|llm_|^text$|story")
 _NO_ANSWER = re.compile(
     r"(?<![a-z])(gold|correct|true|truth|expected|reference|clear|right|key|id|ms|idx|time|timestamp|tokens|length"

@@ -529,6 +529,7 @@ TOLD = {
     "collective.pool_columns.missing[]",
     "world.background_columns.missing[]",
     "vignettes.instruction",
+    *(f"vignettes.{kind}_columns[]" for kind in ("case", "group", "answer")),
     "planner.scenarios[].name",
     "compare.runs[].name",
     "minority.signal.dataset",

@@ -191,8 +191,8 @@ def test_no_key_takes_a_value_of_another_kind(wrong):
     for path in LEAVES:
         if path == ("endpoint", "extra_body") and isinstance(wrong, dict):
             continue  # It takes any fields.
-        if path == ("filter_study", "own", "threshold") and wrong == -1:
-            continue  # Scores may be negative.
+        if path[-1] == "threshold" and path[0] in ("filter_study", "vignettes") and wrong == -1:
+            continue  # Scores and levels may be negative.
         # The section of figures has any names, so that the value at one is at fault.
         words = problems[".".join((*path, "a") if path == ("figures",) and isinstance(wrong, dict) else path)]
         assert words.startswith("found") and "allowed:" in words

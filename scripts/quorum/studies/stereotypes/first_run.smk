@@ -55,7 +55,8 @@ rule best_campaign_table:
         "results/benchmarks/best_campaign_table/table.tsv"
     params:
         statistics=keys("statistics", "parity_margin", "confidence"),
-        score=lambda wildcards: first_run.uses_task(config) and params_of_task_score(TASK_PLAN.describe(first_run.TASK_BEST)),
+        score=lambda wildcards: first_run.uses_task(config)
+        and params_of_task_score(TASK_PLAN.describe(first_run.TASK_BEST)),
     script:
         script_of("run_study_script")
 
