@@ -551,7 +551,7 @@ def free_texts(part: dict, path: str = ""):
 
 def test_no_text_of_the_configuration_says_where_something_lies_unless_it_is_left_out():
     """A new key of free text must be decided on: a place by its name, or listed here."""
-    open_ones = {path for path in free_texts(SCHEMA) if not versions._PRIVATE.fullmatch(path.split(".")[-1])}
+    open_ones = {path for path in free_texts(SCHEMA) if not versions._PRIVATE.fullmatch(re.sub(r".*\.|\W", "", path))}
     assert {path for path in open_ones if not path.startswith("minority.own_tables[]")} <= TOLD
 
 
