@@ -48,9 +48,9 @@ class Arguments:
     base_files: list[str] = field(default_factory=list)
     verbose: bool = False
     replaces: bool = False
-    hides_dry_run: bool = False
     warnings: set[str] = field(default_factory=set, compare=False)
     """The warnings printed so far. Copies share this set, so the full run does not repeat those of the preview."""
+    hides_dry_run: bool = False
 
     @property
     def option_names(self) -> set[str]:

@@ -37,7 +37,7 @@ _REPORT = 5.0
 _SUSPECTS = 8
 # Retries of a rejection, and of settings that have not worked yet. The fault may well be in the request.
 _FEW_RETRIES = 3
-# Stands in for a request that worked, if every one so far was refused.
+# The prompt that tests the account if all earlier requests were refused.
 _HARMLESS = "Name a colour.", 0
 
 
