@@ -192,7 +192,7 @@ def select_campaign(
     from quorum.workflow import named_files
     from quorum.world.axis import read_axis
 
-    file, shipped = Path(campaign), {path.stem: path for path in SHIPPED.glob("*.csv")}
+    file, shipped = Path(campaign), {path.stem: path for path in sorted(SHIPPED.glob("*.csv"))}
     if campaign in shipped and not file.is_file():
         file, columns = shipped[campaign], _COLUMNS
     if file.is_dir():
