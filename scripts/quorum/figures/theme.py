@@ -101,6 +101,8 @@ _WORDS = {
     "rb_label_fare": "RB-label, FARE space",
     "rb_dist_fare": "RB-dist, FARE space",
     "fare": "FARE",
+    "fare_parity": "FARE for parity",
+    "calibrated_equalized_odds_fnr": "calibrated equalized odds for false negatives",
 }
 
 

@@ -70,13 +70,20 @@ def test_the_icu_tables_give_paired_differences():
         write("icu_summary", **tables | {"icu": tables["icu"].query("learner == @LOGISTIC")})
 
 
-def test_the_papers_comparison_takes_each_methods_lowest_violation_with_its_own_error():
+def test_the_papers_comparison_gives_the_errors_at_equal_violations():
     common = {"dataset": "compas", "learner": "boosted_trees", "eqod_sd": 0.01, "n_runs": 10}
     points = pd.DataFrame({"eqod_mean": [0.2, 0.05, 0.1], "error_mean": [0.3, 0.35, 0.4]}).assign(**common)
     flips = points.assign(method="rb_prob", knowledge=["all", "10", "all"])
-    assert write("paper_fronts", minority_flips=flips, minority_baselines=points.assign(mitigation="fare"))[2:4] == [
-        "| FARE | 0.050 (0.010), 0.350 |",
-        "| RB-prob | 0.100 (0.010), 0.400 |",
-    ]
+    firm = pd.DataFrame(
+        {
+            "mitigation": ["none", "fare", "fare", "massaging"],
+            "eqod_mean": [0.24, 0.04, 0.0, 0.12],
+            "error_mean": [0.3, 0.32, 0.5, 0.31],
+        }
+    ).assign(**common)
+    heading, _, *rows = write("paper_fronts", minority_flips=flips, minority_baselines=firm)[:5]
+    assert heading == "| method | COMPAS, EqOd 0.120 | COMPAS, EqOd 0.100 |"
+    # FARE is read between no action and its milder setting, and not at its collapsed end.
+    assert rows == ["| FARE | 0.312 | 0.314 |", "| massaging | 0.310 | not reached |", "| RB-prob | 0.380 | 0.400 |"]
     with pytest.raises(FileNotFoundError):
         write("paper_fronts", minority_flips=flips, minority_baselines=points.assign(mitigation="none"))

@@ -1,4 +1,4 @@
-"""ACS-Income (Ding et al. 2021) from a file that the user names: Black and White workers, and a high income."""
+"""ACS-Income (Ding et al. 2021): Black and White workers, and a high income."""
 
 from __future__ import annotations
 
@@ -6,11 +6,20 @@ from pathlib import Path
 
 import numpy as np
 import pandas as pd
+import pyarrow.parquet as pq
 
-from quorum.readers.foreign import ForeignTableError, read_frame
+from quorum.readers.foreign import ForeignTableError, read_frame, require_parquet_limits
+from quorum.retrieval.pinned_file import PinnedFile
 from quorum.studies.minority.cohorts import as_population
 
 DESCRIPTION = ("Black people", "income above 50,000 dollars")
+PINNED = PinnedFile(
+    "https://raw.githubusercontent.com/dssg/aequitas/4dc71c69cdf15f3dfa53638665d722f5f1763bad"
+    "/datasets/FolkTables/ACSIncome.test.parquet",
+    "050a84d27232b70c14992ce996c9cd04fa1c6eccc8e1394760b6de3e01de9fc5",
+    4_109_137,
+    "minority.acs_income_file",
+)
 _NUMBERS = ("AGEP", "SCHL", "WKHP")
 _CATEGORIES = ("COW", "MAR", "OCCP", "POBP", "RELP")
 _COLUMNS = ("PINCP", "RAC1P", "SEX", *_NUMBERS, *_CATEGORIES)
@@ -39,12 +48,26 @@ def read(path: str | Path) -> pd.DataFrame:
     parts = [rows[list(_NUMBERS)].assign(female=rows["SEX"] == 2, black=is_black)]
     parts += [pd.get_dummies(_pool(rows[name]), prefix=name, prefix_sep="=") for name in _CATEGORIES]
     is_high = income == 1 if income.isin([0, 1]).all() else income > _HIGH_INCOME
+    if is_high.nunique() < 2:
+        raise ForeignTableError(
+            f"{path}: PINCP gives {'everybody' if is_high.all() else 'nobody'} an income above {_HIGH_INCOME:,} (its "
+            f"largest value is {income.max():g}); write whole dollars without a thousands separator, or 0 and 1"
+        )
     return as_population(pd.Series(rows.index), is_high, is_black, pd.concat(parts, axis=1))
+
+
+def _read_parquet(path: Path) -> pd.DataFrame:
+    metadata = pq.read_metadata(path)
+    try:
+        require_parquet_limits(metadata)
+    except ForeignTableError as error:
+        raise ForeignTableError(f"{path}: {error}") from error
+    return pd.read_parquet(path, columns=[name for name in metadata.schema.names if name.upper() in _COLUMNS])
 
 
 def _read_columns(path: Path) -> pd.DataFrame:
     try:
-        table = pd.read_parquet(path) if path.suffix.lower() == ".parquet" else read_frame(path)
+        table = _read_parquet(path) if path.suffix.lower() == ".parquet" else read_frame(path)
     except ForeignTableError:
         raise
     except (OSError, ValueError) as error:

@@ -31,13 +31,14 @@ class Split:
         return ~np.isin(values, self.levels) if self.levels else values > self.threshold
 
 
-def compute_fair_gini(counts: np.ndarray, gamma: float) -> np.ndarray:
-    """Return the criterion for equalized odds, times the number of rows. counts: (..., label, group).
+def compute_fair_gini(counts: np.ndarray, gamma: float, for_parity: bool = False) -> np.ndarray:
+    """Return the criterion, times the number of rows. counts: (..., label, group).
 
-    It is (1 - gamma) Gini(label) + gamma (1/2 - Gini(group)), with the group's impurity taken within each label.
+    It is (1 - gamma) Gini(label) + gamma (1/2 - Gini(group)), with the group's impurity taken within each label for
+    equalized odds, and over both labels for statistical parity.
     """
     by_label = counts.sum(axis=-1)
-    mixing = _weigh_gini(counts).sum(axis=-1)
+    mixing = _weigh_gini(counts.sum(axis=-2)) if for_parity else _weigh_gini(counts).sum(axis=-1)
     return (1 - gamma) * _weigh_gini(by_label) + gamma * (by_label.sum(axis=-1) / 2 - mixing)
 
 
@@ -72,8 +73,9 @@ class Encoder:
         gamma: float,
         max_leaves: int = MAX_LEAVES,
         min_leaf_rows: int = MIN_LEAF_ROWS,
+        for_parity: bool = False,
     ) -> None:
-        self._gamma, self._min_rows = gamma, min_leaf_rows
+        self._gamma, self._min_rows, self._for_parity = gamma, min_leaf_rows, for_parity
         self._medians = np.array([np.median(own) if len(own := each[~np.isnan(each)]) else 0 for each in features.T])
         features = self._fill(features)
         self._blocks, self._lowest = group_indicators(features), features.min(axis=0)
@@ -140,7 +142,9 @@ class Encoder:
         total = counts.sum(axis=0)
         for order in order_levels(counts) if is_category else [np.arange(len(values))]:
             left = counts[order].cumsum(axis=0)[:-1]
-            whole, first, second = (compute_fair_gini(part, self._gamma) for part in (total, left, total - left))
+            whole, first, second = (
+                compute_fair_gini(part, self._gamma, self._for_parity) for part in (total, left, total - left)
+            )
             sizes = left.sum(axis=(1, 2))
             gains = np.where(np.minimum(sizes, total.sum() - sizes) >= self._min_rows, whole - first - second, 0)
             cut = int(gains.argmax())

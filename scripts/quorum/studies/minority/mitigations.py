@@ -10,7 +10,7 @@ from __future__ import annotations
 import warnings
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import Any
 
 import numpy as np
@@ -89,13 +89,13 @@ def _equalized(firm: Firm) -> Any:
     return model.fit(firm.features, firm.label, sensitive_features=firm.group)
 
 
-def calibrated_equalized_odds(firm: Firm, tolerated: float) -> Predict:
+def calibrated_equalized_odds(firm: Firm, tolerated: float, only_misses: bool = False) -> Predict:
     """Pleiss et al. 2017: of the group that the scores serve better, some people get its base rate for a score.
 
     That keeps scores calibrated and equalises one cost. It promises nothing of the gaps between decisions.
     """
     score = firm.usual.predict_proba(firm.features)[:, 1]
-    base, withheld = withholding(firm.label, firm.group, score)
+    base, withheld = withholding(firm.label, firm.group, score, only_misses)
 
     def predict(others: np.ndarray, groups: np.ndarray) -> np.ndarray:
         drawn = np.random.default_rng([firm.seed, _KEEPS]).random(len(others)) < (1 - tolerated) * withheld[groups]
@@ -104,21 +104,27 @@ def calibrated_equalized_odds(firm: Firm, tolerated: float) -> Predict:
     return predict
 
 
-def withholding(label: np.ndarray, group: np.ndarray, score: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
+def withholding(
+    label: np.ndarray, group: np.ndarray, score: np.ndarray, only_misses: bool = False
+) -> tuple[np.ndarray, np.ndarray]:
     """(base rate of each group, share of its people who get that for a score so that both have the same cost).
 
     The cost is the mean of |score - label|: generalised false positive and negative rates, weighed by their labels.
+    With only_misses, it is the generalised false negative rate.
     """
     base, cost = (np.bincount(group, values) / np.bincount(group) for values in (label, abs(score - label)))
-    room = 2 * base * (1 - base) - cost
+    trivial = 2 * base * (1 - base)
+    if only_misses:
+        cost, trivial = np.bincount(group, label * (1 - score)) / np.bincount(group, label).clip(1), 1 - base
+    room = trivial - cost
     return base, np.divide(cost.max() - cost, room, out=np.zeros(2), where=room > 0).clip(0, 1)
 
 
-def fare(firm: Firm, tolerated: float) -> Predict:
+def fare(firm: Firm, tolerated: float, for_parity: bool = False) -> Predict:
     """Jovanović et al. 2023: the learner sees only FARE's representation, whose weight of fairness is 1 - tolerated."""
     from sklearn.base import clone
 
-    encoder = Encoder(firm.features, firm.label, firm.group, min(1 - tolerated, MAX_GAMMA))
+    encoder = Encoder(firm.features, firm.label, firm.group, min(1 - tolerated, MAX_GAMMA), for_parity=for_parity)
     model = clone(firm.usual).fit(encoder.transform(firm.features), firm.label)
     return lambda others, _: model.predict(encoder.transform(others))
 
@@ -196,4 +202,6 @@ MITIGATIONS: Mapping[str, Mitigation] = {
     "massaging_promote": _massaging(promote=True, demote=False),
     "massaging_demote": _massaging(promote=False, demote=True),
     "fare": fare,
+    "fare_parity": partial(fare, for_parity=True),
+    "calibrated_equalized_odds_fnr": partial(calibrated_equalized_odds, only_misses=True),
 }

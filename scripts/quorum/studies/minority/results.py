@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Callable, Mapping
+from itertools import product
 
+import numpy as np
 import pandas as pd
 
 from quorum.figures import theme
@@ -50,18 +53,33 @@ def describe_firm_or_collective(tables: Tables, about: About) -> str:
 
 
 def compare_fronts(tables: Tables, about: About) -> str:
-    """Return, for each dataset and method of the paper's comparison, the setting with the lowest mean EqOd."""
+    """Return each method's error at equal EqOd: at half of the initial one, and at the collective's lowest."""
     flips = tables("minority_flips").query("knowledge == 'all'")
     firm = tables("minority_baselines").rename(columns={"mitigation": "method"})
     if not (firm["method"] == "fare").any():
         raise FileNotFoundError("this is no run of config/minority_paper.yaml")
-    points = pd.concat([firm, flips]).query("learner == 'boosted_trees'").reset_index(drop=True)
-    best = points.loc[points.groupby(["method", "dataset"], sort=False)["eqod_mean"].idxmin()]
-    form = "{eqod_mean:.3f} ({eqod_sd:.3f}), {error_mean:.3f}"
-    cells = best.assign(cell=[form.format(**row) for row in best.to_dict("records")])
-    cells = cells.pivot(index="method", columns="dataset", values="cell").loc[best["method"].unique()]
-    rows = [[label(method), *own] for method, *own in cells.itertuples()]
-    return f"{table(['method', *map(theme.dataset, cells.columns)], rows)}\n\n*{best['n_runs'].min()} seeds.*"
+    points = pd.concat([firm, flips.assign(is_collective=True)]).query("learner == 'boosted_trees'")
+    methods = [method for method in points["method"].unique() if method != "none"]
+    heading, columns = ["method"], []
+    for dataset, own in points.groupby("dataset"):
+        start = own[own["method"] == "none"]
+        for target in (start["eqod_mean"].iloc[0] / 2, own.loc[own["is_collective"].notna(), "eqod_mean"].min()):
+            heading.append(f"{theme.dataset(str(dataset))}, EqOd {target:.3f}")
+            errors = [find_error(pd.concat([start, own[own["method"] == method]]), target) for method in methods]
+            columns.append(["not reached" if math.isinf(error) else f"{error:.3f}" for error in errors])
+    rows = [[label(method), *own] for method, *own in zip(methods, *columns, strict=True)]
+    return f"{table(heading, rows)}\n\n*{points['n_runs'].min()} seeds.*"
+
+
+def find_error(points: pd.DataFrame, target: float) -> float:
+    """Return the lowest error with at most this EqOd, or infinity if no setting reaches it.
+
+    A random choice between two settings has their mean error and at most their mean EqOd, so it counts too.
+    """
+    pairs = list(zip(points["eqod_mean"], points["error_mean"], strict=True))
+    fair, unfair = [pair for pair in pairs if pair[0] <= target], [pair for pair in pairs if pair[0] > target]
+    mixed = [float(np.interp(target, *zip(one, other, strict=True))) for one, other in product(fair, unfair)]
+    return min([*(error for _, error in fair), *mixed], default=math.inf)
 
 
 def _where_unfair(block: Callable[[Tables, About], str]) -> Callable[[Tables, About], str]:

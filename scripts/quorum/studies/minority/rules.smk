@@ -28,10 +28,25 @@ rule retrieve_cohort:
         script_of("run_study_script")
 
 
-rule read_acs_income:
-    """Read the user's copy of ACS-Income."""
+rule retrieve_acs_income:
+    """Download ACS-Income."""
     input:
-        table=config["minority"]["acs_income_file"] or [],
+        code=ancient(code_of("minority/retrieve_acs_income")),
+    output:
+        table=tabular.ACS_INCOME_DOWNLOAD,
+    log:
+        "results/logs/retrieve_acs_income.log",
+    benchmark:
+        "results/benchmarks/retrieve_acs_income/table.tsv"
+    localrule: True
+    script:
+        script_of("run_study_script")
+
+
+rule read_acs_income:
+    """Read ACS-Income."""
+    input:
+        table=tabular.locate_acs_income(config),
         code=code_of("minority/read_acs_income"),
     output:
         people=tabular.ACS_INCOME_PEOPLE,

@@ -34,7 +34,7 @@ properties:
       Built-in datasets: compas and compas_swapped (recidivism), adult (income), law (bar examination), credit
       (default), health (comorbidity), nafld (mortality after a series of laboratory values), rhc and rhc_income
       (intensive care), hsb, star and star_lunch (education), cps1988, cps2004 and acs (wages), hmda
-      (mortgages), and acs_income (income; it needs acs_income_file). docs/tabular.md describes them. If both datasets
+      (mortgages), and acs_income (income). docs/tabular.md describes them. If both datasets
       and own_tables are empty, the tabular study is skipped.
     type: array
     items:
@@ -61,7 +61,7 @@ properties:
     uniqueItems: true
     default: [compas, adult, law, rhc, hsb]
   acs_income_file:
-    description: Your copy of ACS-Income, as CSV or Parquet, for the dataset acs_income. docs/tabular.md names a source.
+    description: Your own copy of ACS-Income, as CSV or Parquet. If it is empty, the dataset acs_income is downloaded.
     type: string
     default: ""
   own_tables:
@@ -191,11 +191,13 @@ properties:
         - exponentiated_gradient
         - threshold_optimizer
         - calibrated_equalized_odds
+        - calibrated_equalized_odds_fnr
         - reweighing
         - massaging
         - massaging_promote
         - massaging_demote
         - fare
+        - fare_parity
     minItems: 1
     uniqueItems: true
     default:

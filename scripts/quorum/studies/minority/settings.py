@@ -3,13 +3,21 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
 from typing import Any
 
 from quorum.storage.manifests import STUDIES
 
 ACS_INCOME = "acs_income"
-"""The one built-in dataset that is read from a file of the user's, and not downloaded."""
+"""The one built-in dataset that is in no package, and for which the user may name a file."""
 ACS_INCOME_PEOPLE = "results/minority/acs_income.parquet"
+ACS_INCOME_DOWNLOAD = "resources/retrieved/ACSIncome.test.parquet"
+
+
+def locate_acs_income(config: Mapping[str, Any]) -> str:
+    """Return the configured file, or a copy in the working folder, or else the download."""
+    copy = Path(ACS_INCOME_DOWNLOAD).name
+    return config["minority"]["acs_income_file"] or (copy if Path(copy).is_file() else ACS_INCOME_DOWNLOAD)
 
 
 def has_tabular_study(config: Mapping[str, Any]) -> bool:
@@ -106,8 +114,6 @@ def problems(config: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
             f"the name {', '.join(sorted(twice))} is already in use; give each dataset a unique name, or remove the "
             "built-in one from minority.datasets",
         )
-    if ACS_INCOME in minority["datasets"] and not minority["acs_income_file"]:
-        yield "minority.acs_income_file", "is empty; name your copy of ACS-Income (docs/tabular.md has a source)"
     if alphas != sorted(alphas):
         yield "minority.alphas", f"found {alphas}; must be in ascending order"
     flips = minority["flips"]
@@ -131,7 +137,7 @@ def problems(config: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
 def list_input_files(config: Mapping[str, Any]) -> dict[str, str]:
     """Return the user's files by their keys."""
     files = {}
-    if ACS_INCOME in config["minority"]["datasets"]:
+    if ACS_INCOME in config["minority"]["datasets"] and config["minority"]["acs_income_file"]:
         files["minority.acs_income_file"] = config["minority"]["acs_income_file"]
     for place, entry in enumerate(config["minority"]["own_tables"]):
         files[f"minority.own_tables[{place}].path"] = entry["path"]
@@ -147,11 +153,12 @@ def list_main_tables(config: Mapping[str, Any]) -> list[str]:
 
 def list_downloads(config: Mapping[str, Any]) -> list[str]:
     """Return the configured public datasets."""
-    return [people_of(name, config) for name in list_downloaded(config)]
+    is_wanted = ACS_INCOME in config["minority"]["datasets"] and locate_acs_income(config) == ACS_INCOME_DOWNLOAD
+    return [people_of(name, config) for name in list_downloaded(config)] + [ACS_INCOME_DOWNLOAD] * is_wanted
 
 
 def list_downloaded(config: Mapping[str, Any]) -> list[str]:
-    """Return the names of the configured datasets that Quorum downloads."""
+    """Return the names of the configured datasets that Quorum downloads in packages."""
     return [name for name in config["minority"]["datasets"] if name != ACS_INCOME]
 
 

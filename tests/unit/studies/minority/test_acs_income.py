@@ -46,6 +46,7 @@ def test_codes_are_categories_and_rare_occupations_join_their_major_group(tmp_pa
         (ROWS.assign(SEX="female"), "SEX is not a number in data row 1"),
         (ROWS[ROWS["RAC1P"] > 1], "RAC1P is ambiguous"),
         (ROWS[:0], "has no rows"),
+        (ROWS.assign(PINCP=45.0 + 10 * ROWS["PINCP"]), "PINCP gives nobody an income above 50,000"),
     ],
 )
 def test_a_bad_file_is_refused_with_its_name(rows, problem, tmp_path):

@@ -29,6 +29,12 @@ def criterion(label, group, gamma):
     return len(label) * ((1 - gamma) * gini(label) + gamma * (0.5 - mixing))
 
 
+def test_the_criterion_for_parity_ignores_the_label_in_its_fairness_term():
+    # The label is the group, so each label has one group, while both groups are equally common.
+    counts = np.array([[4, 0], [0, 4]])
+    assert (fare.compute_fair_gini(counts, 1, for_parity=True), fare.compute_fair_gini(counts, 1)) == (0, 4)
+
+
 def test_the_criterion_on_a_worked_example():
     # Label 0: 3 + 1 rows, with a group impurity of 3/8. Label 1: 2 + 2 rows, with 1/2. The label's impurity is 1/2.
     assert fare.compute_fair_gini(np.array([[3, 1], [2, 2]]), 0.25) == pytest.approx(8 * (0.75 / 2 + 0.25 / 16))

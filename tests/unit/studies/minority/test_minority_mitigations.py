@@ -87,12 +87,23 @@ def predictions(name, learner, population, tolerated=0.0, seed=1):
 @pytest.mark.parametrize("name", MITIGATIONS)
 def test_a_mitigation_predicts_labels_and_repeats_itself(name, learner):
     # FARE needs leaves of 100 rows, and with all its weight on fairness it may predict one label.
-    rows, tolerated = (1000, 0.7) if name == "fare" else (200, 0.0)
+    rows, tolerated = (1000, 0.7) if name.startswith("fare") else (200, 0.0)
     population = people(rows, 2, gaps=0.1)
     found = predictions(name, learner, population, tolerated)
     assert found.shape == (rows,) and set(found) <= {0, 1}
     assert (found == predictions(name, learner, population, tolerated)).all()
     assert (found == population.label).mean() > 0.6
+
+
+def test_the_cost_of_false_negatives_is_equal_after_withholding():
+    rng = np.random.default_rng(0)
+    group = np.repeat([0, 1], 500)
+    score = np.where(group, rng.beta(4, 4, 1000), rng.beta(0.5, 0.5, 1000))
+    label = (rng.random(1000) < score).astype(int)
+    base, withheld = withholding(label, group, score, only_misses=True)
+    expected = (1 - withheld[group]) * score + withheld[group] * base[group]
+    misses = [1 - expected[(group == own) & (label == 1)].mean() for own in (0, 1)]
+    assert misses[0] == pytest.approx(misses[1]) and withheld[0] > 0 == withheld[1]
 
 
 def test_none_is_the_learner():
@@ -130,7 +141,9 @@ def test_the_others_narrow_the_gap_in_positive_predictions_the_more_the_less_the
     assert whole < half < none and whole < 0.7 * none
 
 
-@pytest.mark.parametrize("name", [name for name in MITIGATIONS if name not in ("exponentiated_gradient", "fare")])
+@pytest.mark.parametrize(
+    "name", [name for name in MITIGATIONS if name not in ("exponentiated_gradient", "fare", "fare_parity")]
+)
 def test_who_tolerates_all_of_the_gap_does_nothing(name):
     """So that the unmitigated model is where every front starts."""
     population = people(400, 3)

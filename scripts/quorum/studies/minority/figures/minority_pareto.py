@@ -29,6 +29,8 @@ MITIGATIONS = {
     "massaging_promote": ("M+", "M+: massaging, promotions only", "triangle-left"),
     "massaging_demote": ("M\u2212", "M\u2212: massaging, demotions only", _BAR),
     "fare": ("F", "F: FARE", _PILLAR),
+    "fare_parity": ("FP", "FP: FARE for parity", "cross"),
+    "calibrated_equalized_odds_fnr": ("CN", "CN: CE for false negatives", "diamond"),
 }
 _OTHERS: Looks = {
     BASE: {"color": theme.INK, "shape": _STAR},

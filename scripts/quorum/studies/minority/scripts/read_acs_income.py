@@ -1,4 +1,4 @@
-"""Reads the user's copy of ACS-Income, and writes its people as a population."""
+"""Reads ACS-Income, and writes its people as a population."""
 
 from quorum.jobs import logbook
 from quorum.storage import tables
