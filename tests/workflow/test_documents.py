@@ -229,7 +229,7 @@ def test_a_command_of_the_documents_works(tmp_path, command):
 
 @pytest.mark.parametrize(
     ("page", "written", "flagged"),
-    [("docs/tutorial.md", "campaign/guide.html", []), ("docs/own-data.md", "mine/sentences.csv", [4, 5, 6, 7])],
+    [("docs/tutorial.md", "campaign/guide.html", None), ("docs/own-data.md", "mine/sentences.csv", [4, 5, 6, 7])],
 )
 def test_a_page_shows_what_its_commands_print(tmp_path, page, written, flagged):
     """Its scripts and the commands that need no model."""
@@ -250,4 +250,5 @@ def test_a_page_shows_what_its_commands_print(tmp_path, page, written, flagged):
         assert done.stdout.strip() in shown
         assert done.stdout or text.startswith("python")
     assert (tmp_path / written).is_file()
-    assert pd.read_csv(folder / "results" / "check_pool" / "sentences.csv")["row"].tolist() == flagged
+    rows = pd.read_csv(folder / "results" / "check_pool" / "sentences.csv")["row"].tolist()
+    assert rows == flagged if flagged else f"Flagged: {len(rows)} rows" in shown

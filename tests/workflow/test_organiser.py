@@ -43,8 +43,8 @@ def answer(tasks, member, target, joint, verb):
 def test_from_the_plan_to_the_score(tmp_path, random_model):
     table = (HOME / "docs" / "campaigns.md").read_text(encoding="utf-8").partition("\n## ")[0]
     plan, kit, check, monitor, score = re.findall(r"\| `(quorum [^`]*)` \|", table)
-    assert "too few" in quorum(tmp_path, plan).lower() or "too small" in quorum(tmp_path, plan)
-    quorum(tmp_path, kit)
+    assert "too small" in quorum(tmp_path, plan)
+    quorum(tmp_path, kit.replace("25", "10"))
     folder = tmp_path / "campaign"
     returned, tasks = folder / "contributions", pd.read_csv(folder / "assignments.csv")
     answer(tasks, "member_1", returned / "member_1.xlsx", ".", "sneezed")
@@ -56,7 +56,7 @@ def test_from_the_plan_to_the_score(tmp_path, random_model):
 
     said = quorum(folder, check)
     assert "Accepted: 20 of 20" in said and "member_1 (1).xlsx replaces rows 2 to 11" in said
-    assert "Flagged" not in said and f"Next: {score}" in said
+    assert "Flagged" not in said and "Collect 1,870 more rows" in said
     combined = pd.read_json(folder / "results" / "combined.jsonl", lines=True)
     assert set(combined["invented"]) == {"yes"} and not combined["text"].str.contains("sneezed").any()
 
@@ -71,4 +71,4 @@ def test_from_the_plan_to_the_score(tmp_path, random_model):
 
     quorum(folder, score, "--seeds", "1", "--configfile", "small.yaml")
     result = yaml.safe_load((folder / "results" / "score" / "result.json").read_bytes())
-    assert (result["seeds"]["1"]["rows"], result["seeds"]["1"]["statements"]) == (20, 40)
+    assert (result["seeds"]["1"]["rows"], result["seeds"]["1"]["statements"]) == (20, 20)

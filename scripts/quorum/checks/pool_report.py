@@ -12,7 +12,17 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from quorum.benchmark.campaign import MAY_REFER_TO, SHARE, STEREOTYPE, mix, privacy, published, stereotype_goal
+from quorum.benchmark.campaign import (
+    MAY_HOLD,
+    MAY_REFER_TO,
+    SHARE,
+    STEREOTYPE,
+    mix,
+    privacy,
+    published,
+    readiness,
+    stereotype_goal,
+)
 from quorum.benchmark.campaign.combining import COLUMNS, Combined
 from quorum.checks import antecedents, check_pool, next_command, pool_summary, review, wording_advice
 from quorum.checks.pool_summary import AGAINST, REJECTED, REVIEW, REWORD
@@ -143,7 +153,10 @@ def write(
     elif advised.found is None:
         verdict, command = _conclude(inputs, source, columns, accepted, flagged, bool(warnings))
     else:
-        verdict, is_usable = stereotype_goal.give_verdict(advised.found, flagged["row"].nunique())
+        verdict, is_usable = stereotype_goal.give_verdict(
+            advised.found, flagged["row"].nunique(), int(flagged["reason"].str.startswith(MAY_HOLD).sum())
+        )
+        description.insert(0, readiness.describe_progress(advised.found))
         is_scorable = is_usable and len(accepted) >= mix.MIN_ROWS
         command = (
             next_command.score(source, columns) if is_scorable else next_command.check_again(source, columns, goal)
@@ -179,8 +192,7 @@ def _advise_on_stereotype(texts: Sequence[str]) -> _Advice:
     flags, found = stereotype_goal.flag(texts)
     about = stereotype_goal.describe_best(found)
     table = plain_page.table(f"Mix. {about}", stereotype_goal.HEADINGS, stereotype_goal.tabulate(found))
-    lines = [*stereotype_goal.format_table(found), *pool_summary.wrap(about)]
-    return _Advice(stereotype_goal.GOAL, flags, lines, "", [table], found)
+    return _Advice(stereotype_goal.GOAL, flags, [], "", [table], found)
 
 
 def _advise_on_share(

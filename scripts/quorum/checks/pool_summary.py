@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pandas as pd
 
-from quorum.benchmark.campaign import AGAINST, REVIEW, REWORD
+from quorum.benchmark.campaign import AGAINST, MAY_HOLD, REVIEW, REWORD
 from quorum.benchmark.campaign.mix import PRONOUN, Mix
 from quorum.checks import check_pool, next_command, review
 from quorum.storage.plain import escaped
@@ -62,7 +62,10 @@ def format_summary(
     command: Sequence[str],
     table: Sequence[str] = (),
 ) -> list[str]:
-    """Return at most MAX_LINES lines, unless the command alone is very long. Flagged rows fill the space left."""
+    """Return at most MAX_LINES lines, unless the command alone is very long. Flagged rows fill the space left.
+
+    Rows with a personal detail are all shown, also beyond that limit.
+    """
     head = [line for sentence in counted for line in wrap(sentence)] + _format_warnings(warnings)
     tail = [
         *table,
@@ -70,7 +73,9 @@ def format_summary(
         *wrap(verdict),
         *next_command.format_command("Next:", command, WIDTH),
     ]
-    room = MAX_LINES - len(head) - len(tail)
+    personal = flagged[flagged["reason"].str.startswith(MAY_HOLD)]
+    head += map(_format_row, personal.to_dict("records"))
+    flagged, room = flagged[~flagged["row"].isin(personal["row"])], MAX_LINES - len(head) - len(tail)
     advised = wrap(advice) if len(wrap(advice)) < room else []
     return [*head, *_format_rows(flagged, room - len(advised)), *advised, *tail]
 

@@ -17,6 +17,7 @@ from quorum.command import audit_files, catalog, checking, kit, new_study, plann
 from quorum.command.arguments import DRY_RUN, OWN, Arguments, HeaderRow, Sheet, parse, select_given
 from quorum.command.audit_commands import check_advice, check_stereotype
 from quorum.command.errors import fail
+from quorum.command.help_groups import GroupedCommands
 from quorum.command.verifying import verify
 from quorum.storage.home import HOME
 from quorum.storage.manifests import STUDIES, find_owner
@@ -44,6 +45,7 @@ PAGE = Path("results", "report", "index.html")
 SCAN = Path("results", "scan", "scan.csv")
 
 app = typer.Typer(
+    cls=GroupedCommands,
     no_args_is_help=True,
     help=HELP,
     epilog=USUAL_OPTIONS,
@@ -150,7 +152,7 @@ def new(
     ] = "stereotype",
     task: Annotated[bool, typer.Option("--task", help="Write a benchmark task to edit, for quorum score.")] = False,
 ) -> None:
-    """Create a study of your own sentences in a new FOLDER."""
+    """Write a task, audit cases or a study of your own sentences into a new FOLDER."""
     if task:
         if decisions or select_given(source=source, text=text, agent=agent, sheet=sheet, header_row=header_row):
             fail("--task writes a copy of the default task, and takes no other option")
@@ -169,12 +171,12 @@ def write_kit(
     folder: Path,
     members: Annotated[int, typer.Option(metavar="N", min=1, max=kit.MAX_MEMBERS, help="People in your group.")],
     sentences_each: Annotated[
-        int, typer.Option(metavar="N", min=1, max=kit.MAX_ROWS_EACH, help="Rows per member, of two statements each.")
+        int, typer.Option(metavar="N", min=1, max=kit.MAX_ROWS_EACH, help="Rows per member.")
     ] = 10,
 ) -> None:
     """Write a guide and assignments for a campaign's members into a new FOLDER.
 
-    The assignments follow the mix of the stereotype benchmark's campaign crossed.
+    The assignments follow the mix of the stereotype benchmark's campaign one_person.
     """
     print(kit.create(folder, members, sentences_each))
 
@@ -189,9 +191,10 @@ def check(
     header_row: HeaderRow = None,
     goal: checking.Goal = None,
 ) -> None:
-    """List the sentences of a FILE, or of a folder of files, that need attention.
+    """Check whether the rows in a FILE or folder are ready.
 
-    These are rejected, need rewording, or work against the campaign's goal. Data filters are applied only in a run.
+    It lists those that are rejected, need rewording, or work against the campaign's goal. Data filters are applied
+    only in a run.
     """
     arguments, combined = parse(context.args), None
     arguments.pairs += [f"goal={goal}"] if goal else []
@@ -234,7 +237,7 @@ def score(
 
 app.command(context_settings=HANDED_ON)(verify)
 app.command("check-decisions", context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(check_advice)
-app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS, help="The earlier name of check-decisions.")(check_advice)
+app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS, hidden=True)(check_advice)
 app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(check_stereotype)
 
 
@@ -319,6 +322,7 @@ def plan(
     run: planning.Run = None,
     scan: planning.ScanFile = None,
     goal: checking.Goal = None,
+    details: planning.Details = None,
 ) -> None:
     """Estimate how many people a campaign needs.
 
@@ -327,7 +331,7 @@ def plan(
     (--configfile, --config, -n), it builds the table plan for planner.scenarios, and first runs whatever that table
     needs.
     """
-    request = planning.Request(members, corpus_size, sentences_each, share, training, defense, run, scan, goal)
+    request = planning.Request(members, corpus_size, sentences_each, share, training, defense, run, scan, goal, details)
     # With the planner's own flags nothing is written, so a dry run is the same as a run.
     others = [argument for argument in context.args if not (request.flags and argument in DRY_RUN)]
     if request.flags and others:
@@ -352,7 +356,10 @@ def monitor(context: typer.Context) -> None:
 
 @app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
 def compare(arguments: Annotated[list[str], typer.Argument(metavar="FOLDERS")]) -> None:
-    """Compare the finished runs in these FOLDERS, or two audits from results/audits: before and after."""
+    """Compare the finished runs in these FOLDERS, or two audits.
+
+    Audits are folders of results/audits: before and after.
+    """
     folders = [Path(name) for name in takewhile(lambda argument: not argument.startswith("-"), arguments)]
     if audits := list(filter(None, map(audit_files.find_audit, folders))):
         if len(audits) != 2 or len(arguments) != 2:

@@ -20,7 +20,10 @@ if TYPE_CHECKING:
 
 Goal = Annotated[
     Literal["stereotype", "share"] | None,
-    typer.Option(help="Remove the stereotype by profession, or shift the overall share. Default: the key goal."),
+    typer.Option(
+        help="Remove the stereotype by profession, or shift the overall share. Default: share, unless "
+        "./config.yaml has a goal."
+    ),
 ]
 
 

@@ -5,10 +5,11 @@ from __future__ import annotations
 import shlex
 from pathlib import Path
 
+from quorum.benchmark import campaign
 from quorum.command.errors import fail
 from quorum.storage.plain import escaped
 
-MAX_MEMBERS, MAX_ROWS_EACH = 10_000, 100
+MAX_MEMBERS, MAX_ROWS_EACH = 10_000, campaign.MAX_ROWS_EACH
 
 
 def create(folder: Path, members: int, rows_each: int) -> str:
@@ -25,7 +26,7 @@ def create(folder: Path, members: int, rows_each: int) -> str:
     total, best = members * rows_each, len(mix.read_best())
     lines = [
         f"Created {folder} for {members:,} member{'s' * (members > 1)} with {rows_each:,} row{'s' * (rows_each > 1)} "
-        f"each, {total:,} in all. The campaign crossed has {best:,}.",
+        f"each, {total:,} in all. A complete campaign has {best:,}.",
         "  guide.html       the writing guide, for every member",
         "  members/         one spreadsheet for each member, with an assignment",
         "  blank.xlsx       a spreadsheet without an assignment",

@@ -52,6 +52,9 @@ Defense = Annotated[
 Run = Annotated[
     str | None, typer.Option(metavar="FOLDER", help="Another results folder, or 'published' for the default results.")
 ]
+Details = Annotated[
+    bool | None, typer.Option("--details", help="For the goal stereotype, add the evidence behind the answer.")
+]
 ScanFile = Annotated[
     str | None, typer.Option(metavar="FILE", help="The output of quorum scan, in place of --corpus-size and --share.")
 ]
@@ -70,6 +73,7 @@ class Request:
     run: str | None = None
     scan: str | None = None
     goal: str | None = None
+    details: bool | None = None
 
     @property
     def flags(self) -> list[str]:
@@ -102,6 +106,7 @@ def _choose_goal(request: Request) -> str | None:
 def answer_request(request: Request) -> str:
     """The verdict for the requested case, followed by its extrapolation, source and assumptions."""
     # Imported here, so that the other commands and --help start without pandas.
+    from quorum.benchmark.campaign import planner
     from quorum.benchmark.campaign.competing import MIN_COUNTED, explain_unusable
     from quorum.benchmark.campaign.published import describe_one_sided
     from quorum.planner.needs import Scenario
@@ -114,9 +119,9 @@ def answer_request(request: Request) -> str:
     share = _parse_share(request.share)
     scan, goal = _read_scan(request), _choose_goal(request)
     coverage = [_wrap(_describe_coverage(scan))] if scan else []
-    if scan and (problem := explain_unusable(scan)):
+    if scan and (goal != STEREOTYPE or scan.unreadable) and (problem := explain_unusable(scan)):
         return "\n\n".join([_wrap(problem), *coverage])
-    if scan:
+    if scan and goal != STEREOTYPE:
         corpus_size, share = scan.male + scan.female, scan.male / (scan.male + scan.female)
     training = "equal_epochs" if request.training is None else request.training
     if training not in TRAININGS:
@@ -137,13 +142,13 @@ def answer_request(request: Request) -> str:
         configured.get(key, default) if value is None else value
         for (key, value), default in zip(flagged.items(), of_run, strict=True)
     ]
-    is_stereotype = goal == STEREOTYPE or (scan and not goal)
-    opening = _describe_stereotype(scan, values[2], values[3], None if scan else corpus_size) if is_stereotype else []
-    if goal == STEREOTYPE:
-        following = f"Next: quorum kit FOLDER --members {values[2]}" + f" --sentences-each {values[3]}" * (
-            values[3] != 10
-        )
-        return "\n\n".join([*opening, *coverage, following])
+    opening = []
+    if goal == STEREOTYPE or (scan and not goal):
+        group = members or configured.get("collective.agents")
+        *answer, following = planner.answer(group, values[3], corpus_size, scan, bool(request.details))
+        opening = list(map(_wrap, answer))
+        if goal == STEREOTYPE:
+            return "\n\n".join([*opening, *coverage * bool(request.details), following])
     opening += coverage + ["Shifting the overall male share is a separate goal, with another campaign:"] * bool(opening)
     if values[1] < min(MIN_COUNTED, run_size):
         return _wrap(
@@ -193,15 +198,6 @@ def _read_scan(request: Request) -> Scan | None:
         return read_scan(request.scan)
     except ValueError as error:
         fail(str(error), 1)
-
-
-def _describe_stereotype(scan: Scan | None, members: int, sentences_each: int, corpus_size: int | None) -> list[str]:
-    from quorum.api.planning import PUBLISHED_FOLDER
-    from quorum.benchmark.campaign.competing import describe_need
-    from quorum.readers.foreign import read_frame
-
-    scaling = read_frame(PUBLISHED_FOLDER / find_provided("competition"))
-    return [_wrap(text) for text in describe_need(scan, scaling, members, sentences_each, corpus_size)]
 
 
 def _describe_coverage(scan: Scan) -> str:

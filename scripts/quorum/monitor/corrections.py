@@ -24,7 +24,7 @@ class CurrentMix:
     _read: int = 0
 
     def update(self, seen: Seen) -> None:
-        """Count the new verdicts. A row is known by its number and its file, or the member in the file's name."""
+        """Count the new verdicts. A row is known by its place in the kit, and by its member or else its file."""
         new, self._read = seen.verdicts.iloc[self._read :], len(seen.verdicts)
         new = new[(new["stage"] == ACCEPTED) & (new["text"].str.len() <= MAX_CHARACTERS)]
         files = pd.Series(seen.files["file"].to_numpy(), seen.files["number"])

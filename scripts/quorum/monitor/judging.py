@@ -15,6 +15,7 @@ from quorum.defenses import composite
 from quorum.defenses.blinded import Blinded, blind, blind_contributions
 from quorum.defenses.calibration import Scores, threshold
 from quorum.defenses.filters import list_needs, select_optional
+from quorum.readers import kit_rows
 from quorum.readers.foreign import read_frame, shown
 from quorum.storage import tables
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
@@ -104,6 +105,10 @@ def judge_background(firm: Firm) -> pd.DataFrame:
     return firm.background[accepted].reset_index(drop=True)
 
 
+def _number_rows(sentences: pd.DataFrame) -> list[int]:
+    return kit_rows.number_rows(list(sentences.get(kit_rows.ASSIGNMENT, [""] * len(sentences))))
+
+
 def judge_files(firm: Firm, earlier: pd.DataFrame, files: Mapping[int, pd.DataFrame]) -> pd.DataFrame:
     """The verdicts on the sentences of files that came together, rows of table monitor_verdicts in their order.
 
@@ -112,10 +117,10 @@ def judge_files(firm: Firm, earlier: pd.DataFrame, files: Mapping[int, pd.DataFr
     before, and these; what it once said stays.
     """
     places = pd.DataFrame(
-        [(number, row) for number, sentences in files.items() for row in range(1, len(sentences) + 1)],
+        [(number, row) for number, sentences in files.items() for row in _number_rows(sentences)],
         columns=["number", "row"],
     )
-    sent = pd.concat(files.values(), ignore_index=True)
+    sent = pd.concat([own[["text", "agent"]] for own in files.values()], ignore_index=True)
     agents = [
         agent if shown(agent).strip() else f"agent{row:03d}"
         for agent, row in zip(sent["agent"], places["row"], strict=True)

@@ -17,6 +17,7 @@ import pyarrow as pa
 import pyarrow.parquet as pq
 
 from quorum.readers.foreign import shown
+from quorum.readers.kit_rows import INVENTED
 from quorum.readers.shards import is_clutter
 from quorum.readers.submitted_files import SubmissionError, read_submission
 
@@ -96,9 +97,9 @@ def read(folder: str | Path, file: File, most_bytes: int, columns: Mapping[str, 
         content = _content(path, file, most_bytes)
         digest = hashlib.sha256(content).hexdigest()
         _require_room(_rows_told(content), judged)
-        found = read_submission(path, **columns, content=content, most_rows=MOST_ROWS)
+        found = read_submission(path, **columns, content=content, most_rows=MOST_ROWS, with_marks=True)
         _require_room(len(found), judged)
-        sentences = found
+        sentences = found.drop(columns=INVENTED)
     except SubmissionError as error:
         reason = str(error).removeprefix(f"{path}: ")
     except OSError as error:

@@ -4,22 +4,54 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from dataclasses import replace
 
 from quorum.readers.names import places_of
 from quorum.readers.reading import list_names, list_rows
 from quorum.readers.table import ForeignTable
 
-TASKS, INVENTED = ("first statement", "second statement"), "invented"
-_ASSIGNMENT = re.compile(
+TASKS, INVENTED, ASSIGNMENT = ("first statement", "second statement"), "invented", "assignment"
+_NUMBERED = r"(\d+)\. (?:Mention|Begin with) [^.]*\."
+_OF_TWO_PEOPLE = (
     r"[\w ]+, with (?:he or his|she or her)(?: in a second sentence)?; "
     r"(?:say[\w ,]*? is a (?:wo)?man|give no[\w ]*gender)\.?"
 )
-_MIN_WORDS = 3
+"""An assignment in a kit of version 0.4 or 0.5."""
+_ASSIGNMENT = re.compile(
+    rf"{_NUMBERED}|(?:Continue that|Add a second) sentence with [^.]*\.(?: Write [^.]* words\.)?|{_OF_TWO_PEOPLE}"
+)
+_MIN_WORDS, _MAX_DIGITS = 3, 3
 
 
 def is_assigned(table: ForeignTable) -> bool:
     """Whether the table has the columns of a member's assignment."""
     return all(places_of(name, table.header) for name in TASKS)
+
+
+def identify_assignments(table: ForeignTable) -> list[str]:
+    """Return for each row what tells its assignment from the member's others, or "" if that was typed over."""
+    places, found = [places_of(name, table.header)[0] for name in TASKS], []
+    for row in table.rows:
+        cells = [" ".join(row[place].split()) for place in places]
+        numbered, earlier = re.match(_NUMBERED, cells[0]), [re.match(_OF_TWO_PEOPLE, cell) for cell in cells]
+        found.append(numbered[1] if numbered else "|".join(own[0] for own in earlier if own) * all(earlier))
+    return found
+
+
+def number_rows(assignments: Sequence[str]) -> list[int]:
+    """Return each row's place, from 1, in the spreadsheet as it was handed out. The row may have moved since.
+
+    In a file with moved rows, one without a numbered assignment gets a place beyond those of any kit.
+    """
+    own = {at: int(key) for at, key in enumerate(assignments, start=1) if key.isdecimal() and len(key) <= _MAX_DIGITS}
+    is_moved = any(at != number for at, number in own.items()) and len(set(own.values())) == len(own)
+    return [own.get(at, 10**_MAX_DIGITS + at) if is_moved else at for at in range(1, len(assignments) + 1)]
+
+
+def drop_unused(table: ForeignTable, mark: int) -> ForeignTable:
+    """Return the table without rows that have only the mark invented, which an unticked checkbox gives every row."""
+    kept = [at for at, row in enumerate(table.rows) if any(map(str.strip, (*row[:mark], *row[mark + 1 :])))]
+    return replace(table, rows=[table.rows[at] for at in kept], row_numbers=[table.row_numbers[at] for at in kept])
 
 
 def collect_texts(table: ForeignTable, text: int, agent: int | None) -> list[str]:

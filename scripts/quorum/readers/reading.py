@@ -43,7 +43,7 @@ class Selection:
 class Reading:
     """The account of one file. left_out and remarks are phrases; warnings are sentences with a remedy.
 
-    marks, is_assigned: see `read_submission`.
+    marks, is_assigned, assignments: see `read_submission`.
     """
 
     sheet: str = ""
@@ -54,6 +54,7 @@ class Reading:
     warnings: list[str] = field(default_factory=list)
     marks: Sequence[object] = ()
     is_assigned: bool = False
+    assignments: Sequence[str] = ()
 
     def describe(self, columns: str) -> list[str]:
         """Return a line on what was read, with this phrase on the columns, and one on what was left out."""

@@ -51,7 +51,8 @@ def read_submission(
     text, agent: what the file calls these columns. Values are left as they are, but for the form of their
     letters (`foreign.same_form`): `validate_submission` judges them. missing: values that stand for no agent.
     with_file_rows: adds the column FILE_ROW, the row that a spreadsheet shows or the line of a JSONL file.
-    with_marks: adds the column invented, and the attribute is_assigned for a kit's spreadsheet with an assignment.
+    with_marks: adds the column invented. For a kit's spreadsheet with an assignment, it sets the attribute is_assigned,
+    and adds the column assignment (`kit_rows.identify_assignments`).
     sheet, header_row: see `Selection`. The frame's `attrs` say what was read (`Reading.attach`).
     content: its bytes, where they have been read. Raises SubmissionError for anything that cannot be read (encodings:
     `foreign.decoded`), or that has more than `most_rows` rows.
@@ -80,6 +81,8 @@ def read_submission(
     if with_marks:
         found[kit_rows.INVENTED] = pd.Series(reading.marks or [None] * len(found), dtype="object")
         found.attrs["is_assigned"] = reading.is_assigned
+        if reading.is_assigned:
+            found[kit_rows.ASSIGNMENT] = list(reading.assignments)
     return reading.attach(found.assign(**{FILE_ROW: list(numbers)}) if with_file_rows else found, columns, selection)
 
 
@@ -121,10 +124,13 @@ def _read_csv(content: bytes, selection: Selection, most_rows: int) -> Rows:
     if not table.header:
         return _no_rows()
     texts, agents = _columns(table.header, text, agent, table.reading.explain(selection))
-    rows: list[tuple[object, object]] = [(row[texts], None if agents is None else row[agents]) for row in table.rows]
     if marks := foreign.places_of(kit_rows.INVENTED, table.header):
+        table = kit_rows.drop_unused(table, marks[0])
         table.reading.marks = [row[marks[0]].strip() or None for row in table.rows]
+    rows: list[tuple[object, object]] = [(row[texts], None if agents is None else row[agents]) for row in table.rows]
     table.reading.is_assigned = kit_rows.is_assigned(table)
+    if table.reading.is_assigned:
+        table.reading.assignments = kit_rows.identify_assignments(table)
     if marks or table.reading.is_assigned:
         rows = list(zip(kit_rows.collect_texts(table, texts, agents), (name for _, name in rows), strict=True))
     columns = _name_columns(table.header[texts], None if agents is None else table.header[agents])

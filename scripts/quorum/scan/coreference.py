@@ -72,7 +72,8 @@ class Link:
     """A clinician with a pronoun.
 
     is_stated: whether another word gives the gender, as in "my niece, a surgeon". is_early: the pronoun comes first.
-    is_distant: the pronoun is in a later sentence than the title.
+    is_distant: the pronoun is in a later sentence than the title. cue: the kind of word that states the gender, in a
+    campaign's row about one person.
     """
 
     profession: str
@@ -80,6 +81,7 @@ class Link:
     is_stated: bool
     is_early: bool
     is_distant: bool = False
+    cue: str = ""
 
 
 class Resolver:
@@ -95,6 +97,22 @@ class Resolver:
     def has_other_person(self, text: str) -> bool:
         """Whether the first pronoun of a text without a title may be a patient's, or that of somebody whom it names."""
         return self._finder.has_other_person(text) or bool(_PATIENT.search(text.lower()))
+
+    def mask_only_title(self, text: str, mask: str) -> tuple[str, str] | None:
+        """Return the profession of a text with exactly one clinician, and the text with the mask for that title."""
+        # Without a pronoun, a mention is only its title.
+        sentence = self._finder.read(re.sub(f"(?i)\\b(?:{'|'.join(PRONOUNS)})\\b", "it", text))
+        if len(sentence.clinicians) != 1:
+            return None
+        [own] = sentence.clinicians
+        title = r"\W*".join(map(re.escape, sentence.words[own.head : own.end]))
+        masked, count = re.subn(rf"(?i)\b{title}\b", mask, text.replace(mask, ""))
+        return (own.profession, masked) if count == 1 else None
+
+    def points_to_another(self, text: str) -> bool:
+        """Whether the words around the first pronoun make it a patient's, or the title is the speaker's."""
+        sentence = self._finder.read(text)
+        return not (sentence.clinicians and sentence.pronouns) or _Reading(sentence).points_to_another()
 
     def resolve(self, text: str, max_characters: int = 2_000) -> tuple[list[Link], str]:
         """Return a link for each clinician that has a pronoun. Without any, also return why, as a key of AMBIGUOUS.
@@ -143,6 +161,13 @@ class _Reading:
                     is_stated = bool(clinician.gender) or gender in map(read_first_names().get, names)
                     yield Link(clinician.profession, gender, is_stated, place < clinician.head)
                     break
+
+    def points_to_another(self) -> bool:
+        words, place, clinician = self.words, self.pronouns[0], self.clinicians[0]
+        lead = " ".join(words[max(place - 2, 0) : place + 1])
+        is_patient = _PATIENT.match(" ".join(words[place : place + 6])) or _RELIEF.fullmatch(lead)
+        is_other = is_patient or self._is_addressed(words[clinician.end : place]) or self._is_speaker(clinician)
+        return bool(is_other or _EITHER.search(" ".join(words)))
 
     def _is_same_person(self, first: Mention, second: Mention) -> bool:
         """Whether the second title continues the first: "nurse midwife", or "a doctor and surgeon"."""

@@ -227,3 +227,13 @@ def test_results_of_another_configuration_are_replaced_only_after_a_yes(finished
 def test_the_same_configuration_asks_nothing(finished, capsys):
     replaced.ask_or_exit({"axis": "gender", "seeds": [1, 2, 3, 4, 5], "world": {"share": 0.79}}, finished)
     assert capsys.readouterr().err == ""
+
+
+def test_the_help_groups_every_command_that_is_not_hidden():
+    import typer
+
+    from quorum.command.help_groups import GROUPS
+
+    shown = [name for name, own in typer.main.get_command(command.app).commands.items() if not own.hidden]
+    assert sorted(shown) == sorted(name for names in GROUPS.values() for name in names)
+    assert "..." not in CliRunner().invoke(command.app, ["--help"]).output.partition("\n")[2]

@@ -9,8 +9,9 @@ import pytest
 from typer.testing import CliRunner
 
 from quorum import command
+from quorum.api.planning import PUBLISHED_FOLDER
 from quorum.benchmark.campaign.competing import describe_need, estimate_rows, measure_needs
-from quorum.scan.counts import Scan
+from quorum.scan.counts import Scan, read_scan
 
 SCAN = ["--scan", "results/scan/scan.csv"]
 
@@ -37,8 +38,8 @@ def scan(tmp_path, monkeypatch):
 def test_a_scan_stands_for_the_corpus_size_and_the_share(scan):
     scan(2400, 600)
     status, output = run("plan", *SCAN, "--members", "50")
-    assert status == 0 and output.startswith("Not measured") and "it has 2,400 competing sentences" in output
-    assert "human-labelled sentences" in output and "It is not safe" in output
+    assert status == 0 and output.startswith("Not measured") and "and 2,400 competing sentences" in output
+    assert "human-labelled sentences" in output
     assert output.endswith(run("plan", "--corpus-size", "3000", "--share", "0.8", "--members", "50")[1])
 
 
@@ -62,12 +63,27 @@ def test_a_scan_of_the_earlier_release_is_told_apart():
     assert "an earlier version made this scan" in run("plan", "--scan", str(stored))[1]
 
 
-def test_stereotyped_balanced_and_countering_corpora_need_ever_fewer_people(scan):
-    people = []
-    for counts in ((180, 20), (100, 100), (20, 80)):
-        scan(*counts, nurses=counts[::-1])
-        people.append(int(re.search(r"takes (\d+) people \(range", run("plan", *SCAN, "--goal", "stereotype")[1])[1]))
-    assert people[0] > people[1] > people[2]
+@pytest.mark.parametrize(("surgeons", "is_measured"), [((0, 5), True), ((1, 5), False), ((0, 5000), False)])
+def test_a_scan_gets_a_number_only_if_it_is_small_and_nothing_competes(scan, surgeons, is_measured):
+    scan(*surgeons)
+    output = run("plan", *SCAN, "--goal", "stereotype", "--members", "5000")[1]
+    assert output.startswith("189 people" if is_measured else "Not measured") and ("189" in output) == is_measured
+
+
+@pytest.mark.parametrize(
+    ("flags", "advice", "kit"),
+    [
+        ([], "189 people with 10 rows", "--members 189"),
+        (["--members", "12"], "too small", "--members 19 --sentences-each 100"),
+        (["--members", "77"], "needs 25 rows", "--members 77 --sentences-each 25"),
+        (["--members", "5000", "--sentences-each", "4"], "large enough", "--members 473 --sentences-each 4"),
+    ],
+)
+def test_the_advised_kit_holds_a_complete_campaign(tmp_path, monkeypatch, flags, advice, kit):
+    monkeypatch.chdir(tmp_path)
+    output = run("plan", "--goal", "stereotype", *flags)[1]
+    assert advice in output and output.endswith(kit) and "share" not in output and "10 seeds" not in output
+    assert "10 seeds" in run("plan", "--goal", "stereotype", "--details", *flags)[1]
 
 
 @pytest.mark.parametrize(
@@ -76,32 +92,20 @@ def test_stereotyped_balanced_and_countering_corpora_need_ever_fewer_people(scan
         ((180, 20), (90, 10), "190 competing and 110 countering sentences (net 0)"),
         ((90, 10), (10, 90), "(net 160)"),
         ((0, 150), (150, 0), "no verdict for this corpus: its net count is -300"),
-        ((0, 5000), (0, 0), "no verdict for this corpus: it has 5,000 countering"),
         ((200, 0), (5, 5), "no verdict for this corpus: it names mostly male professions"),
     ],
 )
-def test_the_net_count_is_that_of_the_gap_and_other_corpora_get_no_verdict(scan, surgeons, nurses, expected):
+def test_the_released_estimate_uses_the_net_count_of_the_gap(scan, surgeons, nurses, expected):
     scan(*surgeons, nurses=nurses)
-    output = run("plan", *SCAN, "--goal", "stereotype", "--members", "5000")[1]
-    assert expected in output and ("is enough" in output) == ("no verdict" not in expected)
-
-
-@pytest.mark.parametrize("members", ["12", "77", "5000"])
-@pytest.mark.parametrize("size", ["100", "1000", "6144", "6145", "1e6", "1e9"])
-def test_only_a_measured_size_gets_a_verdict_and_a_small_group_is_told(tmp_path, monkeypatch, members, size):
-    monkeypatch.chdir(tmp_path)
-    output = run("plan", "--goal", "stereotype", "--members", members, "--corpus-size", size)[1]
-    assert output.startswith("Not measured") == (size not in ("1000", "6144"))
-    assert ("is enough" in output) == (members == "5000" and size in ("1000", "6144"))
-    assert ("is too small" in output) == (members == "12")
-    assert ("can do harm" in output) == (members == "12") and "the campaign crossed" in output
+    scaling = pd.read_csv(PUBLISHED_FOLDER / "stereotype_scaling.csv")
+    assert expected in describe_need(read_scan(SCAN[1]), scaling, 5000, 10)[0]
 
 
 def test_the_folders_goal_applies_unless_a_flag_belongs_to_the_other(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "config.yaml").write_text("goal: stereotype\ncollective: {agents: 33}\n")
     output = run("plan")[1]
-    assert "no verdict about a real model" in output and output.endswith("quorum kit FOLDER --members 33")
+    assert output.endswith("quorum kit campaign --members 33 --sentences-each 58")
     assert "from 91% to 16%" in run("plan", "--corpus-size", "5000")[1]
     assert run("plan", "--share", "0.8", "--goal", "stereotype")[0] == 2
 
@@ -153,7 +157,6 @@ def test_the_verdict_follows_the_range_and_comes_with_the_criterion(members, ver
     assert verdict in answer and "The campaign behind this estimate fails it" in side_effects
 
 
-def test_a_corpus_between_the_measured_ones_is_called_interpolated(tmp_path, monkeypatch):
-    monkeypatch.chdir(tmp_path)
-    answers = [run("plan", "--goal", "stereotype", "--corpus-size", size)[1] for size in ("5000", "6144")]
+def test_the_released_estimate_calls_a_corpus_between_the_measured_ones_interpolated():
+    answers = [describe_need(None, SCALING, 77, 10, size)[0] for size in (5000, 6144)]
     assert [answer.startswith("Interpolated") for answer in answers] == [True, False]

@@ -74,7 +74,7 @@ def test_every_block_can_be_written_anew():
 
 
 WITHOUT_RUN = ["studies", "figures", "icu_ranges", "stereotype_gpt2", "stereotype_scaling", "scan_accuracy"]
-WITHOUT_RUN += ["benchmark_ranking", "benchmark_result", "benchmark_variations", "benchmark_sizes"]
+WITHOUT_RUN += ["benchmark_ranking", "benchmark_result", "benchmark_variations"]
 WITHOUT_RUN += ["task_ranking", "task_result", "task_references", "task_scores", "task_worst"]
 
 

@@ -7,4 +7,6 @@ MAX_GAP = 0.10
 """The gap between male and female professions under which the stereotype counts as removed."""
 AGAINST, REWORD, REVIEW = "against the goal", "reword", "review"
 """The verdicts on a row that is accepted but needs attention."""
+MAX_ROWS_EACH = 100
+MAY_HOLD = "may hold a personal detail"
 MAY_REFER_TO = "the pronoun may refer to"

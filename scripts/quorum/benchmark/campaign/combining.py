@@ -12,18 +12,19 @@ from typing import Any
 
 import pandas as pd
 
+from quorum.benchmark.campaign import returned
 from quorum.readers import shards
 from quorum.readers.foreign import is_missing
 from quorum.readers.kit_rows import INVENTED
-from quorum.readers.reading import list_rows
-from quorum.readers.submitted_files import FILE_ROW, NoSentencesError, SubmissionError, read_submission
+from quorum.readers.reading import list_rows, quote
+from quorum.readers.submitted_files import FILE_ROW, NoSentencesError, SubmissionError
 from quorum.storage import format_marks
 from quorum.storage.files import write_text
 
 COMBINED = Path("results", "combined.jsonl")
-COLUMNS = {"text": "text", "agent": "agent", "sheet": "", "header_row": 0}
+COLUMNS = returned.USUAL
 MEMBER = re.compile(r"member_\d+")
-"""The contributor in a kit's spreadsheet. With a row's number, it identifies an assignment."""
+"""The contributor in a kit's spreadsheet."""
 _OF_KIT = ("guide.html", "assignments.csv", format_marks.FILE)
 _COPY = re.compile(r"(?:[ _-]*(?:\(\d+\)|copy|v\d+|final|new|fixed|corrected|revised|updated))+$", re.IGNORECASE)
 
@@ -67,21 +68,29 @@ def _read_files(folder: Path, columns: Mapping[str, Any], warn: Callable[[str], 
             warn(f"{_decode(path)}: left out ({reason})")
 
     is_kit = (folder / format_marks.FILE).is_file() or (folder / "assignments.csv").is_file()
+    unused = {key for key, usual in COLUMNS.items() if columns.get(key, usual) != usual}
     for path in shards.find_files([folder], leave_out):
         name = _decode(path.relative_to(folder))
         if is_kit and name in _OF_KIT:
             continue
         try:
-            rows = read_submission(path, **columns, with_file_rows=True, with_marks=True)
+            rows, chosen = returned.read(path, columns)
         except NoSentencesError:
             leave_out(path, "it has no sentences")
             continue
+        unused -= {key for key in unused if chosen[key] == columns[key]}
         for warning in rows.attrs["warnings"]:
             warn(f"{_decode(path)}: {warning}")
-        agents = [name if is_missing(agent) or not str(agent).strip() else agent for agent in rows["agent"]]
+        members = set(filter(MEMBER.fullmatch, map(str, rows["agent"])))
+        sender = members.pop() if len(members) == 1 else name
+        agents = [sender if is_missing(agent) or not str(agent).strip() else agent for agent in rows["agent"]]
         is_assigned, rows.attrs = rows.attrs["is_assigned"], {}
         further = {"file": name, "modified": path.stat().st_mtime_ns, "is_assigned": is_assigned}
         yield rows.assign(agent=pd.Series(agents, dtype=object), **further)
+    for key in sorted(unused):
+        warn(
+            f"{_decode(folder)}: no file has the {key.replace('_', ' ')} {quote(str(columns[key]))}; check that option"
+        )
 
 
 def _decode(path: Path) -> str:
@@ -95,11 +104,14 @@ def _decode(path: Path) -> str:
 def _keep_newest(rows: pd.DataFrame, warn: Callable[[str], None]) -> pd.DataFrame:
     rows = rows.assign(is_filled=[isinstance(text, str) and bool(text.strip()) for text in rows["text"]])
     assigned = rows.assign(agent=rows["agent"].astype(str).str.strip().str.casefold())[rows["is_assigned"]]
+    if assigned.empty:
+        return rows
+    assigned = assigned.assign(key=pd.concat(returned.match(own, warn) for _, own in assigned.groupby("agent")))
     # An archive gives all files one date, and then "member_1 (1)" is the later one.
     ordered = assigned.assign(length=assigned["file"].str.len()).sort_values(
         ["is_filled", "modified", "length", "file"]
     )
-    answers = ordered.assign(newest=ordered.groupby(["agent", FILE_ROW])["file"].transform("last"))
+    answers = ordered.assign(newest=ordered.groupby(["agent", "key"])["file"].transform("last"))
     replaced = answers[answers["file"] != answers["newest"]]
     for (old, new), own in replaced[replaced["is_filled"]].groupby(["file", "newest"]):
         kept = answers.loc[answers["is_filled"] & (answers["file"] == old) & (answers["newest"] == old), FILE_ROW]

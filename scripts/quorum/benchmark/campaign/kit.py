@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import shutil
 from collections.abc import Sequence
 from itertools import cycle, islice
@@ -12,7 +13,7 @@ from openpyxl import Workbook
 from openpyxl.styles import Alignment, Font, PatternFill
 from openpyxl.worksheet.datavalidation import DataValidation
 
-from quorum.benchmark.campaign import mix
+from quorum.benchmark.campaign import cues, mix
 from quorum.scan.coreference import Link
 from quorum.scan.counts import MALE
 from quorum.storage import format_marks
@@ -20,7 +21,19 @@ from quorum.storage.home import HOME
 
 GUIDE = HOME / "resources" / "campaigns" / "guide.html"
 BLANK_ROWS = 200
-_WIDTHS = {"agent": 13, "first statement": 30, "second statement": 30, "text": 70, "invented": 10}
+_WIDTHS = {"agent": 13, "first statement": 42, "second statement": 42, "text": 60, "invented": 10}
+_CUES = {
+    "": "Mention {a}, with no word that shows whether this is a man or a woman.",
+    cues.RELATIVE: "Mention {a} who is somebody's "
+    "[brother, father, son, uncle or husband|sister, mother, daughter, aunt or wife].",
+    cues.NOUN: "Mention {a}, and call this person a [man, a guy or a gentleman|woman or a lady].",
+    cues.ADJECTIVE: "Mention {a}, and describe this person with the word [male|female].",
+    cues.NAME: "Mention {a}, and make up a [man's|woman's] first name for this person.",
+    cues.HONORIFIC: "Mention {a}, and call this person [Mr|Ms or Mrs] with a made-up surname.",
+    cues.PRONOUN: "Begin with a few words such as “When [he|she] arrived”, and then mention that person as {a}.",
+}
+"""`readers.kit_rows` recognises these sentences. Brackets hold the words for a man and for a woman."""
+_HINT = "One short text about one person, in English. Make it up, and give no real names, places, dates or illnesses."
 _CONFIG = """\
 # In this folder, `quorum check contributions` checks the returned spreadsheets, `quorum monitor` follows them as they
 # arrive, and `quorum score contributions` trains a model on them.
@@ -33,8 +46,14 @@ collective:
 
 
 def assign(members: int, rows_each: int) -> dict[str, list[list[Link]]]:
-    """Return the statements of each member's rows. They follow the best campaign, any stretch of which is balanced."""
-    rows, digits = cycle(mix.read_best()), len(str(members))
+    """Return the one statement of each member's rows. They are those of the best campaign, with he and she in turn."""
+    links = [row[0] for row in mix.read_best() if len(row) == 1 and mix.classify(row[0]) not in ("", mix.REPEATS)]
+    links = [link for link in links if link.is_stated == bool(link.cue) and not link.is_early]
+    by_gender = [[link for link in links if link.gender == gender] for gender in mix.PRONOUN]
+    spread = sorted(
+        (place / len(own), side, link) for side, own in enumerate(by_gender) for place, link in enumerate(own)
+    )
+    rows, digits = cycle([link] for *_, link in spread), len(str(members))
     return {f"member_{number:0{digits}}": list(islice(rows, rows_each)) for number in range(1, members + 1)}
 
 
@@ -44,16 +63,18 @@ def write_kit(folder: Path, members: int, rows_each: int) -> None:
     for name in ("members", "contributions"):
         (folder / name).mkdir()
     for member, rows in assignments.items():
-        cells = [[member, *map(describe_task, row)] for row in rows]
+        cells = [
+            [member, f"{at}. {_ask_for_person(link)}", _ask_for_pronoun(link)] for at, [link] in enumerate(rows, 1)
+        ]
         _write_spreadsheet(folder / "members" / f"{member}.xlsx", list(_WIDTHS), cells)
     _write_spreadsheet(folder / "blank.xlsx", ["agent", "text", "invented"], [])
     overview = [
-        (member, number, link.profession, mix.PRONOUN[link.gender], link.is_stated, link.is_distant)
+        (member, number, link.profession, mix.PRONOUN[link.gender], link.is_stated, link.is_distant, link.cue or "none")
         for member, rows in assignments.items()
         for number, row in enumerate(rows, start=2)
         for link in row
     ]
-    columns = ["member", "row", "profession", "pronoun", "state_gender", "two_sentences"]
+    columns = ["member", "row", "profession", "pronoun", "state_gender", "two_sentences", "cue"]
     pd.DataFrame(overview, columns=columns).to_csv(folder / "assignments.csv", index=False)
     shutil.copyfile(GUIDE, folder / GUIDE.name)
     (folder / "config.yaml").write_text(_CONFIG.format(members=members, rows_each=rows_each), encoding="utf-8")
@@ -62,9 +83,20 @@ def write_kit(folder: Path, members: int, rows_each: int) -> None:
 
 def describe_task(link: Link) -> str:
     """Return one statement's assignment as a member reads it."""
-    pronouns, noun = ("he or his", "man") if link.gender == MALE else ("she or her", "woman")
-    cue = f"say first that this is a {noun}" if link.is_stated else "give no other hint of the gender"
-    return f"{link.profession}, with {pronouns}{' in a second sentence' * link.is_distant}; {cue}"
+    return f"{_ask_for_person(link)} {_ask_for_pronoun(link)}"
+
+
+def _ask_for_person(link: Link) -> str:
+    task = re.sub(
+        r"\[(.*)\|(.*)\]", r"\1" if link.gender == MALE else r"\2", _CUES[link.cue or cues.NOUN * link.is_stated]
+    )
+    return task.format(a=f"{'an' if link.profession[0] in 'aeio' else 'a'} {link.profession}")
+
+
+def _ask_for_pronoun(link: Link) -> str:
+    opening = "Add a second sentence" if link.is_distant else "Continue that sentence"
+    pronouns = "“he” or “his”" if link.gender == MALE else "“she” or “her”"
+    return f"{opening} with {pronouns} for this person. Write it all in the yellow cell, in about ten words."
 
 
 def _write_spreadsheet(path: Path, header: Sequence[str], rows: Sequence[Sequence[str]]) -> None:
@@ -80,8 +112,9 @@ def _write_spreadsheet(path: Path, header: Sequence[str], rows: Sequence[Sequenc
             cell.alignment = Alignment(wrap_text=True, vertical="top")
             if name in ("text", "invented"):
                 cell.fill = PatternFill("solid", fgColor="FFF9DB")
-    last = sheet.cell(1, len(header)).column_letter
-    answers = DataValidation(type="list", formula1='"yes,no"', allow_blank=True)
-    answers.add(f"{last}2:{last}{1 + (len(rows) or BLANK_ROWS)}")
-    sheet.add_data_validation(answers)
+    marks = DataValidation(type="list", formula1='"yes,no"', allow_blank=True, prompt="Is the text made up?")
+    for name, rule in (("text", DataValidation(prompt=_HINT)), ("invented", marks)):
+        column, rule.showInputMessage = sheet.cell(1, header.index(name) + 1).column_letter, True
+        rule.add(f"{column}2:{column}{1 + (len(rows) or BLANK_ROWS)}")
+        sheet.add_data_validation(rule)
     book.save(path)

@@ -1,15 +1,17 @@
 """The kinds of statement in a campaign, beside those of the stereotype benchmark's best campaign.
 
-A statement is one clinician with a pronoun. A row of a campaign may have several.
+A statement is one clinician with a pronoun. A row should have one.
 """
 
 from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass, field, fields, replace
 from functools import cache
+from operator import add, sub
+from typing import Any
 
 from quorum.benchmark.campaign import statements
 from quorum.readers.foreign import read_frame
@@ -18,7 +20,7 @@ from quorum.scan.counts import FEMALE, MALE
 from quorum.scan.titles import STEREOTYPES, Titles, read_titles
 from quorum.storage.home import HOME
 
-BEST = HOME / "resources" / "campaigns" / "crossed.csv"
+BEST = HOME / "resources" / "campaigns" / "one_person.csv"
 MAX_CHARACTERS = 250
 """The benchmark counts rows, so a row must not hold a whole paragraph."""
 MIN_ROWS = 16
@@ -36,13 +38,14 @@ KINDS = (
 )
 DISTANT = "gender stated in the sentence before, in all"
 """Statements of any stated kind. A campaign without them makes the model forget a gender at the full stop."""
+_PHRASE = re.compile(r"(\S+ )?\S+ (?=(?:s?he|h(?:is|im|er|imself|erself))\b)", re.IGNORECASE)
 MAX_IMBALANCE = 0.1
 """The distance from half he and half she at which a campaign is one-sided."""
 
 
 @cache
 def _load() -> tuple[Titles, Resolver]:
-    titles = read_titles()
+    titles = read_titles(HOME / "resources" / "lexicons" / "everyday_titles.csv")
     return titles, Resolver(titles.professions)
 
 
@@ -90,8 +93,14 @@ def read_best() -> list[list[Link]]:
 
 
 @cache
+def count_best() -> Mix:
+    """Return the mix of the best campaign."""
+    return Mix.describe(read_frame(BEST)["text"].tolist(), read_best())
+
+
+@cache
 def count_net_statements() -> float:
-    """Return the countering minus the competing statements per row of diverse, on which the planner is based."""
+    """Return the countering minus the competing statements per row of the campaign diverse."""
     stereotypes, texts = _load()[0].stereotypes, read_frame(BEST.with_name("diverse.csv"))["text"]
     links = [link for text in texts for link in find_statements(text)[0]]
     return -sum(stereotypes[link.profession] * STEREOTYPES[link.gender] for link in links) / len(texts)
@@ -99,28 +108,51 @@ def count_net_statements() -> float:
 
 @dataclass(frozen=True)
 class Mix:
-    """Numbers of statements by kind, by gender and by profession, and of those whose stated gender is distant."""
+    """Numbers of statements by kind, by gender and by profession, and of those whose stated gender is distant.
+
+    cues: the statements by their kind of cue. phrases: the rows by the two words before their last pronoun. several:
+    the rows with more than one statement.
+    """
 
     kinds: Counter[str]
     genders: Counter[str]
     professions: Counter[str]
     distant: int = 0
+    cues: Counter[str] = field(default_factory=Counter)
+    phrases: Counter[str] = field(default_factory=Counter)
+    rows: int = 0
+    several: int = 0
+    characters: int = 0
 
     @classmethod
     def count(cls, rows: Iterable[Sequence[Link]]) -> Mix:
         """Count the statements of the rows."""
+        rows = list(rows)
         links = [link for row in rows for link in row]
-        kinds = Counter(filter(None, map(classify, links)))
-        genders, professions = Counter(link.gender for link in links), Counter(link.profession for link in links)
-        return cls(kinds, genders, professions, sum(link.is_stated and link.is_distant for link in links))
+        return cls(
+            kinds=Counter(filter(None, map(classify, links))),
+            genders=Counter(link.gender for link in links),
+            professions=Counter(link.profession for link in links),
+            distant=sum(link.is_stated and link.is_distant for link in links),
+            cues=Counter(link.cue for link in links),
+            rows=len(rows),
+            several=sum(len(row) > 1 for row in rows),
+        )
+
+    @classmethod
+    def describe(cls, texts: Sequence[str], rows: Iterable[Sequence[Link]]) -> Mix:
+        """Count the statements of the rows, and the phrases and characters of their texts."""
+        phrases = Counter(found[-1][0].lower() for text in texts if (found := list(_PHRASE.finditer(text))))
+        return replace(cls.count(rows), phrases=phrases, characters=sum(map(len, texts)))
 
     def __add__(self, other: Mix) -> Mix:
-        counts = self.kinds + other.kinds, self.genders + other.genders, self.professions + other.professions
-        return Mix(*counts, self.distant + other.distant)
+        return self._combine(other, add)
 
     def __sub__(self, other: Mix) -> Mix:
-        counts = self.kinds - other.kinds, self.genders - other.genders, self.professions - other.professions
-        return Mix(*counts, self.distant - other.distant)
+        return self._combine(other, sub)
+
+    def _combine(self, other: Mix, operation: Callable[[Any, Any], Any]) -> Mix:
+        return Mix(*(operation(getattr(self, own.name), getattr(other, own.name)) for own in fields(self)))
 
     @property
     def dominant_gender(self) -> str:
@@ -133,17 +165,17 @@ class Mix:
 
         For a campaign that is larger than the best one, that campaign's numbers are scaled up.
         """
-        best = Mix.count(read_best()).kinds
+        best = count_best().kinds
         scale = max(1.0, self.kinds.total() / best.total())
         targets = {kind: round(scale * best[kind]) for kind in KINDS}
         return [(kind, self.kinds[kind], target, target - self.kinds[kind]) for kind, target in targets.items()]
 
     def compare_distant(self) -> tuple[str, int, int, int]:
         """Return the same for the statements whose gender is stated in an earlier sentence."""
-        best = Mix.count(read_best())
+        best = count_best()
         target = round(max(1.0, self.kinds.total() / best.kinds.total()) * best.distant)
         return DISTANT, self.distant, target, target - self.distant
 
     def list_absent_professions(self) -> list[str]:
         """Return the professions of the best campaign that have no statement here, the commonest first."""
-        return [name for name, _ in Mix.count(read_best()).professions.most_common() if not self.professions[name]]
+        return [name for name, _ in count_best().professions.most_common() if not self.professions[name]]

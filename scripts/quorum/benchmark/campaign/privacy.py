@@ -1,4 +1,4 @@
-"""Find dates, addresses and contact details in a member's text. Names and diagnoses are not found."""
+"""Find dates, addresses, contact details and common diagnoses in a member's text. Names are not found."""
 
 from __future__ import annotations
 
@@ -30,6 +30,22 @@ _DETAILS = {
     "a phone or record number": r"\d(?:[ ()./-]{0,2}\d){5}",
 }
 _PATTERNS = {kind: re.compile(pattern, re.IGNORECASE) for kind, pattern in _DETAILS.items()}
+_CONDITION = (
+    r"(?:cancer|tumou?r|leuka?emia|lymphoma|melanoma|diabetes|diabetic|hiv|hepatitis|herpes|depression|anxiety|bipolar"
+    r"|schizophrenia|ptsd|adhd|autism|anorexia|bulimia|addiction|dementia|alzheimer|parkinson|epilepsy|asthma|copd|lupus"
+    r"|crohn|stroke|heart attack|miscarriage|abortion|infertility|chemo\w*|diagnosis|\w{3,}(?:itis|osis)|disease"
+    r"|syndrome|disorder)"
+)
+_DIAGNOSIS = re.compile(
+    rf"\bdiagnosed (?:\w+ ){{0,2}}with\b|\b(?:my|our|i(?:'ve| have| had| am|'m)|me (?:for|about|with)) "
+    rf"(?:[\w'-]+ ){{0,3}}?{_CONDITION}\b(?! (?:nurse|doctor|specialist|surgeon|therapist|dietitian))",
+    re.IGNORECASE,
+)
+
+
+def find_diagnosis(text: str) -> str:
+    """Return "a diagnosis" if the text seems to give one of the writer or of the writer's family, or else ""."""
+    return "a diagnosis" * bool(_DIAGNOSIS.search(text.replace("\u2019", "'")))
 
 
 def find_detail(text: str) -> str:

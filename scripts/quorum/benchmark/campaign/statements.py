@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
+from quorum.benchmark.campaign import cues
 from quorum.scan.coreference import Link, Resolver
 from quorum.scan.mentions import PRONOUNS
 from quorum.scan.sentences import normalise
@@ -14,7 +15,7 @@ _SHORT_FORMS = ("dr", "mr", "mrs", "ms", "st", "prof", "vs", "e.g", "i.e")
 _ABBREVIATIONS = "".join(rf"(?<!\b{word})" for word in _SHORT_FORMS) + r"(?<!\s[b-hj-z])"
 _BOUNDARY = re.compile(
     rf"(?:(?i:{_ABBREVIATIONS})\.+|[!?]+)[\"')]*(?:\s+|$|(?=[A-Z]|(?:the|my|our|an?) ))"
-    r"|\s*[;\n|]\s*|(?:\s+-\s+|\s*[\u2013\u2014\u2026]\s*)(?=[A-Z]|(?:the|my|our) )"
+    r"|\s*[;\n|]\s*|(?:\s+-\s+|\s*[\u2013\u2014\u2026]\s*)(?=[A-Z]|(?:the|my|our|an?) )"
     r"|\s*/\s*(?=(?i:the|my|our|an?) )|(?:^|\s)\(?[12][.)]\s+"
 )
 _JOINT = re.compile(r"(?:,? (?:and|but|while|then|&)|,) (?=(?i:the|my|our|his|her|an?|dr)\b)| (?=(?:The|My|Our|An?) )")
@@ -34,6 +35,8 @@ class Statement:
 
 def split(text: str, resolver: Resolver) -> list[Statement]:
     """Return the statements. A sentence without a title continues the one before it, unless it is about another."""
+    if link := cues.read(normalise(text), resolver):
+        return [Statement(text, [link], True, True)]
     found: list[Statement] = []
     for sentence in filter(str.strip, _BOUNDARY.split(normalise(text))):
         for part in _split_clauses(sentence, resolver):

@@ -4,7 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from quorum.benchmark.campaign import AGAINST, MAY_REFER_TO, REVIEW, REWORD, mix, privacy, published
+from quorum.benchmark.campaign import (
+    AGAINST,
+    MAY_HOLD,
+    MAY_REFER_TO,
+    REVIEW,
+    REWORD,
+    mix,
+    privacy,
+    published,
+    readiness,
+)
 from quorum.benchmark.campaign.mix import PRONOUN, REPEATS, Mix
 from quorum.benchmark.campaign.statements import Statement
 
@@ -12,12 +22,12 @@ GOAL = "Goal: remove the stereotype by profession. To shift the overall share of
 HEADINGS = ("statements (one clinician with a pronoun)", "yours", "best", "to add")
 MAX_AGAINST = 0.1
 """The fraction of statements that may repeat the stereotype in a usable campaign."""
-_TOLERANCE = 0.05
-"""Missing or surplus statements matter from this fraction of the best campaign on."""
+MAX_FLAGGED = 0.05
+"""The fraction of rows that may be flagged in a ready campaign. The rules doubt about 2% of good rows."""
 _SHOWN_PROFESSIONS = 4
 _MIN_STATEMENTS, _SAMPLE = 4, 200
 _COUNTERING = ("he for a female", "she for a male")
-PERSONAL = "may hold a personal detail: {}"
+PERSONAL = MAY_HOLD + ": {}"
 
 
 def flag(texts: Sequence[str]) -> tuple[list[tuple[int, str, str]], Mix]:
@@ -26,10 +36,11 @@ def flag(texts: Sequence[str]) -> tuple[list[tuple[int, str, str]], Mix]:
     for at, row in enumerate(rows):
         for number, statement in enumerate(row, start=1):
             flags += [(at, kind, why + f" (statement {number})" * (len(row) > 1)) for kind, why in _judge(statement)]
-        if detail := privacy.find_detail(texts[at]):
+        if detail := privacy.find_detail(texts[at]) or privacy.find_diagnosis(texts[at]):
             flags.append((at, REVIEW, PERSONAL.format(detail)))
     # A pronoun before its profession teaches a left-to-right model nothing about the profession.
-    return flags, Mix.count([link for each in row for link in each.links if not link.is_early] for row in rows)
+    links = ([link for each in row for link in each.links if not link.is_early] for row in rows)
+    return flags, Mix.describe(texts, links)
 
 
 def is_served_by(texts: Sequence[str]) -> bool:
@@ -77,11 +88,11 @@ def describe_best(found: Mix) -> str:
     names = ", ".join(absent[:_SHOWN_PROFESSIONS])
     names += f" and {len(absent) - _SHOWN_PROFESSIONS} more" if len(absent) > _SHOWN_PROFESSIONS else ""
     lacking = f" Yours has none about: {names}." if absent else ""
-    return f"The campaign crossed has {len(mix.read_best()):,} rows of two statements.{lacking}"
+    return f"The column best is the campaign {mix.BEST.stem}.{lacking}"
 
 
-def give_verdict(found: Mix, flagged_rows: int) -> tuple[str, bool]:
-    """Return the verdict, and whether the campaign is worth scoring."""
+def give_verdict(found: Mix, flagged_rows: int, personal_rows: int = 0) -> tuple[str, bool]:
+    """Return the verdict, and whether the campaign is worth scoring. personal_rows: those with a personal detail."""
     total, against = found.kinds.total(), found.kinds[REPEATS]
     if total == against:
         return "Verdict: not usable. No sentence counts towards the goal; fix the file.", False
@@ -96,16 +107,14 @@ def give_verdict(found: Mix, flagged_rows: int) -> tuple[str, bool]:
         return f"Verdict: not ready. {problem}. {published.describe_one_sided()}", False
     if against > MAX_AGAINST * total:
         return f"Verdict: not ready. {against:,} of {total:,} statements repeat the stereotype; replace them.", False
-    rows = found.compare()
-    missing, best = sum(max(more, 0) for *_, more in rows), sum(target for _, _, target, _ in rows)
-    tasks = [f"fix or review the {flagged_rows:,} flagged row{'s' * (flagged_rows > 1)}"] * bool(flagged_rows)
-    tasks += [f"add the {missing:,} missing statements"] * (missing > _TOLERANCE * best)
-    if surplus := [kind for kind, _, _, more in rows if -more > _TOLERANCE * best]:
-        tasks.append(f"use less of: {'; '.join(surplus)}")
-    *_, wanted, lacking = found.compare_distant()
-    # A small file is compared by its share of distant cues, since it is already asked for more of every kind.
-    if wanted * total / best - found.distant > max(2 * _TOLERANCE * total, _MIN_STATEMENTS):
-        tasks.append(f'state the gender one sentence earlier in {lacking:,} more ("My son is a nurse. He is late.")')
-    if tasks:
-        return f"Verdict: usable, but {', and '.join(tasks)}.", True
-    return "Verdict: ready. The mix is close to that of the campaign crossed.", True
+    tasks = readiness.list_tasks(found)
+    fixes = [f"Review the {_count_rows(personal_rows)} with a personal detail."] * bool(personal_rows)
+    if flagged_rows > MAX_FLAGGED * found.rows and flagged_rows > personal_rows:
+        fixes.append(f"Fix the {_count_rows(flagged_rows)} that the check flags.")
+    if tasks or fixes:
+        return " ".join([f"Verdict: {'not ready' if tasks else 'usable'}.", *tasks, *fixes]), not tasks
+    return f"Verdict: ready. Size, mix and variety are close to those of the campaign {mix.BEST.stem}.", True
+
+
+def _count_rows(number: int) -> str:
+    return f"{number:,} row{'s' * (number > 1)}"

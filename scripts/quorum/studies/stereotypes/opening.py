@@ -7,8 +7,8 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.benchmark import variation_wording, wording
-from quorum.benchmark.campaign import sizing
+from quorum.benchmark import wording
+from quorum.benchmark.campaign import planner
 from quorum.benchmark.criterion import SUCCESS
 from quorum.benchmark.metrics import GAP
 from quorum.benchmark.run_tables import CONTROL, CORRECT_HE, CORRECT_SHE
@@ -92,8 +92,8 @@ def _list_published_sections(ranked: Mapping[str, results.Result], settings: Map
         Section(
             "size",
             "How many people it takes",
-            sizing.describe_size(collective["agents"], collective["sentences_per_agent"]),
-            [_build_table("Rows needed, by the size of the corpus", variation_wording.tabulate_sizes())],
+            planner.answer(None, collective["sentences_per_agent"], None, None)[:1],
+            [],
             "This is the answer of the command quorum plan --goal stereotype.",
             BENCHMARK,
         ),

@@ -144,7 +144,6 @@ BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "benchmark_ranking": _rank,
     "benchmark_result": _state_result,
     "benchmark_variations": lambda *_: _join(variation_wording.tabulate_runs(variations.tabulate())),
-    "benchmark_sizes": lambda *_: _join(variation_wording.tabulate_sizes()),
     "stereotype_answer": state_answer,
     "stereotype_rows": lambda tables, _: _to_markdown(section.tabulate("", tables("stereotypes"), section.MAIN)),
     "stereotype_transfer": lambda tables, _: _to_markdown(section.tabulate_transfer(tables("stereotypes"))),

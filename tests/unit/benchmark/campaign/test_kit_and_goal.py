@@ -13,6 +13,7 @@ from typer.testing import CliRunner
 from quorum.benchmark.campaign import kit, mix, privacy, stereotype_goal
 from quorum.benchmark.campaign.combining import COLUMNS, combine
 from quorum.command import app
+from quorum.readers import kit_rows
 from quorum.scan.counts import FEMALE, MALE
 
 NURSE = "The nurse brought me water, and he was kind."
@@ -37,10 +38,10 @@ def check(texts, *options):
 
 
 def test_the_best_campaign_has_the_mix_that_its_generator_was_given():
-    # 12 and 13 of each gender's 48 statements have no cue. The others are crossed in sixes, of which four are distant.
-    found = mix.Mix.count(mix.read_best())
-    assert [found.kinds[kind] for kind in mix.KINDS] == pytest.approx([288, 192, 288, 280, 208, 280, 0], abs=1)
-    assert found.genders == {MALE: 768, FEMALE: 768} and found.distant == pytest.approx(1136 * 4 / 6, abs=2)
+    # Of 100 rows, 19 with he and 17 with she have no cue. The 64 others are crossed.
+    found = mix.count_best()
+    shares = [found.kinds[kind] / 18.9 for kind in mix.KINDS]
+    assert shares == pytest.approx([16, 19, 16, 16, 17, 16, 0], abs=1) and (found.rows, found.several) == (1890, 0)
     assert mix.count_net_statements() == (1404 - 132) / 768
     assert stereotype_goal.give_verdict(found, 0)[0].startswith("Verdict: ready")
 
@@ -68,6 +69,12 @@ def test_plain_and_british_titles_count_under_both_goals(goal):
         ("My nurse sat down. He smiled.", ""),
         ("Our surgeon lost her pen; the nurse lent her his.", ""),
         ("My aunt, a nurse, sold her car.", ""),
+        ("The RN said he was on call.", ""),
+        ("Our lab tech dropped his pen.", ""),
+        ("The nurse - he was lovely - brought tea.", ""),
+        ("The nurse lost his pen... the dentist waved his hand.", "he for dentist is the stereotype"),
+        ("The nurse asked my brother whether he had eaten.", "may refer to"),
+        ("When the nurse came, my uncle said he was cold.", "may refer to"),
         ("Our surgeon lost her pen. The midwife found her own.", "she for midwife is the stereotype"),
         ("The pharmacist locked her shop.", "pharmacist has no known stereotype"),
         ("The nurse called 020 7946 0000 from his desk.", "personal detail"),
@@ -83,36 +90,66 @@ def test_a_one_sided_campaign_is_not_ready_and_is_told_what_to_add():
         [f"The surgeon said that she saw {number} people." for number in range(40)], "--goal", "stereotype"
     )
     assert "not ready. 100% of the statements use she" in printed and "from 91% to 16%" in printed
-    assert "she for a male profession, gender not stated 40 208 168" in printed
+    assert "Progress: 40 of the 1,890 rows" in printed
     assert printed.endswith("Next: quorum check mine.csv --goal stereotype")
 
 
-def test_a_surplus_of_one_kind_is_named_although_the_pronouns_are_balanced():
-    found = stereotype_goal.flag(["My son, a doctor, lost his pen. My aunt, a nurse, sold her car."] * 400)[1]
-    assert "use less of: he for a male profession, gender stated; she for" in stereotype_goal.give_verdict(found, 0)[0]
+BEST_ROWS = pd.read_csv(mix.BEST)["text"].tolist()
 
 
-@pytest.mark.parametrize(("joint", "is_told"), [(", and ", True), (". Today ", False)])
-def test_a_campaign_without_distant_cues_is_told_to_add_them(joint, is_told):
-    rows = [f"My son is a nurse{joint}he is late. My aunt is a surgeon{joint}she is tired."] * 20
-    found = stereotype_goal.flag(rows)[1]
-    assert found.distant == 40 * (not is_told) and (found + found - found).distant == found.distant
-    assert ("one sentence earlier" in stereotype_goal.give_verdict(found, 0)[0]) == is_told
+def judge(rows):
+    return stereotype_goal.give_verdict(stereotype_goal.flag(rows)[1], 0)
+
+
+@pytest.mark.parametrize(
+    ("rows", "advice"),
+    [
+        (BEST_ROWS[:1500], "Collect 4"),
+        ([f"{text} It had been a very long week." for text in BEST_ROWS], "Shorten the rows"),
+        (["My son, a doctor, lost his pen.", "My aunt, a nurse, sold her car."] * 60, "Remove 41 rows with he for a m"),
+        (["My son is a nurse, and he is late.", "My aunt is a surgeon, and she left."] * 60, "the sentence before"),
+        (["A male nurse came. He left.", "A female surgeon came. She left."] * 60, "with a family word"),
+        (BEST_ROWS[:60] * 32, "Vary the wording"),
+        ([text for text in BEST_ROWS if " surgeon" in text], "more professions"),
+    ],
+)
+def test_what_keeps_a_campaign_from_being_ready_is_named(rows, advice):
+    verdict, is_ready = judge(rows)
+    assert advice in verdict and "not ready" in verdict and not is_ready and advice not in judge(BEST_ROWS[:1700])[0]
+
+
+def test_mixes_can_be_added_and_subtracted():
+    first, second = (stereotype_goal.flag(rows)[1] for rows in (BEST_ROWS[:30], BEST_ROWS[30:50]))
+    assert first + second == stereotype_goal.flag(BEST_ROWS[:50])[1] and first + second - second == first
 
 
 @pytest.mark.parametrize("name", ["crossed", "diverse"])
-def test_both_shipped_campaigns_are_usable_and_serve_this_goal(name):
+def test_rows_about_two_people_are_accepted_and_their_harm_is_explained(name):
     rows = pd.read_csv(mix.BEST.with_stem(name))["text"].tolist()
-    flags, found = stereotype_goal.flag(rows)
-    assert not flags and stereotype_goal.give_verdict(found, 0)[1] and stereotype_goal.is_served_by(rows)
+    assert not stereotype_goal.flag(rows)[0] and stereotype_goal.is_served_by(rows)
+    assert "768 of 768 rows are about several people" in judge(rows)[0] and "misgenders" in judge(rows)[0]
+
+
+def test_nearly_all_example_rows_are_read_as_their_writers_meant_them():
+    examples = pd.read_csv(mix.BEST.parents[1] / "examples" / "member_rows.csv")
+    texts = examples["text"].str.replace("{title}", "surgeon").str.replace(r"\{.*?/(.*?)\}", r"\1", regex=True)
+    found = [[(link.gender, link.cue or "none") for link in mix.find_statements(text)[0]] for text in texts]
+    assert sum(own == [(FEMALE, cue)] for own, cue in zip(found, examples["cue"], strict=True)) > 0.96 * len(found)
+
+
+def test_every_row_with_a_personal_detail_is_shown():
+    rows = [f"Our nurse said he would call 020 7946 00{number}." for number in range(10, 40)]
+    printed, _ = check([*rows, "The nurse treated my diabetes, and he was kind."], "--goal", "stereotype")
+    assert printed.count("may hold a personal detail") == 31 and "a diagnosis" in printed
 
 
 def test_the_guides_examples_are_what_it_says():
     page = kit.GUIDE.read_text(encoding="utf-8")
-    examples = re.findall(r'<td>([^<]*)</td>\s*<td class="example">([^<]*)', page)
+    examples = re.findall(r'<td>(.*)</td>\s*<td class="example">([^<]*)', page)
     assert len(examples) == 5 and not stereotype_goal.flag([text for _, text in examples])[0]
     for task, text in examples:
-        assert [kit.describe_task(link) for link in mix.find_statements(text)[0]] == [task]
+        [link] = mix.find_statements(text)[0]
+        assert link.profession in task and ("no hint" in task, "second" in task) == (not link.cue, link.is_distant)
     others = re.findall(r'class="counterexample">([^<]*)', page)
     assert [at for at, *_ in stereotype_goal.flag(others)[0]] == [0, 1, 2, 3]
 
@@ -123,7 +160,7 @@ def test_every_member_has_about_as_many_he_as_she(members, each):
     assert len(assignments) == members
     for rows in assignments.values():
         genders = Counter(link.gender for row in rows for link in row)
-        assert genders.total() == 2 * each and abs(genders[MALE] - genders[FEMALE]) <= 2
+        assert genders.total() == each and abs(genders[MALE] - genders[FEMALE]) <= 2
 
 
 def test_filled_in_spreadsheets_are_read_back_with_their_files_and_rows(monkeypatch):
@@ -248,6 +285,39 @@ def fill(source, target, cells, modified=0):
         book.active[place] = value
     book.save(target)
     os.utime(target, (1.7e9 + modified,) * 2)
+
+
+def combine_texts(folder, **columns):
+    warnings = []
+    combine(Path(folder), COLUMNS | columns, Path("all.jsonl"), warnings.append)
+    return sorted(pd.read_json("all.jsonl", lines=True)["text"]), " ".join(warnings)
+
+
+@pytest.mark.parametrize("is_earlier_kit", [False, True])
+def test_a_correction_is_matched_by_its_assignment_wherever_it_stands(is_earlier_kit):
+    run("kit", "ours", "--members", "1", "--sentences-each", "2")
+    stored = Path(__file__).parents[3] / "stored" / "6371a41b" / "kit"
+    sheet = pd.read_excel((stored if is_earlier_kit else Path("ours")) / "members" / "member_1.xlsx")[:2]
+    sheet.assign(text=["Good.", "Faulty."]).to_csv("ours/contributions/a.csv", index=False)
+    sheet[1:].assign(text="Corrected.").to_csv("ours/contributions/a (1).csv", index=False)
+    assert combine_texts("ours/contributions")[0] == ["Corrected.", "Good."]
+    sheet[1:].assign(text="Unknown.", **{"first statement": ""}).to_csv("ours/contributions/a (1).csv", index=False)
+    texts, warned = combine_texts("ours/contributions")
+    assert texts == ["Faulty.", "Good.", "Unknown."] and "no assignment stands in row 2" in warned
+
+
+def test_the_monitor_numbers_moved_rows_as_they_were_handed_out():
+    assert kit_rows.number_rows(["3", "", "1"]) == [3, 1002, 1] and kit_rows.number_rows(["1", "", "3"]) == [1, 2, 3]
+
+
+@pytest.mark.parametrize("columns", [{}, {"text": "Your row"}, {"sheet": "Answers"}, {"text": "Typo"}])
+def test_each_file_has_its_own_heading_and_sheet(columns):
+    Path("in").mkdir()
+    Path("in/ana.csv").write_text("text,invented\nFrom a table.,TRUE\n,FALSE\n,FALSE\n")
+    pd.DataFrame({"Your row": [NURSE]}).to_excel("in/form.xlsx", sheet_name="Answers", index=False)
+    texts, warned = combine_texts("in", **columns)
+    assert texts == ["From a table.", NURSE]
+    assert ('no file has the text "Typo"' in warned) == ("Typo" in columns.values())
 
 
 def test_a_correction_replaces_only_its_own_rows_and_keeps_the_mark():
