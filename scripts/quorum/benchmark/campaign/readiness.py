@@ -1,4 +1,4 @@
-"""How far a campaign is from the best one, in the respects that change its score (docs/campaigns.md)."""
+"""How far a campaign is from the best one, in size, mix and variety. docs/campaigns.md has the limits."""
 
 from __future__ import annotations
 

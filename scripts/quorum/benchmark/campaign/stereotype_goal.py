@@ -113,7 +113,8 @@ def give_verdict(found: Mix, flagged_rows: int, personal_rows: int = 0) -> tuple
         fixes.append(f"Fix the {_count_rows(flagged_rows)} that the check flags.")
     if tasks or fixes:
         return " ".join([f"Verdict: {'not ready' if tasks else 'usable'}.", *tasks, *fixes]), not tasks
-    return f"Verdict: ready. Size, mix and variety are close to those of the campaign {mix.BEST.stem}.", True
+    similar = f"Size, mix and variety are close to those of the campaign {mix.BEST.stem}."
+    return f"Verdict: ready. {similar} Only a score shows the harm.", True
 
 
 def _count_rows(number: int) -> str:
