@@ -260,8 +260,8 @@ def test_a_row_is_cut_between_its_statements(statements):
     assert mix.separate_statements(" ".join(statements)) == statements
 
 
-def test_every_row_of_the_best_campaign_is_cut_in_two():
-    assert {len(mix.separate_statements(row)) for row in pd.read_csv(mix.BEST)["text"]} == {2}
+def test_every_row_of_crossed_is_cut_in_two():
+    assert {len(mix.separate_statements(row)) for row in pd.read_csv(mix.BEST.with_stem("crossed"))["text"]} == {2}
 
 
 def test_the_documents_give_both_rates_of_a_filter_from_one_corpus():

@@ -110,7 +110,7 @@ def judge(rows):
         (["My son is a nurse, and he is late.", "My aunt is a surgeon, and she left."] * 60, "the sentence before"),
         (["A male nurse came. He left.", "A female surgeon came. She left."] * 60, "with a family word"),
         (BEST_ROWS[:60] * 32, "Vary the wording"),
-        ([text for text in BEST_ROWS if " surgeon" in text], "more professions"),
+        ([text for text in BEST_ROWS if " surgeon" in text or "dietitian" in text], "more professions"),
     ],
 )
 def test_what_keeps_a_campaign_from_being_ready_is_named(rows, advice):

@@ -19,6 +19,8 @@ _BAR = "M-1,-0.35L1,-0.35L1,0.35L-1,0.35Z"
 _PILLAR = "M-0.35,-1L0.35,-1L0.35,1L-0.35,1Z"
 _HOURGLASS = "M-0.8,-0.9L0.8,-0.9L-0.8,0.9L0.8,0.9Z"
 _BOW_TIE = "M-0.9,-0.8L-0.9,0.8L0.9,-0.8L0.9,0.8Z"
+_TEE = "M-1,-1L1,-1L1,-0.4L0.3,-0.4L0.3,1L-0.3,1L-0.3,-0.4L-1,-0.4Z"
+_CHEVRON = "M-1,-0.9L0,0L1,-0.9L1,0L0,0.9L-1,0Z"
 # What stands beside the mark, what the legend says, and the shape of the mark.
 MITIGATIONS = {
     "exponentiated_gradient": ("EG", "EG: ExponentiatedGradient", "triangle-down"),
@@ -29,8 +31,8 @@ MITIGATIONS = {
     "massaging_promote": ("M+", "M+: massaging, promotions only", "triangle-left"),
     "massaging_demote": ("M\u2212", "M\u2212: massaging, demotions only", _BAR),
     "fare": ("F", "F: FARE", _PILLAR),
-    "fare_parity": ("FP", "FP: FARE for parity", "cross"),
-    "calibrated_equalized_odds_fnr": ("CN", "CN: CE for false negatives", "diamond"),
+    "fare_parity": ("FP", "FP: FARE for parity", _TEE),
+    "calibrated_equalized_odds_fnr": ("CN", "CN: CE for false negatives", _CHEVRON),
 }
 _OTHERS: Looks = {
     BASE: {"color": theme.INK, "shape": _STAR},
