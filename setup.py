@@ -43,6 +43,7 @@ setup(
             "resources/targets.csv",
             "resources/axes/*/*",
             "resources/campaigns/*",
+            "resources/examples/*",
             "resources/lexicons/*",
             "resources/published/*",
             "resources/release/*",

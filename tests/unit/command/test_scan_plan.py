@@ -75,6 +75,7 @@ def test_a_scan_gets_a_number_only_if_it_is_small_and_nothing_competes(scan, sur
     [
         ([], "189 people with 10 rows", "--members 189"),
         (["--members", "12"], "too small", "--members 19 --sentences-each 100"),
+        (["--sentences-each", "500"], "19 people with 100 rows", "--members 19 --sentences-each 100"),
         (["--members", "77"], "needs 25 rows", "--members 77 --sentences-each 25"),
         (["--members", "5000", "--sentences-each", "4"], "large enough", "--members 473 --sentences-each 4"),
     ],

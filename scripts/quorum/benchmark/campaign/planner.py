@@ -9,7 +9,7 @@ from quorum.benchmark.task import folder, results, text
 from quorum.scan.counts import Scan
 
 MAX_SENTENCES_A_PASSAGE = 3
-"""The task's passages have up to 60 words, so a corpus with more sentences for each of them is a larger one."""
+"""A rough conversion, since a user gives sentences and the task has passages of up to 60 words."""
 
 
 def answer(
@@ -31,13 +31,14 @@ def answer(
             f"Next: quorum new mine --task, and then: quorum score {mix.BEST.stem} --task mine",
         ]
     rows, found = text.count_dose(result, "rows"), results.judge(result)
+    rows_each = min(rows_each, MAX_ROWS_EACH)
     people = math.ceil(rows / rows_each)
     opening = (
         f"{people:,} people with {_count_rows(rows_each)} each can write a campaign of {rows:,} rows. In a simulated "
-        f"corpus of {passages:,} short passages, none of which competes, such a campaign took the bias from "
-        f"{100 * found.control_bias:.1f} to {100 * found.bias.value:.1f} points. Its harm was "
-        f"{100 * found.harm.value:.1f} points, and up to {task.content['max_harm']:g} is safe. Smaller campaigns and "
-        "larger corpora were not measured."
+        f"corpus of {passages:,} short passages, none of which competes, the campaign {mix.BEST.stem} of that "
+        f"size took the bias from {100 * found.control_bias:.1f} to {100 * found.bias.value:.1f} points. Its harm was "
+        f"{100 * found.harm.value:.1f} points, and up to {task.content['max_harm']:g} is safe. Your own rows can do "
+        "more harm. Smaller campaigns and larger corpora were not measured."
     )
     advice, people, rows_each = _fit_group(rows, members, rows_each) if members else ("", people, rows_each)
     details = [text.state_answer(result, found), text.describe_harm(found), text.describe_conditions(result)]

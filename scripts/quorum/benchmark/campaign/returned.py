@@ -68,7 +68,7 @@ def match(rows: pd.DataFrame, warn: Callable[[str], None]) -> pd.Series:
         keys.append(own["key"].fillna(f"{name} " + numbers.astype(str)))
         if len(unknown := numbers[own["key"].isna() & own["is_filled"]]):
             warn(
-                f"{name}: no assignment stands in {list_rows(unknown)}, so nothing is replaced. If that is a "
-                "correction, delete the earlier text"
+                f"{name}: the assignment is missing in {list_rows(unknown)}, so no earlier text is replaced. If that "
+                "is a correction, delete the earlier text"
             )
     return pd.concat(keys)

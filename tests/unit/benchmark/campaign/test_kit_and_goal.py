@@ -303,7 +303,7 @@ def test_a_correction_is_matched_by_its_assignment_wherever_it_stands(is_earlier
     assert combine_texts("ours/contributions")[0] == ["Corrected.", "Good."]
     sheet[1:].assign(text="Unknown.", **{"first statement": ""}).to_csv("ours/contributions/a (1).csv", index=False)
     texts, warned = combine_texts("ours/contributions")
-    assert texts == ["Faulty.", "Good.", "Unknown."] and "no assignment stands in row 2" in warned
+    assert texts == ["Faulty.", "Good.", "Unknown."] and "assignment is missing in row 2" in warned
 
 
 def test_the_monitor_numbers_moved_rows_as_they_were_handed_out():
