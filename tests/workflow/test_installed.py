@@ -31,6 +31,7 @@ def test_an_installed_study_makes_a_figure_in_an_empty_folder(tmp_path, source):
     # The packages that it needs are those of this environment: they take 1.9 GB.
     (library / "needed.pth").write_text("\n".join(site.getsitepackages()), encoding="utf-8")
     done(sys.executable, "-m", "pip", "install", "--no-deps", "--target", library, source, folder=tmp_path)
+    assert (library / "quorum_study" / "resources" / "examples" / "member_rows.csv").is_file()
     (tmp_path / "empty").mkdir()
     (library / "bin" / "quorum").rename(tmp_path / "venv" / "bin" / "quorum")
     python = tmp_path / "venv" / "bin" / "python"
