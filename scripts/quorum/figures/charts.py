@@ -112,9 +112,7 @@ def panel(
     rows = alt.Undefined if values is None else theme.data(values)
     title = theme.heading(heading, style) if heading else alt.Undefined
     whole = alt.layer(*layers, data=rows, width=style["width"], height=height or style["height"], title=title)
-    # Altair copies a chart whenever it becomes part of another one, which takes longer than all else. It asks for this.
-    object.__setattr__(whole, "__deepcopy__", lambda chart: chart)
-    return whole
+    return theme.share(whole)
 
 
 def facets(
@@ -124,7 +122,7 @@ def facets(
     sides = {"column": alt.Column("column:N", sort=columns, title=None)}
     if rows is not None:
         sides["row"] = alt.Row("row:N", sort=rows, title=None)
-    return chart.facet(**sides, spacing=spacing)
+    return theme.share(chart.facet(**sides, spacing=spacing))
 
 
 def passing(field: str) -> alt.Color:

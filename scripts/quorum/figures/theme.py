@@ -343,6 +343,19 @@ def nothing(title: str, words: str, style: Mapping[str, Any]) -> alt.Chart:
     return finish(chart, title, ["Nothing to draw."], words, style, 480)
 
 
+def share(chart: Any) -> Any:
+    """Stop Altair from copying a finished chart whenever the chart that contains it is combined, changed or written."""
+    object.__setattr__(chart, "__deepcopy__", lambda own: own)
+    _share_parts(chart)
+    return chart
+
+
+def _share_parts(chart: Any) -> None:
+    for kind in ("hconcat", "vconcat", "concat", "layer"):
+        for part in getattr(chart, kind, ()):
+            share(part)
+
+
 def finish(
     chart: Any, title: str, subtitle: Sequence[str], description: str, style: Mapping[str, Any], width: float
 ) -> Any:
@@ -352,6 +365,7 @@ def finish(
     size = style["font_size"]
     per_line = int(max(width, 560) / (0.49 * size))
     lines = [line for text in subtitle for line in textwrap.wrap(text, per_line)]
+    _share_parts(chart)
     return chart.properties(
         title=alt.TitleParams(text=textwrap.wrap(title, int(per_line * size / (1.12 * (size + 5)))), subtitle=lines),
         description=description,
