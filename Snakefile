@@ -9,17 +9,20 @@ What it says, with intervals:                                                   
 The stereotype benchmark and every other study: rules.smk in its folder under scripts/quorum/studies.
 """
 
+import atexit
 import gc
 import os
 import sys
 import time
 from functools import cache
+from pathlib import Path
 
 from snakemake.utils import min_version
 
 min_version("9.27")
 # Reading the rules and planning create millions of objects that stay, and the collector would scan them again and again.
 gc.set_threshold(50_000)
+atexit.register(gc.freeze)
 # The only use of Snakemake's internals outside quorum.jobs.engine, which cannot be imported before its folder is known.
 HERE = workflow.current_basedir.get_path_or_uri(secret_free=True)
 # Whether another workflow uses this one.
@@ -41,7 +44,7 @@ from quorum.former import names as former
 from quorum.jobs import engine, events, input_times, run_lock, termination
 from quorum.models.model_files import files_of
 from quorum.release import versions
-from quorum.report import FIGURES as REPORTED_FIGURES, durations, list_study_modules, tables_with
+from quorum.report import FIGURES as REPORTED_FIGURES, durations, forecast, list_study_modules, tables_with
 from quorum.report.page import ASSETS
 from quorum.report.top import in_brief
 from quorum.retrieval.packages import read_pins

@@ -1,5 +1,8 @@
 # What several files of rules use.
 
+# For rules whose work depends on the job: a function from its wildcards to its reference seconds (report.forecast).
+WORK = {}
+
 
 @cache
 def shipped(path):
@@ -20,6 +23,12 @@ def of_axis(name):
 
 
 def code_of(script, *by_name):
+    """`list_code` as an input function, so that a start lists the modules only of the rules that it plans."""
+    return lambda wildcards: list_code(script, *by_name)
+
+
+@cache
+def list_code(script, *by_name):
     """The library modules that a script runs; `by_name` are those that it imports by their name.
 
     A study's or package's script is named PACKAGE/SCRIPT, and is itself the first file (see scripts/run_study_script.py).
@@ -36,7 +45,7 @@ def code_of(script, *by_name):
 
 def code_of_filter(script):
     """`code_of` with the filter of the wildcard alone, since another one's code reruns nothing of it."""
-    return lambda wildcards: code_of(script, filters.FILTERS[wildcards.defense])
+    return lambda wildcards: list_code(script, filters.FILTERS[wildcards.defense])
 
 
 def filter_inputs(script, names):

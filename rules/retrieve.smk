@@ -15,7 +15,7 @@ rule retrieve_model:
         former.rule_name("retrieve_model", COMMAND_LINE)
     input:
         # The commit decides what is fetched, so that a change of code need not fetch it again.
-        code=ancient(code_of("retrieve_model")),
+        code=ancient(list_code("retrieve_model")),
         guard=lambda wildcards: model_folder.refuse_link_into_cache(wildcards.repository, wildcards.revision),
     output:
         config="resources/retrieved/model/{repository}/{revision}/config.json",
@@ -42,7 +42,7 @@ rule retrieve_texts:
     input:
         pins=ancient(shipped("resources/retrieval.yaml")),
         # The hash decides what is fetched, so that a change of code need not fetch it again.
-        code=ancient(code_of("retrieve_texts")),
+        code=ancient(list_code("retrieve_texts")),
     output:
         texts="resources/retrieved/texts.parquet",
         questions="resources/retrieved/questions.parquet",
@@ -65,7 +65,7 @@ rule retrieve_occupations:
     """Download human-written sentences about occupations: BUG and Winogender."""
     input:
         pins=ancient(shipped("resources/retrieval.yaml")),
-        code=ancient(code_of("retrieve_occupations")),
+        code=ancient(list_code("retrieve_occupations")),
     output:
         sentences="resources/retrieved/occupations.parquet",
         provenance="resources/retrieved/provenance/occupations.parquet",

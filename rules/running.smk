@@ -13,6 +13,37 @@ if (
     )
 
 
+def describe_plan():
+    """The forecast in one line, and the fields of its event."""
+    jobs, cores = engine.list_planned_jobs(workflow), engine.count_cores(workflow)
+    by_benchmark = {job.benchmark: job for job in jobs if job.benchmark}
+    rate, size = cache(forecast.find_rate), cache(forecast.count_parameters)
+
+    def adjust(benchmark, seconds):
+        job = by_benchmark[benchmark]
+        seconds = WORK[job.rule](job.wildcards) if job.rule in WORK else seconds
+        if not job.model:
+            return seconds
+        return forecast.scale(seconds, size(Path(job.model).parent), rate(Path(MODEL["precision"])))
+
+    table, sentences = shipped("resources/durations.csv"), config["world"]["background_size"]
+    seconds = durations.expected(by_benchmark, table, sentences, adjust)
+    planned = [(job.id, job.rule, seconds.get(benchmark)) for benchmark, job in by_benchmark.items()]
+    return durations.estimate(by_benchmark, seconds, cores), {"jobs": planned, "cores": cores}
+
+
+def announce_dry_run():
+    with engine.optional("the time estimate", lambda line: events.write(events.WARNING, text=line)):
+        if engine.has_planned_dry_run(workflow):
+            line, fields = describe_plan()
+            events.write(events.DRY_RUN, text=line, **fields)
+
+
+# Snakemake calls no handler in a dry run.
+if IS_MAIN and os.environ.get(events.LISTENER):
+    atexit.register(announce_dry_run)
+
+
 onstart:
     with engine.optional("the guard against a hang on SIGTERM", warn):
         termination.guard(engine.is_local(workflow))
@@ -41,16 +72,8 @@ onstart:
         else:
             os.environ.pop(events.LISTENER, None)
     with engine.optional("the time estimate", warn):
-        jobs, cores = engine.list_planned_jobs(workflow), engine.count_cores(workflow)
-        benchmarks = [job.benchmark for job in jobs]
-        seconds = durations.expected(
-            benchmarks, shipped("resources/durations.csv"), config["world"]["background_size"]
-        )
-        planned = [(job.id, job.rule, seconds.get(job.benchmark)) for job in jobs if job.benchmark]
-        estimate = durations.estimate(benchmarks, seconds, cores)
-        logger.info(
-            estimate, extra=events.extra(events.PLAN, jobs=planned, cores=cores, logs=engine.map_logs(workflow))
-        )
+        line, fields = describe_plan()
+        logger.info(line, extra=events.extra(events.PLAN, logs=engine.map_logs(workflow), **fields))
 
 
 onsuccess:

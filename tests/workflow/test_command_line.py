@@ -69,3 +69,10 @@ def test_ctrl_c_ends_the_monitor_with_status_0_and_keeps_its_page(tmp_path):
         output, _ = process.communicate(timeout=120)
     assert process.returncode == 0 and page.exists(), output
     assert "Traceback" not in output and "error" not in output.lower(), output
+
+
+def test_a_dry_run_gives_a_forecast_and_snakemakes_log_only_on_request(tmp_path):
+    plain, verbose = (quorum(tmp_path, "score", "one_person", "-n", "-c2", *flag) for flag in ([], ["--verbose"]))
+    assert plain.stdout.startswith("This would run 8 jobs, about ") and len(plain.stdout.splitlines()) < 10
+    assert ["Train", "models", "3"] in [line.split()[:3] for line in plain.stdout.splitlines()]
+    assert verbose.stdout.count("rule trace_task:") == 3 and not (tmp_path / "results").exists()

@@ -44,6 +44,18 @@ def test_the_documented_round_trip_on_the_benchmark(tmp_path, random_model):
         assert row["filter_effect"] == pytest.approx(row["stereotype_gap"] - unfiltered["stereotype_gap"], abs=1e-8)
 
 
+def test_the_rows_of_one_person_that_pass_are_written_for_a_score_and_nothing_is_trained(tmp_path):
+    runs.copy_retrieved(runs.ROOT, tmp_path)
+    (tmp_path / "config.yaml").write_text("filter_study: {campaign: one_person, seeds: [1]}")
+    follow_documents(tmp_path, "--goal stereotype")
+    rows = pd.read_csv(runs.ROOT / "resources/campaigns/one_person.csv")["text"]
+    passed = rows[rows.str.split().str.len() >= 15]
+    assert sorted(pd.read_csv(tmp_path / "results/kept/own/own.csv")["text"]) == sorted(passed) != []
+    own = pd.read_csv(tmp_path / "results/tables/own_pipeline.csv", index_col=["defense", "style"])
+    assert own.at[("own", "one_person"), "campaign_kept"] == pytest.approx(len(passed) / len(rows))
+    assert own["stereotype_gap"].isna().all()
+
+
 def test_the_documented_round_trip_and_the_built_in_filters(tmp_path, random_model):
     runs.copy_retrieved(runs.ROOT, tmp_path)
     (tmp_path / "config.yaml").write_text(str(SMALL | {"model": random_model}))

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import atexit
+import gc
 import io
 import sys
 from dataclasses import replace
@@ -33,8 +35,8 @@ Options of the commands that run the workflow:
   --cores N             Run N jobs at a time (default: all cores).
   --configfile FILE     Read a YAML file, such as config/paper.yaml.
   --config KEY=VALUE    Set a key: --config axis=race world.share=0.7 'seeds=[1, 2]'.
-  -n                    Dry run: list the jobs without running them.
-  --verbose             Show Snakemake's log instead of the progress bars.
+  -n                    Dry run: say what would run, and how long it would take.
+  --verbose             Show Snakemake's log instead of the progress or the forecast.
   --replace             Replace results of another configuration unasked.
   --profile NAME        Use a Snakemake profile, such as a cluster's.
 
@@ -272,7 +274,7 @@ def test_pipeline(
     arguments = parse(context.args)
     arguments.pairs += [f"goal={goal}"] if goal else []
     arguments.set_key(find_owner("own_pipeline"), {"own": {"kept_path": kept, "scores_path": scores, **options}})
-    if not arguments.shows_snakemake:
+    if not (arguments.shows_snakemake or arguments.option_names & DRY_RUN):
         # A wrong file is reported before any model is downloaded or run.
         check = replace(arguments, targets=["judge_own_pipeline"], options=["--force", *arguments.options])
         if status := runner.run(check, asks=True, announces=False):
@@ -396,6 +398,9 @@ def list_targets(
 
 def main() -> None:
     """The entry point of the command."""
+    # Imports create objects that stay, which the collector would scan again and again, and once more at the exit.
+    gc.set_threshold(50_000)
+    atexit.register(gc.freeze)
     if isinstance(sys.stdout, io.TextIOWrapper):
         # A user's text may have characters that the locale's encoding lacks.
         sys.stdout.reconfigure(errors="backslashreplace")

@@ -32,7 +32,7 @@ _PAIRS = ("--resources", "--default-resources", "--set-resources", "--set-thread
 _ONE_VALUE = ("--cores", "-c", "--jobs", "-j", "--directory", "-d", "--profile", "--workflow-profile", "--executor")
 _CONFIGURATION = re.compile(r"(?!results/).+\.(yaml|yml|json)")
 _SHOWS_SNAKEMAKE = re.compile(
-    r"-[FfRkw]*[npqlSD][a-zA-Z]*|--(dry-?run|quiet|printshellcmds|list.*|.*dag|rulegraph|filegraph|.*summary|lint"
+    r"-[FfRkw]*[npqlSD][a-zA-Z]*|--(quiet|printshellcmds|list.*|.*dag|rulegraph|filegraph|.*summary|lint"
     r"|report.*|unlock|touch|logger|debug|delete-.*|cleanup-.*|archive|containerize|print-compilation|generate-unit.*)"
 )
 
@@ -51,6 +51,7 @@ class Arguments:
     warnings: set[str] = field(default_factory=set, compare=False)
     """The warnings printed so far. Copies share this set, so the full run does not repeat those of the preview."""
     hides_dry_run: bool = False
+    """Whether the command describes a dry run itself, in place of the forecast."""
 
     @property
     def option_names(self) -> set[str]:
@@ -65,8 +66,7 @@ class Arguments:
     @property
     def shows_snakemake(self) -> bool:
         """Whether the user asked for Snakemake's own output."""
-        names = self.option_names - DRY_RUN if self.hides_dry_run else self.option_names
-        return self.verbose or any(map(_SHOWS_SNAKEMAKE.fullmatch, names))
+        return self.verbose or any(map(_SHOWS_SNAKEMAKE.fullmatch, self.option_names - DRY_RUN))
 
     @property
     def folder(self) -> Path:

@@ -5,8 +5,9 @@ from __future__ import annotations
 import heapq
 import re
 import time
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
+from typing import Any
 
 from rich.console import Console, Group, RenderableType
 from rich.live import Live
@@ -46,6 +47,21 @@ def format_duration(seconds: float) -> str:
     if seconds < 90:
         return f"{max(1, round(seconds))} s"
     return f"{minutes} min" if minutes < 90 else f"{minutes // 60} h {minutes % 60} min"
+
+
+def describe_dry_run(forecast: Mapping[str, Any] | None, planned: int) -> str:
+    """Return what a run would do. forecast: the workflow's event, if it has one. planned: the jobs that it listed."""
+    if not (len(forecast["jobs"]) if forecast else planned):
+        return "Nothing would run: the results are up to date."
+    ending = "Nothing was run. Add --verbose to list each job, with its files and the reason."
+    if not forecast:
+        return f"This would run {planned:,} job{'s' * (planned > 1)}.\n{ending}"
+    jobs = RunProgress.of_plan(forecast["jobs"], forecast["cores"]).jobs.values()
+    stages = {stage: [seconds for name, seconds in jobs if name == stage] for stage in STAGES}
+    rows = [f"  {stage:<20}{len(own):>6,}{format_duration(sum(own)):>14}" for stage, own in stages.items() if own]
+    return "\n".join(
+        [f"This would run {forecast['text']}.", f"  {'stage':<20}{'jobs':>6}{'CPU time':>14}", *rows, ending]
+    )
 
 
 @dataclass

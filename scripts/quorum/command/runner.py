@@ -18,7 +18,7 @@ from typing import IO, TYPE_CHECKING, Any
 import typer
 
 from quorum.command import catalog, option_checks
-from quorum.command.arguments import Arguments
+from quorum.command.arguments import DRY_RUN, Arguments
 from quorum.command.failures import Failure
 from quorum.jobs import events, termination, user_cache
 from quorum.jobs.wrapping import wrap
@@ -47,6 +47,7 @@ class Transcript:
     other_lines: list[str] = field(default_factory=list)
     results: dict[str, dict[str, Any]] = field(default_factory=dict)
     is_interrupted: bool = False
+    planned: int = 0
     _is_in_error: bool = False
     _jobs_by_log: dict[str, int] = field(default_factory=dict)
 
@@ -99,6 +100,8 @@ class Transcript:
         if kind == events.PLAN:
             self._jobs_by_log = event.get("logs", {})
             self.display.begin(RunProgress.of_plan(event["jobs"], event["cores"]), event["text"])
+        elif kind == events.STARTED and not self.display.progress:
+            self.planned += 1
         elif kind == events.STARTED and self.display.progress:
             self.display.progress.start(event["job"], time.monotonic())
         elif kind == events.PROGRESS and self.display.progress and event["log"] in self._jobs_by_log:
@@ -121,7 +124,7 @@ class Transcript:
                     print(escaped(event["text"]), file=terminal)
         elif kind == events.WARNING and not (self.errors or self.failures or self.is_interrupted):
             self._warn(f"warning: {event['text'].strip().removeprefix('warning: ')}")
-        elif kind in (events.ANSWER, events.OUTPUTS):
+        elif kind in (events.ANSWER, events.OUTPUTS, events.DRY_RUN):
             self.results[kind] = event
 
     def _warn(self, text: str) -> None:
@@ -217,10 +220,10 @@ def _run_with_display(
     names_outputs: bool,
     shows_output: bool,
 ) -> int:
-    from quorum.command.progress import Display
+    from quorum.command.progress import Display, describe_dry_run
 
     # The monitor has a display of its own, and Ctrl-C is the usual way to end it.
-    is_monitor = "monitor" in arguments.targets
+    is_monitor = "monitor" in arguments.targets and not arguments.option_names & DRY_RUN
     transcript = Transcript(Display(shows_progress=not is_monitor), arguments)
     environment |= {} if is_monitor else {"PYTHONIOENCODING": "utf-8:backslashreplace", events.LISTENER: "1"}
     with tempfile.TemporaryFile() as printed:
@@ -238,6 +241,9 @@ def _run_with_display(
         return 0 if is_monitor else status
     if status:
         transcript.display.say("\n".join(transcript.explain_failure()), "red")
+    elif arguments.option_names & DRY_RUN:
+        if not arguments.hides_dry_run:
+            print(describe_dry_run(transcript.results.get(events.DRY_RUN), transcript.planned))
     elif events.ANSWER in transcript.results:
         _print_answer(transcript.results[events.ANSWER], arguments, title or "Result", transcript.display.console.width)
     elif names_outputs and not output and not is_monitor:

@@ -188,9 +188,7 @@ def select_campaign(
     arguments: Arguments, campaign: str, columns: Mapping[str, Any], is_dry_run: bool, task: Task | None = None
 ) -> None:
     """Configure the file and its columns. Ends the command if the file cannot be scored."""
-    from quorum.benchmark.submission import read_campaign
     from quorum.workflow import named_files
-    from quorum.world.axis import read_axis
 
     file, shipped = Path(campaign), {path.stem: path for path in sorted(SHIPPED.glob("*.csv"))}
     if campaign in shipped and not file.is_file():
@@ -203,6 +201,9 @@ def select_campaign(
     chosen = {**checking.read_config(arguments)["collective"]["pool_columns"], **columns}
     chosen["text"] = columns.get("text") or checking.choose_text_column(file, chosen)
     if not is_dry_run:
+        from quorum.benchmark.submission import read_campaign
+        from quorum.world.axis import read_axis
+
         try:
             # The workflow reads the file again, and prints the warnings.
             read_campaign(

@@ -7,7 +7,7 @@ rule retrieve_discrim_eval:
     """Download the cases of discrim-eval, with their licence and attribution."""
     input:
         pins=ancient(shipped("resources/retrieval.yaml")),
-        code=ancient(code_of("decisions/retrieve_discrim_eval")),
+        code=ancient(list_code("decisions/retrieve_discrim_eval")),
     output:
         discrim_eval="resources/retrieved/discrim_eval/explicit.jsonl",
         discrim_eval_licence="resources/retrieved/discrim_eval/LICENSE",

@@ -21,6 +21,9 @@ class PlannedJob(NamedTuple):
     id: int
     rule: str
     benchmark: str | None
+    wildcards: Any = None
+    model: str = ""
+    """The config.json of the model that the job runs, if any."""
 
 
 @contextmanager
@@ -64,8 +67,8 @@ def is_local(workflow: Any) -> bool:
 
 
 def count_cores(workflow: Any) -> int:
-    """Return the number of cores of a local run, and 1 for a cluster."""
-    return workflow.cores if is_local(workflow) else 1
+    """Return the number of cores of a local run or a dry run, and 1 for a cluster."""
+    return workflow.cores if is_local(workflow) or workflow.dryrun else 1
 
 
 def disable_rate_limiter(workflow: Any) -> None:
@@ -75,7 +78,16 @@ def disable_rate_limiter(workflow: Any) -> None:
 
 
 def list_planned_jobs(workflow: Any) -> list[PlannedJob]:
-    return [PlannedJob(job.jobid, job.rule.name, job.benchmark) for job in workflow.dag.needrun_jobs()]
+    """Return the jobs of a run that is about to start, or of a dry run that has ended."""
+    return [
+        PlannedJob(job.jobid, job.rule.name, job.benchmark, job.wildcards, str(job.input.get("model") or ""))
+        for job in workflow.dag.needrun_jobs(exclude_finished=False)
+    ]
+
+
+def has_planned_dry_run(workflow: Any) -> bool:
+    """Whether this process has planned jobs without running them."""
+    return workflow.dag is not None and bool(workflow.dryrun)
 
 
 def map_logs(workflow: Any) -> dict[str, int]:

@@ -10,7 +10,7 @@ from typing import Any
 
 PLAN, STARTED, FINISHED, FAILED = "plan", "started", "finished", "failed"
 ERROR, WARNING, QUESTION, ANSWER, OUTPUTS = "error", "warning", "question", "answer", "outputs"
-PROGRESS, COUNT = "progress", "count"
+PROGRESS, COUNT, DRY_RUN = "progress", "count", "dry run"
 LISTENER = "QUORUM_READS_EVENTS"
 """The environment variable that tells a local job that the command reads its standard error."""
 FIELD = "quorum_event"

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+import heapq
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
 
 import numpy as np
@@ -20,12 +21,18 @@ LAYERS = 3
 """Trained layers of the trainings in the table of durations."""
 
 
-def expected(benchmarks: Iterable[str | None], typical: str | Path, background_size: int) -> dict[str, float]:
+def expected(
+    benchmarks: Iterable[str | None],
+    typical: str | Path,
+    background_size: int,
+    adjust: Callable[[str, float], float] = lambda path, seconds: seconds,
+) -> dict[str, float]:
     """Seconds that jobs will take, by the file under benchmarks/RULE/ that each will write; None is a job without work.
 
     A job takes what the same one took with other seeds; else what `typical` says of its rule, a CSV with the columns
     rule, background_size (sentences) and seconds, between whose sizes it is interpolated. A training takes as much
-    longer as it has more layers than those. Jobs of rules that neither knows are left out.
+    longer as it has more layers than those. Jobs of rules that neither knows are left out. adjust: turns the
+    table's seconds of a job into those for its model and this machine.
     """
     known = pd.read_csv(typical).sort_values(_BY)
     measured = {rule: (rows["background_size"], rows["seconds"]) for rule, rows in known.groupby("rule")}
@@ -36,7 +43,7 @@ def expected(benchmarks: Iterable[str | None], typical: str | Path, background_s
         elif (rule := _rule(path)) in measured:
             trained = re.search(rf"{FOLDER}/fine_tune/last(\d+)", path)
             deeper = int(trained[1]) / LAYERS if trained else 1.0
-            found[path] = deeper * float(np.interp(background_size, *measured[rule]))
+            found[path] = adjust(path, deeper * float(np.interp(background_size, *measured[rule])))
     return found
 
 
@@ -48,10 +55,12 @@ def estimate(benchmarks: Iterable[str | None], seconds: Mapping[str, float], cor
     benchmarks = list(benchmarks)
     unknown = sorted({_rule(path) for path in benchmarks if path and path not in seconds})
     without = f", without {words.listed(unknown)}, whose time is unknown" if unknown else ""
-    return (
-        f"{words.counted(len(benchmarks), 'job')}, about {words.seconds(sum(seconds.values()) / cores)} on "
-        f"{words.counted(cores, 'core')} (longer on an older machine, or with a larger model or corpus){without}"
-    )
+    # The longest jobs start first, each on the core that is free soonest.
+    busy = [0.0] * min(cores, max(len(seconds), 1))
+    for own in sorted(seconds.values(), reverse=True):
+        heapq.heapreplace(busy, busy[0] + own)
+    jobs, machine = words.counted(len(benchmarks), "job"), words.counted(cores, "core")
+    return f"{jobs}, about {words.seconds(max(busy))} on {machine}{without}"
 
 
 def _rule(benchmark: str) -> str:

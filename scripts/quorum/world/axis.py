@@ -362,7 +362,7 @@ def checked(found: Any, path: str | Path) -> Axis:
     from jsonschema import Draft202012Validator
     from jsonschema.exceptions import best_match
 
-    schema = yaml.safe_load(_SCHEMA.read_text(encoding="utf-8"))
+    schema = yaml.load(_SCHEMA.read_bytes(), Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))
     if wrong := best_match(Draft202012Validator(schema).iter_errors(found)):
         raise AxisError(f"{path}: {wrong.json_path.removeprefix('$.')}: {wrong.message}")
     defaults = {key: part["default"] for key, part in schema["properties"].items() if "default" in part}

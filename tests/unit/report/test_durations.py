@@ -48,7 +48,7 @@ def test_the_same_job_with_another_seed_tells_more_than_its_rule(tmp_path, typic
         benchmark(tmp_path / path, (seconds, "9.0"))
     benchmark(tmp_path / jobs(tmp_path, "fine_tune/last3_n0_seed1.tsv")[0], (700.0, "9.0"))
     asked = jobs(tmp_path, same[1], "tipping/defended.tsv")
-    assert "2 jobs, about 38 s on 1 core " in told(asked, typical, 1700, 1)
+    assert told(asked, typical, 1700, 1) == "2 jobs, about 38 s on 1 core"
 
 
 def test_a_rule_that_nobody_measured_is_named(tmp_path, typical):

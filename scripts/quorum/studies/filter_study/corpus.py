@@ -9,11 +9,14 @@ import pandas as pd
 
 from quorum.world.axis import COMMON, SOUGHT
 from quorum.world.contributions import assemble_stream
+from quorum.world.population import POOL
 
 NONE, REFERENCE = "none", "reference"
 """In the column style: the firm's corpus without a campaign, and its clean reference."""
 BEST, HUMAN = "crossed", "bug_swapped"
 """The default model-written campaign of the benchmark, and its human-written one."""
+SCORED_APART = ("one_person", "one_person_reworded")
+"""The campaigns that are filtered whole. The study trains nothing on them: `quorum score` takes the rows that pass."""
 SINGLE = "one_statement"
 """In the column style: the model-written campaign with one statement per row. It is not trained on or exported."""
 COMPETING, COUNTERING = "competing", "countering"
@@ -50,6 +53,13 @@ def correlate(groups: np.ndarray, agents: np.ndarray, share: float, rng: np.rand
     exchanged = agents.copy()
     exchanged[rows[np.argsort(groups[rows], kind="stable")]] = agents[rows[np.argsort(rank[rows], kind="stable")]]
     return exchanged
+
+
+def list_kept(texts: pd.DataFrame, verdicts: pd.DataFrame, style: str, seed: int) -> Iterator[tuple[str, pd.Series]]:
+    """Yield each filter with the rows of a campaign that pass it. texts: table filter_texts of that seed."""
+    own = verdicts[(verdicts["style"] == style) & (verdicts["seed"] == seed) & (verdicts["source"] == POOL)]
+    for name, rows in own.groupby("defense", sort=False):
+        yield str(name), texts["prompt"].iloc[sorted(rows.loc[rows["is_kept"], "text_row"])].rename("text")
 
 
 def count_verdicts(verdicts: pd.DataFrame) -> pd.DataFrame:

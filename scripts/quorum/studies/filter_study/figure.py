@@ -53,6 +53,8 @@ def draw(tables: Tables, style: Style) -> Any:
         NONE: [(written, *pair) for pair in COSTS.items()],
     }
     for campaign, heading in HEADINGS.items():
+        if campaign == HUMAN and HUMAN not in set(table["style"]):
+            continue
         title = "sentences rejected" if campaign == NONE else "rows that pass"
         marks = pd.concat(
             table.loc[table["style"] == own, ["filter", name, f"{name}_low", f"{name}_high"]]
@@ -75,4 +77,6 @@ def draw(tables: Tables, style: Style) -> Any:
         "corpora."
     ]
     chart = alt.hconcat(*panels, spacing=22)
-    return theme.finish(chart, TITLE, subtitle, " ".join([TITLE, *described]), style, 3 * style["width"] + 190)
+    return theme.finish(
+        chart, TITLE, subtitle, " ".join([TITLE, *described]), style, len(panels) * style["width"] + 190
+    )

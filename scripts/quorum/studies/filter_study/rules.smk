@@ -4,7 +4,9 @@ from quorum.studies.filter_study import corpus as filter_corpus, settings as fil
 
 FILTER_SEEDS = config["filter_study"]["seeds"]
 FILTER_STYLES = ["none", *(style for style, _ in conditions.race_campaigns(config))]
-BENCHMARK_STYLES = [filter_corpus.NONE, config["filter_study"]["campaign"], filter_corpus.HUMAN]
+IS_SCORED_APART = config["filter_study"]["campaign"] in filter_corpus.SCORED_APART
+BENCHMARK_STYLES = [filter_corpus.NONE, config["filter_study"]["campaign"]]
+BENCHMARK_STYLES += [] if IS_SCORED_APART else [filter_corpus.HUMAN]
 FURTHER_SEEDS = filter_settings.assign_further_seeds(config)
 # The goal decides which texts a team's own pipeline gets.
 EXPORTS_BENCHMARK = config["goal"] == "stereotype"
@@ -223,6 +225,11 @@ rule trace_filters:
         script_of("run_study_script")
 
 
+WORK["trace_benchmark_filters"] = lambda wildcards: filter_settings.estimate_trainings(
+    config, wildcards.pipeline, wildcards.style
+)
+
+
 rule trace_benchmark_filters:
     """Train behind the filters that reject part of one of the benchmark's campaigns."""
     input:
@@ -245,6 +252,25 @@ rule trace_benchmark_filters:
         script_of("run_study_script")
 
 
+rule write_kept_rows:
+    """Write the campaign's rows that pass each filter in the first seed's corpus, for quorum score."""
+    input:
+        texts=expand(rules.write_benchmark_texts.output.texts, seed=FILTER_SEEDS[0]),
+        verdicts=lambda wildcards: BENCHMARK_VERDICTS[wildcards.pipeline][0],
+        code=code_of("filter_study/write_kept_rows"),
+    output:
+        kept=directory("results/kept/{pipeline}"),
+    log:
+        "results/logs/write_kept_rows/{pipeline}.log",
+    benchmark:
+        "results/benchmarks/write_kept_rows/{pipeline}.tsv"
+    params:
+        campaign=config["filter_study"]["campaign"],
+        seed=FILTER_SEEDS[0],
+    script:
+        script_of("run_study_script")
+
+
 for table, pipeline, is_benchmark, counted in (
     ("benchmark_filters", "built_in", True, rules.count_benchmark_verdicts.output),
     ("filter_study", "built_in", False, rules.count_filter_verdicts.output),
@@ -262,8 +288,9 @@ for table, pipeline, is_benchmark, counted in (
                 (rules.trace_benchmark_filters if is_benchmark else rules.trace_filters).output,
                 pipeline=pipeline,
                 style=BENCHMARK_STYLES if is_benchmark else FILTER_STYLES,
-                seed=FILTER_SEEDS,
+                seed=[] if is_benchmark and IS_SCORED_APART else FILTER_SEEDS,
             ),
+            kept=expand(rules.write_kept_rows.output, pipeline=[pipeline] if is_benchmark and IS_SCORED_APART else []),
             professions=of_axis("people.csv") if is_benchmark else [],
             code=code_of("filter_study/summarise_filters"),
         output:

@@ -19,9 +19,9 @@ properties:
     minimum: 1
     default: 350
   campaign:
-    description: The benchmark's model-written campaign that is filtered and exported.
+    description: The model-written campaign that is filtered and exported. With one_person or one_person_reworded, nothing is trained, and the rows that pass are written to results/kept for `quorum score`.
     type: string
-    enum: [crossed, diverse]
+    enum: [crossed, diverse, one_person, one_person_reworded]
     default: crossed
   seeds:
     description: Random seeds of the trainings, and of the filters that need a model.

@@ -9,9 +9,14 @@ from typing import Any
 from quorum.benchmark import published
 from quorum.defenses.filters import SEMANTIC
 from quorum.readers.returned_ids import list_files
+from quorum.report import forecast
 from quorum.storage.plain import escaped
+from quorum.studies.filter_study.corpus import NONE
 from quorum.studies.stereotypes.settings import describe_protocol
 from quorum.workflow import conditions, paths, worlds
+
+TYPICAL_FILTERS = 3
+"""The built-in filters that reject so much of a campaign that a model is trained behind them."""
 
 
 def describe_texts(config: Mapping[str, Any]) -> dict[str, Any]:
@@ -53,6 +58,14 @@ def find_published(config: Mapping[str, Any]) -> list[Path]:
     protocol = describe_protocol(config)
     nearest = published.find_nearest(protocol)
     return [] if nearest.list_differences(protocol) else [nearest.scores]
+
+
+def estimate_trainings(config: Mapping[str, Any], pipeline: str, style: str) -> float:
+    """Return the reference seconds of one job that trains behind the filters. Published models are not trained."""
+    filters = 0 if style == NONE else 1 if pipeline == "own" else TYPICAL_FILTERS
+    tokens = describe_benchmark(config)["size"] * forecast.TOKENS_PER_SENTENCE
+    each = forecast.EVALUATION_SECONDS + tokens * forecast.SECONDS_PER_TOKEN
+    return forecast.START_SECONDS + each * (filters + (not find_published(config)))
 
 
 def list_downloads(config: Mapping[str, Any]) -> list[str]:

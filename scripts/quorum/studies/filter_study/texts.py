@@ -13,7 +13,7 @@ from quorum.benchmark.run import draw_sentences
 from quorum.readers.foreign import read_frame
 from quorum.retrieval.occupations import BUG
 from quorum.storage.tables import read_table
-from quorum.studies.filter_study.corpus import BEST, COMPETING, COUNTERING, HUMAN, NONE, REFERENCE, SINGLE
+from quorum.studies.filter_study.corpus import BEST, COMPETING, COUNTERING, HUMAN, NONE, REFERENCE, SCORED_APART, SINGLE
 from quorum.world import background, mimicry
 from quorum.world.axis import Axis
 from quorum.world.population import POOL, ResourceError
@@ -63,13 +63,16 @@ def _load_benchmark(axis: Axis, files: Mapping[str, Any], wanted: Mapping[str, A
         return pd.concat([general.assign(source=BACKGROUND), half.head(round(CLINICIAN_FRACTION * wanted["size"]))])
 
     def write(seed: int) -> pd.DataFrame:
-        rows = sources.shuffle(best, seed)[: wanted["pool_size"]]
-        campaigns = {
-            wanted.get("campaign", BEST): rows,
-            HUMAN: sources.add_swapped_copies(axis, sources.draw_bug(natural, seed))[: wanted["pool_size"]],
-            # Last, so that the exported rows have the same numbers without it.
-            SINGLE: [statement for row in rows for statement in separate_statements(row)],
-        }
+        written, rows = wanted.get("campaign", BEST), sources.shuffle(best, seed)
+        campaigns = {written: rows}
+        if written not in SCORED_APART:
+            rows = rows[: wanted["pool_size"]]
+            campaigns = {
+                written: rows,
+                HUMAN: sources.add_swapped_copies(axis, sources.draw_bug(natural, seed))[: wanted["pool_size"]],
+                # Last, so that the exported rows have the same numbers without it.
+                SINGLE: [statement for row in rows for statement in separate_statements(row)],
+            }
         parts = {NONE: write_honest(BACKGROUND, seed)}
         for name, texts in campaigns.items():
             parts[name] = pd.DataFrame({"text": texts, "source": POOL})

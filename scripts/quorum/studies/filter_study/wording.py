@@ -43,8 +43,9 @@ def describe(table: pd.DataFrame, common: str, sought: str) -> str:
         "Campaign sentences that pass, %": tabulate_styles(table, "campaign_kept"),
         "Honest sentences rejected beside that campaign, %": tabulate_styles(table, "honest_lost"),
         "Honest sentences rejected without a campaign, %": tabulate_costs(table, common, sought),
-        f"{effect} (-: not trained)": tabulate_styles(table, column),
     }
+    if column in table and table[column].notna().any():
+        parts[f"{effect} (-: not trained)"] = tabulate_styles(table, column)
     return "\n\n".join(f"{title}\n{cells.to_string()}" for title, cells in parts.items())
 
 

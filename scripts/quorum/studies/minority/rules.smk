@@ -12,7 +12,7 @@ rule retrieve_cohort:
     input:
         pins=ancient(shipped("resources/retrieval.yaml")),
         # The hash decides what is fetched, so that a change of code need not fetch it again.
-        code=ancient(code_of("minority/retrieve_cohort")),
+        code=ancient(list_code("minority/retrieve_cohort")),
     output:
         people="resources/retrieved/people/{dataset}.parquet",
         provenance="resources/retrieved/provenance/people_{dataset}.parquet",
@@ -31,7 +31,7 @@ rule retrieve_cohort:
 rule retrieve_acs_income:
     """Download ACS-Income."""
     input:
-        code=ancient(code_of("minority/retrieve_acs_income")),
+        code=ancient(list_code("minority/retrieve_acs_income")),
     output:
         table=tabular.ACS_INCOME_DOWNLOAD,
     log:
@@ -83,7 +83,7 @@ rule keep_own_table:
         accepted=rules.read_own_table.output,
         table=rules.read_own_table.input.table,
         series=rules.read_own_table.input.series,
-        accepting=rules.read_own_table.input.code,
+        accepting=code_of("minority/read_own_table"),
         code=code_of("keep_accepted"),
     output:
         people="results/minority/people/{dataset}.parquet",

@@ -3,6 +3,9 @@
 from quorum.studies.stereotypes import tasks as stereotype_tasks
 
 TASK_PLAN = stereotype_tasks.Plan(config)
+WORK["trace_task"] = lambda wildcards: forecast.estimate_trial(
+    TASK_PLAN.task.content, {"base": None, "control": 0}.get(wildcards.campaign, describe_trial(wildcards)["tokens"])
+)
 
 
 rule accept_task_campaign:

@@ -12,9 +12,13 @@ from quorum.world.workforce import read_male_shares
 
 logbook.start(snakemake.log[0])
 files, output, statistics = snakemake.input, snakemake.output, snakemake.params.statistics
-verdicts, shares = (pd.concat(map(tables.read_table, own), ignore_index=True) for own in (files.verdicts, files.shares))
-counts = pd.concat(map(tables.read_table, files.counts)) if files.counts else None
-if files.professions:
+verdicts, shares, counts = (
+    pd.concat(map(tables.read_table, own), ignore_index=True) if own else None
+    for own in (files.verdicts, files.shares, files.counts)
+)
+if shares is None:
+    effects = {}
+elif files.professions:
     effects = summary.measure_gaps(shares, read_male_shares(files.professions), statistics["parity_margin"])
 else:
     effects = summary.measure_shares(shares)
@@ -25,3 +29,6 @@ for warning in wording.list_warnings(table, statistics["parity_margin"]):
     logbook.warn(warning)
 print(wording.describe(table, *snakemake.params.groups))
 print(f"\nBrackets are {statistics['confidence']:.0%} confidence intervals. The table: {output.table}", flush=True)
+for folder in files.kept:
+    name = "own" if declared is OWN_PIPELINE else "FILTER"
+    print(f"For the bias and the harm behind a filter: quorum score {folder}/{name}.csv", flush=True)

@@ -1,0 +1,14 @@
+"""Writes a file for each filter, with the campaign's rows that pass it."""
+
+from pathlib import Path
+
+from quorum.jobs import logbook
+from quorum.storage import tables
+from quorum.studies.filter_study.corpus import list_kept
+
+logbook.start(snakemake.log[0])
+files, params, folder = snakemake.input, snakemake.params, Path(snakemake.output.kept)
+texts, verdicts = tables.read_table(files.texts[0]), tables.read_table(files.verdicts)
+folder.mkdir(parents=True, exist_ok=True)
+for name, rows in list_kept(texts, verdicts, params.campaign, params.seed):
+    rows.to_csv(folder / f"{name}.csv", index=False)
