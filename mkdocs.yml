@@ -37,48 +37,44 @@ validation:
   anchors: warn
 
 nav:
-  - Quorum: index.md
-  - Concepts: concepts.md
-  - Organisers:
-      - Tutorial: tutorial.md
-      - Carrying out a campaign: campaigns.md
-      - Scanning a corpus: scan.md
-      - Limits and ethics: ethics.md
-  - Researchers:
-      - The stereotype benchmark: stereotypes.md
-      - Writing a task: tasks.md
-      - Running with Snakemake: running.md
-      - Reading the report: report.md
-  - Engineers:
-      - Auditing decisions: decisions.md
-      - Filters: filters.md
-      - Other models: models.md
+  - Start:
+      - Quorum: index.md
+      - Getting started: getting-started.md
+      - Concepts: concepts.md
+  - Guides:
+      - Organise a campaign: tutorial.md
+      - The kit and the check: campaigns.md
+      - Score and submit a campaign: scoring.md
+      - Write a task: tasks.md
+      - Audit a chatbot: decisions.md
+      - Test a data filter: filters.md
+      - Scan a corpus: scan.md
+      - Use your own data: own-data.md
+      - Use another model: models.md
+      - Extend Quorum: extending.md
+      - Run with Snakemake, and on a cluster: running.md
+      - Check sentences in a notebook: collective.md
+  - Evidence:
+      - The benchmark: stereotypes.md
+      - The first paper: results.md
+      - Method of the first paper: method.md
+      - Campaigns against an injected bias: injected-bias.md
+      - The second paper: tabular.md
+      - ICU time series: icu.md
+      - Further studies: studies.md
+      - Limitations and ethics: ethics.md
+      - Literature: references.md
   - Reference:
-      - Overview: reference.md
-      - Tasks:
-          - Custom data: own-data.md
-          - Planning and monitoring: planning.md
-          - Extending Quorum: extending.md
-          - Troubleshooting: troubleshooting.md
-          - Notebook: collective.md
-      - Studies:
-          - The first paper: results.md
-          - Its method: method.md
-          - The second paper: tabular.md
-          - Earlier scores: earlier-scores.md
-          - Further studies: studies.md
-          - Ratings: ratings.md
-          - ICU time series: icu.md
-          - Literature: references.md
-      - Interfaces:
-          - Command line and Python API: cli.md
-          - Configuration: configuration.md
-          - Outputs and compatibility: outputs.md
-          - Tables and columns: tables.md
-          - Figures: figures.md
-          - Word lists and templates: resources.md
-      - Development:
-          - Performance: performance.md
-          - Architecture: architecture.md
-          - Contributing: contributing.md
-          - Changelog: changelog.md
+      - Commands and Python API: cli.md
+      - Configuration: configuration.md
+      - Output files: outputs.md
+      - Tables and columns: tables.md
+      - Figures: figures.md
+      - Word lists and templates: resources.md
+      - How audits decide: audit-rules.md
+      - Performance: performance.md
+      - Troubleshooting: troubleshooting.md
+      - Upgrading: upgrading.md
+      - Architecture: architecture.md
+      - Contributing: contributing.md
+      - Changelog: changelog.md
