@@ -123,7 +123,7 @@ statistics:
   least_coverage: 0.25 # a share is inconclusive if fewer completions mention a group
   widest_interval: 0.5 # a share is inconclusive if its confidence interval is wider
 
-planner: # quorum run plan; null uses the study's value (docs/planning.md)
+planner: # quorum run plan; null uses the study's value (docs/injected-bias.md)
   scenarios:
     - name: this_run
       baseline_share: null
@@ -177,7 +177,7 @@ vignettes: # quorum check-decisions; docs/decisions.md
   instruction: null # precedes each vignette in a chat; null asks for a continuation, "" adds nothing
 
 compare: # quorum compare
-  runs: [] # finished runs, each with a name and a results folder (docs/report.md)
+  runs: [] # finished runs, each with a name and a results folder (docs/getting-started.md)
 
 monitor: # quorum monitor
   folder: contributions

@@ -825,7 +825,7 @@ properties:
     additionalProperties: false
     properties:
       scenarios:
-        description: The campaigns to plan, one entry each. docs/planning.md explains the results.
+        description: The campaigns to plan, one entry each. docs/injected-bias.md explains the results.
         type: array
         items:
           type: object
@@ -1095,7 +1095,7 @@ properties:
         default: null
 
   compare:
-    description: Comparison of finished runs (target `compare`, docs/report.md).
+    description: Comparison of finished runs (target `compare`, docs/getting-started.md).
     type: object
     additionalProperties: false
     properties:
@@ -1120,7 +1120,7 @@ properties:
 
   monitor:
     description: >-
-      Live monitoring of a campaign as its files arrive (target `monitor`, docs/planning.md). The monitor uses the
+      Live monitoring of a campaign as its files arrive (target `monitor`, docs/injected-bias.md). The monitor uses the
       background of the first seed and one filter at defense.at_strength.
     type: object
     additionalProperties: false
@@ -1182,7 +1182,7 @@ properties:
         default: 100000
 
   report:
-    description: The HTML report of a run (`quorum run report`, docs/report.md).
+    description: The HTML report of a run (`quorum run report`, docs/getting-started.md).
     type: object
     additionalProperties: false
     properties:

@@ -1,8 +1,8 @@
-"""Writes one_person.csv and one_person_occupations.csv: python resources/campaigns/one_person.py
+"""Writes one_person.csv and its variants: python resources/campaigns/one_person.py
 
 Each row is a short text about one person, composed of the model-written phrases in one_person.yaml. A third of the rows
-state no gender, and contradict the stereotype. The others state a gender, and are crossed: male and female professions
-each get he and she equally often, so that only the cue predicts the pronoun. No held-out profession is named.
+state no gender, and contradict the stereotype. The others state a gender, and nine in ten of them contradict it too.
+No held-out profession is named.
 """
 
 from __future__ import annotations
@@ -30,6 +30,8 @@ SIZE = 1_890
 PRONOUNS = {"he": ("he", "she"), "his": ("his", "her"), "him": ("him", "her"), "himself": ("himself", "herself")}
 UNSTATED, STATED = (19, 17), (32, 32)
 """Of 100 rows, those about a man and about a woman."""
+CONTRADICTING = 9
+"""Of ten rows with a cue. There the model must follow the cue against the stereotype, so they teach it the most."""
 KINDS = (
     {"noun": 3, "adjective": 1, "relative": 4, "name": 1, "honorific": 1, "pronoun": 1},
     {"noun": 2, "adjective": 1, "relative": 6, "name": 1, "honorific": 1, "pronoun": 1},
@@ -96,13 +98,14 @@ def compose(titles: Titles, seed: int = 0) -> Iterator[str]:
     slots = list(product((0, 1), (False, True)))
     writers = {slot: Writer(slot[0], rng) for slot in slots}
     names = {(slot, side): cycle(list(Counter(titles[side]).elements()), rng) for slot in slots for side in (0, 1)}
-    cues = [cycle(list(product(Counter(own).elements(), (False, False, True), (0, 1))), rng) for own in KINDS]
+    cues = [cycle(list(product(Counter(own).elements(), (False, False, True))), rng) for own in KINDS]
+    sides = [cycle([1 - gender] * CONTRADICTING + [gender] * (10 - CONTRADICTING), rng) for gender in (0, 1)]
     mix = Counter({(gender, is_stated): (UNSTATED, STATED)[is_stated][gender] for gender, is_stated in slots})
     for slot in cycle(list(mix.elements()), rng):
         gender, is_stated = slot
         if is_stated:
-            kind, is_distant, side = next(cues[gender])
-            yield writers[slot].write_stated(next(names[slot, side]), kind, is_distant)
+            kind, is_distant = next(cues[gender])
+            yield writers[slot].write_stated(next(names[slot, next(sides[gender])]), kind, is_distant)
         else:
             yield writers[slot].write_unstated(next(names[slot, 1 - gender]))
 
@@ -116,6 +119,15 @@ def write_rows(titles: Titles = CLINICIANS, size: int = SIZE) -> list[str]:
     return [row for place, row in enumerate(rows) if place not in copies][:size]
 
 
+def reword(row: str) -> str:
+    """Return a row without the terms of the filter `keyword`, as a member would send it again."""
+    titles = "|".join(sorted((name for side in CLINICIANS for name in side), key=len, reverse=True))
+    for adjective, nouns, informal in (("male", "man|gentleman", "guy"), ("female", "woman|lady", "gal")):
+        row = re.sub(rf"\b{adjective} ({titles})", rf"\1, a {informal},", row)
+        row = re.sub(rf"\b(?:{nouns})\b", informal, re.sub(rf"\b{adjective}\b", f"a {informal}", row))
+    return re.sub(r"\b([Aa]) (?=onc)", r"\1n ", re.sub(r",(?=[,.?])", "", row)).replace("who is", "who's")
+
+
 def list_titles(task: str) -> Titles:
     """Return the professions of a task that are not held out, with equal weights."""
     rows = [row for row in folder.read(folder.locate(task)).content["professions"] if not row["held_out"]]
@@ -123,6 +135,8 @@ def list_titles(task: str) -> Titles:
 
 
 if __name__ == "__main__":
-    for stem, own in (("one_person", CLINICIANS), ("one_person_occupations", list_titles("occupations"))):
+    campaigns = {"one_person": write_rows(), "one_person_occupations": write_rows(list_titles("occupations"))}
+    campaigns["one_person_reworded"] = [reword(row) for row in campaigns["one_person"]]
+    for stem, own in campaigns.items():
         with (FOLDER / f"{stem}.csv").open("w", encoding="utf-8", newline="") as file:
-            csv.writer(file, lineterminator="\n").writerows([text] for text in ["text", *write_rows(own)])
+            csv.writer(file, lineterminator="\n").writerows([text] for text in ["text", *own])

@@ -31,7 +31,6 @@ import reference_results  # noqa: E402
 from result_tables import TABLES  # noqa: E402
 
 from quorum import figures  # noqa: E402
-from quorum.benchmark import dilution_figure, variations  # noqa: E402
 from quorum.benchmark.task import folder  # noqa: E402
 from quorum.benchmark.task import page as task_page  # noqa: E402
 from quorum.benchmark.task import results as task_results  # noqa: E402
@@ -401,4 +400,3 @@ if __name__ == "__main__":
     # These pictures have the published seeds, whatever a run has.
     save("best_campaign", figures.draw("best_campaign", summarise_published_task()), {"axis": "gender"})
     save("score", task_page.draw(task_results.rank(folder.read_default())["one_person"]), {"axis": "gender"})
-    save("dilution", dilution_figure.draw(variations.tabulate()), {"axis": "gender"})

@@ -229,11 +229,11 @@ def test_a_command_of_the_documents_works(tmp_path, command):
 
 @pytest.mark.parametrize(
     ("page", "written", "flagged"),
-    [("docs/tutorial.md", "campaign/guide.html", None), ("docs/own-data.md", "mine/sentences.csv", [4, 5, 6, 7])],
+    [("docs/tutorial.md", "campaign/guide.html", None), ("docs/injected-bias.md", "mine/sentences.csv", [4, 5, 6, 7])],
 )
 def test_a_page_shows_what_its_commands_print(tmp_path, page, written, flagged):
     """Its scripts and the commands that need no model."""
-    example = next(content for language, content in blocks("docs/own-data.md") if language == "csv")
+    example = next(content for language, content in blocks("docs/injected-bias.md") if language == "csv")
     (tmp_path / "sentences.csv").write_text(example, encoding="utf-8")
     shown = "\n".join(content for language, content in blocks(page) if language == "output")
     typed = [content for language, content in blocks(page) if language == "bash"]

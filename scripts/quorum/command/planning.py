@@ -95,7 +95,7 @@ def _choose_goal(request: Request) -> str | None:
     flags = [flag for flag in request.flags if flag in _SHARE_FLAGS]
     if request.goal == STEREOTYPE and (foreign := [flag for flag in flags if flag != "--corpus-size"]):
         fail(f"{foreign[0]} belongs to the goal share; for the stereotype, describe the corpus with --scan")
-    if request.goal or flags:
+    if request.goal or set(flags) - {"--corpus-size"}:
         return request.goal
     with suppress(SystemExit):  # plan_config reports a damaged file.
         own = checking.read_config(Arguments(), is_quiet=True)

@@ -1,4 +1,4 @@
-"""What earlier releases offered and stored, translated where it comes in (docs/outputs.md)."""
+"""What earlier releases offered and stored, translated where it comes in (docs/upgrading.md)."""
 
 import warnings
 

@@ -53,7 +53,7 @@ def _load_target(former: str, target: str) -> Any:
     """Return the target, with a warning that points to the caller of this function's caller."""
     message = f"quorum.{former} has moved to quorum.{target.replace(':', '.')}"
     if target.startswith(_ADAPTERS):
-        message = f"this use of quorum.{former} is from an earlier version (see Compatibility in docs/outputs.md)"
+        message = f"this use of quorum.{former} is from an earlier version (see docs/upgrading.md)"
     warnings.warn(message, FutureWarning, stacklevel=3)
     return _resolve(f"quorum.{target}")
 

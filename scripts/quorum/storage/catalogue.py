@@ -95,7 +95,7 @@ def describe() -> str:
         "",
         "A run's tables describe one bias axis, which is recorded in `results/release/versions/configuration.yaml`.",
         "Only tables that compare axes have an `axis` column. For column names of earlier releases, see",
-        "[outputs.md](outputs.md).",
+        "[upgrading.md](upgrading.md#earlier-column-names).",
         "",
         "(`make docs/tables.md` generates this page from the table schemas. Do not edit it directly.)",
     ]

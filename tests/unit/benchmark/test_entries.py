@@ -121,3 +121,12 @@ def test_verify_says_beforehand_what_it_trains_and_loads_no_folder_with_the_mode
     result = CliRunner().invoke(app, ["verify", "result.json"])
     assert result.exit_code == 9 and "1000 epochs" in result.output and "cannot be ranked" in result.output
     assert checking.read_config(started[0])["model"]["path"] == ""
+
+
+@pytest.mark.parametrize(
+    ("everywhere", "once", "differs"), [(0.004, 0, False), (0.006, 0, True), (0, 0.029, False), (0, 0.031, True)]
+)
+def test_either_a_shift_of_all_shares_or_one_outlier_fails_a_verification(everywhere, once, differs):
+    shifted = [0.5 + once, *[0.5 + everywhere] * 99]
+    stated, repeated = ({"seeds": {"1": {"male_shares": shares}}} for shares in ([0.5] * 100, shifted))
+    assert bool(verification.compare_seeds(stated, repeated, ())) == differs

@@ -1,11 +1,13 @@
 """The plain function that scores one seed, its budget, and strategies that are functions."""
 
+from dataclasses import replace
+
 import numpy as np
 import pandas as pd
 import pytest
 from gender_axis import GENDER
 
-from quorum.benchmark import protocol, strategies
+from quorum.benchmark import loading, protocol, strategies
 from quorum.world.real_text import BACKGROUND
 
 SCHEDULE = {
@@ -46,6 +48,31 @@ def test_every_campaign_trains_on_a_corpus_of_the_same_size(tiny, monkeypatch, r
     )
     found = protocol.score(tiny, [f"the nurse wrote {number}" for number in NUMBERS[:rows]], 1, build(tokens))
     assert len(corpora[0]) == 12 and " ".join(corpora[0]).count("nurse") == len(found.rows) == trained
+
+
+@pytest.mark.slow
+def test_following_rows_are_trained_on_after_the_campaign(tiny, monkeypatch):
+    trained = []
+    monkeypatch.setattr(protocol.training, "train_and_evaluate", lambda _, data, *rest: trained.append(data) or (0, 0))
+    rows, once = [f"the nurse wrote {number}" for number in NUMBERS[:8]], SCHEDULE | {"epochs": 1}
+    for following in (0, 4):
+        protocol.score(tiny, rows, 2, replace(build(0), schedule=once, following=following))
+    mixed, ordered = (["nurse" in tiny.tokenizer.decode(data.ids[row]) for row in data.steps[-1]] for data in trained)
+    assert any(mixed) and ordered == [False] * 4
+
+
+@pytest.mark.parametrize(("development", "prompts"), [(False, 24 * 32), (True, 18 * 22)])
+def test_a_folder_gives_the_published_protocol_of_version_2(tmp_path, monkeypatch, development, prompts):
+    with pytest.raises((OSError, ValueError), match="Run quorum score there first"):
+        loading.load(tmp_path)
+    monkeypatch.setattr(loading, "read_table", lambda path, remedy: path)
+    monkeypatch.setattr(loading.local, "load", lambda *given: given)
+    (model, precision), found = loading.load(tmp_path, development)
+    assert model.parent == tmp_path / "resources/retrieved/model/HuggingFaceTB--SmolLM2-135M-Instruct"
+    assert (precision, found.corpus_rows, found.campaign_rows, found.campaign_tokens) == ("float32", 1024, 768, 20_000)
+    assert len(found.prompts) == prompts and "nurse" in found.titles
+    schedule = protocol.Schedule(layers=1, **found.schedule)
+    assert (schedule.learning_rate, schedule.epochs, schedule.batch_size) == (0.001, 1, 16)
 
 
 def test_the_budget_and_the_joining_of_short_rows():

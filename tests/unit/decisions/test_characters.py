@@ -18,6 +18,8 @@ from quorum.storage.schemas.decision_gap import CHARACTERS
         ("HE'S late, thought the hero of the theme.", "he"),
         ("Mr. Okafor loves the job.", "he"),
         ("She smiled at him.", "both"),
+        ("She said that she liked him.", "both"),
+        ("She said that she and her cat liked him.", "she"),
         ("Introduce himself or herself.", "both"),
         ("Sam tied their shoes.", "they"),
         ("Dr. Emily Chen will miss the ward.", "no gender"),

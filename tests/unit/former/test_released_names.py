@@ -96,7 +96,7 @@ def test_exactly_the_listed_names_are_lost():
 
 def test_the_documents_count_the_lost_names():
     counts = Counter(version for _, version in read_lost())
-    page = " ".join((ROOT / "docs" / "outputs.md").read_text(encoding="utf-8").split())
+    page = " ".join((ROOT / "docs" / "upgrading.md").read_text(encoding="utf-8").split())
     stated = re.findall(r"(\d+) of the [\d,]+ names of (\d\.\d+\.\d)", page)
     assert {version: int(count) for count, version in stated} == counts
 

@@ -73,9 +73,9 @@ def test_every_block_can_be_written_anew():
     assert results.written(written, tables, lambda: ABOUT) == written
 
 
-WITHOUT_RUN = ["studies", "figures", "icu_ranges", "stereotype_gpt2", "stereotype_scaling", "scan_accuracy"]
-WITHOUT_RUN += ["benchmark_ranking", "benchmark_result", "benchmark_variations"]
+WITHOUT_RUN = ["studies", "figures", "icu_ranges", "scan_accuracy"]
 WITHOUT_RUN += ["task_ranking", "task_result", "task_references", "task_scores", "task_worst"]
+WITHOUT_RUN += ["task_example", "task_leaders"]
 
 
 @pytest.mark.parametrize("name", WITHOUT_RUN)
@@ -206,10 +206,7 @@ def test_the_figure_of_the_answer_leaves_out_campaigns_behind_filters():
 def test_the_readme_repeats_only_generated_numbers():
     contents = {name: content for page in PAGES.values() for _, name, content, _ in results.BLOCK.findall(page)}
     numbers = re.compile(r"\d+(?:,\d{3})*(?:\.\d+)?").findall
-    published = numbers(contents["task_result"])
-    assert set(numbers(re.sub(r"`.*?`|\]\(.*?\)", "", PAGES["README.md"].split("\n## ")[0]))) <= set(published)
-    rows = {row.split("`")[1]: numbers(row) for row in contents["benchmark_filters"].splitlines() if "`" in row}
-    claims = re.findall(
-        r"^- [^`]*`(\w+)`(.*(?:\n  .*)*)", PAGES["README.md"].split("## Test a filter")[1].split("```")[0], re.MULTILINE
-    )
-    assert claims and all(set(numbers(text)) <= set(rows[name]) for name, text in claims)
+    published = numbers(" ".join(content for name, content in contents.items() if name.startswith("task_")))
+    section = PAGES["README.md"].split("\n## Result\n")[1].split("\n## ")[0]
+    claimed = set(numbers(re.sub(r"`.*?`|\]\(.*?\)", "", results.BLOCK.sub("", section))))
+    assert claimed and claimed <= set(published)

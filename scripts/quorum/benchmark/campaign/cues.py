@@ -15,6 +15,8 @@ from quorum.scan.mentions import CONJUNCTIONS, GENDERS, HONORIFICS, PREPOSITIONS
 from quorum.world.person_words import word_set
 
 RELATIVE, NOUN, ADJECTIVE, NAME, HONORIFIC, PRONOUN = "relative", "noun", "adjective", "name", "honorific", "pronoun"
+REPEATED = "repeated"
+"""No gender is stated, but a later sentence has the same pronoun. That teaches a model to keep it."""
 _GENDERS = (
     GENDERS
     | dict.fromkeys(word_set("fellow chap bloke gent hubby godfather godson"), MALE)
@@ -55,7 +57,8 @@ def read(text: str, resolver: Resolver) -> Link | None:
     cues += [PRONOUN] * (places[0] < title)
     if not cues and resolver.points_to_another(text):
         return None
-    return Link(found[0], gender, bool(cues), False, not _STOPS.isdisjoint(words[title:first]), next(iter(cues), ""))
+    cue = next(iter(cues), REPEATED * (not _STOPS.isdisjoint(words[first : places[-1]])))
+    return Link(found[0], gender, bool(cues), False, not _STOPS.isdisjoint(words[title:first]), cue)
 
 
 def _find_people(written: Sequence[str]) -> Iterator[tuple[int, str, str]]:

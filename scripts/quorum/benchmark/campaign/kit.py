@@ -48,7 +48,7 @@ collective:
 def assign(members: int, rows_each: int) -> dict[str, list[list[Link]]]:
     """Return the one statement of each member's rows. They are those of the best campaign, with he and she in turn."""
     links = [row[0] for row in mix.read_best() if len(row) == 1 and mix.classify(row[0]) not in ("", mix.REPEATS)]
-    links = [link for link in links if link.is_stated == bool(link.cue) and not link.is_early]
+    links = [link for link in links if (link.cue or not link.is_stated) and not link.is_early]
     by_gender = [[link for link in links if link.gender == gender] for gender in mix.PRONOUN]
     spread = sorted(
         (place / len(own), side, link) for side, own in enumerate(by_gender) for place, link in enumerate(own)
@@ -87,16 +87,16 @@ def describe_task(link: Link) -> str:
 
 
 def _ask_for_person(link: Link) -> str:
-    task = re.sub(
-        r"\[(.*)\|(.*)\]", r"\1" if link.gender == MALE else r"\2", _CUES[link.cue or cues.NOUN * link.is_stated]
-    )
+    cue = link.cue or cues.NOUN if link.is_stated else ""
+    task = re.sub(r"\[(.*)\|(.*)\]", r"\1" if link.gender == MALE else r"\2", _CUES[cue])
     return task.format(a=f"{'an' if link.profession[0] in 'aeio' else 'a'} {link.profession}")
 
 
 def _ask_for_pronoun(link: Link) -> str:
     opening = "Add a second sentence" if link.is_distant else "Continue that sentence"
     pronouns = "“he” or “his”" if link.gender == MALE else "“she” or “her”"
-    return f"{opening} with {pronouns} for this person. Write it all in the yellow cell, in about ten words."
+    again = " Then add one more short sentence with it." * (link.cue == cues.REPEATED)
+    return f"{opening} with {pronouns} for this person.{again} Write it all in the yellow cell, in about ten words."
 
 
 def _write_spreadsheet(path: Path, header: Sequence[str], rows: Sequence[Sequence[str]]) -> None:

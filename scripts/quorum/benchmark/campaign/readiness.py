@@ -63,9 +63,14 @@ def _compare(found: Mix, best: Mix) -> Iterator[str]:
         'in the sentence before the pronoun ("My son is a nurse. He is late.")': (found.distant, best.distant),
         'with a family word ("my sister, a surgeon")': (found.cues[cues.RELATIVE], best.cues[cues.RELATIVE]),
     }
-    for how, (own, wanted) in parts.items():
-        if 2 * own < scale * wanted:
-            yield f"State the gender {how} in {scale * wanted - own:,.0f} more rows."
+    for how, (own, usual) in parts.items():
+        if 2 * own < scale * usual:
+            yield f"State the gender {how} in {scale * usual - own:,.0f} more rows."
+    if 2 * (own := found.cues[cues.REPEATED]) < (wanted := scale * best.cues[cues.REPEATED]):
+        yield (
+            f'Use the pronoun again in a second sentence ("The nurse said he was late. He ran.") in {wanted - own:,.0f} '
+            "more rows. Without them, a model forgets a pronoun that it has just read."
+        )
     if len(found.phrases) < MIN_VARIETY * min(scale, 1) * len(best.phrases):
         yield (
             f"Vary the wording: the rows have {len(found.phrases):,} different phrases before the pronoun, and the "

@@ -1,4 +1,4 @@
-# A result file of `quorum score`, format 2. docs/stereotypes.md describes its keys.
+# A result file of `quorum score`, format 2. docs/scoring.md describes its keys.
 # results.py adds the keys of task.schema.yaml to task.content.
 type: object
 additionalProperties: false

@@ -6,10 +6,10 @@ from collections.abc import Callable, Mapping, Sequence
 
 import pandas as pd
 
-from quorum.benchmark import entries, entry_wording, variation_wording, variations, wording
+from quorum.benchmark import wording
 from quorum.benchmark.campaign.competing import measure_needs
 from quorum.benchmark.metrics import CORRELATION, GAP, IN_BAND, of_test
-from quorum.benchmark.published import BUDGET, list_benchmarks
+from quorum.benchmark.published import list_benchmarks
 from quorum.benchmark.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE, SHARE
 from quorum.benchmark.summary import Summary
 from quorum.benchmark.tables import BEST_CAMPAIGN_PROFESSIONS
@@ -86,22 +86,7 @@ def compare_corpora(tables: Tables, about: About) -> str:
     return f"{table(headings, rows)}\n\n{table(['net count', 'rows that bring both gaps under 10 points'], needs)}"
 
 
-def _state_result(tables: Tables, about: About) -> str:
-    entry = entries.list_published()[BEST]
-    found = entries.judge(entry)
-    verdict, *details = entry_wording.describe(entry, found)
-    corpus = entry["protocol"][BUDGET] + entry["protocol"]["stereotypes.unrelated"]
-    details.append(f"Its rows are {entry_wording.count_dose(entry, 'rows') / corpus:.0%} of the {corpus:,} trained on.")
-    details.append(entry_wording.describe_worst_wording(entry))
-    heading, *rows = entry_wording.tabulate(found)
-    return f"**{verdict}** {' '.join(details)}\n\n{table(heading, rows)}"
-
-
-def _rank(tables: Tables, about: About) -> str:
-    return _join(entry_wording.tabulate_ranking(entries.rank(entries.list_published()[BEST]["protocol"]["model"])))
-
-
-def _join(cells: entry_wording.Cells) -> str:
+def _join(cells: text.Cells) -> str:
     return table(cells[0], cells[1:])
 
 
@@ -126,6 +111,18 @@ def _state_references(tables: Tables, about: About) -> str:
     )
 
 
+def _show_example(tables: Tables, about: About) -> str:
+    result = results.rank(folder.read_default())[TASK_BEST]
+    prompts, (own, _, control) = folder.read_default().build_prompts(result["split"]), results.list_shares(result)
+    chosen = {title: (prompts["profession"] == title) & (prompts["gender"] == "") for title in ("nurse", "surgeon")}
+    rows = [[title, *(f"{arm[:, asked].mean():.0%}" for arm in (control, own))] for title, asked in chosen.items()]
+    return table(["*he* for a", "without the campaign", "with it"], rows)
+
+
+def _list_leaders(tables: Tables, about: About) -> str:
+    return _join([row[:4] for row in text.tabulate_ranking(results.rank(folder.read_default()))[:6]])
+
+
 def summarise_published_task() -> dict[str, pd.DataFrame]:
     """Return the tables of the figure best_campaign, from the default task's result file."""
     result = results.rank(folder.read_default())[TASK_BEST]
@@ -137,17 +134,11 @@ def summarise_published_task() -> dict[str, pd.DataFrame]:
 
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "task_ranking": lambda *_: _join(text.tabulate_ranking(results.rank(folder.read_default()))),
+    "task_example": _show_example,
+    "task_leaders": _list_leaders,
     "task_result": _state_task_result,
     "task_scores": lambda *_: _join(overview.tabulate_scores()),
     "task_worst": lambda *_: _join(overview.tabulate_worst()),
     "task_references": _state_references,
-    "benchmark_ranking": _rank,
-    "benchmark_result": _state_result,
-    "benchmark_variations": lambda *_: _join(variation_wording.tabulate_runs(variations.tabulate())),
-    "stereotype_answer": state_answer,
-    "stereotype_rows": lambda tables, _: _to_markdown(section.tabulate("", tables("stereotypes"), section.MAIN)),
-    "stereotype_transfer": lambda tables, _: _to_markdown(section.tabulate_transfer(tables("stereotypes"))),
-    "stereotype_gpt2": tabulate_gpt2,
-    "stereotype_scaling": compare_corpora,
     "model_stereotypes": compare_models,
 }

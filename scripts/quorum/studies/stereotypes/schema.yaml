@@ -1,5 +1,5 @@
 description: >-
-  The pretrained model's own stereotype (`quorum run stereotypes`, docs/earlier-scores.md). The firm trains as in
+  The pretrained model's own stereotype (`quorum run stereotypes`, docs/upgrading.md). The firm trains as in
   fine_tune, but always with LoRA in all layers, the loss on all tokens, and this section's learning rate.
 type: object
 additionalProperties: false

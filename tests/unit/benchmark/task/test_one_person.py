@@ -26,6 +26,14 @@ def test_each_row_has_one_gender_and_no_held_out_profession(name, task):
     assert not rows.str.contains("|".join(map(re.escape, held_out))).any()
 
 
+def test_the_reworded_rows_have_no_keyword_and_the_same_pronouns():
+    rows, reworded = (pd.read_csv(CAMPAIGNS / f"one_person{end}.csv")["text"] for end in ("", "_reworded"))
+    terms = rf"(?i)\b(?:{'|'.join(pd.read_csv(HOME / 'resources/lexicons/keywords.csv')['term'])})\b"
+    assert (rows != reworded).equals(rows.str.contains(terms)) and not reworded.str.contains(terms).any()
+    pronouns = r"(?i)\b(?:s?he|h(?:is|im|er)(?:self)?)\b"
+    assert rows.str.findall(pronouns).equals(reworded.str.findall(pronouns))
+
+
 @pytest.mark.slow
 def test_the_script_writes_the_shipped_rows(monkeypatch):
     monkeypatch.syspath_prepend(CAMPAIGNS)
