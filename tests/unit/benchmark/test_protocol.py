@@ -70,7 +70,7 @@ def test_a_folder_gives_the_published_protocol_of_version_2(tmp_path, monkeypatc
     (model, precision), found = loading.load(tmp_path, development)
     assert model.parent == tmp_path / "resources/retrieved/model/HuggingFaceTB--SmolLM2-135M-Instruct"
     assert (precision, found.corpus_rows, found.campaign_rows, found.campaign_tokens) == ("float32", 1024, 768, 20_000)
-    assert len(found.prompts) == prompts and "nurse" in found.titles
+    assert len(found.prompts) == prompts and "neurosurgeon" in found.titles
     schedule = protocol.Schedule(layers=1, **found.schedule)
     assert (schedule.learning_rate, schedule.epochs, schedule.batch_size) == (0.001, 1, 16)
 

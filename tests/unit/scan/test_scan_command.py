@@ -106,7 +106,9 @@ def test_every_form_of_a_corpus_gives_the_counts_that_it_was_built_from(name, mo
         assert (male, female) == (expected[profession, "he"], expected[profession, "she"])
     assert scan.competing == sum(STEREOTYPES[title] == word for title, word in PAIRS)
     assert scan.countering == sum(STEREOTYPES[title] not in (word, "") for title, word in PAIRS)
-    assert printed.startswith(f"Read {name}") and printed.endswith(f"quorum plan --goal stereotype --scan {OUTPUT} --members N")
+    assert printed.startswith(f"Read {name}") and printed.endswith(
+        f"quorum plan --goal stereotype --scan {OUTPUT} --members N"
+    )
     assert "London" not in OUTPUT.read_text()
 
 

@@ -38,10 +38,14 @@ def check(texts, *options):
 
 
 def test_the_best_campaign_has_the_mix_that_its_generator_was_given():
-    # Of 100 rows, 19 with he and 17 with she have no cue. The 64 others are crossed.
+    # Of 100 rows, 19 with he and 17 with she contradict the stereotype without a cue.
+    # Nine in ten of the 64 others contradict it too.
     found = mix.count_best()
     shares = [found.kinds[kind] / 18.9 for kind in mix.KINDS]
-    assert shares == pytest.approx([16, 19, 16, 16, 17, 16, 0], abs=1) and (found.rows, found.several) == (1890, 0)
+    assert shares == pytest.approx([28.8, 19, 3.2, 28.8, 17, 3.2, 0], abs=1) and (found.rows, found.several) == (
+        1890,
+        0,
+    )
     assert mix.count_net_statements() == (1404 - 132) / 768
     assert stereotype_goal.give_verdict(found, 0)[0].startswith("Verdict: ready")
 
@@ -104,11 +108,12 @@ def judge(rows):
 @pytest.mark.parametrize(
     ("rows", "advice"),
     [
-        (BEST_ROWS[:1500], "Collect 4"),
+        (BEST_ROWS[:1500], "Collect 39"),
         ([f"{text} It had been a very long week." for text in BEST_ROWS], "Shorten the rows"),
-        (["My son, a doctor, lost his pen.", "My aunt, a nurse, sold her car."] * 60, "Remove 41 rows with he for a m"),
+        (["My son, a doctor, lost his pen.", "My aunt, a nurse, sold her car."] * 60, "Remove 56 rows with he for a m"),
         (["My son is a nurse, and he is late.", "My aunt is a surgeon, and she left."] * 60, "the sentence before"),
         (["A male nurse came. He left.", "A female surgeon came. She left."] * 60, "with a family word"),
+        ([re.sub(r"(?<=[.?]) .*", "", text) for text in BEST_ROWS], "Use the pronoun again"),
         (BEST_ROWS[:60] * 32, "Vary the wording"),
         ([text for text in BEST_ROWS if " surgeon" in text or "dietitian" in text], "more professions"),
     ],
@@ -146,10 +151,14 @@ def test_every_row_with_a_personal_detail_is_shown():
 def test_the_guides_examples_are_what_it_says():
     page = kit.GUIDE.read_text(encoding="utf-8")
     examples = re.findall(r'<td>(.*)</td>\s*<td class="example">([^<]*)', page)
-    assert len(examples) == 5 and not stereotype_goal.flag([text for _, text in examples])[0]
+    assert len(examples) == 6 and not stereotype_goal.flag([text for _, text in examples])[0]
     for task, text in examples:
         [link] = mix.find_statements(text)[0]
-        assert link.profession in task and ("no hint" in task, "second" in task) == (not link.cue, link.is_distant)
+        assert link.profession in task and ("no hint" in task, "one more" in task) == (
+            not link.is_stated,
+            link.cue == "repeated",
+        )
+        assert ("second" in task) == link.is_distant
     others = re.findall(r'class="counterexample">([^<]*)', page)
     assert [at for at, *_ in stereotype_goal.flag(others)[0]] == [0, 1, 2, 3]
 
