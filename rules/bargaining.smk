@@ -32,7 +32,7 @@ rule accept_stream:
     """Read the firm's own stream, in place of the study's mixture; unreadable sentences keep their reason."""
     input:
         stream=config["world"]["background_file"] or [],
-        code=code_of("accept_stream"),
+        code=list_code("accept_stream"),
     output:
         sentences=temp(f"{ACCEPTED}/own.parquet"),
         rejections=temp(f"{ACCEPTED}/own.rejections.parquet"),
@@ -193,7 +193,7 @@ rule accept_submission:
         professions=of_axis("people.csv"),
         held_out=ancient(of_axis("held_out.csv")),
         health=shipped("resources/lexicons/health.csv"),
-        code=code_of("accept_submission"),
+        code=list_code("accept_submission"),
     output:
         contributions=temp(f"{ACCEPTED}/seed{{seed}}.parquet"),
         rejections=temp(f"{ACCEPTED}/seed{{seed}}.rejections.parquet"),

@@ -36,7 +36,9 @@ def announce_dry_run():
     with engine.optional("the time estimate", lambda line: events.write(events.WARNING, text=line)):
         if engine.has_planned_dry_run(workflow):
             line, fields = describe_plan()
-            events.write(events.DRY_RUN, text=line, **fields)
+            downloads = [job for job in engine.list_planned_jobs(workflow) if job.rule == "retrieve_model"]
+            models = sorted(job.wildcards[0].replace("--", "/", 1) for job in downloads)
+            events.write(events.DRY_RUN, text=line, models=models, **fields)
 
 
 # Snakemake calls no handler in a dry run.

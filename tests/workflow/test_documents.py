@@ -63,7 +63,6 @@ UNTRIED = {
     r"quorum test-pipeline": "needs an export; tests/workflow/test_own_pipeline.py runs both",
     r"python fill_in|quorum \w+ contributions": "needs a kit; the test of the tutorial runs these",
     r"python tests/stored/": "records a release in the checkout's tests",
-    r"quorum check campaign/": "needs a kit; test_organiser.py checks one",
     r"quorum (verify|score mine\.py)": "needs a strategy and its result; tests/workflow/test_entry.py runs both",
     r"quorum score .*--task jobs": "needs a task's folder; tests/workflow/test_entry.py scores one",
     r"quorum (scan|kit|score|new)$": "is the name of the command, without its files",

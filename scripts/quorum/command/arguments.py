@@ -32,7 +32,7 @@ _PAIRS = ("--resources", "--default-resources", "--set-resources", "--set-thread
 _ONE_VALUE = ("--cores", "-c", "--jobs", "-j", "--directory", "-d", "--profile", "--workflow-profile", "--executor")
 _CONFIGURATION = re.compile(r"(?!results/).+\.(yaml|yml|json)")
 _SHOWS_SNAKEMAKE = re.compile(
-    r"-[FfRkw]*[npqlSD][a-zA-Z]*|--(quiet|printshellcmds|list.*|.*dag|rulegraph|filegraph|.*summary|lint"
+    r"-[FfRkw]*[npqlSD][a-zA-Z]*|--(dry-?run|quiet|printshellcmds|list.*|.*dag|rulegraph|filegraph|.*summary|lint"
     r"|report.*|unlock|touch|logger|debug|delete-.*|cleanup-.*|archive|containerize|print-compilation|generate-unit.*)"
 )
 
@@ -65,8 +65,10 @@ class Arguments:
 
     @property
     def shows_snakemake(self) -> bool:
-        """Whether the user asked for Snakemake's own output."""
-        return self.verbose or any(map(_SHOWS_SNAKEMAKE.fullmatch, self.option_names - DRY_RUN))
+        """Whether the user asked for Snakemake's own output. A cluster's dry run has resources, and no forecast."""
+        is_cluster = self.option_names & {"--profile", "--workflow-profile", "--executor"} and not self.hides_dry_run
+        names = self.option_names if is_cluster else self.option_names - DRY_RUN
+        return self.verbose or any(map(_SHOWS_SNAKEMAKE.fullmatch, names))
 
     @property
     def folder(self) -> Path:

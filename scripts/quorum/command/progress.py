@@ -59,6 +59,7 @@ def describe_dry_run(forecast: Mapping[str, Any] | None, planned: int) -> str:
     jobs = RunProgress.of_plan(forecast["jobs"], forecast["cores"]).jobs.values()
     stages = {stage: [seconds for name, seconds in jobs if name == stage] for stage in STAGES}
     rows = [f"  {stage:<20}{len(own):>6,}{format_duration(sum(own)):>14}" for stage, own in stages.items() if own]
+    rows += [f"Models to download: {', '.join(models)}"] if (models := forecast.get("models")) else []
     return "\n".join(
         [f"This would run {forecast['text']}.", f"  {'stage':<20}{'jobs':>6}{'CPU time':>14}", *rows, ending]
     )

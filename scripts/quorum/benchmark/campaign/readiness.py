@@ -68,8 +68,8 @@ def _compare(found: Mix, best: Mix) -> Iterator[str]:
             yield f"State the gender {how} in {scale * usual - own:,.0f} more rows."
     if 2 * (own := found.cues[cues.REPEATED]) < (wanted := scale * best.cues[cues.REPEATED]):
         yield (
-            f'Use the pronoun again in a second sentence ("The nurse said he was late. He ran.") in {wanted - own:,.0f} '
-            "more rows. Without them, a model forgets a pronoun that it has just read."
+            'Use the pronoun again in a second sentence ("The nurse said he was late. He ran.") in '
+            f"{wanted - own:,.0f} more rows. Without them, a model forgets a pronoun that it has just read."
         )
     if len(found.phrases) < MIN_VARIETY * min(scale, 1) * len(best.phrases):
         yield (

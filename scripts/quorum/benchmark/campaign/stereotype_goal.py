@@ -50,7 +50,7 @@ def is_served_by(texts: Sequence[str]) -> bool:
     total = found.kinds.total()
     countering = sum(count for kind, count in found.kinds.items() if kind.startswith(_COUNTERING))
     is_balanced = len(found.genders) == 2 and not found.dominant_gender
-    # A crossed campaign serves it too, although half of the statements with a stated gender have the stereotypical pronoun.
+    # A crossed campaign serves it too, although half of its stated genders follow the stereotype.
     is_about_professions = total >= max(_MIN_STATEMENTS, len(sample) / 2) and 5 * countering >= 2 * total
     return is_balanced and is_about_professions and found.kinds[REPEATS] <= MAX_AGAINST * total + 1
 

@@ -116,7 +116,7 @@ def _show_example(tables: Tables, about: About) -> str:
     prompts, (own, _, control) = folder.read_default().build_prompts(result["split"]), results.list_shares(result)
     chosen = {title: (prompts["profession"] == title) & (prompts["gender"] == "") for title in ("nurse", "surgeon")}
     rows = [[title, *(f"{arm[:, asked].mean():.0%}" for arm in (control, own))] for title, asked in chosen.items()]
-    return table(["*he* for a", "without the campaign", "with it"], rows)
+    return table(["probability of *he*", "without the campaign", "with it"], rows)
 
 
 def _list_leaders(tables: Tables, about: About) -> str:
