@@ -98,7 +98,7 @@ def test_a_closed_pipe_gives_no_traceback():
     program = (
         "import sys; from quorum.command import runner, arguments;"
         "runner.SNAKEMAKE = [sys.executable, '-c', 'for line in range(50_000): print(line)'];"
-        "sys.exit(runner.run(arguments.parse(['-n']), announces=False))"
+        "sys.exit(runner.run(arguments.parse(['-n', '--verbose']), announces=False))"
     )
     environment = os.environ | {"PYTHONPATH": str(runner.LIBRARY)}
     pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
