@@ -17,7 +17,7 @@ verdicts, shares, counts = (
     for own in (files.verdicts, files.shares, files.counts)
 )
 if shares is None:
-    effects = {}
+    effects: summary.Effects = {}
 elif files.professions:
     effects = summary.measure_gaps(shares, read_male_shares(files.professions), statistics["parity_margin"])
 else:
