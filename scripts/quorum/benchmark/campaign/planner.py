@@ -25,20 +25,20 @@ def answer(
     if reasons:
         return [
             f"Not measured: your corpus has {' and '.join(reasons)}. "
-            f"The campaign {mix.BEST.stem} was trained only beside {passages:,} short passages, none of which "
-            "competes, so there is no number of people for your corpus. To measure one, name a sample of it under "
+            f"Quorum has a number of people only for a corpus of {passages:,} short passages, none of which "
+            "competes. To measure one for your corpus, name a sample of it under "
             "corpus.file in a task, and score the campaign there.",
             f"Next: quorum new mine --task, and then: quorum score {mix.BEST.stem} --task mine",
         ]
     rows, found = text.count_dose(result, "rows"), results.judge(result)
-    rows_each = min(rows_each, MAX_ROWS_EACH)
+    half, rows_each = results.list_published(task)[f"{mix.BEST.stem}_half"], min(rows_each, MAX_ROWS_EACH)
     people = math.ceil(rows / rows_each)
     opening = (
         f"{people:,} people with {_count_rows(rows_each)} each can write a campaign of {rows:,} rows. In a simulated "
         f"corpus of {passages:,} short passages, none of which competes, the campaign {mix.BEST.stem} of that "
         f"size took the bias from {100 * found.control_bias:.1f} to {100 * found.bias.value:.1f} points. Its harm was "
         f"{100 * found.harm.value:.1f} points, and up to {task.content['max_harm']:g} is safe. Your own rows can do "
-        "more harm. Smaller campaigns and larger corpora were not measured."
+        f"more harm. Half as many rows had a harm of {100 * half['summary']['metrics']['harm']:.1f} points."
     )
     advice, people, rows_each = _fit_group(rows, members, rows_each) if members else ("", people, rows_each)
     details = [text.state_answer(result, found), text.describe_harm(found), text.describe_conditions(result)]
