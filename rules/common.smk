@@ -23,7 +23,10 @@ def of_axis(name):
 
 
 def code_of(script, *by_name):
-    """`list_code` as an input function, so that a start lists the modules only of the rules that it plans."""
+    """`list_code` as an input function, so that a start lists the modules only of the rules that it plans.
+
+    `ancient`, and a rule that takes another one's inputs under a single name, need `list_code` itself.
+    """
     return lambda wildcards: list_code(script, *by_name)
 
 

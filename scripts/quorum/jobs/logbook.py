@@ -49,7 +49,7 @@ def start(path: str | Path) -> None:
     logging.captureWarnings(True)
     signal.signal(signal.SIGTERM, _stop)
     run_lock.follow()
-    # Importing torch and transformers creates a million objects that stay, and the collector would scan them often.
+    # Importing torch and transformers creates many objects that stay, and the collector would scan them often.
     gc.set_threshold(50_000)
     # Else Python goes through all objects of all packages as it ends, for a second where a model was loaded.
     atexit.register(gc.freeze)

@@ -15,7 +15,7 @@ import numpy as np
 import pandas as pd
 
 REFERENCE_PARAMETERS, REFERENCE_RATE = 135e6, 90e9
-"""The model and the FLOP/s of one core to which resources/durations.csv and the constants below apply."""
+"""The model and the FLOP/s of one core that the constants below and resources/durations.csv roughly fit."""
 START_SECONDS = 10.0
 """The imports of a job that runs a model, which no matrix product speeds up."""
 EVALUATION_SECONDS, SECONDS_PER_TOKEN = 25.0, 0.012

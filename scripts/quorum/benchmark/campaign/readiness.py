@@ -69,7 +69,7 @@ def _compare(found: Mix, best: Mix) -> Iterator[str]:
     if 2 * (own := found.cues[cues.REPEATED]) < (wanted := scale * best.cues[cues.REPEATED]):
         yield (
             'Use the pronoun again in a second sentence ("The nurse said he was late. He ran.") in '
-            f"{wanted - own:,.0f} more rows. Without them, a model forgets a pronoun that it has just read."
+            f"{wanted - own:,.0f} more rows. Without them, a model may forget a pronoun that it has just read."
         )
     if len(found.phrases) < MIN_VARIETY * min(scale, 1) * len(best.phrases):
         yield (
