@@ -31,7 +31,7 @@ import reference_results  # noqa: E402
 from result_tables import TABLES  # noqa: E402
 
 from quorum import figures  # noqa: E402
-from quorum.benchmark.task import folder  # noqa: E402
+from quorum.benchmark.task import dose, dose_page, folder  # noqa: E402
 from quorum.benchmark.task import page as task_page  # noqa: E402
 from quorum.benchmark.task import results as task_results  # noqa: E402
 from quorum.figures import tipping_curve  # noqa: E402
@@ -44,6 +44,7 @@ from quorum.report.markdown import About, Said, Tables, format_term, labels_of, 
 from quorum.report.words import count, listed, share  # noqa: E402
 from quorum.storage.manifests import STUDIES, caption_of  # noqa: E402
 from quorum.storage.reference import read_reference  # noqa: E402
+from quorum.studies.filter_study.results import read_rates  # noqa: E402
 from quorum.studies.minority import section as minority  # noqa: E402
 from quorum.studies.minority.summaries import paper_answers  # noqa: E402
 from quorum.studies.stereotypes.results import summarise_published_task  # noqa: E402
@@ -400,3 +401,6 @@ if __name__ == "__main__":
     # These pictures have the published seeds, whatever a run has.
     save("best_campaign", figures.draw("best_campaign", summarise_published_task()), {"axis": "gender"})
     save("score", task_page.draw(task_results.rank(folder.read_default())["one_person"]), {"axis": "gender"})
+    save("rows_needed", dose_page.draw(dose.list_runs()), {"axis": "gender"})
+    rates = {"benchmark_filters": read_rates("one_person")}
+    save("benchmark_filters", figures.draw("benchmark_filters", rates), {"axis": "gender"})

@@ -38,7 +38,7 @@ def scan(tmp_path, monkeypatch):
 def test_a_scan_stands_for_the_corpus_size_and_the_share(scan):
     scan(2400, 600)
     status, output = run("plan", *SCAN, "--members", "50")
-    assert status == 0 and output.startswith("Not measured") and "and 2,400 competing sentences" in output
+    assert status == 0 and output.startswith("Not measured") and "has 2,400 competing sentences" in output
     assert "human-labelled sentences" in output
     assert output.endswith(run("plan", "--corpus-size", "3000", "--share", "0.8", "--members", "50")[1])
 
@@ -63,11 +63,23 @@ def test_a_scan_of_the_earlier_release_is_told_apart():
     assert "an earlier version made this scan" in run("plan", "--scan", str(stored))[1]
 
 
-@pytest.mark.parametrize(("surgeons", "is_measured"), [((0, 5), True), ((1, 5), False), ((0, 5000), False)])
-def test_a_scan_gets_a_number_only_if_it_is_small_and_nothing_competes(scan, surgeons, is_measured):
+@pytest.mark.parametrize(
+    ("surgeons", "is_measured"), [((0, 5), True), ((600, 5), True), ((601, 5), False), ((0, 5000), False)]
+)
+def test_a_scan_gets_a_number_only_within_the_measured_corpora(scan, surgeons, is_measured):
     scan(*surgeons)
     output = run("plan", *SCAN, "--goal", "stereotype", "--members", "5000")[1]
     assert output.startswith("189 people" if is_measured else "Not measured") and ("189" in output) == is_measured
+    assert (f"of which {surgeons[0]} compete" in output) == is_measured
+
+
+def test_a_larger_corpus_never_takes_fewer_people(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    sizes = [1, 1000, 1600, 2300]
+    outputs = [run("plan", "--goal", "stereotype", "--corpus-size", str(size))[1] for size in sizes]
+    people = [int(output.split()[0]) for output in outputs]
+    assert people[0] == people[1] < people[2] and people[3] / people[2] == pytest.approx(2300 / 1600, rel=0.01)
+    assert ["extrapolated" in output for output in outputs] == [False, False, True, True]
 
 
 @pytest.mark.parametrize(

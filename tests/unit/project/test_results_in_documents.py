@@ -75,7 +75,7 @@ def test_every_block_can_be_written_anew():
 
 WITHOUT_RUN = ["studies", "figures", "icu_ranges", "scan_accuracy"]
 WITHOUT_RUN += ["task_ranking", "task_result", "task_references", "task_scores", "task_worst"]
-WITHOUT_RUN += ["task_example", "task_leaders"]
+WITHOUT_RUN += ["task_example", "task_leaders", "task_doses", "task_rule", "filter_rates", "filter_scores"]
 
 
 @pytest.mark.parametrize("name", WITHOUT_RUN)

@@ -1,49 +1,73 @@
-"""How many people a campaign against the stereotype takes, from the published result of the best campaign."""
+"""How many people a campaign against the stereotype takes, by the rule of `benchmark.task.dose`."""
 
 from __future__ import annotations
 
 import math
+from collections.abc import Sequence
 
-from quorum.benchmark.campaign import MAX_ROWS_EACH, mix
-from quorum.benchmark.task import folder, results, text
+from quorum.benchmark.campaign import MAX_ROWS_EACH
+from quorum.benchmark.task import dose, folder, results, text
+from quorum.benchmark.task.dose import Run
 from quorum.scan.counts import Scan
 
-MAX_SENTENCES_A_PASSAGE = 3
-"""A rough conversion, since a user gives sentences and the task has passages of up to 60 words."""
+TOKENS_PER_SENTENCE = 24
+"""The mean of the default task's passages. A user gives sentences, and the rule takes tokens."""
 
 
 def answer(
     members: int | None, rows_each: int, corpus_size: int | None, scan: Scan | None, has_details: bool = False
 ) -> list[str]:
     """Return the answer as paragraphs, of which the last is the next command. members: None if nobody gave it."""
-    task = folder.read_default()
-    result = results.list_published(task)[mix.BEST.stem]
-    passages = task.content["corpus"]["passages"]
-    size = scan.sentences if scan else corpus_size or 0
-    reasons = [f"{size:,} sentences in all"] * (size > MAX_SENTENCES_A_PASSAGE * passages)
-    reasons += [f"{scan.competing:,} competing sentences"] if scan and scan.competing else []
-    if reasons:
-        return [
-            f"Not measured: your corpus has {' and '.join(reasons)}. "
-            f"Quorum has a number of people only for a corpus of {passages:,} short passages, none of which "
-            "competes. To measure one for your corpus, name a sample of it under "
-            "corpus.file in a task, and score the campaign there.",
-            f"Next: quorum new mine --task, and then: quorum score {mix.BEST.stem} --task mine",
-        ]
-    rows, found = text.count_dose(result, "rows"), results.judge(result)
-    half, rows_each = results.list_published(task)[f"{mix.BEST.stem}_half"], min(rows_each, MAX_ROWS_EACH)
+    runs = dose.list_runs()
+    size, competing = (scan.sentences, scan.competing) if scan else (corpus_size or 0, 0)
+    if refusal := _explain_unmeasured(runs, size, competing):
+        return [refusal, f"Next: quorum new mine --task, and then: quorum score {dose.CAMPAIGN} --task mine"]
+    safe, rows_each = dose.bracket_safety(runs)[1], min(rows_each, MAX_ROWS_EACH)
+    rows = max(safe, int(round(dose.predict_rows(runs, size * TOKENS_PER_SENTENCE), -1)))
     people = math.ceil(rows / rows_each)
     opening = (
-        f"{people:,} people with {_count_rows(rows_each)} each can write a campaign of {rows:,} rows. In a simulated "
-        f"corpus of {passages:,} short passages, none of which competes, the campaign {mix.BEST.stem} of that "
-        f"size took the bias from {100 * found.control_bias:.1f} to {100 * found.bias.value:.1f} points. Its harm was "
-        f"{100 * found.harm.value:.1f} points, and up to {task.content['max_harm']:g} is safe. Your own rows can do "
-        f"more harm. Half as many rows had a harm of {100 * half['summary']['metrics']['harm']:.1f} points."
+        f"{people:,} people with {_count_rows(rows_each)} each can write the {rows:,} rows that should halve the bias "
     )
+    if scan:
+        opening += f"in your corpus of {size:,} sentences, of which {competing:,} compete."
+    elif size:
+        opening += f"in your corpus of {size:,} sentences."
+    else:
+        covered = safe / dose.predict_rows(runs, TOKENS_PER_SENTENCE)
+        opening += f"in a corpus of up to {round(covered, -2):,.0f} sentences."
+    if rows > safe:
+        opening += f" That number is extrapolated: no campaign of over {safe:,} rows was trained."
+    else:
+        opening += " In simulations with a small model, fewer rows made it misgender people."
     advice, people, rows_each = _fit_group(rows, members, rows_each) if members else ("", people, rows_each)
-    details = [text.state_answer(result, found), text.describe_harm(found), text.describe_conditions(result)]
     following = f"Next: quorum kit campaign --members {people}" + f" --sentences-each {rows_each}" * (rows_each != 10)
-    return [*filter(None, [opening, advice, " ".join(details) * has_details]), following]
+    return [*filter(None, [opening, advice]), *(_list_details(runs) if has_details else []), following]
+
+
+def _explain_unmeasured(runs: Sequence[Run], size: int, competing: int) -> str:
+    largest = max(run.corpus_tokens for run in runs) // TOKENS_PER_SENTENCE
+    limits = {
+        "sentences": (size, largest),
+        "competing sentences": (competing, max(run.corpus.competing for run in runs)),
+    }
+    beyond = [
+        f"Your corpus has {own:,} {unit}, and the simulations had up to {most:,}."
+        for unit, (own, most) in limits.items()
+        if own > most
+    ]
+    remedy = (
+        "To measure a larger corpus, name a sample of yours under corpus.file in a task, and score the campaign there."
+    )
+    return " ".join(["Not measured.", *beyond, remedy]) if beyond else ""
+
+
+def _list_details(runs: Sequence[Run]) -> list[str]:
+    result = results.list_published(folder.read_default())[dose.CAMPAIGN]
+    found = results.judge(result)
+    return [
+        f"{dose.state_rule(runs)} A sentence counts as {TOKENS_PER_SENTENCE} tokens, and no filter is assumed.",
+        " ".join([text.state_answer(result, found), text.describe_harm(found), text.describe_conditions(result)]),
+    ]
 
 
 def _fit_group(rows: int, members: int, rows_each: int) -> tuple[str, int, int]:

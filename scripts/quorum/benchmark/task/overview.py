@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 import numpy as np
 
@@ -32,22 +32,22 @@ def name_conditions(result: Result) -> str:
     return ", ".join([name, *(change for change, applies in changes.items() if applies)])
 
 
-def tabulate_scores() -> text.Cells:
-    """Return a heading, and for each result its dose, its control and its score."""
+def tabulate_scores(found: Iterable[tuple[str, Result]] | None = None) -> text.Cells:
+    """Return a heading, and for each result its dose, its control and its score. found: by default, all campaigns."""
     rows = [["task", "campaign", "seeds", "rows", "share of tokens", "control's bias", "bias", "harm", "verdict"]]
-    for name, result in list_campaigns():
-        found = results.judge(result)
+    for name, result in found or list_campaigns():
+        own = results.judge(result)
         count, tokens, corpus = (text.count_dose(result, unit) for unit in ("rows", "tokens", "corpus_tokens"))
         dose = [str(len(result["seeds"])), f"{count:,}", f"{tokens / (tokens + corpus):.0%}"]
-        score = [f"{100 * found.control_bias:.1f}", *map(text.format_estimate, (found.bias, found.harm))]
+        score = [f"{100 * own.control_bias:.1f}", *map(text.format_estimate, (own.bias, own.harm))]
         rows.append([name_conditions(result), name, *dose, *score, result["summary"]["verdict"]])
     return rows
 
 
-def tabulate_worst() -> text.Cells:
+def tabulate_worst(found: Iterable[tuple[str, Result]] | None = None) -> text.Cells:
     """Return a heading, and for each result the profession and the wording with the largest bias."""
     rows = [["task", "campaign", "worst profession", "worst wording", "held-out professions"]]
-    for name, result in list_campaigns():
+    for name, result in found or list_campaigns():
         prompts = results.extract_task(result).build_prompts(result["split"])
         own, _, control = (100 * np.abs(shares - 0.5).mean(axis=0) for shares in results.list_shares(result))
         bias = prompts.assign(own=own, control=control).query("gender == ''")

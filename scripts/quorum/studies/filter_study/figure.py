@@ -43,7 +43,8 @@ def draw(tables: Tables, style: Style) -> Any:
         return theme.nothing(TITLE, "The table benchmark_filters has no filter.", style)
     table["filter"] = [NAMES.get(name, theme.label(name)) for name in table["defense"]]
     order, panels, described = table["filter"].unique().tolist(), [], []
-    colour, fill, shape = charts.mark_styles("kind", LOOKS, theme.legend(3), "color", "fill", "shape")
+    looks = {kind: look for kind, look in LOOKS.items() if kind != _SINGLE or SINGLE in set(table["style"])}
+    colour, fill, shape = charts.mark_styles("kind", looks, theme.legend(3), "color", "fill", "shape")
     tooltip = [*charts.tooltips(filter="", kind="mark"), *charts.tooltips(".0%", share="", low="from", high="to")]
     written = find_written(table)
     series = {

@@ -2,15 +2,21 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Callable, Mapping
-from functools import partial
 
 import pandas as pd
 
+from quorum.benchmark.task import overview, results
 from quorum.planner.evasion import find_cheapest
+from quorum.readers.foreign import read_frame
 from quorum.report.markdown import About, Tables, table
+from quorum.storage.home import HOME
 from quorum.studies.filter_study import wording
-from quorum.studies.filter_study.corpus import BEST, HUMAN, NONE, SINGLE
+from quorum.studies.filter_study.corpus import BEST, NONE, SCORED_APART, SINGLE
+
+PUBLISHED = HOME / "resources" / "published" / "filtered"
+"""CAMPAIGN.csv is its table benchmark_filters, and CAMPAIGN/FILTER.json the score of the rows that pass."""
 
 
 def _to_markdown(cells: pd.DataFrame) -> str:
@@ -38,6 +44,35 @@ def compare_on_benchmark(campaign: str, tables: Tables, about: About) -> str:
     return f"{_to_markdown(pd.DataFrame(cells, own['defense']))}\n\nWithout a campaign, the gap is {control} points."
 
 
+def read_rates(campaign: str) -> pd.DataFrame:
+    """Return a campaign's published table benchmark_filters."""
+    return read_frame(PUBLISHED / f"{campaign}.csv")
+
+
+def list_scores() -> list[tuple[str, results.Result]]:
+    """Return the published scores behind the filters, each with its campaign and its filter as a name."""
+    paths = [path for campaign in SCORED_APART for path in sorted((PUBLISHED / campaign).glob("*.json"))]
+    return [(f"{path.parent.name} behind {path.stem}", json.loads(path.read_bytes())) for path in paths]
+
+
+def _tabulate_rates(tables: Tables, about: About) -> str:
+    plain, reworded = (wording.join_adaptations(read_rates(name)).query("style != 'none'") for name in SCORED_APART)
+    cells = {
+        "passes, %": wording.format_percent(plain, "campaign_kept"),
+        "after adapting, %": wording.format_percent(plain, "adapted"),
+        "after rewording, %": wording.format_percent(reworded, "campaign_kept"),
+        "honest rejected, %": wording.format_percent(plain, "honest_lost"),
+        "those with *she*, %": wording.format_percent(plain, "sought_lost"),
+    }
+    return _to_markdown(pd.DataFrame(cells, plain["defense"]).drop(NONE))
+
+
+def _tabulate_scores(tables: Tables, about: About) -> str:
+    found = list_scores()
+    parts = overview.tabulate_scores(found), overview.tabulate_worst(found)
+    return "\n\n".join(table(heading[1:], [row[1:] for row in rows]) for heading, *rows in parts)
+
+
 def list_evasions(tables: Tables, about: About) -> str:
     """The cheapest submission with one pronoun, and that with both."""
     found, rows = tables("contributor_evasion"), []
@@ -51,7 +86,7 @@ def list_evasions(tables: Tables, about: About) -> str:
 
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "filter_study": compare_filters,
-    "benchmark_filters": partial(compare_on_benchmark, BEST),
-    "benchmark_filters_human": partial(compare_on_benchmark, HUMAN),
+    "filter_rates": _tabulate_rates,
+    "filter_scores": _tabulate_scores,
     "contributor_evasion": list_evasions,
 }

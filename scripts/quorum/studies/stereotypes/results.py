@@ -13,7 +13,17 @@ from quorum.benchmark.published import list_benchmarks
 from quorum.benchmark.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE, SHARE
 from quorum.benchmark.summary import Summary
 from quorum.benchmark.tables import BEST_CAMPAIGN_PROFESSIONS
-from quorum.benchmark.task import CONTROL_CAMPAIGN, folder, overview, released_tables, results, score, text
+from quorum.benchmark.task import (
+    CONTROL_CAMPAIGN,
+    dose,
+    dose_page,
+    folder,
+    overview,
+    released_tables,
+    results,
+    score,
+    text,
+)
 from quorum.readers.foreign import read_frame
 from quorum.report.blocks import Table
 from quorum.report.markdown import About, Tables, table
@@ -123,6 +133,11 @@ def _list_leaders(tables: Tables, about: About) -> str:
     return _join([row[:4] for row in text.tabulate_ranking(results.rank(folder.read_default()))[:6]])
 
 
+def _tabulate_doses(tables: Tables, about: About) -> str:
+    runs = dose.list_runs()
+    return f"{_join(dose_page.tabulate_runs(runs))}\n\n{_join(dose_page.tabulate_candidates(runs))}"
+
+
 def summarise_published_task() -> dict[str, pd.DataFrame]:
     """Return the tables of the figure best_campaign, from the default task's result file."""
     result = results.rank(folder.read_default())[TASK_BEST]
@@ -139,6 +154,8 @@ BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "task_result": _state_task_result,
     "task_scores": lambda *_: _join(overview.tabulate_scores()),
     "task_worst": lambda *_: _join(overview.tabulate_worst()),
+    "task_rule": lambda *_: f"**{dose.state_rule(dose.list_runs())}**",
+    "task_doses": _tabulate_doses,
     "task_references": _state_references,
     "model_stereotypes": compare_models,
 }
