@@ -18,7 +18,8 @@ _OF_TWO_PEOPLE = (
 )
 """An assignment in a kit of version 0.4 or 0.5."""
 _ASSIGNMENT = re.compile(
-    rf"{_NUMBERED}|(?:Continue that|Add a second) sentence with [^.]*\.(?: Write [^.]* words\.)?|{_OF_TWO_PEOPLE}"
+    rf"{_NUMBERED}|{_OF_TWO_PEOPLE}|(?:Continue that|Add a second) sentence with [^.]*\."
+    r"(?: Then add one more [^.]*\.)?(?: Write [^.]* words\.)?"
 )
 _MIN_WORDS, _MAX_DIGITS = 3, 3
 

@@ -2,11 +2,8 @@
 
 from __future__ import annotations
 
-import pandas as pd
-
 from quorum.benchmark.campaign import mix
 from quorum.benchmark.task import folder, results, text
-from quorum.readers.foreign import read_frame
 from quorum.storage.home import HOME
 from quorum.storage.manifests import find_provided
 
@@ -14,21 +11,12 @@ SUMMARY = HOME / "resources" / "published" / find_provided("side_effects")
 """The rows of the campaigns diverse and all_she in the published table stereotypes."""
 
 
-def _read(campaign: str) -> pd.DataFrame:
-    table = read_frame(SUMMARY)
-    return table[table["campaign"] == campaign].set_index("metric")
-
-
-def _describe_change(rows: pd.DataFrame, metric: str) -> str:
-    return f"from {rows.at[metric, 'control']:.0%} to {rows.at[metric, 'value']:.0%}"
-
-
 def describe_one_sided() -> str:
     """Return what a campaign with one pronoun did to a model without an overall bias."""
-    rows = _read("all_she")
+    case = results.judge(results.list_published(folder.read_default())["all_she"]).cases.loc["he after near cues"]
     return (
         "In the stereotype benchmark, the campaign with only she took the correct pronoun "
-        f"for a man {_describe_change(rows, 'correct_he')}."
+        f"for a man from {case['control']:.0%} to {case['campaign']:.0%}."
     )
 
 

@@ -93,7 +93,7 @@ def test_a_one_sided_campaign_is_not_ready_and_is_told_what_to_add():
     printed, _ = check(
         [f"The surgeon said that she saw {number} people." for number in range(40)], "--goal", "stereotype"
     )
-    assert "not ready. 100% of the statements use she" in printed and "from 91% to 16%" in printed
+    assert "not ready. 100% of the statements use she" in printed and "from 91% to 13%" in printed
     assert "Progress: 40 of the 1,890 rows" in printed
     assert printed.endswith("Next: quorum check mine.csv --goal stereotype")
 
@@ -170,6 +170,26 @@ def test_every_member_has_about_as_many_he_as_she(members, each):
     for rows in assignments.values():
         genders = Counter(link.gender for row in rows for link in row)
         assert genders.total() == each and abs(genders[MALE] - genders[FEMALE]) <= 2
+
+
+def test_no_assignment_is_taken_for_a_members_text():
+    run("kit", "ours", "--members", "1", "--sentences-each", "100")
+    assert pd.read_csv("ours/assignments.csv")["cue"].nunique() == 8
+    book = openpyxl.load_workbook("ours/members/member_1.xlsx")
+    for row in range(2, 102, 2):
+        book.active[f"D{row}"] = f"The nurse said he had {row} pens."
+    book.save("ours/contributions/member_1.xlsx")
+    printed = run("check", "ours/contributions", "--goal", "stereotype")
+    assert "sentences stand in" not in printed
+    assert (pd.read_json("results/combined.jsonl", lines=True)["text"][1::2] == "").all()
+
+
+def test_the_kits_mix_stays_within_the_limits_of_the_check():
+    links = [row for rows in kit.assign(77, 25).values() for row in rows]
+    own, best = mix.Mix.count(links), mix.count_best()
+    shifts = [own.kinds[kind] / len(links) - best.kinds[kind] / best.rows for kind in mix.KINDS]
+    assert shifts == pytest.approx([0, -0.032, 0, 0.032, 0, 0, 0], abs=0.007)
+    assert sum(link.cue == "repeated" for [link] in links) > 2 * best.cues["repeated"]
 
 
 def test_filled_in_spreadsheets_are_read_back_with_their_files_and_rows(monkeypatch):
