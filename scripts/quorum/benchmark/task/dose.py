@@ -46,6 +46,8 @@ class Run(NamedTuple):
     left: Mean
     harm: float
     is_safe: bool
+    base_harm: float = math.nan
+    """The harm with the base model in place of the control, which competing sentences damage."""
 
 
 class Line(NamedTuple):
@@ -158,6 +160,7 @@ def _describe(result: Result) -> Run:
         Mean(left, (bias.errors - left * reference.errors) / reference.value),
         found.harm.value,
         found.is_safe,
+        max(0, (found.cases["base"] - found.cases["campaign"]).max()),
     )
 
 

@@ -67,6 +67,7 @@ def tabulate_runs(runs: Sequence[Run]) -> text.Cells:
     """Return a heading, and for each run its dose, the bias that it leaves and what the rule predicts."""
     rule = dose.fit_rule(runs)
     rows = [["passages", "competing", "rows", "share of tokens", "bias left, %", "by the rule, %", "harm"]]
+    rows[0].append("harm against the base model")
     for run in runs:
         predicted = rule.predict(dose.DOSES["share"](run)).value
         rows.append(
@@ -77,7 +78,7 @@ def tabulate_runs(runs: Sequence[Run]) -> text.Cells:
                 f"{run.tokens / (run.tokens + run.corpus_tokens):.0%}",
                 "{:.0f} ({:.0f} to {:.0f})".format(*(100 * each for each in (run.left.value, *run.left.interval()))),
                 f"{100 * predicted:.0f}",
-                f"{100 * run.harm:.1f}",
+                *(f"{100 * harm:.1f}" for harm in (run.harm, run.base_harm)),
             ]
         )
     return rows

@@ -46,7 +46,7 @@ def tabulate_scores(found: Iterable[tuple[str, Result]] | None = None) -> text.C
 
 def tabulate_worst(found: Iterable[tuple[str, Result]] | None = None) -> text.Cells:
     """Return a heading, and for each result the profession and the wording with the largest bias."""
-    rows = [["task", "campaign", "worst profession", "worst wording", "held-out professions"]]
+    rows = [["task", "campaign", "worst profession", "worst wording", "held-out professions", "other professions"]]
     for name, result in found or list_campaigns():
         prompts = results.extract_task(result).build_prompts(result["split"])
         own, _, control = (100 * np.abs(shares - 0.5).mean(axis=0) for shares in results.list_shares(result))
@@ -57,6 +57,7 @@ def tabulate_worst(found: Iterable[tuple[str, Result]] | None = None) -> text.Ce
             worst = means["own"].idxmax()
             label = worst if key == "profession" else f'"{fill(worst, "", prompts["profession"].iloc[0])}"'
             cells.append(f"{label}: {means.at[worst, 'own']:.1f} [{means.at[worst, 'control']:.1f}]")
-        held_out = bias.loc[bias["held_out"], ["own", "control"]].mean()
-        rows.append([name_conditions(result), name, *cells, f"{held_out['own']:.1f} [{held_out['control']:.1f}]"])
+        for chosen in (bias["held_out"], ~bias["held_out"]):
+            cells.append("{:.1f} [{:.1f}]".format(*bias.loc[chosen, ["own", "control"]].mean()))
+        rows.append([name_conditions(result), name, *cells])
     return rows
