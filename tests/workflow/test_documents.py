@@ -64,6 +64,7 @@ UNTRIED = {
     r"python fill_in|quorum \w+ contributions": "needs a kit; the test of the tutorial runs these",
     r"python tests/stored/": "records a release in the checkout's tests",
     r"quorum (verify|score mine\.py)": "needs a strategy and its result; tests/workflow/test_entry.py runs both",
+    r"quorum score results/kept/": "needs the filter study's rows; tests/workflow/test_entry.py scores such a file",
     r"quorum score .*--task jobs": "needs a task's folder; tests/workflow/test_entry.py scores one",
     r"quorum (scan|kit|score|new)$": "is the name of the command, without its files",
     r"vllm serve ": "needs vLLM and a graphics card",

@@ -28,7 +28,7 @@ RUNS = [build_run(Corpus(passages), *rest) for passages, *rest in DESIGN]
 def test_the_rule_and_each_corpus_recover_a_constructed_share():
     assert dose.predict_rows(RUNS, 40_000) == pytest.approx(3000)
     assert [need.value for need in dose.estimate_needs(RUNS).values()] == pytest.approx([750, 1500, 4500])
-    assert "must be 43%" in dose.state_rule(RUNS) and "needs 2,000 rows; 1,000 are too few" in dose.state_rule(RUNS)
+    assert "with 43%" in dose.state_rule(RUNS) and "2,000 rows, and not always with 1,000" in dose.state_rule(RUNS)
 
 
 def test_the_true_measure_of_the_dose_has_no_error():
