@@ -138,8 +138,8 @@ def state_rule(runs: Sequence[Run]) -> str:
     share, low, high = (odds / (1 + odds) for odds in fit_rule(runs).solve())
     harmful, safe = bracket_safety(runs)
     return (
-        f"By a fitted line, a campaign halves the bias with {share:.0%} ({low:.0%} to {high:.0%}) of the training tokens. "
-        f"It was safe with {safe:,} rows, and not always with {harmful:,}."
+        f"By a fitted line, a campaign halves the bias with {share:.0%} ({low:.0%} to {high:.0%}) of the training "
+        f"tokens. It was safe with {safe:,} rows, and not always with {harmful:,}."
     )
 
 
