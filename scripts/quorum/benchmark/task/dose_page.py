@@ -19,7 +19,7 @@ _LOOKS: theme.Looks = {
     "the rule": {"color": theme.INK, "shape": "cross"},
 }
 _STYLE = {"width": 270, "height": 170, "font_size": 12}
-_ENDS, _LINE_CHARACTERS = (100, 30_000), 52
+_ENDS, _LINE_CHARACTERS = (100, 10_000), 52
 
 
 def draw(runs: Sequence[Run]) -> Any:
@@ -47,9 +47,11 @@ def draw(runs: Sequence[Run]) -> Any:
 
 def _draw_panel(marks: theme.Rows, field: str, title: str, band: tuple[int, int]) -> Any:
     places = sorted({mark[field] for mark in marks})
-    x = charts.numbers(alt.X, field, title, [-0.08 * places[-1], 1.08 * places[-1]], values=places, grid=False)
+    x = charts.numbers(
+        alt.X, field, title, [-0.08 * places[-1], 1.08 * places[-1]], values=places, grid=False, labelOverlap=False
+    )
     scale = alt.Scale(type="log", domain=_ENDS, nice=False)
-    y = alt.Y("value:Q", title="rows", scale=scale, axis=alt.Axis(values=[100, 300, 1_000, 3_000, 10_000, 30_000]))
+    y = alt.Y("value:Q", title="rows", scale=scale, axis=alt.Axis(values=[100, 300, 1_000, 3_000, 10_000]))
     looks = charts.mark_styles(
         "kind", _LOOKS, theme.legend(3, columnPadding=8, symbolSize=60), "color", "fill", "shape"
     )
