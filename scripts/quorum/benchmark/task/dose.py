@@ -156,7 +156,9 @@ def _describe(result: Result) -> Run:
     left, found = bias.value / reference.value, results.judge(result)
     return Run(
         Corpus(task.content["corpus"]["passages"], task.content["corpus"].get("competing", 0)),
-        *(text.count_dose(result, unit) for unit in ("corpus_tokens", "rows", "tokens")),
+        text.count_dose(result, "corpus_tokens"),
+        text.count_dose(result, "rows"),
+        text.count_dose(result, "tokens"),
         Mean(left, (bias.errors - left * reference.errors) / reference.value),
         found.harm.value,
         found.is_safe,
