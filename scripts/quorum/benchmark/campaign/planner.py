@@ -39,6 +39,7 @@ def answer(
         opening += f" That number is extrapolated: no campaign of over {safe:,} rows was trained."
     else:
         opening += " In simulations with a small model, fewer rows made it misgender people."
+    opening += " Your own rows may do harm too, so score them."
     advice, people, rows_each = _fit_group(rows, members, rows_each) if members else ("", people, rows_each)
     following = f"Next: quorum kit campaign --members {people}" + f" --sentences-each {rows_each}" * (rows_each != 10)
     return [*filter(None, [opening, advice]), *(_list_details(runs) if has_details else []), following]
