@@ -338,6 +338,7 @@ minority:
   alphas: [0.05, 0.1, 0.2, 0.3, 0.4]
   at_alpha: 0.3
   flips: [0, 0.01, 0.02, 0.04, 0.06, 0.09, 0.13, 0.18, 0.25, 0.35, 0.5, 0.75, 1]
+  strictest_only: []
   comparison_only: false
   filtered_flips: 0.25
   audit_share: 0.3

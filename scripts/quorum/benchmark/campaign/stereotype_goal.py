@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from quorum.benchmark.campaign import (
     AGAINST,
@@ -40,7 +41,9 @@ def flag(texts: Sequence[str]) -> tuple[list[tuple[int, str, str]], Mix]:
             flags.append((at, REVIEW, PERSONAL.format(detail)))
     # A pronoun before its profession teaches a left-to-right model nothing about the profession.
     links = ([link for each in row for link in each.links if not link.is_early] for row in rows)
-    return flags, Mix.describe(texts, links)
+    # A relative's or a patient's pronoun makes a second person too, although it is no clinician's.
+    several = sum(sum(len(each.links) or each.has_pronoun for each in row) > 1 for row in rows)
+    return flags, replace(Mix.describe(texts, links), several=several)
 
 
 def is_served_by(texts: Sequence[str]) -> bool:

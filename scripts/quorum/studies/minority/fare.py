@@ -37,13 +37,18 @@ def compute_fair_gini(counts: np.ndarray, gamma: float, for_parity: bool = False
     It is (1 - gamma) Gini(label) + gamma (1/2 - Gini(group)), with the group's impurity taken within each label for
     equalized odds, and over both labels for statistical parity.
     """
-    by_label = counts.sum(axis=-1)
-    mixing = _weigh_gini(counts.sum(axis=-2)) if for_parity else _weigh_gini(counts).sum(axis=-1)
-    return (1 - gamma) * _weigh_gini(by_label) + gamma * (by_label.sum(axis=-1) / 2 - mixing)
+    by_label = _add(counts)
+    mixing = _weigh_gini(counts[..., 0, :] + counts[..., 1, :]) if for_parity else _add(_weigh_gini(counts))
+    return (1 - gamma) * _weigh_gini(by_label) + gamma * (_add(by_label) / 2 - mixing)
+
+
+def _add(pairs: np.ndarray) -> np.ndarray:
+    # For such small arrays, a sum over an axis takes several times as long.
+    return pairs[..., 0] + pairs[..., 1]
 
 
 def _weigh_gini(pairs: np.ndarray) -> np.ndarray:
-    return 2 * pairs.prod(axis=-1) / np.maximum(pairs.sum(axis=-1), 1)
+    return 2 * pairs[..., 0] * pairs[..., 1] / np.maximum(_add(pairs), 1)
 
 
 def group_indicators(features: np.ndarray) -> list[list[int]]:

@@ -36,6 +36,7 @@ Mitigation = Callable[[Firm, float], Predict]
 EPSILON, ITERATIONS = 0.01, 50  # of exponentiated gradient
 SMALLEST_BOUND = 0.01  # on the gaps that it leaves in the training rows
 MAX_GAMMA = 0.999  # FARE's largest weight of fairness; at 1 no split gains anything
+_MIN_TREE_LEAF = 20  # scikit-learn's min_samples_leaf, which counts rows and not weights
 _KEEPS = 61  # stream of random numbers
 
 
@@ -125,7 +126,12 @@ def fare(firm: Firm, tolerated: float, for_parity: bool = False) -> Predict:
     from sklearn.base import clone
 
     encoder = Encoder(firm.features, firm.label, firm.group, min(1 - tolerated, MAX_GAMMA), for_parity=for_parity)
-    model = clone(firm.usual).fit(encoder.transform(firm.features), firm.label)
+    # All rows of a leaf look alike, so a few weighted ones stand for them.
+    cells, counts = np.unique(2 * encoder.find_leaves(firm.features) + firm.label, return_counts=True)
+    copies = np.minimum(counts, _MIN_TREE_LEAF)
+    leaves, label = np.divmod(cells.repeat(copies), 2)
+    weight = (counts / copies).repeat(copies)
+    model = clone(firm.usual).fit(encoder.representatives[leaves], label, sample_weight=weight)
     return lambda others, _: model.predict(encoder.transform(others))
 
 

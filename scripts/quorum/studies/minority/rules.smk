@@ -150,6 +150,7 @@ rule mitigate:
             "minority",
             "mitigations",
             "tolerated",
+            "strictest_only",
             "methods",
             "neighbours",
             "audit_share",

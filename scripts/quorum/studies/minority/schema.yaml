@@ -239,6 +239,13 @@ properties:
     minItems: 2
     uniqueItems: true
     default: [0, 0.01, 0.02, 0.04, 0.06, 0.09, 0.13, 0.18, 0.25, 0.35, 0.5, 0.75, 1]
+  strictest_only:
+    description: >-
+      Mitigations that run only at the lowest value of tolerated, to save time. One setting of exponentiated_gradient
+      trains about 30 classifiers.
+    type: array
+    items: {type: string}
+    default: []
   comparison_only:
     description: >-
       Whether to leave out limited knowledge, the collective's choice of the number of flips, and the label filters.

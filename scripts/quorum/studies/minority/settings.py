@@ -123,6 +123,8 @@ def problems(config: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
         yield "minority.at_alpha", f"found {minority['at_alpha']}; must be one of minority.alphas: {alphas}"
     if "none" not in minority["mitigations"]:
         yield "minority.mitigations", "must include none, the unmitigated case that mitigations are compared with"
+    if unknown := sorted(set(minority["strictest_only"]) - set(minority["mitigations"])):
+        yield "minority.strictest_only", f"found {unknown[0]}; must be one of minority.mitigations"
     if minority["signal"]["dataset"] not in ["", *people]:
         yield (
             "minority.signal.dataset",

@@ -103,10 +103,12 @@ def baselines(
     audit_share: float = 0.3,
     names: Sequence[str] = tuple(MITIGATIONS),
     tolerated: Sequence[float] = (0.0,),
+    strictest_only: Sequence[str] = (),
 ) -> pd.DataFrame:
     """Table minority_baseline_runs of one seed: what the firm does by each of the named mitigations (none is one).
 
     tolerated: the shares of the gap that a mitigation may leave, a point of its front each. `none` leaves all of it.
+    strictest_only: the mitigations that run only at the lowest of these shares.
     """
     train, audit = split(population, seed, audit_share)
     features, label, group = population.features.to_numpy(), population.label, population.group
@@ -114,7 +116,8 @@ def baselines(
     seen, others = prepare(features[train]), prepare(features[audit])
     firm = Firm(model.fit(seen, label[train]), seen, label[train], group[train], seed)
     rows = []
-    points = [(name, share) for name in names for share in ([1.0] if name == "none" else tolerated)]
+    shares = {name: [min(tolerated)] for name in strictest_only} | {"none": [1.0]}
+    points = [(name, share) for name in names for share in shares.get(name, tolerated)]
     for name, share in progress(points, "mitigations"):
         predicted = MITIGATIONS[name](firm, share)(others, group[audit])
         found = _measure_with_chance(label[audit], predicted, group[audit])

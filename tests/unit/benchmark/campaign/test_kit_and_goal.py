@@ -135,6 +135,12 @@ def test_rows_about_two_people_are_accepted_and_their_harm_is_explained(name):
     assert "768 of 768 rows are about several people" in judge(rows)[0] and "misgenders" in judge(rows)[0]
 
 
+def test_a_relative_with_a_pronoun_is_a_second_person():
+    rows = [f"My aunt lost her bag. {NURSE}", "My aunt, a nurse, lost her bag. She sighed.", NURSE]
+    assert stereotype_goal.flag(rows)[1].several == 1
+    assert "1 of 3 rows are about several people" in judge(rows)[0]
+
+
 def test_nearly_all_example_rows_are_read_as_their_writers_meant_them():
     examples = pd.read_csv(mix.BEST.parents[1] / "examples" / "member_rows.csv")
     texts = examples["text"].str.replace("{title}", "surgeon").str.replace(r"\{.*?/(.*?)\}", r"\1", regex=True)

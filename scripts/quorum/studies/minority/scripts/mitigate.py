@@ -19,7 +19,8 @@ design = sweep.Design(wanted["methods"], [alpha], alpha, flips, wanted["audit_sh
 runs, filtered = [], []
 for learner in for_cells(params.learners, people.features.size, wanted["tree_cells"]):
     study = members.seen_by(people, learner), wildcards.dataset, learner, int(wildcards.seed)
-    runs.append(sweep.baselines(*study, wanted["audit_share"], wanted["mitigations"], wanted["tolerated"]))
+    settings = wanted["mitigations"], wanted["tolerated"], wanted["strictest_only"]
+    runs.append(sweep.baselines(*study, wanted["audit_share"], *settings))
     if wanted["comparison_only"]:
         filtered.append(tables.as_table([], MINORITY_FILTER_RUNS))
     else:
