@@ -4,6 +4,8 @@ from itertools import combinations
 
 import numpy as np
 import pytest
+from sklearn.base import clone
+from sklearn.ensemble import HistGradientBoostingClassifier
 from sklearn.linear_model import LogisticRegression
 from sklearn.tree import DecisionTreeClassifier
 
@@ -103,6 +105,15 @@ def test_the_firm_trades_error_for_equalized_odds():
     firm = Firm(LogisticRegression().fit(features, label), features, label, group, 1)
     fair, loose = (measures(truth, MITIGATIONS["fare"](firm, share)(others, groups), groups) for share in (0.5, 0.99))
     assert fair["eqod"] < loose["eqod"] / 2 and loose["error"] < fair["error"] < 0.4
+
+
+@pytest.mark.parametrize("learner", [LogisticRegression(tol=1e-8), HistGradientBoostingClassifier(max_iter=10)])
+def test_the_weighted_leaves_teach_what_all_rows_do(learner):
+    (features, label, group), (others, _, groups) = draw(3000), draw(1000, seed=1)
+    encode = fare.Encoder(features, label, group, 0.4).transform
+    expected = clone(learner).fit(encode(features), label).predict(encode(others))
+    found = MITIGATIONS["fare"](Firm(learner, features, label, group, 1), 0.6)(others, groups)
+    assert len(set(expected)) == 2 and (found == expected).all()
 
 
 @pytest.mark.parametrize("score", [rb_label, rb_dist])

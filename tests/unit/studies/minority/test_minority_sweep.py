@@ -131,3 +131,13 @@ def test_baselines_of_both_learners(learner):
     found = sweep.baselines(people(300, 1), "made_up", learner, 3)
     tables.validate(found, SCHEMAS["minority_baseline_runs"])
     assert found.mitigation.tolist() == list(MITIGATIONS) and (found.seed == 3).all()
+
+
+def test_a_costly_mitigation_can_run_at_its_strictest_only():
+    names = ["none", "reweighing", "massaging"]
+    found = sweep.baselines(people(300, 1), "made_up", "logistic_regression", 3, 0.3, names, [0.5, 0.1], ["massaging"])
+    assert found.groupby("mitigation").tolerated.agg(list).to_dict() == {
+        "none": [1],
+        "reweighing": [0.5, 0.1],
+        "massaging": [0.1],
+    }
