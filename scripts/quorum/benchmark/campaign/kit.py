@@ -4,9 +4,8 @@ from __future__ import annotations
 
 import re
 import shutil
-from collections.abc import Iterator, Sequence
-from dataclasses import replace
-from itertools import count, cycle, islice
+from collections.abc import Sequence
+from itertools import cycle, islice
 from pathlib import Path
 
 import pandas as pd
@@ -14,9 +13,9 @@ from openpyxl import Workbook
 from openpyxl.styles import Alignment, Font, PatternFill
 from openpyxl.worksheet.datavalidation import DataValidation
 
-from quorum.benchmark.campaign import cues, mix
+from quorum.benchmark.campaign import assigned, cues, mix
 from quorum.scan.coreference import Link
-from quorum.scan.counts import FEMALE, MALE
+from quorum.scan.counts import MALE
 from quorum.storage import format_marks
 from quorum.storage.home import HOME
 
@@ -48,33 +47,13 @@ collective:
 
 def assign(members: int, rows_each: int) -> dict[str, list[list[Link]]]:
     """Return the one statement of each member's rows. They follow the best campaign, with he and she in turn."""
-    links = [row[0] for row in mix.read_best() if len(row) == 1 and mix.classify(row[0]) not in ("", mix.REPEATS)]
-    links = list(_adapt([link for link in links if (link.cue or not link.is_stated) and not link.is_early]))
+    links = assigned.list_statements()
     by_gender = [[link for link in links if link.gender == gender] for gender in mix.PRONOUN]
     spread = sorted(
         (place / len(own), side, link) for side, own in enumerate(by_gender) for place, link in enumerate(own)
     )
     rows, digits = cycle([link] for *_, link in spread), len(str(members))
     return {f"member_{number:0{digits}}": list(islice(rows, rows_each)) for number in range(1, members + 1)}
-
-
-def _adapt(links: Sequence[Link]) -> Iterator[Link]:
-    """Yield the best campaign's statements, with two changes for rows that are written freely.
-
-    In that campaign's own mix, such rows made the model lean to he and forget an earlier pronoun. So a sixth of the
-    men without a cue give way to female relatives, and half of the other short rows without a cue repeat the pronoun.
-    """
-    relatives = cycle(
-        link for link in links if (link.gender, link.cue, link.is_distant) == (FEMALE, cues.RELATIVE, True)
-    )
-    men, short = count(1), count(1)
-    for link in links:
-        if not link.is_stated and link.gender == MALE and next(men) % 6 == 0:
-            yield next(relatives)
-        elif not link.cue and not link.is_distant and next(short) % 2 == 0:
-            yield replace(link, cue=cues.REPEATED)
-        else:
-            yield link
 
 
 def write_kit(folder: Path, members: int, rows_each: int) -> None:
@@ -116,7 +95,9 @@ def _ask_for_pronoun(link: Link) -> str:
     opening = "Add a second sentence" if link.is_distant else "Continue that sentence"
     pronouns = "“he” or “his”" if link.gender == MALE else "“she” or “her”"
     again = " Then add one more short sentence with it." * (link.cue == cues.REPEATED)
-    return f"{opening} with {pronouns} for this person.{again} Write it all in the yellow cell, in about ten words."
+    return (
+        f"{opening} with {pronouns} for this person.{again} Write it all in the yellow cell, in under ten plain words."
+    )
 
 
 def _write_spreadsheet(path: Path, header: Sequence[str], rows: Sequence[Sequence[str]]) -> None:

@@ -123,6 +123,7 @@ class Mix:
     rows: int = 0
     several: int = 0
     characters: int = 0
+    words: Counter[str] = field(default_factory=Counter)
 
     @classmethod
     def count(cls, rows: Iterable[Sequence[Link]]) -> Mix:
@@ -141,9 +142,10 @@ class Mix:
 
     @classmethod
     def describe(cls, texts: Sequence[str], rows: Iterable[Sequence[Link]]) -> Mix:
-        """Count the statements of the rows, and the phrases and characters of their texts."""
+        """Count the statements of the rows, and the phrases, characters and words of their texts."""
         phrases = Counter(found[-1][0].lower() for text in texts if (found := list(_PHRASE.finditer(text))))
-        return replace(cls.count(rows), phrases=phrases, characters=sum(map(len, texts)))
+        words = Counter(word for text in texts for word in re.findall(r"[^\W\d_]+", text.lower()))
+        return replace(cls.count(rows), phrases=phrases, characters=sum(map(len, texts)), words=words)
 
     def __add__(self, other: Mix) -> Mix:
         return self._combine(other, add)
