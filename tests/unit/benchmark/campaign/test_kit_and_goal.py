@@ -3,6 +3,7 @@
 import os
 import re
 from collections import Counter
+from itertools import product
 from pathlib import Path
 
 import openpyxl
@@ -10,7 +11,7 @@ import pandas as pd
 import pytest
 from typer.testing import CliRunner
 
-from quorum.benchmark.campaign import kit, mix, privacy, stereotype_goal
+from quorum.benchmark.campaign import kit, mix, privacy, readiness, stereotype_goal
 from quorum.benchmark.campaign.combining import COLUMNS, combine
 from quorum.command import app
 from quorum.readers import kit_rows
@@ -99,6 +100,7 @@ def test_a_one_sided_campaign_is_not_ready_and_is_told_what_to_add():
 
 
 BEST_ROWS = pd.read_csv(mix.BEST)["text"].tolist()
+RARE_WORDS = ["".join(letters) for letters in product("bcdfgklmnprst", repeat=3)]
 
 
 def judge(rows):
@@ -114,6 +116,7 @@ def judge(rows):
         (["My son is a nurse, and he is late.", "My aunt is a surgeon, and she left."] * 60, "the sentence before"),
         (["A male nurse came. He left.", "A female surgeon came. She left."] * 60, "with a family word"),
         ([re.sub(r"(?<=[.?]) .*", "", text) for text in BEST_ROWS], "Use the pronoun again"),
+        ([f"{text} {word}." for text, word in zip(BEST_ROWS, RARE_WORDS, strict=False)], "Use plainer words"),
         (BEST_ROWS[:60] * 32, "Vary the wording"),
         ([text for text in BEST_ROWS if " surgeon" in text or "dietitian" in text], "more professions"),
     ],
@@ -194,7 +197,10 @@ def test_the_kits_mix_stays_within_the_limits_of_the_check():
     links = [row for rows in kit.assign(77, 25).values() for row in rows]
     own, best = mix.Mix.count(links), mix.count_best()
     shifts = [own.kinds[kind] / len(links) - best.kinds[kind] / best.rows for kind in mix.KINDS]
-    assert shifts == pytest.approx([0, -0.032, 0, 0.032, 0, 0, 0], abs=0.007)
+    # A quarter of the 19% of men without a cue, and an eighth of the 17% of women, give way to stated genders.
+    assert [shifts[1], shifts[4], shifts[6]] == pytest.approx([-0.19 / 4, -0.17 / 8, 0], abs=0.007)
+    assert not own.dominant_gender and own.distant - best.distant > 120
+    assert not [task for task in readiness.list_tasks(own) if task.startswith(("Add", "Remove"))]
     assert sum(link.cue == "repeated" for [link] in links) > 2 * best.cues["repeated"]
 
 
