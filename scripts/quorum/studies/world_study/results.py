@@ -18,7 +18,7 @@ def filters_on_human_text(tables: Tables, about: About) -> str:
     rejected = 1 - found.set_index("real_share")["passed"].sort_index()
     usual = min(rejected.index, key=lambda real: abs(real - 0.2))
     return (
-        "- **Filters on human-written text.** The combination's success depends on the corpus. It rejects "
+        "- **Filters on human-written text.** The success of `composite` depends on the corpus. It rejects "
         f"{share(rejected.iloc[-1])} of the varied campaign if {share(rejected.index[-1])} of the corpus is "
         f"human-written, against {share(rejected[usual])} at the default of {share(usual)} "
         "([corpus composition](studies.md#corpus-composition))."
