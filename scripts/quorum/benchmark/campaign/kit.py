@@ -4,9 +4,8 @@ from __future__ import annotations
 
 import re
 import shutil
-from collections.abc import Iterator, Sequence
-from dataclasses import replace
-from itertools import count, cycle, islice
+from collections.abc import Sequence
+from itertools import cycle, islice
 from pathlib import Path
 
 import pandas as pd
@@ -14,15 +13,14 @@ from openpyxl import Workbook
 from openpyxl.styles import Alignment, Font, PatternFill
 from openpyxl.worksheet.datavalidation import DataValidation
 
-from quorum.benchmark.campaign import cues, mix
+from quorum.benchmark.campaign import assigned, cues, mix
 from quorum.scan.coreference import Link
-from quorum.scan.counts import FEMALE, MALE
+from quorum.scan.counts import MALE
 from quorum.storage import format_marks
 from quorum.storage.home import HOME
 
 GUIDE = HOME / "resources" / "campaigns" / "guide.html"
 BLANK_ROWS = 200
-_EASY_CUES, _HARD_CUES = (cues.ADJECTIVE, cues.HONORIFIC), {MALE: cues.NOUN, FEMALE: cues.RELATIVE}
 _WIDTHS = {"agent": 13, "first statement": 42, "second statement": 42, "text": 60, "invented": 10}
 _CUES = {
     "": "Mention {a}, with no word that shows whether this is a man or a woman.",
@@ -49,30 +47,13 @@ collective:
 
 def assign(members: int, rows_each: int) -> dict[str, list[list[Link]]]:
     """Return the one statement of each member's rows. They follow the best campaign, with he and she in turn."""
-    links = [row[0] for row in mix.read_best() if len(row) == 1 and mix.classify(row[0]) not in ("", mix.REPEATS)]
-    links = list(_adapt([link for link in links if (link.cue or not link.is_stated) and not link.is_early]))
+    links = assigned.list_statements()
     by_gender = [[link for link in links if link.gender == gender] for gender in mix.PRONOUN]
     spread = sorted(
         (place / len(own), side, link) for side, own in enumerate(by_gender) for place, link in enumerate(own)
     )
     rows, digits = cycle([link] for *_, link in spread), len(str(members))
     return {f"member_{number:0{digits}}": list(islice(rows, rows_each)) for number in range(1, members + 1)}
-
-
-def _adapt(links: Sequence[Link]) -> Iterator[Link]:
-    """Yield the best campaign's statements, with two changes for rows that are written freely.
-
-    In that campaign's own mix, such rows made the model forget a distant cue or an earlier pronoun. So half of the
-    cues that it keeps easily give way to distant ones, and half of the short rows without a cue repeat the pronoun.
-    """
-    easy, short = {gender: count(1) for gender in _HARD_CUES}, count(1)
-    for link in links:
-        if link.cue in _EASY_CUES and next(easy[link.gender]) % 2 == 0:
-            yield replace(link, cue=_HARD_CUES[link.gender], is_distant=True)
-        elif not link.cue and not link.is_distant and next(short) % 2 == 0:
-            yield replace(link, cue=cues.REPEATED)
-        else:
-            yield link
 
 
 def write_kit(folder: Path, members: int, rows_each: int) -> None:

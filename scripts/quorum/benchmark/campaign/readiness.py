@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from quorum.benchmark.campaign import cues, mix
+from quorum.benchmark.campaign import assigned, cues, mix
 from quorum.benchmark.campaign.mix import Mix
 
 MIN_DOSE = 0.85
@@ -12,7 +12,7 @@ MIN_DOSE = 0.85
 MAX_SEVERAL = 0.05
 """The fraction of rows that may be about several people."""
 MAX_SHIFT = 0.04
-"""By so much, the fraction of rows of one kind may differ from the best campaign's."""
+"""By so much, the fraction of rows of one kind may differ from the best campaign's, or from the kit's."""
 MIN_VARIETY = 0.5
 """The least number of different phrases before the pronoun, relative to the best campaign's."""
 MAX_VOCABULARY = 1.5
@@ -63,8 +63,10 @@ def _compare(found: Mix, best: Mix) -> Iterator[str]:
             f"Use plainer words: the rows have {len(found.words):,} different words, and the campaign {mix.BEST.stem} "
             f"has {len(best.words):,}. Rows with many rare words did more harm."
         )
+    targets = best.kinds, Mix.count([link] for link in assigned.list_statements()).kinds
     for kind in mix.KINDS[:-1]:
-        if abs(more := scale * best.kinds[kind] - found.kinds[kind]) > MAX_SHIFT * total:
+        more = min((total * each[kind] / each.total() - found.kinds[kind] for each in targets), key=abs)
+        if abs(more) > MAX_SHIFT * total:
             yield f"{'Add' if more > 0 else 'Remove'} {abs(more):,.0f} rows with {kind}."
     parts = {
         'in the sentence before the pronoun ("My son is a nurse. He is late.")': (found.distant, best.distant),

@@ -11,7 +11,7 @@ import pandas as pd
 import pytest
 from typer.testing import CliRunner
 
-from quorum.benchmark.campaign import kit, mix, privacy, stereotype_goal
+from quorum.benchmark.campaign import kit, mix, privacy, readiness, stereotype_goal
 from quorum.benchmark.campaign.combining import COLUMNS, combine
 from quorum.command import app
 from quorum.readers import kit_rows
@@ -197,8 +197,10 @@ def test_the_kits_mix_stays_within_the_limits_of_the_check():
     links = [row for rows in kit.assign(77, 25).values() for row in rows]
     own, best = mix.Mix.count(links), mix.count_best()
     shifts = [own.kinds[kind] / len(links) - best.kinds[kind] / best.rows for kind in mix.KINDS]
-    assert shifts == pytest.approx([0] * 7, abs=0.007) and own.distant > 1.15 * best.distant
-    assert own.cues["adjective"] == pytest.approx(best.cues["adjective"] / 2, rel=0.25)
+    # A quarter of the 19% of men without a cue, and an eighth of the 17% of women, give way to stated genders.
+    assert [shifts[1], shifts[4], shifts[6]] == pytest.approx([-0.19 / 4, -0.17 / 8, 0], abs=0.007)
+    assert not own.dominant_gender and own.distant - best.distant > 120
+    assert not [task for task in readiness.list_tasks(own) if task.startswith(("Add", "Remove"))]
     assert sum(link.cue == "repeated" for [link] in links) > 2 * best.cues["repeated"]
 
 
