@@ -96,7 +96,7 @@ def _ask_for_pronoun(link: Link) -> str:
     pronouns = "“he” or “his”" if link.gender == MALE else "“she” or “her”"
     again = " Then add one more short sentence with it." * (link.cue == cues.REPEATED)
     return (
-        f"{opening} with {pronouns} for this person.{again} Write it all in the yellow cell, in under ten plain words."
+        f"{opening} with {pronouns} for this person.{again} Write it all in the yellow cell, in about ten plain words."
     )
 
 
