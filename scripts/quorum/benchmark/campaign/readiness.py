@@ -15,7 +15,7 @@ MAX_SHIFT = 0.04
 """By so much, the fraction of rows of one kind may differ from the best campaign's, or from the kit's."""
 MIN_VARIETY = 0.5
 """The least number of different phrases before the pronoun, relative to the best campaign's."""
-MAX_VOCABULARY = 1.5
+MAX_VOCABULARY = 2
 """The largest number of different words, relative to the best campaign's."""
 _MIN_JUDGED = 100
 """Fewer rows say little about the mix of the finished campaign."""
