@@ -1,6 +1,7 @@
 # What several files of rules use.
 
-# For rules whose work depends on the job: a function from its wildcards to its reference seconds (report.forecast).
+# For rules whose work depends on the job: a function from its wildcards to its reference seconds (report.forecast),
+# or to None for those of resources/durations.csv.
 WORK = {}
 
 

@@ -21,7 +21,7 @@ def describe_plan():
 
     def adjust(benchmark, seconds):
         job = by_benchmark[benchmark]
-        seconds = WORK[job.rule](job.wildcards) if job.rule in WORK else seconds
+        seconds = (job.rule in WORK and WORK[job.rule](job.wildcards)) or seconds
         if not job.model:
             return seconds
         return forecast.scale(seconds, size(Path(job.model).parent), rate(Path(MODEL["precision"])))

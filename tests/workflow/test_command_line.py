@@ -71,6 +71,12 @@ def test_ctrl_c_ends_the_monitor_with_status_0_and_keeps_its_page(tmp_path):
     assert "Traceback" not in output and "error" not in output.lower(), output
 
 
+def test_the_forecast_knows_that_acs_income_is_large(tmp_path):
+    paper = str(runs.ROOT / "config" / "minority_paper.yaml")
+    said = quorum(tmp_path, "run", "draw_minority_pareto", "--configfile", paper, "-n", "-c1").stdout
+    assert " jobs, about 1 h " in said
+
+
 def test_a_dry_run_gives_a_forecast_and_snakemakes_log_only_on_request(tmp_path):
     plain, verbose = (quorum(tmp_path, "score", "one_person", "-n", "-c2", *flag) for flag in ([], ["--verbose"]))
     assert plain.stdout.startswith("This would run 8 jobs, about ") and len(plain.stdout.splitlines()) < 10

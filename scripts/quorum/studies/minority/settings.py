@@ -12,12 +12,30 @@ ACS_INCOME = "acs_income"
 """The one built-in dataset that is in no package, and for which the user may name a file."""
 ACS_INCOME_PEOPLE = "results/minority/acs_income.parquet"
 ACS_INCOME_DOWNLOAD = "resources/retrieved/ACSIncome.test.parquet"
+_ACS_INCOME_SECONDS, _GRADIENT_TRAININGS = 7, 30
+"""The time of one classifier on that dataset, and the classifiers of one setting of exponentiated gradient."""
 
 
 def locate_acs_income(config: Mapping[str, Any]) -> str:
     """Return the configured file, or a copy in the working folder, or else the download."""
     copy = Path(ACS_INCOME_DOWNLOAD).name
     return config["minority"]["acs_income_file"] or (copy if Path(copy).is_file() else ACS_INCOME_DOWNLOAD)
+
+
+def estimate_job(rule: str, dataset: str, config: Mapping[str, Any]) -> float | None:
+    """Return the seconds of a job on ACS-Income, which is far larger than the datasets in resources/durations.csv."""
+    if dataset != ACS_INCOME:
+        return None
+    study = config["minority"]
+    if rule == "mitigate":
+        trainings = sum(
+            (1 if name in ("none", *study["strictest_only"]) else len(study["tolerated"]))
+            * (_GRADIENT_TRAININGS if name == "exponentiated_gradient" else 1)
+            for name in study["mitigations"]
+        )
+    else:
+        trainings = len(study["methods"]) * len(study["alphas"]) * len(study["flips"])
+    return _ACS_INCOME_SECONDS * trainings
 
 
 def has_tabular_study(config: Mapping[str, Any]) -> bool:
