@@ -26,7 +26,7 @@ def answer(
     rows = max(safe, int(round(dose.predict_rows(runs, size * TOKENS_PER_SENTENCE), -1)))
     people = math.ceil(rows / rows_each)
     opening = (
-        f"{people:,} people with {_count_rows(rows_each)} each can write the {rows:,} rows that should halve the bias "
+        f"{people:,} people with {_count_rows(rows_each)} each can write the {rows:,} rows that roughly halve the bias "
     )
     if scan:
         opening += f"in your corpus of {size:,} sentences, of which {competing:,} compete."
