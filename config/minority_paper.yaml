@@ -14,7 +14,7 @@ minority:
     - fare_parity
     - threshold_optimizer
     - exponentiated_gradient
-  tolerated: [0, 0.05, 0.1, 0.2, 0.4, 0.7]
+  tolerated: [0, 0.01, 0.02, 0.05, 0.1, 0.2, 0.4, 0.7]
   strictest_only: [exponentiated_gradient]
   alphas: [0.3]
   flips: [0, 0.02, 0.05, 0.1, 0.18, 0.3, 0.5, 1]

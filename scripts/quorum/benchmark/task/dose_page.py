@@ -47,9 +47,8 @@ def draw(runs: Sequence[Run]) -> Any:
 
 def _draw_panel(marks: theme.Rows, field: str, title: str, band: tuple[int, int]) -> Any:
     places = sorted({mark[field] for mark in marks})
-    x = charts.numbers(
-        alt.X, field, title, [-0.08 * places[-1], 1.08 * places[-1]], values=places, grid=False, labelOverlap=False
-    )
+    domain = [-0.08 * places[-1], 1.08 * places[-1]]
+    x = charts.numbers(alt.X, field, title, domain, values=places, grid=False, labelOverlap=False, labelAngle=-45)
     scale = alt.Scale(type="log", domain=_ENDS, nice=False)
     y = alt.Y("value:Q", title="rows", scale=scale, axis=alt.Axis(values=[100, 300, 1_000, 3_000, 10_000]))
     looks = charts.mark_styles(
