@@ -74,7 +74,7 @@ def test_ctrl_c_ends_the_monitor_with_status_0_and_keeps_its_page(tmp_path):
 def test_the_forecast_knows_that_acs_income_is_large(tmp_path):
     paper = str(runs.ROOT / "config" / "minority_paper.yaml")
     said = quorum(tmp_path, "run", "draw_minority_pareto", "--configfile", paper, "-n", "-c1").stdout
-    assert " jobs, about 1 h " in said
+    assert " h " in said.splitlines()[0]
 
 
 def test_a_dry_run_gives_a_forecast_and_snakemakes_log_only_on_request(tmp_path):

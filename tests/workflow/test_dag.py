@@ -499,7 +499,7 @@ def test_no_other_model_takes_the_place_of_one_behind_a_server(unused, target):
 
 
 OTHERS = sorted({path.stem for path in (runs.ROOT / "config").glob("*.yaml")} - {"config", "schema", "paper"})
-OTHERS.remove("minority_paper")  # It needs a file of the user's; test_own_table.py runs it.
+OTHERS.remove("minority_paper")  # It has the tabular study alone; test_own_table.py runs it.
 OTHERS.append("tiny")
 BORROWED = dict.fromkeys(
     [
