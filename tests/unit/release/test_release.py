@@ -533,6 +533,7 @@ TOLD = {
     "planner.scenarios[].name",
     "compare.runs[].name",
     "minority.signal.dataset",
+    "minority.strictest_only[]",
     "minority.signal.feature",
     "minority.signal.others[]",
 }
