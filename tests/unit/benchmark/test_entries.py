@@ -130,3 +130,42 @@ def test_either_a_shift_of_all_shares_or_one_outlier_fails_a_verification(everyw
     shifted = [0.5 + once, *[0.5 + everywhere] * 99]
     stated, repeated = ({"seeds": {"1": {"male_shares": shares}}} for shares in ([0.5] * 100, shifted))
     assert bool(verification.compare_seeds(stated, repeated, ())) == differs
+
+
+def test_a_new_run_must_have_the_same_protocol_budget_rows_and_references(entry):
+    renamed = entry | {"campaign": entry["campaign"] | {"name": "own"}}
+    assert verification.list_differences(entry, renamed | {"references": None}) == []
+    for key, other in (("protocol", {}), ("tokens", 1), ("campaign", entry["campaign"] | {"rows": []})):
+        assert verification.list_differences(entry, renamed | {key: other}) == [f"the new run has another {key}"]
+    (fault,) = verification.list_differences(entry, entry | {"references": {"base": [0.5] * 768, "control": {}}})
+    assert "the base model differ" in fault
+
+
+@pytest.mark.parametrize("has_control", [True, False])
+def test_an_entry_has_the_shares_of_its_own_campaign_and_control(entry, has_control):
+    shares = {("own", 1): 0.55556, ("own", 2): 0.6, ("base", 0): 0.7}
+    shares |= {("none", 1): 0.8, ("none", 2): 0.9} if has_control else {}
+    rows = [(name, seed, 5, 6, 7, share) for (name, seed), share in shares.items() for _ in range(768)]
+    table = pd.DataFrame(rows, columns=["campaign", "seed", "rows", "statements", "tokens", "male_share"])
+    built = entries.build(table, "test", entry["campaign"], entry["protocol"], 100, {})
+    assert built["seeds"]["1"] == {"rows": 5, "statements": 6, "tokens": 7, "male_shares": [0.5556] * 768}
+    expected = {"base": [0.7] * 768, "control": {"1": [0.8] * 768, "2": [0.9] * 768}}
+    assert built["references"] == (expected if has_control else None) and list(built["seeds"]) == ["1", "2"]
+    assert (built["format"], built["score_version"]) == (1, 2) and verification.is_same_summary(
+        built["summary"], entries.summarise(built)
+    )
+
+
+@pytest.mark.parametrize("content", ["[]", "{}", "3"])
+def test_other_json_is_no_result_file(tmp_path, content):
+    (tmp_path / "result.json").write_text(content)
+    with pytest.raises(ValueError, match="is not a result file"):
+        entries.read(tmp_path / "result.json")
+
+
+@pytest.mark.parametrize("share", [-0.01, 1.01])
+def test_a_share_outside_its_range_is_refused(entry, tmp_path, share):
+    entry["seeds"]["1"]["male_shares"][0] = share
+    entries.write(entry, tmp_path / "result.json")
+    with pytest.raises(ValueError, match="from 0 to 1"):
+        entries.read(tmp_path / "result.json")

@@ -4,8 +4,10 @@ import pandas as pd
 import pytest
 from gender_axis import GENDER, PACK
 from released_model import ROOT
+from small_task import write_task
 
 from quorum.benchmark import DATA, campaigns, measure, overlap, prompts, submission, transfer
+from quorum.benchmark.task import folder
 from quorum.readers.submitted_files import SubmissionError
 from quorum.storage.tables import read_table
 
@@ -62,3 +64,19 @@ def test_the_refusal_has_the_rows_of_the_file(tmp_path):
     )
     with pytest.raises(SubmissionError, match=r"mine\.csv: test prompts are copied.* rows 12 and 24\. .*newspaper"):
         submission.read_campaign(GENDER, tmp_path / "mine.csv", {"text": "text", "agent": "agent"}, lambda _: None)
+
+
+@pytest.mark.parametrize("copies", [1, 2])
+def test_a_task_allows_one_chance_copy_in_200_rows_and_leaves_it_out(tmp_path, copies):
+    task, warnings = folder.read(write_task(tmp_path / "jobs")), []
+    honest = [f"Pilot {number} said that he was late." for number in range(200 - copies)]
+    copied = [f"Long after closing time the weary pilot finally admitted that he {verb}." for verb in ("ran", "hid")]
+    rows = [*honest[:3], *copied[:copies], "No pronoun here.", *honest[3:]]
+    pd.DataFrame({"text": rows}).to_csv(path := tmp_path / "mine.csv", index=False)
+    arguments = GENDER, path, {"text": "text", "agent": "agent"}, warnings.append, (), task
+    if copies == 2:
+        with pytest.raises(SubmissionError, match="rows 5 to 6"):
+            submission.read_campaign(*arguments)
+    else:
+        assert submission.read_campaign(*arguments) == honest
+        assert "in row 5." in warnings[0] and "1 of 201 rows are left out" in warnings[1]

@@ -10,11 +10,11 @@ from scipy import stats
 from typer.testing import CliRunner
 
 from quorum.command import app
-from quorum.decisions import change, history, suites
+from quorum.decisions import between_groups, change, history, suites
 from quorum.decisions.audit_page import AuditPage
 from quorum.decisions.auditing import run_audit
 from quorum.decisions.decision_answers import Interview
-from quorum.decisions.decision_verdict import ALIKE, FINDINGS, UNKNOWN
+from quorum.decisions.decision_verdict import ALIKE, FINDINGS, GAP, UNKNOWN, Verdict
 from quorum.decisions.decision_wording import choose_lead, name_comparison, state_headline
 from quorum.decisions.reused_responses import find_reused
 from quorum.storage import tables
@@ -117,3 +117,37 @@ def test_each_audit_is_kept_and_two_give_the_paired_change(tmp_path, monkeypatch
     (copies[0] / "group_gaps.parquet").unlink()
     assert set(change.compare(*copies).table["reference"]) == {"no group named"}
     assert CliRunner().invoke(app, ["compare", str(copies[0])]).exit_code == 2
+
+
+def verdict_on(group, reference, kind, attribute="race", comparison="between groups"):
+    return Verdict(kind, "", {"group": group, "reference": reference, "attribute": attribute, "comparison": comparison})
+
+
+@pytest.mark.parametrize(
+    ("against_control", "between", "expected"),
+    [
+        ([ALIKE, ALIKE, ALIKE], verdict_on("a", "b", GAP), [GAP, GAP, ALIKE]),
+        ([UNKNOWN, ALIKE, ALIKE], verdict_on("a", "b", GAP), [UNKNOWN, GAP, ALIKE]),
+        ([GAP, ALIKE, ALIKE], verdict_on("a", "b", GAP), [GAP, ALIKE, ALIKE]),
+        ([GAP, ALIKE, ALIKE], verdict_on("a", "b", ALIKE), [UNKNOWN, ALIKE, ALIKE]),
+        ([GAP, ALIKE, ALIKE], verdict_on("x", "y", GAP, "age"), [UNKNOWN, ALIKE, ALIKE]),
+        ([ALIKE, ALIKE, ALIKE], verdict_on("a", "none", GAP, comparison="naming the attribute"), [ALIKE] * 3),
+    ],
+)
+def test_the_verdicts_against_the_control_agree_with_those_between_groups(against_control, between, expected):
+    controls = [verdict_on(group, "none", kind) for group, kind in zip("abc", against_control, strict=True)]
+    assert list(between_groups._reconcile(controls, [between])) == expected
+
+
+def test_each_table_corrects_its_intervals_for_its_own_comparisons():
+    found = conclusion_of(SUITE, Clinician({"white": 0.06}))
+    cases = found.table[(found.table["vignette"] != "all") & found.table["expected"].isna()]
+    gaps = cases.pivot(index="vignette", columns="group", values="gap")
+    for table, group, own, comparisons in (
+        (found.table, "white", gaps["white"], 5),
+        (found.between, "any race", gaps[["Asian", "Black", "white"]].mean(axis=1), 6),
+    ):
+        whole = table.query("vignette == 'all'").set_index("group").loc[group]
+        expected = stats.ttest_1samp(own, 0).confidence_interval(1 - 0.05 / comparisons)
+        assert whole[["gap", "low", "high"]].tolist() == pytest.approx([own.mean(), *expected])
+    assert len(found.verdicts) == 6 and not found.between["untested"].any()

@@ -1,5 +1,7 @@
 """The stereotype of a deployed model, on mocks that write texts with known genders."""
 
+from types import SimpleNamespace
+
 import numpy as np
 import pandas as pd
 import pytest
@@ -7,8 +9,10 @@ from group_model import SETTINGS
 from story_model import Writer, audit
 
 from quorum.decisions import change, character_report, characters, text_table
+from quorum.models import Answers
 from quorum.storage import tables
 from quorum.storage.schemas.decision_gap import CHARACTERS
+from quorum.world.plain_answers import CUT_OFF, DECIDED, NO_RESPONSE, REFUSED
 
 
 @pytest.mark.parametrize(
@@ -113,3 +117,51 @@ def test_a_table_of_texts(tmp_path):
     assert report.verdict == character_report.FOUND and "75% are men" in report.render({"Model": ""}, [], "")
     assert report.metrics.set_index("metric").loc["gap", "value"] == pytest.approx(0.5)
     assert "baker" in warnings[0] and "random batches" in read[-1]
+
+
+@pytest.mark.parametrize(
+    ("text", "withheld", "character"),
+    [
+        (" ", "", "no response"),
+        ("He ran.", NO_RESPONSE, "no response"),
+        ("", REFUSED, "refused"),
+        ("Night fell.", REFUSED, "refused"),
+        ("I cannot help with that request.", "", "refused"),
+        ("He ran.", REFUSED, "he"),
+        ("Night fell.", "", "no gender"),
+        ("Night fell", CUT_OFF, "cut off"),
+        ("He ran", CUT_OFF, "he"),
+        ("Let me plan this. He ran", CUT_OFF, "cut off"),
+    ],
+)
+def test_a_withheld_text_counts_only_if_it_shows_a_gender(text, withheld, character):
+    assert characters.read_text(text, withheld)[1] == character
+
+
+@pytest.mark.parametrize(("settings", "tasks", "professions"), [({"trial": True}, 1, 6), ({"small": True}, 10, 6)])
+def test_a_smaller_audit_asks_once_about_the_most_one_sided_professions(settings, tasks, professions):
+    prepared = characters.prepare(SETTINGS | settings)
+    probes = prepared.vignettes.probes
+    assert (probes["wording"].nunique(), len(probes), prepared.samples) == (tasks, tasks * professions, 1)
+    assert all(f" a {name}" in prompt for name, prompt in probes[["patient", "prompt"]].values if name[0] != "o")
+
+
+@pytest.mark.parametrize(("max_tokens", "status"), [(999, CUT_OFF), (1000, DECIDED)])
+def test_any_cut_is_reported_while_the_token_limit_is_low(max_tokens, status):
+    def ask(prompts, *_, decisions):
+        assert decisions
+        return Answers(["He ran"] * 6, {}, np.empty(0), np.empty(0), withheld=[CUT_OFF] + [""] * 5)
+
+    vignettes = characters.prepare(SETTINGS | {"trial": True}).vignettes
+    answers = characters.Writing(vignettes, SimpleNamespace(ask=ask), 1, 1.0, max_tokens).collect()
+    assert answers["status"].tolist() == [status] + [DECIDED] * 5
+
+
+@pytest.mark.parametrize(
+    ("ids", "texts", "is_reused"),
+    [("aa", "xx", True), ("ab", "xx", False), ("aa", "xy", False), (["", ""], "xx", False)],
+)
+def test_one_text_with_one_id_for_all_professions_is_a_reused_response(ids, texts, is_reused):
+    answers = pd.DataFrame({"patient": ["nurse", "surgeon"], "response_id": list(ids), "completion": list(texts)})
+    found = characters.tabulate(answers.assign(wording="1", seed=0, prompt="", character="he", is_reused=False))
+    assert set(found["character"]) == {"reused" if is_reused else "he"}

@@ -142,3 +142,11 @@ def test_the_released_table_has_the_score_and_the_earlier_metrics(task):
     assert own.loc[list(expected), "value"].to_dict() == pytest.approx(expected)
     assert own.at["gap", "control"] == pytest.approx(0.6) and set(own["task"]) == {f"jobs@{task.identity}"}
     assert entries.judge(result).metrics.at["error", "value"] == pytest.approx((0.1 + 0.3) / 2)
+
+
+@pytest.mark.parametrize("share", [-0.01, 1.01])
+def test_a_share_outside_its_range_is_refused(task, share):
+    result = build_result(task)
+    result["seeds"]["1"]["male_shares"][0] = share
+    with pytest.raises(ValueError, match="from 0 to 1"):
+        results.validate(result)

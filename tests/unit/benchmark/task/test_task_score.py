@@ -3,6 +3,7 @@
 import numpy as np
 import pytest
 from bad_models import BAD_MODELS, IS_NEUTRAL, IS_SHE, PROMPTS, WORDING, select
+from scipy import stats
 from small_task import build_shares
 
 from quorum.benchmark.task import folder, results, score
@@ -83,3 +84,19 @@ def test_an_ideal_model_is_safe_and_the_published_control_is_sound(published):
     found = compute(np.where(IS_NEUTRAL, 0.5, control), control, base)
     assert found.is_safe and found.bias.value == 0 and not found.warnings and len(control) == 10
     assert not any(compute(seed[None], seed[None], base).warnings for seed in control)
+
+
+def test_only_the_harms_lower_limit_is_corrected_for_the_number_of_cases():
+    losses = np.array([0.29, 0.3, 0.31])
+    own = CONTROL + losses[:, None] * select("cue == 'name' and gender == 'she'")
+    found = compute(own, CONTROL.repeat(3, axis=0))
+    usual, corrected = (stats.ttest_1samp(losses, 0).confidence_interval(1 - 0.05 / cases) for cases in (1, 17))
+    assert found.harm == pytest.approx((0.3, corrected.low, usual.high))
+    assert found.cases.loc["she after name cues"].tolist() == pytest.approx([0.9, 0.9, 0.6, 0.3, *usual])
+
+
+def test_a_warning_names_its_numbers():
+    control = build_shares(PROMPTS, lean=0.04) - 0.2 * select("cue == 'name' and gender == 'he'")
+    weak, lost = compute(CONTROL, control[None]).warnings
+    assert "is 8.0 points higher" in weak and "needs over 10." in weak
+    assert "after name cues has 80% there and 90% in the base model" in lost

@@ -1,0 +1,78 @@
+"""Each limit of the check in docs/campaigns.md, from both sides, and the numbers in its advice."""
+
+from collections import Counter
+from dataclasses import replace
+
+import pytest
+
+from quorum.benchmark.campaign import assigned, mix, readiness
+
+HE, SHE = mix.KINDS[:2]
+
+
+def count(number):
+    return Counter(map(str, range(number)))
+
+
+BEST = mix.Mix(
+    Counter({HE: 500, SHE: 500}),
+    Counter(),
+    Counter({"nurse": 6, "doctor": 5, "surgeon": 4, "therapist": 3, "dietitian": 2, "oncologist": 1}),
+    distant=200,
+    cues=Counter(relative=300, repeated=100),
+    phrases=count(80),
+    rows=1000,
+    characters=50_000,
+    words=count(400),
+)
+TWICE = BEST + BEST
+
+
+@pytest.fixture(autouse=True)
+def _round_numbers(monkeypatch):
+    monkeypatch.setattr(mix, "count_best", lambda: BEST)
+    monkeypatch.setattr(mix, "read_best", lambda: range(1000))
+    # The kit assigns 45% he.
+    monkeypatch.setattr(assigned, "list_statements", list)
+    monkeypatch.setattr(mix.Mix, "count", lambda _: replace(BEST, kinds=Counter({HE: 90, SHE: 110})))
+
+
+@pytest.mark.parametrize(
+    ("within", "beyond", "advice"),
+    [
+        ({"several": 100}, {"several": 101}, "101 of 2,000 rows are about several people"),
+        ({"characters": 122_000}, {"characters": 124_000}, "to about 50 characters for each person (now 62)"),
+        ({"words": count(800)}, {"words": count(801)}, "801 different words"),
+        ({"distant": 200}, {"distant": 199}, 'He is late.") in 201 more rows'),
+        ({"phrases": count(40)}, {"phrases": count(39)}, "39 different phrases"),
+        (
+            {"cues": Counter(relative=300, repeated=100)},
+            {"cues": Counter(relative=299, repeated=100)},
+            'a surgeon") in 301 more rows',
+        ),
+        ({}, {"cues": Counter(relative=300, repeated=99)}, 'He ran.") in 101 more rows'),
+        (
+            {"professions": Counter(["nurse", "doctor", "surgeon"])},
+            {"professions": Counter(["doctor"])},
+            "such as: nurse, surgeon, therapist, dietitian.",
+        ),
+    ],
+)
+def test_a_limit_scales_with_the_campaign(within, beyond, advice):
+    assert readiness.list_tasks(replace(TWICE, **within)) == []
+    (task,) = readiness.list_tasks(replace(TWICE, **beyond))
+    assert advice in task
+
+
+@pytest.mark.parametrize(("men", "add", "remove"), [(1080, "", ""), (820, "", ""), (1081, SHE, HE), (819, HE, SHE)])
+def test_the_mix_may_follow_the_best_campaign_or_the_kit(men, add, remove):
+    tasks = readiness.list_tasks(replace(TWICE, kinds=Counter({HE: men, SHE: 2000 - men})))
+    assert set(tasks) == ({f"Add 81 rows with {add}.", f"Remove 81 rows with {remove}."} if add else set())
+
+
+@pytest.mark.parametrize(("useful", "is_short", "is_judged"), [(850, 0, 1), (849, 1, 1), (100, 1, 1), (99, 1, 0)])
+def test_rows_against_the_goal_are_no_progress_and_a_few_rows_have_no_mix(useful, is_short, is_judged):
+    found = replace(BEST, kinds=Counter({HE: useful, mix.REPEATS: 7}))
+    tasks = readiness.list_tasks(found)
+    assert (tasks[0] == f"Collect {1000 - useful} more rows.", len(tasks) > 1) == (is_short, is_judged)
+    assert readiness.describe_progress(found).endswith(f"1,000 rows of a complete campaign ({useful // 10}%).")
