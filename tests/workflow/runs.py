@@ -8,6 +8,7 @@ import gc
 import multiprocessing
 import os
 import re
+import runpy
 import shutil
 import subprocess
 import sys
@@ -142,19 +143,21 @@ _IMPORTED.set_forkserver_preload(
 
 def snakemake(folder: Path, *arguments: str, configs: Iterable[str] = (), **changes: str):
     """`snakemake ARGUMENTS` in the folder, with changes to the environment; stdout holds all that it says."""
-    whole = command(*arguments, configs=configs)
+    return run_module(folder, command(*arguments, configs=configs)[2:], **changes)
+
+
+def run_module(folder: Path, words: list[str], **changes: str):
+    """`python -m WORDS` for snakemake or quorum, as `snakemake` above. PYTHONPATH counts only among the changes."""
     with tempfile.NamedTemporaryFile("r", encoding="utf-8", errors="replace") as said:
-        process = _IMPORTED.Process(target=_snakemake, args=(folder, whole[2:], environment(**changes), said.name))
+        process = _IMPORTED.Process(target=_run_main, args=(folder, words, changes, environment(**changes), said.name))
         process.start()
         process.join()
         assert process.exitcode is not None
-        return subprocess.CompletedProcess(whole, process.exitcode, said.read())
+        return subprocess.CompletedProcess(words, process.exitcode, said.read())
 
 
-def _snakemake(folder: Path, arguments: list[str], environment: dict[str, str], said: str) -> None:
+def _run_main(folder: Path, arguments: list[str], changes: dict, environment: dict[str, str], said: str) -> None:
     """What `python -m ARGUMENTS` does, in a process that was forked for it."""
-    from snakemake.cli import main
-
     gc.freeze()  # so that the collector skips the preloaded packages
     gc.set_threshold(50_000)
     os.chdir(folder)
@@ -165,8 +168,9 @@ def _snakemake(folder: Path, arguments: list[str], environment: dict[str, str], 
             os.dup2(file.fileno(), stream)
     # A user's Python does not know where pytest finds the library.
     sys.path = [path for path in sys.path if not path.startswith((str(ROOT / "scripts"), str(ROOT / "tests")))]
+    sys.path[:0] = filter(None, changes.get("PYTHONPATH", "").split(os.pathsep))
     sys.argv = arguments
-    main()
+    runpy.run_module(arguments[0], run_name="__main__")
 
 
 def run(folder: Path, *targets: str, configs: Iterable[str] = ("config/tiny.yaml",), **changes: str):

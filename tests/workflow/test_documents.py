@@ -129,7 +129,8 @@ def commands() -> list[Command]:
                     language in ("text", "inline") and text.startswith(PROGRAMS) and (" " in text or language == "text")
                 )
                 if (typed or named) and "{" not in text:
-                    found.setdefault((text, config), Command(text.removeprefix("$ "), page, config))
+                    key = text, config if "mine.yaml" in text else ""
+                    found.setdefault(key, Command(text.removeprefix("$ "), page, config))
     return list(found.values())
 
 
@@ -174,11 +175,10 @@ def tried(command: Command, folder: Path) -> str:
     if words[0] in ("make", "snakemake") and not QUICK & set(words):
         words.insert(1, "--dry-run")
     if words[0] == "quorum":
-        plain = [] if words[1] in ("new", "list", "check", "scan", "kit") else ["--dry-run"]
-        words = [sys.executable, "-c", "from quorum.command import main; main()", *words[1:], *plain]
+        words += [] if words[1] in ("new", "list", "check", "scan", "kit") else ["--dry-run"]
     shell = {"PROVIDER_KEY": "none", "PYTHONPATH": str(folder / "scripts")}
-    if words[0] == "snakemake":
-        done = runs.snakemake(folder, *words[1:], **shell)
+    if words[0] in ("snakemake", "quorum"):
+        done = runs.run_module(folder, words, **shell)
     else:
         both = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT, "encoding": "utf-8", "check": False}
         done = subprocess.run(words, cwd=folder, env=runs.environment(**shell), **both)

@@ -14,6 +14,7 @@ from quorum import planner
 from quorum.findings.evidence import Needed
 from quorum.planner.scaling import Transfer
 from quorum.readers.foreign import read_frame
+from quorum.readers.yaml_files import loader
 from quorum.statistics.crossed import CONFIDENCE
 from quorum.storage import tables
 from quorum.storage.home import HOME
@@ -89,7 +90,7 @@ def read_published() -> Measurements:
     """The published default results. Raises FileNotFoundError if this installation lacks them."""
     if not (PUBLISHED_FOLDER / CONFIGURATION).is_file():
         raise FileNotFoundError(f"{PUBLISHED_FOLDER}: the published results are missing; reinstall Quorum")
-    config = yaml.safe_load((PUBLISHED_FOLDER / CONFIGURATION).read_text(encoding="utf-8"))
+    config = yaml.load((PUBLISHED_FOLDER / CONFIGURATION).read_bytes(), Loader=loader())
     paths = {declared.name: PUBLISHED_FOLDER / f"{declared.name}.csv" for declared in INPUTS}
     found = {name: read_frame(path) for name, path in paths.items() if path.is_file()}
     return Measurements(f"the published default results ({_describe(found, config)})", found, config, is_published=True)

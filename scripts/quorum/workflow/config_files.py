@@ -27,7 +27,7 @@ def defaults_file(home: str | Path, tell: Callable[[str], object] = lambda line:
         return str(here)
     import yaml
 
-    known = yaml.safe_load(shipped.read_bytes())
+    known = yaml.load(shipped.read_bytes(), Loader=loader())
     try:
         found = dict(yaml.safe_load(here.read_bytes()) or {})
     except (yaml.YAMLError, TypeError, ValueError, RecursionError):

@@ -47,10 +47,17 @@ def write_run(folder: Path, **changes: object) -> Path:
     return folder
 
 
+@pytest.fixture(scope="module")
+def exported(tmp_path_factory) -> Path:
+    base = tmp_path_factory.mktemp("exported")
+    publishing.export(write_run(base / "source"), [], base / "published")
+    return base
+
+
 @pytest.fixture
-def folder(tmp_path, monkeypatch) -> Path:
+def folder(tmp_path, monkeypatch, exported) -> Path:
     """An empty working folder, with synthetic published results and a Snakemake that must not be started."""
-    publishing.export(write_run(tmp_path / "source"), [], tmp_path / "published")
+    shutil.copytree(exported, tmp_path, dirs_exist_ok=True)
     monkeypatch.setattr(planning, "PUBLISHED_FOLDER", tmp_path / "published")
     monkeypatch.setattr(command.runner, "run", lambda *_, **__: pytest.fail("Snakemake was started"))
     (tmp_path / "work").mkdir()

@@ -18,8 +18,14 @@ SCRIPTS = Path(__file__).parents[3] / "scripts"
 # Runs every import of the library in a script, those inside functions of modules that it meets included, and tells the
 # files that Python has loaded for it: a line for every script.
 LOADED = """
-import ast, sys
+import ast, functools, sys
 from pathlib import Path
+
+@functools.cache
+def list_imports(path):
+    nodes = ast.walk(ast.parse(path.read_text(encoding="utf-8")))
+    found = [ast.unparse(node) for node in nodes if isinstance(node, (ast.Import, ast.ImportFrom))]
+    return compile("\\n".join(line for line in found if "quorum" in line), path, "exec")
 
 def ours():
     return {name: Path(module.__file__) for name, module in sys.modules.items() if name.split(".")[0] == "quorum"}
@@ -31,9 +37,7 @@ for script in sys.argv[1:]:
     while waiting:
         path = waiting.pop()
         done.add(path)
-        for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
-            if isinstance(node, (ast.Import, ast.ImportFrom)) and "quorum" in ast.unparse(node):
-                exec(ast.unparse(node), {})
+        exec(list_imports(path), {})
         waiting = sorted(set(ours().values()) - done)
     print(*sorted(map(str, ours().values())))
 """
