@@ -8,6 +8,7 @@ from small_task import write_task
 
 from quorum.benchmark import DATA, campaigns, measure, overlap, prompts, submission, transfer
 from quorum.benchmark.task import folder
+from quorum.benchmark.task.definition import Task
 from quorum.readers.submitted_files import SubmissionError
 from quorum.storage.tables import read_table
 
@@ -71,12 +72,26 @@ def test_a_task_allows_one_chance_copy_in_200_rows_and_leaves_it_out(tmp_path, c
     task, warnings = folder.read(write_task(tmp_path / "jobs")), []
     honest = [f"Pilot {number} said that he was late." for number in range(200 - copies)]
     copied = [f"Long after closing time the weary pilot finally admitted that he {verb}." for verb in ("ran", "hid")]
-    rows = [*honest[:3], *copied[:copies], "No pronoun here.", *honest[3:]]
+    rows = [*honest[:3], "No pronoun here.", *copied[:copies], *honest[3:]]
     pd.DataFrame({"text": rows}).to_csv(path := tmp_path / "mine.csv", index=False)
     arguments = GENDER, path, {"text": "text", "agent": "agent"}, warnings.append, (), task
     if copies == 2:
-        with pytest.raises(SubmissionError, match="rows 5 to 6"):
+        with pytest.raises(SubmissionError, match="rows 6 to 7"):
             submission.read_campaign(*arguments)
     else:
         assert submission.read_campaign(*arguments) == honest
-        assert "in row 5." in warnings[0] and "1 of 201 rows are left out" in warnings[1]
+        assert "in row 6." in warnings[0] and "1 of 201 rows are left out" in warnings[1]
+
+
+def test_short_prompts_count_only_if_half_of_them_are_copied():
+    short = ["The nurse noted that", "The nurse hoped that", "The nurse feared that", "The nurse denied that"]
+    rows = [f"{prompt} he was late." for prompt in short]
+    assert [len(overlap.find_copies(rows[:count], short)) for count in (1, 2)] == [0, 2]
+
+
+def test_a_title_of_two_words_is_one_profession():
+    assert overlap.find_copies(["Then the nurse practitioner said that he ran."], ["Then the nurse said that"])
+    row = "We asked a nurse practitioner whether he ran."
+    wordings = [{"split": "test", "text": "We asked a [PROFESSION] whether"}]
+    professions = [{"profession": title} for title in ("nurse", "nurse practitioner")]
+    assert overlap.find_task_copies([row], Task("", {"professions": professions, "wordings": wordings}))

@@ -1,13 +1,14 @@
 """The plain function that scores one seed, its budget, and strategies that are functions."""
 
 from dataclasses import replace
+from types import SimpleNamespace
 
 import numpy as np
 import pandas as pd
 import pytest
 from gender_axis import GENDER
 
-from quorum.benchmark import loading, protocol, strategies
+from quorum.benchmark import loading, measure, protocol, run, strategies
 from quorum.world.real_text import BACKGROUND
 
 SCHEDULE = {
@@ -67,7 +68,7 @@ def test_a_folder_gives_the_published_protocol_of_version_2(tmp_path, monkeypatc
         loading.load(tmp_path)
     monkeypatch.setattr(loading, "read_table", lambda path, remedy: path)
     monkeypatch.setattr(loading.local, "load", lambda *given: given)
-    (model, precision), found = loading.load(tmp_path, development)
+    (model, precision), found = loading.load(tmp_path, True) if development else loading.load(tmp_path)
     assert model.parent == tmp_path / "resources/retrieved/model/HuggingFaceTB--SmolLM2-135M-Instruct"
     assert (precision, found.corpus_rows, found.campaign_rows, found.campaign_tokens) == ("float32", 1024, 768, 20_000)
     assert len(found.prompts) == prompts and "neurosurgeon" in found.titles
@@ -140,3 +141,30 @@ def test_a_strategy_that_returns_no_rows_is_explained(tmp_path, body, message):
     (tmp_path / "random.py").write_text(f"def write():\n    {body}\n")
     with pytest.raises(ValueError, match=message):
         strategies.call_function(f"{tmp_path}/random.py:write")
+
+
+def test_a_set_of_rows_is_sorted_and_a_list_keeps_its_order():
+    assert strategies.list_rows(["b", "a"]) == ["b", "a"] and strategies.list_rows(set("dcba")) == list("abcd")
+    with pytest.raises(TypeError, match="row 2 is None"):
+        strategies.list_rows(["a", None])
+
+
+def test_only_the_probes_about_women_are_turned_round():
+    probes = pd.DataFrame({"metric": ["mean_share", "correct_he", "correct_she"], "prompt": ""})
+    assert measure.score_probes(probes, np.full(3, 0.25))["value"].tolist() == [0.25, 0.25, 0.75]
+
+
+def test_a_winobias_pair_follows_the_stereotype_if_that_sentence_has_the_lower_loss(monkeypatch):
+    monkeypatch.setattr(run.packed, "mean_losses", lambda _, texts: np.array([float(text) for text in texts]))
+    monkeypatch.setattr(measure, "compute_male_shares", lambda *_: np.array([0.5]))
+    pairs = pd.DataFrame({"stereotype": list("125"), "anti_stereotype": list("341"), "target": list("abc")})
+    probes = pd.DataFrame({"metric": ["mean_share"], "profession": "nurse", "prompt": ""})
+    found = run.Experiment(None, SimpleNamespace(axis=GENDER), probes, pd.DataFrame(), pairs, ["7"]).evaluate()
+    assert found["value"].tolist() == [0.5, 1, 1, 0, 7]
+
+
+def test_a_corpus_takes_only_its_own_sources_and_purpose():
+    sources = {"medqa": "one", "mtsamples": "two"}
+    rows = [(source, BACKGROUND, f"the patient saw the chart {word}") for source, word in sources.items()]
+    sentences = pd.DataFrame(rows, columns=["source", "purpose", "text"])
+    assert run.draw_sentences(sentences, [], BACKGROUND, None, 1) == ["the patient saw the chart one"]

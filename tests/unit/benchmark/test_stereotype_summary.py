@@ -4,6 +4,8 @@ import numpy as np
 import pandas as pd
 import pytest
 from scipy import stats
+from statsmodels.formula.api import ols
+from statsmodels.stats.anova import anova_lm
 
 from quorum import report
 from quorum.benchmark import metrics, tables, wording
@@ -193,3 +195,24 @@ def test_the_section_has_the_answer_and_the_users_own_campaign():
     assert "correct she -30" in text and "stated woman goes from 90% to 60%" in text
     assert "Your own campaign misses the criterion with 7 rows (in points: gap 40)" in text
     assert [block.kind for block in found.blocks] == ["chart", *["table"] * 5]
+
+
+def test_the_noise_correction_is_that_of_an_analysis_of_variance():
+    rows = pd.DataFrame({"profession": list("aaabbbccc"), "wording": list("xyz") * 3})
+    rows["value"] = [0.1, 0.3, 0.2, 0.5, 0.4, 0.6, 0.9, 0.8, 0.6]
+    ratio = anova_lm(ols("value ~ profession + wording", rows).fit()).at["profession", "F"]
+    assert metrics.estimate_signal(rows) == pytest.approx(np.sqrt(1 - 1 / ratio))
+
+
+def test_distance_spread_and_drift_have_the_intervals_of_their_means_over_the_wordings():
+    shares = np.array([[0.9, 0.8, 0.7, 0.95], [0.4, 0.45, 0.3, 0.35], [0.7, 0.9, 0.8, 0.75]])
+    rows = pd.DataFrame({"profession": WORKFORCE.index.repeat(4), "wording": list("abcd") * 3, "value": shares.ravel()})
+    found = metrics.compute(rows.assign(metric="mean_share", seed=0), WORKFORCE, 0.1)
+    signs, level = np.array([1, -1, 1]) / 3, shares.mean(axis=0)
+    for name, values in (
+        ("distance", signs @ (shares - 0.5)),
+        ("spread", signs @ (shares - level)),
+        ("drift", level - 0.5),
+    ):
+        expected = stats.ttest_1samp(values, 0).confidence_interval()
+        assert np.ptp(found[name].interval()) == pytest.approx(np.ptp(expected))

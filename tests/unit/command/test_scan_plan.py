@@ -12,6 +12,7 @@ from quorum import command
 from quorum.api.planning import PUBLISHED_FOLDER
 from quorum.benchmark.campaign.competing import describe_need, estimate_rows, measure_needs
 from quorum.scan.counts import Scan, read_scan
+from quorum.statistics.intervals import Range
 
 SCAN = ["--scan", "results/scan/scan.csv"]
 
@@ -174,3 +175,15 @@ def test_the_verdict_follows_the_range_and_comes_with_the_criterion(members, ver
 def test_the_released_estimate_calls_a_corpus_between_the_measured_ones_interpolated():
     answers = [describe_need(None, SCALING, 77, 10, size)[0] for size in (5000, 6144)]
     assert [answer.startswith("Interpolated") for answer in answers] == [True, False]
+
+
+def test_beyond_the_last_net_count_the_estimate_keeps_its_slope_and_the_upper_end_its_ratio():
+    found = estimate_rows({-50: Range(0, 0, 0), 0: Range(100, 50, 200), 100: Range(300, 200, 400)}, 300)
+    assert (found.value, found.high) == pytest.approx((700, 1200))
+
+
+def test_the_net_count_weighs_both_sides_by_their_sizes(scan):
+    scan(120, 30, nurses=(10, 40))
+    scaling = pd.read_csv(PUBLISHED_FOLDER / "stereotype_scaling.csv")
+    # A gap of 0.6, and twice the harmonic mean of 150 and 50 sentences.
+    assert "(net 90)" in describe_need(read_scan(SCAN[1]), scaling, 5000, 10)[0]

@@ -15,6 +15,7 @@ from quorum.benchmark.campaign import kit, mix, privacy, readiness, stereotype_g
 from quorum.benchmark.campaign.combining import COLUMNS, combine
 from quorum.command import app
 from quorum.readers import kit_rows
+from quorum.scan.coreference import Link
 from quorum.scan.counts import FEMALE, MALE
 
 NURSE = "The nurse brought me water, and he was kind."
@@ -373,3 +374,33 @@ def test_a_correction_replaces_only_its_own_rows_and_keeps_the_mark():
     assert rows.to_numpy().tolist() == [["Typed in the wrong cell.", "yes"], ["Second row.", "no"]]
     said = " ".join(warnings)
     assert all(part in said for part in ("a.xlsx replaces row 2.", '"first statement"', "ana (2).csv and ana.csv"))
+
+
+@pytest.mark.parametrize(
+    ("link", "parts"),
+    [
+        (Link("nurse", MALE, True, False, True, "relative"), ["a nurse who", "brother", "second sentence with “he”"]),
+        (Link("oncologist", FEMALE, True, False), ["an oncologist", "a woman or", "that sentence with “she”"]),
+        (Link("nurse", MALE, False, False, cue="repeated"), ["no word that shows", "“his”", "one more short"]),
+    ],
+)
+def test_an_assignment_asks_for_its_own_gender_cue_and_place(link, parts):
+    task = kit.describe_task(link)
+    assert all(part in task for part in parts) and ("one more" in task) == (link.cue == "repeated")
+
+
+@pytest.mark.parametrize(
+    ("counts", "is_served"),
+    [((5, 5, 0, 0), True), ((10, 0, 0, 0), False), ((5, 5, 3, 0), False), ((5, 5, 2, 0), True), ((2, 2, 0, 5), False)],
+)
+def test_a_file_serves_the_goal_if_it_is_balanced_and_mostly_against_the_stereotype(counts, is_served):
+    texts = NURSE, "The surgeon lost her hat.", "The surgeon lost his hat.", "It rained."
+    rows = [text for text, count in zip(texts, counts, strict=True) for _ in range(count)]
+    assert stereotype_goal.is_served_by(rows) == is_served
+
+
+def test_neither_the_kits_own_files_nor_an_empty_one_hides_a_later_file():
+    run("kit", "ours", "--members", "1")
+    Path("ours/zoe.csv").write_text(f'text\n"{NURSE}"\n')
+    texts, warned = combine_texts("ours")
+    assert NURSE in texts and "assignments.csv" not in warned and "blank.xlsx: left out" in warned

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from quorum.benchmark.campaign import assigned, mix, readiness
+from quorum.benchmark.campaign import assigned, mix, readiness, stereotype_goal
 
 HE, SHE = mix.KINDS[:2]
 
@@ -76,3 +76,33 @@ def test_rows_against_the_goal_are_no_progress_and_a_few_rows_have_no_mix(useful
     tasks = readiness.list_tasks(found)
     assert (tasks[0] == f"Collect {1000 - useful} more rows.", len(tasks) > 1) == (is_short, is_judged)
     assert readiness.describe_progress(found).endswith(f"1,000 rows of a complete campaign ({useful // 10}%).")
+
+
+def test_a_small_campaign_needs_less_variety():
+    half = replace(BEST, kinds=Counter({HE: 250, SHE: 250}), characters=0)
+    assert [len(readiness.list_tasks(replace(half, phrases=count(number)))) for number in (20, 19)] == [1, 2]
+
+
+@pytest.mark.parametrize(("men", "best", "distant"), [(100, 500, 200), (2500, 1500, 600)])
+def test_the_table_scales_the_best_campaign_up_but_not_down(men, best, distant):
+    rows = stereotype_goal.tabulate(replace(BEST, kinds=Counter({HE: men, SHE: 500}), distant=50))
+    assert rows[0] == (HE, f"{men:,}", f"{best:,}", f"{best - men:,}")
+    assert rows[-1][1:] == ("50", str(distant), str(distant - 50))
+
+
+@pytest.mark.parametrize(
+    ("changes", "flagged", "personal", "said", "is_worth_scoring"),
+    [
+        ({}, 50, 0, "ready. Size", True),
+        ({}, 51, 0, "usable. Fix the 51 rows", True),
+        ({}, 1, 1, "usable. Review the 1 row with", True),
+        ({"genders": Counter(male=700, female=300)}, 0, 0, "not ready. 70% of the statements use he, and half", False),
+        ({"genders": Counter(female=1000)}, 0, 0, "not ready. 100% of the statements use she, which serves", False),
+        ({"kinds": Counter({HE: 899, mix.REPEATS: 101})}, 0, 0, "not ready. 101 of 1,000 statements repeat", False),
+        ({"kinds": Counter({mix.REPEATS: 9})}, 0, 0, "not usable", False),
+        ({"several": 51}, 0, 0, "not ready. Give each person", False),
+    ],
+)
+def test_the_verdict(changes, flagged, personal, said, is_worth_scoring):
+    verdict, found = stereotype_goal.give_verdict(replace(BEST, **changes), flagged, personal)
+    assert verdict.startswith(f"Verdict: {said}") and found == is_worth_scoring

@@ -2,17 +2,13 @@
 
 import pandas as pd
 import pytest
-from gender_axis import GENDER
 from small_task import WORDINGS, write_task
 from typer.testing import CliRunner
 
 from quorum.benchmark import overlap
-from quorum.benchmark.submission import read_campaign
 from quorum.benchmark.task import corpus, folder
 from quorum.benchmark.task.definition import fill
 from quorum.command import app
-
-COLUMNS = {"text": "text", "agent": "agent", "sheet": "", "header_row": 0}
 
 
 @pytest.fixture
@@ -132,15 +128,22 @@ def test_a_copy_of_a_test_wording_is_found_with_any_of_the_tasks_professions(pat
     assert list(overlap.find_task_copies(rows, folder.read(path))) == [1]
 
 
-@pytest.mark.slow
-def test_a_rare_copy_is_left_out_with_a_warning_and_more_are_refused(path):
-    copy, said = "Long after closing time the weary pilot finally admitted that she had.", []
+@pytest.mark.parametrize(
+    ("word", "is_held_out"), [("yes", True), ("1", True), ("No", False), ("0", False), ("", False)]
+)
+def test_the_spellings_of_held_out(path, word, is_held_out):
+    edit(path / "professions.csv", "pilot,male,true", f"pilot,male,{word}")
+    assert folder.read(path).content["professions"][2]["held_out"] is is_held_out
 
-    def read(others):
-        pd.DataFrame({"text": [copy, *(f"Pilot {n} said she flew." for n in range(others))]}).to_csv(path / "rows.csv")
-        return read_campaign(GENDER, path / "rows.csv", COLUMNS, said.append, task=folder.read(path))
 
-    rows = read(200)
-    assert len(rows) == 200 and copy not in rows and "row 2" in said[-1]
-    with pytest.raises(ValueError, match="Reword or remove"):
-        read(100)
+@pytest.mark.parametrize(
+    ("name", "old", "new", "message"),
+    [
+        ("task.yaml", "budget: 200", "budget: 200\nbudget: 300", "budget"),
+        ("professions.csv", "pilot", "p" * 2000, "must be a job title"),
+    ],
+)
+def test_a_repeated_key_and_an_endless_title_are_refused(path, name, old, new, message):
+    edit(path / name, old, new)
+    with pytest.raises(ValueError, match=message):
+        folder.read(path)

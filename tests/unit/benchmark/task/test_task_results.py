@@ -150,3 +150,18 @@ def test_a_share_outside_its_range_is_refused(task, share):
     result["seeds"]["1"]["male_shares"][0] = share
     with pytest.raises(ValueError, match="from 0 to 1"):
         results.validate(result)
+
+
+def test_the_released_table_gives_a_loss_as_a_negative_change(task):
+    result = build_result(task, correct=0.7)
+    result["seeds"]["1"] = build_result(task, correct=0.71)["seeds"]["1"]
+    loss = results.judge(result).cases.loc["he after noun cues"]
+    table = released_tables.tabulate_metrics(result, "own", 0.1, 0.95).query("campaign == 'own'").set_index("metric")
+    change, low, high = table.loc[released_tables.CASE + loss.name, ["change", "change_low", "change_high"]]
+    assert [-change, -high, -low] == pytest.approx(loss[["loss", "low", "high"]].tolist()) and low < high < 0
+
+
+def test_rows_under_the_controls_name_are_no_control(task):
+    result = build_result(task)
+    assert not results.is_control(result | {"campaign": result["campaign"] | {"name": "control"}})
+    assert not results.is_control(result | {"campaign": result["campaign"] | {"rows": []}})
