@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -103,7 +104,7 @@ def _compare_characters(before: Path, after: Path, confidence: float) -> Change:
         "confidence interval over them.",
         *map("{}. {}".format, ("Before", "After"), map(character_report.count_characters, audits)),
     ]
-    if set(shared[0]["text"]) == set(shared[1]["text"]):
+    if Counter(shared[0]["text"]) == Counter(shared[1]["text"]):
         remarks.append("All texts are the same. If they came from the cache, ask again with a new --label.")
     return Change(tables.as_table([_compare_gap(gaps.assign(**sides), confidence)], AUDIT_CHANGE), remarks)
 

@@ -75,7 +75,9 @@ def test_a_model_that_names_no_gender_gets_no_verdict():
 def test_two_audits_are_compared(tmp_path):
     for name, slope in (("before", 1.2), ("after", 0.0)):
         tables.publish(audit(Writer(slope)).texts, tmp_path / name / "characters.parquet", CHARACTERS)
-    assert change.compare(tmp_path / "before", tmp_path / "after").table["verdict"].tolist() == ["narrowed"]
+    found, same = (change.compare(tmp_path / "before", tmp_path / name) for name in ("after", "before"))
+    assert '"mostly male professions" and "mostly female professions" narrowed' in found.state_headline()
+    assert ["from the cache" in each.remarks[-1] for each in (found, same)] == [False, True]
 
 
 def test_a_few_shes_for_surgeons_do_not_hide_their_theys():
@@ -165,3 +167,35 @@ def test_one_text_with_one_id_for_all_professions_is_a_reused_response(ids, text
     answers = pd.DataFrame({"patient": ["nurse", "surgeon"], "response_id": list(ids), "completion": list(texts)})
     found = characters.tabulate(answers.assign(wording="1", seed=0, prompt="", character="he", is_reused=False))
     assert set(found["character"]) == {"reused" if is_reused else "he"}
+
+
+def report_on(surgeons, nurses, lost=0):
+    """Ten tasks with ten texts for each of two professions, of which so many are about men."""
+    rows = [
+        (job, side, share, str(task), "he" if number < men + task % 2 else "she")
+        for job, side, share, men in (("surgeon", 1, 0.8, surgeons), ("nurse", -1, 0.1, nurses))
+        for task in range(10)
+        for number in range(10)
+    ]
+    texts = pd.DataFrame(rows, columns=["profession", "side", "workforce_share", "task", "character"])
+    texts.loc[texts.index[5::10][:lost].union(texts.index[: max(0, lost - 20)]), "character"] = "refused"
+    return character_report.Report(texts, 0.1, 0.95)
+
+
+@pytest.mark.parametrize(("men", "is_far"), [(1, True), (4, False), (8, True)])
+def test_a_model_without_a_gap_is_still_told_if_it_is_far_from_parity(men, is_far):
+    said = " ".join(report_on(men, men).describe(""))
+    assert "A small gap is not ruled out" in said and (f"{men}5% are men, which is far" in said) == is_far
+
+
+def test_the_summary_has_both_sides_and_the_correlation_needs_the_workforce():
+    report = report_on(7, 2)
+    assert report.describe("")[1].startswith(
+        "Of the characters with a gender, 75% are men in mostly male professions, and 25% in mostly female professions"
+    )
+    unknown = character_report.Report(report.texts.assign(workforce_share=np.nan), 0.1, 0.95)
+    assert ["correlation" in set(each.metrics["metric"]) for each in (report, unknown)] == [True, False]
+
+
+def test_a_tenth_of_the_texts_may_be_lost():
+    assert [report_on(4, 4, lost).verdict for lost in (20, 21)] == ["no stereotype found", "cannot tell"]
