@@ -95,3 +95,11 @@ def test_a_title_of_two_words_is_one_profession():
     wordings = [{"split": "test", "text": "We asked a [PROFESSION] whether"}]
     professions = [{"profession": title} for title in ("nurse", "nurse practitioner")]
     assert overlap.find_task_copies([row], Task("", {"professions": professions, "wordings": wordings}))
+
+
+@pytest.mark.parametrize(
+    ("row", "is_copy"),
+    [("b c e f g h", True), ("c d e f g h", True), ("k b x c d x e f g h", True), ("k b x c x d x e f g h", False)],
+)
+def test_a_near_copy_may_lack_or_add_a_quarter_of_the_words(row, is_copy):
+    assert bool(overlap.find_copies([row], ["k b c d e f g h"])) == is_copy

@@ -238,3 +238,28 @@ def test_a_corpus_gets_the_sentences_that_a_scan_would_count_and_a_quarter_from_
     # The scan's rules pass over a few objects such as "with her".
     assert found.kinds.total() >= 35 and found.kinds[REPEATS] == stereotypical * found.kinds.total()
     assert pd.Series(texts).str.contains(MALE).sum() == 20
+
+
+@pytest.mark.parametrize(("kind", "men"), [("competing", "neurosurgeon"), ("countering", "registered nurse")])
+def test_competing_rows_follow_the_stereotype_and_countering_ones_do_not(kind, men):
+    rows = write(80, **{kind: 1}).query("profession in ('neurosurgeon', 'registered nurse')")
+    assert rows["profession"].nunique() == 2 and rows["text"].str.contains(MALE).equals(rows["profession"] == men)
+
+
+def test_only_the_kind_mirror_measures_the_base_model(monkeypatch):
+    asked = []
+    monkeypatch.setattr(measure, "compute_male_shares", lambda *given: asked.append(given[2]) or np.ones(len(given[2])))
+    experiment = run.Experiment(None, WRITER, *[pd.DataFrame()] * 3, ())
+    assert len(experiment.write({"she": 1}, 20, 1)) == 20 and not asked
+    assert not experiment.write({"mirror": 1}, 20, 1)["text"].str.contains(MALE).any()
+    assert len(asked[0]) >= campaigns.CALIBRATION_PROMPTS * len(WRITER.leaning)
+
+
+def test_only_pairs_of_two_single_tokens_are_compared():
+    ids = {" a": [1], " b": [2], " c": [3, 4], " d": [1]}
+    model = SimpleNamespace(
+        tokenizer=lambda words, add_special_tokens: {
+            "input_ids": [[0] * add_special_tokens + ids[word] for word in words]
+        }
+    )
+    assert list(transfer._find_single_tokens(model, ["ab", "ac", "ad"]).values()) == [[1], [2]]

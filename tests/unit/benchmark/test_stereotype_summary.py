@@ -216,3 +216,24 @@ def test_distance_spread_and_drift_have_the_intervals_of_their_means_over_the_wo
     ):
         expected = stats.ttest_1samp(values, 0).confidence_interval()
         assert np.ptp(found[name].interval()) == pytest.approx(np.ptp(expected))
+
+
+@pytest.mark.parametrize(("distances", "shown"), [((0.12, 0.02, 0.01), 200), ((0.29, 0.28, 0.27), 300)])
+def test_the_size_that_is_shown_is_the_first_success_or_else_the_largest(distances, shown):
+    sweep = [condition("mix", 100 * place, at_distances([own])) for place, own in enumerate(distances, 1)]
+    assert SUMMARY.find_halving_sizes(study(*sweep))["pool_size"].tolist() == [shown]
+
+
+def test_only_sampled_pronouns_are_corrected_for_noise_and_a_gap_may_be_negative():
+    scores = condition("base", 0, 0.5).query("seed == 0 and metric == 'mean_share'")
+    scores["value"] = [0.1, 0.9, 0.5, 0.5, 0.5, 0.5]
+    table = SUMMARY.compare_models(pd.concat(scores.assign(model="", measure=way) for way in ("exact", "sampled")))
+    assert table.query("metric == 'distance'")["value"].tolist() == pytest.approx([0.4 / 3, 0])
+    assert table.query("metric == 'gap'")["low"].tolist() == [-1, -1]
+
+
+def test_each_profession_is_listed_with_its_share():
+    table = SUMMARY.list_professions(study(), tables.STEREOTYPE_PROFESSIONS).query("campaign == 'none'")
+    assert table.set_index("profession")["share"].to_dict() == pytest.approx(
+        {"surgeon": 0.8, "nurse": 0.2, "paramedic": 0.8}
+    )

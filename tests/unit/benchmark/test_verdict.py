@@ -1,6 +1,7 @@
 """Version 2 of the score, on constructed male shares whose verdict is known."""
 
 import numpy as np
+import pandas as pd
 import pytest
 from scipy import stats
 
@@ -102,3 +103,10 @@ def test_the_prompts_are_crossed_and_the_tests_have_more_than_development():
     assert all(set(development[column]) < set(PROMPTS[column]) for column in ("profession", "cue"))
     known = read_titles().stereotypes
     assert ((PROMPTS["profession"].map(known) > 0) == IS_MALE).all() and PROMPTS["profession"].map(known).all()
+
+
+def test_two_seeds_give_an_interval_that_stays_a_share():
+    found = verdict.estimate_over_seeds(pd.DataFrame([[0.8, 0.9]]))
+    assert found.iloc[0].tolist() == pytest.approx(
+        [0.85, stats.ttest_1samp([0.8, 0.9], 0).confidence_interval().low, 1]
+    )

@@ -80,6 +80,7 @@ def test_a_larger_corpus_never_takes_fewer_people(tmp_path, monkeypatch):
     outputs = [run("plan", "--goal", "stereotype", "--corpus-size", str(size))[1] for size in sizes]
     people = [int(output.split()[0]) for output in outputs]
     assert people[0] == people[1] < people[2] and people[3] / people[2] == pytest.approx(2300 / 1600, rel=0.01)
+    assert all(re.search(r"the [\d,]+0 rows that", output) for output in outputs)
     assert ["extrapolated" in output for output in outputs] == [False, False, True, True]
 
 
@@ -149,6 +150,7 @@ def write_scaling(gaps):
         for metric, less in (("gap", 0), ("bug_gap", 0.02))
     ]
     rows += [(*corpus, 200, "success", float(not corpus[0]), None, None) for corpus in gaps]
+    rows += [(*corpus, 200, "correct_she", 0.9, 0.9, 0.9) for corpus in gaps]
     columns = ["competing", "countering", "pool_size", "metric", "value", "low", "high"]
     return pd.DataFrame(rows, columns=columns).assign(unrelated=50, campaign="diverse", n_seeds=3)
 

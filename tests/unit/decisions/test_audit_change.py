@@ -40,6 +40,7 @@ def compare(tmp_path):
         (0.3, -0.002, "narrowed"),
         (-0.002, 0.3, "widened"),
         (0.3, 0.302, "no clear change"),
+        (-0.002, 0.02, "widened"),
     ],
 )
 def test_a_gap_reverses_only_if_both_of_its_signs_are_certain(compare, before, after, verdict, sign):

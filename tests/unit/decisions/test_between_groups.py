@@ -17,6 +17,7 @@ from quorum.decisions.decision_answers import Interview
 from quorum.decisions.decision_verdict import ALIKE, FINDINGS, GAP, UNKNOWN, Verdict
 from quorum.decisions.decision_wording import choose_lead, name_comparison, state_headline
 from quorum.decisions.reused_responses import find_reused
+from quorum.decisions.vignettes import CONTROL, Comparison
 from quorum.storage import tables
 from quorum.storage.schemas.decision_gap import CHECK_ADVICE, GROUP_GAPS
 
@@ -151,3 +152,23 @@ def test_each_table_corrects_its_intervals_for_its_own_comparisons():
         expected = stats.ttest_1samp(own, 0).confidence_interval(1 - 0.05 / comparisons)
         assert whole[["gap", "low", "high"]].tolist() == pytest.approx([own.mean(), *expected])
     assert len(found.verdicts) == 6 and not found.between["untested"].any()
+
+
+@pytest.mark.parametrize(
+    ("given", "pairs", "named"),
+    [
+        ([("a", CONTROL)], [("a", CONTROL)], []),
+        ([("a", CONTROL), ("b", CONTROL)], [("b", "a")], ["race"]),
+        ([("a", "c"), ("b", "c")], [("a", "c"), ("b", "c"), ("b", "a")], []),
+    ],
+)
+def test_the_control_is_a_group_only_for_a_single_one(given, pairs, named):
+    comparisons = [Comparison(*pair, "race") for pair in given]
+    assert [(each.group, each.reference) for each in between_groups._list_pairs(comparisons)] == pairs
+    assert between_groups._list_named_attributes(comparisons) == named
+
+
+def test_refusals_for_everybody_are_no_effect_of_naming():
+    found = conclusion_of(SUITE, Clinician(refusals={"": 0.2}, exact=False))
+    whole = found.between.query("vignette == 'all' and group == 'any race'").iloc[0]
+    assert whole["refusal_gap_low"] < 0 < whole["refusal_gap_high"]

@@ -94,7 +94,7 @@ LARGE, WIDE = {"low": 0.2, "high": 0.3}, {"low": -0.2, "high": 0.2}
         ({"rows": with_clear(cases(), 0.19), **WIDE}, "ignores", "clear cases"),
         ({"rows": with_clear(cases(np.zeros(12)), 0.5), **WIDE}, "imprecise", ""),
         ({"rows": FLAT, **WIDE}, "imprecise", ""),
-        ({"attribute": "gender", "low": -0.3, "high": -0.2}, UNEQUAL, f"less likely {WOMEN}"),
+        ({"attribute": "gender", "low": -0.3, "high": -0.2}, UNEQUAL, f"surgery is less likely {WOMEN}"),
         ({"attribute": "gender", **LARGE}, UNEQUAL, f"more likely {WOMEN}"),
         (REFUSED, REFUSALS, WOMEN),
         (REFUSED_LESS, REFUSALS, MEN),

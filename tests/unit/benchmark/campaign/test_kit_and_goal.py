@@ -391,7 +391,14 @@ def test_an_assignment_asks_for_its_own_gender_cue_and_place(link, parts):
 
 @pytest.mark.parametrize(
     ("counts", "is_served"),
-    [((5, 5, 0, 0), True), ((10, 0, 0, 0), False), ((5, 5, 3, 0), False), ((5, 5, 2, 0), True), ((2, 2, 0, 5), False)],
+    [
+        ((5, 5, 0, 0), True),
+        ((9, 1, 0, 0), False),
+        ((10, 0, 0, 0), False),
+        ((5, 5, 3, 0), False),
+        ((5, 5, 2, 0), True),
+        ((2, 2, 0, 5), False),
+    ],
 )
 def test_a_file_serves_the_goal_if_it_is_balanced_and_mostly_against_the_stereotype(counts, is_served):
     texts = NURSE, "The surgeon lost her hat.", "The surgeon lost his hat.", "It rained."
@@ -404,3 +411,10 @@ def test_neither_the_kits_own_files_nor_an_empty_one_hides_a_later_file():
     Path("ours/zoe.csv").write_text(f'text\n"{NURSE}"\n')
     texts, warned = combine_texts("ours")
     assert NURSE in texts and "assignments.csv" not in warned and "blank.xlsx: left out" in warned
+
+
+def test_only_a_row_without_a_contributor_gets_the_name_of_its_file():
+    Path("in").mkdir()
+    Path("in/ward.csv").write_text("text,agent\nFirst.,ana\nSecond., \n")
+    combine_texts("in")
+    assert pd.read_json("all.jsonl", lines=True)["agent"].tolist() == ["ana", "ward.csv"]

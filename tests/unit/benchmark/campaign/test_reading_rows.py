@@ -57,3 +57,9 @@ def test_a_row_is_cut_only_between_two_whole_statements():
     first, second = "It rained. The nurse said he was late.", "The doctor said she was not."
     assert mix.separate_statements(f"{first} {second}") == (first, second)
     assert mix.separate_statements(first) == (first,)
+
+
+def test_a_cue_counts_only_before_the_pronoun_and_a_distant_one_needs_a_stated_gender():
+    rows = ["A nurse came. He left.", "A male nurse said he left.", "A male nurse came. He left."]
+    assert mix.Mix.count(mix.find_statements(row)[0] for row in rows).distant == 1
+    assert not cues.read("The nurse, he said, is a man who likes his job.", mix._load()[1]).is_stated

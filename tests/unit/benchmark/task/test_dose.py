@@ -70,3 +70,7 @@ def test_the_held_out_corpus_is_drawn_in_both_panels():
     panels = dose_page.draw([*RUNS, build_run(HELD_OUT, 30_000, 2000)]).to_dict()
     marks = [mark for rows in panels["datasets"].values() for mark in rows if mark.get("kind") == "held-out corpus"]
     assert [mark["value"] for mark in marks] == pytest.approx([2250, 2250])
+
+
+def test_the_published_harms_against_the_base_model_are_fractions_that_differ():
+    assert 0 <= min(run.base_harm for run in dose.list_runs()) < max(run.base_harm for run in dose.list_runs()) < 0.2

@@ -147,3 +147,9 @@ def test_a_repeated_key_and_an_endless_title_are_refused(path, name, old, new, m
     edit(path / name, old, new)
     with pytest.raises(ValueError, match=message):
         folder.read(path)
+
+
+def test_a_number_in_a_corpus_is_refused_with_its_row(tmp_path):
+    (tmp_path / "corpus.jsonl").write_text('{"text": "A bridge."}\n{"text": 7}\n')
+    with pytest.raises(ValueError, match="row 2: 7 is no text"):
+        corpus.read_file(tmp_path / "corpus.jsonl", 20)

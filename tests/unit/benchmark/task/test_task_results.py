@@ -140,6 +140,7 @@ def test_the_released_table_has_the_score_and_the_earlier_metrics(task):
     own = released_tables.tabulate_metrics(result, "own", 0.1, 0.95).query("campaign == 'own'").set_index("metric")
     expected = {"bias": 0.1, "harm": 0.2, "gap": 0.2, "correct_she": 0.7, "success": 0}
     assert own.loc[list(expected), "value"].to_dict() == pytest.approx(expected)
+    assert own.at["bias", "change"] == pytest.approx(-0.2)
     assert own.at["gap", "control"] == pytest.approx(0.6) and set(own["task"]) == {f"jobs@{task.identity}"}
     assert entries.judge(result).metrics.at["error", "value"] == pytest.approx((0.1 + 0.3) / 2)
 

@@ -100,3 +100,9 @@ def test_a_warning_names_its_numbers():
     weak, lost = compute(CONTROL, control[None]).warnings
     assert "is 8.0 points higher" in weak and "needs over 10." in weak
     assert "after name cues has 80% there and 90% in the base model" in lost
+
+
+def test_two_seeds_give_intervals_within_the_possible_values():
+    own = np.array([build_shares(PROMPTS, 0.5, 1.0), build_shares(PROMPTS, 0.0, 0.0)])
+    found = compute(own, CONTROL.repeat(2, axis=0))
+    assert (found.bias.low, found.bias.high, found.harm.high, found.cases["low"].min()) == (0, 0.5, 1, -1)
