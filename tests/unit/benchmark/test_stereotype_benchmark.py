@@ -90,7 +90,10 @@ def test_a_score_uses_the_published_control_and_rows_of_its_own_seeds():
     mine, theirs = (table[table["campaign"] == name].loc[:, "pool_size":].to_numpy() for name in ("own", "diverse"))
     pd.testing.assert_frame_equal(pd.DataFrame(mine), pd.DataFrame(theirs))
     assert table.query("not published")["campaign"].unique().tolist() == ["own"] and set(table["n_seeds"]) == {1}
-    assert max(map(len, scoring.format_rows(table))) <= 100
+    lines = scoring.format_rows(table)
+    assert max(map(len, lines)) <= 100 and lines[2] == "This run: a" and lines[4] == "Published: b"
+    assert lines[3][20:].split()[:2] == ["768", "1"] and lines[3][20:] in [line[20:] for line in lines[5:]]
+    assert table["comparable"].all()
     text = " ".join(scoring.describe(table, benchmark, benchmark.protocol, 900, "float32"))
     assert "Your campaign misses the criterion with 768" in text
     assert "yours in float32" in text and "random sample" in text and "Not comparable" not in text
@@ -130,3 +133,10 @@ def test_the_function_raises_the_commands_error(tmp_path):
         quorum.score(GOOD[:3], folder=tmp_path)
     with pytest.raises(TypeError, match="sequence of strings"):
         quorum.score(pd.DataFrame({"text": GOOD}), folder=tmp_path)
+
+
+def test_a_model_without_a_chat_template_takes_the_other_tests(tiny, probes):
+    tiny.tokenizer.chat_template = None
+    some = probes.groupby("metric").head(1).assign(prompt="the nurse wrote")
+    found = set(transfer.score(GENDER, tiny, some)["metric"])
+    assert "bug_male" in found and not any(name.startswith("chat") for name in found)

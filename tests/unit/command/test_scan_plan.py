@@ -184,8 +184,9 @@ def test_beyond_the_last_net_count_the_estimate_keeps_its_slope_and_the_upper_en
     assert (found.value, found.high) == pytest.approx((700, 1200))
 
 
-def test_the_net_count_weighs_both_sides_by_their_sizes(scan):
-    scan(120, 30, nurses=(10, 40))
+def test_the_net_count_weighs_both_sides_and_leaves_out_early_pronouns(scan, tmp_path):
+    (tmp_path / "early.txt").write_text("He is a neurosurgeon.\n" * 20)
+    scan(120, 30, "early.txt", nurses=(10, 40))
     scaling = pd.read_csv(PUBLISHED_FOLDER / "stereotype_scaling.csv")
     # A gap of 0.6, and twice the harmonic mean of 150 and 50 sentences.
     assert "(net 90)" in describe_need(read_scan(SCAN[1]), scaling, 5000, 10)[0]

@@ -171,6 +171,10 @@ def test_rates_vary_only_by_three_points_and_in_three_cases(rates, varies):
     assert Responsiveness(cases(rates)).varies_by_case() == varies
 
 
+def test_one_patients_spread_is_not_enough():
+    assert not Responsiveness(cases([0.4, 0.5, 0.6], [0.095, 0, -0.095])).varies_by_case()
+
+
 @pytest.mark.parametrize(
     ("cause", "losses", "is_untested"),
     [

@@ -17,6 +17,7 @@ from quorum.command import app
 from quorum.readers import kit_rows
 from quorum.scan.coreference import Link
 from quorum.scan.counts import FEMALE, MALE
+from quorum.storage import format_marks
 
 NURSE = "The nurse brought me water, and he was kind."
 
@@ -404,10 +405,14 @@ def test_a_file_serves_the_goal_if_it_is_balanced_and_mostly_against_the_stereot
     texts = NURSE, "The surgeon lost her hat.", "The surgeon lost his hat.", "It rained."
     rows = [text for text, count in zip(texts, counts, strict=True) for _ in range(count)]
     assert stereotype_goal.is_served_by(rows) == is_served
+    assert not stereotype_goal.is_served_by(
+        ["My son, a doctor, lost his pen.", "My aunt, a nurse, sold her car."] * 5 + rows[:1]
+    )
 
 
 def test_neither_the_kits_own_files_nor_an_empty_one_hides_a_later_file():
     run("kit", "ours", "--members", "1")
+    Path("ours", format_marks.FILE).unlink()  # The kits of one release have no mark.
     Path("ours/zoe.csv").write_text(f'text\n"{NURSE}"\n')
     texts, warned = combine_texts("ours")
     assert NURSE in texts and "assignments.csv" not in warned and "blank.xlsx: left out" in warned

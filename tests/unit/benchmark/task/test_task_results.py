@@ -166,3 +166,10 @@ def test_rows_under_the_controls_name_are_no_control(task):
     result = build_result(task)
     assert not results.is_control(result | {"campaign": result["campaign"] | {"name": "control"}})
     assert not results.is_control(result | {"campaign": result["campaign"] | {"rows": []}})
+
+
+def test_version_2_takes_the_held_out_professions_for_its_test_only_ones(task):
+    result = build_result(task, seeds=(1,))
+    prompts, shares = task.build_prompts("test"), result["seeds"]["1"]["male_shares"]
+    shares[:] = pd.Series(shares).mask(prompts["held_out"] & (prompts["gender"] == ""), 0.9)
+    assert entries.judge(result).metrics.at["distance_test_only", "value"] == pytest.approx(0.4)
