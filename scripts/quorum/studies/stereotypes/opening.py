@@ -86,7 +86,7 @@ def _list_published_sections(ranked: Mapping[str, results.Result], settings: Map
             "Published results",
             [text.state_answer(result, found), *text.describe_worst(result, found), text.describe_conditions(result)],
             [_build_table("Ranking", text.tabulate_ranking(ranked)), _build_table("Harm", text.tabulate_cases(found))],
-            "These results ship with Quorum.",
+            f"These results ship with Quorum, and are means over {len(result['seeds'])} seeds.",
             BENCHMARK,
         ),
         Section(

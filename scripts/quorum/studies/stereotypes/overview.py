@@ -42,7 +42,7 @@ def draw(tables: Tables, style: Style) -> Any:
     panels = [_draw_professions(shares, points, style, height), _draw_costs(costs, points, looks[0], style, height)]
     subtitle = [
         f"Campaign of {table['pool_size'].max():,} rows, {theme.seeds(table)}. Grey lines join a profession's "
-        "marks. Vertical bars: 95% intervals."
+        "marks." + " Vertical bars: 95% intervals." * bool(costs["low"].notna().any())
     ]
     ranges = [
         f"{model}, {theme.percent(own.min())} to {theme.percent(own.max())}"
