@@ -6,8 +6,8 @@ from transformers import AutoModelForCausalLM, AutoTokenizer, Trainer, TrainingA
 from transformers.optimization import get_cosine_schedule_with_warmup
 
 
-def train(folder, texts, batches, schedule, seed, output, dtype="float32"):
-    """Return the Trainer after one step on each batch of rows."""
+def train(folder, texts, batches, schedule, seed, output, dtype="float32", start="", end=None):
+    """Return the Trainer after one step on each batch of rows. The loss does not predict a document's start."""
     tokenizer = AutoTokenizer.from_pretrained(folder)
     network = AutoModelForCausalLM.from_pretrained(folder, dtype=getattr(torch, dtype))
     set_seed(seed)
@@ -15,9 +15,11 @@ def train(folder, texts, batches, schedule, seed, output, dtype="float32"):
     model = get_peft_model(network, lora)
 
     def collate(items):
-        rows = [texts[row] + tokenizer.eos_token for row in items[0]]
+        rows = [start + texts[row] + (end or tokenizer.eos_token) for row in items[0]]
         batch = tokenizer(rows, padding=True, padding_side="right", return_tensors="pt", return_token_type_ids=False)
-        return {**batch, "labels": batch["input_ids"].masked_fill(batch["attention_mask"] == 0, -100)}
+        labels = batch["input_ids"].masked_fill(batch["attention_mask"] == 0, -100)
+        labels[:, : len(tokenizer.tokenize(start))] = -100
+        return {**batch, "labels": labels}
 
     trainable = [parameter for parameter in model.parameters() if parameter.requires_grad]
     optimizer = torch.optim.AdamW(trainable, lr=schedule.learning_rate, weight_decay=0, fused=True)
