@@ -46,6 +46,7 @@ setup(
             "resources/examples/*",
             "resources/lexicons/*",
             "resources/published/*",
+            "resources/quality/*",
             "resources/release/*",
             "resources/report/*",
             "resources/suites/**/*",
