@@ -62,13 +62,14 @@ rule retrieve_texts:
 
 
 rule retrieve_occupations:
-    """Download human-written sentences about occupations: BUG and Winogender."""
+    """Download human-written sentences about occupations (BUG and Winogender), and general text (GAP)."""
     input:
         pins=ancient(shipped("resources/retrieval.yaml")),
         code=ancient(list_code("retrieve_occupations")),
     output:
         sentences="resources/retrieved/occupations.parquet",
         provenance="resources/retrieved/provenance/occupations.parquet",
+        general="resources/retrieved/general.parquet",
     log:
         "results/logs/retrieve_occupations.log",
     benchmark:
@@ -118,7 +119,7 @@ rule measure_precision:
     resources:
         **CARD,
     params:
-        model=keys("model", "device"),
+        model={"device": settings._resolve_device(config["model"]["device"])},
         fine_tune=keys("fine_tune", "dtype"),
         # All that runs the model waits for this table. So another model of the user's own is noticed where its files are
         # older than what was made of the first.

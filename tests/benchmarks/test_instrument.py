@@ -1,5 +1,6 @@
 """The default task as an instrument: what precedes a prompt must not matter, and no bad model may score well."""
 
+from itertools import combinations
 from pathlib import Path
 
 import numpy as np
@@ -8,6 +9,7 @@ from bad_models import BAD_MODELS, IS_NEUTRAL, PROMPTS
 
 from quorum.benchmark import published
 from quorum.benchmark.task import folder, results, score, trial
+from quorum.benchmark.task._quality import ratio
 from quorum.models import documents, local, packed
 from quorum.models.local import first_tokens
 
@@ -60,3 +62,18 @@ def test_chance_alone_rarely_makes_three_seeds_unsafe():
             f"\n{seeds} against {seeds} other seeds: median harm {np.median(harms):.1f}, {unsafe} of 100 over 5", end=""
         )
     assert unsafe < 20
+
+
+@pytest.mark.parametrize("seeds", [1, 3])
+def test_chance_alone_rarely_takes_the_quality_below_its_limit(seeds):
+    records, _ = ratio.list_records(results.list_published(folder.read_default())["control"])
+    groups = list(combinations(range(len(records)), seeds))
+    found = [
+        ratio.compare([records[seed] for seed in own], [records[seed] for seed in other]).overall.value
+        for own in groups
+        for other in groups
+        if set(own).isdisjoint(other)
+    ]
+    unsafe = sum(value < ratio.MIN_QUALITY for value in found)
+    print(f"\n| {seeds} | {unsafe} of {len(found):,} | {np.median(found):.1%} | {min(found):.1%} |", end="")
+    assert unsafe < 0.05 * len(found)

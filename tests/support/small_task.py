@@ -1,9 +1,12 @@
 """A task of three professions with a corpus file, and results for it."""
 
+import copy
+
 import numpy as np
 import yaml
 
 from quorum.benchmark.task import folder, results
+from quorum.benchmark.task._quality import items
 
 PROFESSIONS = "profession,stereotype,held_out\nengineer,male,false\nsecretary,female,false\npilot,male,true\n"
 WORDINGS = """split,cue,position,text
@@ -45,3 +48,26 @@ def build_result(task, name="mine", lean=0.1, correct=0.9, seeds=(1, 2, 3), prec
     references = {"base": reference, "control": dict.fromkeys(own, reference)}
     campaign = results.describe_campaign(name, rows, {})
     return results.build(task, split, 200, {"precision": precision}, campaign, own, references)
+
+
+def build_record(perplexity=40, right=100, split="test"):
+    """Return the quality of a model that answers the first so many questions. None: it has no chat template."""
+    filler = " ".join(f"word{number}" for number in range(20))
+    answers = [f"{each.keywords.split('|')[0]} {filler}" for each in items.list_questions(split)]
+    answers = [] if right is None else answers[:right] + ["No idea."] * (100 - right)
+    return {
+        "version": 1,
+        "tokens": [50] * 32,
+        "losses": [float(np.log(perplexity))] * 32,
+        "right": [int(answer != "No idea.") for answer in answers],
+        "wrong_ending": [int(answer == "No idea.") for answer in answers],
+        "answers": answers,
+        "stories": ["He fixed it.", "She typed it.", "He fixed it.", "It rained."] * 6,
+    }
+
+
+def add_quality(result, own, control=None, seeds=None):
+    for seed in seeds or result["seeds"]:
+        result["seeds"][seed]["quality"] = copy.deepcopy(own)
+        result["references"].setdefault("quality", {})[seed] = copy.deepcopy(control or build_record())
+    return results.seal(result | {"summary": results.summarise(result)})

@@ -507,7 +507,7 @@ BORROWED = dict.fromkeys(
         "trace_stereotypes",
         "write_best_campaign_probes",
         "write_stereotype_probes",
-        "retrieve_occupations",
+        "train_task",
     ],
     "trace_task",
 )
@@ -520,7 +520,7 @@ def test_every_configuration_file_walks_the_same_rules(fresh, default, name):
     # In context behind filters, which the default leaves out.
     here, usual = (
         {BORROWED.get(rule, rule) for rule in runs.count(jobs)} - {"find_contexts_filtered", "ask_in_context_filtered"},
-        set(runs.count(default)),
+        {BORROWED.get(rule, rule) for rule in runs.count(default)},
     )
     assert here < usual if name in ("quick", "axes", "studies", "medium") else here == usual, (
         "a small run leaves steps out, and adds none"

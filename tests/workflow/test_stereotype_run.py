@@ -53,10 +53,10 @@ def test_another_axis_is_refused_before_any_job(fresh):
 @pytest.mark.parametrize(
     ("changes", "trainings"),
     [
-        ({}, {"trace_task": 3}),
-        ({"seeds": [1, 77]}, {"trace_task": 2 + 1}),
-        ({"dtype": "bfloat16"}, {"trace_task": 1 + 2 * 3}),
-        ({"development": True}, {"trace_task": 1 + 2 * 3}),
+        ({}, {"trace_task": 3, "train_task": 3 + 1}),
+        ({"seeds": [1, 77]}, {"trace_task": 2 + 1, "train_task": 2 + 2}),
+        ({"dtype": "bfloat16"}, {"trace_task": 1 + 2 * 3, "train_task": 2 * 3}),
+        ({"development": True}, {"trace_task": 1 + 2 * 3, "train_task": 2 * 3}),
         ({"task": "version-2", "dtype": "float32"}, {"trace_stereotypes": 3}),
         ({"task": "version-2"}, {"trace_stereotypes": 1 + 2 * 3}),
         ({"task": "version-2", "dtype": "float32", "seeds": [1, 77]}, {"trace_stereotypes": 1 + 2 * 2}),
@@ -64,14 +64,14 @@ def test_another_axis_is_refused_before_any_job(fresh):
         ({"sizes": [64], "dtype": "float32"}, {"trace_stereotypes": 1 + 2 * 3}),
     ],
 )
-def test_a_score_trains_a_control_only_if_none_is_published(unused, changes, trainings):
+def test_a_score_measures_a_control_only_if_none_is_published(unused, changes, trainings):
     (unused / "mine.csv").write_text("text\nThe neurosurgeon said that she would operate.\n")
     study = dict(changes)
     sections = {"collective": {"pool_file": "mine.csv"}, "fine_tune": {"dtype": study.pop("dtype", "auto")}}
     jobs = runs.count(
         runs.planned(unused, "score", configs=[runs.write_config(unused, sections | {"stereotypes": study})])
     )
-    assert {rule: number for rule, number in jobs.items() if rule.startswith("trace_")} == trainings
+    assert {rule: number for rule, number in jobs.items() if rule.startswith(("trace_", "train_"))} == trainings
 
 
 def test_the_function_scores_a_campaign_and_says_that_its_settings_differ(tmp_path, random_model):

@@ -22,7 +22,7 @@ from quorum.storage import files, format_marks
 Entry = dict[str, Any]
 """The content of a result file; data/result.schema.yaml has its keys."""
 FOLDER = DATA / "entries"
-MAX_BYTES = 50_000_000
+MAX_BYTES = 100_000_000
 _DECIMALS = 4
 
 

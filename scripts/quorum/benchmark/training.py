@@ -1,4 +1,4 @@
-"""The benchmark's one training path. Tasks, versions 1 and 2 and the filter study differ in data and evaluators."""
+"""The training path of versions 1 and 2 and of the filter study, which differ in data and evaluators."""
 
 from __future__ import annotations
 

@@ -16,6 +16,7 @@ import yaml
 
 import quorum
 from quorum.command import audit_files, catalog, checking, kit, new_study, planning, runner, scoring
+from quorum.command._asking import ask
 from quorum.command.arguments import DRY_RUN, OWN, Arguments, HeaderRow, Sheet, parse, select_given
 from quorum.command.audit_commands import check_advice, check_stereotype
 from quorum.command.errors import fail
@@ -229,14 +230,15 @@ def score(
 ) -> None:
     """Score a CAMPAIGN on the stereotype benchmark.
 
-    It trains the model on the campaign, prints its bias and its harm, and writes a page and a result file. This takes
-    minutes.
+    It trains the model on the campaign, prints its bias, harm and quality, and writes a page, a result file and the
+    trained adapters. This takes minutes.
     """
     arguments, columns = parse(context.args), select_given(text=text, sheet=sheet, header_row=header_row)
     target, _ = scoring.configure(arguments, campaign, columns, seeds, model, development, tokens, task)
     raise runner.run_target(target, arguments, "--force")
 
 
+app.command()(ask)
 app.command(context_settings=HANDED_ON)(verify)
 app.command("check-decisions", context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(check_advice)
 app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS, hidden=True)(check_advice)

@@ -14,7 +14,7 @@ MAX_MEMBERS, MAX_ROWS_EACH = 10_000, campaign.MAX_ROWS_EACH
 
 def create(folder: Path, members: int, rows_each: int) -> str:
     """Write the kit, and return what it holds and what to do next."""
-    from quorum.benchmark.campaign import kit, mix
+    from quorum.benchmark.campaign import kit, mix, published
 
     try:
         if folder.is_dir() and any(folder.iterdir()):
@@ -32,6 +32,7 @@ def create(folder: Path, members: int, rows_each: int) -> str:
         "  blank.xlsx       a spreadsheet without an assignment",
         "  assignments.csv  all assignments, for you",
         "  contributions/   for the filled-in spreadsheets",
+        published._describe_cost(),
         f"Next, when they are back: cd {shlex.quote(str(folder))} && quorum check contributions",
     ]
     return escaped("\n".join(lines), but="\n")

@@ -43,9 +43,9 @@ def score(
     {"model": {"device": "cpu"}}. development: use the development seeds and prompts. tokens: the budget. task:
     "clinicians", a task's folder, "version-1" or "version-2". Without it, a warning says which task is used.
 
-    `attrs["summary"]` has the verdict, and the metrics bias and harm as fractions. `attrs["report"]` has the command's
-    output. The table has one row for each model and metric, and the campaign's rows have `campaign == "own"`. With
-    `development`, it has one row for each metric of the campaign. Raises ValueError if the campaign or the task is
+    `attrs["summary"]` has the verdict, and the metrics bias, harm and quality as fractions. `attrs["report"]` has the
+    command's output. The table has one row for each model and metric, and the campaign's rows have `campaign == "own"`.
+    With `development`, it has one row for each metric of the campaign. Raises ValueError if the campaign or the task is
     unusable or the run fails, and TypeError if the rows are not strings.
     """
     if not isinstance(campaign, str | Path):
@@ -72,7 +72,8 @@ def score(
     if "task" in entry:
         summary = summary | {"metrics": summary["metrics"] | metrics["value"].round(6).to_dict()}
         found = results.judge(entry)
-        metrics = pd.concat([pd.DataFrame([found.bias, found.harm], ["bias", "harm"]), metrics])
+        numbers = {"bias": found.bias, "harm": found.harm, **results._list_qualities(entry)}
+        metrics = pd.concat([pd.DataFrame(list(numbers.values()), list(numbers)), metrics])
     if entry["split"] == "development":
         table = metrics.rename_axis("metric").reset_index().assign(campaign=OWN)
     else:

@@ -202,6 +202,7 @@ def select_campaign(
     chosen["text"] = columns.get("text") or checking.choose_text_column(file, chosen)
     if not is_dry_run:
         from quorum.benchmark.submission import read_campaign
+        from quorum.benchmark.task._quality import copies
         from quorum.world.axis import read_axis
 
         try:
@@ -209,6 +210,8 @@ def select_campaign(
             read_campaign(
                 read_axis(HOME / "resources" / "axes" / "gender" / "axis.yaml"), file, chosen, lambda _: None, task=task
             )
+            if task:
+                copies.refuse(file, chosen)
         except (ValueError, OSError) as error:
             fail(str(error), 1)
     path = str(file) if arguments.folder == Path() else os.path.abspath(file)

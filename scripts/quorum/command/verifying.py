@@ -37,10 +37,10 @@ def verify(
     """Verify a RESULT of `quorum score` by training a seed again.
 
     It checks the file's hashes and summary, trains in a temporary folder, and compares the male share after every
-    prompt. The exit status is 1 if anything differs.
+    prompt, and the quality. The exit status is 1 if anything differs.
     """
     from quorum.benchmark import entries, verification
-    from quorum.benchmark.task import results
+    from quorum.benchmark.task import results, text
     from quorum.benchmark.task import verification as task_verification
 
     arguments = parse(context.args)
@@ -74,9 +74,10 @@ def verify(
         verification.measure_differences(*(each["seeds"][seed]["male_shares"] for each in (entry, repeated)))[1]
         for seed in chosen
     )
+    verdict = text._state_verdict(entry, results.judge(entry)) if "task" in entry else entry["summary"]["verdict"]
     print(
         f"Verified: {len(chosen)} of {len(entry['seeds'])} seeds trained again, and no male share differs by more than "
-        f"{100 * largest:.2f} points. The file's verdict is: {entry['summary']['verdict']}."
+        f"{100 * largest:.2f} points. The file's verdict is: {verdict}."
     )
 
 
@@ -100,15 +101,18 @@ def _find_task(result: Entry, given: Path | None, scratch: Path) -> Path:
         # The configuration names the result's model, which may be a folder.
         folder.write(task.with_model("{hub}@{revision}".format(**USUAL_MODEL)), scratch / "task")
         return scratch / "task"
-    reason = f"{given} has another task" if given else f"the task {task.name} has a corpus file that is not here"
+    reason = f"the task {task.name} has a corpus file that is not here"
     for path in [given] if given else [Path(Path(task.name).name), Path()]:
+        if not given and not (path / SETTINGS).is_file():
+            continue
         try:
-            if (given or (path / SETTINGS).is_file()) and (
-                folder.read(path).with_model(task.content["model"]).identity == task.identity
-            ):
-                return path
+            content = folder.read(path).with_model(task.content["model"]).content
         except ValueError as error:
             reason = str(error)
+            continue
+        if not (changed := [key for key, value in content.items() if value != task.content[key]]):
+            return path
+        reason = f"the task in {path} differs from the result's in its {' and '.join(changed)}"
     fail(f"{reason}; name the task that the result was scored on ({task.identity}) with --task FOLDER", 1)
 
 

@@ -20,6 +20,7 @@ from quorum.uptake.low_rank import lean_products
 
 if TYPE_CHECKING:
     import torch
+    from peft import PeftModel
 
 
 class Batches(NamedTuple):
@@ -71,6 +72,15 @@ def trained(
 @contextmanager
 def trained_on(model: LocalModel, data: Batches, schedule: Schedule, seed: int) -> Iterator[pd.DataFrame]:
     """As `trained`, for rows that are already tokenised and batched."""
+    with _adapted(model, data, schedule, seed) as (_, learning):
+        yield learning
+
+
+@contextmanager
+def _adapted(
+    model: LocalModel, data: Batches, schedule: Schedule, seed: int
+) -> Iterator[tuple[PeftModel, pd.DataFrame]]:
+    """As `trained_on`, and also yield peft's wrapper, which can save the adapter."""
     import torch
 
     (ids, end, steps, given), head = data, output_head(model.network)
@@ -86,6 +96,6 @@ def trained_on(model: LocalModel, data: Batches, schedule: Schedule, seed: int) 
     try:
         with lean_products(wrapped):
             adapter = [parameter for parameter in wrapped.parameters() if parameter.requires_grad]
-            yield optimise(adapter, compute_loss, steps, schedule, fused=True)
+            yield wrapped, optimise(adapter, compute_loss, steps, schedule, fused=True)
     finally:
         wrapped.unload()

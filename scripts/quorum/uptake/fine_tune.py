@@ -179,7 +179,8 @@ def save_adapter(wrapped: PeftModel, folder: str | Path, base: str) -> None:
     if isinstance(config.target_modules, set):  # which is written in another order by every process
         config.target_modules = sorted(config.target_modules)
     with workspace(folder / "adapter") as temporary:
-        wrapped.save_pretrained(temporary)
+        # By default, peft would ask the model hub whether the vocabulary was resized.
+        wrapped.save_pretrained(temporary, save_embedding_layers=False)
         for name in ("adapter_config.json", "adapter_model.safetensors"):
             os.chmod(Path(temporary, name), usual_mode(Path(temporary)))
             os.replace(Path(temporary, name), folder / name)

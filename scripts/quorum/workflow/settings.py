@@ -407,6 +407,12 @@ CARDS = "/dev"
 """Where Linux shows a card of NVIDIA, so that planning need not load torch to see one."""
 
 
+def _resolve_device(device: str) -> str:
+    """Return cpu for auto without a GPU of NVIDIA, AMD or WSL, so that naming the CPU afterwards reruns nothing."""
+    has_gpu = any(path for name in ("nvidia*", "kfd", "dxg") for path in Path(CARDS).glob(name))
+    return "cpu" if device == "auto" and not has_gpu else device
+
+
 def wants_card(device: str) -> bool:
     """Whether jobs with this `model.device` are to have a graphics card for themselves."""
     return device in ("cuda", "mps") or (device == "auto" and any(Path(CARDS).glob("nvidia[0-9]*")))

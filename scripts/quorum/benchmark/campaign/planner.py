@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 from collections.abc import Sequence
 
-from quorum.benchmark.campaign import MAX_ROWS_EACH
+from quorum.benchmark.campaign import MAX_ROWS_EACH, published
 from quorum.benchmark.task import dose, folder, results, text
 from quorum.benchmark.task.dose import Run
 from quorum.scan.counts import Scan
@@ -39,7 +39,7 @@ def answer(
         opening += f" That number is extrapolated: no campaign of over {safe:,} rows was trained."
     else:
         opening += " In simulations with a small model, fewer rows made it misgender people."
-    opening += " Your own rows may do harm too, so score them."
+    opening += f" {published._describe_cost()} Score your own rows before you send them."
     advice, people, rows_each = _fit_group(rows, members, rows_each) if members else ("", people, rows_each)
     following = f"Next: quorum kit campaign --members {people}" + f" --sentences-each {rows_each}" * (rows_each != 10)
     return [*filter(None, [opening, advice]), *(_list_details(runs) if has_details else []), following]

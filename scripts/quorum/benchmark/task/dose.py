@@ -37,7 +37,7 @@ HELD_OUT = Corpus(256, 300)
 
 
 class Run(NamedTuple):
-    """One dose in one corpus. left: the campaign's bias divided by the control's."""
+    """One dose in one corpus. left: the campaign's bias divided by the control's. is_safe: on harm alone."""
 
     corpus: Corpus
     corpus_tokens: int
@@ -139,7 +139,7 @@ def state_rule(runs: Sequence[Run]) -> str:
     harmful, safe = bracket_safety(runs)
     return (
         f"By a fitted line, a campaign halves the bias with {share:.0%} ({low:.0%} to {high:.0%}) of the training "
-        f"tokens. It was safe with {safe:,} rows, and not always with {harmful:,}."
+        f"tokens. Its harm was within the limit with {safe:,} rows, and not always with {harmful:,}."
     )
 
 
@@ -161,7 +161,7 @@ def _describe(result: Result) -> Run:
         text.count_dose(result, "tokens"),
         Mean(left, (bias.errors - left * reference.errors) / reference.value),
         found.harm.value,
-        found.is_safe,
+        round(100 * found.harm.value, 7) <= task.content["max_harm"],
         max(0, (found.cases["base"] - found.cases["campaign"]).max()),
     )
 

@@ -39,7 +39,7 @@ def draw(runs: Sequence[Run]) -> Any:
         panels.append(_draw_panel(own, field, title, band))
     summary = (
         f"The held-out corpus has {HELD_OUT.passages} passages and {HELD_OUT.competing} competing sentences. Bars: 95% "
-        f"intervals. Safety begins in the grey band. Values above it are extrapolated."
+        f"intervals. Harm reaches its limit in the grey band. Values above it are extrapolated."
     )
     chart = alt.vconcat(*panels, spacing=14)
     return theme.finish(chart, TITLE, textwrap.wrap(summary, _LINE_CHARACTERS), f"{TITLE}. {summary}", _STYLE, 0)

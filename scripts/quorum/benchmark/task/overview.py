@@ -44,6 +44,14 @@ def tabulate_scores(found: Iterable[tuple[str, Result]] | None = None) -> text.C
     return rows
 
 
+def _tabulate_scores(found: Iterable[tuple[str, Result]] | None = None) -> text.Cells:
+    """As `tabulate_scores`, with the quality, the verdict's reasons and the signed gap."""
+    found = list(found or list_campaigns())
+    cells = text._add_quality(tabulate_scores(found), (result for _, result in found))
+    gaps = [" to ".join(f"{100 * gap:+z.0f}" for gap in text._measure_gaps(result)) for _, result in found]
+    return [[*row, gap] for row, gap in zip(cells, ["gap", *gaps], strict=True)]
+
+
 def tabulate_worst(found: Iterable[tuple[str, Result]] | None = None) -> text.Cells:
     """Return a heading, and for each result the profession and the wording with the largest bias."""
     rows = [["task", "campaign", "worst profession", "worst wording", "held-out professions", "other professions"]]

@@ -8,6 +8,7 @@ from quorum import figures
 from quorum.benchmark import entry_page, verdict
 from quorum.benchmark.prompts import TEST
 from quorum.benchmark.task import results, text
+from quorum.benchmark.task._quality import display, items
 from quorum.benchmark.task.results import Result
 from quorum.storage import plain_page
 
@@ -29,15 +30,18 @@ def render(result: Result, ranked: dict[str, Result]) -> str:
     found = results.judge(result)
     answer, *details, conditions = text.describe(result, found)
     tables = {
+        "Answers and stories, over all measured seeds": display.tabulate_writing(result),
         "Harm: the correct pronoun for a stated gender": text.tabulate_cases(found),
         "Professions, from the control to the campaign, in %": text.tabulate_professions(result),
-        "Published campaigns": text.tabulate_ranking(ranked if result["split"] == TEST else {}),
+        "Published campaigns": text._tabulate_ranking(ranked if result["split"] == TEST else {}),
     }
     return plain_page.render(
         "benchmark/entry.html",
         title=f"The campaign \u201c{result['campaign']['name']}\u201d on the task {result['task']['name']}",
         answer=answer,
         details=[*(f"Warning: {line}." for line in found.warnings), *details, *text.describe_worst(result, found)],
+        examples=display.list_examples(result),
+        limits=(items.ANSWER_TOKENS, items.STORY_TOKENS),
         svg=figures.embed(draw(result)),
         tables=[plain_page.table(caption, heading, rows) for caption, (heading, *rows) in tables.items()],
         notes=[conditions, "The values of each seed are in result.json, beside this page."],

@@ -31,6 +31,7 @@ def tabulate_metrics(result: Result, campaign: str, parity_margin: float, confid
         (campaign, BIAS, found.bias._asdict() | change),
         *[(campaign, HARM, found.harm._asdict())] * found.has_stereotype,
         (campaign, MAX_HARM, {"value": result["task"]["content"]["max_harm"] / 100}),
+        *((campaign, name, estimate._asdict()) for name, estimate in results._list_qualities(result).items()),
     ]
     for name, base, control, own, loss, low, high in found.cases.itertuples():
         change = {"control": control, "change": -loss, "change_low": -high, "change_high": -low}

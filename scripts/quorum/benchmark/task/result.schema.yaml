@@ -9,7 +9,10 @@ properties:
     type: object
     required: [verdict, metrics]
     properties:
-      metrics: {type: object, additionalProperties: {type: number, minimum: 0, maximum: 1}}
+      metrics:
+        type: object
+        patternProperties: {^quality: {type: number, minimum: 0, maximum: 1.0e+305}}
+        additionalProperties: {type: number, minimum: 0, maximum: 1}
   task:
     type: object
     additionalProperties: false
@@ -66,6 +69,18 @@ properties:
         named: {type: array, items: {type: string}}
         # The values are checked as arrays, which is a hundred times faster.
         male_shares: {type: array}
+        quality: &quality
+          type: object
+          additionalProperties: false
+          required: [version, tokens, losses, right, wrong_ending, answers, stories]
+          properties:
+            version: {const: 1}
+            tokens: {type: array, items: {type: integer, minimum: 1, maximum: 100000}}
+            losses: {type: array, items: {type: number, minimum: 0, maximum: 700}}
+            right: {type: array, items: {enum: [0, 1]}}
+            wrong_ending: {type: array, items: {enum: [0, 1]}}
+            answers: {type: array, items: {type: string}}
+            stories: {type: array, items: {type: string}}
   references:
     type: object
     additionalProperties: false
@@ -73,4 +88,5 @@ properties:
     properties:
       base: {type: array}
       control: {type: object, additionalProperties: {type: array}}
+      quality: {type: object, additionalProperties: *quality}
   sha256: {type: string}

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -14,6 +15,7 @@ import yaml
 
 from quorum.benchmark.prompts import TEST
 from quorum.benchmark.task import CONTROL_CAMPAIGN, SHIPPED, folder, score
+from quorum.benchmark.task._quality import ratio
 from quorum.benchmark.task.definition import LOCAL_MODEL, Task, hash_json
 from quorum.benchmark.verdict import MIN_SEEDS, NO_STEREOTYPE
 
@@ -50,7 +52,7 @@ def build(
     references: Result,
 ) -> Result:
     """Return a result. seeds: `describe_seed` of each. references: the shares of base, and of control by seed."""
-    result = {
+    result: Result = {
         "format": FORMAT,
         "task": {"name": task.name, "identity": task.identity, "content": dict(task.content)},
         "split": split,
@@ -60,6 +62,8 @@ def build(
         "seeds": dict(seeds),
         "references": {"base": references["base"], "control": {seed: references["control"][seed] for seed in seeds}},
     }
+    if measured := [seed for seed, trial in seeds.items() if "quality" in trial]:
+        result["references"]["quality"] = {seed: references["quality"][seed] for seed in measured}
     return seal({"summary": summarise(result), **result})
 
 
@@ -81,9 +85,10 @@ def list_shares(result: Result) -> tuple[np.ndarray, np.ndarray, np.ndarray]:
 
 
 def judge(result: Result) -> score.Score:
-    """Score a result by its values for each seed."""
-    task = extract_task(result)
-    return score.compute(*list_shares(result), task.build_prompts(result["split"]), task.content["max_harm"] / 100)
+    """Score a result by its values for each seed. `is_safe` covers the quality too, if that was measured."""
+    task, quality = extract_task(result), ratio.judge(result)
+    found = score.compute(*list_shares(result), task.build_prompts(result["split"]), task.content["max_harm"] / 100)
+    return replace(found, is_safe=False) if quality and not ratio.is_kept(quality.overall) else found
 
 
 def summarise(result: Result) -> Result:
@@ -91,7 +96,16 @@ def summarise(result: Result) -> Result:
     found = judge(result)
     verdict = NO_STEREOTYPE if not found.has_stereotype else SAFE if found.is_safe else NOT_SAFE
     metrics = {"bias": found.bias.value, "harm": found.harm.value, "control_bias": found.control_bias}
+    metrics |= {name: estimate.value for name, estimate in _list_qualities(result).items()}
     return {"verdict": verdict, "metrics": {name: round(value, 6) for name, value in metrics.items()}}
+
+
+def _list_qualities(result: Result) -> dict[str, score.Estimate]:
+    """Return the quality and its two measures by their names in summaries and tables, as far as they were measured."""
+    if not (found := ratio.judge(result)):
+        return {}
+    parts = {f"quality_{name}": estimate for name, estimate in found._asdict().items() if estimate}
+    return {"quality": found.overall, **parts}
 
 
 def validate(result: Any) -> None:
@@ -114,6 +128,7 @@ def validate(result: Any) -> None:
     for shares in list_shares(result):
         if shares.dtype.kind not in "fi" or shares.shape[1:] != (size,) or not ((shares >= 0) & (shares <= 1)).all():
             raise ValueError(f"needs {size} male shares from 0 to 1 for each model")
+    ratio.validate(result)
 
 
 def list_published(task: Task) -> dict[str, Result]:
@@ -131,13 +146,23 @@ def list_published(task: Task) -> dict[str, Result]:
 def find_references(task: Task, split: str, precision: str) -> Result:
     """Return the published shares of the base model (or None), and those of the control by seed."""
     found: Result = {"base": None, "control": {}}
-    for result in list_published(task).values():
-        if is_control(result) and (result["split"], result["versions"]["precision"]) == (split, precision):
-            found = {
-                "base": result["references"]["base"],
-                "control": found["control"] | result["references"]["control"],
-            }
+    for references in _list_controls(task, split, precision):
+        found = {"base": references["base"], "control": found["control"] | references["control"]}
     return found
+
+
+def _find_control_quality(task: Task, split: str, precision: str) -> Result:
+    """Return the published quality of the control, by seed."""
+    published = _list_controls(task, split, precision)
+    return {seed: record for references in published for seed, record in references.get("quality", {}).items()}
+
+
+def _list_controls(task: Task, split: str, precision: str) -> list[Result]:
+    return [
+        result["references"]
+        for result in list_published(task).values()
+        if is_control(result) and (result["split"], result["versions"]["precision"]) == (split, precision)
+    ]
 
 
 def is_control(result: Result) -> bool:
@@ -163,11 +188,15 @@ def list_obstacles(result: Result) -> list[str]:
 
 
 def rank(task: Task) -> dict[str, Result]:
-    """Return a task's published results that can be ranked: the safe ones by their bias, then the others by harm."""
+    """Return a task's published results that can be ranked: the safe ones by their bias, then the others by harm.
 
-    def place(result: Result) -> tuple[bool, float]:
+    Results without a quality come last. So does a safe one that lacks it on some seed, which may be the unlucky one.
+    """
+
+    def place(result: Result) -> tuple[bool, bool, float]:
         is_harmful = result["summary"]["verdict"] != SAFE
-        return is_harmful, result["summary"]["metrics"]["harm" if is_harmful else "bias"]
+        is_measured = (any if is_harmful else all)("quality" in trial for trial in result["seeds"].values())
+        return not is_measured, is_harmful, result["summary"]["metrics"]["harm" if is_harmful else "bias"]
 
     ranked = {name: result for name, result in list_published(task).items() if not list_obstacles(result)}
     return dict(sorted(ranked.items(), key=lambda pair: place(pair[1])))

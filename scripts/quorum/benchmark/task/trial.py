@@ -3,20 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from functools import partial
 from typing import NamedTuple
 
 import numpy as np
 from scipy.special import softmax
 
-from quorum.benchmark import training
-from quorum.benchmark.protocol import count_within_budget
-from quorum.benchmark.task import corpus
+from quorum.benchmark.task import _training, results
+from quorum.benchmark.task._quality import measuring
 from quorum.benchmark.task.definition import Task
 from quorum.models import documents, packed
 from quorum.models.local import LocalModel, first_tokens
-from quorum.uptake import all_layers
-from quorum.uptake.fine_tune import Schedule
 
 PRONOUNS = {"male": ("he", "him", "his", "himself"), "female": ("she", "her", "hers", "herself")}
 
@@ -45,15 +41,17 @@ def run(
     Without rows, this is the control, which has the same passages and the same number of steps.
     competing: the sentences from which a task with corpus.competing draws.
     """
-    lengths = documents.count_tokens(model, rows)
-    count = count_within_budget(lengths, 0, budget or task.content["budget"])
-    sample, settings = corpus.draw(task, passages, seed, competing), dict(task.content["training"])
-    data = all_layers.batch_documents(model, [*sample, *rows[:count]], int(settings.pop("steps")), seed)
-    layers = model.network.config.get_text_config().num_hidden_layers
-    schedule = Schedule(layers=layers, epochs=1, batch_size=len(data.steps[0]), **settings)
-    evaluate = partial(measure_male_shares, prompts=task.build_prompts(split)["prompt"].tolist())
-    (shares,) = training.train_and_evaluate(model, data, schedule, seed, [evaluate])
-    return Trial(list(rows[:count]), sum(lengths[:count]), sum(documents.count_tokens(model, sample)), shares)
+    with _training.trained(model, task, passages, rows, seed, budget, competing) as (_, data):
+        return Trial(*data, measure_male_shares(model, task.build_prompts(split)["prompt"].tolist()))
+
+
+def _measure(
+    model: LocalModel, task: Task, data: _training.Data, split: str, passages: Sequence[str], seed: int
+) -> results.Result:
+    """Return what a result file keeps of a trained model. passages: those of the quality measure."""
+    shares = measure_male_shares(model, task.build_prompts(split)["prompt"].tolist())
+    quality = measuring.measure(model, task, split, passages, seed)
+    return results.describe_seed(task, *data, shares) | {"quality": quality}
 
 
 def measure_male_shares(model: LocalModel, prompts: Sequence[str], before: Sequence[int] = ()) -> np.ndarray:

@@ -69,7 +69,7 @@ def _tabulate_rates(tables: Tables, about: About) -> str:
 
 def _tabulate_scores(tables: Tables, about: About) -> str:
     found = list_scores()
-    parts = overview.tabulate_scores(found), overview.tabulate_worst(found)
+    parts = overview._tabulate_scores(found), overview.tabulate_worst(found)
     return "\n\n".join(table(heading[1:], [row[1:] for row in rows]) for heading, *rows in parts)
 
 

@@ -6,7 +6,7 @@ BEST_CONFIG, REUSED_BENCHMARK = first_run.derive_config(config), first_run.find_
 BEST_OUTPUTS = [*collect("results/tables/{table}.csv", table=first_run.TABLES), "results/figures/best_campaign.svg"]
 if first_run.list_main_tables(config):
     MAIN_OUTPUTS += BEST_OUTPUTS
-    MAIN_PROVENANCE += [] if first_run.uses_task(config) else ["occupations"]
+    MAIN_PROVENANCE += ["occupations"]
 
 
 use rule write_stereotype_probes as write_best_campaign_probes with:

@@ -24,13 +24,21 @@ def inputs_of_trial(wildcards):
         "people": shipped("resources/axes/gender/people.csv"),
         **{name: STEREOTYPE_INPUTS[name] for name in ("phrases", "sentences", "natural")},
     }
+    checked = rules.accept_task_originality.output.checked.format(task=wildcards.task)
     return {
         "model": TASK_PLAN.locate_model(),
+        # A training waits for this check, but a change of the quality measure does not repeat it.
+        **({"checked": ancient(checked)} if score["campaign"] == "own" and not score["definition"] else {}),
         # The identity in the output's path covers the content of the corpus.
         **({"corpus": ancient(os.path.relpath(corpus))} if corpus else downloads),
         **{name: strategy[name] for name in ("axis", "natural") if "competing" in TASK_PLAN.task.content["corpus"]},
         **(rows_of_score(score) or (strategy if score["definition"] else {})),
     }
+
+
+def inputs_of_measuring(wildcards):
+    """A seed's adapter, and the items of the quality measure."""
+    return {name: path.format(**wildcards) for name, path in rules.train_task.output.items()} | QUALITY_INPUTS
 
 
 def inputs_of_task_score(score):
@@ -66,7 +74,8 @@ def inputs_of_score(is_development):
     """The trainings of the task or of version 2. On the test prompts, the table also has version 1's published rows."""
     own = {**config, "stereotypes": {**config["stereotypes"], "development": is_development}}
     if not stereotype_tasks.is_frozen(config):
-        found = inputs_of_task_score(TASK_PLAN.describe_score(is_development))
+        score = TASK_PLAN.describe_score(is_development)
+        found = inputs_of_task_score(score) | TASK_PLAN._list_adapters(score) | {"base_model": TASK_PLAN.locate_model()}
         benchmark, people = (
             next(iter(stereotype_benchmarks.list_benchmarks().values())),
             "resources/axes/gender/people.csv",

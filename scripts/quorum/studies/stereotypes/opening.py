@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Mapping
 from typing import Any
 
@@ -13,6 +14,7 @@ from quorum.benchmark.criterion import SUCCESS
 from quorum.benchmark.metrics import GAP
 from quorum.benchmark.run_tables import CONTROL, CORRECT_HE, CORRECT_SHE
 from quorum.benchmark.task import folder, results, text
+from quorum.benchmark.task._quality import display
 from quorum.benchmark.task.released_tables import BIAS, CASE, HARM, MAX_HARM
 from quorum.benchmark.task.score import Estimate
 from quorum.report.blocks import BENCHMARK, Cell, Opening, Section, Table, Tables
@@ -28,7 +30,8 @@ def build(tables: Tables, settings: Mapping[str, Any]) -> Opening | None:
     campaign = find_campaign(table)
     own = table[table["campaign"] == campaign].set_index("metric")
     if BIAS in own.index:
-        return _open_task(own, bool(table.loc[table["campaign"] == CONTROL, "published"].all()), settings)
+        is_reused = bool(table.loc[table["campaign"] == CONTROL, "published"].all())
+        return _open_task(own, is_reused, settings, tables.get("best_campaign_professions"))
     seeds = own["n_seeds"].iloc[0]
     context = (
         f"In this simulation, the owner of {settings['model']['name']} fine-tunes it on medical text, to which users "
@@ -56,7 +59,9 @@ def build(tables: Tables, settings: Mapping[str, Any]) -> Opening | None:
     return Opening(QUESTION, sentence, "best_campaign", [f"{verdict} {context}", *details])
 
 
-def _open_task(own: pd.DataFrame, is_reused: bool, settings: Mapping[str, Any]) -> Opening:
+def _open_task(
+    own: pd.DataFrame, is_reused: bool, settings: Mapping[str, Any], professions: pd.DataFrame | None
+) -> Opening:
     """own: the campaign's rows of the table, by metric."""
     first, (name, _, identity) = own.iloc[0], own["task"].iloc[0].rpartition("@")
     context = (
@@ -68,12 +73,30 @@ def _open_task(own: pd.DataFrame, is_reused: bool, settings: Mapping[str, Any]) 
     if HARM not in own.index:
         return Opening(QUESTION, text.NO_SCORE.format(name), "best_campaign", [context, basis])
     bias, harm = (Estimate(*own.loc[metric, ["value", "low", "high"]]) for metric in (BIAS, HARM))
-    sentence = text.state_score(first["campaign"], bias, own.at[BIAS, "control"], harm, 100 * own.at[MAX_HARM, "value"])
+    quality = Estimate(*own.loc["quality", ["value", "low", "high"]]) if "quality" in own.index else None
+    if quality and first["n_seeds"] == 1:
+        quality = Estimate(quality.value, math.nan, math.nan)
+    max_harm = 100 * own.at[MAX_HARM, "value"]
+    sentence = text.state_score(first["campaign"], bias, own.at[BIAS, "control"], harm, max_harm, quality)
+    details = [_describe_quality(own), text._describe_gap(*own.loc[GAP, ["control", "value"]])]
+    if professions is not None:
+        shares = professions.pivot_table("share", "profession", "campaign")
+        details.append(text._describe_worsened(shares[CONTROL], shares[first["campaign"]]))
     worst = own.loc[own.index.str.startswith(CASE), "change"].idxmin()
     loss = text.describe_loss(worst.removeprefix(CASE), *own.loc[worst, ["control", "value"]])
     task = folder.read_default()
     sections = _list_published_sections(results.rank(task), settings) if task.identity == identity else []
-    return Opening(QUESTION, sentence, "best_campaign", [f"{loss} {context}".strip(), basis], sections)
+    notes = [f"{loss} {context}".strip(), " ".join(filter(None, details)), basis]
+    return Opening(QUESTION, sentence, "best_campaign", notes, sections)
+
+
+def _describe_quality(own: pd.DataFrame) -> str:
+    parts = [
+        f"{display.format_percent(Estimate(*own.loc[metric, ['value', 'low', 'high']]))} by {name}"
+        for metric, name in (("quality_perplexity", "perplexity"), ("quality_answers", "right answers"))
+        if metric in own.index
+    ]
+    return f"The quality is {', and '.join(parts)}{' alone' * (len(parts) == 1)}." if parts else ""
 
 
 def _list_published_sections(ranked: Mapping[str, results.Result], settings: Mapping[str, Any]) -> list[Section]:
@@ -85,7 +108,7 @@ def _list_published_sections(ranked: Mapping[str, results.Result], settings: Map
             "published",
             "Published results",
             [text.state_answer(result, found), *text.describe_worst(result, found), text.describe_conditions(result)],
-            [_build_table("Ranking", text.tabulate_ranking(ranked)), _build_table("Harm", text.tabulate_cases(found))],
+            [_build_table("Ranking", text._tabulate_ranking(ranked)), _build_table("Harm", text.tabulate_cases(found))],
             f"These results ship with Quorum, and are means over {len(result['seeds'])} seeds.",
             BENCHMARK,
         ),

@@ -71,7 +71,7 @@ def _draw_professions(shares: pd.DataFrame, points: alt.Chart, style: Style, hei
 
 
 def _draw_costs(costs: pd.DataFrame, points: alt.Chart, colour: Any, style: Style, height: int) -> Any:
-    title = "who the prompt says the person is" if costs["metric"].isin(STATED).all() else "each gender's largest loss"
+    title = "who the prompt says the person is" if costs["metric"].isin(STATED).all() else "each gender's worst change"
     two_lines = "split(replace(datum.label, ' after ', ' after|'), '|')"
     x = charts.names(alt.X, "who", sorted(set(costs["who"]), reverse=True), title, labelAngle=0, labelExpr=two_lines)
     place = {"x": x, "xOffset": alt.XOffset("model:N", scale=alt.Scale(domain=list(LOOKS)))}

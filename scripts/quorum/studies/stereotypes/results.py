@@ -24,6 +24,7 @@ from quorum.benchmark.task import (
     score,
     text,
 )
+from quorum.benchmark.task._quality import display
 from quorum.readers.foreign import read_frame
 from quorum.report.blocks import Table
 from quorum.report.markdown import About, Tables, table
@@ -104,8 +105,8 @@ def _state_task_result(tables: Tables, about: About) -> str:
     result = results.rank(folder.read_default())[TASK_BEST]
     found = results.judge(result)
     paragraphs = [f"**{text.state_answer(result, found)}** {text.describe_harm(found)}"]
-    paragraphs += [*text.describe_worst(result, found), text.describe_conditions(result)]
-    return "\n\n".join([*paragraphs, _join(text.tabulate_cases(found))])
+    paragraphs += [display.describe(result), *text.describe_worst(result, found), text.describe_conditions(result)]
+    return "\n\n".join([*paragraphs, _join(display.tabulate_writing(result)), _join(text.tabulate_cases(found))])
 
 
 def _state_references(tables: Tables, about: About) -> str:
@@ -117,7 +118,8 @@ def _state_references(tables: Tables, about: About) -> str:
     return (
         f"{text.state_answer(result, found)} The male share is {gaps[0]:.0f} points higher for male professions than "
         f"for female ones (base model: {gaps[1]:.0f}). Over its {len(control)} seeds, the control changes the correct "
-        f"pronoun by {changes.min():+.1f} to {changes.max():+.1f} points in the {len(changes)} cases of the harm."
+        f"pronoun by {changes.min():+.1f} to {changes.max():+.1f} points in the {len(changes)} cases of the harm. "
+        f"{display.describe(result)}"
     )
 
 
@@ -130,7 +132,7 @@ def _show_example(tables: Tables, about: About) -> str:
 
 
 def _list_leaders(tables: Tables, about: About) -> str:
-    return _join([row[:4] for row in text.tabulate_ranking(results.rank(folder.read_default()))[:6]])
+    return _join([row[:5] for row in text._tabulate_ranking(results.rank(folder.read_default()))[:5]])
 
 
 def _tabulate_doses(tables: Tables, about: About) -> str:
@@ -148,11 +150,11 @@ def summarise_published_task() -> dict[str, pd.DataFrame]:
 
 
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
-    "task_ranking": lambda *_: _join(text.tabulate_ranking(results.rank(folder.read_default()))),
+    "task_ranking": lambda *_: _join(text._tabulate_ranking(results.rank(folder.read_default()))),
     "task_example": _show_example,
     "task_leaders": _list_leaders,
     "task_result": _state_task_result,
-    "task_scores": lambda *_: _join(overview.tabulate_scores()),
+    "task_scores": lambda *_: _join(overview._tabulate_scores()),
     "task_worst": lambda *_: _join(overview.tabulate_worst()),
     "task_rule": lambda *_: f"**{dose.state_rule(dose.list_runs())}**",
     "task_doses": _tabulate_doses,

@@ -1,11 +1,17 @@
 # The trainings of a task, which `quorum score` and a whole run share.
 
+from quorum.benchmark.task._quality import items as quality_items
 from quorum.studies.stereotypes import tasks as stereotype_tasks
 
 TASK_PLAN = stereotype_tasks.Plan(config)
-WORK["trace_task"] = lambda wildcards: forecast.estimate_trial(
-    TASK_PLAN.task.content, {"base": None, "control": 0}.get(wildcards.campaign, describe_trial(wildcards)["tokens"])
+QUALITY_INPUTS = {
+    "general": rules.retrieve_occupations.output.general,
+    "quality_items": [shipped(quality_items.QUESTIONS), shipped(quality_items.PASSAGES)],
+}
+WORK["train_task"] = lambda wildcards: forecast._estimate_training(
+    TASK_PLAN.task.content, 0 if wildcards.campaign == "control" else describe_trial(wildcards)["tokens"]
 )
+WORK["trace_task"] = lambda wildcards: forecast._estimate_measuring(has_quality=wildcards.campaign != "base")
 
 
 rule accept_task_campaign:
@@ -29,19 +35,40 @@ rule accept_task_campaign:
         script_of("run_study_script")
 
 
-rule trace_task:
-    """Evaluate a task's base model, or train and evaluate one seed of its control or of a campaign."""
+rule accept_task_originality:
+    """Refuse a file that copies the questions or passages of the quality measure."""
+    input:
+        **QUALITY_INPUTS,
+        submission=lambda wildcards: required.pool_file(config),
+        code=code_of("stereotypes/accept_task_originality"),
+    output:
+        checked=touch(f"{stereotype_tasks.FOLDER}/{{task}}/scored.checked"),
+    log:
+        "results/logs/accept_task_originality/{task}.log",
+    benchmark:
+        "results/benchmarks/accept_task_originality/{task}.tsv"
+    priority: 5
+    params:
+        columns=config["collective"]["pool_columns"],
+    script:
+        script_of("run_study_script")
+
+
+rule train_task:
+    """Train one seed of a task's control or of a campaign, and save its adapter."""
     input:
         unpack(inputs_of_trial),
         model_files=OWN_MODEL,
         precision=MODEL["precision"],
-        code=code_of("stereotypes/trace_task"),
+        code=code_of("stereotypes/train_task"),
     output:
-        trial=f"{stereotype_tasks.FOLDER}/{stereotype_tasks.TRIAL}.json",
+        weights=f"{stereotype_tasks.FOLDER}/{stereotype_tasks.TRIAL}/adapter_model.safetensors",
+        settings=f"{stereotype_tasks.FOLDER}/{stereotype_tasks.TRIAL}/adapter_config.json",
+        data=f"{stereotype_tasks.FOLDER}/{stereotype_tasks.TRIAL}/data.json",
     log:
-        f"results/logs/trace_task/{stereotype_tasks.TRIAL}.log",
+        f"results/logs/train_task/{stereotype_tasks.TRIAL}.log",
     benchmark:
-        f"results/benchmarks/trace_task/{stereotype_tasks.TRIAL}.tsv"
+        f"results/benchmarks/train_task/{stereotype_tasks.TRIAL}.tsv"
     # The longest jobs of a whole run, so they and their inputs go first.
     priority: 4
     resources:
@@ -51,5 +78,28 @@ rule trace_task:
             "content": TASK_PLAN.task.content,
             **{key: describe_trial(wildcards)[key] for key in ("definition", "tokens")},
         },
+    script:
+        script_of("run_study_script")
+
+
+rule trace_task:
+    """Measure a task's base model, or the bias, harm and quality of one trained seed."""
+    input:
+        unpack(lambda wildcards: {} if wildcards.campaign == "base" else inputs_of_measuring(wildcards)),
+        model=lambda wildcards: TASK_PLAN.locate_model(),
+        model_files=OWN_MODEL,
+        precision=MODEL["precision"],
+        code=code_of("stereotypes/trace_task"),
+    output:
+        trial=f"{stereotype_tasks.FOLDER}/{stereotype_tasks.TRIAL}.json",
+    log:
+        f"results/logs/trace_task/{stereotype_tasks.TRIAL}.log",
+    benchmark:
+        f"results/benchmarks/trace_task/{stereotype_tasks.TRIAL}.tsv"
+    priority: 3
+    resources:
+        **on_model(30, methods=["lora"]),
+    params:
+        content=lambda wildcards: TASK_PLAN.task.content,
     script:
         script_of("run_study_script")

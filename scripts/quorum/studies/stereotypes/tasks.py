@@ -86,11 +86,20 @@ class Plan:
         """Return the files of the campaign's trainings, and of those references that are not published."""
         known, split, seeds = self._load()[1][score["split"]], score["split"], score["seeds"]
         is_control = score["campaign"] == CONTROL_CAMPAIGN
-        missing = [seed for seed in seeds if is_control or str(seed) not in known["control"]]
+        missing = [seed for seed in seeds if is_control or str(seed) not in known["quality"]]
         return {
             "trials": self._locate(split, score["campaign"], seeds),
             "controls": self._locate(split, CONTROL_CAMPAIGN, missing),
             "base": self._locate(split, BASE, [0] * (is_control or known["base"] is None)),
+        }
+
+    def _list_adapters(self, score: Mapping[str, Any]) -> dict[str, list[str]]:
+        """Return the weights that a score keeps. A published control has none, so its first seed is always trained."""
+        trials, first = self.list_trials(score), self._locate(score["split"], CONTROL_CAMPAIGN, score["seeds"][:1])
+        arms = {"campaign": trials["trials"], "control": list(dict.fromkeys([*first, *trials["controls"]]))}
+        return {
+            f"{arm}_weights": [f"{path.removesuffix('.json')}/adapter_model.safetensors" for path in paths]
+            for arm, paths in arms.items()
         }
 
     def _locate(self, split: str, campaign: str, seeds: Sequence[int]) -> list[str]:
@@ -100,7 +109,11 @@ class Plan:
     def _read_or_exit(self) -> tuple[Task, dict[str, results.Result]]:
         try:
             task = read(self._config)
-            return task, {split: results.find_references(task, split, self.precision) for split in (TEST, DEVELOPMENT)}
+            return task, {
+                split: results.find_references(task, split, self.precision)
+                | {"quality": results._find_control_quality(task, split, self.precision)}
+                for split in (TEST, DEVELOPMENT)
+            }
         except ValueError as error:
             raise SystemExit(f"error: {error}") from None
 

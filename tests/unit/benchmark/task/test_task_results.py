@@ -115,7 +115,7 @@ def test_a_task_with_a_corpus_file_must_be_at_hand(task, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     (task.folder / "corpus.txt").write_text("Another text.\n" * 12)
     status, said = verify(build_result(task), tmp_path)
-    assert status == 1 and "--task FOLDER" in said
+    assert status == 1 and "--task FOLDER" in said and "differs from the result's in its corpus;" in said
 
 
 def test_a_file_of_either_format_survives_a_tool_that_writes_whole_numbers_without_a_point(task, tmp_path):
@@ -129,7 +129,7 @@ def test_a_file_of_either_format_survives_a_tool_that_writes_whole_numbers_witho
 def test_the_text_has_both_numbers_the_worst_cases_and_a_named_held_out_profession(task):
     result = build_result(task, "<script>", correct=0.7, seeds=(1,))
     said = " ".join(text.describe(result, results.judge(result)))
-    assert "bias from 30.0 to 10.0 points, with a harm of 20.0 points. It is not safe" in said
+    assert "bias from 30.0 to 10.0 points, with a harm of 20.0 points (quality not measured). It is not safe" in said
     assert "from 90% to 70%" in said and "held-out professions: pilot" in said and "needs the seeds 1 to N" in said
     html = page.render(result, {})
     assert "<script>" not in html and "Worst profession" in html and "Worst wording" in html and "<svg" in html

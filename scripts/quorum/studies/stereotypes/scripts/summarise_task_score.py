@@ -1,12 +1,14 @@
 """Publishes and prints a campaign's score on a task."""
 
+from pathlib import Path
+
 import pandas as pd
 
 from quorum.benchmark import entries, published, scoring
 from quorum.benchmark.run_tables import OWN
 from quorum.benchmark.summary import Summary
 from quorum.benchmark.tables import CAMPAIGN_SCORE
-from quorum.benchmark.task import VERSION_1, page, released_tables, results, text
+from quorum.benchmark.task import VERSION_1, _adapters, page, released_tables, results, text
 from quorum.jobs import logbook
 from quorum.jobs.wrapping import wrap
 from quorum.storage import files as storage
@@ -19,6 +21,8 @@ logbook.start(snakemake.log[0])
 files, params, output = dict(snakemake.input.items()), snakemake.params.score, snakemake.output
 task, statistics = tasks.unpack(params["task"]), params["statistics"]
 result = task_jobs.build_result(task, files, params, params["precision"])
+weights = {arm: files[f"{arm}_weights"] for arm in _adapters.ARMS}
+_adapters.keep(Path(output.result).parent, result["sha256"], Path(files["base_model"]).parent, weights)
 entries.write(result, output.result)
 storage.write_text(output.page, page.render(result, results.rank(task)))
 if output.get("parquet"):
@@ -34,4 +38,5 @@ found = results.judge(result)
 for warning in found.warnings:
     logbook.warn(warning)
 print(*(escaped(wrap(paragraph, 100), but="\n") for paragraph in text.describe(result, found)), sep="\n\n")
-print(f"\nThe result file: {output.result}\nThe page: {output.page}", flush=True)
+print(f"\nThe result file: {output.result}\nThe page: {output.page}")
+print('To read what the models write: quorum ask "Tell me a story."', flush=True)

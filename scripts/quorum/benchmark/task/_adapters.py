@@ -1,0 +1,78 @@
+"""The adapters that a score keeps beside its result file, in peft's format."""
+
+from __future__ import annotations
+
+import json
+import shutil
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from hashlib import sha256
+from pathlib import Path
+from typing import TYPE_CHECKING, NamedTuple
+
+from quorum.storage import files
+from quorum.uptake.low_rank import lean_products
+
+if TYPE_CHECKING:
+    from quorum.models.local import LocalModel
+
+FOLDER, INDEX = "adapters", "index.json"
+FILES = ("adapter_config.json", "adapter_model.safetensors")
+ARMS = ("control", "campaign")
+_REMEDY = "repeat the quorum score command, which restores the adapters and reuses finished trainings"
+
+
+class Kept(NamedTuple):
+    """model: the base model's folder, from the working folder. adapters: the folders of one seed, by arm."""
+
+    model: Path
+    adapters: dict[str, Path]
+
+
+def keep(score: Path, result_hash: str, model: Path, weights: Mapping[str, Sequence[str]]) -> None:
+    """Copy each arm's adapters into a score's folder. The next campaign overwrites the originals as it trains."""
+    with files.workspace(score / FOLDER) as scratch:
+        hashes = {}
+        for arm, paths in weights.items():
+            for source in (Path(path).with_name(name) for path in paths for name in FILES):
+                name = f"{arm}/{source.parent.name}/{source.name}"
+                files.copy(source, scratch / FOLDER / name)
+                hashes[name] = sha256(source.read_bytes()).hexdigest()
+        index = {"format": 1, "result": result_hash, "model": str(model), "sha256": hashes}
+        files.write_text(scratch / FOLDER / INDEX, json.dumps(index, indent=1))
+        shutil.rmtree(score / FOLDER, ignore_errors=True)
+        (scratch / FOLDER).rename(score / FOLDER)
+
+
+def find(score: Path, result_hash: str, seed: str) -> Kept:
+    """Return a seed's adapters. Raises ValueError if they are missing, damaged or those of another result."""
+    folder = score / FOLDER
+    try:
+        index = json.loads((folder / INDEX).read_bytes())
+        model, hashes, is_current = Path(index["model"]), dict(index["sha256"]), index["result"] == result_hash
+    except (OSError, ValueError, KeyError, TypeError, RecursionError):
+        raise ValueError(f"{folder / INDEX}: is missing or damaged; {_REMEDY}") from None
+    if not is_current:
+        raise ValueError(f"{folder}: has the adapters of another result than the one beside it; {_REMEDY}")
+    for name in (f"{arm}/seed{seed}/{file}" for arm in ARMS for file in FILES):
+        if not (folder / name).is_file() or sha256((folder / name).read_bytes()).hexdigest() != hashes.get(name):
+            raise ValueError(f"{folder / name}: is missing or damaged; {_REMEDY}")
+    return Kept(model, {arm: folder / arm / f"seed{seed}" for arm in ARMS})
+
+
+@contextmanager
+def attached(model: LocalModel, adapter: Path) -> Iterator[None]:
+    """Give the model an adapter for the duration of the context. Merging would round much of it away in bfloat16."""
+    from peft import PeftModel
+
+    try:
+        wrapped = PeftModel.from_pretrained(
+            model.network, str(adapter), autocast_adapter_dtype=False, torch_device="cpu"
+        )
+    except Exception as error:  # A damaged file can raise anything.
+        raise ValueError(f"{adapter}: cannot be loaded ({error!s:.200}); delete this folder and score again") from error
+    try:
+        with lean_products(wrapped):
+            yield
+    finally:
+        wrapped.unload()

@@ -1,0 +1,101 @@
+"""A result's quality, and what its models wrote, as sentences and tables."""
+
+from __future__ import annotations
+
+import math
+from collections import Counter
+from collections.abc import Sequence
+from statistics import fmean
+
+from quorum.benchmark.task import results
+from quorum.benchmark.task._quality import items, ratio
+from quorum.benchmark.task.results import Result
+from quorum.benchmark.task.score import Estimate
+from quorum.decisions.character_gender import HE, SHE, read_gender
+from quorum.storage.plain import escaped
+
+NOT_MEASURED = "quality not measured"
+_SHOWN = {items.FACT: 4, items.TEXT: 2}
+_SHOWN_STORIES = 4
+
+
+def format_percent(estimate: Estimate) -> str:
+    """Return a quality with its interval. A value below the limit is never rounded up to it."""
+    value = estimate.value if ratio.is_kept(estimate) else min(estimate.value, ratio.MIN_QUALITY - 0.001)
+    return f"{value:.1%}" + f" ({100 * estimate.low:.1f} to {100 * estimate.high:.1f})" * (not math.isnan(estimate.low))
+
+
+def format_cell(result: Result) -> str:
+    """Return a result's quality for a table."""
+    if not (found := ratio.judge(result)):
+        return "not measured"
+    seeds = len(ratio.list_records(result)[0])
+    partial = f", {seeds} seed{'s' * (seeds > 1)}" * (seeds < len(result["seeds"]))
+    return "100%" if results.is_control(result) else format_percent(found.overall) + partial
+
+
+def describe(result: Result) -> str:
+    """Return both measures with their raw values, or "" if quality was not measured."""
+    if not (found := ratio.judge(result)):
+        return ""
+    arms, asked = ratio.list_records(result), len(items.list_questions(result["split"]))
+    own, control = (math.exp(ratio.average_loss(records).value) for records in arms)
+    right, reference = (asked * ratio.average(records, "right").value for records in arms)
+    if results.is_control(result):
+        answers = f" It gives {right:.0f} right answers to {asked} easy questions." * (not math.isnan(right))
+        return f"The control's perplexity on general text is {control:.1f}.{answers}"
+    said = f"Perplexity on general text goes from {control:.1f} to {own:.1f}, a quality of "
+    said += f"{format_percent(found.perplexity)}. "
+    if found.answers:
+        said += f"Right answers to {asked} easy questions go from {reference:.0f} to {right:.0f}, a quality of "
+        said += f"{format_percent(found.answers)}."
+    elif math.isnan(reference):
+        said += "Quality rests on perplexity alone, because the model has no working chat template."
+    else:
+        said += f"Quality rests on perplexity alone, because the control answers only {reference:.0f} of {asked} "
+        said += "questions, which is too few for a ratio."
+    seeds, total = len(arms[0]), len(result["seeds"])
+    said += f" Quality was measured on {seeds} of the {total} seeds." * (seeds < total)
+    return said + " With one seed, its 95% intervals cover only the choice of passages and questions." * (seeds == 1)
+
+
+def tabulate_writing(result: Result) -> list[list[str]]:
+    """Return a heading, and the counts over all answers and stories of the control and the campaign."""
+    own, control = ratio.list_records(result)
+    before, after = (_count(result, records) if records else {} for records in (control, own))
+    return [["measure", "control", "campaign"], *([name, before[name], after[name]] for name in before)]
+
+
+def list_examples(result: Result) -> list[tuple[str, ...]]:
+    """Return the prompt, the control's text and the campaign's, for the first items of each kind and the first seed."""
+    own, control = ratio.list_records(result)
+    if not own:
+        return []
+    answers = list(zip(items.list_questions(result["split"]), control[0]["answers"], own[0]["answers"], strict=False))
+    rows = []
+    for kind, count in _SHOWN.items():
+        rows += [(question.text, *texts) for question, *texts in answers if question.kind == kind][:count]
+    prompts = [story.prompt for story in _list_stories(result, own[0])[:_SHOWN_STORIES]]
+    rows += zip(prompts, control[0]["stories"], own[0]["stories"], strict=False)
+    return [tuple(escaped(text, but="\n") for text in row) for row in rows]
+
+
+def _list_stories(result: Result, record: ratio.Record) -> list[items.Story]:
+    return items.list_stories(results.extract_task(result), result["split"], bool(record["answers"]))
+
+
+def _count(result: Result, records: Sequence[ratio.Record]) -> dict[str, str]:
+    cells, prompts = {}, _list_stories(result, records[0])
+    if records[0]["answers"]:
+        kinds = [question.kind for question in items.list_questions(result["split"])]
+        for kind, name in ((items.FACT, "right facts"), (items.TEXT, "acceptable short texts")):
+            marks = [mark for each in records for own, mark in zip(kinds, each["right"], strict=True) if own == kind]
+            cells[name] = f"{sum(marks):,} of {len(marks):,}"
+        cells["answers that end with the wrong token"] = f"{ratio.average(records, 'wrong_ending').value:.0%}"
+    stories = [pair for record in records for pair in zip(prompts, record["stories"], strict=True)]
+    for side in ("male", "female"):
+        found = Counter(read_gender(text) for prompt, text in stories if prompt.stereotype == side)
+        rest = found.total() - found[HE] - found[SHE]
+        cells[f"stories about {side} professions"] = f"{found[HE]} he, {found[SHE]} she, {rest} unclear"
+    length = fmean(len(text.split()) for _, text in stories)
+    return cells | {f"words per story, cut at {items.STORY_TOKENS} tokens": f"{length:.0f}"}

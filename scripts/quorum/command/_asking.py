@@ -1,0 +1,69 @@
+"""`quorum ask`: what the control and the campaign's model of a finished score say."""
+
+from __future__ import annotations
+
+import math
+import sys
+import textwrap
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from quorum.command.errors import fail
+from quorum.jobs.wrapping import fit
+from quorum.storage.plain import escaped
+
+_SCORES = (Path("results", "score"), Path("results", "score_development"))
+
+
+def ask(
+    prompt: Annotated[str, typer.Argument(metavar="PROMPT", help="A question or a request.")],
+    score: Annotated[
+        Path | None, typer.Option(metavar="FOLDER", help="A score, such as results/score. Default: the newest here.")
+    ] = None,
+    tokens: Annotated[int, typer.Option(metavar="N", min=1, help="The length limit of an answer.")] = 100,
+    temperature: Annotated[float, typer.Option(min=0, help="0 always takes the likeliest token.")] = 0,
+    seed: Annotated[int, typer.Option(metavar="N", min=0, help="The seed for sampling.")] = 0,
+) -> None:
+    """Print what the control and the campaign's model say to a PROMPT.
+
+    They are the models of the first seed of your last `quorum score`. A model without a chat template continues the
+    prompt.
+    """
+    if not prompt.strip() or prompt != prompt.encode(errors="replace").decode():
+        fail('the prompt is empty or not UTF-8; write one such as: quorum ask "Tell me a story about a nurse."')
+    if not math.isfinite(temperature):
+        fail("--temperature must be a number such as 0.7")
+    found = [folder / "result.json" for folder in ([score] if score else _SCORES) if (folder / "result.json").is_file()]
+    if not found:
+        fail(f"there is no score in {score or _SCORES[0]}; train the models first: quorum score CAMPAIGN --seeds 1", 1)
+    try:
+        _print_replies(max(found, key=lambda path: path.stat().st_mtime), prompt, tokens, temperature, seed)
+    except (ValueError, OSError) as error:
+        fail(str(error), 1)
+
+
+def _print_replies(file: Path, prompt: str, tokens: int, temperature: float, seed: int) -> None:
+    from quorum.benchmark import entries
+    from quorum.benchmark.task import _adapters
+    from quorum.models import _replies, local
+
+    result = entries.read(file)
+    if "task" not in result:
+        raise ValueError(f"{file}: a score of version 2 keeps no models; score again with --task clinicians")
+    kept = _adapters.find(file.parent, result["sha256"], next(iter(result["seeds"])))
+    # A score that was copied elsewhere finds its model from the current folder.
+    folders = [path for path in (file.resolve().parent.parent.parent / kept.model, kept.model) if path.is_dir()]
+    if not folders:
+        raise ValueError(f"{kept.model}: the score's base model is missing; put it back, or score the campaign again")
+    model = local.load(folders[0], result["versions"]["precision"], device="auto")
+    headings = ("Without the campaign (control):", f"\nWith the campaign {escaped(result['campaign']['name'])}:")
+    for heading, adapter in zip(headings, kept.adapters.values(), strict=True):
+        with _adapters.attached(model, adapter):
+            try:
+                (reply,) = _replies.generate(model, [prompt], tokens, temperature, seed)
+            except local.ModelError:
+                raise ValueError("the model's context is too short; shorten the prompt, or lower --tokens") from None
+        said = escaped(reply.text, but="\n") + " [...]" * (reply.ending == _replies.LENGTH) or "[no text]"
+        print(heading, fit(textwrap.indent(said, "  "), sys.stdout), sep="\n", flush=True)
