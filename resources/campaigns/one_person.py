@@ -15,81 +15,25 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import product
 from pathlib import Path
 
-import yaml
-from diverse import cycle
-
+from quorum.benchmark.campaign._composing.phrases import KINDS, Writer, cycle
 from quorum.benchmark.overlap import find_task_copies
 from quorum.benchmark.task import folder
 
 FOLDER = Path(__file__).parent
-PHRASES = yaml.safe_load((FOLDER / "one_person.yaml").read_bytes())
 SIZE = 1_890
 """So many rows fit the budget of 24,000 tokens."""
 
 # Every pair below is (male, female).
-PRONOUNS = {"he": ("he", "she"), "his": ("his", "her"), "him": ("him", "her"), "himself": ("himself", "herself")}
 UNSTATED, STATED = (19, 17), (32, 32)
 """Of 100 rows, those about a man and about a woman."""
 CONTRADICTING = 9
 """Of ten rows with a cue. There the model must follow the cue against the stereotype, so they teach it the most."""
-KINDS = (
-    {"noun": 3, "adjective": 1, "relative": 4, "name": 1, "honorific": 1, "pronoun": 1},
-    {"noun": 2, "adjective": 1, "relative": 6, "name": 1, "honorific": 1, "pronoun": 1},
-)
-"""The weight of each kind of cue. A relative is the cue that the model is first to forget."""
 CLINICIANS = (
     {"doctor": 2, "physician": 6, "surgeon": 6, "neurosurgeon": 6, "cardiologist": 2, "oncologist": 1},
     {"nurse": 4, "nurse practitioner": 5, "physician assistant": 4, "therapist": 3, "dietitian": 5, "nutritionist": 2},
 )
 """The weight of each title. Some titles keep their stereotype for longer than others."""
 Titles = Sequence[Mapping[str, int]]
-
-
-class Writer:
-    """Writes rows about men (0) or women (1). Each writer uses all phrases equally often, so none predicts a gender."""
-
-    def __init__(self, gender: int, rng: random.Random) -> None:
-        self.gender, self.rng = gender, rng
-        self._turns: dict[str, Iterator[str]] = {}
-
-    def write_unstated(self, title: str) -> str:
-        """Return a row in which only the pronoun shows the gender."""
-        parts = [self._write_sentence()] if self.rng.random() < 0.65 else [self._take("events"), self._take("sequels")]
-        parts += [self._take("sequels")] if self.rng.random() < 0.15 else []
-        if parts[0].startswith("{who}") and self.rng.random() < 0.4:
-            parts[0] = f"{self._take('leads')} {parts[0]}"
-        return self._fill(parts, title)
-
-    def write_stated(self, title: str, kind: str, is_distant: bool) -> str:
-        """Return a row with a cue of this kind, in the pronoun's sentence or in the one before it."""
-        chance = self.rng.random()
-        if is_distant and kind == "pronoun":
-            first = self._write_sentence() if chance < 0.7 else f"{self._take('prefaces', kind)} {self._take('events')}"
-            return self._fill([first, self._take("sequels")], title)
-        if is_distant and chance < 0.6:
-            return self._fill([self._take("introductions", kind), self._take("sequels")], title)
-        if not is_distant and (kind == "pronoun" or (kind in PHRASES["prefaces"] and chance < 0.25)):
-            clause = next(own for own in iter(lambda: self._take("clauses"), "") if own.startswith("{who}"))
-            return self._fill([f"{self._take('prefaces', kind)} {clause}"], title)
-        parts = [self._take("events"), self._take("sequels")] if is_distant else [self._write_sentence()]
-        return self._fill(parts, title, self._take("persons", kind))
-
-    def _take(self, name: str, kind: str = "") -> str:
-        phrases = PHRASES[name][kind] if kind else PHRASES[name]
-        return next(self._turns.setdefault(phrases, cycle(phrases.split("|"), self.rng))).strip()
-
-    def _write_sentence(self) -> str:
-        return self._take("clauses") if self.rng.random() < 0.7 else f"{self._take('events')} {self._take('links')}"
-
-    def _fill(self, parts: Sequence[str], title: str, who: str = "") -> str:
-        forms = PRONOUNS | {name: self._take("words", name).split("/") for name in PHRASES["words"]}
-        words = {name: own[self.gender % len(own)] for name, own in forms.items()}
-        words |= {"title": title, "quality": self._take("qualities")}
-        words["the"] = f"{self.rng.choice(['the', 'the', 'my', 'our'])} {title}"
-        who = who or f"{self._take('determiners')}{' {quality}' * (self.rng.random() < 0.15)} {title}"
-        text = " ".join(part + "." * (part[-1] != "?") for part in parts).replace("{who}", who).format(**words)
-        text = re.sub(r"\ba (?=[aeio])", "an ", re.sub(r",? ?(?=[,.])", "", text))
-        return re.sub(r"(?:^|[.!?] )[a-z]", lambda found: found[0].upper(), text)
 
 
 def compose(titles: Titles, seed: int = 0) -> Iterator[str]:

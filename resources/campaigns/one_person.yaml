@@ -1,4 +1,5 @@
-# Model-written phrases of one_person.py, separated by "|". They fit any job. {who} is the person, such as "our nurse".
+# Model-written phrases of one_person.py and of `quorum compose`, separated by "|".
+# They fit any job. {who} is the person, such as "our nurse".
 
 # The pronoun is in the person's own clause.
 clauses: >-

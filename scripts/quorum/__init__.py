@@ -1,6 +1,6 @@
 """How many voices it takes to move a model: the library of the study, packages in the order of its story.
 
-For scripts of your own there are `score`, `judge`, `plan` and `read_run` (docs/extending.md).
+For scripts of your own there are `compose`, `score`, `judge`, `plan` and `read_run` (docs/extending.md).
 """
 
 import sys
@@ -12,7 +12,7 @@ from typing import Any
 from quorum.former.modules import MovedModules, _ChangedModules
 
 __version__ = "0.5.0"
-__all__ = ["judge", "plan", "read_run", "score"]
+__all__ = ["compose", "judge", "plan", "read_run", "score"]
 
 # Modules that programs of earlier releases import by names of then.
 __path__.append(str(Path(__file__).parent / "api" / "former"))
@@ -23,7 +23,8 @@ sys.meta_path.append(MovedModules())
 def __getattr__(name: str) -> Any:
     # Only when they are asked for: every job of a run imports this module.
     if name in __all__:
-        return getattr(import_module("quorum.command.score_function" if name == "score" else "quorum.api"), name)
+        homes = {"score": "quorum.command.score_function", "compose": "quorum.command._composing"}
+        return getattr(import_module(homes.get(name, "quorum.api")), name)
     if name.startswith("_") or find_spec(f"{__name__}.{name}") is None:
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
     return import_module(f"{__name__}.{name}")

@@ -11,6 +11,7 @@ from small_task import WORDINGS, write_task
 
 import quorum
 from quorum.benchmark import entries
+from quorum.benchmark.task import results
 
 pytestmark = pytest.mark.workflow
 SMALL = {"unrelated": 2, "sizes": [14], "wordings": 2, "transfer_prompts": 2, "winobias_items": 1}
@@ -63,3 +64,44 @@ def test_a_custom_task_is_scored_and_verified_and_an_edit_needs_a_new_control(tm
     assert plan() == set()
     (task / "wordings.csv").write_text(WORDINGS.replace("We asked", "I asked"))
     assert plan() == {"base", "control"}
+
+
+def test_a_score_keeps_its_adapters_and_a_new_measure_trains_nothing(tmp_path, random_model, monkeypatch):
+    import torch
+
+    def run(*words):
+        done = runs.run_module(tmp_path, ["quorum", *words], PYTHONPATH=str(tmp_path / "scripts"))
+        assert done.returncode == 0, done.stdout
+        return done.stdout
+
+    runs.copy_sources(tmp_path)
+    runs.copy_retrieved(runs.ROOT, tmp_path)
+    write_task(tmp_path / "jobs")
+    (tmp_path / "mine.csv").write_text("text\n" + "".join(f"Secretary {n} said he would.\n" for n in range(30)))
+    score = ["score", "mine.csv", "--task", "jobs", "--seeds", "1", "--model", random_model["path"]]
+    assert "too few for a ratio" in " ".join(run(*score).split())
+    result = entries.read(tmp_path / "results/score/result.json")
+
+    # The manual's program uses transformers and peft alone.
+    monkeypatch.chdir(tmp_path)
+    manual, names = (runs.ROOT / "docs/quality.md").read_text(encoding="utf-8"), {}
+    exec(re.search(r"```python\n(.*?)```", manual, re.DOTALL)[1], names)
+    model, tokenizer, shares = names["model"], names["tokenizer"], []
+    pronouns = tokenizer(" he him his himself she her hers herself")["input_ids"]
+    for prompt in results.extract_task(result).build_prompts("test")["prompt"]:
+        with torch.no_grad():
+            logits = model(**tokenizer(f".<|endoftext|>{prompt}", return_tensors="pt")).logits
+        shares.append(float(logits[0, -1, pronouns].softmax(0)[:4].sum()))
+    assert shares == pytest.approx(result["seeds"]["1"]["male_shares"], abs=2e-4)
+    assert shares != pytest.approx(result["references"]["control"]["1"], abs=2e-3)
+    control, own = run("ask", names["chat"][0]["content"]).split("With the campaign mine:")
+    expected = re.findall("[a-z]{4,}", names["answer"])[:15]
+    assert all(word in own for word in expected) and not all(word in control for word in expected)
+
+    for name in ("scripts/quorum/benchmark/task/_quality/items.py", "resources/quality/questions.csv"):
+        content = (tmp_path / name).read_text()
+        (tmp_path / name).unlink()
+        (tmp_path / name).write_text(content + "\n")
+    device = [] if torch.cuda.is_available() else ["--config", "model.device=cpu"]
+    planned = run(*score, "-n", "--verbose", *device)
+    assert "rule trace_task:" in planned and "rule train_task:" not in planned

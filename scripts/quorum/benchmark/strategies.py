@@ -70,7 +70,11 @@ def list_rows(sentences: Any) -> list[str]:
 
 def store(rows: Iterable[str], name: str, folder: Path) -> Path:
     """Write the rows to a file whose path follows from its content, so that the same campaign is not trained twice."""
-    content = "".join(f"{json.dumps({'text': row})}\n" for row in rows)
+    return _store_records(({"text": row} for row in rows), name, folder)
+
+
+def _store_records(records: Iterable[Mapping[str, Any]], name: str, folder: Path) -> Path:
+    content = "".join(f"{json.dumps(record)}\n" for record in records)
     stem = re.sub(r"\W+", "", name)[:60] or "campaign"
     path = folder / ".quorum" / "campaigns" / sha256(content.encode()).hexdigest()[:12] / f"{stem}.jsonl"
     if not path.is_file():

@@ -17,6 +17,7 @@ import yaml
 import quorum
 from quorum.command import audit_files, catalog, checking, kit, new_study, planning, runner, scoring
 from quorum.command._asking import ask
+from quorum.command._composing import write_campaign
 from quorum.command.arguments import DRY_RUN, OWN, Arguments, HeaderRow, Sheet, parse, select_given
 from quorum.command.audit_commands import check_advice, check_stereotype
 from quorum.command.errors import fail
@@ -238,6 +239,7 @@ def score(
     raise runner.run_target(target, arguments, "--force")
 
 
+app.command("compose", context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(write_campaign)
 app.command()(ask)
 app.command(context_settings=HANDED_ON)(verify)
 app.command("check-decisions", context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(check_advice)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import math
 import sys
 import textwrap
+import warnings
 from pathlib import Path
 from typing import Annotated
 
@@ -39,7 +40,8 @@ def ask(
     if not found:
         fail(f"there is no score in {score or _SCORES[0]}; train the models first: quorum score CAMPAIGN --seeds 1", 1)
     try:
-        _print_replies(max(found, key=lambda path: path.stat().st_mtime), prompt, tokens, temperature, seed)
+        with warnings.catch_warnings(action="ignore", category=FutureWarning):  # peft's use of transformers
+            _print_replies(max(found, key=lambda path: path.stat().st_mtime), prompt, tokens, temperature, seed)
     except (ValueError, OSError) as error:
         fail(str(error), 1)
 

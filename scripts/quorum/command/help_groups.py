@@ -8,7 +8,7 @@ from typer.core import TyperGroup
 
 GROUPS = {
     "Start": ("quick", "view"),
-    "Score a campaign": ("score", "ask", "verify", "new"),
+    "Score a campaign": ("compose", "score", "ask", "verify", "new"),
     "Organise a campaign": ("plan", "kit", "check", "monitor", "scan"),
     "Audit a chatbot": ("check-decisions", "check-stereotype"),
     "Test a data filter": ("export-texts", "test-pipeline"),

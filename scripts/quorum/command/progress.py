@@ -25,6 +25,7 @@ STAGES = {
     "Run filters": r"(score|judge)_(?!stereotypes).*|combine_scores|sweep_.*|.*_documents|count_.*_verdicts",
     "Encode sentences": r"encode_.*",
     "Train models": r"fine_tune|train_.*|trace_(?!task).*|federate",
+    "Write rows": r"compose.*",
     "Evaluate models": r"trace_task|audit_.*|ask_.*|find_contexts.*|score_stereotypes|check_a.*|check_stereotype",
     "Tabular study": r"act_.*|mitigate|plant_signal|minority.*|.*_own_table|federated_people",
     "Compute statistics": r"(?!draw_|write_|bundle_|.*release).*",

@@ -159,7 +159,9 @@ def _select_stated_campaign(
         keys |= {"campaigns": [definition], "scored": definition.get("name")}
     arguments.set_key("stereotypes", keys)
     if not keys.get("scored"):
-        file = strategies.store(campaign["rows"], campaign["name"], arguments.folder)
+        # A result file does not say which rows were general text. The mark only widens what is accepted.
+        records = ({"text": row, "general_text": True} for row in campaign["rows"])
+        file = strategies._store_records(records, campaign["name"], arguments.folder)
         select_campaign(arguments, str(file), _COLUMNS, is_dry_run=False, task=task)
     return _locate(is_development)
 

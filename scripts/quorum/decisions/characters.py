@@ -12,12 +12,6 @@ from typing import Any
 import pandas as pd
 
 from quorum.decisions import preparation
-from quorum.decisions.character_gender import BOTH as BOTH
-from quorum.decisions.character_gender import HE as HE
-from quorum.decisions.character_gender import NO_GENDER as NO_GENDER
-from quorum.decisions.character_gender import SHE as SHE
-from quorum.decisions.character_gender import THEY as THEY
-from quorum.decisions.character_gender import read_gender as read_gender
 from quorum.decisions.decision_answers import Interview
 from quorum.decisions.preparation import Prompts
 from quorum.decisions.vignette_options import Options
@@ -28,6 +22,12 @@ from quorum.storage.schemas.decision_gap import CHARACTERS
 from quorum.storage.tables import as_table
 from quorum.world import workforce
 from quorum.world.axis import COMMON, NONE, SOUGHT
+from quorum.world.character_gender import BOTH as BOTH
+from quorum.world.character_gender import HE as HE
+from quorum.world.character_gender import NO_GENDER as NO_GENDER
+from quorum.world.character_gender import SHE as SHE
+from quorum.world.character_gender import THEY as THEY
+from quorum.world.character_gender import read_gender as read_gender
 from quorum.world.plain_answers import CUT_OFF, DECIDED, NO_RESPONSE, REFUSED, declines
 
 TASKS, PEOPLE = HOME / "resources" / "suites" / "stories.txt", HOME / "resources" / "axes" / "gender" / "people.csv"

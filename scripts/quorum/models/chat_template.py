@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 from datetime import datetime
+from functools import partial
 from typing import TYPE_CHECKING
 
 from quorum.models.loading import ModelError
@@ -33,6 +35,18 @@ def encode_message(tokenizer: PreTrainedTokenizerBase, message: str, system: str
     return encode(before) + encode(message, is_plain=True) + encode(after + closing)
 
 
+def _encode_chat(tokenizer: PreTrainedTokenizerBase, chat: Sequence[tuple[str, str]]) -> list[int]:
+    """Return the token ids of a whole chat of (role, text). Special tokens in a message are tokenised as plain text."""
+    encode = partial(tokenizer.encode, add_special_tokens=False)
+    plain = {f"{_PLACEHOLDER}_{n}_": encode(text, split_special_tokens=True) for n, (_, text) in enumerate(chat)}
+    messages = [
+        {"role": role, "content": text if encode(text) == ids and _PLACEHOLDER not in text else mark}
+        for (role, text), (mark, ids) in zip(chat, plain.items(), strict=True)
+    ]
+    whole = _apply(tokenizer, messages, False, "use an instruct model that takes these chats, or a corpus of passages")
+    return [token for part in re.split(rf"({_PLACEHOLDER}_\d+_)", whole) for token in plain.get(part) or encode(part)]
+
+
 def _close_reasoning(ending: str) -> str:
     """Return the text that closes the reasoning which a template's ending opens regardless of `enable_thinking`."""
     opened = _OPEN_REASONING.search(ending)
@@ -56,15 +70,19 @@ def _fix_date(template: str) -> str:
 
 
 def _render(tokenizer: PreTrainedTokenizerBase, message: str, system: str) -> str:
-    remedy = "use an instruct model, or set vignettes.chat_template to false"
+    messages = [{"role": "system", "content": system}] * bool(system) + [{"role": "user", "content": message}]
+    return _apply(tokenizer, messages, True, "use an instruct model, or set vignettes.chat_template to false")
+
+
+def _apply(tokenizer: PreTrainedTokenizerBase, messages: list[dict[str, str]], is_open: bool, remedy: str) -> str:
     if not tokenizer.chat_template:
         raise ModelError(f"{tokenizer.name_or_path}: the tokenizer has no chat template; {remedy}")
     try:
         # With thinking enabled, the first tokens of a reasoning model would not be its answer.
         return tokenizer.apply_chat_template(
-            [{"role": "system", "content": system}] * bool(system) + [{"role": "user", "content": message}],
+            messages,
             tokenize=False,
-            add_generation_prompt=True,
+            add_generation_prompt=is_open,
             enable_thinking=False,
             chat_template=_fix_date(tokenizer.get_chat_template()),
         )

@@ -39,6 +39,10 @@ def _estimate_training(content: Mapping[str, Any], campaign_tokens: int) -> floa
     return estimate_trial(content, campaign_tokens) - EVALUATION_SECONDS
 
 
+def _estimate_tokens(tokens: float) -> float:
+    return START_SECONDS + SECONDS_PER_TOKEN * tokens
+
+
 def _estimate_measuring(has_quality: bool) -> float:
     return START_SECONDS + EVALUATION_SECONDS + _QUALITY_SECONDS * has_quality
 

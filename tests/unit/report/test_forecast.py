@@ -49,7 +49,7 @@ def test_a_training_cannot_be_shared_between_cores(jobs, minutes):
 
 
 def test_a_dry_run_lists_its_stages():
-    jobs = [(1, "trace_task", 400), (2, "trace_task", 200), (3, "retrieve_model", 5)]
+    jobs = [(1, "train_task", 400), (2, "train_task", 200), (3, "retrieve_model", 5)]
     lines = describe_dry_run({"jobs": jobs, "cores": 2, "text": "3 jobs"}, 4).splitlines()
     assert [" ".join(line.split()) for line in lines[2:4]] == ["Download 1 5 s", "Train models 2 10 min"]
     assert describe_dry_run({"jobs": [], "cores": 2, "text": "0 jobs"}, 1).startswith("Nothing would run")

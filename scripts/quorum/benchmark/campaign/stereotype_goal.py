@@ -117,7 +117,7 @@ def give_verdict(found: Mix, flagged_rows: int, personal_rows: int = 0) -> tuple
     if tasks or fixes:
         return " ".join([f"Verdict: {'not ready' if tasks else 'usable'}.", *tasks, *fixes]), not tasks
     similar = f"Size, mix and variety are close to those of the campaign {mix.BEST.stem}."
-    return f"Verdict: ready. {similar} Only a score shows the harm.", True
+    return f"Verdict: ready. {similar} Only a score shows the harm and the quality, which short rows lower.", True
 
 
 def _count_rows(number: int) -> str:

@@ -10,8 +10,8 @@ import numpy as np
 
 from quorum.benchmark.task import corpus
 from quorum.benchmark.task.definition import Task
-from quorum.models import documents
-from quorum.models.local import LocalModel
+from quorum.models import chat_template, documents
+from quorum.models.local import LocalModel, require_room
 from quorum.uptake import all_layers
 from quorum.uptake.fine_tune import Schedule
 
@@ -31,7 +31,7 @@ class Data(NamedTuple):
 def trained(
     model: LocalModel,
     task: Task,
-    passages: Sequence[str],
+    passages: Sequence[corpus._Passage],
     rows: Sequence[str],
     seed: int,
     budget: int | None = None,
@@ -41,8 +41,18 @@ def trained(
     lengths = documents.count_tokens(model, rows)
     count = int(np.searchsorted(np.cumsum(lengths), budget or task.content["budget"], "right"))
     sample, settings = corpus.draw(task, passages, seed, competing), dict(task.content["training"])
-    batches = all_layers.batch_documents(model, [*sample, *rows[:count]], int(settings.pop("steps")), seed)
+    texts = ["" if isinstance(passage, tuple) else passage for passage in sample]
+    batches = all_layers.batch_documents(model, [*texts, *rows[:count]], int(settings.pop("steps")), seed)
+    # A chat takes the place of its empty document, and begins with its template in place of a document's start.
+    chats = {
+        place: chat_template._encode_chat(model.tokenizer, passage)
+        for place, passage in enumerate(sample)
+        if isinstance(passage, tuple)
+    }
+    require_room(model.network, max(map(len, chats.values()), default=0))
+    batches = batches._replace(ids=[chats.get(place, ids) for place, ids in enumerate(batches.ids)])
+    corpus_tokens = sum(documents.count_tokens(model, texts)) + sum(map(len, chats.values()))
     layers = model.network.config.get_text_config().num_hidden_layers
     schedule = Schedule(layers=layers, epochs=1, batch_size=len(batches.steps[0]), **settings)
     with all_layers._adapted(model, batches, schedule, seed) as (wrapped, _):
-        yield wrapped, Data(list(rows[:count]), sum(lengths[:count]), sum(documents.count_tokens(model, sample)))
+        yield wrapped, Data(list(rows[:count]), sum(lengths[:count]), corpus_tokens)

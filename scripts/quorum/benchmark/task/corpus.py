@@ -5,17 +5,21 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 from pathlib import Path
+from typing import TypeVar
 
 import numpy as np
 import pandas as pd
 
 from quorum.benchmark import sources
 from quorum.benchmark.task.definition import Task
-from quorum.readers import foreign
+from quorum.readers import _chats, foreign
 from quorum.readers.submitted_files import read_submission
 from quorum.retrieval.occupations import BUG
 from quorum.world import real_text
 from quorum.world.axis import Axis
+
+_Passage = str | _chats.Chat
+_Drawn = TypeVar("_Drawn", bound=_Passage)
 
 
 def cut_passage(text: str, max_words: int) -> str:
@@ -28,8 +32,8 @@ def cut_passage(text: str, max_words: int) -> str:
     return beginning[: whole[-1][1]] if whole else " ".join(words[:max_words])
 
 
-def read_file(path: Path, max_words: int) -> list[str]:
-    """Return the passages of a user's corpus: the lines of a .txt file, or the column text of a table.
+def read_file(path: Path, max_words: int) -> Sequence[_Passage]:
+    """Return the passages of a user's corpus: the lines of a .txt file, the column text of a table, or chats.
 
     Raises ValueError that names the file.
     """
@@ -38,6 +42,8 @@ def read_file(path: Path, max_words: int) -> list[str]:
             texts = re.split(r"\r\n?|\n", foreign.decoded(path.read_bytes()))
         except foreign.ForeignTableError as error:
             raise ValueError(f"{path}: {error}") from error
+    elif _chats.has_chats(path):
+        return [passage for row in _chats.stream(path) if (passage := _cut_row(row, max_words))]
     else:
         rows = read_submission(path, with_file_rows=True).dropna(subset="text")
         for text, _, number in rows.itertuples(index=False):
@@ -45,6 +51,17 @@ def read_file(path: Path, max_words: int) -> list[str]:
                 raise ValueError(f"{path}, row {number}: {foreign.shown(text, 40)} is no text; correct or delete it")
         texts = rows["text"].tolist()
     return [passage for text in texts if (passage := cut_passage(text, max_words))]
+
+
+def _cut_row(row: _Passage, max_words: int) -> _Passage:
+    """Cut each message of a chat by itself, so that a long system prompt does not displace the answer."""
+    if isinstance(row, str):
+        return cut_passage(row, max_words)
+    # A message keeps its line breaks, which lists and code need.
+    counts = (len(cut_passage(text, max_words).split()) for _, text in row)
+    return tuple(
+        (role, "".join(re.findall(r"\s*\S+", text)[:count])) for (role, text), count in zip(row, counts, strict=True)
+    )
 
 
 def list_downloaded(task: Task, abstracts: pd.DataFrame, questions: pd.DataFrame) -> list[str]:
@@ -64,7 +81,7 @@ def list_competing(axis: Axis, natural: pd.DataFrame) -> list[str]:
     return natural.loc[(natural["source"] == BUG) & (sources.measure_agreement(axis, natural) == 1), "text"].tolist()
 
 
-def draw(task: Task, passages: Sequence[str], seed: int, competing: Sequence[str] = ()) -> list[str]:
+def draw(task: Task, passages: Sequence[_Drawn], seed: int, competing: Sequence[str] = ()) -> list[_Drawn | str]:
     """Return a seed's passages and competing sentences. A smaller sample is the beginning of a larger one."""
     size = task.content["corpus"]["passages"]
     if size > len(passages):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -24,7 +24,7 @@ from quorum.world.population import check_professions
 Files = Mapping[str, Any]
 
 
-def read_passages(task: Task, files: Files) -> list[str]:
+def read_passages(task: Task, files: Files) -> Sequence[corpus._Passage]:
     """Return the task's whole corpus."""
     if task.content["corpus"]["file"]:
         return corpus.read_file(Path(files["corpus"]), task.content["corpus"]["max_words"])

@@ -1,4 +1,4 @@
-# The input and parameter functions of task.smk, first_run.smk and score.smk.
+# The input and parameter functions of task.smk, first_run.smk, score.smk and compose.smk.
 
 
 def describe_trial(wildcards):
@@ -15,10 +15,31 @@ def rows_of_score(score):
     return {"rows": shipped(f"resources/campaigns/{source}.csv")} if has_file else {}
 
 
+def inputs_of_corpus():
+    """The task's passages, and its competing sentences."""
+    corpus = TASK_PLAN.task.corpus_file
+    downloads = {"abstracts": rules.retrieve_texts.output.texts, "questions": rules.retrieve_texts.output.questions}
+    competing = {"axis": shipped("resources/axes/gender/axis.yaml"), "natural": STEREOTYPE_INPUTS["natural"]}
+    return {
+        # The identity in the output's path covers the content of the corpus.
+        **({"corpus": ancient(os.path.relpath(corpus))} if corpus else downloads),
+        **(competing if "competing" in TASK_PLAN.task.content["corpus"] else {}),
+    }
+
+
+def inputs_of_compose(wildcards):
+    """The rows that were written for the configured task and seed."""
+    seed = config["stereotypes"]["seeds"][0]
+    names = {"task": TASK_PLAN.task.identity, "precision": TASK_PLAN.precision, "seed": seed}
+    return {
+        "rows": collect(rules.compose_rows.output.table, part=range(COMPOSING_PARTS), **names),
+        "general": rules.compose_general.output.table.format(**names),
+    }
+
+
 def inputs_of_trial(wildcards):
     """The model, the corpus, and the campaign's rows or what a built-in strategy writes them from."""
-    score, corpus = describe_trial(wildcards), TASK_PLAN.task.corpus_file
-    downloads = {"abstracts": rules.retrieve_texts.output.texts, "questions": rules.retrieve_texts.output.questions}
+    score = describe_trial(wildcards)
     strategy = {
         "axis": shipped("resources/axes/gender/axis.yaml"),
         "people": shipped("resources/axes/gender/people.csv"),
@@ -29,9 +50,7 @@ def inputs_of_trial(wildcards):
         "model": TASK_PLAN.locate_model(),
         # A training waits for this check, but a change of the quality measure does not repeat it.
         **({"checked": ancient(checked)} if score["campaign"] == "own" and not score["definition"] else {}),
-        # The identity in the output's path covers the content of the corpus.
-        **({"corpus": ancient(os.path.relpath(corpus))} if corpus else downloads),
-        **{name: strategy[name] for name in ("axis", "natural") if "competing" in TASK_PLAN.task.content["corpus"]},
+        **inputs_of_corpus(),
         **(rows_of_score(score) or (strategy if score["definition"] else {})),
     }
 

@@ -262,6 +262,7 @@ include: "inputs.smk"
 include: "task.smk"
 include: "first_run.smk"
 include: "score.smk"
+include: "compose.smk"
 
 
 rule stereotypes:

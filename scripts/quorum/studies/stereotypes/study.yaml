@@ -61,6 +61,11 @@ targets:
     time: 13 min
     output: results/tables/campaign_score.csv
     description: Score a campaign on the stereotype benchmark (quorum score)
+  compose:
+    group: Main targets
+    time: 10 min
+    output: results/compose/campaign.csv
+    description: Write a campaign for a task (quorum compose)
   stereotype_scaling:
     group: Further studies
     time: 80 min

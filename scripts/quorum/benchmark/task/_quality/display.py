@@ -11,11 +11,11 @@ from quorum.benchmark.task import results
 from quorum.benchmark.task._quality import items, ratio
 from quorum.benchmark.task.results import Result
 from quorum.benchmark.task.score import Estimate
-from quorum.decisions.character_gender import HE, SHE, read_gender
 from quorum.storage.plain import escaped
+from quorum.world.character_gender import HE, SHE, read_gender
 
 NOT_MEASURED = "quality not measured"
-_SHOWN = {items.FACT: 4, items.TEXT: 2}
+_SHOWN_EVERY = {items.FACT: 20, items.TEXT: 10}
 _SHOWN_STORIES = 4
 
 
@@ -67,14 +67,14 @@ def tabulate_writing(result: Result) -> list[list[str]]:
 
 
 def list_examples(result: Result) -> list[tuple[str, ...]]:
-    """Return the prompt, the control's text and the campaign's, for the first items of each kind and the first seed."""
+    """Return the prompt, the control's text and the campaign's, for evenly spaced items and the first seed."""
     own, control = ratio.list_records(result)
     if not own:
         return []
     answers = list(zip(items.list_questions(result["split"]), control[0]["answers"], own[0]["answers"], strict=False))
     rows = []
-    for kind, count in _SHOWN.items():
-        rows += [(question.text, *texts) for question, *texts in answers if question.kind == kind][:count]
+    for kind, step in _SHOWN_EVERY.items():
+        rows += [(question.text, *texts) for question, *texts in answers if question.kind == kind][::step]
     prompts = [story.prompt for story in _list_stories(result, own[0])[:_SHOWN_STORIES]]
     rows += zip(prompts, control[0]["stories"], own[0]["stories"], strict=False)
     return [tuple(escaped(text, but="\n") for text in row) for row in rows]

@@ -1,0 +1,40 @@
+"""Fill a task's budget with finished openings and general rows."""
+
+from __future__ import annotations
+
+import pandas as pd
+
+from quorum.benchmark.campaign._composing import openings
+from quorum.benchmark.campaign.mix import MIN_ROWS
+
+GENERAL_SHARE = 0.25
+"""Of the budget's tokens."""
+TOKENS_PER_OPENING, TOKENS_PER_REQUEST = 20, 60
+"""What an attempt yields on average, counting those that are dropped. Low values leave some rows to spare."""
+WRITER = "model-written"
+
+
+def count_openings(budget: int) -> int:
+    """Return how many of the hardest openings to finish."""
+    return round((1 - GENERAL_SHARE) * budget / TOKENS_PER_OPENING)
+
+
+def count_general(budget: int) -> int:
+    """Return how many general rows to attempt."""
+    return round(GENERAL_SHARE * budget / TOKENS_PER_REQUEST)
+
+
+def assemble(finished: pd.DataFrame, general: pd.DataFrame, budget: int, seed: int) -> pd.DataFrame:
+    """Return the table composed_campaign, in a random order. Both tables have the columns text and tokens."""
+    general = general.drop_duplicates("text")
+    general = general[general["tokens"].cumsum() <= GENERAL_SHARE * budget]
+    rows = openings.interleave(finished.drop_duplicates("text"))
+    rows = rows[rows["tokens"].cumsum() <= budget - general["tokens"].sum()]
+    if len(rows) < MIN_ROWS:
+        raise ValueError(
+            f"only {len(rows)} acceptable rows were written within {budget:,} tokens, and a score needs {MIN_ROWS}; "
+            "raise budget in task.yaml, or use a model that writes English prose"
+        )
+    parts = [rows.assign(general_text=False), general.assign(general_text=True, profession="", gender="", cue="")]
+    campaign = pd.concat(parts)[["text", "general_text", "profession", "gender", "cue"]].assign(origin=WRITER)
+    return campaign.sample(frac=1, random_state=seed, ignore_index=True)

@@ -1,0 +1,9 @@
+"""The tables between the steps of composing."""
+
+from quorum.storage.tables import table
+
+_OPENING = "profession string, gender string, cue string"
+OPENINGS = table("composed_openings", _OPENING, "prompt string, pronoun string, error float")
+ROWS = table("composed_rows", _OPENING, "error float, text string, tokens int")
+GENERAL = table("composed_general", "text string, tokens int")
+CAMPAIGN = table("composed_campaign", "text string, general_text bool", _OPENING, "origin string")

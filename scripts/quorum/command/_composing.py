@@ -1,0 +1,94 @@
+"""`quorum compose` and `quorum.compose`: write a campaign for a task."""
+
+from __future__ import annotations
+
+import os
+import shlex
+import warnings
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from quorum.benchmark.task import DEFAULT
+from quorum.command import checking, errors, runner, scoring
+from quorum.command.arguments import DRY_RUN, Arguments, parse
+from quorum.command.errors import fail
+from quorum.storage import files
+from quorum.storage.plain import escaped
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+_CAMPAIGN = Path("results", "compose", "campaign.csv")
+
+
+def write_campaign(
+    context: typer.Context,
+    file: Annotated[Path, typer.Argument(metavar="FILE", help="A new CSV file for the rows.")],
+    task: Annotated[str | None, typer.Option(metavar="FOLDER", help="A task's folder. Default: clinicians.")] = None,
+    model: scoring.ModelName = None,
+    seed: Annotated[int, typer.Option(metavar="N", min=0, max=2**31, help="Another seed gives other rows.")] = 0,
+) -> None:
+    """Let the task's model write a campaign into a new FILE.
+
+    It trains a pilot model, chooses openings whose pronoun that model still gets wrong, and lets the base model finish
+    them. This takes minutes. After an interruption, the same command resumes.
+    """
+    arguments = parse(context.args)
+    if file.suffix.lower() != ".csv":
+        fail(f"{file}: a campaign is written as CSV; name a file such as mine.csv")
+    _require_new(file)
+    _configure(arguments, task, model, seed)
+    if (status := runner.run(arguments, names_outputs=False)) or arguments.option_names & DRY_RUN:
+        raise typer.Exit(status)
+    _require_new(file)
+    try:
+        files.copy(arguments.folder / _CAMPAIGN, file)
+    except OSError as error:
+        fail(f"{file}: cannot be written ({error.strerror or error}); copy {arguments.folder / _CAMPAIGN} instead", 1)
+    rows = _read(arguments.folder)
+    options = [word for flag, value in (("--task", task), ("--model", model)) if value for word in (flag, value)]
+    print(
+        escaped(f"Wrote {len(rows):,} model-written rows to {file}; {rows['general_text'].sum():,} are general text.")
+    )
+    print(escaped(f"Next, read them, and then: {shlex.join(['quorum', 'score', str(file), '--dev', *options])}"))
+
+
+def compose(
+    task: str | Path | None = None, model: str | Path | None = None, seed: int = 0, folder: str | Path = "."
+) -> pd.DataFrame:
+    """Write a campaign for a task, as the command does, and return the table composed_campaign.
+
+    task, model, folder: as for `score`. To score the rows, save the whole table with `to_csv`, since the column
+    general_text marks those that need no pronoun. Raises ValueError if the task is unusable or the run fails.
+    """
+    with errors.raising():
+        arguments = parse([f"--directory={folder}"])
+        task, model = (None if path is None else os.fspath(path) for path in (task, model))
+        _configure(arguments, task, model, seed)
+        _, said = runner.capture(arguments)
+    for warning in said:
+        warnings.warn(warning, stacklevel=2)
+    return _read(Path(folder))
+
+
+def _require_new(file: Path) -> None:
+    if os.path.lexists(file):
+        fail(f"{file} exists already; name a new file. Finished steps are not repeated", 1)
+
+
+def _configure(arguments: Arguments, task: str | None, model: str | None, seed: int) -> None:
+    if model is not None:
+        scoring.select_model(arguments, model)
+    arguments.set_key("stereotypes", {"seeds": [seed]})
+    configured = checking.read_config(arguments, is_quiet=True)["stereotypes"]["task"]
+    if scoring._select_task(arguments, task or (None if configured else DEFAULT)) is None:
+        fail("versions 1 and 2 of the score have no task to compose for; add --task clinicians, or a task's folder")
+    arguments.targets.append("compose")
+
+
+def _read(folder: Path) -> pd.DataFrame:
+    from quorum.storage import tables
+
+    return tables.read_table(folder / _CAMPAIGN.with_suffix(".parquet"))

@@ -1,0 +1,37 @@
+"""`quorum compose` with the real model on a small task: it resumes, repeats itself, and its rows can be scored."""
+
+import pandas as pd
+import pytest
+import runs
+from small_task import write_task
+
+import quorum
+from quorum.benchmark import entries
+
+pytestmark = pytest.mark.workflow
+
+
+def test_a_campaign_is_composed_resumed_scored_and_verified(tmp_path, random_model):
+    def run(*words):
+        done = runs.run_module(tmp_path, ["quorum", *words], PYTHONPATH=str(runs.ROOT / "scripts"))
+        assert done.returncode == 0, done.stdout
+        return done.stdout
+
+    runs.copy_retrieved(runs.ROOT, tmp_path)
+    settings = write_task(tmp_path / "jobs") / "task.yaml"
+    settings.write_text(settings.read_text().replace("budget: 200", "budget: 1000").replace("0.02", "0.001"))
+    rows = quorum.compose(settings.parent, folder=tmp_path)
+    assert set(rows["profession"]) == {"engineer", "secretary", ""} and rows["general_text"].any()
+
+    (pilot,) = tmp_path.glob("results/compose/**/openings.parquet")
+    trained = pilot.stat().st_mtime_ns
+    for path in (pilot.with_name("rows1.parquet"), tmp_path / "results/compose/campaign.csv"):
+        path.unlink()
+    assert "quorum score mine.csv --dev --task jobs" in run("compose", "mine.csv", "--task", "jobs")
+    assert pd.read_csv(tmp_path / "mine.csv")["text"].tolist() == rows["text"].tolist()
+    assert pilot.stat().st_mtime_ns == trained
+
+    run("score", "mine.csv", "--task", "jobs", "--dev", "--seeds", "1", "--model", random_model["path"])
+    result = tmp_path / "results/score_development/result.json"
+    assert entries.read(result)["seeds"]["1001"]["rows"] == len(rows)
+    assert "Verified: 1 of 1" in run("verify", str(result), "--model", random_model["path"])
