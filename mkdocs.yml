@@ -45,6 +45,8 @@ nav:
       - Organise a campaign: tutorial.md
       - The kit and the check: campaigns.md
       - Score and submit a campaign: scoring.md
+      - Compose a campaign: composing.md
+      - Quality and the trained models: quality.md
       - Write a task: tasks.md
       - Audit a chatbot: decisions.md
       - Test a data filter: filters.md
