@@ -92,7 +92,8 @@ def test_chosen_seeds_or_a_larger_budget_cannot_be_ranked(entry):
 def test_the_page_has_every_profession_and_shows_a_name_as_text(entry):
     entry["campaign"]["name"] = "<script>alert(1)</script>"
     page = entry_page.render(entry)
-    assert "<script>" not in page and "&lt;script&gt;" in page and page.count(">registered nurse<") == 2
+    assert "<script>" not in page and "&lt;script&gt;" in page
+    assert page.count(">registered nurse<") == 3, "in both panels and in the table"
 
 
 def test_the_wording_that_loses_most_is_named(entry):
