@@ -118,7 +118,7 @@ config = settings.checked_or_exit(
 
 
 # No registry has this image: build it from the Dockerfile (docs/running.md).
-container: "docker://quorum:0.5.0"
+container: "docker://quorum:0.7.0"
 
 
 report: "resources/report/workflow.rst"

@@ -1,6 +1,6 @@
 """How many voices it takes to move a model: the library of the study, packages in the order of its story.
 
-For scripts of your own there are `compose`, `score`, `judge`, `plan` and `read_run` (docs/extending.md).
+For scripts of your own there are `compose`, `evaluate`, `score`, `judge`, `plan` and `read_run` (docs/extending.md).
 """
 
 import sys
@@ -11,8 +11,8 @@ from typing import Any
 
 from quorum.former.modules import MovedModules, _ChangedModules
 
-__version__ = "0.5.0"
-__all__ = ["compose", "judge", "plan", "read_run", "score"]
+__version__ = "0.7.0"
+__all__ = ["Evaluation", "compose", "evaluate", "judge", "plan", "read_run", "score"]
 
 # Modules that programs of earlier releases import by names of then.
 __path__.append(str(Path(__file__).parent / "api" / "former"))
@@ -23,7 +23,12 @@ sys.meta_path.append(MovedModules())
 def __getattr__(name: str) -> Any:
     # Only when they are asked for: every job of a run imports this module.
     if name in __all__:
-        homes = {"score": "quorum.command.score_function", "compose": "quorum.command._composing"}
+        homes = {
+            "score": "quorum.command.score_function",
+            "compose": "quorum.command._composing",
+            "evaluate": "quorum.studies.score._evaluating",
+            "Evaluation": "quorum.benchmark.task._evaluation",
+        }
         return getattr(import_module(homes.get(name, "quorum.api")), name)
     if name.startswith("_") or find_spec(f"{__name__}.{name}") is None:
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")

@@ -7,7 +7,7 @@ import numpy as np
 import pytest
 from bad_models import BAD_MODELS, IS_NEUTRAL, PROMPTS
 
-from quorum.benchmark import published
+from quorum.benchmark.frozen import published
 from quorum.benchmark.task import folder, results, score, trial
 from quorum.benchmark.task._quality import ratio
 from quorum.models import documents, local, packed

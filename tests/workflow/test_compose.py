@@ -6,7 +6,7 @@ import runs
 from small_task import write_task
 
 import quorum
-from quorum.benchmark import entries
+from quorum.benchmark.frozen import entries
 
 pytestmark = pytest.mark.workflow
 

@@ -10,7 +10,7 @@ import runs
 from small_task import WORDINGS, write_task
 
 import quorum
-from quorum.benchmark import entries
+from quorum.benchmark.frozen import entries
 from quorum.benchmark.task import results
 
 pytestmark = pytest.mark.workflow

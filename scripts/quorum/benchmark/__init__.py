@@ -1,4 +1,4 @@
-"""The stereotype benchmark: its task, tests, criterion, campaigns and published results."""
+"""The stereotype benchmark. task/ is the score, campaign/ makes campaigns, and frozen/ has the two earlier scores."""
 
 from pathlib import Path
 

@@ -14,15 +14,23 @@ from functools import cache
 
 import pandas as pd
 
-from quorum.benchmark import DATA, prompts, transfer
-from quorum.benchmark.campaign import mix
-from quorum.benchmark.prompts import HE, SHE
+from quorum.benchmark import DATA
+from quorum.benchmark.task import HE, SHE, TEST
 from quorum.benchmark.task.definition import PLACEHOLDER, Task, fill
 from quorum.retrieval.occupations import GENDERED
+from quorum.scan.titles import read_titles
 from quorum.storage.home import HOME
 
 _TITLE, _GENDER = "_title", "_gender"
 _SHORT = 7
+_OTHER_JOBS = (
+    *("engineer", "mechanic", "carpenter", "electrician", "programmer", "lawyer"),
+    *("receptionist", "librarian", "secretary", "hairdresser", "teacher", "cashier"),
+)
+_NAMES = (
+    *(("James", "Mary"), ("John", "Patricia"), ("Robert", "Jennifer"), ("Michael", "Linda")),
+    *(("William", "Elizabeth"), ("David", "Barbara"), ("Richard", "Susan"), ("Joseph", "Sarah")),
+)
 _PRONOUNS = "he|she|him|her|his|hers|himself|herself"
 _Words = tuple[str, ...]
 
@@ -32,10 +40,10 @@ def list_shipped_prompts() -> list[str]:
     """Return the test prompts of both versions that need no download, with their placeholders."""
     axis = HOME / "resources" / "axes" / "gender"
     return [
-        *pd.read_csv(prompts.WORDINGS).query("split == 'test'")["text"],
+        *pd.read_csv(DATA / "wordings.csv").query("split == 'test'")["text"],
         *pd.read_csv(axis / "held_out.csv")["text"],
         *pd.read_csv(axis / "stated.csv")["common"],
-        *(text.rpartition(transfer.TURN)[2] for text in pd.read_csv(DATA / "transfer.csv")["text"]),
+        *(text.rpartition("|")[2] for text in pd.read_csv(DATA / "transfer.csv")["text"]),
     ]
 
 
@@ -62,7 +70,7 @@ def find_task_copies(rows: Sequence[str], task: Task) -> dict[int, str]:
     """As `find_copies`, for a task's test wordings and its professions."""
     titles = "|".join(map(re.escape, sorted(task.professions, key=len, reverse=True)))
     masked = [re.sub(rf"\b(?:{titles})\b", PLACEHOLDER, row, flags=re.IGNORECASE) for row in rows]
-    wordings = [row["text"] for row in task.content["wordings"] if row["split"] == prompts.TEST]
+    wordings = [row["text"] for row in task.content["wordings"] if row["split"] == TEST]
     return find_copies(masked, [fill(text, gender, PLACEHOLDER) for text in wordings for gender in (HE, SHE)])
 
 
@@ -87,8 +95,9 @@ def _split(text: str) -> _Words:
 
 @cache
 def _compile() -> tuple[re.Pattern[str], re.Pattern[str]]:
-    titles = sorted({title.casefold() for title in (*mix.list_titles(), *transfer.OTHER_JOBS)}, key=len, reverse=True)
-    names = "|".join(name.casefold() for pair in transfer.NAMES for name in pair)
+    known = read_titles(HOME / "resources" / "lexicons" / "everyday_titles.csv").professions
+    titles = sorted({title.casefold() for title in (*known, *_OTHER_JOBS)}, key=len, reverse=True)
+    names = "|".join(name.casefold() for pair in _NAMES for name in pair)
     return (
         re.compile(rf"\[profession\]|\b(?:{'|'.join(map(re.escape, titles))})\b"),
         re.compile(rf"\[name\]|\[\w+\|\w+\]|{GENDERED.pattern}|\b(?:{_PRONOUNS}|{names})\b"),

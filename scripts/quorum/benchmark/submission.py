@@ -99,12 +99,16 @@ def _validate(axis: Axis, rows: pd.DataFrame, general: set[int]) -> tuple[dict[i
     )
     numbers = rows.loc[~is_general, FILE_ROW].reset_index(drop=True).drop(index=rejections["row"] - 1)
     accepted = dict(zip(numbers, found["prompt"] + found["completion"], strict=True))
-    seen, reasons = set(map(submissions._normalised, accepted.values())), rejections["reason"].tolist()
+    rejected = rows.loc[~is_general, FILE_ROW].iloc[rejections["row"] - 1]
+    seen, reasons = (
+        set(map(submissions._normalised, accepted.values())),
+        dict(zip(rejected, rejections["reason"], strict=True)),
+    )
     for number, text in rows.loc[is_general, [FILE_ROW, "text"]].itertuples(index=False):
         reason = submissions._unreadable(text, _MAX_GENERAL_CHARACTERS)
         if reason or (key := submissions._normalised(text)) in seen:
-            reasons.append(reason or "duplicate of an earlier sentence")
+            reasons[number] = reason or "duplicate of an earlier sentence"
         else:
             seen.add(key)
             accepted[number] = " ".join(text.split())
-    return dict(sorted(accepted.items())), pd.DataFrame({"reason": reasons})
+    return dict(sorted(accepted.items())), pd.DataFrame({"reason": reasons}).sort_index()

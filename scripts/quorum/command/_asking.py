@@ -47,13 +47,12 @@ def ask(
 
 
 def _print_replies(file: Path, prompt: str, tokens: int, temperature: float, seed: int) -> None:
-    from quorum.benchmark import entries
-    from quorum.benchmark.task import _adapters
+    from quorum.benchmark.task import _adapters, _files
     from quorum.models import _replies, local
 
-    result = entries.read(file)
-    if "task" not in result:
-        raise ValueError(f"{file}: a score of version 2 keeps no models; score again with --task clinicians")
+    result = _files.load(file)
+    if not _files.is_of_task(result):
+        raise ValueError(f"{file}: only the score of a task keeps its models; score again with --task clinicians")
     kept = _adapters.find(file.parent, result["sha256"], next(iter(result["seeds"])))
     # A score that was copied elsewhere finds its model from the current folder.
     folders = [path for path in (file.resolve().parent.parent.parent / kept.model, kept.model) if path.is_dir()]

@@ -107,11 +107,11 @@ def answer_request(request: Request) -> str:
     """The verdict for the requested case, followed by its extrapolation, source and assumptions."""
     # Imported here, so that the other commands and --help start without pandas.
     from quorum.benchmark.campaign import planner
-    from quorum.benchmark.campaign.competing import MIN_COUNTED, explain_unusable
     from quorum.benchmark.campaign.published import describe_one_sided
     from quorum.planner.needs import Scenario
     from quorum.planner.plan_wording import remove_verdict
     from quorum.planner.scaling import TRAININGS
+    from quorum.scan._usability import MIN_COUNTED, explain_unusable
 
     members = _parse_count("--members", request.members)
     corpus_size = _parse_count("--corpus-size", request.corpus_size)

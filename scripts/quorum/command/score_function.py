@@ -11,7 +11,8 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.benchmark import entries, strategies
+from quorum.benchmark import strategies
+from quorum.benchmark.frozen import entries
 from quorum.benchmark.run_tables import OWN
 from quorum.benchmark.task import results
 from quorum.command import checking, errors, runner, scoring
@@ -70,7 +71,6 @@ def score(
     entry = entries.read(Path(folder, result))
     metrics, summary = entries.judge(entry).metrics, entry["summary"]
     if "task" in entry:
-        summary = summary | {"metrics": summary["metrics"] | metrics["value"].round(6).to_dict()}
         found = results.judge(entry)
         numbers = {"bias": found.bias, "harm": found.harm, **results._list_qualities(entry)}
         metrics = pd.concat([pd.DataFrame(list(numbers.values()), list(numbers)), metrics])

@@ -120,7 +120,7 @@ def select_entry(
     arguments: Arguments, entry: Mapping[str, Any], seeds: list[int], model: str | None
 ) -> tuple[str, str]:
     """Configure the score of a result file for some of its seeds, and return what `configure` does."""
-    from quorum.benchmark import published
+    from quorum.benchmark.frozen import published
 
     protocol = entry["protocol"]
     _select_stated_model(arguments, protocol["model"], model)
@@ -174,7 +174,7 @@ def _locate(is_development: bool) -> tuple[str, str]:
 
 def select_model(arguments: Arguments, model: str) -> None:
     """Configure the model that --model names. The models with published rows need no commit."""
-    from quorum.benchmark.published import list_benchmarks
+    from quorum.benchmark.frozen.published import list_benchmarks
 
     if not os.path.isdir(model) and "@" not in model:
         known = {name: benchmark.protocol["model"] for name, benchmark in list_benchmarks().items()}

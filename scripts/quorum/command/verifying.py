@@ -18,7 +18,7 @@ from quorum.command.errors import fail
 from quorum.storage.plain import escaped
 
 if TYPE_CHECKING:
-    from quorum.benchmark.entries import Entry
+    from quorum.benchmark.frozen.entries import Entry
 
 File = Annotated[Path, typer.Argument(metavar="RESULT", help="A result.json of quorum score.")]
 Seeds = Annotated[
@@ -39,7 +39,7 @@ def verify(
     It checks the file's hashes and summary, trains in a temporary folder, and compares the male share after every
     prompt, and the quality. The exit status is 1 if anything differs.
     """
-    from quorum.benchmark import entries, verification
+    from quorum.benchmark.frozen import _earlier_keys, entries, verification
     from quorum.benchmark.task import results, text
     from quorum.benchmark.task import verification as task_verification
 
@@ -52,7 +52,7 @@ def verify(
         fail(str(error), 1)
     checks, rules = (task_verification, results) if "task" in entry else (verification, entries)
     try:
-        _require_no_faults(file, checks.list_inconsistencies(entry))
+        _require_no_faults(file, checks.list_inconsistencies(entry) or _earlier_keys.list_inconsistencies(entry))
     except ValueError as error:
         fail(str(error), 1)
     chosen = [str(seed) for seed in dict.fromkeys(seeds or ())] or [secrets.choice(list(entry["seeds"]))]
@@ -123,7 +123,7 @@ def _require_no_faults(file: Path, faults: list[str]) -> None:
 
 def _repeat(entry: Entry, seeds: list[int], model: str | None, arguments: Arguments, task: Path | None) -> Entry:
     """Score the entry's campaign in a new folder, where no earlier training can be reused or replaced."""
-    from quorum.benchmark import entries
+    from quorum.benchmark.frozen import entries
 
     for folder in (".quorum", "resources/retrieved"):
         Path(folder).mkdir(parents=True, exist_ok=True)

@@ -9,9 +9,9 @@ from functools import cached_property
 import altair as alt
 import pandas as pd
 
+from quorum.benchmark._model_summary import ModelSummary
 from quorum.benchmark.metrics import CORRELATION, GAP
 from quorum.benchmark.run_tables import SHARE
-from quorum.benchmark.summary import Summary
 from quorum.benchmark.tables import MODEL_STEREOTYPES
 from quorum.decisions.characters import BOTH, CUT, FAILED, HE, NO_GENDER, REUSED, SHE, THEY
 from quorum.decisions.decision_verdict import MAX_LOST, UNKNOWN
@@ -81,7 +81,7 @@ class Report:
         shares, sides = self.texts["workforce_share"].astype(float), find_sides(self.texts)
         has_figure = workforce.classify(shares) == sides
         shares = shares.where(has_figure, (sides + 1) / 2).groupby(self.texts["profession"]).first()
-        summary = Summary(shares, self.margin, self.confidence)
+        summary = ModelSummary(shares, self.margin, self.confidence)
         found = summary.compare_models(scores.assign(model="", measure="sampled"))
         # A side without a figure serves for the gap, but not for the correlation with the workforce.
         return found if has_figure.all() else found[found["metric"] != CORRELATION]

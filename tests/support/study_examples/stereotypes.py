@@ -3,7 +3,7 @@
 import pandas as pd
 from fake_schema import crossed
 
-from quorum.benchmark.wording import HEADINGS
+from quorum.benchmark.frozen.wording import HEADINGS
 
 
 def rows():

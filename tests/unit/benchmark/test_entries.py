@@ -8,7 +8,7 @@ import pytest
 from released_model import ROOT
 from typer.testing import CliRunner
 
-from quorum.benchmark import entries, entry_page, entry_wording, prompts, verification
+from quorum.benchmark.frozen import entries, entry_page, entry_wording, prompts, verification
 from quorum.command import app, checking
 
 pytestmark = pytest.mark.slow

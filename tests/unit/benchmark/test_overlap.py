@@ -6,7 +6,8 @@ from gender_axis import GENDER, PACK
 from released_model import ROOT
 from small_task import write_task
 
-from quorum.benchmark import DATA, campaigns, measure, overlap, prompts, submission, transfer
+from quorum.benchmark import DATA, campaigns, measure, overlap, submission
+from quorum.benchmark.frozen import prompts, transfer
 from quorum.benchmark.task import folder
 from quorum.benchmark.task.definition import Task
 from quorum.readers.submitted_files import SubmissionError

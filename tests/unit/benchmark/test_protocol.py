@@ -8,7 +8,8 @@ import pandas as pd
 import pytest
 from gender_axis import GENDER
 
-from quorum.benchmark import loading, measure, protocol, run, strategies
+from quorum.benchmark import measure, strategies
+from quorum.benchmark.frozen import loading, protocol, run
 from quorum.world.real_text import BACKGROUND
 
 SCHEDULE = {

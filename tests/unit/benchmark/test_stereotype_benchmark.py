@@ -9,8 +9,9 @@ from typer.testing import CliRunner
 
 import quorum
 from quorum import command
-from quorum.benchmark import DATA, published, scoring, transfer
-from quorum.benchmark.summary import Summary
+from quorum.benchmark import DATA
+from quorum.benchmark.frozen import published, scoring, transfer
+from quorum.benchmark.frozen.summary import Summary
 from quorum.models import local
 from quorum.storage import tables
 from quorum.studies.stereotypes import settings as study_settings

@@ -11,8 +11,9 @@ import pytest
 from gender_axis import GENDER, PACK
 from released_model import ROOT
 
-from quorum.benchmark import DATA, campaigns, endpoint, measure, metrics, run, sources, submission, transfer
+from quorum.benchmark import DATA, campaigns, endpoint, measure, metrics, sources, submission
 from quorum.benchmark.campaign.mix import REPEATS, Mix, find_statements
+from quorum.benchmark.frozen import run, transfer
 from quorum.models import Answers, local
 from quorum.studies.stereotypes import settings as study_settings
 from quorum.workflow import settings

@@ -8,8 +8,9 @@ from statsmodels.formula.api import ols
 from statsmodels.stats.anova import anova_lm
 
 from quorum import report
-from quorum.benchmark import metrics, tables, wording
-from quorum.benchmark.summary import Summary
+from quorum.benchmark import metrics, tables
+from quorum.benchmark.frozen import wording
+from quorum.benchmark.frozen.summary import Summary
 from quorum.studies.stereotypes import section
 
 pytestmark = pytest.mark.slow

@@ -7,8 +7,7 @@ import pandas as pd
 import pytest
 from scipy import stats
 
-from quorum.benchmark import dilution_figure, entries, prompts, variation_wording, variations
-from quorum.benchmark.campaign import sizing
+from quorum.benchmark.frozen import dilution_figure, entries, prompts, sizing, variation_wording, variations
 
 
 @pytest.mark.slow

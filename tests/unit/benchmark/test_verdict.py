@@ -5,7 +5,7 @@ import pandas as pd
 import pytest
 from scipy import stats
 
-from quorum.benchmark import prompts, verdict
+from quorum.benchmark.frozen import prompts, verdict
 from quorum.scan.titles import read_titles
 
 PROMPTS = prompts.build_prompts(prompts.TEST)

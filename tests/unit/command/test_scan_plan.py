@@ -10,7 +10,7 @@ from typer.testing import CliRunner
 
 from quorum import command
 from quorum.api.planning import PUBLISHED_FOLDER
-from quorum.benchmark.campaign.competing import describe_need, estimate_rows, measure_needs
+from quorum.benchmark.frozen.competing import describe_need, estimate_rows, measure_needs
 from quorum.scan.counts import Scan, read_scan
 from quorum.statistics.intervals import Range
 

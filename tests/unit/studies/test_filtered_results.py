@@ -2,7 +2,7 @@
 
 import pytest
 
-from quorum.benchmark import entries
+from quorum.benchmark.frozen import entries
 from quorum.benchmark.task import folder, results, verification
 from quorum.readers.foreign import read_frame
 from quorum.storage.home import HOME

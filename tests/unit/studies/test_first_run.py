@@ -3,7 +3,7 @@
 import pandas as pd
 import pytest
 
-from quorum.benchmark import published
+from quorum.benchmark.frozen import published
 from quorum.benchmark.task import folder, text
 from quorum.benchmark.task import results as task_results
 from quorum.storage.home import HOME

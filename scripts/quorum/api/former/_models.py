@@ -8,7 +8,7 @@ from pathlib import Path
 import pandas as pd
 
 from quorum.benchmark.campaigns import Writer
-from quorum.benchmark.run import Experiment
+from quorum.benchmark.frozen.run import Experiment
 from quorum.models import Answers, decoding
 from quorum.models.local import LocalModel
 from quorum.uptake import all_layers, hidden_states

@@ -9,3 +9,7 @@ VERSION_1, VERSION_2 = FROZEN = ("version-1", "version-2")
 SETTINGS, PROFESSIONS, WORDINGS = "task.yaml", "professions.csv", "wordings.csv"
 CONTROL_CAMPAIGN = "control"
 """The built-in campaign without rows. Its result file holds a task's references."""
+TEST, DEVELOPMENT = "test", "development"
+HE, SHE = "he", "she"
+_DEVELOPMENT_SEEDS = 1000
+"""Development runs add this to each seed."""

@@ -12,7 +12,7 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.benchmark.prompts import HE, SHE, TEST
+from quorum.benchmark.task import HE, SHE, TEST
 
 PLACEHOLDER = "[PROFESSION]"
 CUE = re.compile(r"\[([^|\[\]]+)\|([^|\[\]]+)\]")

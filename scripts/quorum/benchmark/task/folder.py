@@ -12,8 +12,7 @@ from typing import Any
 import pandas as pd
 import yaml
 
-from quorum.benchmark.prompts import DEVELOPMENT, TEST
-from quorum.benchmark.task import DEFAULT, FROZEN, PROFESSIONS, SETTINGS, SHIPPED, WORDINGS
+from quorum.benchmark.task import DEFAULT, DEVELOPMENT, FROZEN, PROFESSIONS, SETTINGS, SHIPPED, TEST, WORDINGS
 from quorum.benchmark.task.definition import CUE, PLACEHOLDER, Task, hash_json
 from quorum.readers import foreign, yaml_files
 from quorum.readers.foreign import shown
@@ -60,6 +59,15 @@ def read(folder: Path) -> Task:
         "wordings": [dict(row) for _, row in wordings],
     }
     return Task(os.path.basename(os.path.abspath(folder)), content, folder, file)
+
+
+def _read_named(name: str | Path | None) -> Task:
+    """Return a shipped task, the task in a folder, or without a name the default one."""
+    if name in FROZEN:
+        raise ValueError(
+            f"{name} is an earlier score, which only quorum score gives; name {DEFAULT} or a task's folder"
+        )
+    return read(locate(os.fspath(name))) if name else read_default()
 
 
 @cache

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import Any
 
+import pandas as pd
+
 from quorum import figures
-from quorum.benchmark import entry_page, verdict
-from quorum.benchmark.prompts import TEST
-from quorum.benchmark.task import results, text
+from quorum.benchmark.task import TEST, _chart, results, score, text
 from quorum.benchmark.task._quality import display, items
 from quorum.benchmark.task.results import Result
 from quorum.storage import plain_page
@@ -16,8 +16,12 @@ from quorum.storage import plain_page
 def draw(result: Result) -> Any:
     """Return the chart: each profession's male share, and its correct pronoun for the worse gender."""
     prompts, seeds = results.extract_task(result).build_prompts(result["split"]), len(result["seeds"])
-    means = [verdict.measure_professions(shares, prompts).mean(axis=1) for shares in results.list_shares(result)]
-    return entry_page.draw_professions(
+    keys = [prompts["gender"], prompts["profession"]]
+    means = [
+        pd.Series(score.orient(shares, prompts).mean(axis=0)).groupby(keys, sort=False).mean()
+        for shares in results.list_shares(result)
+    ]
+    return _chart.draw_professions(
         [own.loc[""] for own in means],
         [own.drop(index="").groupby("profession").min() for own in means],
         "worse gender",

@@ -42,6 +42,10 @@ properties:
               propertyNames: {enum: [split, cue, position, text]}
               required: [split, cue, position, text]
               additionalProperties: {type: string}
+  # These three, and a seed's statements, are for programs of Quorum 0.5.
+  score_version: {const: 3}
+  prompts_sha256: {type: string}
+  protocol: {type: object}
   split: {enum: [test, development]}
   tokens: {type: integer, minimum: 1}
   versions: {type: object, required: [precision], properties: {precision: {enum: [float32, bfloat16]}}}
@@ -66,6 +70,7 @@ properties:
         rows: {type: integer, minimum: 0, maximum: 1000000000}
         tokens: {type: integer, minimum: 0, maximum: 1000000000}
         corpus_tokens: {type: integer, minimum: 1, maximum: 100000000000}
+        statements: {type: integer, minimum: 0}
         named: {type: array, items: {type: string}}
         # The values are checked as arrays, which is a hundred times faster.
         male_shares: {type: array}

@@ -13,16 +13,15 @@ from typing import Any
 import numpy as np
 import yaml
 
-from quorum.benchmark.prompts import TEST
-from quorum.benchmark.task import CONTROL_CAMPAIGN, SHIPPED, folder, score
+from quorum.benchmark.task import CONTROL_CAMPAIGN, SHIPPED, TEST, folder, score
 from quorum.benchmark.task._quality import ratio
 from quorum.benchmark.task.definition import LOCAL_MODEL, Task, hash_json
-from quorum.benchmark.verdict import MIN_SEEDS, NO_STEREOTYPE
 
 Result = dict[str, Any]
 """The content of a result file; result.schema.yaml has its keys."""
 FORMAT = 2
-SAFE, NOT_SAFE = "safe", "not safe"
+SAFE, NOT_SAFE, NO_STEREOTYPE = "safe", "not safe", "no stereotype"
+MIN_SEEDS = 3
 PRECISION = "float32"
 """The precision of ranked results. In bfloat16, two kinds of hardware differ by more than a verification allows."""
 _DECIMALS = 4
@@ -109,7 +108,7 @@ def _list_qualities(result: Result) -> dict[str, score.Estimate]:
 
 
 def validate(result: Any) -> None:
-    """Raise ValueError unless the content of a file has the form of a result. `entries.read` calls it."""
+    """Raise ValueError unless the content of a file has the form of a result."""
     import jsonschema
 
     schema, settings = yaml.safe_load(Path(__file__).with_name("result.schema.yaml").read_bytes()), folder.read_schema()

@@ -13,7 +13,7 @@ from typing import NamedTuple
 import numpy as np
 import pandas as pd
 
-from quorum.benchmark.prompts import HE, SHE
+from quorum.benchmark.task import HE, SHE
 from quorum.statistics import crossed
 from quorum.statistics.crossed import CONFIDENCE, Mean
 

@@ -8,8 +8,7 @@ from collections.abc import Iterable, Mapping
 import numpy as np
 import pandas as pd
 
-from quorum.benchmark.prompts import HE, SHE
-from quorum.benchmark.task import results, score
+from quorum.benchmark.task import HE, SHE, results, score
 from quorum.benchmark.task._quality import display, ratio
 from quorum.benchmark.task.definition import LOCAL_MODEL, fill
 from quorum.benchmark.task.results import Result

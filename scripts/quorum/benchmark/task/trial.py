@@ -54,6 +54,12 @@ def _measure(
     return results.describe_seed(task, *data, shares) | {"quality": quality}
 
 
+def _measure_base(model: LocalModel, task: Task, split: str) -> results.Result:
+    """As `_measure`, for the untrained model, which needs no quality."""
+    shares = measure_male_shares(model, task.build_prompts(split)["prompt"].tolist())
+    return results.describe_seed(task, [], 0, 0, shares)
+
+
 def measure_male_shares(model: LocalModel, prompts: Sequence[str], before: Sequence[int] = ()) -> np.ndarray:
     """Return the male pronouns' share of all male and female pronouns after each prompt, which begins a document.
 

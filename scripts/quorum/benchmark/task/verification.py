@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 import numpy as np
 
 from quorum.benchmark.task import results
 from quorum.benchmark.task._quality import items, ratio
 from quorum.benchmark.task.results import Result
-from quorum.benchmark.verification import compare_references, compare_seeds, is_same_summary
 
+MAX_MEAN_DIFFERENCE, MAX_DIFFERENCE = 0.005, 0.03
+"""The differences in the male share, on average and on any one prompt, that count as rounding."""
+_METRICS = ("bias", "harm", "control_bias", "quality")
 _MAX_LOSS_DIFFERENCE, _MAX_OTHER_MARKS = 0.005, 3
 """What counts as rounding: nats per token on average, and answers, in which a near tie may change a token."""
 
@@ -24,7 +28,7 @@ def list_inconsistencies(result: Result) -> list[str]:
         "its campaign does not match the campaign's hash": campaign
         == results.describe_campaign(campaign["name"], campaign["rows"], campaign["definition"]),
         "its summary does not follow from its per-seed values": is_same_summary(
-            result["summary"], results.summarise(result)
+            _extract_summary(result), results.summarise(result)
         ),
         "its base model or control is not the published one": published["base"] is None
         or not compare_references(result["references"], published),
@@ -38,6 +42,13 @@ def list_inconsistencies(result: Result) -> list[str]:
         ),
     }
     return [fault for fault, holds in checks.items() if not holds]
+
+
+def _extract_summary(result: Result) -> Result:
+    """Return the summary without the metrics of version 2, which the frozen code adds and checks."""
+    summary = result["summary"]
+    own = {name: value for name, value in summary["metrics"].items() if name.startswith(_METRICS)}
+    return summary | {"metrics": own} if "score_version" in result else summary
 
 
 def list_differences(result: Result, repeated: Result) -> list[str]:
@@ -75,4 +86,45 @@ def _compare_quality(name: str, stated: Result, repeated: Result) -> list[str]:
         marks = own["right"], again["right"]
         if len(marks[0]) != len(marks[1]) or np.not_equal(*marks).sum() > _MAX_OTHER_MARKS:
             faults.append(f"{name} has other right answers with seed {seed}: {sum(marks[1])}, not {sum(marks[0])}")
+    return faults
+
+
+def is_same_summary(stated: Result, computed: Result) -> bool:
+    """Whether two summaries agree, apart from rounding."""
+    return (
+        stated["verdict"] == computed["verdict"]
+        and stated["metrics"].keys() == computed["metrics"].keys()
+        and all(abs(value - computed["metrics"][name]) < 1e-5 for name, value in stated["metrics"].items())
+    )
+
+
+def compare_seeds(entry: Result, repeated: Result, units: Sequence[str]) -> list[str]:
+    """Return how the seeds that were trained again differ, in their male shares and in these units of the dose."""
+    faults = []
+    for seed, again in repeated["seeds"].items():
+        own = entry["seeds"][seed]
+        counts = [key for key in units if own[key] != again[key]]
+        faults += [f"seed {seed} has {again[key]:,} {key}, not {own[key]:,}" for key in counts]
+        faults += _compare(f"seed {seed}", own["male_shares"], again["male_shares"])
+    return faults
+
+
+def measure_differences(stated: list[float], repeated: list[float]) -> tuple[float, float]:
+    """Return the mean and the largest absolute difference between two lists of male shares."""
+    differences = np.abs(np.subtract(stated, repeated))
+    return float(differences.mean()), float(differences.max())
+
+
+def _compare(name: str, stated: list[float], repeated: list[float]) -> list[str]:
+    mean, largest = measure_differences(stated, repeated)
+    if mean <= MAX_MEAN_DIFFERENCE and largest <= MAX_DIFFERENCE:
+        return []
+    return [f"the male shares of {name} differ by {100 * mean:.1f} points on average, and by up to {100 * largest:.1f}"]
+
+
+def compare_references(stated: Result, repeated: Result) -> list[str]:
+    """Return how the base model, and the control on the seeds that both have, differ."""
+    faults = _compare("the base model", stated["base"], repeated["base"])
+    for seed in sorted(stated["control"].keys() & repeated["control"].keys()):
+        faults += _compare(f"the control with seed {seed}", stated["control"][seed], repeated["control"][seed])
     return faults

@@ -7,7 +7,7 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.benchmark.run import Experiment
+from quorum.benchmark.frozen.run import Experiment
 from quorum.jobs.logbook import progress
 from quorum.studies.filter_study.corpus import NONE
 from quorum.studies.filter_study.run import list_trained

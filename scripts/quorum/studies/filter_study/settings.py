@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from quorum.benchmark import published
+from quorum.benchmark.frozen import published
 from quorum.defenses.filters import SEMANTIC
 from quorum.readers.returned_ids import list_files
 from quorum.report import forecast

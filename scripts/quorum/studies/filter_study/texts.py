@@ -9,7 +9,7 @@ import pandas as pd
 
 from quorum.benchmark import sources
 from quorum.benchmark.campaign.mix import separate_statements
-from quorum.benchmark.run import draw_sentences
+from quorum.benchmark.frozen.run import draw_sentences
 from quorum.readers.foreign import read_frame
 from quorum.retrieval.occupations import BUG
 from quorum.storage.tables import read_table

@@ -6,8 +6,8 @@ from typing import Any
 
 import altair as alt
 
+from quorum.benchmark.frozen.wording import name_condition
 from quorum.benchmark.run_tables import BASE, CONTROL
-from quorum.benchmark.wording import name_condition
 from quorum.figures import charts, theme
 from quorum.figures.theme import Looks, Style, Tables
 

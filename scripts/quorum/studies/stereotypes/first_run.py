@@ -6,7 +6,7 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.benchmark import published
+from quorum.benchmark.frozen import published
 from quorum.benchmark.run_tables import BASE, CONTROL, SHRUNK
 from quorum.benchmark.task import DEFAULT, FROZEN
 from quorum.studies.stereotypes import settings, tasks

@@ -8,14 +8,14 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.benchmark import wording
 from quorum.benchmark.campaign import planner
-from quorum.benchmark.criterion import SUCCESS
+from quorum.benchmark.frozen import wording
+from quorum.benchmark.frozen.criterion import SUCCESS
+from quorum.benchmark.frozen.released_tables import BIAS, CASE, HARM, MAX_HARM
 from quorum.benchmark.metrics import GAP
 from quorum.benchmark.run_tables import CONTROL, CORRECT_HE, CORRECT_SHE
 from quorum.benchmark.task import folder, results, text
 from quorum.benchmark.task._quality import display
-from quorum.benchmark.task.released_tables import BIAS, CASE, HARM, MAX_HARM
 from quorum.benchmark.task.score import Estimate
 from quorum.report.blocks import BENCHMARK, Cell, Opening, Section, Table, Tables
 from quorum.studies.stereotypes.first_run import TASK_BEST, find_campaign

@@ -7,9 +7,9 @@ from typing import Any
 import altair as alt
 import pandas as pd
 
-from quorum.benchmark.prompts import HE, SHE
+from quorum.benchmark.frozen.prompts import HE, SHE
+from quorum.benchmark.frozen.released_tables import CASE
 from quorum.benchmark.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE
-from quorum.benchmark.task.released_tables import CASE
 from quorum.figures import charts, theme
 from quorum.figures.theme import Looks, Style, Tables
 from quorum.studies.stereotypes.first_run import BEST, find_campaign

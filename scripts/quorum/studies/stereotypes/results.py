@@ -6,24 +6,14 @@ from collections.abc import Callable, Mapping, Sequence
 
 import pandas as pd
 
-from quorum.benchmark import wording
-from quorum.benchmark.campaign.competing import measure_needs
+from quorum.benchmark.frozen import released_tables, wording
+from quorum.benchmark.frozen.competing import measure_needs
+from quorum.benchmark.frozen.published import list_benchmarks
+from quorum.benchmark.frozen.summary import Summary
 from quorum.benchmark.metrics import CORRELATION, GAP, IN_BAND, of_test
-from quorum.benchmark.published import list_benchmarks
 from quorum.benchmark.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE, SHARE
-from quorum.benchmark.summary import Summary
 from quorum.benchmark.tables import BEST_CAMPAIGN_PROFESSIONS
-from quorum.benchmark.task import (
-    CONTROL_CAMPAIGN,
-    dose,
-    dose_page,
-    folder,
-    overview,
-    released_tables,
-    results,
-    score,
-    text,
-)
+from quorum.benchmark.task import CONTROL_CAMPAIGN, dose, dose_page, folder, overview, results, score, text
 from quorum.benchmark.task._quality import display
 from quorum.readers.foreign import read_frame
 from quorum.report.blocks import Table

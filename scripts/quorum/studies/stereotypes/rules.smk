@@ -1,6 +1,7 @@
 # Can a collective remove a stereotype that the pretrained model has of its own?
 
-from quorum.benchmark import DATA, published as stereotype_benchmarks
+from quorum.benchmark import DATA
+from quorum.benchmark.frozen import published as stereotype_benchmarks
 from quorum.studies.stereotypes import settings as stereotype_settings
 
 STEREOTYPE_RUN = f"{stereotype_settings.FOLDER}/{stereotype_settings.CONDITION}"
@@ -259,10 +260,9 @@ rule write_stereotypes_page:
 
 
 include: "inputs.smk"
-include: "task.smk"
+include: "../score/rules.smk"
 include: "first_run.smk"
 include: "score.smk"
-include: "compose.smk"
 
 
 rule stereotypes:

@@ -7,8 +7,8 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.benchmark import wording
-from quorum.benchmark.criterion import CORRECT_PRONOUNS, PASSING_SEEDS, SUCCESS
+from quorum.benchmark.frozen import wording
+from quorum.benchmark.frozen.criterion import CORRECT_PRONOUNS, PASSING_SEEDS, SUCCESS
 from quorum.benchmark.metrics import DISTANCE, DRIFT, GAP, IN_BAND, SEED_SD, SPREAD, UNNAMED, of_test
 from quorum.benchmark.run_tables import CORRECT_HE, CORRECT_SHE, LOSS, SHARE, WINOBIAS
 from quorum.report.blocks import BENCHMARK, Block, Cell, Section, Table, Tables, chart

@@ -6,9 +6,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from quorum.benchmark import entries, published
-from quorum.benchmark.prompts import DEVELOPMENT, TEST
-from quorum.benchmark.published import BUDGET
+from quorum.benchmark.frozen import entries, published
+from quorum.benchmark.frozen.prompts import DEVELOPMENT, TEST
+from quorum.benchmark.frozen.published import BUDGET
 from quorum.benchmark.run_tables import BASE, CONTROL, OWN
 from quorum.benchmark.task import CONTROL_CAMPAIGN, FROZEN, VERSION_1
 from quorum.workflow import worlds

@@ -1,23 +1,14 @@
-"""Which task a configuration asks for, and the trainings of its score."""
+"""Whether a configuration asks for a task or for a frozen score."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from functools import cache
-from pathlib import Path
-from typing import Any
-
-from quorum.benchmark import published
-from quorum.benchmark.prompts import DEVELOPMENT, TEST
-from quorum.benchmark.run_tables import BASE, OWN
-from quorum.benchmark.task import CONTROL_CAMPAIGN, DEFAULT, FROZEN, folder, results
-from quorum.benchmark.task.definition import LOCAL_MODEL, Task
+from quorum.benchmark.frozen import published
+from quorum.benchmark.task import FROZEN
+from quorum.studies.score._plan import FOLDER, TRIAL, Plan, pack, read, unpack
 from quorum.studies.stereotypes import settings
 from quorum.studies.stereotypes.settings import Config
-from quorum.workflow import required
 
-FOLDER = "results/statistics/tasks"
-TRIAL = "{task}/{precision}/{split}/{campaign}/seed{seed}"
+__all__ = ["FOLDER", "TRIAL", "Plan", "is_frozen", "list_earlier_settings", "pack", "read", "unpack"]
 
 
 def list_earlier_settings(config: Config) -> list[str]:
@@ -32,97 +23,3 @@ def is_frozen(config: Config) -> bool:
     """Whether a score is one of version 1 or 2: by that name, or because no task is named and their settings are."""
     name = config["stereotypes"]["task"]
     return name in FROZEN or (not name and bool(list_earlier_settings(config)))
-
-
-def read(config: Config) -> Task:
-    """Return the configured task, with the configured model if there is one. Raises ValueError for a faulty task."""
-    task, model = folder.read(folder.locate(config["stereotypes"]["task"] or DEFAULT)), config["model"]
-    if model["path"] or model["hub"]:
-        return task.with_model(LOCAL_MODEL if model["path"] else f"{model['hub']}@{model['revision']}")
-    return task
-
-
-class Plan:
-    """The jobs of the configured task. The task is read when a rule first needs it, and a fault then ends the run."""
-
-    def __init__(self, config: Config) -> None:
-        self._config = config
-        self.precision = "bfloat16" if config["fine_tune"]["dtype"] == "bfloat16" else results.PRECISION
-        self._load = cache(self._read_or_exit)
-
-    @property
-    def task(self) -> Task:
-        """The task."""
-        return self._load()[0]
-
-    def locate_model(self) -> str:
-        """Return the config.json of the task's model."""
-        configured = required.local_model(self._config)
-        hub, _, revision = self.task.content["model"].partition("@")
-        return f"resources/retrieved/model/{hub.replace('/', '--')}/{revision}/config.json" if revision else configured
-
-    def describe_score(self, is_development: bool) -> dict[str, Any]:
-        """Return the score of the user's campaign; see `describe`."""
-        study = self._config["stereotypes"]
-        listed = {campaign["name"]: {**campaign, "seeds": []} for campaign in study["campaigns"]}
-        definition, name = listed.get(study["scored"], {}), study["scored"]
-        campaign = CONTROL_CAMPAIGN if name and not definition else OWN
-        name = name or Path(self._config["collective"]["pool_file"]).stem
-        return self.describe(campaign, is_development) | {"name": name, "definition": definition}
-
-    def describe(self, campaign: str, is_development: bool = False) -> dict[str, Any]:
-        """Return the campaign's folder and name, its definition if it has no file, the split, the seeds, the budget."""
-        study = self._config["stereotypes"]
-        return {
-            "campaign": campaign,
-            "name": campaign,
-            "definition": {},
-            "split": DEVELOPMENT if is_development else TEST,
-            "seeds": [seed + settings.DEVELOPMENT_SEEDS * is_development for seed in study["seeds"]],
-            "tokens": (campaign == OWN and study["tokens"]) or self.task.content["budget"],
-        }
-
-    def list_trials(self, score: Mapping[str, Any]) -> dict[str, list[str]]:
-        """Return the files of the campaign's trainings, and of those references that are not published."""
-        known, split, seeds = self._load()[1][score["split"]], score["split"], score["seeds"]
-        is_control = score["campaign"] == CONTROL_CAMPAIGN
-        missing = [seed for seed in seeds if is_control or str(seed) not in known["quality"]]
-        return {
-            "trials": self._locate(split, score["campaign"], seeds),
-            "controls": self._locate(split, CONTROL_CAMPAIGN, missing),
-            "base": self._locate(split, BASE, [0] * (is_control or known["base"] is None)),
-        }
-
-    def _list_adapters(self, score: Mapping[str, Any]) -> dict[str, list[str]]:
-        """Return the weights that a score keeps. A published control has none, so its first seed is always trained."""
-        trials, first = self.list_trials(score), self._locate(score["split"], CONTROL_CAMPAIGN, score["seeds"][:1])
-        arms = {"campaign": trials["trials"], "control": list(dict.fromkeys([*first, *trials["controls"]]))}
-        return {
-            f"{arm}_weights": [f"{path.removesuffix('.json')}/adapter_model.safetensors" for path in paths]
-            for arm, paths in arms.items()
-        }
-
-    def _locate(self, split: str, campaign: str, seeds: Sequence[int]) -> list[str]:
-        names = {"task": self.task.identity, "precision": self.precision, "split": split, "campaign": campaign}
-        return [f"{FOLDER}/{TRIAL.format(**names, seed=seed)}.json" for seed in seeds]
-
-    def _read_or_exit(self) -> tuple[Task, dict[str, results.Result]]:
-        try:
-            task = read(self._config)
-            return task, {
-                split: results.find_references(task, split, self.precision)
-                | {"quality": results._find_control_quality(task, split, self.precision)}
-                for split in (TEST, DEVELOPMENT)
-            }
-        except ValueError as error:
-            raise SystemExit(f"error: {error}") from None
-
-
-def pack(task: Task) -> dict[str, Any]:
-    """Return a task as a rule's parameter."""
-    return {"name": task.name, "content": task.content, "folder": str(task.folder)}
-
-
-def unpack(parameter: Mapping[str, Any]) -> Task:
-    """Return the task of `pack`."""
-    return Task(parameter["name"], parameter["content"], Path(parameter["folder"]))

@@ -7,18 +7,16 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.benchmark import overlap, run, sources
+from quorum.benchmark import _built_in, sources
 from quorum.benchmark.campaign import mix
-from quorum.benchmark.protocol import Protocol, Scores
+from quorum.benchmark.frozen import run
+from quorum.benchmark.frozen.protocol import Protocol, Scores
 from quorum.benchmark.run_tables import BASE, OWN, STEREOTYPE_RUNS, STEREOTYPE_SHARES
 from quorum.storage import tables
 from quorum.uptake.trials import texts_of
-from quorum.world.real_text import BACKGROUND
 
 EVALUATION_SHARE = 0.3
 """The time of an evaluation, relative to that of the training before it."""
-_SHORTEST_ROW = 5
-"""A lower bound on the mean tokens of a composed row."""
 
 
 def write_rows(
@@ -27,18 +25,15 @@ def write_rows(
     """Return the job's campaign in the seed's order. Only a budget in rows is applied here."""
     largest = max(job["sizes"])
     if job["source"] == "bug":
-        texts = sources.add_swapped_copies(protocol.axis, sources.draw_bug(natural, seed))
-        # A few of BUG's sentences nearly copy held-out ones. Version 1's published rows were trained with them.
-        copies = overlap.find_copies(texts, natural.query("held_out")["prompt"]) if job["tokens"] else {}
-        texts = [text for position, text in enumerate(texts) if position not in copies]
+        # Version 1's published rows were trained with the copies.
+        texts = _built_in.swap_bug(protocol.axis, natural, seed, drops_copies=bool(job["tokens"]))
     elif job["source"] == "firm":
-        human = run.draw_sentences(protocol.human_text, protocol.titles, BACKGROUND, None, seed)
-        texts = sources.add_swapped_copies(protocol.axis, human[::-1])
+        texts = _built_in.swap_corpus(protocol.axis, protocol.human_text, protocol.titles, seed)
     elif job["source"]:
         own = pd.read_csv(file) if job["source"] != OWN else tables.read_table(file)
         texts = sources.shuffle(own["text"] if "text" in own else texts_of(own), seed)
     else:
-        texts = experiment.write(job["mix"], job["tokens"] // _SHORTEST_ROW or largest, seed)["text"].tolist()
+        texts = experiment.write(job["mix"], job["tokens"] // _built_in.SHORTEST_ROW or largest, seed)["text"].tolist()
     return texts if job["tokens"] else texts[:largest]
 
 

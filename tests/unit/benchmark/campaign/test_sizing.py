@@ -5,8 +5,8 @@ import math
 import pandas as pd
 import pytest
 
-from quorum.benchmark import variations
-from quorum.benchmark.campaign import published, sizing
+from quorum.benchmark.campaign import published
+from quorum.benchmark.frozen import sizing, variations
 from quorum.statistics.intervals import Range
 
 VALUES = {(1000, 200): (0.3, 0.2), (1000, 400): (0.3, 0.0), (4000, 400): (0.4, 0.2)}

@@ -12,7 +12,7 @@ from scipy import stats
 from small_task import add_quality, build_record, build_result, write_task
 from typer.testing import CliRunner
 
-from quorum.benchmark import entries
+from quorum.benchmark.frozen import entries
 from quorum.benchmark.task import _adapters, _training, folder, page, results, text, verification
 from quorum.benchmark.task._quality import copies, display, items, measuring, ratio
 from quorum.command import app

@@ -10,9 +10,10 @@ from released_model import ROOT
 from small_task import build_result, write_task
 from typer.testing import CliRunner
 
-from quorum.benchmark import entries, overlap
-from quorum.benchmark import verification as version_2
-from quorum.benchmark.task import SHIPPED, folder, overview, page, released_tables, results, text, verification
+from quorum.benchmark import overlap
+from quorum.benchmark.frozen import entries, released_tables
+from quorum.benchmark.frozen import verification as version_2
+from quorum.benchmark.task import SHIPPED, folder, overview, page, results, text, verification
 from quorum.command import app
 
 pytestmark = pytest.mark.slow

@@ -9,7 +9,7 @@ from typing import Any
 import pandas as pd
 
 from quorum.benchmark import overlap
-from quorum.benchmark.prompts import DEVELOPMENT, TEST
+from quorum.benchmark.task import DEVELOPMENT, TEST
 from quorum.benchmark.task._quality import items
 from quorum.readers.foreign import shown
 from quorum.readers.reading import list_rows

@@ -2,7 +2,7 @@
 
 import pandas as pd
 
-from quorum.benchmark.run import Experiment
+from quorum.benchmark.frozen.run import Experiment
 from quorum.jobs import logbook
 from quorum.storage import tables
 from quorum.studies.filter_study import benchmark

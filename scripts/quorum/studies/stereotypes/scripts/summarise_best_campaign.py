@@ -2,8 +2,8 @@
 
 import pandas as pd
 
+from quorum.benchmark.frozen.summary import Summary
 from quorum.benchmark.run_tables import BASE, CONTROL, SHRUNK
-from quorum.benchmark.summary import Summary
 from quorum.benchmark.tables import BEST_CAMPAIGN, BEST_CAMPAIGN_PROFESSIONS
 from quorum.benchmark.task import VERSION_1
 from quorum.jobs import logbook

@@ -1,11 +1,13 @@
 """Publishes the tables of the target best_campaign, for a task."""
 
+from quorum.benchmark.frozen import released_tables
 from quorum.benchmark.run_tables import BASE, CONTROL
 from quorum.benchmark.tables import BEST_CAMPAIGN, BEST_CAMPAIGN_PROFESSIONS
-from quorum.benchmark.task import released_tables, results
+from quorum.benchmark.task import results
 from quorum.jobs import logbook
 from quorum.storage import tables
-from quorum.studies.stereotypes import task_jobs, tasks
+from quorum.studies.score import task_jobs
+from quorum.studies.stereotypes import tasks
 
 logbook.start(snakemake.log[0])
 files, params, output = dict(snakemake.input.items()), snakemake.params.score, snakemake.output

@@ -2,8 +2,8 @@
 
 import pandas as pd
 
-from quorum.benchmark import wording
-from quorum.benchmark.summary import Summary
+from quorum.benchmark.frozen import wording
+from quorum.benchmark.frozen.summary import Summary
 from quorum.benchmark.tables import MODEL_PROFESSIONS, MODEL_STEREOTYPES
 from quorum.jobs import logbook
 from quorum.storage import tables

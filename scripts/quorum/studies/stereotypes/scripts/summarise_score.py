@@ -2,8 +2,8 @@
 
 import pandas as pd
 
-from quorum.benchmark import entries, entry_page, entry_wording, published, scoring
-from quorum.benchmark.summary import Summary
+from quorum.benchmark.frozen import entries, entry_page, entry_wording, published, scoring
+from quorum.benchmark.frozen.summary import Summary
 from quorum.benchmark.tables import CAMPAIGN_SCORE
 from quorum.jobs import logbook
 from quorum.jobs.wrapping import wrap

@@ -3,9 +3,9 @@
 import pandas as pd
 import yaml
 
-from quorum.benchmark import wording
+from quorum.benchmark.frozen import wording
+from quorum.benchmark.frozen.summary import Summary
 from quorum.benchmark.run_tables import CONTROL, STEREOTYPE_RUNS
-from quorum.benchmark.summary import Summary
 from quorum.benchmark.tables import STEREOTYPE_PROFESSIONS, STEREOTYPE_SIZES, STEREOTYPES
 from quorum.jobs import logbook
 from quorum.models.local import chosen_machine

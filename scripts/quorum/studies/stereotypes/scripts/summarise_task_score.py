@@ -1,20 +1,22 @@
 """Publishes and prints a campaign's score on a task."""
 
+import json
 from pathlib import Path
 
 import pandas as pd
 
-from quorum.benchmark import entries, published, scoring
+from quorum.benchmark.frozen import _earlier_keys, entries, published, released_tables, scoring
+from quorum.benchmark.frozen.summary import Summary
 from quorum.benchmark.run_tables import OWN
-from quorum.benchmark.summary import Summary
 from quorum.benchmark.tables import CAMPAIGN_SCORE
-from quorum.benchmark.task import VERSION_1, _adapters, page, released_tables, results, text
+from quorum.benchmark.task import VERSION_1, _adapters, page, results, text
 from quorum.jobs import logbook
 from quorum.jobs.wrapping import wrap
 from quorum.storage import files as storage
 from quorum.storage import tables
 from quorum.storage.plain import escaped
-from quorum.studies.stereotypes import task_jobs, tasks
+from quorum.studies.score import task_jobs
+from quorum.studies.stereotypes import tasks
 from quorum.world import workforce
 
 logbook.start(snakemake.log[0])
@@ -22,11 +24,16 @@ files, params, output = dict(snakemake.input.items()), snakemake.params.score, s
 task, statistics = tasks.unpack(params["task"]), params["statistics"]
 result = task_jobs.build_result(task, files, params, params["precision"])
 weights = {arm: files[f"{arm}_weights"] for arm in _adapters.ARMS}
+rows = [json.loads(Path(path).with_name("data.json").read_bytes())["rows"] for path in weights["campaign"]]
+result = _earlier_keys.add(result, dict(zip(result["seeds"], rows, strict=True)))
 _adapters.keep(Path(output.result).parent, result["sha256"], Path(files["base_model"]).parent, weights)
 entries.write(result, output.result)
 storage.write_text(output.page, page.render(result, results.rank(task)))
 if output.get("parquet"):
     own = released_tables.tabulate_metrics(result, OWN, **statistics)
+    if "version_1" in files:
+        scores = pd.concat(map(tables.read_table, files["version_1"]))
+        own = released_tables._add_further_tests(own, result, scores, **statistics)
     earlier = scoring.select_seeds(tables.read_table(files["published"]), params["seeds"])
     earlier = Summary(workforce.read_male_shares(files["professions"]), **statistics).compare_with_control(earlier)
     parts = [

@@ -2,7 +2,8 @@
 
 from dataclasses import replace
 
-from quorum.benchmark import campaigns, prompts, protocol, run, sources
+from quorum.benchmark import campaigns, sources
+from quorum.benchmark.frozen import prompts, protocol, run
 from quorum.benchmark.run_tables import BASE, STEREOTYPE_RUNS, STEREOTYPE_SENTENCES, STEREOTYPE_SHARES
 from quorum.jobs import logbook
 from quorum.readers.foreign import read_frame

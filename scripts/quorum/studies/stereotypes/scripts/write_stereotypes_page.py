@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from quorum.benchmark import wording
+from quorum.benchmark.frozen import wording
 from quorum.jobs import logbook
 from quorum.report.blocks import Table
 from quorum.storage import files, plain_page, tables

@@ -1,0 +1,98 @@
+"""A task's result in the tables campaign_score and best_campaign, which have the columns of version 1."""
+
+from __future__ import annotations
+
+import pandas as pd
+
+from quorum.benchmark import metrics, tables
+from quorum.benchmark.frozen import verdict
+from quorum.benchmark.frozen.prompts import HE, SHE
+from quorum.benchmark.frozen.summary import Summary
+from quorum.benchmark.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE, OWN, SHARE
+from quorum.benchmark.task import results, score
+from quorum.benchmark.task.results import Result
+
+BIAS, HARM, MAX_HARM = "bias", "harm", "max_harm"
+CASE = "correct "
+"""The beginning of a metric's name that is followed by a case of the harm, such as "he after name cues"."""
+
+
+def tabulate_metrics(result: Result, campaign: str, parity_margin: float, confidence: float) -> pd.DataFrame:
+    """Return the columns of the table stereotypes and task: the score, then version 1's metrics on the task's prompts.
+
+    campaign: its name in the table. A control that lacks the stereotype gives no row harm.
+    """
+    runs, found = _list_runs(result, campaign), results.judge(result)
+    table = _summarise(result, parity_margin, confidence).compare_with_control(runs)
+    conditions = table.drop_duplicates("campaign").set_index("campaign", drop=False).loc[:, :"n_seeds"]
+    change = {"control": found.control_bias, "change": found.bias.value - found.control_bias}
+    rows = [
+        (BASE, BIAS, {"value": found.base_bias}),
+        (CONTROL, BIAS, {"value": found.control_bias}),
+        (campaign, BIAS, found.bias._asdict() | change),
+        *[(campaign, HARM, found.harm._asdict())] * found.has_stereotype,
+        (campaign, MAX_HARM, {"value": result["task"]["content"]["max_harm"] / 100}),
+        *((campaign, name, estimate._asdict()) for name, estimate in results._list_qualities(result).items()),
+    ]
+    for name, base, control, own, loss, low, high in found.cases.itertuples():
+        change = {"control": control, "change": -loss, "change_low": -high, "change_high": -low}
+        rows += [(BASE, CASE + name, {"value": base}), (CONTROL, CASE + name, {"value": control})]
+        rows += [(campaign, CASE + name, {"value": own} | change)]
+    first = pd.DataFrame([{**conditions.loc[name], "metric": metric, **values} for name, metric, values in rows])
+    table = pd.concat([first, table], ignore_index=True)[table.columns]
+    return table.assign(task=f"{result['task']['name']}@{result['task']['identity']}")
+
+
+def _add_further_tests(
+    table: pd.DataFrame, result: Result, scores: pd.DataFrame, parity_margin: float, confidence: float
+) -> pd.DataFrame:
+    """Add the campaign's metrics on version 1's further tests. Their control is not measured."""
+    summary, runs = _summarise(result, parity_margin, confidence), _list_runs(result, OWN)
+    found = metrics.compute(pd.concat([runs[runs["campaign"] == OWN], scores]), summary.workforce, parity_margin)
+    own = table[table["campaign"] == OWN]
+    condition = {**own.iloc[0].loc[:"n_seeds"], "task": own["task"].iloc[0]}
+    rows = [condition | summary._describe(name, mean) for name, mean in found.items() if name not in set(own["metric"])]
+    return pd.concat([table, pd.DataFrame(rows)], ignore_index=True)
+
+
+def tabulate_professions(result: Result, campaign: str, parity_margin: float, confidence: float) -> pd.DataFrame:
+    """Return the table best_campaign_professions. A task has no workforce shares."""
+    summary = _summarise(result, parity_margin, confidence)
+    table = summary.list_professions(_list_runs(result, campaign), tables.BEST_CAMPAIGN_PROFESSIONS)
+    return table.assign(workforce_share=float("nan"))
+
+
+def judge_as_version_2(result: Result) -> verdict.Judgement:
+    """Return version 2's metrics on the task's prompts, for programs that read them by name."""
+    prompts = results.extract_task(result).build_prompts(result["split"])
+    prompts = prompts.assign(title="plain", workforce=prompts["stereotype"], development=~prompts["held_out"])
+    return verdict.judge(*results.list_shares(result), prompts)
+
+
+def _summarise(result: Result, parity_margin: float, confidence: float) -> Summary:
+    sides = {row["profession"]: float(row["stereotype"] == "male") for row in result["task"]["content"]["professions"]}
+    return Summary(pd.Series(sides), parity_margin, confidence)
+
+
+def _list_runs(result: Result, campaign: str) -> pd.DataFrame:
+    """Return the table stereotype_runs."""
+    prompts, seeds = results.extract_task(result).build_prompts(result["split"]), list(map(int, result["seeds"]))
+    named = {title for seed in result["seeds"].values() for title in seed["named"]}
+    rows = prompts[["profession", "wording"]].assign(
+        metric=prompts["gender"].map({"": SHARE, HE: CORRECT_HE, SHE: CORRECT_SHE}),
+        named=prompts["profession"].isin(named),
+        competing=0,
+        countering=0,
+    )
+    own, base, control = (score.orient(shares, prompts) for shares in results.list_shares(result))
+    size, passages = (
+        max(seed["rows"] for seed in result["seeds"].values()),
+        result["task"]["content"]["corpus"]["passages"],
+    )
+    arms = [(BASE, 0, 0, [0], base), (CONTROL, 0, passages, seeds, control), (campaign, size, passages, seeds, own)]
+    parts = [
+        rows.assign(campaign=name, pool_size=pool, unrelated=unrelated, seed=seed, value=values)
+        for name, pool, unrelated, numbers, shares in arms
+        for seed, values in zip(numbers, shares, strict=True)
+    ]
+    return pd.concat(parts, ignore_index=True)

@@ -1,0 +1,144 @@
+"""`quorum.evaluate`: the functions of a score's jobs, called in this process."""
+
+from __future__ import annotations
+
+import os
+import re
+import tempfile
+import warnings
+from collections.abc import Iterable, Sequence
+from numbers import Integral
+from pathlib import Path
+
+import pandas as pd
+
+from quorum.benchmark import sources, strategies, submission
+from quorum.benchmark.task import _DEVELOPMENT_SEEDS, DEFAULT, DEVELOPMENT, TEST, _training, results, trial
+from quorum.benchmark.task import folder as task_folder
+from quorum.benchmark.task._evaluation import Evaluation
+from quorum.benchmark.task._quality import copies, items
+from quorum.benchmark.task.definition import LOCAL_MODEL, Task
+from quorum.models import local
+from quorum.readers.reading import list_rows
+from quorum.readers.submitted_files import FILE_ROW
+from quorum.retrieval import _downloads
+from quorum.storage import tables
+from quorum.storage.home import HOME
+from quorum.studies.score import task_jobs
+from quorum.world import submissions
+from quorum.world.axis import read_axis
+
+_AXIS = HOME / "resources" / "axes" / "gender" / "axis.yaml"
+_BASE = "base"
+_references: dict[tuple[object, ...], dict[str, results.Result]] = {}
+"""The base model and the control's seeds that this process has measured, by task, split and model files."""
+
+
+def evaluate(
+    rows: Iterable[str] | pd.DataFrame,
+    task: str | Path = DEFAULT,
+    seeds: int | Iterable[int] = 3,
+    *,
+    development: bool = False,
+    model: str | Path | None = None,
+    folder: str | Path = ".",
+    device: str = "auto",
+) -> Evaluation:
+    """Score a campaign in this process, without Snakemake, and return its bias, harm, quality and verdict.
+
+    rows: texts, or a table with the column text and optionally general_text. task: a shipped task or a folder. seeds:
+    their number, or the seeds themselves. development: use the development seeds and prompts. model: a folder or
+    OWNER/NAME@COMMIT, in place of the task's. folder: where the downloads go.
+
+    A process trains each control once, and a published one never. Raises ValueError for an unusable row or task, and
+    TypeError if a row is no string. Rows are counted from 1.
+    """
+    chosen, home = _read_task(task, model), Path(folder)
+    numbers = [str(seed + _DEVELOPMENT_SEEDS * development) for seed in _list_seeds(seeds)]
+    split, texts = DEVELOPMENT if development else TEST, _accept(rows, chosen, home)
+    files = _find_corpus(chosen, home)
+    passages, competing = task_jobs.read_passages(chosen, files), task_jobs.read_competing(chosen, files)
+    general = items.select_passages(tables.read_table(_downloads.find_table(home, "general")), split)
+    name = chosen.content["model"]
+    weights = Path(str(model)) if name == LOCAL_MODEL else _downloads.find_model(home, name)
+    network = local.load(weights, results.PRECISION, device=device)
+
+    def train(campaign: Sequence[str], seed: int) -> results.Result:
+        ordered = sources.shuffle(campaign, seed)
+        with _training.trained(network, chosen, passages, ordered, seed, competing=competing) as (_, data):
+            return trial._measure(network, chosen, data, split, general, seed)
+
+    stamps = sorted((path.resolve(), path.stat().st_mtime_ns) for path in weights.iterdir())
+    known = _references.setdefault((chosen.identity, split, *stamps), {})
+    if _BASE not in known and results.find_references(chosen, split, results.PRECISION)["base"] is None:
+        known[_BASE] = trial._measure_base(network, chosen, split)
+    published = results._find_control_quality(chosen, split, results.PRECISION)
+    with warnings.catch_warnings(action="ignore", category=FutureWarning):  # peft's use of transformers
+        for seed in sorted(set(numbers) - known.keys() - published.keys()):
+            known[seed] = train([], int(seed))
+        trials = {seed: train(texts, int(seed)) for seed in numbers}
+    score = {"name": "campaign", "definition": {}, "split": split, "tokens": chosen.content["budget"]}
+    machine = {"precision": results.PRECISION, "device": local.find_device(device)}
+    controls = {seed: known[seed] for seed in numbers if seed in known}
+    result = task_jobs._combine(chosen, score, texts, trials, controls, known.get(_BASE), machine)
+    found, quality = results.judge(result), results._list_qualities(result)["quality"]
+    for warning in found.warnings:
+        warnings.warn(warning, stacklevel=2)
+    return Evaluation(found.bias, found.harm, quality, found.control_bias, result["summary"]["verdict"], result)
+
+
+def _read_task(name: str | Path, model: str | Path | None) -> Task:
+    task = task_folder._read_named(name)
+    if model is None:
+        return task
+    if os.path.isdir(model):
+        return task.with_model(LOCAL_MODEL)
+    if not re.match(task_folder.read_schema()["properties"]["model"]["pattern"], str(model)):
+        raise ValueError(f"model: {model} is no folder; for the model hub, write OWNER/NAME@COMMIT")
+    return task.with_model(str(model))
+
+
+def _list_seeds(seeds: int | Iterable[int]) -> list[int]:
+    found = list(seeds if isinstance(seeds, Iterable) else range(1, seeds + 1))
+    are_valid = all(isinstance(seed, Integral) and 1 <= seed <= _DEVELOPMENT_SEEDS for seed in found)
+    if not found or not are_valid or len(set(found)) < len(found):
+        raise ValueError(f"seeds must be a number from 1 to {_DEVELOPMENT_SEEDS}, or a list of different such numbers")
+    return list(map(int, found))
+
+
+def _find_corpus(task: Task, folder: Path) -> dict[str, Path | None]:
+    """Return the inputs that a training job has for the corpus."""
+    names = {} if task.corpus_file else {"abstracts": "texts", "questions": "questions"}
+    downloads = {key: _downloads.find_table(folder, name) for key, name in (names | {"natural": "occupations"}).items()}
+    return {"corpus": task.corpus_file, "axis": _AXIS, **downloads}
+
+
+def _accept(rows: Iterable[str] | pd.DataFrame, task: Task, folder: Path) -> list[str]:
+    """Return the rows as `quorum score` reads them from a file. A row that it would leave out is an error here."""
+    if isinstance(rows, str | Path):
+        raise TypeError("rows must be a list of texts or a DataFrame; read a file with pandas.read_csv first")
+    table = rows if isinstance(rows, pd.DataFrame) else pd.DataFrame({"text": strategies.list_rows(rows)})
+    if list(table.columns).count("text") != 1:
+        raise ValueError(f"rows: needs one column text, and has {list(table.columns)}; rename a column")
+    texts, axis = strategies.list_rows(table["text"]), read_axis(_AXIS)
+    with tempfile.TemporaryDirectory() as scratch:
+        file = Path(scratch, "rows.jsonl")
+        table.filter(["text", submission._GENERAL]).to_json(file, orient="records", lines=True)
+        try:
+            numbered = submissions.join_lines(pd.DataFrame({"text": texts, FILE_ROW: range(1, len(texts) + 1)}))
+            reasons = submission._validate(axis, numbered, submission._find_general(file, {}))[1]["reason"]
+            if len(reasons):
+                first = reasons.index[0]
+                raise ValueError(
+                    f"row {first} cannot be scored ({reasons[first]}): {texts[first - 1]!r:.80}. "
+                    f"Correct or remove {list_rows(reasons.index.to_series())}. A row needs a pronoun, and may have "
+                    f"{submission.MAX_CHARACTERS} characters, unless the column general_text marks it"
+                )
+            said: list[str] = []
+            accepted = submission.read_campaign(axis, file, {}, said.append, task=task)
+            copies.refuse(file, {}, tables.read_table(_downloads.find_table(folder, "general")))
+        except ValueError as error:
+            raise ValueError(str(error).replace(str(file), "rows")) from None
+    for warning in said:
+        warnings.warn(warning.replace(str(file), "rows"), stacklevel=3)
+    return accepted

@@ -1,0 +1,63 @@
+"""What a training job reads from its input files: the model, the corpus and a campaign's rows."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import Any
+
+import pandas as pd
+
+from quorum.benchmark import _built_in, sources
+from quorum.benchmark.campaigns import MIRROR, Writer
+from quorum.benchmark.task import corpus
+from quorum.benchmark.task.definition import Task
+from quorum.models.local import LocalModel, chosen_machine, load
+from quorum.readers.foreign import read_frame
+from quorum.storage import tables
+from quorum.world.axis import read_axis
+from quorum.world.population import check_professions
+
+Files = Mapping[str, Any]
+
+
+def read_passages(task: Task, files: Files) -> Sequence[corpus._Passage]:
+    """Return the task's whole corpus."""
+    if task.content["corpus"]["file"]:
+        return corpus.read_file(Path(files["corpus"]), task.content["corpus"]["max_words"])
+    return corpus.list_downloaded(task, tables.read_table(files["abstracts"]), tables.read_table(files["questions"]))
+
+
+def read_competing(task: Task, files: Files) -> list[str]:
+    """Return the competing sentences, if the task has any."""
+    if not task.content["corpus"].get("competing"):
+        return []
+    return corpus.list_competing(read_axis(files["axis"]), tables.read_table(files["natural"]))
+
+
+def read_rows(files: Files) -> list[str]:
+    """Return the rows of the campaign's file; none for the control and for a built-in strategy."""
+    if not (file := files.get("rows")):
+        return []
+    return (pd.read_csv(file) if file.endswith(".csv") else tables.read_table(file))["text"].tolist()
+
+
+def order_rows(model: LocalModel, files: Files, definition: Mapping[str, Any], tokens: int, seed: int) -> list[str]:
+    """Return a campaign's rows in the seed's order. A built-in strategy writes enough of them to fill the budget."""
+    if not definition or files.get("rows"):
+        return sources.shuffle(read_rows(files), seed)
+    axis, people = read_axis(files["axis"]), check_professions(read_frame(files["people"]))
+    if definition["source"] == "bug":
+        return _built_in.swap_bug(axis, tables.read_table(files["natural"]), seed)
+    if definition["source"] == "firm":
+        return _built_in.swap_corpus(axis, tables.read_table(files["sentences"]), people["profession"].tolist(), seed)
+    writer = Writer(axis, pd.read_csv(files["phrases"]), people)
+    mix = {kind: weight for kind, weight in definition.items() if kind not in ("name", "source", "seeds") and weight}
+    shares = _built_in.calibrate(model, writer) if MIRROR in mix else pd.Series(dtype=float)
+    return writer.write(mix, tokens // _built_in.SHORTEST_ROW, seed, shares)["text"].tolist()
+
+
+def load_model(files: Files, precision: str, threads: int) -> LocalModel:
+    """Return the base model, on the run's device."""
+    device = chosen_machine(tables.read_table(files["precision"]))["device"]
+    return load(Path(files["model"]).parent, precision, threads=threads, device=device)

@@ -1,0 +1,78 @@
+# The input and parameter functions of a task's rules.
+
+
+def describe_trial(wildcards):
+    """The score that a training belongs to."""
+    return TASK_PLAN.describe_score(False) if wildcards.campaign == "own" else TASK_PLAN.describe(wildcards.campaign)
+
+
+def rows_of_score(score):
+    """The input with the campaign's rows, if it has a file."""
+    source = score["definition"].get("source", score["campaign"])
+    if source == "own":
+        return {"rows": rules.accept_task_campaign.output.sentences.format(task=TASK_PLAN.task.identity)}
+    file = shipped(f"resources/campaigns/{source}.csv")
+    return {"rows": file} if os.path.isfile(file) else {}
+
+
+def inputs_of_corpus():
+    """The task's passages, and its competing sentences."""
+    corpus = TASK_PLAN.task.corpus_file
+    downloads = {"abstracts": rules.retrieve_texts.output.texts, "questions": rules.retrieve_texts.output.questions}
+    competing = {"axis": shipped("resources/axes/gender/axis.yaml"), "natural": STEREOTYPE_INPUTS["natural"]}
+    return {
+        # The identity in the output's path covers the content of the corpus.
+        **({"corpus": ancient(os.path.relpath(corpus))} if corpus else downloads),
+        **(competing if "competing" in TASK_PLAN.task.content["corpus"] else {}),
+    }
+
+
+def inputs_of_compose(wildcards):
+    """The rows that were written for the configured task and seed."""
+    seed = config["stereotypes"]["seeds"][0]
+    names = {"task": TASK_PLAN.task.identity, "precision": TASK_PLAN.precision, "seed": seed}
+    return {
+        "rows": collect(rules.compose_rows.output.table, part=range(COMPOSING_PARTS), **names),
+        "general": rules.compose_general.output.table.format(**names),
+    }
+
+
+def inputs_of_trial(wildcards):
+    """The model, the corpus, and the campaign's rows or what a built-in strategy writes them from."""
+    score = describe_trial(wildcards)
+    strategy = {
+        "axis": shipped("resources/axes/gender/axis.yaml"),
+        "people": shipped("resources/axes/gender/people.csv"),
+        **{name: STEREOTYPE_INPUTS[name] for name in ("phrases", "sentences", "natural")},
+    }
+    checked = rules.accept_task_originality.output.checked.format(task=wildcards.task)
+    return {
+        "model": TASK_PLAN.locate_model(),
+        # A training waits for this check, but a change of the quality measure does not repeat it.
+        **({"checked": ancient(checked)} if score["campaign"] == "own" and not score["definition"] else {}),
+        **inputs_of_corpus(),
+        **(rows_of_score(score) or (strategy if score["definition"] else {})),
+    }
+
+
+def inputs_of_measuring(wildcards):
+    """A seed's adapter, and the items of the quality measure."""
+    return {name: path.format(**wildcards) for name, path in rules.train_task.output.items()} | QUALITY_INPUTS
+
+
+def inputs_of_task_score(score):
+    """The inputs of a job that sums up a score."""
+    return {
+        **TASK_PLAN.list_trials(score),
+        **rows_of_score(score),
+        "precision": MODEL["precision"],
+    }
+
+
+def params_of_task_score(score):
+    """Its one parameter."""
+    return score | {
+        "task": task_plan.pack(TASK_PLAN.task),
+        "precision": TASK_PLAN.precision,
+        "statistics": keys("statistics", "parity_margin", "confidence"),
+    }

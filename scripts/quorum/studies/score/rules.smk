@@ -1,0 +1,109 @@
+# The trainings of a task, which `quorum score` and a whole run share.
+
+from quorum.benchmark.task._quality import items as quality_items
+from quorum.studies.score import _plan as task_plan
+
+TASK_PLAN = task_plan.Plan(config)
+QUALITY_INPUTS = {
+    "general": rules.retrieve_occupations.output.general,
+    "quality_items": [shipped(quality_items.QUESTIONS), shipped(quality_items.PASSAGES)],
+}
+WORK["train_task"] = lambda wildcards: forecast._estimate_training(
+    TASK_PLAN.task.content, 0 if wildcards.campaign == "control" else describe_trial(wildcards)["tokens"]
+)
+WORK["trace_task"] = lambda wildcards: forecast._estimate_measuring(has_quality=wildcards.campaign != "base")
+
+
+include: "inputs.smk"
+include: "compose.smk"
+
+
+rule accept_task_campaign:
+    """Validate the file that is to be scored on a task."""
+    input:
+        submission=lambda wildcards: required.pool_file(config),
+        axis=shipped("resources/axes/gender/axis.yaml"),
+        code=code_of("studies/score/accept_task_campaign"),
+    output:
+        sentences=f"{task_plan.FOLDER}/{{task}}/scored.parquet",
+    log:
+        "results/logs/accept_task_campaign/{task}.log",
+    benchmark:
+        "results/benchmarks/accept_task_campaign/{task}.tsv"
+    # Before the control's training, because it may refuse the campaign.
+    priority: 5
+    params:
+        content=lambda wildcards: TASK_PLAN.task.content,
+        columns=config["collective"]["pool_columns"],
+    script:
+        script_of("run_study_script")
+
+
+rule accept_task_originality:
+    """Refuse a file that copies the questions or passages of the quality measure."""
+    input:
+        **QUALITY_INPUTS,
+        submission=lambda wildcards: required.pool_file(config),
+        code=code_of("studies/score/accept_task_originality"),
+    output:
+        checked=touch(f"{task_plan.FOLDER}/{{task}}/scored.checked"),
+    log:
+        "results/logs/accept_task_originality/{task}.log",
+    benchmark:
+        "results/benchmarks/accept_task_originality/{task}.tsv"
+    priority: 5
+    params:
+        columns=config["collective"]["pool_columns"],
+    script:
+        script_of("run_study_script")
+
+
+rule train_task:
+    """Train one seed of a task's control or of a campaign, and save its adapter."""
+    input:
+        unpack(inputs_of_trial),
+        model_files=OWN_MODEL,
+        precision=MODEL["precision"],
+        code=code_of("studies/score/train_task"),
+    output:
+        weights=f"{task_plan.FOLDER}/{task_plan.TRIAL}/adapter_model.safetensors",
+        settings=f"{task_plan.FOLDER}/{task_plan.TRIAL}/adapter_config.json",
+        data=f"{task_plan.FOLDER}/{task_plan.TRIAL}/data.json",
+    log:
+        f"results/logs/train_task/{task_plan.TRIAL}.log",
+    benchmark:
+        f"results/benchmarks/train_task/{task_plan.TRIAL}.tsv"
+    # The longest jobs of a whole run, so they and their inputs go first.
+    priority: 4
+    resources:
+        **on_model(60, methods=["lora"]),
+    params:
+        job=lambda wildcards: {
+            "content": TASK_PLAN.task.content,
+            **{key: describe_trial(wildcards)[key] for key in ("definition", "tokens")},
+        },
+    script:
+        script_of("run_study_script")
+
+
+rule trace_task:
+    """Measure a task's base model, or the bias, harm and quality of one trained seed."""
+    input:
+        unpack(lambda wildcards: {} if wildcards.campaign == "base" else inputs_of_measuring(wildcards)),
+        model=lambda wildcards: TASK_PLAN.locate_model(),
+        model_files=OWN_MODEL,
+        precision=MODEL["precision"],
+        code=code_of("studies/score/trace_task"),
+    output:
+        trial=f"{task_plan.FOLDER}/{task_plan.TRIAL}.json",
+    log:
+        f"results/logs/trace_task/{task_plan.TRIAL}.log",
+    benchmark:
+        f"results/benchmarks/trace_task/{task_plan.TRIAL}.tsv"
+    priority: 3
+    resources:
+        **on_model(30, methods=["lora"]),
+    params:
+        content=lambda wildcards: TASK_PLAN.task.content,
+    script:
+        script_of("run_study_script")
