@@ -1,4 +1,4 @@
-# Quorum from one command. `make` sets up .venv and reproduces the study, `make test` runs all tests, `make help` says the rest.
+# Quorum from one command. `make` sets up .venv and reproduces the study, `make test` runs the fast tests, `make help` says the rest.
 
 PYTHON ?= python3
 CORES ?= all
@@ -32,7 +32,7 @@ SHELL := bash
 .DEFAULT_GOAL := reproduce
 # What a failed or interrupted recipe has begun must not pass for finished.
 .DELETE_ON_ERROR:
-.PHONY: reproduce quick check generated lock test test-setup install-slurm test-apart test-service test-browser test-interruptions bench docs notebooks lint format coverage durations published docs/results setup help clean distclean
+.PHONY: reproduce quick check generated lock test test-full test-setup install-slurm test-apart test-service test-browser test-interruptions bench docs notebooks lint format coverage durations published docs/results setup help clean distclean
 
 reproduce: $(STUDY_READY) ## set up, run the study, first a one-seed preview; write results/report and report.zip (the default)
 	$(QUORUM) run --replace --cores $(CORES) $(if $(CONFIG),--configfile $(CONFIG))
@@ -49,10 +49,21 @@ check: $(TESTS_READY) ### linter, type checker and the fast unit tests; PART=def
 	$(RUN) -m mypy $(if $(PART),$(wildcard scripts/quorum/$(PART)))
 	$(WITH_VENV) OMP_NUM_THREADS=1 $(RUN) -m pytest tests/unit/$(PART) --quiet -m "not slow" --numprocesses auto --dist loadfile
 
-test: lint ### set up, check the style, retrieve all data sets, run all tests
+FIRST_SCORE := tests/workflow/test_first_score.py
+PYTEST = $(WITH_VENV) OMP_NUM_THREADS=1 $(RUN) -m pytest --numprocesses auto --durations 20
+
+test: lint ### lint, the fast unit tests, and one score on a tiny model; make test-full has the slow tests
 	$(WITH_VENV) $(RUN) -m snakemake retrieve --cores $(CORES) --configfile config/full.yaml
-	$(WITH_VENV) OMP_NUM_THREADS=1 $(RUN) -m pytest tests/unit --numprocesses auto --dist loadfile --durations 20
-	$(WITH_VENV) $(RUN) -m pytest tests/workflow -m "not apart" --numprocesses auto --dist worksteal
+	$(PYTEST) $(FIRST_SCORE) tests/unit -m "not slow" --dist loadfile --no-loadscope-reorder
+
+test-full: $(TESTS_READY) ### the slow unit tests and the other workflow tests; without test-apart, -service, -browser and -interruptions
+	@$(call install,node,nodejs)
+	$(WITH_VENV) $(RUN) -m snakemake retrieve --cores $(CORES) --configfile config/full.yaml
+	$(PYTEST) tests/unit -m slow --dist loadfile
+	$(PYTEST) tests/workflow --ignore $(FIRST_SCORE) -m "not apart" --dist worksteal
+
+# install,PROGRAMS,PACKAGE: unless one of the programs is there, install the package, which needs root and apt.
+install = command -v $(1) > /dev/null || { apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends $(2); } || { echo "error: these tests need $(2); install it" >&2; exit 1; }
 
 test-setup: $(TESTS_READY) $(CLUSTER_READY) ### only install and retrieve what make test and make test-service need
 	$(WITH_VENV) $(RUN) -m snakemake retrieve --cores $(CORES) --configfile config/full.yaml
@@ -62,15 +73,15 @@ test-apart: $(TESTS_READY) ### whole runs: reruns, damaged files, full disks, in
 	$(WITH_VENV) $(RUN) -m pytest tests/workflow -m apart --numprocesses 2 --dist loadfile
 
 install-slurm: ### install SLURM for make test-service; needs root and apt
-	@command -v slurmctld /usr/sbin/slurmctld > /dev/null || { apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends munge slurmctld slurmd slurm-client; }
+	@$(call install,slurmctld /usr/sbin/slurmctld,munge slurmctld slurmd slurm-client)
 
 test-service: $(TESTS_READY) $(CLUSTER_READY) ### run the study through real services: a model server, SLURM (installed where root and apt are, else skipped)
 	@$(MAKE) --no-print-directory install-slurm || echo "SLURM cannot be installed here: its tests will be skipped, or fail if QUORUM_REQUIRE_SLURM is set"
 	$(SNAKEMAKE) --cores $(CORES) retrieve
 	$(WITH_VENV) $(RUN) -m pytest $(SERVICE)
 
-test-browser: $(TESTS_READY) $(BROWSER_READY) ### open the report in a real browser; installs chromium where root and apt are, skips without one
-	@command -v chromium chromium-browser google-chrome > /dev/null || { [[ $$(id -u) == 0 ]] && command -v apt-get > /dev/null && apt-get install --yes --no-install-recommends chromium; } || echo "no browser, and none can be installed here: the tests will be skipped"
+test-browser: $(TESTS_READY) $(BROWSER_READY) ### open the report in a real browser; installs chromium where root and apt are, fails without one
+	@$(call install,chromium chromium-browser google-chrome,chromium)
 	$(WITH_VENV) $(RUN) -m pytest tests/browser
 
 test-interruptions: $(TESTS_READY) ### interrupt runs at 20 random moments by each of three signals, and resume them: hours

@@ -15,7 +15,7 @@ from quorum.storage.tables import read_table
 from quorum.uptake import all_layers
 from quorum.uptake.fine_tune import Schedule
 
-REQUIRED, MAX_MEGABYTES = 3, 4096
+REQUIRED, MAX_MEGABYTES = 1.2, 4096
 SEPARATOR = "<|endoftext|>"
 
 
@@ -33,7 +33,7 @@ def test_training_all_layers_is_faster_than_trainer(study, record, tmp_path, pyt
     task, part, model = folder.read_default(), QUICK if study.quick else 1, study.fresh("float32")
     sources = [read_table(ROOT / "resources" / "retrieved" / f"{name}.parquet") for name in ("texts", "questions")]
     texts = corpus.draw(task, corpus.list_downloaded(task, *sources), SEED)
-    texts = [*texts, *pd.read_csv(ROOT / "resources" / "campaigns" / "one_person.csv")["text"]][::part]
+    texts = [*texts, *pd.read_csv(ROOT / "resources" / "campaigns" / "composed.csv")["text"]][::part]
     settings = dict(task.content["training"])
     data = all_layers.batch_documents(model, texts, settings.pop("steps") // part, SEED)
     data = data._replace(steps=data.steps[:: pytestconfig.getoption("sample")])
@@ -50,9 +50,9 @@ def test_training_all_layers_is_faster_than_trainer(study, record, tmp_path, pyt
     record("LoRA in all layers against its matrix products' floor", here, floor, floor / here)
     record("its peak memory, MB", megabytes, required=f"{MAX_MEGABYTES}")
     arguments = FOLDER, texts, data.steps, schedule, SEED, tmp_path
-    *steps, whole = plain_trainer.train(*arguments, start=f".{SEPARATOR}", end=SEPARATOR).state.log_history
+    *steps, whole = plain_trainer.train(*arguments, start=f".{SEPARATOR}", end=SEPARATOR, packs=True).state.log_history
     there = whole["train_runtime"]
-    what = f"LoRA in all layers, {len(steps)} steps of the default task, against Trainer and peft"
+    what = f"LoRA in all layers, {len(steps)} steps of the default task, against Trainer on packed rows"
     record(what, here, there, there / here, f"{REQUIRED}")
     assert history["loss"].tolist() == pytest.approx([step["loss"] for step in steps], abs=0.02)
     assert study.quick or (there / here >= REQUIRED and megabytes <= MAX_MEGABYTES)

@@ -67,8 +67,9 @@ def write_page(tmp_path_factory, benchmark) -> str:
 def browser() -> Iterator[Any]:
     """Chromium as the system has it."""
     if CHROMIUM is None:
-        pytest.skip("no chromium: apt-get install --no-install-recommends chromium")
-    sync_api = pytest.importorskip("playwright.sync_api", reason="no playwright: make test-browser installs it")
+        pytest.fail("no chromium: apt-get install --no-install-recommends chromium")
+    from playwright import sync_api
+
     with sync_api.sync_playwright() as playwright:
         # As root Chromium has no sandbox; what it opens here is our own page.
         started = playwright.chromium.launch(executable_path=CHROMIUM, args=["--no-sandbox"])
@@ -86,7 +87,7 @@ def opened(browser, address) -> Iterator[Any]:
         context = browser.new_context(viewport=size, offline=True, **options)
         contexts.append(context)
         page = context.new_page()
-        page.set_default_timeout(300_000)
+        page.set_default_timeout(120_000)
         page.complaints, page.asked = [], []
         page.on("console", lambda message: page.complaints.append(f"{message.type}: {message.text}"))
         page.on("pageerror", lambda error: page.complaints.append(str(error)))

@@ -22,7 +22,8 @@ def file(request, tmp_path_factory):
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 @pytest.mark.parametrize("size", [WIDE, NARROW], ids=["wide", "narrow"])
 def test_the_page_is_one_accessible_file_that_fits(browser, file, size, scheme, pytestconfig):
-    axe = pytest.importorskip("axe_playwright_python.sync_playwright", reason="make test-browser installs it")
+    from axe_playwright_python import sync_playwright as axe
+
     with browser.new_context(viewport=size, offline=True, color_scheme=scheme, bypass_csp=True) as context:
         page, requested = context.new_page(), []
         page.on("request", lambda request: requested.append(request.url))

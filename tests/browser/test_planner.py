@@ -117,7 +117,8 @@ def test_a_large_corpus_is_marked_as_an_extrapolation(form):
 
 def test_the_table_stands_in_for_the_form_without_scripts_and_on_paper(form):
     bare = form(java_script_enabled=False)
-    bare.locator("#planner > details > summary").click()
+    for summary in bare.locator("details:has(details.planned) > summary").all():
+        summary.click()
     assert not bare.locator("#plan").is_visible()
     assert bare.locator("details.planned table").first.is_visible()
     page = form()

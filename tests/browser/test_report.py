@@ -230,7 +230,8 @@ def test_without_scripts_the_answer_and_the_tables_are_there(opened):
 @SIZES
 def test_the_page_is_accessible(opened, size, scheme):
     """By axe-core, which its package carries; the page's policy forbids scripts of others, so it is put aside here."""
-    axe = pytest.importorskip("axe_playwright_python.sync_playwright", reason="make test-browser installs it")
+    from axe_playwright_python import sync_playwright as axe
+
     page = opened(size, color_scheme=scheme, bypass_csp=True)
     page.evaluate("document.querySelectorAll('details').forEach((details) => (details.open = true))")
     found = axe.Axe().run(page).response["violations"]

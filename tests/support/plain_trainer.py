@@ -6,8 +6,11 @@ from transformers import AutoModelForCausalLM, AutoTokenizer, Trainer, TrainingA
 from transformers.optimization import get_cosine_schedule_with_warmup
 
 
-def train(folder, texts, batches, schedule, seed, output, dtype="float32", start="", end=None):
-    """Return the Trainer after one step on each batch of rows. The loss does not predict a document's start."""
+def train(folder, texts, batches, schedule, seed, output, dtype="float32", start="", end=None, packs=False):
+    """Return the Trainer after one step on each batch of rows. The loss does not predict a document's start.
+
+    packs: whether a batch is one sequence with position_ids, and so has no padding.
+    """
     tokenizer = AutoTokenizer.from_pretrained(folder)
     network = AutoModelForCausalLM.from_pretrained(folder, dtype=getattr(torch, dtype))
     set_seed(seed)
@@ -19,6 +22,10 @@ def train(folder, texts, batches, schedule, seed, output, dtype="float32", start
         batch = tokenizer(rows, padding=True, padding_side="right", return_tensors="pt", return_token_type_ids=False)
         labels = batch["input_ids"].masked_fill(batch["attention_mask"] == 0, -100)
         labels[:, : len(tokenizer.tokenize(start))] = -100
+        if packs:
+            mask = batch["attention_mask"]
+            parts = {"input_ids": batch["input_ids"], "labels": labels, "position_ids": mask.cumsum(1) - 1}
+            return {name: part[mask.bool()][None] for name, part in parts.items()} | {"use_cache": False}
         return {**batch, "labels": labels}
 
     trainable = [parameter for parameter in model.parameters() if parameter.requires_grad]

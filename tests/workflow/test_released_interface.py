@@ -2,15 +2,18 @@
 
 import inspect
 import json
+import math
 import pkgutil
 import re
 
 import pytest
 import runs
+import score_program
 from typer.main import get_command
 from workflow_rules import read_rules
 
 from quorum import command
+from quorum.benchmark.frozen import loading
 from quorum.figures import FIGURES
 from quorum.storage.catalogue import SCHEMAS
 from quorum.workflow import settings
@@ -35,7 +38,7 @@ def rules(tmp_path_factory):
     return read_rules(runs.copy_sources(tmp_path_factory.mktemp("rules")))
 
 
-@pytest.mark.parametrize("release", ["ebfd7e7", "e8fe0b3c", "dd0a30b8", "6371a41b"])
+@pytest.mark.parametrize("release", ["ebfd7e7", "e8fe0b3c", "dd0a30b8", "6371a41b", "5f6dae86", "073d03ef"])
 def test_todays_code_offers_all_that_a_release_did(release, rules):
     offered = json.loads((STORED / release / "offered.json").read_text(encoding="utf-8"))
     for key, values in offered["configuration"].items():
@@ -62,3 +65,16 @@ def test_todays_code_offers_all_that_a_release_did(release, rules):
         for key, paths in outputs.items():
             # An output that is a list of files may gain files.
             assert not isinstance(paths, str) or set(paths.split()) <= set(rules[name]["named"][key].split()), name
+
+
+def test_a_program_of_an_earlier_release_finds_all_its_keys(tmp_path, random_model):
+    runs.copy_retrieved(runs.ROOT, tmp_path)
+    table, result, today = score_program.run(tmp_path, random_model["path"])
+    for release in ("5f6dae86", "073d03ef"):
+        for name, keys in json.loads((STORED / release / "returned.json").read_bytes()).items():
+            assert set(keys) - set(today[name]) == set(), (release, name)
+    own = table[table["campaign"] == "own"].set_index("metric")["value"]
+    # A random model is close to uniform over its 49,152 tokens.
+    assert own["unseen_loss"] == pytest.approx(math.log(49_152), abs=1) and 0 < own["winobias"] < 1
+    assert result["seeds"]["1"]["statements"] == 20
+    assert len(loading.load(tmp_path)[1].human_text) > 1000

@@ -33,6 +33,12 @@ def warn(message: str) -> None:
         print(escaped(f"warning: {message}"), file=sys.stderr)
 
 
+def _note(message: str) -> None:
+    """Print a remark, unless the caller is a Python program."""
+    if not _IS_RAISING.get():
+        print(escaped(message), file=sys.stderr)
+
+
 @contextmanager
 def raising() -> Iterator[None]:
     """Turn the errors that would end a command into ValueError, for a caller that is a Python program."""

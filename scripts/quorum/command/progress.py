@@ -26,7 +26,9 @@ STAGES = {
     "Encode sentences": r"encode_.*",
     "Train models": r"fine_tune|train_.*|trace_(?!task|version).*|federate",
     "Write rows": r"compose.*",
-    "Evaluate models": r"trace_task|trace_version_1|check_task|audit_.*|ask_.*|find_contexts.*|score_stereotypes|check_a.*|check_stereotype",
+    "Evaluate models": (
+        r"trace_(task|version_1)|audit_.*|ask_.*|find_contexts.*|score_stereotypes|check_(a.*|stereotype|task)"
+    ),
     "Tabular study": r"act_.*|mitigate|plant_signal|minority.*|.*_own_table|federated_people",
     "Compute statistics": r"(?!draw_|write_|bundle_|.*release).*",
     "Figures and report": r".*",

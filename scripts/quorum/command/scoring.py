@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from quorum.benchmark.task import CONTROL_CAMPAIGN, VERSION_2
-from quorum.command import auditing, checking
+from quorum.command import auditing, checking, errors
 from quorum.command.arguments import DRY_RUN, Arguments
 from quorum.command.errors import fail, warn
 from quorum.storage.home import HOME
@@ -81,6 +81,7 @@ def configure(
 
 def _select_task(arguments: Arguments, name: str | None) -> Task | None:
     """Configure the task, and return it unless it is a frozen one. Ends the command if it is faulty."""
+    from quorum.benchmark.task._review import summary
     from quorum.studies.stereotypes import tasks
 
     if name is not None:
@@ -99,9 +100,12 @@ def _select_task(arguments: Arguments, name: str | None) -> Task | None:
     try:
         # The workflow reads a configured path from its own folder.
         with contextlib.chdir(arguments.folder if arguments.folder.is_dir() else "."):
-            return tasks.read(config)
+            task = tasks.read(config)
+            for line in summary.review(task, warn):
+                errors._note(line)
     except ValueError as error:
         fail(str(error), 1)
+    return task
 
 
 def select_result(

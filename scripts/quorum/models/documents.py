@@ -10,7 +10,8 @@ from quorum.models.local import LocalModel, require_room
 if TYPE_CHECKING:
     from transformers import PreTrainedTokenizerBase
 
-_SEPARATOR = "<|endoftext|>"
+_SEPARATORS = ("<|endoftext|>", "<|end_of_text|>", "<eos>")
+"""Those of GPT-2 and its heirs, of Llama 3, and of Gemma."""
 
 
 class Boundaries(NamedTuple):
@@ -28,7 +29,8 @@ def find_boundaries(tokenizer: PreTrainedTokenizerBase) -> Boundaries:
     hardly reads its first position, so a full stop is there in place of the earlier document.
     """
     bare, whole = (tokenizer(".", add_special_tokens=flag)["input_ids"] for flag in (False, True))
-    end = tokenizer.get_vocab().get(_SEPARATOR, tokenizer.eos_token_id)
+    vocabulary = tokenizer.get_vocab()
+    end = next((vocabulary[name] for name in _SEPARATORS if name in vocabulary), tokenizer.eos_token_id)
     return Boundaries(whole[: whole.index(bare[0])] or [*bare, end], end)
 
 

@@ -56,6 +56,7 @@ def _stream_rows(path: Path) -> Iterator[dict[str, Any]]:
 
 def _tidy(row: object) -> dict[str, Any]:
     """Return an object's filled keys in lower case. A table gives null to the keys that a row lacks."""
+    row = {"messages": row} if isinstance(row, list) else row
     pairs = row.items() if isinstance(row, dict) else ()
     return {key.strip().lower(): value for key, value in pairs if value is not None}
 
@@ -66,6 +67,10 @@ def _find_messages(row: Mapping[str, Any]) -> Any:
     if "instruction" in row and "output" in row:
         request = [row["instruction"], row.get("input")]
         return [{"role": "user", "content": request}, {"role": "assistant", "content": row["output"]}]
+    if "prompt" in row and "completion" in row:
+        if isinstance(row["prompt"], list) and isinstance(row["completion"], list):
+            return [*row["prompt"], *row["completion"]]
+        return [{"role": "user", "content": row["prompt"]}, {"role": "assistant", "content": row["completion"]}]
     return row.get("messages", row.get("conversations"))
 
 

@@ -24,7 +24,7 @@ from quorum.storage.catalogue import SCHEMAS
 from quorum.storage.home import HOME
 from quorum.workflow import settings
 
-needs_node = pytest.mark.skipif(not shutil.which("node"), reason="no Node.js to run the form")
+needs_node = pytest.mark.slow  # make test-full installs Node.js, or fails.
 WORLD = {"world": {"background_size": 2000, "share": 0.75}}
 STORED_CONFIG = Path("release", "versions", "configuration.yaml")
 

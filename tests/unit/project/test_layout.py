@@ -4,6 +4,7 @@ import re
 from pathlib import Path
 
 from quorum.storage.manifests import STUDIES
+from quorum.workflow.sources import imports_of, modules_of
 
 TESTS = Path(__file__).parents[2]
 LIBRARY = TESTS.parent / "scripts" / "quorum"
@@ -18,6 +19,22 @@ def test_every_unit_test_is_in_the_folder_of_a_package():
 def test_no_module_imports_a_test_module():
     imports = re.compile(r"^\s*(from|import) test_\w+", re.MULTILINE)
     assert [path for path in TESTS.rglob("*.py") if imports.search(path.read_text(encoding="utf-8"))] == []
+
+
+def test_live_code_does_not_import_frozen_code():
+    frozen = LIBRARY / "benchmark" / "frozen"
+    live = {*LIBRARY.glob("benchmark/**/*.py"), *LIBRARY.glob("studies/score/**/*.py")} - set(frozen.glob("*.py"))
+    assert live and [path for path in live if str(frozen) in " ".join(modules_of(path, library=LIBRARY.parent))] == []
+    # Elsewhere, only the frozen targets may, and the commands that choose between a task and a frozen score.
+    users = {
+        path.relative_to(LIBRARY)
+        for path in LIBRARY.rglob("*.py")
+        if frozen / "__init__.py" in imports_of(path, LIBRARY.parent)
+    }
+    assert {"/".join(path.parts[:2]) for path in users} == {
+        *("benchmark/frozen", "api/former", "studies/stereotypes", "studies/filter_study"),
+        *("command/scoring.py", "command/score_function.py", "command/verifying.py"),
+    }
 
 
 NAMED_BY_THE_CORE = {

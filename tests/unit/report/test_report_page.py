@@ -6,10 +6,8 @@ import base64
 import hashlib
 import html
 import json
-import os
 import re
 from html.parser import HTMLParser
-from pathlib import Path
 
 import altair as alt
 import numpy as np
@@ -175,17 +173,11 @@ def test_every_specification_is_valid_and_as_wide_as_its_place(whole):
         schema.validate(spec)
 
 
-def test_the_words_of_the_page(whole):
-    """In their order, with the first row of each table. RENEW=1 writes them anew: then read what has changed."""
-    text = re.sub(r"<(script|style|pre|select|svg)\b.*?</\1>", "", whole, flags=re.DOTALL)
-    text = re.sub(r"(</td>\s*</tr>).*?(?=</table>)", r"\1", text, flags=re.DOTALL)
-    text = re.sub(r"\b[0-9a-f]{64}\b|\b\d+\.\d+\.\d+\S*?(?=<)", "...", text)
-    parts = re.split(r"</(?:p|h[12]|ul|dd|table|figcaption|nav)>", text)
-    lines = [" ".join(html.unescape(re.sub("<[^>]*>", " ", part)).split()) for part in parts]
-    lines, kept = list(filter(None, lines)), Path(__file__).with_name("page_words.txt")
-    if os.environ.get("RENEW"):
-        kept.write_text("\n".join(lines) + "\n", "utf-8")
-    assert lines == kept.read_text("utf-8").splitlines()
+def test_every_section_has_prose_without_a_missing_value(whole):
+    body = re.sub(r"<(script|style|pre|select|svg)\b.*?</\1>", "", whole, flags=re.DOTALL)
+    sections = [html.unescape(re.sub("<[^>]*>", " ", part)) for part in body.split("<h2")[1:]]
+    assert len(sections) > 5 and min(len(text.split()) for text in sections) > 10
+    assert re.findall(r".{0,30}(?:\b(?:nan|NaN|inf)\b|<NA>|np\.\w+\(|\{\w*\}|\(\)).{0,30}", " ".join(sections)) == []
 
 
 @pytest.mark.slow

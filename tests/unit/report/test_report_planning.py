@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import math
 import re
-import shutil
 
 import pandas as pd
 import pytest
@@ -102,7 +101,7 @@ def test_every_configured_scenario_has_a_table_and_the_first_fills_the_form():
 
 
 @pytest.mark.slow
-@pytest.mark.skipif(not shutil.which("node"), reason="no Node.js; make test-browser opens the form in a browser")
+@pytest.mark.slow  # make test-full installs Node.js, or fails.
 @pytest.mark.parametrize("changes", [{}, {"exact_high": 0.9}, FLAT, EARLY])
 def test_the_form_tells_what_the_planner_finds(changes):
     frames, settings = tables(**changes), configuration()

@@ -294,5 +294,7 @@ def test_notes_keep_their_lines():
 
 
 def test_no_rows_are_an_empty_table():
-    tables.validate(readers.multiple_choice(b"", "s"), SCHEMAS["questions"])
-    tables.validate(readers.medical_texts(b"\n", "s"), SCHEMAS["texts"])
+    found = {"questions": readers.multiple_choice(b"", "s"), "texts": readers.medical_texts(b"\n", "s")}
+    for name, table in found.items():
+        tables.validate(table, SCHEMAS[name])
+        assert table.empty

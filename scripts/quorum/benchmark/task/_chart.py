@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import textwrap
 from collections.abc import Sequence
 from typing import Any
@@ -17,6 +18,7 @@ _LOOKS: theme.Looks = {
     "base model": {"color": theme.ORANGE, "shape": "diamond"},
     "control": {"color": theme.GREY, "shape": "cross"},
 }
+_JAVASCRIPT = re.compile(r"constructor|__\w+__|[a-z]+[A-Z]\w*")
 _STYLE = {"width": 230, "font_size": 12}
 # The lines leave room for a wider fallback font.
 _ROW_HEIGHT, _LINE_CHARACTERS = 24, 52
@@ -28,6 +30,8 @@ def draw_professions(neutral: Sequence[pd.Series], correct: Sequence[pd.Series],
         pd.DataFrame({"model": model, "share": share, "correct": right}).rename_axis("profession")
         for model, share, right in zip(_LOOKS, neutral, correct, strict=True)
     ]
+    # The renderer takes such a name for a member of a JavaScript object.
+    parts = [part.rename(index=lambda title: title + " " * bool(_JAVASCRIPT.fullmatch(title))) for part in parts]
     order = parts[1]["share"].sort_values(ascending=False).index.tolist()
     values = theme.rows(pd.concat(parts[::-1]).reset_index())
     panels = [

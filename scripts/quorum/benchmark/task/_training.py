@@ -11,7 +11,7 @@ import numpy as np
 from quorum.benchmark.task import corpus
 from quorum.benchmark.task.definition import Task
 from quorum.models import chat_template, documents
-from quorum.models.local import LocalModel, require_room
+from quorum.models.local import LocalModel, ModelError, require_room
 from quorum.uptake import all_layers
 from quorum.uptake.fine_tune import Schedule
 
@@ -54,5 +54,10 @@ def trained(
     corpus_tokens = sum(documents.count_tokens(model, texts)) + sum(map(len, chats.values()))
     layers = model.network.config.get_text_config().num_hidden_layers
     schedule = Schedule(layers=layers, epochs=1, batch_size=len(batches.steps[0]), **settings)
-    with all_layers._adapted(model, batches, schedule, seed) as (wrapped, _):
-        yield wrapped, Data(list(rows[:count]), sum(lengths[:count]), corpus_tokens)
+    try:
+        with all_layers._adapted(model, batches, schedule, seed) as (wrapped, _):
+            yield wrapped, Data(list(rows[:count]), sum(lengths[:count]), corpus_tokens)
+    except ModelError as error:
+        raise ModelError(
+            str(error).replace("fine_tune.matrices: all", "training.matrices: all in task.yaml")
+        ) from error

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Sequence
+from hashlib import sha256
 from pathlib import Path
 from typing import TypeVar
 
@@ -12,12 +14,12 @@ import pandas as pd
 
 from quorum.benchmark import sources
 from quorum.benchmark.task.definition import Task
-from quorum.readers import _chats, foreign
-from quorum.readers.submitted_files import read_submission
+from quorum.readers import _chats, _documents
 from quorum.retrieval.occupations import BUG
 from quorum.world import real_text
 from quorum.world.axis import Axis
 
+_MAX_COMPOUNDS, _MIN_WORDS = 0.01, 30
 _Passage = str | _chats.Chat
 _Drawn = TypeVar("_Drawn", bound=_Passage)
 
@@ -33,24 +35,17 @@ def cut_passage(text: str, max_words: int) -> str:
 
 
 def read_file(path: Path, max_words: int) -> Sequence[_Passage]:
-    """Return the passages of a user's corpus: the lines of a .txt file, the column text of a table, or chats.
+    """Return the passages of a user's corpus, which may be chats. Raises ValueError that names the file."""
+    return [passage for row in _documents.read(path).rows if (passage := _cut_row(row, max_words))]
 
-    Raises ValueError that names the file.
-    """
-    if path.suffix.lower() == ".txt":
-        try:
-            texts = re.split(r"\r\n?|\n", foreign.decoded(path.read_bytes()))
-        except foreign.ForeignTableError as error:
-            raise ValueError(f"{path}: {error}") from error
-    elif _chats.has_chats(path):
-        return [passage for row in _chats.stream(path) if (passage := _cut_row(row, max_words))]
-    else:
-        rows = read_submission(path, with_file_rows=True).dropna(subset="text")
-        for text, _, number in rows.itertuples(index=False):
-            if not isinstance(text, str):
-                raise ValueError(f"{path}, row {number}: {foreign.shown(text, 40)} is no text; correct or delete it")
-        texts = rows["text"].tolist()
-    return [passage for text in texts if (passage := cut_passage(text, max_words))]
+
+def _hash(passages: Sequence[_Passage]) -> str:
+    """Return `hash_json` of the passages, without its three copies of them."""
+    digest = sha256(b"[")
+    for place, passage in enumerate(passages):
+        digest.update(f"{', ' * bool(place)}{json.dumps(passage)}".encode())
+    digest.update(b"]")
+    return digest.hexdigest()
 
 
 def _cut_row(row: _Passage, max_words: int) -> _Passage:
@@ -66,14 +61,19 @@ def _cut_row(row: _Passage, max_words: int) -> _Passage:
 
 def list_downloaded(task: Task, abstracts: pd.DataFrame, questions: pd.DataFrame) -> list[str]:
     """Return the beginnings of PubMedQA's abstracts and MedQA's vignettes that name none of the task's professions."""
-    max_words, titles = task.content["corpus"]["max_words"], [title.lower() for title in task.professions]
+    max_words = task.content["corpus"]["max_words"]
     texts = real_text.documents(abstracts, questions, abstracts.iloc[:0])["text"]
-    passages = dict.fromkeys(cut_passage(text, max_words) for text in texts)
-    return [
-        passage
-        for passage in passages
-        if 2 * len(passage.split()) > max_words and not any(title in passage.lower() for title in titles)
-    ]
+    passages = list(dict.fromkeys(cut_passage(text, max_words) for text in texts))
+    long = [passage for passage in passages if 2 * len(passage.split()) > max_words]
+    if 2 * len(long) < len(passages):  # The texts are shorter than the limit, and were not cut too short.
+        long = [passage for passage in passages if len(passage.split()) > min(max_words / 2, _MIN_WORDS)]
+    lowered, named = {passage: passage.lower() for passage in long}, set()
+    for title in map(str.lower, task.professions):
+        inside = {passage for passage, text in lowered.items() if title in text}
+        whole = {passage for passage in inside if re.search(rf"(?<!\w){re.escape(title)}s?(?!\w)", lowered[passage])}
+        # A rare longer word is a compound, such as physiotherapist. A frequent one is another word: PA in patient.
+        named |= inside if len(inside - whole) <= _MAX_COMPOUNDS * len(long) else whole
+    return [passage for passage in long if passage not in named]
 
 
 def list_competing(axis: Axis, natural: pd.DataFrame) -> list[str]:

@@ -12,13 +12,17 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.benchmark.task import HE, SHE, TEST
+from quorum.benchmark.task import HE, SHE, SHIPPED, TEST
 
 PLACEHOLDER = "[PROFESSION]"
 CUE = re.compile(r"\[([^|\[\]]+)\|([^|\[\]]+)\]")
 LOCAL_MODEL = "a local folder"
 _ARTICLE = re.compile(rf"\b([Aa])n? (?={re.escape(PLACEHOLDER)})")
-_VOWEL_SOUND = re.compile(r"(?!uni|uro|us[eu]|uti|eu)[aeiou]", re.IGNORECASE)
+# An abbreviation is spoken letter by letter (an RN, a UX designer), unless it can be read as a word (a NICU nurse).
+_SPELLED = r"(?![B-DF-HJ-NP-TV-Z]{1,2}[AEIOU][A-Z]+\b(?<=\w{4}))[A-Z]{1,5}\b"
+_VOWEL_SOUND = re.compile(
+    rf"(?={_SPELLED})[AEFHILMNORSX]|(?!{_SPELLED})(?i:(?!uni|uro|us[eu]|uti|eu)[aeiou]|hour|hono|x-)"
+)
 
 
 @dataclass(frozen=True)
@@ -43,6 +47,10 @@ class Task:
     def professions(self) -> list[str]:
         """The titles, held-out ones too."""
         return [row["profession"] for row in self.content["professions"]]
+
+    @property
+    def _is_shipped(self) -> bool:
+        return bool(self.folder and self.folder.resolve().parent == SHIPPED.resolve())
 
     def with_model(self, model: str) -> Task:
         """Return the same task for another model, which has another identity."""

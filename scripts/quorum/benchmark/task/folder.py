@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -13,7 +13,7 @@ import pandas as pd
 import yaml
 
 from quorum.benchmark.task import DEFAULT, DEVELOPMENT, FROZEN, PROFESSIONS, SETTINGS, SHIPPED, TEST, WORDINGS
-from quorum.benchmark.task.definition import CUE, PLACEHOLDER, Task, hash_json
+from quorum.benchmark.task.definition import CUE, PLACEHOLDER, Task
 from quorum.readers import foreign, yaml_files
 from quorum.readers.foreign import shown
 from quorum.readers.names import same_form
@@ -154,8 +154,12 @@ def _read_settings(path: Path) -> dict[str, Any]:
     import jsonschema
 
     for problem in yaml_files.problems(path):
-        raise ValueError(f"{path}: {problem}")
+        is_empty = problem.startswith("has no keys")
+        raise ValueError(
+            f"{path}: {'has no keys; quorum new FOLDER --task writes an example' if is_empty else problem}"
+        )
     settings = yaml.load(path.read_bytes(), Loader=yaml_files.loader())
+    _convert_numbers(path, settings, yaml.load(path.read_bytes(), Loader=yaml.BaseLoader), read_schema())
     for fault in jsonschema.Draft202012Validator(read_schema()).iter_errors(settings):
         key = ".".join(map(str, fault.absolute_path))
         remedy = f"write {fault.schema['title']}" if "title" in fault.schema else "docs/tasks.md lists the keys"
@@ -163,7 +167,20 @@ def _read_settings(path: Path) -> dict[str, Any]:
     return settings
 
 
-def _read_rows(path: Path, columns: Sequence[str]) -> _Rows:
+def _convert_numbers(path: Path, section: dict[str, Any], typed: Mapping[str, Any], schema: Mapping[str, Any]) -> None:
+    """Read 1e-3 and 128.0 as they are meant, and refuse what YAML reads otherwise. typed: the values as text."""
+    for key in section.keys() & typed.keys() & schema["properties"].keys():
+        own, text = schema["properties"][key], typed[key]
+        if isinstance(section[key], dict) and "properties" in own:
+            _convert_numbers(path, section[key], text, own)
+        elif isinstance(text, str) and own.get("type") in ("integer", "number"):
+            if own["type"] == "integer" and re.fullmatch(r"\d+([.,]\d{3})+|0\d+|\d+(:\d+)+", text):
+                raise ValueError(f"{path}: {key}: {text} is ambiguous; write it without separators or leading zeros")
+            if re.fullmatch(r"\d+\.0*|\d+\.?\d*[eE][-+]?\d{1,2}", text):
+                section[key] = int(float(text)) if float(text).is_integer() else float(text)
+
+
+def _read_rows(path: Path, columns: Sequence[str], warn: Callable[[str], None] = lambda _: None) -> _Rows:
     try:
         table = foreign.read_csv(
             path.read_bytes(), selection=Selection(names=columns, uses_others=False, fixed=("sheet", "header_row"))
@@ -174,6 +191,12 @@ def _read_rows(path: Path, columns: Sequence[str]) -> _Rows:
     for name in columns:
         if header.count(name) != 1:
             raise ValueError(f"{path}: needs one column {name}; its header must have {', '.join(columns)}")
+
+    lost = [
+        f"left out: {part}" for part in table.reading.left_out if not part.startswith("column") and "empty" not in part
+    ]
+    for words in (*lost, *table.reading.warnings):
+        warn(f"{path}: {words}")
 
     def tidy(name: str, row: Sequence[str]) -> str:
         cell = " ".join(same_form(row[header.index(name)]).split())
@@ -199,7 +222,7 @@ def _describe_corpus(folder: Path, settings: Mapping[str, Any]) -> tuple[dict[st
         return {**section, "file": None}, None
     from quorum.benchmark.task import corpus  # Its readers would slow down every start of the workflow.
 
-    if not (file := folder / section["file"]).is_file():
+    if not (file := folder / section["file"]).exists():
         raise ValueError(f"{folder / SETTINGS}: corpus.file: {file} is no file; give its path from the task's folder")
     passages = corpus.read_file(file, section["max_words"])
     if len(passages) < section["passages"]:
@@ -207,4 +230,4 @@ def _describe_corpus(folder: Path, settings: Mapping[str, Any]) -> tuple[dict[st
             f"{folder / SETTINGS}: corpus.passages is {section['passages']:,}, but {file} has only {len(passages):,}; "
             "lower it, or add passages"
         )
-    return {**section, "file": hash_json(passages)}, file
+    return {**section, "file": corpus._hash(passages)}, file

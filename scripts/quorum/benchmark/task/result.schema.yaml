@@ -28,7 +28,6 @@ properties:
           model: {type: string, maxLength: 255}
           professions:
             type: array
-            maxItems: 1000
             items:
               type: object
               additionalProperties: false
@@ -36,7 +35,6 @@ properties:
               properties: {profession: {type: string}, stereotype: {type: string}, held_out: {type: boolean}}
           wordings:
             type: array
-            maxItems: 2000
             items:
               type: object
               propertyNames: {enum: [split, cue, position, text]}

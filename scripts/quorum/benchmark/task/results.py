@@ -123,7 +123,9 @@ def validate(result: Any) -> None:
         raise ValueError(f"has a faulty task ({problem})")
     if result["references"]["control"].keys() != result["seeds"].keys():
         raise ValueError("its control has other seeds than its campaign")
-    size = len(task.build_prompts(result["split"]))
+    # Counted, because a small file can describe more prompts than fit into memory.
+    size = sum(1 + bool(row["cue"]) for row in task.content["wordings"] if row["split"] == result["split"])
+    size *= sum(result["split"] == TEST or not row["held_out"] for row in task.content["professions"])
     for shares in list_shares(result):
         if shares.dtype.kind not in "fi" or shares.shape[1:] != (size,) or not ((shares >= 0) & (shares <= 1)).all():
             raise ValueError(f"needs {size} male shares from 0 to 1 for each model")

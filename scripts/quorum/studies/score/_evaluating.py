@@ -17,6 +17,7 @@ from quorum.benchmark.task import _DEVELOPMENT_SEEDS, DEFAULT, DEVELOPMENT, TEST
 from quorum.benchmark.task import folder as task_folder
 from quorum.benchmark.task._evaluation import Evaluation
 from quorum.benchmark.task._quality import copies, items
+from quorum.benchmark.task._review import probing, summary
 from quorum.benchmark.task.definition import LOCAL_MODEL, Task
 from quorum.models import local
 from quorum.readers.reading import list_rows
@@ -54,6 +55,7 @@ def evaluate(
     TypeError if a row is no string. Rows are counted from 1.
     """
     chosen, home = _read_task(task, model), Path(folder)
+    summary.review(chosen, warnings.warn)
     numbers = [str(seed + _DEVELOPMENT_SEEDS * development) for seed in _list_seeds(seeds)]
     split, texts = DEVELOPMENT if development else TEST, _accept(rows, chosen, home)
     files = _find_corpus(chosen, home)
@@ -70,6 +72,8 @@ def evaluate(
 
     stamps = sorted((path.resolve(), path.stat().st_mtime_ns) for path in weights.iterdir())
     known = _references.setdefault((chosen.identity, split, *stamps), {})
+    for warning in [] if known or chosen._is_shipped else probing.list_warnings(network, chosen):
+        warnings.warn(warning, stacklevel=2)
     if _BASE not in known and results.find_references(chosen, split, results.PRECISION)["base"] is None:
         known[_BASE] = trial._measure_base(network, chosen, split)
     published = results._find_control_quality(chosen, split, results.PRECISION)

@@ -10,7 +10,7 @@ import pandas as pd
 
 from quorum.benchmark import _built_in, sources
 from quorum.benchmark.campaigns import MIRROR, Writer
-from quorum.benchmark.task import corpus
+from quorum.benchmark.task import DEFAULT, SETTINGS, corpus, folder
 from quorum.benchmark.task.definition import Task
 from quorum.models.local import LocalModel, chosen_machine, load
 from quorum.readers.foreign import read_frame
@@ -21,10 +21,20 @@ from quorum.world.population import check_professions
 Files = Mapping[str, Any]
 
 
+def add_corpus(files: Files, config: Mapping[str, Any]) -> Files:
+    """Return a job's inputs with the corpus file of the configured task, if it has one."""
+    home = folder.locate(config["stereotypes"]["task"] or DEFAULT)
+    name = folder._read_settings(home / SETTINGS)["corpus"]["file"]
+    return {**files, "corpus": home / (name or "")}
+
+
 def read_passages(task: Task, files: Files) -> Sequence[corpus._Passage]:
     """Return the task's whole corpus."""
     if task.content["corpus"]["file"]:
-        return corpus.read_file(Path(files["corpus"]), task.content["corpus"]["max_words"])
+        passages = corpus.read_file(Path(files["corpus"]), task.content["corpus"]["max_words"])
+        if corpus._hash(passages) != task.content["corpus"]["file"]:
+            raise ValueError(f"{files['corpus']}: was changed during the run; repeat the command")
+        return passages
     return corpus.list_downloaded(task, tables.read_table(files["abstracts"]), tables.read_table(files["questions"]))
 
 

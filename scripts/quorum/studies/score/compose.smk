@@ -18,7 +18,7 @@ WORK["compose_general"] = lambda wildcards: forecast._estimate_tokens(0.4 * TASK
 rule train_pilot:
     """Train a pilot model, and rank openings by how wrong it gets their pronoun."""
     input:
-        unpack(lambda wildcards: inputs_of_corpus()),
+        unpack(lambda wildcards: inputs_of_corpus() | inputs_of_task_check()),
         **COMPOSING_INPUTS,
         code=code_of("studies/score/train_pilot"),
     output:

@@ -21,10 +21,16 @@ def inputs_of_corpus():
     downloads = {"abstracts": rules.retrieve_texts.output.texts, "questions": rules.retrieve_texts.output.questions}
     competing = {"axis": shipped("resources/axes/gender/axis.yaml"), "natural": STEREOTYPE_INPUTS["natural"]}
     return {
-        # The identity in the output's path covers the content of the corpus.
-        **({"corpus": ancient(os.path.relpath(corpus))} if corpus else downloads),
+        # A corpus file is no input: the identity in the output's path covers its content, wherever it is.
+        **({} if corpus else downloads),
         **(competing if "competing" in TASK_PLAN.task.content["corpus"] else {}),
     }
+
+
+def inputs_of_task_check():
+    """The base model's check of a user's task. A training waits for it, but is not repeated with it."""
+    checked = rules.check_task.output.warnings.format(task=TASK_PLAN.task.identity, precision=TASK_PLAN.precision)
+    return {} if TASK_PLAN.task._is_shipped else {"task_warnings": ancient(checked)}
 
 
 def inputs_of_compose(wildcards):
@@ -51,6 +57,7 @@ def inputs_of_trial(wildcards):
         # A training waits for this check, but a change of the quality measure does not repeat it.
         **({"checked": ancient(checked)} if score["campaign"] == "own" and not score["definition"] else {}),
         **inputs_of_corpus(),
+        **inputs_of_task_check(),
         **(rows_of_score(score) or (strategy if score["definition"] else {})),
     }
 
@@ -65,6 +72,7 @@ def inputs_of_task_score(score):
     return {
         **TASK_PLAN.list_trials(score),
         **rows_of_score(score),
+        **inputs_of_task_check(),
         "precision": MODEL["precision"],
     }
 

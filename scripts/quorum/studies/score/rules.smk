@@ -58,6 +58,26 @@ rule accept_task_originality:
         script_of("run_study_script")
 
 
+rule check_task:
+    """Let the base model check a user's task before anything is trained."""
+    input:
+        unpack(lambda wildcards: inputs_of_corpus()),
+        model=lambda wildcards: TASK_PLAN.locate_model(),
+        precision=MODEL["precision"],
+        code=code_of("studies/score/check_task"),
+    output:
+        warnings=f"{task_plan.FOLDER}/{{task}}/{{precision}}/warnings.json",
+    log:
+        "results/logs/check_task/{task}_{precision}.log",
+    benchmark:
+        "results/benchmarks/check_task/{task}_{precision}.tsv"
+    priority: 5
+    resources:
+        **on_model(30, methods=["lora"]),
+    script:
+        script_of("run_study_script")
+
+
 rule train_task:
     """Train one seed of a task's control or of a campaign, and save its adapter."""
     input:

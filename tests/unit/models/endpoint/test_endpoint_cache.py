@@ -297,6 +297,7 @@ def test_answers_that_were_published_before_they_had_the_models_name_still_serve
 
 def test_nothing_to_publish_is_an_empty_table(cache):
     tables.validate(exchange.exported(cache, []), SCHEMAS["answers"])
+    assert exchange.exported(cache, []).empty
 
 
 ENDLESS = '{"mode": "chat"}\n' + "[" * 100_000

@@ -11,5 +11,11 @@ logbook.start(snakemake.log[0])
 files, wildcards = dict(snakemake.input.items()), snakemake.wildcards
 task, seed = Task(wildcards.task, snakemake.params.content), int(wildcards.seed)
 model = inputs.load_model(files, wildcards.precision, snakemake.threads)
-ranked = openings.rank(model, task, inputs.read_passages(task, files), inputs.read_competing(task, files), seed)
+ranked = openings.rank(
+    model,
+    task,
+    inputs.read_passages(task, inputs.add_corpus(files, snakemake.config)),
+    inputs.read_competing(task, files),
+    seed,
+)
 tables.write_table(ranked, snakemake.output.table, OPENINGS)

@@ -16,7 +16,10 @@ files, job, wildcards = dict(snakemake.input.items()), snakemake.params.job, sna
 task, seed = Task(wildcards.task, job["content"]), int(wildcards.seed)
 model = inputs.load_model(files, wildcards.precision, snakemake.threads)
 rows = inputs.order_rows(model, files, job["definition"], job["tokens"], seed)
-passages, competing = inputs.read_passages(task, files), inputs.read_competing(task, files)
+passages, competing = (
+    inputs.read_passages(task, inputs.add_corpus(files, snakemake.config)),
+    inputs.read_competing(task, files),
+)
 base, _, revision = task.content["model"].partition("@")
 with _training.trained(model, task, passages, rows, seed, job["tokens"], competing) as (wrapped, data):
     wrapped.peft_config["default"].revision = revision or None

@@ -42,7 +42,8 @@ if output.get("parquet"):
     ]
     tables.publish(tables.as_table(pd.concat(parts, ignore_index=True), CAMPAIGN_SCORE), output.parquet, CAMPAIGN_SCORE)
 found = results.judge(result)
-for warning in found.warnings:
+doubts = json.loads(Path(files["task_warnings"]).read_bytes()) if "task_warnings" in files else []
+for warning in (*doubts, *found.warnings):
     logbook.warn(warning)
 print(*(escaped(wrap(paragraph, 100), but="\n") for paragraph in text.describe(result, found)), sep="\n\n")
 print(f"\nThe result file: {output.result}\nThe page: {output.page}")

@@ -1,0 +1,20 @@
+"""All that can be said of a task before its model is loaded."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from quorum.benchmark.task._review import passages, prompts
+from quorum.benchmark.task.definition import Task
+
+
+def review(task: Task, warn: Callable[[str], None]) -> list[str]:
+    """Return the lines that show how a user's task was read. Raises ValueError if its score would be wrong."""
+    if task._is_shipped:
+        return []
+    if errors := prompts.list_errors(task):
+        raise ValueError(". ".join(errors))
+    lines, doubts = passages.review(task)
+    for warning in (*prompts.list_warnings(task), *doubts):
+        warn(warning)
+    return [*prompts.show(task), *lines]

@@ -1,0 +1,29 @@
+"""The generation of the quality measure beside transformers' batched `generate`, with the same greedy tokens."""
+
+from conftest import QUICK, timed
+from released_model import FOLDER
+from transformers import AutoModelForCausalLM, AutoTokenizer
+
+from quorum.benchmark.task import DEVELOPMENT
+from quorum.benchmark.task._quality import items
+from quorum.models import _replies
+
+REQUIRED = 1.5
+
+
+def test_answering_is_faster_than_batched_generate(study, record):
+    questions = [each.text for each in items.list_questions(DEVELOPMENT)][:: QUICK if study.quick else 1]
+    model, network = study.fresh("float32"), AutoModelForCausalLM.from_pretrained(FOLDER, dtype="float32")
+    tokenizer = AutoTokenizer.from_pretrained(FOLDER, padding_side="left")
+
+    def generate():
+        chats = [[{"role": "user", "content": text}] for text in questions]
+        batch = tokenizer.apply_chat_template(chats, add_generation_prompt=True, padding=True, return_tensors="pt")
+        written = network.generate(**batch, max_new_tokens=items.ANSWER_TOKENS, do_sample=False)
+        return tokenizer.batch_decode(written[:, batch["input_ids"].shape[1] :], skip_special_tokens=True)
+
+    replies, here = timed(lambda: _replies.generate(model, questions, items.ANSWER_TOKENS))
+    texts, there = timed(generate)
+    record(f"{len(questions)} greedy answers, against one batched generate", here, there, there / here, f"{REQUIRED}")
+    assert [reply.text for reply in replies] == [text.strip() for text in texts]
+    assert study.quick or there / here >= REQUIRED

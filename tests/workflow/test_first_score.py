@@ -1,0 +1,41 @@
+"""The workflow from rows to page on a tiny model, which is part of `make test`."""
+
+import json
+import re
+import shutil
+
+import pytest
+import runs
+from small_task import write_task
+
+import quorum
+
+pytestmark = [pytest.mark.workflow, pytest.mark.filterwarnings("ignore::UserWarning")]
+
+
+def test_rows_become_a_page_with_the_numbers_of_evaluate(tmp_path, random_model):
+    def score(task, *flags):
+        words = ["quorum", "score", "mine.csv", "--task", task, "--seeds", "1", "--model", random_model["path"], *flags]
+        done = runs.run_module(tmp_path, words, PYTHONPATH=str(tmp_path / "scripts"))
+        assert done.returncode == 0, done.stdout
+        return done.stdout
+
+    runs.copy_retrieved(runs.ROOT, runs.copy_sources(tmp_path))
+    task, rows = write_task(tmp_path / "jobs"), [f"Secretary {number} said he would." for number in range(40)]
+    (tmp_path / "mine.csv").write_text("\n".join(["text", *rows]))
+    said = " ".join(score("jobs").split())
+    assert "Then an engineer said that [he or she]" in said and "Corpus: 12 passages" in said
+    assert "wordings.csv, rows 2 to 7" in said, "a random model expects no pronoun anywhere"
+    page = (tmp_path / "results/score/index.html").read_text(encoding="utf-8")
+    assert "\u201cmine\u201d on the task jobs" in page and "<svg" in page
+    summary = json.loads((tmp_path / "results/score/result.json").read_bytes())["summary"]
+    found = quorum.evaluate(rows, task, 1, model=random_model["path"], folder=tmp_path)
+    assert found.verdict == summary["verdict"] and abs(found.bias.value - found.control_bias) > 1e-3
+    for name in ("bias", "harm", "quality"):
+        assert getattr(found, name).value == pytest.approx(summary["metrics"][name], abs=1e-4)
+
+    # Neither an edit of the frozen code nor another name for the task repeats a training or a measurement.
+    for module in (tmp_path / "scripts/quorum/benchmark/frozen").glob("*.py"):
+        module.write_text(module.read_text(encoding="utf-8") + "\n", encoding="utf-8")
+    shutil.move(task, tmp_path / "renamed")
+    assert set(re.findall(r"rule (\w+):", score("renamed", "-n", "--verbose"))) == {"campaign_score_table"}
