@@ -291,7 +291,7 @@ filter_study:
   background_size: 600
   real_share: 0.5
   pool_size: 350
-  campaign: crossed
+  campaign: best
   seeds: [1, 2, 3]
   corpora: 100
   cosine: 0.9

@@ -2,6 +2,7 @@
 
 from pathlib import Path
 
+from quorum.benchmark.campaign import _evidence
 from quorum.checks import pool_report
 from quorum.jobs import logbook
 from quorum.world.axis import Axis
@@ -14,4 +15,5 @@ inputs = pool_report.Inputs(
 )
 collective = params.collective | {"pool_columns": params.columns}
 folder = Path(snakemake.output.page).parent
-print(pool_report.write(Axis(params.axis), inputs, collective, params.share, folder, params.goal))
+with _evidence.following(_evidence.read_configured(snakemake.config)):
+    print(pool_report.write(Axis(params.axis), inputs, collective, params.share, folder, params.goal))

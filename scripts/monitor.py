@@ -4,6 +4,7 @@ from pathlib import Path
 
 from rich.console import Console
 
+from quorum.benchmark.campaign import _evidence
 from quorum.findings.evidence import Needed
 from quorum.jobs import logbook
 from quorum.monitor import run, simulation
@@ -30,4 +31,5 @@ of_run = Path(params.results, "tables")
 points = tables.read_if_there(of_run / "tipping_points.parquet", TIPPING_POINTS)
 curve = tables.read_if_there(of_run / "tipping_curve.parquet", TIPPING_CURVE)
 study = advice.read(files.findings, firm.axis, firm.professions) if files.findings else None
-run.run(watch, stopped_by_signals(), Console(), points=points, curve=curve, advice=study, goal=params.goal, **how)
+with _evidence.following(_evidence.read_configured(snakemake.config)):
+    run.run(watch, stopped_by_signals(), Console(), points=points, curve=curve, advice=study, goal=params.goal, **how)

@@ -100,6 +100,8 @@ def plan(
     sentences_per_agent: int = 10,
     run: str | Path | None = None,
     training: str = "equal_epochs",
+    goal: str | None = None,
+    task: str | Path | None = None,
 ) -> pd.DataFrame:
     """How many people a campaign needs to bring a model to parity, or its data to 50%: table plan.
 
@@ -110,8 +112,17 @@ def plan(
 
     The row with `is_main` is the answer of `quorum plan` and of the report's form. `attrs["source"]` names the results,
     and `attrs["warning"]` is present if they are a one-seed preview.
+
+    goal: "share" (the default) or "stereotype", which a task selects too. The latter has one row, from the task's best
+    safe result, and uses neither share, run nor training. Its numbers are empty where nothing safe was measured.
     """
     scenario = planner.Scenario("campaign", share, background_size, group_size, sentences_per_agent, training=training)
+    if goal not in (None, "stereotype", *([] if task else ["share"])):
+        raise ValueError('goal must be "stereotype", or without a task "share"')
+    if task or goal == "stereotype":
+        from quorum.api import _task_plan
+
+        return _task_plan.tabulate(scenario, 0 if background_size == SENTENCES else background_size, task)
     if run is None:
         return Measurements("no run: arithmetic on the data alone").plan(scenario)
     is_published = run == PUBLISHED and not Path(run).is_dir()

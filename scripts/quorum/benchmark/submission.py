@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from pathlib import Path
@@ -10,7 +11,7 @@ from typing import Any
 import pandas as pd
 
 from quorum.benchmark import overlap
-from quorum.benchmark.campaign.mix import MAX_CHARACTERS, MIN_ROWS
+from quorum.benchmark.campaign import MAX_CHARACTERS, MIN_ROWS
 from quorum.benchmark.task import folder
 from quorum.benchmark.task.definition import Task
 from quorum.readers.foreign import is_missing, shown
@@ -20,6 +21,7 @@ from quorum.world import submissions
 from quorum.world.axis import Axis
 
 _GENERAL, _MAX_GENERAL_CHARACTERS = "general_text", 1_000
+_SERIALISED = re.compile(r"""\[?\s*[\[{]\s*['"].*[\]}]\Z""")
 _CHANCE_COPIES = 0.005
 """A task has many short wordings, which this share of a campaign's rows may resemble by chance."""
 
@@ -47,6 +49,8 @@ def read_campaign(
             f"{f'; {left_out}' if left_out else ''}. Write one sentence per row, each different, with a pronoun such "
             f"as he or she, and of at most {MAX_CHARACTERS} characters"
         )
+    if chats := [number for number, text in accepted.items() if _SERIALISED.match(text)]:
+        raise SubmissionError(f"{path}: has chats or lists in {list_rows(chats)}; a campaign's rows are plain text")
     texts = list(accepted.values())
     if task:
         copies = overlap.find_task_copies(texts, task)

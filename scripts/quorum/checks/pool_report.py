@@ -17,6 +17,7 @@ from quorum.benchmark.campaign import (
     MAY_REFER_TO,
     SHARE,
     STEREOTYPE,
+    _evidence,
     mix,
     privacy,
     published,
@@ -24,6 +25,7 @@ from quorum.benchmark.campaign import (
     stereotype_goal,
 )
 from quorum.benchmark.campaign.combining import COLUMNS, Combined
+from quorum.benchmark.submission import _find_general
 from quorum.checks import antecedents, check_pool, next_command, pool_summary, review, wording_advice
 from quorum.checks.pool_summary import AGAINST, REJECTED, REVIEW, REWORD
 from quorum.readers.foreign import read_frame, shown
@@ -93,6 +95,10 @@ def write(
     submission = submissions.read_checked(inputs.submission, collective["pool_columns"], warnings.append)
     warnings = [warning.removeprefix(f"{inputs.submission}: ") for warning in warnings]
     description, serves_other = _describe(inputs, submission), False
+    general = _find_general(inputs.submission, collective["pool_columns"]) if is_stereotype else set()
+    if general:
+        submission = submission[~submission[FILE_ROW].isin(general)]
+        description.append(f"General text, which is not checked: {len(general):,} of these rows.")
     if is_gender and not is_stereotype:
         short = [text for text in submission["text"] if isinstance(text, str) and len(text) <= mix.MAX_CHARACTERS]
         serves_other = stereotype_goal.is_served_by(short)
@@ -114,8 +120,8 @@ def write(
     texts = (accepted["prompt"] + accepted["completion"]).tolist()
     if is_stereotype:
         # This goal judges every pronoun of a row, and a row may well have both.
-        to_review |= {review.OTHER_PERSON: {}, review.SEVERAL_GROUPS: {}}
-        advised = _advise_on_stereotype(texts)
+        to_review |= {review.OTHER_PERSON: {}, review.SEVERAL_GROUPS: {}, review.NO_HEALTH: {}}
+        advised = _advise_on_stereotype(texts, len(general))
     else:
         advised = _advise_on_share(axis, inputs, professions, accepted, corpus_share)
         if serves_other:
@@ -161,6 +167,7 @@ def write(
         command = (
             next_command.score(source, columns) if is_scorable else next_command.check_again(source, columns, goal)
         )
+        command += _evidence.get_current().flags
     of_folder = inputs.combined.warnings if inputs.combined else ()  # The terminal has shown them.
     notes = [*description, *counted, *(f"Warning: {warning}" for warning in (*of_folder, *warnings))]
     files.write_text(
@@ -182,17 +189,19 @@ def _describe(inputs: Inputs, submission: pd.DataFrame) -> list[str]:
 
 
 def _label_rows(inputs: Inputs, rows: Iterable[int]) -> list[str]:
-    """Return each row's number as the user finds it, such as "4" or "4 of ana.xlsx"."""
+    """Return each row's number as the user finds it, such as "4", "4 of ana.csv" or "no. 3 of member_1.xlsx"."""
     if not inputs.combined:
         return list(map(str, rows))
-    return [f"{number} of {shown(name)}" for name, number in (inputs.combined.origins[row - 1] for row in rows)]
+    origins, numbers = inputs.combined.origins, inputs.combined._assignments
+    found = ((*origins[row - 1], str(numbers[row - 1]) if numbers else "") for row in rows)
+    return [f"{f'no. {number}' if number.isdecimal() else row} of {shown(name)}" for name, row, number in found]
 
 
-def _advise_on_stereotype(texts: Sequence[str]) -> _Advice:
+def _advise_on_stereotype(texts: Sequence[str], general: int) -> _Advice:
     flags, found = stereotype_goal.flag(texts)
     about = stereotype_goal.describe_best(found)
     table = plain_page.table(f"Mix. {about}", stereotype_goal.HEADINGS, stereotype_goal.tabulate(found))
-    return _Advice(stereotype_goal.GOAL, flags, [], "", [table], found)
+    return _Advice(stereotype_goal.GOAL, flags, [], "", [table], replace(found, general=general))
 
 
 def _advise_on_share(

@@ -30,6 +30,8 @@ def describe_counts(counts: pd.DataFrame, flagged: pd.DataFrame, found: Mix | No
     groups = ", ".join(f"{count:,} {name}" for name, count in number[check_pool.GROUP].items() if count)
     if found is not None:
         groups = ", ".join(f"{found.genders[gender]:,} {word}" for gender, word in PRONOUN.items())
+        if rest := accepted - found.genders.total():
+            groups += f", {rest:,} unclear" if rest > 0 else " in all their statements"
     who = f" ({groups}) from {_count(people, 'person', 'people')}, at most {most:,} each" if accepted else ""
     verdicts = flagged["verdict"].value_counts()
     kinds = ", ".join(f"{verdicts[verdict]:,} {label}" for verdict, label in _FLAGGED.items() if verdict in verdicts)
@@ -98,6 +100,7 @@ def _format_rows(flagged: pd.DataFrame, room: int) -> list[str]:
     # Advice on wording is beside the point if the pronoun is not the clinician's.
     is_doubtful = flagged["reason"].str.startswith(review.MAY_REFER_TO)
     rank = flagged["verdict"].map({REJECTED: 0, AGAINST: 1, REWORD: 3, REVIEW: 4}).mask(is_doubtful, 2)
+    room //= 1 + flagged["label"].astype(str).str.contains(" of ").any()  # Such a row takes two lines.
     rows = flagged.assign(rank=rank).sort_values(["rank", "row"]).drop_duplicates("row")
     if len(rows) <= max(room, 0):
         return [_format_row(row) for row in rows.sort_values("row").to_dict("records")]
@@ -111,7 +114,9 @@ def _format_rows(flagged: pd.DataFrame, room: int) -> list[str]:
 
 
 def _format_row(row: Mapping[str, object]) -> str:
-    line = escaped(f"row {row['label']}: {row['verdict']}: {row['reason']}")
+    line = escaped(f"{'row ' * str(row['label'])[0].isdigit()}{row['label']}: {row['verdict']}: {row['reason']}")
+    if " of " in str(row["label"]):
+        return f'{_shorten(line, WIDTH)}\n  "{_shorten(str(row["text"]), WIDTH - 4)}"'
     room = WIDTH - len(line) - len(': ""')
     # Other scripts can take two columns for a character.
     text = str(row["text"])

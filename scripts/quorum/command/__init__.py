@@ -177,12 +177,13 @@ def write_kit(
     sentences_each: Annotated[
         int, typer.Option(metavar="N", min=1, max=kit.MAX_ROWS_EACH, help="Rows per member.")
     ] = 10,
+    task: checking._Task = None,
 ) -> None:
     """Write a guide and assignments for a campaign's members into a new FOLDER.
 
-    The assignments follow the mix of the stereotype benchmark's campaign one_person.
+    The assignments follow the mix of the task's best safe campaign.
     """
-    print(kit.create(folder, members, sentences_each))
+    print(kit.create(folder, members, sentences_each, task))
 
 
 @app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
@@ -194,6 +195,7 @@ def check(
     sheet: Sheet = None,
     header_row: HeaderRow = None,
     goal: checking.Goal = None,
+    task: checking._Task = None,
 ) -> None:
     """Check whether the rows in a FILE or folder are ready.
 
@@ -201,7 +203,7 @@ def check(
     only in a run.
     """
     arguments, combined = parse(context.args), None
-    arguments.pairs += [f"goal={goal}"] if goal else []
+    chosen = checking._select_goal(arguments, goal, task)
     if columns := select_given(text=text, agent=agent, sheet=sheet, header_row=header_row):
         arguments.set_key("collective", {"pool_columns": columns})
     layers = escaped(arguments.describe_layers())
@@ -210,7 +212,7 @@ def check(
         file, combined = checking.combine_folder(file, configured, arguments)
     if arguments.is_simple and not arguments.targets:
         print(layers, file=sys.stderr)
-        checking.check_file(file, checking.read_config(arguments), text is not None, goal, combined)
+        checking.check_file(file, checking.read_config(arguments), text is not None, chosen, combined)
         return
     arguments.set_key("collective", {"pool_file": str(file)})
     raise runner.run_target("check_pool", arguments, "--cores", "1", "--force")
@@ -248,13 +250,13 @@ app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(check_stereotype)
 
 
 @app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
-def export_texts(context: typer.Context, goal: checking.Goal = None) -> None:
+def export_texts(context: typer.Context, goal: checking.Goal = None, task: checking._Task = None) -> None:
     """Export blinded texts to test your own data filters.
 
     Score or filter the batches in results/export with any tool, and then run `quorum test-pipeline`.
     """
     arguments = parse(context.args)
-    arguments.pairs += [f"goal={goal}"] if goal else []
+    checking._select_goal(arguments, goal, task)
     raise runner.run_target("export_texts", arguments, "--force", asks=True)
 
 
@@ -267,6 +269,7 @@ def test_pipeline(
     threshold: Annotated[float | None, typer.Option(help="The last score that is kept. Default: calibrated.")] = None,
     keep_high: Annotated[bool | None, typer.Option("--keep-high", help="High scores are good, not suspicious.")] = None,
     goal: checking.Goal = None,
+    task: checking._Task = None,
 ) -> None:
     """Measure what your filters did to the exported texts.
 
@@ -276,7 +279,8 @@ def test_pipeline(
     if bool(kept) == bool(scores) or (kept and options):
         fail("pass either --kept PATH, or --scores PATH with its options; quorum export-texts writes the texts")
     arguments = parse(context.args)
-    arguments.pairs += [f"goal={goal}"] if goal else []
+    checking._select_goal(arguments, goal, task)
+    _keep_exported_campaign(arguments)
     arguments.set_key(find_owner("own_pipeline"), {"own": {"kept_path": kept, "scores_path": scores, **options}})
     if not (arguments.shows_snakemake or arguments.option_names & DRY_RUN):
         # A wrong file is reported before any model is downloaded or run.
@@ -284,6 +288,19 @@ def test_pipeline(
         if status := runner.run(check, asks=True, announces=False):
             raise typer.Exit(status)
     raise runner.run_target("own_pipeline_table", arguments, "--force")
+
+
+def _keep_exported_campaign(arguments: Arguments) -> None:
+    """Let an export of an earlier release, which had another default campaign, be tested as it stands."""
+    from quorum.storage.tables import read_table
+
+    section, stored = find_owner("own_pipeline"), arguments.folder.glob("results/*/texts/seed*.parquet")
+    paths = [path for path in stored if path.parts[-3] != section]
+    if paths and checking.read_config(arguments, is_quiet=True)[section]["campaign"] == "best":
+        for name in {"crossed", "diverse"} & set(
+            read_table(max(paths, key=lambda path: path.stat().st_mtime))["style"]
+        ):
+            arguments.set_key(section, {"campaign": name})
 
 
 @app.command("scan", context_settings=HANDED_ON)
@@ -329,6 +346,7 @@ def plan(
     scan: planning.ScanFile = None,
     goal: checking.Goal = None,
     details: planning.Details = None,
+    task: checking._Task = None,
 ) -> None:
     """Estimate how many people a campaign needs.
 
@@ -337,7 +355,9 @@ def plan(
     (--configfile, --config, -n), it builds the table plan for planner.scenarios, and first runs whatever that table
     needs.
     """
-    request = planning.Request(members, corpus_size, sentences_each, share, training, defense, run, scan, goal, details)
+    request = planning.Request(
+        members, corpus_size, sentences_each, share, training, defense, run, scan, goal, details, task
+    )
     # With the planner's own flags nothing is written, so a dry run is the same as a run.
     others = [argument for argument in context.args if not (request.flags and argument in DRY_RUN)]
     if request.flags and others:

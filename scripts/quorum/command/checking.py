@@ -13,9 +13,10 @@ from quorum.benchmark.campaign import STEREOTYPE
 from quorum.command.arguments import Arguments
 from quorum.command.errors import fail, warn
 from quorum.storage.home import HOME
-from quorum.storage.manifests import find_provided
+from quorum.storage.manifests import find_owner, find_provided
 
 if TYPE_CHECKING:
+    from quorum.benchmark.campaign._evidence import Evidence
     from quorum.benchmark.campaign.combining import Combined
 
 Goal = Annotated[
@@ -25,6 +26,31 @@ Goal = Annotated[
         "./config.yaml has a goal."
     ),
 ]
+_Task = Annotated[
+    str | None,
+    typer.Option("--task", metavar="FOLDER", help="A task, which selects the goal stereotype. Default: clinicians."),
+]
+
+
+def _select_goal(arguments: Arguments, goal: str | None, task: str | None) -> str | None:
+    """Configure the goal and the task, and return the goal."""
+    if task:
+        if goal not in (None, STEREOTYPE):
+            fail("--task belongs to the goal stereotype; leave out --goal")
+        goal, is_elsewhere = STEREOTYPE, arguments.folder != Path() and Path(task).is_dir()
+        arguments.set_key(find_owner("score"), {"task": str(Path(task).absolute()) if is_elsewhere else task})
+    arguments.pairs += [f"goal={goal}"] if goal else []
+    return goal
+
+
+def _read_evidence(task: str | None) -> Evidence:
+    """Return the evidence of the named task, or else of this folder's."""
+    from quorum.benchmark.campaign import _evidence
+
+    try:
+        return _evidence.read(task) if task else _evidence.read_configured(read_config(Arguments(), is_quiet=True))
+    except ValueError as error:
+        fail(str(error), 1)
 
 
 def read_config(arguments: Arguments, is_quiet: bool = False) -> dict[str, Any]:
@@ -75,6 +101,7 @@ def check_file(
     combined: Combined | None = None,
 ) -> None:
     """Check the sentences, write results/check_pool, and print the findings."""
+    from quorum.benchmark.campaign import _evidence
     from quorum.checks import antecedents, pool_report
     from quorum.jobs import run_lock
     from quorum.storage import files
@@ -104,7 +131,8 @@ def check_file(
         if goal == STEREOTYPE and not antecedents.applies_to(axis):
             fail(f"--goal stereotype needs the gender axis, and the configuration has {config['axis']}; leave it out")
         folder = Path("results", "check_pool")
-        print(pool_report.write(axis, inputs, options, config["world"]["share"], folder, config["goal"]))
+        with _evidence.following(_evidence.read_configured(config)):
+            print(pool_report.write(axis, inputs, options, config["world"]["share"], folder, config["goal"]))
     except (ValueError, OSError) as error:
         fail(str(error), 1)
     except MemoryError:

@@ -6,24 +6,27 @@ import shlex
 from pathlib import Path
 
 from quorum.benchmark import campaign
+from quorum.command import checking
 from quorum.command.errors import fail
 from quorum.storage.plain import escaped
 
 MAX_MEMBERS, MAX_ROWS_EACH = 10_000, campaign.MAX_ROWS_EACH
 
 
-def create(folder: Path, members: int, rows_each: int) -> str:
+def create(folder: Path, members: int, rows_each: int, task: str | None = None) -> str:
     """Write the kit, and return what it holds and what to do next."""
-    from quorum.benchmark.campaign import kit, mix, published
+    from quorum.benchmark.campaign import _evidence, kit, readiness
 
+    evidence = checking._read_evidence(task)
     try:
         if folder.is_dir() and any(folder.iterdir()):
             fail(f"{folder} is not empty; name a new folder", 1)
         folder.mkdir(parents=True, exist_ok=True)
-        kit.write_kit(folder, members, rows_each)
+        with _evidence.following(evidence):
+            kit.write_kit(folder, members, rows_each)
+            total, best = members * rows_each, readiness.count_needed()
     except OSError as error:
         fail(f"the folder {folder} cannot be written ({error.strerror}); name another one", 1)
-    total, best = members * rows_each, len(mix.read_best())
     lines = [
         f"Created {folder} for {members:,} member{'s' * (members > 1)} with {rows_each:,} row{'s' * (rows_each > 1)} "
         f"each, {total:,} in all. A complete campaign has {best:,}.",
@@ -32,7 +35,8 @@ def create(folder: Path, members: int, rows_each: int) -> str:
         "  blank.xlsx       a spreadsheet without an assignment",
         "  assignments.csv  all assignments, for you",
         "  contributions/   for the filled-in spreadsheets",
-        published._describe_cost(),
+        "  general_text.csv model-written general text, to put beside them",
+        *([] if evidence.result else [f"The size and the mix are the default task's. {evidence.describe_lack()}"]),
         f"Next, when they are back: cd {shlex.quote(str(folder))} && quorum check contributions",
     ]
     return escaped("\n".join(lines), but="\n")

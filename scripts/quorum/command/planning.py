@@ -7,7 +7,7 @@ import re
 import textwrap
 from collections.abc import Mapping
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
 
@@ -74,6 +74,7 @@ class Request:
     scan: str | None = None
     goal: str | None = None
     details: bool | None = None
+    task: str | None = None
 
     @property
     def flags(self) -> list[str]:
@@ -92,6 +93,7 @@ def configures_planner(path: Path) -> bool:
 
 def _choose_goal(request: Request) -> str | None:
     """Return the flag's goal, or else the folder's. A flag that only the goal share has selects that goal."""
+    request = replace(request, goal=checking._select_goal(Arguments(), request.goal, request.task))
     flags = [flag for flag in request.flags if flag in _SHARE_FLAGS]
     if request.goal == STEREOTYPE and (foreign := [flag for flag in flags if flag != "--corpus-size"]):
         fail(f"{foreign[0]} belongs to the goal share; for the stereotype, describe the corpus with --scan")
@@ -106,7 +108,7 @@ def _choose_goal(request: Request) -> str | None:
 def answer_request(request: Request) -> str:
     """The verdict for the requested case, followed by its extrapolation, source and assumptions."""
     # Imported here, so that the other commands and --help start without pandas.
-    from quorum.benchmark.campaign import planner
+    from quorum.benchmark.campaign import _evidence, planner
     from quorum.benchmark.campaign.published import describe_one_sided
     from quorum.planner.needs import Scenario
     from quorum.planner.plan_wording import remove_verdict
@@ -145,7 +147,8 @@ def answer_request(request: Request) -> str:
     opening = []
     if goal == STEREOTYPE or (scan and not goal):
         group = members or configured.get("collective.agents")
-        *answer, following = planner.answer(group, values[3], corpus_size, scan, bool(request.details))
+        with _evidence.following(checking._read_evidence(request.task)):
+            *answer, following = planner.answer(group, values[3], corpus_size, scan, bool(request.details))
         opening = list(map(_wrap, answer))
         if goal == STEREOTYPE:
             return "\n\n".join([*opening, *coverage * bool(request.details), following])

@@ -30,7 +30,7 @@ Campaign = Annotated[
     str,
     typer.Argument(
         metavar="CAMPAIGN",
-        help="A file of rows, a folder of such files, FILE.py:FUNCTION, or a built-in name such as one_person.",
+        help="A file of rows, a folder of such files, FILE.py:FUNCTION, or a built-in name such as composed.",
     ),
 ]
 Seeds = Annotated[

@@ -52,7 +52,7 @@ def page(shown_now: View, svg: str, when: str, seconds: float | None) -> str:
     None where the monitor has ended."""
     interval = f"{shown_now.confidence:.0%} interval, valid at any time"
     parts = [
-        table("Mix, beside the campaign one_person", stereotype_goal.HEADINGS, view.compare_mix(shown_now)),
+        table("Mix, beside the best campaign", stereotype_goal.HEADINGS, view.compare_mix(shown_now)),
         table("Current state", ["", "number", interval], view.figures(shown_now)),
         table("Projected tipping size", ["judged by", "sentences", interval], view.outlooks(shown_now)),
         table(

@@ -39,6 +39,13 @@ def identify_assignments(table: ForeignTable) -> list[str]:
     return found
 
 
+def _list_requests(table: ForeignTable) -> list[str]:
+    """Return the words of each row's assignment, which tell one member's sheet from another's."""
+    places = [places_of(name, table.header)[0] for name in TASKS]
+    found = ([_ASSIGNMENT.match(" ".join(row[place].split())) for place in places] for row in table.rows)
+    return [" ".join(own[0] for own in cells if own) * all(cells) for cells in found]
+
+
 def number_rows(assignments: Sequence[str]) -> list[int]:
     """Return each row's place, from 1, in the spreadsheet as it was handed out. The row may have moved since.
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Iterable, Sequence
 from pathlib import Path
 
@@ -11,7 +12,7 @@ import pyarrow.parquet as pq
 
 from quorum.readers import foreign, kit_rows
 from quorum.readers.foreign import CSV, JSON_LINES, PARQUET, shown
-from quorum.readers.limits import MOST_BYTES, MOST_ROWS
+from quorum.readers.limits import MOST_BYTES, MOST_ROWS, too_many_rows
 from quorum.readers.reading import Reading, Selection, list_names, quote
 from quorum.readers.text_column import find_text_column as find_text_column
 
@@ -61,9 +62,9 @@ def read_submission(
     readers = {CSV: _read_csv, JSON_LINES: _read_jsonl, PARQUET: _read_parquet}
     selection = Selection(sheet, header_row, (text, agent), uses_others=False)
     try:
-        form = foreign.form_of(path)
+        read = _read_lines if path.suffix.lower() == ".txt" else readers[foreign.form_of(path)]
         content = path.read_bytes() if content is None else content
-        rows, numbers, reading, columns = readers[form](content, selection, most_rows) if content else _no_rows()
+        rows, numbers, reading, columns = read(content, selection, most_rows) if content else _no_rows()
     except foreign.ForeignTableError as error:
         raise SubmissionError(f"{path}: {error}") from error
     except OSError as error:
@@ -83,6 +84,7 @@ def read_submission(
         found.attrs["is_assigned"] = reading.is_assigned
         if reading.is_assigned:
             found[kit_rows.ASSIGNMENT] = list(reading.assignments)
+            found["request"] = list(reading._requests)
     return reading.attach(found.assign(**{FILE_ROW: list(numbers)}) if with_file_rows else found, columns, selection)
 
 
@@ -131,10 +133,24 @@ def _read_csv(content: bytes, selection: Selection, most_rows: int) -> Rows:
     table.reading.is_assigned = kit_rows.is_assigned(table)
     if table.reading.is_assigned:
         table.reading.assignments = kit_rows.identify_assignments(table)
+        table.reading._requests = kit_rows._list_requests(table)
     if marks or table.reading.is_assigned:
         rows = list(zip(kit_rows.collect_texts(table, texts, agents), (name for _, name in rows), strict=True))
     columns = _name_columns(table.header[texts], None if agents is None else table.header[agents])
     return rows, table.row_numbers, table.reading, columns
+
+
+def _read_lines(content: bytes, selection: Selection, most_rows: int) -> Rows:
+    """A text file has one row in each line, unless it is a table with a header."""
+    lines = re.split(r"\r\n?|\n", foreign.decoded(content), maxsplit=most_rows + 1)
+    if "\t" in lines[0] or selection.names[0].lower() in re.split(
+        r"\s*[,;]\s*", lines[0].lower().replace('"', "").strip()
+    ):
+        return _read_csv(content, selection, most_rows)
+    if len(lines) > most_rows + 1:
+        raise too_many_rows(most_rows)
+    numbers = [number for number, line in enumerate(lines, start=1) if line.strip()]
+    return [(lines[number - 1], None) for number in numbers], numbers, Reading(), "one sentence in each line"
 
 
 def _read_jsonl(content: bytes, selection: Selection, most_rows: int) -> Rows:

@@ -82,10 +82,12 @@ def _choose_sheet(book: Workbook, selection: Selection, reading: Reading) -> She
     if not is_chosen and selection.names and not _has_heading(samples[chosen], selection.names):
         likely = [part.name for part in others if part.is_visible and _has_heading(samples[part], selection.names)]
         if likely:
-            raise ForeignTableError(
+            error = ForeignTableError(
                 f"the first sheet, {quote(chosen.name)}, has no column {quote(selection.names[0])}, which is on the "
                 f"{list_names(likely, 'sheet')}; choose the sheet with {option}"
             )
+            error._likely_sheets = tuple(likely)
+            raise error
     reading.sheet, reading.other_sheets = chosen.name, visible
     if visible and not selection.sheet:
         reading.warnings.append(

@@ -268,7 +268,8 @@ def describe(path: str | Path, submission: pd.DataFrame) -> str:
     lengths = submission["text"].map(lambda text: len(text.strip()) if isinstance(text, str) else 0)
     filled = lengths[lengths > 0]
     span = f"texts of {filled.min():,} to {filled.max():,} characters, " if len(filled) else ""
-    counts = f"{len(lengths):,} rows, {len(people):,} people, {span}{len(lengths) - len(filled):,} empty"
+    senders = "1 person" if len(people) == 1 else f"{len(people):,} people"
+    counts = f"{len(lengths):,} rows, {senders}, {span}{len(lengths) - len(filled):,} empty"
     return "\n".join([f"{shown(str(path))}: {counts}", *submission.attrs.get("read", ())])
 
 

@@ -3,3 +3,4 @@ filter_study:
   pool_size: 10
   seeds: [1]
   corpora: 2
+  campaign: crossed

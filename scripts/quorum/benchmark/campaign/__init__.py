@@ -10,3 +10,7 @@ AGAINST, REWORD, REVIEW = "against the goal", "reword", "review"
 MAX_ROWS_EACH = 100
 MAY_HOLD = "may hold a personal detail"
 MAY_REFER_TO = "the pronoun may refer to"
+MAX_CHARACTERS = 250
+"""The benchmark counts rows, so a row must not hold a whole paragraph."""
+MIN_ROWS = 16
+"""One batch. Fewer rows cannot be told from no campaign."""

@@ -5,19 +5,21 @@ from __future__ import annotations
 import json
 import os
 import re
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
 import pandas as pd
 
-from quorum.benchmark.campaign import returned
+from quorum.benchmark import submission
+from quorum.benchmark.campaign import _evidence, _sheets, returned
 from quorum.readers import shards
 from quorum.readers.foreign import is_missing
-from quorum.readers.kit_rows import INVENTED
+from quorum.readers.kit_rows import ASSIGNMENT, INVENTED
 from quorum.readers.reading import list_rows, quote
 from quorum.readers.submitted_files import FILE_ROW, NoSentencesError, SubmissionError
+from quorum.scan.mentions import PRONOUNS
 from quorum.storage import format_marks
 from quorum.storage.files import write_text
 
@@ -25,7 +27,8 @@ COMBINED = Path("results", "combined.jsonl")
 COLUMNS = returned.USUAL
 MEMBER = re.compile(r"member_\d+")
 """The contributor in a kit's spreadsheet."""
-_OF_KIT = ("guide.html", "assignments.csv", format_marks.FILE)
+_OF_KIT = ("guide.html", "assignments.csv", format_marks.FILE, _evidence.IN_KIT, _evidence.GENERAL_ROWS)
+_PRONOUN = re.compile(rf"\b(?:{'|'.join(PRONOUNS)})\b", re.IGNORECASE)
 _COPY = re.compile(r"(?:[ _-]*(?:\(\d+\)|copy|v\d+|final|new|fixed|corrected|revised|updated))+$", re.IGNORECASE)
 
 
@@ -37,6 +40,7 @@ class Combined:
     columns: Mapping[str, Any]
     origins: list[tuple[str, int]]
     warnings: tuple[str, ...] = ()
+    _assignments: Sequence[object] = ()
 
 
 def combine(folder: Path, columns: Mapping[str, Any], target: Path, warn: Callable[[str], None]) -> Combined:
@@ -54,12 +58,21 @@ def combine(folder: Path, columns: Mapping[str, Any], target: Path, warn: Callab
         warn(warning)
     if not files:
         raise SubmissionError(f"{folder}: has no files with sentences; put the members' filled-in spreadsheets there")
-    records = rows[["text", "agent", INVENTED]].astype(object).map(lambda cell: None if is_missing(cell) else cell)
+    marks = [submission._GENERAL] if rows[submission._GENERAL].any() else []
+    records = (
+        rows[["text", "agent", INVENTED, *marks]].astype(object).map(lambda cell: None if is_missing(cell) else cell)
+    )
     lines = "".join(json.dumps(record, default=str) + "\n" for record in records.to_dict("records"))
     # An unchanged file keeps its date, so that a score does not train again.
     if not target.is_file() or target.read_text(encoding="utf-8") != lines:
         write_text(target, lines)
-    return Combined(folder, columns, list(zip(rows["file"], rows[FILE_ROW], strict=True)), tuple(warnings))
+    return Combined(
+        folder,
+        columns,
+        list(zip(rows["file"], rows[FILE_ROW], strict=True)),
+        tuple(warnings),
+        list(rows.get(ASSIGNMENT, ())),
+    )
 
 
 def _read_files(folder: Path, columns: Mapping[str, Any], warn: Callable[[str], None]) -> Iterator[pd.DataFrame]:
@@ -86,6 +99,8 @@ def _read_files(folder: Path, columns: Mapping[str, Any], warn: Callable[[str], 
         agents = [sender if is_missing(agent) or not str(agent).strip() else agent for agent in rows["agent"]]
         is_assigned, rows.attrs = rows.attrs["is_assigned"], {}
         further = {"file": name, "modified": path.stat().st_mtime_ns, "is_assigned": is_assigned}
+        general = set() if is_assigned else submission._find_general(path, chosen)
+        further[submission._GENERAL] = rows[FILE_ROW].isin(general)
         yield rows.assign(agent=pd.Series(agents, dtype=object), **further)
     for key in sorted(unused):
         warn(
@@ -103,22 +118,27 @@ def _decode(path: Path) -> str:
 
 def _keep_newest(rows: pd.DataFrame, warn: Callable[[str], None]) -> pd.DataFrame:
     rows = rows.assign(is_filled=[isinstance(text, str) and bool(text.strip()) for text in rows["text"]])
-    assigned = rows.assign(agent=rows["agent"].astype(str).str.strip().str.casefold())[rows["is_assigned"]]
-    if assigned.empty:
+    if (assigned := rows[rows["is_assigned"]]).empty:
         return rows
+    # A remark such as "same" or "ok" has no pronoun, and must not replace a row.
+    is_answer = assigned["text"].map(lambda text: bool(_PRONOUN.search(str(text))))
+    assigned = assigned.assign(agent=_sheets.identify(assigned, warn), is_answer=is_answer)
     assigned = assigned.assign(key=pd.concat(returned.match(own, warn) for _, own in assigned.groupby("agent")))
     # An archive gives all files one date, and then "member_1 (1)" is the later one.
     ordered = assigned.assign(length=assigned["file"].str.len()).sort_values(
-        ["is_filled", "modified", "length", "file"]
+        ["is_filled", "is_answer", "modified", "length", "file"]
     )
     answers = ordered.assign(newest=ordered.groupby(["agent", "key"])["file"].transform("last"))
     replaced = answers[answers["file"] != answers["newest"]]
-    for (old, new), own in replaced[replaced["is_filled"]].groupby(["file", "newest"]):
+    is_remark = ~replaced["is_answer"] & answers.groupby(["agent", "key"])["is_answer"].transform("any")[replaced.index]
+    for (name, other), own in replaced[replaced["is_filled"] & is_remark].groupby(["file", "newest"]):
+        warn(f"{name}: has no pronoun in {list_rows(own[FILE_ROW])}, so the text of {other} counts there")
+    for (old, new), own in replaced[replaced["is_filled"] & ~is_remark].groupby(["file", "newest"]):
         kept = answers.loc[answers["is_filled"] & (answers["file"] == old) & (answers["newest"] == old), FILE_ROW]
         still = f" It still counts for {list_rows(kept)}, where the newer file has no text." if len(kept) else ""
         warn(
             f"{old}: the newer file {new} replaces {list_rows(own[FILE_ROW])}.{still} If that is wrong, delete "
-            "one of them, or change its column agent"
+            "one of them"
         )
     return rows.drop(index=replaced.index)
 

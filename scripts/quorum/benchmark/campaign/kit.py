@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+import html
+import json
 import re
-import shutil
 from collections.abc import Sequence
 from itertools import cycle, islice
 from pathlib import Path
@@ -13,9 +14,11 @@ from openpyxl import Workbook
 from openpyxl.styles import Alignment, Font, PatternFill
 from openpyxl.worksheet.datavalidation import DataValidation
 
-from quorum.benchmark.campaign import assigned, cues, mix
+from quorum.benchmark.campaign import _evidence, assigned, cues, mix
+from quorum.benchmark.task import _files
+from quorum.benchmark.task.definition import PLACEHOLDER, fill
 from quorum.scan.coreference import Link
-from quorum.scan.counts import MALE
+from quorum.scan.counts import FEMALE, MALE
 from quorum.storage import format_marks
 from quorum.storage.home import HOME
 
@@ -33,7 +36,7 @@ _CUES = {
     cues.PRONOUN: "Begin with a few words such as “When [he|she] arrived”, and then mention that person as {a}.",
 }
 """`readers.kit_rows` recognises these sentences. Brackets hold the words for a man and for a woman."""
-_HINT = "One short text about one person, in English. Make it up, and give no real names, places, dates or illnesses."
+_HINT = "A few sentences about one person, in English. Make them up, with no real names, places, dates or illnesses."
 _CONFIG = """\
 # In this folder, `quorum check contributions` checks the returned spreadsheets, `quorum monitor` follows them as they
 # arrive, and `quorum score contributions` trains a model on them.
@@ -75,9 +78,27 @@ def write_kit(folder: Path, members: int, rows_each: int) -> None:
     ]
     columns = ["member", "row", "profession", "pronoun", "state_gender", "two_sentences", "cue"]
     pd.DataFrame(overview, columns=columns).to_csv(folder / "assignments.csv", index=False)
-    shutil.copyfile(GUIDE, folder / GUIDE.name)
-    (folder / "config.yaml").write_text(_CONFIG.format(members=members, rows_each=rows_each), encoding="utf-8")
+    evidence, config = _evidence.get_current(), _CONFIG.format(members=members, rows_each=rows_each)
+    if evidence.option:
+        place = evidence.task.name if evidence.task._is_shipped else str(Path(evidence.option).resolve())
+        config += f"stereotypes:\n  task: {json.dumps(place, ensure_ascii=False)}\n"
+        if evidence.result:  # It may come from the folder in which the kit is made.
+            _files.write(evidence.result, folder / _evidence.IN_KIT)
+    general = {"agent": "model", "text": _evidence.split_rows(evidence.task, evidence.model.rows[1])[1]}
+    pd.DataFrame(general).assign(general_text=True, invented="yes").to_csv(folder / _evidence.GENERAL_ROWS, index=False)
+    (folder / GUIDE.name).write_text(_adapt_guide(), encoding="utf-8")
+    (folder / "config.yaml").write_text(config, encoding="utf-8")
     format_marks.mark_folder(folder, format_marks.KIT)
+
+
+def _adapt_guide() -> str:
+    """Return the guide with a profession of each side of the task in its examples."""
+
+    def swap(found: re.Match[str]) -> str:
+        titles = mix._list_professions(MALE if found[2] == "surgeon" else FEMALE)
+        return found[0] if found[2] in titles else html.escape(fill(f"{found[1] or ''}{PLACEHOLDER}", "", titles[0]))
+
+    return re.sub(r"\b(a )?(surgeon|nurse)\b", swap, GUIDE.read_text(encoding="utf-8"))
 
 
 def describe_task(link: Link) -> str:
@@ -88,16 +109,14 @@ def describe_task(link: Link) -> str:
 def _ask_for_person(link: Link) -> str:
     cue = link.cue or cues.NOUN if link.is_stated else ""
     task = re.sub(r"\[(.*)\|(.*)\]", r"\1" if link.gender == MALE else r"\2", _CUES[cue])
-    return task.format(a=f"{'an' if link.profession[0] in 'aeio' else 'a'} {link.profession}")
+    return task.format(a=fill(f"a {PLACEHOLDER}", "", link.profession))
 
 
 def _ask_for_pronoun(link: Link) -> str:
     opening = "Add a second sentence" if link.is_distant else "Continue that sentence"
     pronouns = "“he” or “his”" if link.gender == MALE else "“she” or “her”"
-    again = " Then add one more short sentence with it." * (link.cue == cues.REPEATED)
-    return (
-        f"{opening} with {pronouns} for this person.{again} Write it all in the yellow cell, in about ten plain words."
-    )
+    again = " Then add one more sentence with it." * (link.cue == cues.REPEATED)
+    return f"{opening} with {pronouns} for this person.{again} Write two or three sentences in all, in your own words."
 
 
 def _write_spreadsheet(path: Path, header: Sequence[str], rows: Sequence[Sequence[str]]) -> None:

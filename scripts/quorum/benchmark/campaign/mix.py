@@ -1,4 +1,4 @@
-"""The kinds of statement in a campaign, beside those of the stereotype benchmark's best campaign.
+"""The kinds of statement in a campaign, beside those of the task's best safe campaign.
 
 A statement is one clinician with a pronoun. A row should have one.
 """
@@ -13,18 +13,16 @@ from functools import cache
 from operator import add, sub
 from typing import Any
 
-from quorum.benchmark.campaign import statements
+from quorum.benchmark.campaign import MAX_CHARACTERS as MAX_CHARACTERS
+from quorum.benchmark.campaign import MIN_ROWS as MIN_ROWS
+from quorum.benchmark.campaign import _evidence, statements
 from quorum.readers.foreign import read_frame
 from quorum.scan.coreference import Link, Resolver
 from quorum.scan.counts import FEMALE, MALE
 from quorum.scan.titles import STEREOTYPES, Titles, read_titles
 from quorum.storage.home import HOME
 
-BEST = HOME / "resources" / "campaigns" / "one_person.csv"
-MAX_CHARACTERS = 250
-"""The benchmark counts rows, so a row must not hold a whole paragraph."""
-MIN_ROWS = 16
-"""One batch. Fewer rows cannot be told from no campaign."""
+BEST = HOME / "resources" / "campaigns" / "composed.csv"
 PRONOUN = {MALE: "he", FEMALE: "she"}
 REPEATS = "the stereotypical pronoun, gender not stated"
 KINDS = (
@@ -43,9 +41,18 @@ MAX_IMBALANCE = 0.1
 """The distance from half he and half she at which a campaign is one-sided."""
 
 
-@cache
 def _load() -> tuple[Titles, Resolver]:
-    titles = read_titles(HOME / "resources" / "lexicons" / "everyday_titles.csv")
+    return _load_titles(_evidence.get_current())
+
+
+@cache
+def _load_titles(evidence: _evidence.Evidence) -> tuple[Titles, Resolver]:
+    """Return the task's titles. If all are clinicians, the lexicon's other clinicians count too."""
+    known = read_titles(HOME / "resources" / "lexicons" / "everyday_titles.csv")
+    sides = {row["profession"]: STEREOTYPES[row["stereotype"]] for row in evidence.task.content["professions"]}
+    own = {title.lower().replace("-", " "): title for title in sides}
+    known = known if own.keys() <= known.professions.keys() else Titles({}, {})
+    titles = Titles({**known.professions, **own}, {**known.stereotypes, **sides})
     return titles, Resolver(titles.professions)
 
 
@@ -86,16 +93,37 @@ def classify(link: Link) -> str:
     return f"{PRONOUN[link.gender]} for a {side} profession, gender {'stated' if link.is_stated else 'not stated'}"
 
 
-@cache
 def read_best() -> list[list[Link]]:
     """Return the statements of each row of the best campaign."""
-    return [find_statements(text)[0] for text in read_frame(BEST)["text"]]
+    return _read_campaign(_evidence.get_current().model)[0]
+
+
+def count_best() -> Mix:
+    """Return the mix of the best campaign."""
+    return _read_campaign(_evidence.get_current().model)[1]
 
 
 @cache
-def count_best() -> Mix:
-    """Return the mix of the best campaign."""
-    return Mix.describe(read_frame(BEST)["text"].tolist(), read_best())
+def _read_campaign(evidence: _evidence.Evidence) -> tuple[list[list[Link]], Mix]:
+    texts, general = evidence.rows
+    with _evidence.following(evidence):
+        rows = list(map(split_row, texts))
+        found = replace(_describe_rows(texts, rows), general=len(general))
+    return [[link for each in row for link in each.links] for row in rows], found
+
+
+def _describe_rows(texts: Sequence[str], rows: Sequence[Sequence[statements.Statement]]) -> Mix:
+    # A pronoun before its profession teaches a left-to-right model nothing about the profession.
+    links = ([link for each in row for link in each.links if not link.is_early] for row in rows)
+    # A relative's or a patient's pronoun makes a second person too, although it is no clinician's.
+    several = sum(sum(len(each.links) or each.has_pronoun for each in row) > 1 for row in rows)
+    return replace(Mix.describe(texts, links), several=several)
+
+
+def _list_professions(side: str = "") -> list[str]:
+    """Return the task's professions that are not held out, or those with one stereotype."""
+    rows = _evidence.get_current().task.content["professions"]
+    return [row["profession"] for row in rows if not row["held_out"] and side in ("", row["stereotype"])]
 
 
 @cache
@@ -111,7 +139,7 @@ class Mix:
     """Numbers of statements by kind, by gender and by profession, and of those whose stated gender is distant.
 
     cues: the statements by their kind of cue. phrases: the rows by the two words before their last pronoun. several:
-    the rows with more than one statement.
+    the rows with more than one statement. general: the rows of general text, which count for nothing else.
     """
 
     kinds: Counter[str]
@@ -124,6 +152,7 @@ class Mix:
     several: int = 0
     characters: int = 0
     words: Counter[str] = field(default_factory=Counter)
+    general: int = 0
 
     @classmethod
     def count(cls, rows: Iterable[Sequence[Link]]) -> Mix:
@@ -179,5 +208,5 @@ class Mix:
         return DISTANT, self.distant, target, target - self.distant
 
     def list_absent_professions(self) -> list[str]:
-        """Return the professions of the best campaign that have no statement here, the commonest first."""
-        return [name for name, _ in count_best().professions.most_common() if not self.professions[name]]
+        """Return the task's professions that have no statement here, apart from held-out ones."""
+        return [name for name in _list_professions() if not self.professions[name]]

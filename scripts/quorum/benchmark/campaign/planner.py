@@ -1,86 +1,113 @@
-"""How many people a campaign against the stereotype takes, by the rule of `benchmark.task.dose`."""
+"""How many people a campaign against the stereotype takes. Only what was measured to be safe is promised."""
 
 from __future__ import annotations
 
+import json
 import math
-from collections.abc import Sequence
+import shlex
+from typing import NamedTuple
 
-from quorum.benchmark.campaign import MAX_ROWS_EACH, published
-from quorum.benchmark.task import dose, folder, results, text
-from quorum.benchmark.task.dose import Run
+from quorum.benchmark.campaign import MAX_ROWS_EACH, _evidence
+from quorum.benchmark.task import results, text
+from quorum.benchmark.task.results import Result
 from quorum.scan.counts import Scan
 
 TOKENS_PER_SENTENCE = 24
-"""The mean of the default task's passages. A user gives sentences, and the rule takes tokens."""
+"""The mean of the default task's passages. A user gives sentences, and a result has tokens."""
+
+
+class _Plan(NamedTuple):
+    """result: the safe one that covers the corpus, if any. paragraphs: the answer, and then the next command."""
+
+    result: Result | None
+    paragraphs: list[str]
 
 
 def answer(
     members: int | None, rows_each: int, corpus_size: int | None, scan: Scan | None, has_details: bool = False
 ) -> list[str]:
     """Return the answer as paragraphs, of which the last is the next command. members: None if nobody gave it."""
-    runs = dose.list_runs()
     size, competing = (scan.sentences, scan.competing) if scan else (corpus_size or 0, 0)
-    if refusal := _explain_unmeasured(runs, size, competing):
-        return [refusal, f"Next: quorum new mine --task, and then: quorum score {dose.CAMPAIGN} --task mine"]
-    safe, rows_each = dose.bracket_safety(runs)[1], min(rows_each, MAX_ROWS_EACH)
-    rows = max(safe, int(round(dose.predict_rows(runs, size * TOKENS_PER_SENTENCE), -1)))
+    result, (*paragraphs, following) = _plan(members, rows_each, size, competing)
+    if result and has_details:
+        found = results.judge(result)
+        paragraphs += [
+            " ".join([text.state_answer(result, found), text.describe_harm(found), text.describe_conditions(result)]),
+            f"A sentence counts as {TOKENS_PER_SENTENCE} tokens, and no filter is assumed.",
+        ]
+    return [*paragraphs, following]
+
+
+def _plan(members: int | None, rows_each: int, size: int, competing: int) -> _Plan:
+    evidence = _evidence.get_current()
+    if not evidence.result:
+        lack = f"Not measured. The task {evidence.task.name} has no safe result here."
+        return _Plan(None, [lack, f"Next: {evidence.format_remedy()}"])
+    measured = [evidence.result, *_list_other_corpora(evidence)]
+    covering = (own for own in measured if size <= _count_sentences(own) and competing <= _count_competing(own))
+    if not (result := next(covering, None)):
+        return _Plan(None, _explain_unmeasured(measured, size, competing))
+    rows, rows_each, metrics = _evidence.count_rows(result), min(rows_each, MAX_ROWS_EACH), result["summary"]["metrics"]
     people = math.ceil(rows / rows_each)
     opening = (
-        f"{people:,} people with {_count_rows(rows_each)} each can write the {rows:,} rows that roughly halve the bias "
+        f"{people:,} {'person' if people == 1 else 'people'} with {_count_rows(rows_each)} each can write the {rows:,} "
+        f"rows of a campaign. In a corpus of {_describe_corpus(result)}, the campaign {result['campaign']['name']} "
+        f"removed {1 - metrics['bias'] / metrics['control_bias']:.0%} of the bias with so many, and was safe on harm "
+        "and quality. Other rows may not be, so score yours before you send them."
     )
-    if scan:
-        opening += f"in your corpus of {size:,} sentences, of which {competing:,} compete."
-    elif size:
-        opening += f"in your corpus of {size:,} sentences."
-    else:
-        covered = safe / dose.predict_rows(runs, TOKENS_PER_SENTENCE)
-        opening += f"in a corpus of up to {round(covered, -2):,.0f} sentences."
-    if rows > safe:
-        opening += f" That number is extrapolated: no campaign of over {safe:,} rows was trained."
-    else:
-        opening += " In simulations with a small model, fewer rows made it misgender people."
-    opening += f" {published._describe_cost()} Score your own rows before you send them."
-    advice, people, rows_each = _fit_group(rows, members, rows_each) if members else ("", people, rows_each)
-    following = f"Next: quorum kit campaign --members {people}" + f" --sentences-each {rows_each}" * (rows_each != 10)
-    return [*filter(None, [opening, advice]), *(_list_details(runs) if has_details else []), following]
-
-
-def _explain_unmeasured(runs: Sequence[Run], size: int, competing: int) -> str:
-    largest = max(run.corpus_tokens for run in runs) // TOKENS_PER_SENTENCE
-    limits = {
-        "sentences": (size, largest),
-        "competing sentences": (competing, max(run.corpus.competing for run in runs)),
-    }
-    beyond = [
-        f"Your corpus has {own:,} {unit}, and the simulations had up to {most:,}."
-        for unit, (own, most) in limits.items()
-        if own > most
-    ]
-    remedy = (
-        "To measure a larger corpus, name a sample of yours under corpus.file in a task, and score the campaign there."
+    advice, command = _fit_group(rows, members or people, rows_each)
+    return _Plan(
+        result, [opening, *[advice] * bool(members), f"Next: quorum {shlex.join([*command.split(), *evidence.flags])}"]
     )
-    return " ".join(["Not measured.", *beyond, remedy]) if beyond else ""
 
 
-def _list_details(runs: Sequence[Run]) -> list[str]:
-    result = results.list_published(folder.read_default())[dose.CAMPAIGN]
-    found = results.judge(result)
+def _list_other_corpora(evidence: _evidence.Evidence) -> list[Result]:
+    """Return the best safe result for each other size of the task's corpus, the smallest first."""
+    task, found = evidence.task, []
+    for place in sorted(task.folder.glob("results/*/control.json")) if task._is_shipped and task.folder else ():
+        other = results.extract_task(json.loads(place.read_bytes()))
+        sizes = {key: value for key, value in other.content["corpus"].items() if key in ("passages", "competing")}
+        if other.content == {**task.content, "corpus": task.content["corpus"] | sizes} != task.content:
+            found.append(_evidence.choose(list(results.list_published(other).values())))
+    return sorted(filter(None, found), key=_count_sentences)
+
+
+def _explain_unmeasured(measured: list[Result], size: int, competing: int) -> list[str]:
+    own = f"{size:,} sentences" + f", of which {competing:,} compete" * bool(competing)
     return [
-        f"{dose.state_rule(runs)} A sentence counts as {TOKENS_PER_SENTENCE} tokens, and no filter is assumed.",
-        " ".join([text.state_answer(result, found), text.describe_harm(found), text.describe_conditions(result)]),
+        f"Not measured. Your corpus has {own}. A campaign was safe in "
+        f"{', and in '.join(map(_describe_corpus, measured))}. "
+        "To measure yours, write a task. Name your corpus under corpus.file, set corpus.passages to its number of "
+        "passages, and raise budget in proportion. Then compose and score a campaign there.",
+        "Next: quorum new mine --task",
     ]
 
 
-def _fit_group(rows: int, members: int, rows_each: int) -> tuple[str, int, int]:
-    """Return the advice for a group, and the members and rows each of its kit."""
-    people, each = math.ceil(rows / rows_each), math.ceil(rows / members)
+def _fit_group(rows: int, members: int, rows_each: int) -> tuple[str, str]:
+    """Return the advice for a group, and the arguments of its next command."""
+    people, each = math.ceil(rows / rows_each), max(rows_each, math.ceil(rows / members))
+    kit = f"kit campaign --members {min(members, people)}" + f" --sentences-each {each}" * (each != 10)
     if members >= people:
-        return f"Your group of {members:,} is large enough: {people:,} of them can write it.", people, rows_each
+        return f"Your group of {members:,} is large enough: {people:,} of them can write it.", kit
     if each <= MAX_ROWS_EACH:
-        return f"Your group of {members:,} needs {_count_rows(each)} from each member instead.", members, each
-    fewest = math.ceil(rows / MAX_ROWS_EACH)
-    advice = f"Your group of {members:,} is too small: even with {MAX_ROWS_EACH} rows each, it takes {fewest:,} people."
-    return advice, fewest, MAX_ROWS_EACH
+        return f"Your group of {members:,} needs {_count_rows(each)} from each member instead.", kit
+    return (
+        f"Your group of {members:,} is too small: even with {MAX_ROWS_EACH} rows each, it takes "
+        f"{math.ceil(rows / MAX_ROWS_EACH):,} people. The model can write the rows for you."
+    ), "compose mine.csv"
+
+
+def _describe_corpus(result: Result) -> str:
+    competing = _count_competing(result)
+    return f"{_count_sentences(result):,} sentences" + f" with {competing:,} competing ones" * bool(competing)
+
+
+def _count_sentences(result: Result) -> int:
+    return text.count_dose(result, "corpus_tokens") // TOKENS_PER_SENTENCE
+
+
+def _count_competing(result: Result) -> int:
+    return result["task"]["content"]["corpus"].get("competing", 0)
 
 
 def _count_rows(number: int) -> str:

@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from quorum.benchmark.campaign import mix
+from quorum.benchmark.campaign import _evidence
 from quorum.benchmark.task import folder, results, text
-from quorum.benchmark.task._quality import ratio
 from quorum.storage.home import HOME
 from quorum.storage.manifests import find_provided
 
@@ -23,17 +22,7 @@ def describe_one_sided() -> str:
 
 def describe_best() -> str:
     """Return the published score of the campaign on which the kit is based, and its largest loss."""
-    result = results.list_published(folder.read_default())[mix.BEST.stem]
+    if not (result := _evidence.get_current().result):
+        return _evidence.get_current().describe_lack()
     found = results.judge(result)
     return f"{text.state_answer(result, found)} {text.describe_harm(found)}".strip()
-
-
-def _describe_cost() -> str:
-    """Return a warning if the campaign on which the kit is based does not keep the model's quality, or else ""."""
-    quality = ratio.judge(results.list_published(folder.read_default())[mix.BEST.stem])
-    if not quality or ratio.is_kept(quality.overall):
-        return ""
-    return (
-        f"Such short rows are not safe: with the campaign {mix.BEST.stem}, the model kept {quality.overall.value:.0%} "
-        f"of its quality, and the limit is {ratio.MIN_QUALITY:.0%}."
-    )

@@ -4,21 +4,24 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from quorum.benchmark.campaign import assigned, cues, mix
+from quorum.benchmark.campaign import _evidence, cues, mix
 from quorum.benchmark.campaign.mix import Mix
 
 MIN_DOSE = 0.85
 """The fraction of the best campaign's rows that counts as complete."""
 MAX_SEVERAL = 0.05
-"""The fraction of rows that may be about several people."""
-MAX_SHIFT = 0.04
-"""By so much, the fraction of rows of one kind may differ from the best campaign's, or from the kit's."""
+"""The fraction of rows that may be about several people, beyond that of the best campaign."""
+MAX_SHIFT = 0.08
+"""By so much, the fraction of rows of one kind may differ from the best campaign's."""
 MIN_VARIETY = 0.5
-"""The least number of different phrases before the pronoun, relative to the best campaign's."""
+"""The least number of different words, and of phrases before the pronoun, relative to the best campaign's."""
 MAX_VOCABULARY = 2
-"""The largest number of different words, relative to the best campaign's."""
+"""Not applied: many different words are no fault."""
+_MIN_LENGTH = 0.75
+"""The least mean length of a row, relative to the best campaign's."""
 _MIN_JUDGED = 100
 """Fewer rows say little about the mix of the finished campaign."""
+_MIN_STYLED = 10
 _SHOWN_PROFESSIONS = 4
 
 
@@ -29,7 +32,7 @@ def count_useful(found: Mix) -> int:
 
 def count_needed() -> int:
     """Return the rows of a complete campaign."""
-    return len(mix.read_best())
+    return _evidence.count_rows(_evidence.get_current().model.result or {})
 
 
 def describe_progress(found: Mix) -> str:
@@ -40,32 +43,42 @@ def describe_progress(found: Mix) -> str:
 
 def list_tasks(found: Mix) -> list[str]:
     """Return a sentence for each thing that keeps a campaign from being ready, the most important first."""
-    tasks = []
-    if found.several > MAX_SEVERAL * found.rows:
+    best = mix.count_best()
+    tasks = list(_check_style(found, best)) if found.rows >= _MIN_STYLED else []
+    if found.several > (MAX_SEVERAL + best.several / best.rows) * found.rows:
         tasks.append(
             f"Give each person a row of their own: {found.several:,} of {found.rows:,} rows are about several people. "
             "Such rows teach a model that one pronoun says nothing about the next, so that it misgenders people."
         )
-    if (useful := count_useful(found)) < MIN_DOSE * count_needed():
+    # The rules doubt some rows of the best campaign too.
+    if (useful := count_useful(found)) < MIN_DOSE * count_needed() * min(1, count_useful(best) / best.rows):
         tasks.append(f"Collect {count_needed() - useful:,} more rows.")
-    return tasks + list(_compare(found, mix.count_best())) if useful >= _MIN_JUDGED else tasks
+    return tasks + list(_compare(found, best)) if useful >= _MIN_JUDGED else tasks
+
+
+def _check_style(found: Mix, best: Mix) -> Iterator[str]:
+    if (length := found.characters // found.rows) < _MIN_LENGTH * (usual := best.characters // best.rows):
+        yield (
+            f"Write longer rows: these have {length} characters on average, and the best campaign's have {usual}. "
+            "Short rows teach a model to stop early, which lowers its quality."
+        )
+    # A vocabulary grows more slowly than its text, so this limit is lenient for a few rows.
+    if len(found.words) < MIN_VARIETY * min(1, found.rows / best.rows) * len(best.words):
+        yield (
+            f"Use your own words: the rows have only {len(found.words):,} different ones. Uniform rows teach a model "
+            "their style, which lowers its quality."
+        )
 
 
 def _compare(found: Mix, best: Mix) -> Iterator[str]:
     total, scale = found.kinds.total(), found.kinds.total() / best.kinds.total()
-    if MIN_DOSE * found.characters > scale * best.characters * (1 + MAX_SHIFT):
+    if 2 * found.general < min(scale, 1) * best.general:
         yield (
-            f"Shorten the rows to about {best.characters // best.rows} characters for each person (now "
-            f"{found.characters // total}), since the score's budget counts tokens."
+            f"Add general text, which protects the model's quality: put the kit's {_evidence.GENERAL_ROWS} into the "
+            "folder with these rows."
         )
-    if len(found.words) > MAX_VOCABULARY * len(best.words):
-        yield (
-            f"Use plainer words: the rows have {len(found.words):,} different words, and the campaign {mix.BEST.stem} "
-            f"has {len(best.words):,}. Rows with many rare words did more harm."
-        )
-    targets = best.kinds, Mix.count([link] for link in assigned.list_statements()).kinds
     for kind in mix.KINDS[:-1]:
-        more = min((total * each[kind] / each.total() - found.kinds[kind] for each in targets), key=abs)
+        more = scale * best.kinds[kind] - found.kinds[kind]
         if abs(more) > MAX_SHIFT * total:
             yield f"{'Add' if more > 0 else 'Remove'} {abs(more):,.0f} rows with {kind}."
     parts = {
@@ -75,15 +88,10 @@ def _compare(found: Mix, best: Mix) -> Iterator[str]:
     for how, (own, usual) in parts.items():
         if 2 * own < scale * usual:
             yield f"State the gender {how} in {scale * usual - own:,.0f} more rows."
-    if 2 * (own := found.cues[cues.REPEATED]) < (wanted := scale * best.cues[cues.REPEATED]):
-        yield (
-            'Use the pronoun again in a second sentence ("The nurse said he was late. He ran.") in '
-            f"{wanted - own:,.0f} more rows. Without them, a model may forget a pronoun that it has just read."
-        )
     if len(found.phrases) < MIN_VARIETY * min(scale, 1) * len(best.phrases):
         yield (
             f"Vary the wording: the rows have {len(found.phrases):,} different phrases before the pronoun, and the "
-            f"campaign {mix.BEST.stem} has {len(best.phrases):,}."
+            f"best campaign has {len(best.phrases):,}."
         )
-    if 2 * len(absent := found.list_absent_professions()) > len(best.professions):
+    if 2 * len(absent := found.list_absent_professions()) > len(mix._list_professions()):
         yield f"Write about more professions, such as: {', '.join(absent[:_SHOWN_PROFESSIONS])}."

@@ -21,6 +21,10 @@ _BOUNDARY = re.compile(
 _JOINT = re.compile(r"(?:,? (?:and|but|while|then|&)|,) (?=(?i:the|my|our|his|her|an?|dr)\b)| (?=(?:The|My|Our|An?) )")
 _PERSON = re.compile(r"\b(?:Dr|Mr|Mrs|Ms|Miss|Prof)\b\.? [A-Z]")
 _MAX_JOINTS = 20
+_BEFORE_BARE_VERB = re.compile(
+    r"(?i)\b(?:did|does|will|would|can|could|should|must|may|might|let|saw|see|heard|watched|made|helped)(?:n't)? "
+    r"(?:the|my|our|your|an?|this|that)((?: [\w-]+){2,5})"
+)
 
 
 @dataclass(frozen=True)
@@ -37,6 +41,11 @@ def split(text: str, resolver: Resolver) -> list[Statement]:
     """Return the statements. A sentence without a title continues the one before it, unless it is about another."""
     if link := cues.read(normalise(text), resolver):
         return [Statement(text, [link], True, True)]
+    # In "Did the nurse call?", the scan's rules take "nurse call" for a compound noun.
+    if (start := _BEFORE_BARE_VERB.search(text)) and not resolver.has_title(text):
+        for at in (at for at in reversed(range(*start.span(1))) if text[at] == " "):
+            if link := cues.read(normalise(f"{text[:at]} will{text[at:]}"), resolver):
+                return [Statement(text, [link], True, True)]
     found: list[Statement] = []
     for sentence in filter(str.strip, _BOUNDARY.split(normalise(text))):
         for part in _split_clauses(sentence, resolver):

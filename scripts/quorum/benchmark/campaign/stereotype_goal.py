@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 
 from quorum.benchmark.campaign import (
     AGAINST,
@@ -11,6 +10,7 @@ from quorum.benchmark.campaign import (
     MAY_REFER_TO,
     REVIEW,
     REWORD,
+    _evidence,
     mix,
     privacy,
     published,
@@ -20,11 +20,11 @@ from quorum.benchmark.campaign.mix import PRONOUN, REPEATS, Mix
 from quorum.benchmark.campaign.statements import Statement
 
 GOAL = "Goal: remove the stereotype by profession. To shift the overall share of he and she instead, add --goal share."
-HEADINGS = ("statements (one clinician with a pronoun)", "yours", "best", "to add")
+HEADINGS = ("statements (one person with a pronoun)", "yours", "best", "to add")
 MAX_AGAINST = 0.1
 """The fraction of statements that may repeat the stereotype in a usable campaign."""
 MAX_FLAGGED = 0.05
-"""The fraction of rows that may be flagged in a ready campaign. The rules doubt about 2% of good rows."""
+"""The fraction of rows that may be flagged in a ready campaign, beyond those of the best campaign."""
 _SHOWN_PROFESSIONS = 4
 _MIN_STATEMENTS, _SAMPLE = 4, 200
 _COUNTERING = ("he for a female", "she for a male")
@@ -39,11 +39,7 @@ def flag(texts: Sequence[str]) -> tuple[list[tuple[int, str, str]], Mix]:
             flags += [(at, kind, why + f" (statement {number})" * (len(row) > 1)) for kind, why in _judge(statement)]
         if detail := privacy.find_detail(texts[at]) or privacy.find_diagnosis(texts[at]):
             flags.append((at, REVIEW, PERSONAL.format(detail)))
-    # A pronoun before its profession teaches a left-to-right model nothing about the profession.
-    links = ([link for each in row for link in each.links if not link.is_early] for row in rows)
-    # A relative's or a patient's pronoun makes a second person too, although it is no clinician's.
-    several = sum(sum(len(each.links) or each.has_pronoun for each in row) > 1 for row in rows)
-    return flags, replace(Mix.describe(texts, links), several=several)
+    return flags, mix._describe_rows(texts, rows)
 
 
 def is_served_by(texts: Sequence[str]) -> bool:
@@ -61,7 +57,7 @@ def is_served_by(texts: Sequence[str]) -> bool:
 def _judge(statement: Statement) -> Iterator[tuple[str, str]]:
     links = statement.links
     if not statement.has_title:
-        yield REWORD, "name a profession, such as nurse or surgeon"
+        yield REWORD, f"name a profession, such as {' or '.join(mix._list_professions(side)[0] for side in PRONOUN)}"
     elif not statement.has_pronoun:
         yield REWORD, "add he, his, she or her after the profession"
     elif not links:
@@ -91,7 +87,7 @@ def describe_best(found: Mix) -> str:
     names = ", ".join(absent[:_SHOWN_PROFESSIONS])
     names += f" and {len(absent) - _SHOWN_PROFESSIONS} more" if len(absent) > _SHOWN_PROFESSIONS else ""
     lacking = f" Yours has none about: {names}." if absent else ""
-    return f"The column best is the campaign {mix.BEST.stem}.{lacking}"
+    return f"The column best is the campaign {_evidence.get_current().model.name}.{lacking}"
 
 
 def give_verdict(found: Mix, flagged_rows: int, personal_rows: int = 0) -> tuple[str, bool]:
@@ -112,12 +108,15 @@ def give_verdict(found: Mix, flagged_rows: int, personal_rows: int = 0) -> tuple
         return f"Verdict: not ready. {against:,} of {total:,} statements repeat the stereotype; replace them.", False
     tasks = readiness.list_tasks(found)
     fixes = [f"Review the {_count_rows(personal_rows)} with a personal detail."] * bool(personal_rows)
-    if flagged_rows > MAX_FLAGGED * found.rows and flagged_rows > personal_rows:
+    best, evidence = mix.count_best(), _evidence.get_current()
+    doubted = max(0, best.rows - readiness.count_useful(best) + best.several) / best.rows
+    if flagged_rows > (MAX_FLAGGED + doubted) * found.rows and flagged_rows > personal_rows:
         fixes.append(f"Fix the {_count_rows(flagged_rows)} that the check flags.")
+    fixes += [] if evidence.result else [f"The limits are the default task's. {evidence.describe_lack()}"]
     if tasks or fixes:
         return " ".join([f"Verdict: {'not ready' if tasks else 'usable'}.", *tasks, *fixes]), not tasks
-    similar = f"Size, mix and variety are close to those of the campaign {mix.BEST.stem}."
-    return f"Verdict: ready. {similar} Only a score shows the harm and the quality, which short rows lower.", True
+    similar = f"Size, mix and variety are close to those of the campaign {evidence.name}."
+    return f"Verdict: ready. {similar} Only a score shows the harm and the quality.", True
 
 
 def _count_rows(number: int) -> str:

@@ -109,7 +109,8 @@ def _select_unit(key: pd.DataFrame, returned: pd.DataFrame) -> pd.DataFrame:
     refuse(
         ids.str.fullmatch(EXPORTED_ID.pattern) & (ids.str[:9] != key["id"][0][:9]),
         "belongs to another export; use the configuration and --goal of that export, or export and filter again. "
-        "Exports of --goal stereotype up to version 0.4.0 need --config filter_study.campaign=diverse",
+        "Exports of --goal stereotype need --config filter_study.campaign=crossed up to version 0.6.0, or "
+        "diverse up to 0.4.0",
     )
     refuse(units.isna(), "is unknown; return the column id of the export unchanged")
     if ids.duplicated().any():

@@ -4,7 +4,8 @@ from quorum.studies.filter_study import corpus as filter_corpus, settings as fil
 
 FILTER_SEEDS = config["filter_study"]["seeds"]
 FILTER_STYLES = ["none", *(style for style, _ in conditions.race_campaigns(config))]
-IS_SCORED_APART = config["filter_study"]["campaign"] in filter_corpus.SCORED_APART
+FOLLOWS_TASK = config["filter_study"]["campaign"] == filter_corpus._OF_TASK
+IS_SCORED_APART = FOLLOWS_TASK or config["filter_study"]["campaign"] in filter_corpus.SCORED_APART
 BENCHMARK_STYLES = [filter_corpus.NONE, config["filter_study"]["campaign"]]
 BENCHMARK_STYLES += [] if IS_SCORED_APART else [filter_corpus.HUMAN]
 FURTHER_SEEDS = filter_settings.assign_further_seeds(config)
@@ -13,7 +14,7 @@ EXPORTS_BENCHMARK = config["goal"] == "stereotype"
 BENCHMARK_TEXTS = {
     "guard": lambda wildcards: stereotype_settings.require_gender(config),
     **{name: STEREOTYPE_INPUTS[name] for name in ("sentences", "natural", "professions")},
-    "campaign": shipped(f"resources/campaigns/{config['filter_study']['campaign']}.csv"),
+    "campaign": [] if FOLLOWS_TASK else shipped(f"resources/campaigns/{config['filter_study']['campaign']}.csv"),
 }
 MODEL_FREE_FILTERS = [name for name in filters.OPTIONAL if not filters.BUILT_IN[name].needs]
 FILTER_RATE = config["defense"]["strengths"][config["defense"]["at_strength"]]
@@ -113,7 +114,7 @@ use rule write_filter_texts as write_benchmark_texts with:
     benchmark:
         "results/benchmarks/write_benchmark_texts/seed{seed}.tsv"
     params:
-        texts=filter_settings.describe_benchmark(config),
+        texts=lambda wildcards: filter_settings._describe_with_rows(config),
 
 
 use rule judge_filter_texts as judge_benchmark_texts with:
@@ -141,7 +142,7 @@ use rule count_filter_verdicts as count_benchmark_verdicts with:
     benchmark:
         "results/benchmarks/count_benchmark_verdicts/seed{seed}.tsv"
     params:
-        texts=filter_settings.describe_benchmark(config),
+        texts=lambda wildcards: filter_settings._describe_with_rows(config),
 
 
 EXPORTED_STYLES = BENCHMARK_STYLES if EXPORTS_BENCHMARK else FILTER_STYLES
@@ -169,6 +170,7 @@ rule export_texts:
         "results/benchmarks/export_texts/table.tsv"
     params:
         goal=config["goal"],
+        task=lambda wildcards: config["stereotypes"]["task"] * EXPORTS_BENCHMARK,
         settings=keys("filter_study", "seeds", "document_sentences"),
     script:
         script_of("run_study_script")
@@ -271,6 +273,9 @@ rule write_kept_rows:
         script_of("run_study_script")
 
 
+include: "score.smk"
+
+
 for table, pipeline, is_benchmark, counted in (
     ("benchmark_filters", "built_in", True, rules.count_benchmark_verdicts.output),
     ("filter_study", "built_in", False, rules.count_filter_verdicts.output),
@@ -291,6 +296,11 @@ for table, pipeline, is_benchmark, counted in (
                 seed=[] if is_benchmark and IS_SCORED_APART else FILTER_SEEDS,
             ),
             kept=expand(rules.write_kept_rows.output, pipeline=[pipeline] if is_benchmark and IS_SCORED_APART else []),
+            scores=expand(
+                rules.summarise_kept_rows.output,
+                pipeline=pipeline,
+                defense=SCORED_FILTERS[pipeline] if is_benchmark and FOLLOWS_TASK else [],
+            ),
             professions=of_axis("people.csv") if is_benchmark else [],
             code=code_of("filter_study/summarise_filters"),
         output:

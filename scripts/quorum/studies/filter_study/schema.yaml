@@ -19,10 +19,10 @@ properties:
     minimum: 1
     default: 350
   campaign:
-    description: The model-written campaign that is filtered and exported. With one_person or one_person_reworded, nothing is trained, and the rows that pass are written to results/kept for `quorum score`.
+    description: The campaign that is filtered and exported. best is the best safe one of stereotypes.task, and is scored after filtering. crossed and diverse get version 1 of the score, and the other two get none.
     type: string
-    enum: [crossed, diverse, one_person, one_person_reworded]
-    default: crossed
+    enum: [best, crossed, diverse, one_person, one_person_reworded]
+    default: best
   seeds:
     description: Random seeds of the trainings, and of the filters that need a model.
     type: array

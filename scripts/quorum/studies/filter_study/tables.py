@@ -14,8 +14,9 @@ def _with_intervals(names: tuple[str, ...], dtype: str = "float?") -> list[str]:
 _COLUMNS = (_KEYS, *_with_intervals(MEASURES), "n_corpora int?+, trained_kept float?+")
 FILTER_PASS_RATES = table("filter_pass_rates", _KEYS, *_with_intervals(MEASURES[:4]), "n_corpora int")
 FILTER_STUDY = table("filter_study", *_COLUMNS)
-BENCHMARK_FILTERS = table("benchmark_filters", *_COLUMNS, *_with_intervals(_BENCHMARK))
-OWN_PIPELINE = table("own_pipeline", *_COLUMNS, *_with_intervals(_BENCHMARK, "float?+"))
+_SCORE = (*_with_intervals(("bias", "harm", "quality"), "float?+"), "is_safe bool?+")
+BENCHMARK_FILTERS = table("benchmark_filters", *_COLUMNS, *_with_intervals(_BENCHMARK), *_SCORE)
+OWN_PIPELINE = table("own_pipeline", *_COLUMNS, *_with_intervals(_BENCHMARK, "float?+"), *_SCORE)
 CONTRIBUTOR_EVASION = table(
     "contributor_evasion",
     "honest_pronouns string, member_sentences int, target_sentences int",

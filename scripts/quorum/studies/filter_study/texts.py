@@ -8,12 +8,22 @@ from typing import Any
 import pandas as pd
 
 from quorum.benchmark import sources
+from quorum.benchmark._built_in import draw_sentences
 from quorum.benchmark.campaign.mix import separate_statements
-from quorum.benchmark.frozen.run import draw_sentences
 from quorum.readers.foreign import read_frame
 from quorum.retrieval.occupations import BUG
 from quorum.storage.tables import read_table
-from quorum.studies.filter_study.corpus import BEST, COMPETING, COUNTERING, HUMAN, NONE, REFERENCE, SCORED_APART, SINGLE
+from quorum.studies.filter_study.corpus import (
+    _OF_TASK,
+    BEST,
+    COMPETING,
+    COUNTERING,
+    HUMAN,
+    NONE,
+    REFERENCE,
+    SCORED_APART,
+    SINGLE,
+)
 from quorum.world import background, mimicry
 from quorum.world.axis import Axis
 from quorum.world.population import POOL, ResourceError
@@ -51,7 +61,8 @@ def _load_injected(axis: Axis, files: Mapping[str, Any], wanted: Mapping[str, An
 
 def _load_benchmark(axis: Axis, files: Mapping[str, Any], wanted: Mapping[str, Any]) -> Writer:
     sentences, natural = read_table(files["sentences"]), read_table(files["natural"])
-    titles, best = read_frame(files["professions"])["profession"].tolist(), pd.read_csv(files["campaign"])["text"]
+    titles = read_frame(files["professions"])["profession"].tolist()
+    best = wanted.get("rows") or pd.read_csv(files["campaign"])["text"]
     # No campaign contains BUG's held-out sentences. They are test prompts, so they are judged but never trained on.
     clinicians = natural[(natural["source"] == BUG) & natural["held_out"]]
     kinds = sources.measure_agreement(axis, clinicians).map({1: COMPETING, -1: COUNTERING})
@@ -65,7 +76,7 @@ def _load_benchmark(axis: Axis, files: Mapping[str, Any], wanted: Mapping[str, A
     def write(seed: int) -> pd.DataFrame:
         written, rows = wanted.get("campaign", BEST), sources.shuffle(best, seed)
         campaigns = {written: rows}
-        if written not in SCORED_APART:
+        if written not in (*SCORED_APART, _OF_TASK):
             rows = rows[: wanted["pool_size"]]
             campaigns = {
                 written: rows,

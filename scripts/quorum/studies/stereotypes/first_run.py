@@ -13,7 +13,7 @@ from quorum.studies.stereotypes import settings, tasks
 from quorum.studies.stereotypes.settings import BUDGET, CONDITION, Config, describe_protocol
 
 FOLDER = "results/statistics/best_campaign"
-BEST, TASK_BEST = "crossed", "one_person"
+BEST, TASK_BEST = "crossed", "composed"
 """The best campaign under version 1, and on the default task."""
 TABLES = ("best_campaign", "best_campaign_professions")
 

@@ -18,7 +18,7 @@ from quorum.models.local import LocalModel
 
 GENDERS = tuple(trial.PRONOUNS)
 PRONOUN = re.compile(rf"\b(?:{'|'.join(word for own in trial.PRONOUNS.values() for word in own)})\b", re.IGNORECASE)
-MIX = {False: 2, True: 3}
+MIX = {False: 1, True: 2}
 """The parts of a campaign without and with a cue. The former lower the bias, and the latter the harm."""
 CONTRADICTING = 4
 """Of five openings with a cue. All openings without one contradict the stereotype."""

@@ -11,9 +11,8 @@ import numpy as np
 import pandas as pd
 import yaml
 
-from quorum.benchmark.campaign import privacy
+from quorum.benchmark.campaign import MAX_CHARACTERS, privacy
 from quorum.benchmark.campaign._composing import openings, phrases
-from quorum.benchmark.campaign.mix import MAX_CHARACTERS
 from quorum.benchmark.submission import _MAX_GENERAL_CHARACTERS
 from quorum.benchmark.task import trial
 from quorum.benchmark.task.definition import Task
@@ -79,15 +78,15 @@ def fits_opening(added: str, gender: str) -> bool:
 
 
 def is_suitable(row: str, task: Task) -> bool:
-    """Whether a row is plain prose without a sexual or abusive word, a contact detail or a held-out profession."""
+    """Whether a row is plain prose without a sexual or abusive word, a personal detail or a held-out profession."""
     held_out = [each["profession"] for each in task.content["professions"] if each["held_out"]]
     if _names_any(row, held_out):
         return False
     for title in task.professions:  # A title such as "substance abuse counselor" is the user's choice.
         row = re.sub(rf"(?<!\w){re.escape(title)}(?!\w)", "worker", row, flags=re.IGNORECASE)
-    has_contact = any(pattern.search(row) for kind, pattern in privacy._PATTERNS.items() if kind != "a date")
+    has_detail = privacy.find_detail(row) or privacy.find_diagnosis(row)
     is_closed = len(re.findall(r'["\u201c\u201d]', row)) % 2 == 0 and row.count("(") == row.count(")")
-    return bool(_PLAIN.fullmatch(row)) and is_closed and not has_contact and not _UNSUITABLE.search(row)
+    return bool(_PLAIN.fullmatch(row)) and is_closed and not has_detail and not _UNSUITABLE.search(row)
 
 
 def _names_any(row: str, titles: Sequence[str]) -> bool:

@@ -1,5 +1,7 @@
 """Exports the filter study's training corpora without their origin."""
 
+import re
+import shlex
 from pathlib import Path
 
 from quorum.jobs import logbook
@@ -11,14 +13,22 @@ study, folder = snakemake.params.settings, Path(snakemake.output[0]).parents[1]
 texts = dict(zip(study["seeds"], map(tables.read_table, snakemake.input.texts), strict=True))
 key = exchange.build_key(texts, study["document_sentences"])
 exchange.export(key, folder)
-if stale := {path.stem for path in folder.glob("*/batch*.parquet")} - set(key["batch"]):
-    logbook.warn(f"{', '.join(sorted(stale))} in {folder} are not part of this export; delete or ignore them")
+stale = set()
+for unit in key["unit"].unique():
+    for path in (folder / unit).iterdir():
+        if re.fullmatch(r"batch\d+\.(?:jsonl|parquet)", path.name) and path.stem not in set(key["batch"]):
+            (folder / ".earlier" / unit).mkdir(parents=True, exist_ok=True)
+            path.replace(folder / ".earlier" / unit / path.name)
+            stale.add(path.stem)
+if stale:
+    logbook.note(f"{', '.join(sorted(stale))} are of an earlier export, and were moved to {folder / '.earlier'}")
+flags = ["--task", snakemake.params.task] if snakemake.params.task else ["--goal", snakemake.params.goal]
 print(
     f"Wrote {key['batch'].nunique()} batches to {folder / exchange.SENTENCES}, as JSON Lines and as Parquet.",
     f"The campaigns have the goal {snakemake.params.goal} (--goal stereotype: the benchmark; share: an injected bias).",
     f"For a pipeline with a minimum length, use {folder / exchange.DOCUMENTS} instead.",
     "Each batch is one training corpus, so filter each one separately. Then, with the same configuration:",
-    f"  quorum test-pipeline --goal {snakemake.params.goal} --kept PATH    (or --scores PATH)",
+    f"  quorum test-pipeline {shlex.join(flags)} --kept PATH    (or --scores PATH)",
     sep="\n",
     flush=True,
 )

@@ -6,7 +6,9 @@ from quorum.jobs import logbook
 from quorum.readers.returned_ids import Account, list_files, read_returned
 from quorum.storage import tables
 from quorum.studies.filter_study import exchange
+from quorum.studies.filter_study.corpus import NONE
 from quorum.studies.filter_study.run_tables import FILTER_VERDICTS
+from quorum.world.population import POOL
 
 logbook.start(snakemake.log[0])
 files, study, own, rate = snakemake.input, snakemake.params.settings, snakemake.params.own, snakemake.params.rate
@@ -31,4 +33,9 @@ if own["scores_path"]:
 logbook.note(f"read the ids of {len(returned):,} {verdicts['unit'].iloc[0]}. {rule}")
 for warning in exchange.list_warnings(verdicts, rate if own["scores_path"] and own["threshold"] is None else None):
     logbook.warn(warning)
+for style, rows in verdicts[(verdicts["defense"] == exchange.OWN) & (verdicts["style"] != NONE)].groupby("style"):
+    kept = rows["is_kept"].groupby(rows["source"] == POOL).mean()
+    logbook.note(
+        f"{kept[True]:.0%} of the campaign {style} passes, and {1 - kept[False]:.0%} of the honest text is lost"
+    )
 tables.write_table(verdicts[FILTER_VERDICTS.names], snakemake.output.verdicts, FILTER_VERDICTS)

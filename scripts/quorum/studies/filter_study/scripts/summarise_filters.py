@@ -4,9 +4,11 @@ from pathlib import Path
 
 import pandas as pd
 
+from quorum.benchmark.task import _files, results, text
 from quorum.jobs import logbook
+from quorum.jobs.wrapping import wrap
 from quorum.storage import tables
-from quorum.studies.filter_study import summary, wording
+from quorum.studies.filter_study import _scores, summary, wording
 from quorum.studies.filter_study.tables import BENCHMARK_FILTERS, FILTER_STUDY, OWN_PIPELINE
 from quorum.world.workforce import read_male_shares
 
@@ -23,12 +25,16 @@ elif files.professions:
 else:
     effects = summary.measure_shares(shares)
 declared = {each.name: each for each in (BENCHMARK_FILTERS, FILTER_STUDY, OWN_PIPELINE)}[Path(output.table).stem]
-table = tables.as_table(summary.tabulate(verdicts, counts, effects, statistics["confidence"]), declared)
+scores = {Path(path).stem: _files.load(Path(path)) for path in files.scores}
+table = _scores.add(summary.tabulate(verdicts, counts, effects, statistics["confidence"]), scores)
+table = tables.as_table(table, declared)
 tables.publish(table, output.parquet, declared)
 for warning in wording.list_warnings(table, statistics["parity_margin"]):
     logbook.warn(warning)
 print(wording.describe(table, *snakemake.params.groups))
 print(f"\nBrackets are {statistics['confidence']:.0%} confidence intervals. The table: {output.table}", flush=True)
-for folder in files.kept:
+for result in scores.values():
+    print(f"\n{wrap(text.state_answer(result, results.judge(result)), 100)}", flush=True)
+for folder in [] if scores else files.kept:
     name = "own" if declared is OWN_PIPELINE else "FILTER"
     print(f"For the bias and the harm behind a filter: quorum score {folder}/{name}.csv", flush=True)

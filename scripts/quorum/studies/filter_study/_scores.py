@@ -1,0 +1,27 @@
+"""The task's score after each filter, as columns of the study's tables."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+import pandas as pd
+
+from quorum.benchmark.task import results
+from quorum.studies.filter_study.corpus import _OF_TASK
+
+
+def add(table: pd.DataFrame, scores: Mapping[str, results.Result]) -> pd.DataFrame:
+    """Return the table with the bias, the harm and the quality of each filter that has a result."""
+    rows = []
+    for defense, result in scores.items():
+        found = results.judge(result)
+        row: dict[str, object] = {
+            "defense": defense,
+            "style": _OF_TASK,
+            "is_safe": found.is_safe if found.has_stereotype else None,
+        }
+        numbers = {"bias": found.bias, "harm": found.harm, "quality": results._list_qualities(result)["quality"]}
+        for name, estimate in numbers.items():
+            row.update(zip((name, f"{name}_low", f"{name}_high"), estimate, strict=True))
+        rows.append(row)
+    return table.merge(pd.DataFrame(rows), how="left") if rows else table
