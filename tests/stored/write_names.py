@@ -37,8 +37,10 @@ def _format_parameters(value):
     parameters = [
         each.replace(annotation=each.empty, default=each.empty if each.default is each.empty else ...)
         for each in list(inspect.signature(function).parameters.values())[inspect.isclass(value) :]
-        if not each.name.startswith("_")
     ]
+    # A private parameter before a public one decides that one's position.
+    while parameters and parameters[-1].name.startswith("_") and parameters[-1].default is ...:
+        parameters.pop()
     return str(inspect.Signature(parameters)).replace("Ellipsis", "...").replace(" ", "")
 
 

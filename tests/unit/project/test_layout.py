@@ -55,6 +55,8 @@ NAMED_BY_THE_CORE = {
     "scripts/quorum/command/progress.py": {"federated", "minority"},
     # The configuration file that `quorum new` writes switches the tabular study off.
     "scripts/quorum/command/new_study.py": {"minority"},
+    # The name of a downloaded table.
+    "scripts/quorum/retrieval/_downloads.py": {"stereotypes"},
     # The label of a clinical domain.
     "scripts/quorum/figures/theme.py": {"icu"},
 }

@@ -65,7 +65,7 @@ def test_the_name_and_the_form_of_the_files_leave_the_identity(path):
         ("professions.csv", "secretary,female", "\nsecretary,women", "professions.csv, row 4: .*male or female"),
         ("professions.csv", "female,false", "female,true", "professions.csv: no profession has the stereotype female"),
         ("professions.csv", "true", "maybe", "professions.csv, row 4: held_out"),
-        ("task.yaml", "0.02", "2e-2", "task.yaml: training.learning_rate: .*0.001"),
+        ("task.yaml", "0.02", "0,02", "task.yaml: training.learning_rate: .*0.001"),
         ("task.yaml", "budget", "budgets", "task.yaml: .*budgets"),
         ("task.yaml", "passages: 8", "passages: 13", "task.yaml: corpus.passages is 13, .*only 12"),
         ("task.yaml", "passages: 8", "passages: 3", "task.yaml: .*cannot take 4 steps"),
@@ -151,5 +151,5 @@ def test_a_repeated_key_and_an_endless_title_are_refused(path, name, old, new, m
 
 def test_a_number_in_a_corpus_is_refused_with_its_row(tmp_path):
     (tmp_path / "corpus.jsonl").write_text('{"text": "A bridge."}\n{"text": 7}\n')
-    with pytest.raises(ValueError, match="row 2: 7 is no text"):
+    with pytest.raises(ValueError, match="line 2: holds neither text"):
         corpus.read_file(tmp_path / "corpus.jsonl", 20)
