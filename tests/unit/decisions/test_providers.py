@@ -231,6 +231,24 @@ def test_a_block_that_an_earlier_release_cached_is_asked_again():
     assert answers.is_failure(answer.unanswered) and not answers.is_failure(prompt.unanswered)
 
 
+@pytest.mark.parametrize(
+    ("status", "words", "remedy"),
+    [
+        (429, "Your access was terminated.", "blocks this account"),
+        (429, "Your account is not active.", "blocks this account"),
+        (403, "Consumer 'api_key:abc' has been suspended.", "blocks this account"),
+        (403, "Your project has been denied access.", "blocks this account"),
+        (403, "Key limit exceeded (daily limit).", "spending limit"),
+        (429, "Your account is temporarily blocked.", ""),
+    ],
+)
+def test_a_closed_account_stops_the_run_and_a_throttled_one_waits(status, words, remedy):
+    with pytest.raises(EndpointError if remedy else RetryableError, match=remedy or "429"):
+        Client("http://127.0.0.1:1/v1", "", 1)._refused(
+            status, {}, f'{{"error": {{"message": "{words}"}}}}', "chat", ""
+        )
+
+
 def test_status_402_with_a_time_to_wait_is_retried():
     client = Client("http://127.0.0.1:1/v1", "", 1)
     with pytest.raises(RetryableError):

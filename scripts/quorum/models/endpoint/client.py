@@ -29,11 +29,13 @@ if TYPE_CHECKING:
 _OUT_OF_CREDIT = re.compile(
     r"insufficient[_ ](quota|balance|credit|funds)|spend(ing)?[_ -](limit|cap)|billing[_ ](hard[_ ])?limit"
     r"|usage[_ ]limit|budget.{0,20}exceeded|exceeded.{0,30}budget|credit balance|(out of|no|all available) credits"
-    r"|monthly.{0,20}(limit|quota)|budget.{0,20}(spent|exhausted|reached)|credits?.{0,20}exhausted",
+    r"|monthly.{0,20}(limit|quota)|budget.{0,20}(spent|exhausted|reached)|credits?.{0,20}exhausted"
+    r"|\bkey limit (exceeded|reached)",
     re.IGNORECASE,
 )
 # Some providers mention billing in the message of an ordinary rate limit.
 _SHORT_TERM = re.compile(r"per[_ -]?(second|min)|\b[RT]PM\b|(try again|retry) (in|after) [\d.]+ ?m?s", re.IGNORECASE)
+_THROTTLED = re.compile(r"temporar|rate[ -]limit|too many requests|again later", re.IGNORECASE)
 # 424 is what Text Generation Inference says when the model failed in the middle of an answer.
 _TRIED_AGAIN = {408, 409, 424, 425, 429}
 # A gateway that lost its patience: the server behind it may have gone on, and billed the answer.
@@ -267,7 +269,8 @@ class Client:
             answered += f" (through the proxy in {proxy}; if that is at fault, {bypass})"
         if status == 402 and (after := retry_after(headers)):  # OpenRouter's limit on requests in flight.
             raise RetryableError(f"status {status}: {words}", after, billed=False, is_wait=True)
-        if status != 429 and status < 500 and error_words.blocks_account(body, prompt):
+        is_throttled = status == 429 and (retry_after(headers) or _SHORT_TERM.search(body) or _THROTTLED.search(words))
+        if not is_throttled and status < 500 and error_words.blocks_account(body, prompt):
             raise EndpointError(f"{answered}\n{remedies.BLOCKED}")
         if status == 402 or (error_words.find(_OUT_OF_CREDIT, body, prompt) and not _SHORT_TERM.search(body)):
             raise EndpointError(f"{answered}\n{NO_CREDIT}")

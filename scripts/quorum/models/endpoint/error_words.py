@@ -38,10 +38,12 @@ _IS = r"(?: (?:is|has|was|been|now|\w+ly))+ "
 _BLOCKED_ACCOUNT = re.compile(
     # In "the prompt sent to this deployment was blocked", the account is not what is blocked.
     rf"(?<!\bto )(?<!\bfor )(?<!\bon )(?<!\bfrom )\b(?:your|this|the) (?:\w+ )?{_ACCOUNT}{_IS}"
-    r"(?:blocked|suspended|disabled|terminated|deactivated|banned|revoked|restricted|flagged)"
+    r"(?:blocked|suspended|disabled|terminated|deactivated|banned|revoked|restricted|flagged"
+    r"|denied access|not active|inactive)"
     rf"|\b(?:access|account){_IS}(?:suspended|terminated|revoked|deactivated)"
     rf"|\b(?:blocked|suspended|disabled|terminated|revoked|restricted) your (?:access|{_ACCOUNT})\b"
-    r"|(?:account|access)_(?:terminated|deactivated|suspended)",
+    r"|(?:account|access|consumer)_(?:terminated|deactivated|suspended)|billing_not_active"
+    rf"|\bconsumer \S+{_IS}suspended|\bservice{_IS}disabled in this account",
     re.IGNORECASE,
 )
 _NOTICE = re.compile(

@@ -9,7 +9,7 @@ from quorum.models.endpoint.requests import CHAT
 RECOVER = "The responses so far are cached; run again when the endpoint has recovered."
 BLOCKED = (
     "The provider blocks this account or model, so this is no refusal of a prompt. The responses before the block are "
-    "cached; run again when it has ended."
+    "cached; check the account's status and billing, and run again when the block has ended."
 )
 RAISE_TOKEN_LIMIT = "Raise audit.max_tokens. A reasoning model may need 2000 or more."
 _TOO_LONG = re.compile(r"context|too (long|large|many tokens)|maximum.*token|exceed.*token", re.IGNORECASE)
