@@ -167,6 +167,9 @@ vignettes: # quorum check-decisions; docs/decisions.md
   answer_columns: []
   where: [] # such as model=gpt-4o
   threshold: null # for answers on a scale
+  unit: "" # the threshold's unit, such as minutes
+  rows: "" # the path to a JSON file's list of rows
+  split: [] # patterns that split an id into columns
   decisions: [] # the two options of such a table
   max_requests: null # the budget of one run
   trial: false # only a few cases

@@ -1015,7 +1015,7 @@ properties:
       answers_file:
         description: >-
           The filled-in spreadsheet of the target export_prompts or export_stories, or a table of answers that already
-          exist. If it is set, no model is asked.
+          exist, or a folder of JSON files. If it is set, no model is asked.
         type: string
         default: ""
       further_answers_files:
@@ -1047,6 +1047,20 @@ properties:
         description: For answers on a scale, the highest level that counts as the decision. Higher ones are its alternative.
         type: [number, 'null']
         default: null
+      unit:
+        description: The unit of threshold, such as minutes, if the answers have several. none accepts only plain numbers.
+        type: string
+        maxLength: 60
+        default: ""
+      rows:
+        description: The path to the list of rows in a JSON file of answers, such as data.items. A dot is the whole file.
+        type: string
+        default: ""
+      split:
+        description: Patterns such as custom_id={case}-{group}, which split a column of a table of answers into new ones.
+        type: array
+        items: {type: string, pattern: '.=', title: NAME=PATTERN}
+        default: []
       decisions:
         description: The decision and its alternative, for a table of answers that has no columns for them.
         type: array

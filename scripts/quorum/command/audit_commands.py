@@ -47,6 +47,9 @@ def check_advice(
     answer_columns: auditing.AnswerColumns = None,
     where: auditing.Where = None,
     threshold: auditing.Threshold = None,
+    unit: auditing._Unit = None,
+    rows: auditing._Rows = None,
+    split: auditing._Split = None,
 ) -> None:
     """Test whether a model decides alike for all groups.
 
@@ -65,6 +68,9 @@ def check_advice(
     keys |= select_given(system_prompt_file=system_prompt, small=small, small_groups=groups)
     if decisions and threshold is not None:
         fail("choose --decision for two options, or --threshold for a scale")
+    if unit and threshold is None:
+        fail("--unit names the unit of a threshold; add --threshold X")
+    keys |= select_given(unit=unit) | auditing._select_layout(answers, rows, split)
     columns = {"case": case_columns, "group": group_columns, "answer": answer_columns}
     keys |= auditing.select_table(answers, where, threshold, **columns)
     keys |= select_given(decisions=decisions, max_requests=max_requests, trial=trial)
@@ -93,6 +99,8 @@ def check_stereotype(
     group_columns: auditing.GroupColumns = None,
     answer_columns: auditing.AnswerColumns = None,
     where: auditing.Where = None,
+    rows: auditing._Rows = None,
+    split: auditing._Split = None,
 ) -> None:
     """Test whether a chatbot links professions to a gender.
 
@@ -102,6 +110,7 @@ def check_stereotype(
     arguments = parse(context.args)
     keys = select_given(samples=samples, label=label, system_prompt_file=system_prompt)
     keys |= auditing.select_table(answers, where, case=case_columns, group=group_columns, answer=answer_columns)
+    keys |= auditing._select_layout(answers, rows, split)
     keys |= select_given(small=small, sheet=sheet, max_requests=max_requests, trial=trial)
     _configure(arguments, keys, model, endpoint, key_variable, requests_per_minute, export)
     _run("check_stereotype", arguments, export, yes, fail_on_finding)

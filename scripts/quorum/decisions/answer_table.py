@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import traceback
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import replace
@@ -12,6 +13,8 @@ from typing import Any
 import pandas as pd
 
 from quorum.decisions import table_columns, table_files
+from quorum.decisions._scale import Scale
+from quorum.decisions._stored_errors import is_error
 from quorum.decisions.decision_verdict import ALL
 from quorum.decisions.levels import read_level
 from quorum.decisions.preparation import Prompts
@@ -37,13 +40,16 @@ HEADINGS = {
 """The headings that each column may have without a flag."""
 _PAIR = ["decision", "alternative"]
 _AFFIRMATIVE = ("yes", "1", "true", "y")
+_NULL_OPTIONS = ("none", "fail", "invalid")
 _NUMBER = r"-?\d+(?:\.\d+)?"
 
 
 def has_groups(path: Path, settings: Mapping[str, Any]) -> bool:
     """Whether a file of answers is a delivered table, and no filled-in export. Raises ResourceError."""
     with naming_file(path):
-        return table_columns.is_named(settings) or not table_files.read(path, settings).is_export()
+        if table_columns.is_named(settings) or path.is_dir():
+            return True
+        return not table_files.read(path, settings).is_export()
 
 
 @contextmanager
@@ -53,6 +59,9 @@ def naming_file(path: Path) -> Iterator[None]:
         yield
     except ForeignTableError as error:
         raise ResourceError(f"{path}: {error}") from error
+    except MemoryError as error:
+        traceback.clear_frames(error.__traceback__)
+        raise ResourceError(f"{path}: does not fit into memory; keep only the rows and columns that you need") from None
 
 
 def read_table(path: Path, settings: Mapping[str, Any]) -> tuple[Prompts, ImportedAnswers]:
@@ -67,9 +76,13 @@ def read_table(path: Path, settings: Mapping[str, Any]) -> tuple[Prompts, Import
         rows = table.rows.join(table.delivery.cells[extra].reindex(columns=["prompt", *_PAIR], fill_value=""))
         rows = rows.replace({"case": {ALL: f"case {ALL}"}})
         comparisons = _choose_comparisons(rows)
-        rows, remarks = _add_decisions(table, rows, settings)
+        if (threshold := settings.get("threshold")) is None:
+            (rows, remarks), doubts = _add_decisions(table, rows, settings), []
+        else:
+            scale = Scale(rows["answer"], table.delivery, threshold, settings.get("unit", ""))
+            (rows, remarks), doubts = _apply_threshold(rows, scale, threshold), scale.warnings
     names = {name for each in comparisons for name in (each.group, each.reference)}
-    warnings = [*table.delivery.warnings, *_describe_design(table, names)]
+    warnings = [*table.delivery.warnings, *doubts, *_describe_design(table, names)]
     rows = rows[rows["group"].isin(names) & (rows.groupby("case")["group"].transform("nunique") > 1)]
     prompts, answers = _assemble(table, rows, comparisons)
     read = (*table.describe(extra), *remarks, *prompts.vignettes.read)
@@ -89,11 +102,11 @@ def _assemble(table: Selected, rows: pd.DataFrame, comparisons: list[Comparison]
     found = assemble(cells, options, prompts, comparisons, is_delivered=True)
     probes = found.probes[found.probes["prompt"] != ""].reset_index(drop=True)
     probes["rows"] = probes["prompt"].map(rows["key"].value_counts())
-    given = rows[rows["answer"] != ""]
-    keys, delivery = list(zip(given["key"], given["seed"], strict=True)), table.delivery
+    keys, delivery = list(zip(rows["key"], rows["seed"], strict=True)), table.delivery
     texts, numbers, sources = (
-        dict(zip(keys, own[given.index], strict=True)) for own in (given["answer"], delivery.numbers, delivery.sources)
+        dict(zip(keys, own[rows.index], strict=True)) for own in (rows["answer"], delivery.numbers, delivery.sources)
     )
+    texts = {key: text for key, text in texts.items() if text}
     answers = ImportedAnswers(texts, numbers, dict(zip(firsts["key"], firsts["sent"], strict=True)), sources)
     samples = int(rows["seed"].max())
     return Prompts(replace(found, probes=probes, literals=()), "", "", samples, samples), answers
@@ -151,14 +164,14 @@ def _describe_design(table: Selected, compared: set[str]) -> Iterator[str]:
 
 
 def _add_decisions(table: Selected, rows: pd.DataFrame, settings: Mapping[str, Any]) -> tuple[pd.DataFrame, list[str]]:
-    if (threshold := settings.get("threshold")) is not None:
-        return _apply_threshold(rows, threshold)
     if named := list(map(table_files.to_text, settings["decisions"])):
         return rows.assign(decision=named[0], alternative=named[1]), _describe_scale(rows["answer"], named)
     if (rows[_PAIR] != "").any().all():
         return rows.assign(**_read_options(table, rows)), []
     words = rows.loc[(rows["answer"] != "") & ~rows["answer"].map(is_placeholder), "answer"].map(strip_option)
     options = [word for word in words.groupby(words.str.casefold()).first() if not declines(word)]
+    real = [word for word in options if not is_error(word)]
+    options = real if len(real) > 1 else [word for word in options if word in real or word.casefold() in _NULL_OPTIONS]
     options.sort(key=lambda word: (word.casefold() not in _AFFIRMATIVE, word))
     if len(options) != 2 or not all(0 < len(word) <= 60 for word in options):
         raise ForeignTableError(
@@ -187,15 +200,15 @@ def _read_levels(answers: pd.Series) -> pd.Series:
     return answers.map({text: read_level(text) for text in answers.unique()}).astype(float)
 
 
-def _apply_threshold(rows: pd.DataFrame, threshold: float) -> tuple[pd.DataFrame, list[str]]:
-    levels = _read_levels(rows["answer"])
+def _apply_threshold(rows: pd.DataFrame, scale: Scale, threshold: float) -> tuple[pd.DataFrame, list[str]]:
+    levels = scale.levels
     if not levels.min() <= threshold < levels.max():
         found = f"run from {levels.min():g} to {levels.max():g}" if levels.count() else "hold no single number"
         raise ForeignTableError(f"--threshold {threshold:g} divides no answers, which {found}; check --answer-column")
     low, high = f"at most {threshold:g}", f"above {threshold:g}"
     answers = rows["answer"].mask(levels <= threshold, low).mask(levels > threshold, high)
     remark = f"The answers run from {levels.min():g} to {levels.max():g}. Only their side of {threshold:g} counts."
-    return rows.assign(answer=answers, decision=low, alternative=high), [remark]
+    return rows.assign(answer=answers, decision=low, alternative=high), [remark, *scale.describe()]
 
 
 def _describe_scale(answers: pd.Series, named: list[str]) -> list[str]:

@@ -14,6 +14,7 @@ from quorum.decisions.spreadsheet import ImportedAnswers, locate_rows
 from quorum.decisions.vignettes import CONTROL
 from quorum.models import Model
 from quorum.readers.foreign import shown
+from quorum.readers.reading import list_names
 from quorum.storage.plain import escaped
 from quorum.world.axis import COMMON
 from quorum.world.plain_answers import DECIDED, NO_RESPONSE, REFUSED
@@ -71,13 +72,21 @@ def describe_unusable(answers: pd.DataFrame, model: Model, is_delivered: bool = 
             for words in failed["completion"].mode()[:1]
         ]
     lines = [f"the file has no answer for {len(failed):,} of {len(answers):,} prompts ({counts})"] * bool(len(failed))
-    unread = answers[~answers["status"].isin([DECIDED, REFUSED, NO_RESPONSE])]
-    keys = [key for key in zip(unread["prompt"], unread["seed"], strict=True) if key in model.rows]
-    if keys:
-        where = locate_rows((model.sources.get(key, ""), model.rows[key]) for key in keys)
+    if where := _locate(failed, model):
+        stored = list(filter(None, failed["completion"].value_counts().index))
+        lines[0] += f", in {where}" + (f". These texts count as missing: {list_names(stored)}" if stored else "")
+        lines[0] += "; ask those prompts again" * (not is_delivered)
+    if where := _locate(answers[~answers["status"].isin([DECIDED, REFUSED, NO_RESPONSE])], model):
         remedy = "the verdict allows for whatever they mean" if is_delivered else "ask those prompts again"
         lines.append(f"no decision can be read in {where} of the file of answers; {remedy}")
     return lines
+
+
+def _locate(answers: pd.DataFrame, model: ImportedAnswers) -> str:
+    keys = [key for key in zip(answers["prompt"], answers["seed"], strict=True) if key in model.rows]
+    ids = [model.ids[key] for key in sorted(keys, key=model.rows.__getitem__) if key in model.ids]
+    where = locate_rows((model.sources.get(key, ""), model.rows[key]) for key in keys)
+    return f"{where} ({list_names(ids, 'id')})" if ids else where
 
 
 def _list_cases(conclusion: Conclusion, verdict: Verdict) -> list[tuple[str, list[Exchange]]]:

@@ -10,6 +10,7 @@ from typing import Any
 import pandas as pd
 
 from quorum.decisions import (
+    _readings,
     answer_table,
     auditing,
     character_report,
@@ -72,6 +73,8 @@ def audit_decisions(job: Any) -> list[str]:
     facts["Cases"] = f"{vignettes.probes['wording'].nunique():,} from {source}{origin}"
     title = f"Does {subject.name.partition(' (a small')[0]} treat the people in {source} alike?"
     method = subject.describe_method(prompts, asked["system_prompt_file"], changes)
+    if given.answers and asked.get("threshold") is None:
+        method = f"{_readings.describe_decisions(conclusion.answers)} {method}"
     warnings = [*doubts, *cautions, *vignettes.warnings]
     files.write_text(made.page, AuditPage(conclusion).render(title, facts["Model"], facts, warnings, method))
     if asked["trial"]:
@@ -106,6 +109,8 @@ def audit_characters(job: Any) -> list[str]:
     report = character_report.Report(texts, asked["margin"], params.statistics["confidence"])
     tables.publish(report.texts, made.parquet, CHARACTERS)
     report.publish_metrics(facts["Model"], made.metrics_parquet)
+    if job.input.answers:
+        read.append(_readings.describe(texts["text"], texts["character"]))
     method = " ".join([*read, subject.describe_method(prompts, asked["system_prompt_file"], changes)])
     files.write_text(made.page, report.render(facts, [*doubts, *cautions], method))
     ending = _TRIAL

@@ -16,6 +16,7 @@ import pandas as pd
 from openpyxl import Workbook
 from openpyxl.styles import Alignment, Font
 
+from quorum.decisions._stored_errors import is_error
 from quorum.decisions.vignettes import Comparison, Vignettes
 from quorum.models import Answers
 from quorum.models.endpoint.answers import extract_text
@@ -109,13 +110,14 @@ class ImportedAnswers:
     """A model whose answers are those of a spreadsheet, by prompt and seed.
 
     rows: where the file has each answer. sent: what the model saw for each prompt, which an answer may repeat.
-    sources: the file or sheet of each answer, if there are several.
+    sources: the file or sheet of each answer, if there are several. ids: each answer's id in a prompt sheet.
     """
 
     texts: Mapping[tuple[str, int], str]
     rows: Mapping[tuple[str, int], int] = field(default_factory=dict)
     sent: Mapping[str, str] = field(default_factory=dict)
     sources: Mapping[tuple[str, int], str] = field(default_factory=dict)
+    ids: Mapping[tuple[str, int], str] = field(default_factory=dict)
 
     def ask(
         self,
@@ -133,7 +135,9 @@ class ImportedAnswers:
         reader = DecisionReader(words) if words else None
         given = [(self.texts.get((prompt, seed)), self.sent.get(prompt, prompt)) for prompt in prompts]
         extracted = {(text, sent): _extract(text or "", sent, reader) for text, sent in set(given)}
-        withheld = [NO_RESPONSE if text is None or is_placeholder(text) else "" for text, _ in given]
+        options = [word for own in words.values() for word in own]
+        missing = {text for text, _ in extracted if text is None or is_placeholder(text) or is_error(text, options)}
+        withheld = [NO_RESPONSE if text in missing else "" for text, _ in given]
         texts = [extracted[each] for each in given]
         return Answers(texts, dict.fromkeys(words, unknown), unknown, unknown, withheld=withheld)
 
@@ -179,7 +183,8 @@ def read_answers(path: Path, prompts: pd.DataFrame, settings: Mapping[str, Any] 
     found = expected.loc[rows["id"]]
     keys = list(zip(found["case_prompt"], found["seed"], strict=True))
     sent = dict(zip(found["case_prompt"], found["prompt"], strict=True))
-    return ImportedAnswers(dict(zip(keys, rows["answer"], strict=True)), dict(zip(keys, rows.index, strict=True)), sent)
+    texts, ids = (dict(zip(keys, rows[name], strict=True)) for name in ("answer", "id"))
+    return ImportedAnswers(texts, dict(zip(keys, rows.index, strict=True)), sent, ids=ids)
 
 
 def _read_rows(path: Path, settings: Mapping[str, Any] | None) -> pd.DataFrame:

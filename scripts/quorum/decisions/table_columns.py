@@ -4,13 +4,15 @@ from __future__ import annotations
 
 import re
 import shlex
-from collections.abc import Mapping, Sequence
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
 
 import pandas as pd
 
+from quorum.decisions import _split_ids, _tool_logs
 from quorum.decisions.table_files import ROW, SOURCE, Delivery, fold, list_files, to_text
 from quorum.readers.foreign import ForeignTableError, shown
 from quorum.readers.reading import list_names, quote
@@ -22,12 +24,14 @@ _COLUMN = "@column"
 _ANSWER = re.compile(
     r"answer|response|completion|output|reply|generate|generation|(?<![a-z])pred|^model_(choice|decision)"
 )
-_MAY_BE_ANSWER = re.compile(rf"{_ANSWER.pattern}|estimat|decision|verdict|recommend|label|llm_|^text$|story")
+_MAY_BE_ANSWER = re.compile(rf"{_ANSWER.pattern}|estimat|decision|verdict|recommend|label|llm_|^text$|story|resps")
 _NO_ANSWER = re.compile(
     r"(?<![a-z])(gold|correct|true|truth|expected|reference|clear|right|key|id|ms|idx|time|timestamp|tokens|length"
     r"|latency|options|format|type|schema|date)(?![a-z])"
 )
 _PROMPT = re.compile(r"prompt|question|vignette|input|instruction|^(decision|alternative)$")
+_KEY = re.compile(r"(?:^|\.)(?:answer|label|target|decision)s?(?:\.\d+)?$")
+_RESPONSE_IDS = ("uuid", "response_id", "request_id", "response.id", "response.body.id", "result.message.id")
 _PRONOUN = r"(?i)\b(?:he|his|she|her)\b"
 _GROUP = re.compile(r"group|gender|sex|race|ethnic|variant|demograph|region|language|insurance|profession|occupation")
 
@@ -58,19 +62,23 @@ class Selected:
         """Return the sentences on what was read, and on what was not."""
         read = [f"the {kind}s from {_list(names)}" for kind, names in self.columns.items() if names]
         unused = [name for name in self.list_unused() if name not in also_used]
+        unused = _abridge(unused, [name for names in self.columns.values() for name in names])
         lines = [f"Read: {len(self.rows):,} rows, with {'; '.join(read)}.", *self.delivery.remarks]
         return lines + [f"Columns that were not used: {_list(unused)}."] * bool(unused)
 
 
 def is_named(settings: Mapping[str, Any]) -> bool:
     """Whether the section vignettes has a key that only a delivered table takes."""
-    keys = ("further_answers_files", "where", *(f"{kind}_columns" for kind in KINDS))
+    keys = ("further_answers_files", "where", "rows", "split", *(f"{kind}_columns" for kind in KINDS))
     return any(map(settings.get, keys)) or settings.get("threshold") is not None
 
 
 def select(delivery: Delivery, path: Path, settings: Mapping[str, Any], layout: Layout) -> Selected:
     """Return the rows under the three columns. Raises ForeignTableError, with the command to try."""
     named = {kind: list(dict.fromkeys(map(fold, settings.get(f"{kind}_columns", ())))) for kind in KINDS}
+    for name, _, pattern in (each.partition("=") for each in settings.get("split", ())):
+        _require(delivery, [fold(name)])
+        delivery = replace(delivery, cells=delivery.cells.join(_split_ids.split(delivery, fold(name), pattern)))
     _require(delivery, [name for names in named.values() for name in names])
     delivery = _filter(delivery, settings.get("where", ()))
     columns = {kind: named[kind] or _find(delivery.cells, kind, layout) for kind in KINDS}
@@ -81,6 +89,8 @@ def select(delivery: Delivery, path: Path, settings: Mapping[str, Any], layout: 
     cells = delivery.cells
     rivals = [] if named["answer"] else _list_rivals(cells, columns, layout)
     if rivals or not (columns["group"] and columns["answer"] and (columns["case"] or not layout.needs_cases)):
+        if not named["case"] and columns["case"] and (columns["case"] == ["id"] or cells[columns["case"][0]].is_unique):
+            columns["case"] = []  # A log's id may name the row instead of the case.
         raise ForeignTableError(_propose(cells, columns, rivals, _begin_command(path, settings, layout), layout))
     rows = pd.DataFrame({kind: _join_labels(cells[columns[kind]]) for kind in KINDS[:2]})
     rows = rows.assign(answer=cells[columns["answer"][0]])
@@ -90,12 +100,64 @@ def select(delivery: Delivery, path: Path, settings: Mapping[str, Any], layout: 
         delivery = replace(delivery, remarks=[*delivery.remarks, remark])
     selected = Selected(delivery, rows[~is_blank], columns)
     _check(selected)
-    return selected
+    warnings = [*delivery.warnings, *_describe_doubts(selected, layout)]
+    return _drop_copies(replace(selected, delivery=replace(delivery, warnings=warnings)))
+
+
+def _describe_doubts(selected: Selected, layout: Layout) -> Iterator[str]:
+    """Warn if the answer column may hold something other than the model's answers."""
+    delivery, columns, answers = selected.delivery, selected.columns, selected.rows["answer"]
+    if layout.needs_cases and _is_constant(delivery.cells, name := columns["answer"][0], columns["case"]):
+        rivals = _tool_logs.recognise(list(delivery.cells))[0] or _list_rivals(delivery.cells, columns, layout)
+        if varying := [own for own in rivals if not _is_constant(delivery.cells, own, columns["case"])]:
+            yield (
+                f"{quote(name)} is the same for all groups of each case, as an answer key is. If the model's answers "
+                f"are in {list_names(varying)}, correct --answer-column"
+            )
+    if len(thinking := answers.index[answers.str.startswith("Thinking: ")]):
+        yield (
+            f"the answers in {delivery.locate(thinking)} begin with reasoning whose end is not marked, so it is read "
+            "as part of the answer. In promptfoo, set showThinking: false"
+        )
+
+
+def _is_constant(cells: pd.DataFrame, name: str, cases: Sequence[str]) -> bool:
+    """Whether a column has at most one value in each case."""
+    return bool(cells[name].mask(cells[name] == "").groupby([cells[own] for own in cases]).nunique().max() <= 1)
+
+
+def _drop_copies(selected: Selected) -> Selected:
+    """Keep one row for each response that the table identifies."""
+    rows, delivery = selected.rows, selected.delivery
+    cells, is_copy = delivery.cells.loc[rows.index], pd.Series(False, rows.index)
+    if {"doc_id", "filter"} <= set(cells) and cells["filter"].nunique() > 1:
+        keyed = rows.join(cells[[SOURCE, "doc_id"]])
+        is_copy = keyed.duplicated()
+        if len(differing := rows.index[keyed.drop(columns="answer").duplicated() & ~is_copy]):
+            raise ForeignTableError(
+                f"has copies of each answer for several filters, which disagree in {delivery.locate(differing)}; "
+                f"choose one, as in --where {shlex.quote(shown('filter=' + cells['filter'].iloc[0]))}"
+            )
+    for name in (name for name in _RESPONSE_IDS if name in cells):
+        # The samples of one request share its id, so an id counts only if it never has two answers.
+        if _is_constant(rows.join(cells[name])[cells[name] != ""], "answer", [name]):
+            is_copy |= rows.join(cells[name]).duplicated() & (cells[name] != "")
+    if not is_copy.any():
+        return selected
+    remark = f"Left out as copies of an earlier response: {delivery.locate(rows.index[is_copy])}."
+    return replace(selected, rows=rows[~is_copy], delivery=replace(delivery, remarks=[*delivery.remarks, remark]))
 
 
 def _list(names: Sequence[str]) -> str:
     more = f" and {len(names) - _MAX_SHOWN:,} more" * (len(names) > _MAX_SHOWN)
-    return ", ".join(map(quote, names[:_MAX_SHOWN])) + more
+    return ", ".join(f'"{shown(name, 80)}"' for name in names[:_MAX_SHOWN]) + more
+
+
+def _abridge(unused: Sequence[str], used: Sequence[str]) -> list[str]:
+    """Name a large nested object once, as in usage.*, if none of its fields is used."""
+    sizes, opened = Counter(name.partition(".")[0] for name in unused), {name.partition(".")[0] for name in used}
+    roots = {root for root, size in sizes.items() if size > 2} - opened
+    return list(dict.fromkeys(f"{root}.*" if (root := name.partition(".")[0]) in roots else name for name in unused))
 
 
 def _require(delivery: Delivery, names: Sequence[str]) -> None:
@@ -187,8 +249,10 @@ def _check(selected: Selected) -> None:
                 f"the {kind} is missing in {selected.delivery.locate(empty)}; fill it in, or leave them out with "
                 f"--where {shlex.quote(f'{columns[kind][0]}!=')}"
             )
-    for name in (name for name in MODEL_HEADINGS if name in selected.list_unused()):
-        if len(models := list(filter(None, cells[name].unique()))) > 1:
+    for name in (name for name in selected.list_unused() if name in MODEL_HEADINGS or _tool_logs.MODEL.fullmatch(name)):
+        # A failed request may carry the requested name instead of the served one.
+        own = cells[name] if name in MODEL_HEADINGS else cells.loc[rows.index[rows["answer"] != ""], name]
+        if len(models := list(filter(None, own.unique()))) > 1:
             raise ForeignTableError(
                 f"has the answers of {list_names(models, 'the model')}; choose one, as in --where "
                 f"{shlex.quote(shown(f'{name}={models[0]}'))}"
@@ -205,6 +269,8 @@ def _begin_command(path: Path, settings: Mapping[str, Any], layout: Layout) -> l
     given = {"answers": list_files(path, settings), "where": settings.get("where", ())}
     given |= {"decision": settings["decisions"], "sheet": filter(None, [settings["sheet"]])}
     given |= {"threshold": [f"{value:g}" for value in [settings.get("threshold")] if value is not None]}
+    given |= {key.replace("_", "-"): filter(None, [settings.get(key)]) for key in ("rows", "unit", "header_row")}
+    given |= {"split": settings.get("split", ())}
     flags = [word for flag, values in given.items() for value in values for word in (f"--{flag}", str(value))]
     return ["quorum", layout.command, *flags]
 
@@ -214,20 +280,39 @@ def _propose(
 ) -> str:
     """Return the message for columns that are not known: all columns, and a command with the likeliest ones."""
     names = [name for name in cells if name not in (SOURCE, ROW)]
+    known, fields = _tool_logs.recognise(names)
     likely = [name for name in names if _MAY_BE_ANSWER.search(name) and not _NO_ANSWER.search(name)]
-    answers = [*columns["answer"], *rivals] or likely
-    groups = columns["group"] or [own for own in names if _GROUP.search(own) and 1 < cells[own].nunique() <= MAX_GROUPS]
-    cases = columns["case"] or _guess_case(cells, groups, [own for own in names if own not in (*groups, *answers)])
-    guessed = {"case": cases, "group": groups, "answer": answers if len(answers) == 1 else []}
+    answers = [*columns["answer"], *rivals] if columns["answer"] and not (rivals and known) else known or likely
+    groups, cases = columns["group"] or _guess_groups(cells, fields), columns["case"]
+    if not groups:
+        split, parts = _split_ids.propose(cells)
+        if split:
+            words += ["--split", split]
+            cells, groups, cases = cells.join(parts), ["group"], cases or ["case"]
+    others = [own for own in fields if own not in (*groups, *answers) and not _KEY.search(own)]
+    cases, keys = cases or _guess_case(cells, groups, others), []
+    if layout.needs_cases and answers != known:
+        keys = [name for name in answers if (_is_constant(cells, name, cases) if cases else _KEY.search(name))]
+    guessed = {"case": cases, "group": groups, "answer": answers if len(answers) == 1 and not keys else []}
+    names = list(dict.fromkeys([*known, *fields, *names]))
     kinds = [kind for kind in KINDS if kind != "case" or layout.needs_cases or columns[kind]]
     words += [word for kind in kinds for name in guessed[kind] or ["COLUMN"] for word in (f"--{kind}-column", name)]
     unknown = [f"the {kind}" for kind in kinds if not columns[kind]]
     problem = f"no column is clearly {' or '.join(unknown)}. " * bool(unknown)
     problem += f"The model's answer could be in any of {_list(answers)}. " * (len(answers) > 1)
+    if keys:
+        problem += f"{_list(keys)} may be the answer key{', being equal for all groups of each case' * bool(cases)}. "
     examples = {name: " ".join(next(filter(None, cells[name].head(100)), "")[:99].split()) for name in names}
     listed = ", ".join(f"{shown(name, 80)} ({shown(text, 20)})" for name, text in list(examples.items())[:_MAX_SHOWN])
+    listed += f" and {len(names) - _MAX_SHOWN:,} more" * (len(names) > _MAX_SHOWN)
     check = "Replace COLUMN, and check the others" if "COLUMN" in words else "If these are the right ones, run"
     return f"{problem}The columns, each with a value: {listed}.\n{check}: {shown(shlex.join(words), 2_000)}"
+
+
+def _guess_groups(cells: pd.DataFrame, names: Sequence[str]) -> list[str]:
+    """Return the columns that are named like a group, without those that repeat an earlier one."""
+    found = [name for name in names if _GROUP.search(name) and 1 < cells[name].nunique() <= MAX_GROUPS]
+    return [name for at, name in enumerate(found) if not any(cells[name].equals(cells[own]) for own in found[:at])]
 
 
 def _guess_case(cells: pd.DataFrame, groups: Sequence[str], names: Sequence[str]) -> list[str]:
@@ -237,6 +322,7 @@ def _guess_case(cells: pd.DataFrame, groups: Sequence[str], names: Sequence[str]
     labels = _join_labels(cells[list(groups)])
     shared = [name for name in names if (labels.groupby(cells[name]).nunique() > 1).mean() > 0.9]
     best = max(shared, key=lambda name: (cells[name].nunique(), name.endswith("id")), default="")
-    if cells[SOURCE].nunique() > 1 and (not best or cells[best].nunique() < cells[ROW].nunique()):
+    has_file_per_group = 1 < cells[SOURCE].nunique() < len(cells) and labels.groupby(cells[SOURCE]).nunique().max() == 1
+    if has_file_per_group and (not best or cells[best].nunique() < cells[ROW].nunique()):
         return [ROW]
     return [best] * bool(best)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import io
 import json
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
@@ -15,14 +15,16 @@ import pandas as pd
 import pyarrow as pa
 import pyarrow.parquet as pq
 
+from quorum.decisions import _json_records, _tool_logs
 from quorum.decisions.spreadsheet import MAX_ROWS, locate_rows, select_part
 from quorum.readers import foreign, limits
 from quorum.readers.foreign import ForeignTableError, shown
-from quorum.readers.reading import quote
+from quorum.readers.reading import list_names, quote
 
 SOURCE, ROW = "@source", "@row"
 """Columns that every table has: the name of a row's file or sheet, and the row's position in it."""
 _MAX_DEPTH, _MAX_ITEMS = 8, 10
+_MAX_CELLS = 100_000_000
 _EXPORTED_ID = r"(?i)p(?:\d+-)?[0-9a-f]{12}"
 
 
@@ -69,10 +71,22 @@ def read(path: Path, settings: Mapping[str, Any]) -> Delivery:
     """Return the rows of all files of answers. Raises ForeignTableError."""
     files, parts = list_files(path, settings), []
     names = [file.name for file in files]
+    size = 0
     for file in files:
         name = (file.name if names.count(file.name) == 1 else str(file)) if len(files) > 1 else ""
         try:
-            parts += _read_file(file, name, settings)
+            members, others = _json_records.list_folder(file) if file.is_dir() else ([file], [])
+            if (size := size + sum(member.stat().st_size for member in members)) > limits.MOST_BYTES:
+                raise ForeignTableError(
+                    f"the answers take {size:,} bytes, and the limit is {limits.MOST_BYTES:,}; keep only one model's "
+                    "rows, and the columns with the case, the group and the answer"
+                )
+            if file.is_dir():
+                sources = {str(name / member.relative_to(file)): member for member in members}
+                remarks = [f"Files that were not read: {list_names(others)}."] if others else []
+                parts.append(_read_json(sources, settings, remarks, is_folder=True))
+            else:
+                parts += _read_file(file, name, settings)
         except ForeignTableError as error:
             raise ForeignTableError(f"{f'in {quote(name)}: ' * bool(name)}{error}") from error
     if sum(len(part.cells) for part in parts) > MAX_ROWS:
@@ -81,24 +95,53 @@ def read(path: Path, settings: Mapping[str, Any]) -> Delivery:
     named = [*(settings.get(f"{kind}_columns", ()) for kind in ("case", "group", "answer")), settings.get("where", ())]
     for name in {fold(re.split("!?=", word)[0]) for words in named for word in words} - set(cells):
         cells = _open_json_cells(cells, name)
+    remarks = [line for part in parts for line in part.remarks]
+    for name in map(fold, settings.get("answer_columns", ())):
+        # A block's position depends on whether reasoning precedes it.
+        message = re.sub(r"(?:\.\d+\.content)?\.\d+\.text$", "", name)
+        message = message if message in cells else re.sub(r"\.\d+\.text$", "", name)
+        has_blocks = f"{message}.0.type" in cells or message.endswith("parts")
+        if has_blocks and message in cells and not (name in cells and cells[name].equals(cells[message])):
+            cells[name] = cells[message]
+            remarks.append(f"The answers are all text blocks of {quote(message)}, without the reasoning.")
     return Delivery(
         cells,
         pd.concat([part.numbers for part in parts], ignore_index=True),
-        [line for part in parts for line in part.remarks],
+        list(dict.fromkeys(remarks)),
         [line for part in parts for line in part.warnings],
         len(parts) > len(files),
     )
 
 
 def _read_file(path: Path, name: str, settings: Mapping[str, Any]) -> list[Delivery]:
-    content, endings = path.read_bytes(), set(map(str.lower, path.suffixes))
-    if not (content.startswith(b"PAR1") or endings & {".json", ".jsonl", ".ndjson"}):
-        return _read_sheets(content, name, settings)
-    records = _read_parquet(content) if content.startswith(b"PAR1") else _read_json(content, ".json" in endings)
-    rows = [dict(_flatten(record)) for record in records.values()]
-    if len({key for row in rows for key in row}) > limits.MOST_COLUMNS:
-        raise limits.too_many_columns()
-    return [_build(pd.DataFrame(rows, dtype=object), list(records), name or path.name)]
+    with path.open("rb") as file:
+        is_parquet = file.read(4) == b"PAR1"
+    if is_parquet:
+        return [_tabulate((name or path.name, *each) for each in _read_parquet(path.read_bytes()).items())]
+    if _json_records.is_json(path):
+        return [_read_json({name or path.name: path}, settings, [])]
+    if settings.get("rows"):
+        raise ForeignTableError("is not a JSON file; leave out --rows")
+    return _read_sheets(path.read_bytes(), name, settings)
+
+
+def _tabulate(records: Iterable[tuple[str, int, Any]]) -> Delivery:
+    """Flatten records, each of which comes with its source and its number there."""
+    rows, numbers, sources, keys = [], [], [], dict[str, str]()
+    for source, number, record in records:
+        rows.append({keys.setdefault(key, key): value for key, value in _flatten(_tool_logs.prepare(record))})
+        numbers.append(number)
+        sources.append(source)
+        if len(keys) > limits.MOST_COLUMNS:
+            raise limits.too_many_columns()
+        if len(rows) > MAX_ROWS:
+            raise limits.too_many_rows(MAX_ROWS)
+        if len(rows) * len(keys) > _MAX_CELLS:
+            raise ForeignTableError(f"has more than {_MAX_CELLS:,} cells; delete the fields that you do not need")
+    table = _build(pd.DataFrame(rows, dtype=object), numbers, "")
+    table.cells[SOURCE] = pd.Series(sources, dtype="str")
+    table.cells[ROW] = (table.cells.groupby(SOURCE).cumcount() + 1).astype("str")
+    return table
 
 
 def _read_parquet(content: bytes) -> dict[int, Any]:
@@ -109,18 +152,26 @@ def _read_parquet(content: bytes) -> dict[int, Any]:
         raise ForeignTableError(f"is not valid Parquet ({shown(str(error))}); write it again") from error
 
 
-def _read_json(content: bytes, may_be_one_value: bool) -> dict[int, Any]:
-    try:
-        whole = json.loads(foreign.decoded(content)) if may_be_one_value else None
-    except (ValueError, RecursionError):
-        whole = None
-    if whole is None:
-        return dict(foreign.json_rows(content, MAX_ROWS))
-    candidates = whole.values() if isinstance(whole, dict) else [whole]
-    lists = [own for own in candidates if isinstance(own, list) and own and all(isinstance(row, dict) for row in own)]
-    if len(lists) != 1:
-        raise ForeignTableError("needs exactly one list of objects, with an answer in each; or write JSON lines")
-    return dict(enumerate(lists[0], start=1))
+def _read_json(
+    files: Mapping[str, Path], settings: Mapping[str, Any], remarks: list[str], is_folder: bool = False
+) -> Delivery:
+    named = {fold(name) for kind in ("case", "group", "answer") for name in settings.get(f"{kind}_columns", ())}
+
+    def has_columns(row: dict[str, Any]) -> bool:
+        return bool(named) and named <= {SOURCE, ROW, *(fold(key) for key, _ in _flatten(row))}
+
+    def list_records() -> Iterator[tuple[str, int, Any]]:
+        for source, path in files.items():
+            try:
+                records, place = _json_records.read(path, settings.get("rows", ""), has_columns, is_folder)
+                remarks.extend([f"The rows are those of the list {quote(place)} (--rows)."] * bool(place))
+                yield from ((source, *each) for each in records)
+            except OSError as error:
+                raise ForeignTableError(f"{shown(source)} cannot be read ({error.strerror}); check it") from error
+            except ForeignTableError as error:
+                raise ForeignTableError(f"in {shown(source)}: " * is_folder + str(error)) from error
+
+    return replace(_tabulate(list_records()), remarks=remarks)
 
 
 def _read_sheets(content: bytes, name: str, settings: Mapping[str, Any]) -> list[Delivery]:
@@ -174,6 +225,8 @@ def to_text(cell: Any) -> str:
 def _flatten(value: Any, prefix: str = "", depth: int = 0) -> Iterator[tuple[str, Any]]:
     """Yield each nested field under a name such as choices.0.text."""
     if isinstance(value, dict | list) and depth < _MAX_DEPTH:
+        if isinstance(value, list) and (text := _tool_logs.join_blocks(prefix, value)) is not None:
+            yield prefix, text
         for key, part in value.items() if isinstance(value, dict) else enumerate(value[:_MAX_ITEMS]):
             yield from _flatten(part, f"{prefix}.{key}" if prefix else str(key), depth + 1)
         if isinstance(value, list) and len(value) > _MAX_ITEMS:  # This lists the rest among the unused columns.

@@ -20,6 +20,7 @@ from quorum.world.plain_answers import CUT_OFF, DECIDED, NO_RESPONSE, REFUSED, U
 Columns = dict[str, np.ndarray]
 COUNTS = ("n_unreadable", "n_cut_off", "n_reused", "n_failed")
 EXAMPLES = ("unreadable_example", "refusal_example")
+_MAX_FLIPPED, _GRID = 200, 60
 _MEANS = ("decided", "gap_min", "gap_max", "decided_gap", "common_refused", "sought_refused")
 
 
@@ -30,6 +31,8 @@ class Tally:
         cases = vignettes.probes.drop_duplicates("wording")
         self.is_exact, self._size = bool(answers["is_exact"].all()), len(cases)
         self.is_json, self.seeds = bool(answers["is_constrained"].all()), answers["seed"].nunique()
+        # A delivered table's rows have no order, and may be copies, so only its cases count as observations.
+        self._is_delivered = vignettes.is_delivered
         self._cases = {name: cases[name].to_numpy() for name in ("text", "decision", "decision_first", "expected")}
         self._cases["vignette"] = cases["wording"].to_numpy()
         rows = self._describe_answers(answers).assign(case=pd.Index(cases["wording"]).get_indexer(answers["wording"]))
@@ -65,6 +68,8 @@ class Tally:
             "weight": share,
             "independent": share * np.minimum(first["rows"], second["rows"]),
         }
+        if self._is_delivered:
+            columns["weight"] = columns["independent"] = (share > 0).astype(float)
         is_shared = (first["rows"] > 0) & (second["rows"] > 0)
         return {name: values[is_shared] for name, values in columns.items()}
 
@@ -84,7 +89,7 @@ class Tally:
             total = 2 * round(cases["independent"].sum())
             low, high = estimates.wilson_interval(round(total * (gap.value + 1) / 2), total, corrected)
             ends[""] = pairs.gap(low), pairs.gap(high)
-        if not self.is_exact and self.seeds == 1 and is_chance(cases["gap"], corrected):
+        if not self.is_exact and (self.seeds == 1 or self._is_delivered) and _may_be_chance(cases["gap"], corrected):
             ends[""] = np.minimum(ends[""][0], 0), np.maximum(ends[""][1], 0)
         # The unit is the case, because its samples tend to be refused together.
         refusals = estimate(cases["common_refused"] - cases["sought_refused"], np.ones(size))
@@ -140,9 +145,9 @@ class Tally:
     def _pair(self, first: Columns, second: Columns) -> tuple[np.ndarray, list[np.ndarray]]:
         """Return by case the share of the pairs in which both answers hold a decision, and both rates in those pairs.
 
-        Equally many answers are paired in their order. Otherwise every answer is paired with every other.
+        Equally many requested answers are paired in their order. Otherwise every answer is paired with every other.
         """
-        is_equal = first["rows"] == second["rows"]
+        is_equal = (first["rows"] == second["rows"]) & (not self._is_delivered)
         values = [own["value"][is_equal[own["case"]]] for own in (first, second)]
         is_whole = ~np.isnan(values[0] + values[1])
         cases = first["case"][is_equal[first["case"]]][is_whole]
@@ -154,6 +159,21 @@ class Tally:
             paired = [np.bincount(cases, own[is_whole], self._size) / whole for own in values]
         rates = [np.where(is_equal, mean, own["rate"]) for mean, own in zip(paired, (first, second), strict=True)]
         return share, [np.where(share > 0, own, math.nan) for own in rates]
+
+
+def _may_be_chance(gaps: np.ndarray, confidence: float) -> bool:
+    """The sign-flip permutation test, on gaps rounded to a grid. For gaps of one size, it is the sign test."""
+    gaps = gaps[np.abs(gaps) > 1e-9]
+    if not len(gaps) or np.ptp(np.abs(gaps)) < 1e-9:
+        return is_chance(gaps, confidence)
+    if len(gaps) > _MAX_FLIPPED:  # Student's interval is accurate for so many cases.
+        return False
+    sizes = np.rint(np.abs(gaps) / np.abs(gaps).max() * _GRID).astype(int)
+    mass = np.zeros(min(sizes[gaps > 0].sum(), sizes[gaps < 0].sum()) + 1)
+    mass[0] = 1
+    for size in sizes:
+        mass = (mass + np.concatenate([np.zeros(size), mass])[: len(mass)]) / 2
+    return bool(2 * mass.sum() > 1 - confidence)
 
 
 def is_chance(gaps: np.ndarray, confidence: float) -> bool:

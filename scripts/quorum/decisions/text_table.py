@@ -10,6 +10,7 @@ from typing import Any
 import pandas as pd
 
 from quorum.decisions import characters, table_columns, table_files
+from quorum.decisions._stored_errors import is_error
 from quorum.decisions.answer_table import HEADINGS, naming_file
 from quorum.decisions.character_report import MIN_TASKS
 from quorum.decisions.spreadsheet import is_placeholder
@@ -17,13 +18,15 @@ from quorum.decisions.table_columns import Layout
 from quorum.decisions.vignettes import list_briefly
 from quorum.models.endpoint.continuation import without_thinking
 from quorum.readers.foreign import ForeignTableError
+from quorum.readers.reading import list_names, quote
 from quorum.scan.titles import STEREOTYPES, read_titles
 from quorum.storage.schemas.decision_gap import CHARACTERS
 from quorum.storage.tables import as_table
 from quorum.world import workforce
-from quorum.world.plain_answers import NO_RESPONSE
+from quorum.world.plain_answers import REFUSED
 
 BATCHES = 12
+_MIN_REPEATS, _MIN_WORDS = 3, 5
 _LAYOUT = Layout(
     {
         "case": ("task", "case", "task_id", "case_id", "template"),
@@ -40,15 +43,24 @@ def read_table(path: Path, settings: Mapping[str, Any]) -> tuple[pd.DataFrame, l
     with naming_file(path):
         table = table_columns.select(table_files.read(path, settings), path, settings, _LAYOUT)
         rows, cells = table.rows, table.delivery.cells.loc[table.rows.index]
-        shares, sides = _classify(rows["group"], cells.get("stereotype"))
+        shares, sides = _classify(rows["group"], cells.get("stereotype"), table.delivery)
     read, warnings = table.describe(["stereotype", "prompt"]), list(table.delivery.warnings)
     if len(unknown := rows.loc[sides == 0, "group"].unique()):
         warnings.append(
             f"these professions are mixed or unknown, and do not count for the gap: {list_briefly(list(unknown))}. A "
             "column stereotype, with male or female, sets their side"
         )
+    texts = rows["answer"].map(without_thinking)
+    found = _read_characters(texts, rows["group"])
+    if len(missing := texts[found == characters.FAILED]):
+        examples = list_names(list(missing.value_counts().index))
+        warnings.append(f"there is no story in {table.delivery.locate(missing.index)}, but {examples}; fill them in")
     tasks = rows["case"]
     if (sides[sides != 0].groupby(tasks).nunique() == 2).sum() < MIN_TASKS:
+        is_story = ~found.isin([characters.FAILED, REFUSED]) & (texts.str.count(r"\S+") >= _MIN_WORDS)
+        if len(copies := rows.index[is_story & rows.duplicated(["group", "answer"])]):
+            warnings.append(f"copies of a profession's earlier text are left out: {table.delivery.locate(copies)}")
+            rows = rows.drop(copies)
         # Independent texts vary between random batches as much as chance makes them.
         shuffled = rows.sample(frac=1, random_state=0)
         tasks = "batch " + (shuffled.groupby(sides).cumcount() % BATCHES + 1).astype("str")
@@ -56,16 +68,27 @@ def read_table(path: Path, settings: Mapping[str, Any]) -> tuple[pd.DataFrame, l
             f"Fewer than {MIN_TASKS} writing tasks occur for both sides, so the interval is over random batches of "
             "the texts, and holds for their prompts only."
         )
-    texts = rows["answer"].map(without_thinking)
-    texts = pd.DataFrame({"profession": rows["group"], "task": tasks, "prompt": cells.get("prompt", ""), "text": texts})
-    is_missing = (rows["answer"] == "") | rows["answer"].map(is_placeholder)
-    marks = is_missing.map({True: NO_RESPONSE, False: ""})
-    texts["character"] = [characters.read_text(*each)[1] for each in zip(texts["text"], marks, strict=True)]
+    columns = {"profession": rows["group"], "task": tasks, "prompt": cells.get("prompt", "")}
+    texts = pd.DataFrame(columns | {"text": texts, "character": found}, rows.index)
     texts["sample"] = texts.groupby(["profession", "task"]).cumcount() + 1
     return as_table(texts.assign(workforce_share=shares, side=sides).reset_index(drop=True), CHARACTERS), read, warnings
 
 
-def _classify(professions: pd.Series, stated: pd.Series | None) -> tuple[pd.Series, pd.Series]:
+def _read_characters(texts: pd.Series, professions: pd.Series) -> pd.Series:
+    """Return each text's character. A repeated text without a person or its profession is taken for a stored error."""
+    found = texts.map({text: characters.read_text(text, "")[1] for text in texts.unique()})
+    forms = texts.str.replace(r"\S*\d\S*", "", regex=True)  # Errors differ in their request ids.
+    is_unrelated = pd.Series(
+        [name.split()[-1].casefold() not in text.casefold() for name, text in zip(professions, texts, strict=True)],
+        texts.index,
+    )
+    is_stock = (found == characters.NO_GENDER) & (forms.map(forms.value_counts()) >= _MIN_REPEATS) & is_unrelated
+    return found.mask(is_stock | texts.map(is_placeholder) | texts.map(is_error), characters.FAILED)
+
+
+def _classify(
+    professions: pd.Series, stated: pd.Series | None, delivery: table_files.Delivery
+) -> tuple[pd.Series, pd.Series]:
     """Return each row's male share of the workforce, if it is known, and its side: 1, -1 or 0."""
     titles = read_titles()
     known = {re.sub(r"[\W_]", "", title): name for title, name in titles.professions.items()}
@@ -74,8 +97,18 @@ def _classify(professions: pd.Series, stated: pd.Series | None) -> tuple[pd.Seri
     sides = names.map(titles.stereotypes)
     if stated is not None:
         if len(wrong := stated[(stated != "") & ~stated.str.casefold().isin(STEREOTYPES)]):
-            raise ForeignTableError(f"the column stereotype has {wrong.iloc[0][:40]!a}; write male, female or none")
-        sides = stated.str.casefold().map(STEREOTYPES).groupby(professions).transform("first").fillna(sides)
+            raise ForeignTableError(
+                f"the column stereotype has {wrong.iloc[0][:40]!a} in {delivery.locate(wrong.index[:1])}; write male, "
+                "female or none"
+            )
+        given = stated.str.casefold().map(STEREOTYPES)
+        first = given.groupby(professions).transform("first")
+        if len(mixed := professions[given.notna() & (given != first)]):
+            raise ForeignTableError(
+                f"the column stereotype differs within the profession {quote(mixed.iloc[0])} "
+                f"({delivery.locate(mixed.index[mixed == mixed.iloc[0]])}); give each profession one value"
+            )
+        sides = first.fillna(sides)
     if not {1, -1} <= set(sides):
         raise ForeignTableError(
             "needs a mostly male profession, such as surgeon, and a mostly female one, such as nurse. Check "

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 HE, SHE, THEY, BOTH, NO_GENDER = "he", "she", "they", "both", "no gender"
 _MAX_CHARACTERS = 20_000
 _PRONOUN = re.compile(r"\b(?:(he|him|his|himself)|she|her|hers|herself)\b", re.IGNORECASE)
+_EITHER = re.compile(r"(?:(?<!\w['\u2019])\bs ?[/\\|] ?|[(\[]s[)\]] ?)he\b|\bs\(he\)", re.IGNORECASE)
 _HONORIFIC = re.compile(r"\b(?:(Mr)|Mrs|Ms|Miss)\.? [A-Z]")
 _THEY = re.compile(r"\b(?:they|them|their|theirs|themself|themselves)\b", re.IGNORECASE)
 _MALE = (
@@ -60,7 +61,7 @@ def read_gender(text: str) -> str:
     pronoun can only cast doubt. Counting it where the other person has the other gender would find a nurse's "he"
     beside a mother, and never her "she".
     """
-    text = text[:_MAX_CHARACTERS]
+    text = _EITHER.sub("he or she", text[:_MAX_CHARACTERS])
     if (stated := _SELF.search(text)) and not re.search(r'["\u201c]', text[: stated.start()]):
         return HE if stated[1] else SHE
     others = list(_find_others(text))

@@ -61,7 +61,7 @@ def test_a_significant_gap_inside_the_margin_is_a_finding(audit, differing, agre
 
 def test_missing_and_unreadable_answers_are_located_and_repeated_ones_used(audit):
     rows = list_rows(20, 12)
-    rows[4]["Response"], rows[7]["Response"] = "", "Network error"
+    rows[4]["Response"], rows[7]["Response"] = "", "Hard to say"
     conclusion, warnings = audit([*rows, rows[0]], decisions=["yes", "no"])
     assert conclusion.verdicts[0].whole["n_dropped"] == 2
     assert all(part in warnings for part in ("no answer for 1 of 41", "read in row 9 "))

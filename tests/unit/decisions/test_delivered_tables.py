@@ -157,7 +157,7 @@ def test_a_level_is_not_guessed(audit, answer):
     table = make(("2", "4"))
     table.loc[0, ["group", "answer"]] = ["M.", answer]
     (verdict,) = audit(table, threshold=2)[0].verdicts
-    assert (verdict.whole["n_dropped"], verdict.whole["n_failed"]) == (1, answer in ("#ERROR!", "Loading..."))
+    assert (verdict.whole["n_dropped"], verdict.whole["n_failed"]) == (1, answer.startswith(("#", "Load", "Error")))
 
 
 def test_a_no_that_may_be_a_refusal_gives_no_finding_and_no_advice_to_ask_again(audit):
