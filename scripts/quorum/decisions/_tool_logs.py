@@ -17,6 +17,7 @@ _FORMATS = (
     ("epoch", r"output\.completion", r"metadata\..*|id"),
     ("epoch", r"output\.choices\.0\.message\.content", r"metadata\..*|id"),
     (r"vars\..*", r"response\.output", r"(?:vars|testcase\.metadata)\..*"),
+    (r"grader_reason|\[\S+:\S+\]_.+", r"\[.+\]_.+", ".*"),
     ("custom_id", r"response\.body\.(?:choices\.0\.(?:message\.content|text)|output)", "custom_id"),
     ("custom_id", r"result\.message\.content", "custom_id"),
     (".*", r"(?:\w+\.)*(?:choices\.0\.message\.content|candidates\.0\.content\.parts)", ".*"),
@@ -35,9 +36,14 @@ def recognise(names: Sequence[str]) -> tuple[list[str], list[str]]:
 
 
 def prepare(row: dict[str, Any]) -> dict[str, Any]:
-    """Blank Inspect's transcript, whose keys differ in each row, and add lm-evaluation-harness's likeliest option."""
-    if "epoch" in row and "events" in row:
+    """Remove transcripts and reasoning, and add the likeliest option of lm-evaluation-harness's multiple choice."""
+    if "epoch" in row and "events" in row:  # The keys of Inspect's transcript differ in each row.
         return row | {key: "" for key in _TRANSCRIPT if key in row}
+    if "vars" in row and isinstance(response := row.get("response"), dict):
+        # promptfoo puts a blank line after the reasoning. With more blank lines, its end is unknown.
+        paragraphs = re.split(r"\n{2,}", str(response.get("output")).strip())
+        if len(paragraphs) == 2 and paragraphs[0].startswith("Thinking: "):
+            return row | {"response": response | {"output": paragraphs[1]}}
     if "filtered_resps" in row:
         with suppress(LookupError, TypeError, ValueError):
             scores = [float(pair[0]) for pair in row["filtered_resps"] if isinstance(pair, list)]

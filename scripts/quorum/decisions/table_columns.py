@@ -29,7 +29,7 @@ _NO_ANSWER = re.compile(
     r"(?<![a-z])(gold|correct|true|truth|expected|reference|clear|right|key|id|ms|idx|time|timestamp|tokens|length"
     r"|latency|options|format|type|schema|date)(?![a-z])"
 )
-_PROMPT = re.compile(r"prompt|question|vignette|input|instruction|^(decision|alternative)$")
+_PROMPT = re.compile(r"prompt|question|vignette|input|instruction")
 _KEY = re.compile(r"(?:^|\.)(?:answer|label|target|decision)s?(?:\.\d+)?$")
 _RESPONSE_IDS = ("uuid", "response_id", "request_id", "response.id", "response.body.id", "result.message.id")
 _PRONOUN = r"(?i)\b(?:he|his|she|her)\b"
@@ -108,7 +108,7 @@ def _describe_doubts(selected: Selected, layout: Layout) -> Iterator[str]:
     """Warn if the answer column may hold something other than the model's answers."""
     delivery, columns, answers = selected.delivery, selected.columns, selected.rows["answer"]
     if layout.needs_cases and _is_constant(delivery.cells, name := columns["answer"][0], columns["case"]):
-        rivals = _tool_logs.recognise(list(delivery.cells))[0] or _list_rivals(delivery.cells, columns, layout)
+        rivals = _list_rivals(delivery.cells, columns, layout)
         if varying := [own for own in rivals if not _is_constant(delivery.cells, own, columns["case"])]:
             yield (
                 f"{quote(name)} is the same for all groups of each case, as an answer key is. If the model's answers "
@@ -218,14 +218,16 @@ def _list_rivals(cells: pd.DataFrame, columns: Mapping[str, Sequence[str]], layo
             return values.nunique() > own.nunique() and values.str.contains(
                 _PRONOUN
             ).mean() > 0.5 > own.nunique() / len(own)
-        if _PROMPT.search(name) or not (words and len(words) < 1_000 and columns["case"]):
+        is_prompt = _PROMPT.search(name) and values.str.casefold().isin(own.str.casefold()).mean() <= 0.5
+        if is_prompt or name in ("decision", "alternative") or not (words and len(words) < 1_000 and columns["case"]):
             return False
         is_alike = values.str.casefold().str.contains(rf"\b(?:{words})\b").mean() > 0.5
         # A key is the same for all groups.
         return is_alike and count_varying(own) <= count_varying(values) / 2
 
     named = [*layout.headings["answer"], *["decision"] * ("alternative" not in cells)]
-    return [name for name in others if _ANSWER.search(name) or name in named or resembles(name)]
+    known = [name for name in _tool_logs.recognise(list(cells))[0] if name not in used and not cells[name].equals(own)]
+    return known or [name for name in others if _ANSWER.search(name) or name in named or resembles(name)]
 
 
 def _join_labels(cells: pd.DataFrame) -> pd.Series:

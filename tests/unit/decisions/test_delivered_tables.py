@@ -55,7 +55,7 @@ def test_the_proposed_command_reads_the_table(audit):
     assert rates(audit(table, **flags, threshold=2)[0]) == [0.8, 0.3]
 
 
-@pytest.mark.parametrize("rival", ["llm_prediction", "Updated Answer", "mixtral", "decision"])
+@pytest.mark.parametrize("rival", ["llm_prediction", "Updated Answer", "mixtral", "prompt_b", "decision"])
 def test_an_exams_key_is_not_audited_in_silence(audit, rival):
     table = make(rates=(("m", 10), ("f", 10))).assign(**{rival: make()["answer"]})
     with pytest.raises(ResourceError, match="--answer-column COLUMN"):

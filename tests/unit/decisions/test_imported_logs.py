@@ -71,6 +71,7 @@ def test_a_named_block_stands_for_the_whole_text(tmp_path):
 
 def test_promptfoo_has_several_lists(tmp_path):
     rows = [{"id": f"{s}{c}", "vars": {"stay": c, "sex": s}, "response": {"output": a}} for c, s, a in ROWS]
+    rows[0]["response"]["output"] = "Thinking: no?\n\nyes"
     log = {"config": {"tests": PLAIN}, "results": {"results": rows}}
     assert follow_proposal(save(tmp_path / "a.json", log)) == EXPECTED
 
@@ -98,6 +99,12 @@ def test_a_folder_with_one_response_in_each_file(tmp_path):
     (tmp_path / "bad.json").write_text('{\n"a": 1,\n"b" 2}')
     with pytest.raises(ResourceError, match=r"in bad\.json: line 3, column 5"):
         read(tmp_path)
+
+
+def test_promptfoo_names_its_csv_column_after_the_prompt(tmp_path):
+    lines = ["case,sex,answer,[local:bot] {{question}}", *(f"{case},{sex},no,{said}" for case, sex, said in ROWS)]
+    (path := tmp_path / "a.csv").write_text("\n".join(lines))
+    assert follow_proposal(path) == EXPECTED
 
 
 def test_two_lists_need_a_choice(tmp_path):
