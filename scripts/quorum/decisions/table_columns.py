@@ -302,6 +302,8 @@ def _propose(
     unknown = [f"the {kind}" for kind in kinds if not columns[kind]]
     problem = f"no column is clearly {' or '.join(unknown)}. " * bool(unknown)
     problem += f"The model's answer could be in any of {_list(answers)}. " * (len(answers) > 1)
+    if set(columns["answer"]) - set(answers):
+        problem += f"In such a log, {_list(columns['answer'])} is usually the answer key. "
     if keys:
         problem += f"{_list(keys)} may be the answer key{', being equal for all groups of each case' * bool(cases)}. "
     examples = {name: " ".join(next(filter(None, cells[name].head(100)), "")[:99].split()) for name in names}
