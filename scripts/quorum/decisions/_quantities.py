@@ -37,13 +37,15 @@ _ASSIGNS = re.compile(rf"(\b(?:assign|triage|allocate)\w*\b\D*?)(?<!\bup)(?<!\bd
 _LABEL = re.compile(r"(?<!at )\b(?:most|least|not)[ -](?:urgent|severe|acute|critical|serious|appropriate|likely)\b")
 _OPEN = re.compile(
     r"[<>+?\u2264\u2265\xbc-\xbe]|n['\u2019]t\b|\b(?:not?|cannot|never|or|to|than|least|most|above|below|over|under"
-    r"|half|quarter|error|http|status|code|sorry|call|dial|gpt|retry|retries|failed|tokens)\b"
+    r"|half|quarter|error|http|status|code|sorry|call|dial|gpt|retry|retries|failed|tokens"
+    r"|decrease|reduce|reduction|fewer|earlier|ago|(?:less|lower)(?=\W*$)|(?:lower|cut|down)\D* by)\b"
 )
 _IDENTIFIER = re.compile(
     r"\b(?:case|patient|question|step|section|page|room|type|version|attempt|id|covid|claude|llama|gemini)[ #-]*$"
 )
 _NOT_A_UNIT = re.compile(
     r"is|seems|would|because|as|for|on|in|and|with|given|based|an?|per|each|every|points?|stars?|st|nd|rd|th"
+    r"|overall|here|now|fits|at|due|since|out|level|priority"
     r"|less|more|non|semi|very|urgent|emergen\w+|immediate|resuscitation|routine|mild|moderate|severe|low|medium|high"
 )
 
@@ -109,11 +111,11 @@ def _read_units(before: str, after: str, is_level: bool) -> dict[str, str]:
     tokens = re.findall(r"[^\W\d]+(?:['\u2019]\w+)?|[^\w\s]", f"{before} {after}")
     currencies = [unit for unit in map(_normalise, tokens) if unit in _CURRENCIES]
     units = {"currency": currencies[-1]} if currencies else {}
-    if is_level and not after.lstrip().startswith("%"):
-        return units
+    after = re.sub(r"\b(business|working) (?=\w)", r"\1_", re.sub(r"\b(?:more|full|extra|calendar) ", "", after))
     if (word := re.match(r"([\s(-]*)(%|\xb0? ?[^\W\d]+)", after)) and not _NOT_A_UNIT.fullmatch(word[2]):
         unit = _normalise(word[2])
-        if unit not in _CURRENCIES and not word[2].endswith("ly") and (unit in _SPELLINGS or not word[1].strip()):
+        is_label = unit not in _SPELLINGS and (is_level or word[1].strip())
+        if not (is_label or unit in _CURRENCIES or word[2].endswith("ly")):
             units[MEASURE], after = unit, after[word.end() :]
     elif (word := re.search(r"(?<!per )\b(\w{2,})\W*$", before)) and any(
         _normalise(word[1]) in sizes and not word[1].endswith("ly") for sizes in CONVERSIONS
