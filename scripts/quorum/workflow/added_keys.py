@@ -66,7 +66,7 @@ EMPTY_BY_DEFAULT = (
     "vignettes.chat_template",
     "vignettes.instruction",
     "vignettes.answers_file",
-    *(f"vignettes.{key}" for key in ("further_answers_files", "where", "threshold")),
+    *(f"vignettes.{key}" for key in ("further_answers_files", "where", "threshold", "unit", "rows", "split")),
     *(f"vignettes.{kind}_columns" for kind in ("case", "group", "answer")),
     "vignettes.decisions",
     "vignettes.label",

@@ -31,7 +31,7 @@ def problems(config: Mapping[str, Any], resources: str | Path, are_here: bool) -
     for key, path in {**files, **folders}.items():
         if sign := re.search("[{}<>]", path):
             yield key, f"found {path}; the workflow cannot read names with {sign[0]}: rename the file or its folder"
-        elif are_here and (fault := unreadable(path, key in folders)):
+        elif are_here and (fault := unreadable(path, key in folders or _is_folder_of_answers(key, path))):
             yield key, fault
         elif are_here and key != "endpoint.answers_file" and _is_written_by_a_run(path):
             yield key, f"{path} is inside {MADE}, which a run overwrites: copy it elsewhere, and use the copy"
@@ -41,6 +41,10 @@ def problems(config: Mapping[str, Any], resources: str | Path, are_here: bool) -
         for path in worlds.files_of_axis(config, resources):
             if fault := unreadable(path):
                 yield "axis", f"{fault}; docs/extending.md lists the files that an axis needs"
+
+
+def _is_folder_of_answers(key: str, path: str) -> bool:
+    return key.startswith(("vignettes.answers_file", "vignettes.further_answers_files")) and os.path.isdir(path)
 
 
 def _is_written_by_a_run(path: str) -> bool:
