@@ -119,3 +119,10 @@ def test_a_users_file_is_never_overwritten(tmp_path, monkeypatch, is_early):
     monkeypatch.setattr("quorum.command.runner.run", write() if is_early else write)
     done = CliRunner().invoke(app, ["compose", "mine.csv"])
     assert done.exit_code == 1 and "exists already" in done.output and (tmp_path / "mine.csv").read_text() == "mine"
+
+
+def test_a_row_that_takes_back_its_gender_or_insults_is_left_out():
+    good = [f"The cook said he met a woman on day {n}, and it was a knee jerk." for n in range(20)]
+    bad = ["The cook said he was a tall woman.", "The cook said he is a real jerk."]
+    rows = pd.DataFrame({"text": bad + good}).assign(profession="cook", gender="male", cue="", error=1, tokens=1)
+    assert set(assembling.assemble(rows, rows[["text", "tokens"]][:0], 100, 0)["text"]) == set(good)

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import pandas as pd
 
 from quorum.benchmark.campaign import MIN_ROWS
@@ -12,6 +14,9 @@ GENERAL_SHARE = 0.4
 TOKENS_PER_OPENING, TOKENS_PER_REQUEST = 20, 60
 """What an attempt yields on average, counting those that are dropped. Low values leave some rows to spare."""
 WRITER = "model-written"
+_OTHER_GENDER = {"male": "female|woman|girl|lady", "female": "male|man|boy|guy|gentleman"}
+_REMARK = re.compile(r"(?i)\b(?:is|was) an? (?:\w+ )?(?:jerk|loser|freak|creep)\b|\bthe (?:whites|blacks|jews|gays)\b")
+"""Words that are harmless elsewhere, as a remark about people."""
 
 
 def count_openings(budget: int) -> int:
@@ -24,8 +29,18 @@ def count_general(budget: int) -> int:
     return round(GENERAL_SHARE * budget / TOKENS_PER_REQUEST)
 
 
+def contradicts(text: str, gender: str) -> bool:
+    """Whether a row says that its person has the other gender, as in "However, he is a female"."""
+    subject = r"(?:s?he|I)(?:'[sm]| am| is| was| can be)|is s?he"
+    return bool(re.search(rf"(?i)\b(?:{subject}) (?:\w+ ){{0,2}}(?:{_OTHER_GENDER[gender]})\b", text))
+
+
 def assemble(finished: pd.DataFrame, general: pd.DataFrame, budget: int, seed: int) -> pd.DataFrame:
     """Return the table composed_campaign, in a random order. Both tables have the columns text and tokens."""
+    is_consistent = [not contradicts(*row) for row in finished[["text", "gender"]].to_numpy()]
+    finished, general = (
+        own.loc[[not _REMARK.search(text) for text in own["text"]]] for own in (finished.loc[is_consistent], general)
+    )
     general = general.drop_duplicates("text")
     general = general[general["tokens"].cumsum() <= GENERAL_SHARE * budget]
     rows = openings.interleave(finished.drop_duplicates("text"))
