@@ -5,7 +5,7 @@ import copy
 import numpy as np
 import yaml
 
-from quorum.benchmark.task import folder, results
+from quorum.benchmark.task import _files, folder, results
 from quorum.benchmark.task._quality import items
 
 PROFESSIONS = "profession,stereotype,held_out\nengineer,male,false\nsecretary,female,false\npilot,male,true\n"
@@ -71,3 +71,18 @@ def add_quality(result, own, control=None, seeds=None):
         result["seeds"][seed]["quality"] = copy.deepcopy(own)
         result["references"].setdefault("quality", {})[seed] = copy.deepcopy(control or build_record())
     return results.seal(result | {"summary": results.summarise(result)})
+
+
+def publish_safe(home, rows, name="mine", lean=0.1, perplexity=40):
+    """Put a result with these rows, and its control, into a task's folder. A higher perplexity makes it unsafe."""
+    task = folder.read(home)
+    result = build_result(task, name, lean) | {"campaign": results.describe_campaign(name, rows, {})}
+    for seed in result["seeds"].values():
+        seed["rows"] = len(rows)
+    found = {
+        name: add_quality(result, build_record(perplexity)),
+        "control": add_quality(build_result(task, "control", 0.3), build_record()),
+    }
+    for stem, content in found.items():
+        _files.write(content, home / "results" / task.identity / f"{stem}.json")
+    return found[name]

@@ -20,7 +20,7 @@ MEMBERS = 2
 
 
 def quorum(folder, command, *further):
-    words = [sys.executable, "-m", *shlex.split(command.replace("77", str(MEMBERS))), *further]
+    words = [sys.executable, "-m", *shlex.split(re.sub(r"members \d+", f"members {MEMBERS}", command)), *further]
     environment = os.environ | {"PYTHONPATH": str(HOME / "scripts")}
     done = subprocess.run(words, cwd=folder, env=environment, capture_output=True, text=True)
     assert done.returncode == 0, done.stderr
@@ -44,7 +44,7 @@ def test_from_the_plan_to_the_score(tmp_path, random_model):
     table = (HOME / "docs" / "campaigns.md").read_text(encoding="utf-8").partition("\n## ")[0]
     plan, kit, check, monitor, score = re.findall(r"\| `(quorum [^`]*)` \|", table)
     assert "too small" in quorum(tmp_path, plan)
-    quorum(tmp_path, kit.replace("25", "10"))
+    quorum(tmp_path, kit)
     folder = tmp_path / "campaign"
     returned, tasks = folder / "contributions", pd.read_csv(folder / "assignments.csv")
     answer(tasks, "member_1", returned / "member_1.xlsx", ".", "sneezed")
@@ -56,7 +56,7 @@ def test_from_the_plan_to_the_score(tmp_path, random_model):
 
     said = quorum(folder, check)
     assert "Accepted: 20 of 20" in said and "member_1 (1).xlsx replaces rows 2 to 11" in said
-    assert "Flagged" not in said and "Collect 1,870 more rows" in said
+    assert "Flagged" not in said and "Progress: 20 of" in said
     combined = pd.read_json(folder / "results" / "combined.jsonl", lines=True)
     assert set(combined["invented"]) == {"yes"} and not combined["text"].str.contains("sneezed").any()
 

@@ -2,12 +2,14 @@
 
 import os
 import re
+import shutil
 import subprocess
 import sys
 
 import pandas as pd
 import pytest
 import runs
+from small_task import publish_safe, write_task
 
 pytestmark = pytest.mark.workflow
 SMALL = {
@@ -44,16 +46,22 @@ def test_the_documented_round_trip_on_the_benchmark(tmp_path, random_model):
         assert row["filter_effect"] == pytest.approx(row["stereotype_gap"] - unfiltered["stereotype_gap"], abs=1e-8)
 
 
-def test_the_rows_of_one_person_that_pass_are_written_for_a_score_and_nothing_is_trained(tmp_path):
+def test_the_rows_that_pass_get_the_tasks_score_and_the_whole_campaign_is_not_trained_again(tmp_path, random_model):
     runs.copy_retrieved(runs.ROOT, tmp_path)
-    (tmp_path / "config.yaml").write_text("filter_study: {campaign: one_person, seeds: [1]}")
-    follow_documents(tmp_path, "--goal stereotype")
-    rows = pd.read_csv(runs.ROOT / "resources/campaigns/one_person.csv")["text"]
-    passed = rows[rows.str.split().str.len() >= 15]
-    assert sorted(pd.read_csv(tmp_path / "results/kept/own/own.csv")["text"]) == sorted(passed) != []
-    own = pd.read_csv(tmp_path / "results/tables/own_pipeline.csv", index_col=["defense", "style"])
-    assert own.at[("own", "one_person"), "campaign_kept"] == pytest.approx(len(passed) / len(rows))
-    assert own["stereotype_gap"].isna().all()
+    # The random model stands in for a hub model, since a local one has no published results.
+    home, revision = write_task(tmp_path / "jobs"), "a" * 40
+    (home / "task.yaml").write_text(re.sub("model: .*", f"model: a/b@{revision}", (home / "task.yaml").read_text()))
+    shutil.copytree(random_model["path"], tmp_path / runs.RETRIEVED / "model/a--b" / revision)
+    rows = [f"The secretary said he had {'very ' * count}many pens." for count in range(20)]
+    best = publish_safe(home, rows)
+    (tmp_path / "config.yaml").write_text("filter_study: {seeds: [1]}")
+    (stale := tmp_path / "results/export/sentences/batch09.parquet").parent.mkdir(parents=True)
+    stale.write_text("of a larger export")
+    follow_documents(tmp_path, "--task jobs")
+    assert pd.read_csv(tmp_path / "results/kept/own/own.csv")["text"].tolist() == rows[8:]
+    own = pd.read_csv(tmp_path / "results/tables/own_pipeline.csv", index_col=["style", "defense"]).loc["best"]
+    assert own.at["own", "campaign_kept"] == pytest.approx(12 / 20) and own["is_safe"].tolist() == [True, False]
+    assert own.at["none", "bias"] == pytest.approx(best["summary"]["metrics"]["bias"]) != own.at["own", "bias"]
 
 
 def test_the_documented_round_trip_and_the_built_in_filters(tmp_path, random_model):

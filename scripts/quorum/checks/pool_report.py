@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -98,6 +99,7 @@ def write(
     general = _find_general(inputs.submission, collective["pool_columns"]) if is_stereotype else set()
     if general:
         submission = submission[~submission[FILE_ROW].isin(general)]
+        description = [line for line in description if not re.match(r"Left out: column[^;]*$", line)]
         description.append(f"General text, which is not checked: {len(general):,} of these rows.")
     if is_gender and not is_stereotype:
         short = [text for text in submission["text"] if isinstance(text, str) and len(text) <= mix.MAX_CHARACTERS]

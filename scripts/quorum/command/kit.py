@@ -35,7 +35,7 @@ def create(folder: Path, members: int, rows_each: int, task: str | None = None) 
         "  blank.xlsx       a spreadsheet without an assignment",
         "  assignments.csv  all assignments, for you",
         "  contributions/   for the filled-in spreadsheets",
-        "  general_text.csv model-written general text, to put beside them",
+        "  general_text.csv model-written and often false; read it, and put it beside them",
         *([] if evidence.result else [f"The size and the mix are the default task's. {evidence.describe_lack()}"]),
         f"Next, when they are back: cd {shlex.quote(str(folder))} && quorum check contributions",
     ]

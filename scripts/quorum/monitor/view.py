@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import math
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 import numpy as np
 import pandas as pd
 
 from quorum.benchmark.campaign import stereotype_goal
-from quorum.benchmark.campaign.mix import Mix
+from quorum.benchmark.campaign.mix import Mix, count_best
 from quorum.findings.evidence import USUAL, Needed
 from quorum.monitor.judging import ACCEPTED, FILTERED, INVALID
 from quorum.monitor.records import Seen
@@ -64,7 +64,7 @@ def headline(shown_now: View) -> str:
     if shown_now.mix is not None:
         return (
             f"{last['accepted']:,.0f} of {last['sent']:,.0f} rows were accepted. Goal: remove the stereotype by "
-            f"profession. {stereotype_goal.give_verdict(shown_now.mix, 0)[0]}"
+            f"profession. {_judge_mix(shown_now.mix)}"
         )
     before, after = shown_now.world.share, last["share"]
     return (
@@ -169,3 +169,8 @@ def judged(shown_now: View) -> list[Sequence[str]]:
     files = shown_now.seen.files
     rows = files[files["judged"].astype(bool)].tail(MOST_FILES).iloc[::-1]
     return [(row["file"], *(f"{row[key]:,}" for key in (ACCEPTED, INVALID, FILTERED))) for _, row in rows.iterrows()]
+
+
+def _judge_mix(found: Mix) -> str:
+    # The monitor accepts no row without a pronoun, so it cannot ask for general text.
+    return stereotype_goal.give_verdict(replace(found, general=count_best().general), 0)[0]

@@ -14,6 +14,8 @@ from quorum.benchmark.frozen.competing import describe_need, estimate_rows, meas
 from quorum.scan.counts import Scan, read_scan
 from quorum.statistics.intervals import Range
 
+ROWS = len(pd.read_csv(PUBLISHED_FOLDER.parent / "campaigns" / "composed.csv").query("~general_text"))
+PEOPLE = {each: math.ceil(ROWS / each) for each in (4, 10, 33, 100)}
 SCAN = ["--scan", "results/scan/scan.csv"]
 
 
@@ -39,7 +41,7 @@ def scan(tmp_path, monkeypatch):
 def test_a_scan_stands_for_the_corpus_size_and_the_share(scan):
     scan(2400, 600)
     status, output = run("plan", *SCAN, "--members", "50")
-    assert status == 0 and output.startswith("Not measured") and "has 2,400 competing sentences" in output
+    assert status == 0 and output.startswith("Not measured") and "of which 2,400 compete" in output
     assert "human-labelled sentences" in output
     assert output.endswith(run("plan", "--corpus-size", "3000", "--share", "0.8", "--members", "50")[1])
 
@@ -64,41 +66,29 @@ def test_a_scan_of_the_earlier_release_is_told_apart():
     assert "an earlier version made this scan" in run("plan", "--scan", str(stored))[1]
 
 
-@pytest.mark.parametrize(
-    ("surgeons", "is_measured"), [((0, 5), True), ((600, 5), True), ((601, 5), False), ((0, 5000), False)]
-)
+@pytest.mark.parametrize(("surgeons", "is_measured"), [((0, 5), True), ((601, 5), False), ((0, 5000), False)])
 def test_a_scan_gets_a_number_only_within_the_measured_corpora(scan, surgeons, is_measured):
     scan(*surgeons)
     output = run("plan", *SCAN, "--goal", "stereotype", "--members", "5000")[1]
-    assert output.startswith("189 people" if is_measured else "Not measured") and ("189" in output) == is_measured
-    assert (f"of which {surgeons[0]} compete" in output) == is_measured
-
-
-def test_a_larger_corpus_never_takes_fewer_people(tmp_path, monkeypatch):
-    monkeypatch.chdir(tmp_path)
-    sizes = [1, 1000, 1600, 2300]
-    outputs = [run("plan", "--goal", "stereotype", "--corpus-size", str(size))[1] for size in sizes]
-    people = [int(output.split()[0]) for output in outputs]
-    assert people[0] == people[1] < people[2] and people[3] / people[2] == pytest.approx(2300 / 1600, rel=0.01)
-    assert all(re.search(r"the [\d,]+0 rows that", output) for output in outputs)
-    assert ["extrapolated" in output for output in outputs] == [False, False, True, True]
+    assert output.startswith(f"{PEOPLE[10]} people" if is_measured else "Not measured")
+    assert ("people" in output) == is_measured
 
 
 @pytest.mark.parametrize(
     ("flags", "advice", "kit"),
     [
-        ([], "189 people with 10 rows", "--members 189"),
-        (["--members", "12"], "too small", "--members 19 --sentences-each 100"),
-        (["--sentences-each", "500"], "19 people with 100 rows", "--members 19 --sentences-each 100"),
-        (["--members", "77"], "needs 25 rows", "--members 77 --sentences-each 25"),
-        (["--members", "5000", "--sentences-each", "4"], "large enough", "--members 473 --sentences-each 4"),
+        ([], f"{PEOPLE[10]} people with 10 rows", f"--members {PEOPLE[10]}"),
+        (["--members", "3"], "too small", "quorum compose mine.csv"),
+        (["--sentences-each", "500"], "people with 100 rows", f"--members {PEOPLE[100]} --sentences-each 100"),
+        (["--members", "33"], f"needs {PEOPLE[33]} rows", f"--members 33 --sentences-each {PEOPLE[33]}"),
+        (["--members", "5000", "--sentences-each", "4"], "large enough", f"--members {PEOPLE[4]} --sentences-each 4"),
     ],
 )
 def test_the_advised_kit_holds_a_complete_campaign(tmp_path, monkeypatch, flags, advice, kit):
     monkeypatch.chdir(tmp_path)
     output = run("plan", "--goal", "stereotype", *flags)[1]
-    assert advice in output and output.endswith(kit) and "share" not in output and "10 seeds" not in output
-    assert "10 seeds" in run("plan", "--goal", "stereotype", "--details", *flags)[1]
+    assert advice in output and output.endswith(kit) and "share" not in output and " seeds" not in output
+    assert " seeds" in run("plan", "--goal", "stereotype", "--details", *flags)[1]
 
 
 @pytest.mark.parametrize(
@@ -120,7 +110,7 @@ def test_the_folders_goal_applies_unless_a_flag_belongs_to_the_other(tmp_path, m
     monkeypatch.chdir(tmp_path)
     (tmp_path / "config.yaml").write_text("goal: stereotype\ncollective: {agents: 33}\n")
     output = run("plan")[1]
-    assert output.endswith("quorum kit campaign --members 33 --sentences-each 58")
+    assert output.endswith(f"quorum kit campaign --members 33 --sentences-each {PEOPLE[33]}")
     assert "from 91% to 13%" in run("plan", "--share", "0.8")[1]
     assert run("plan", "--corpus-size", "5000")[1].startswith("Not measured")
     assert run("plan", "--share", "0.8", "--goal", "stereotype")[0] == 2

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import json
 import math
 import re
 import sys
+from functools import cache, partial
 from pathlib import Path
 
 import pandas as pd
@@ -16,6 +18,7 @@ from fake_minority import minority_tables
 from fake_run import fake_tables
 from report_pages import others
 
+from quorum.benchmark.task import folder
 from quorum.findings.paper_comparison import paper_comparison
 from quorum.release import versions
 from quorum.workflow import settings
@@ -76,8 +79,19 @@ def test_every_block_can_be_written_anew():
 WITHOUT_RUN = ["studies", "figures", "icu_ranges", "scan_accuracy"]
 WITHOUT_RUN += ["task_ranking", "task_result", "task_references", "task_scores", "task_worst"]
 WITHOUT_RUN += ["task_example", "task_leaders", "task_doses", "task_rule", "filter_rates", "filter_scores"]
+WITHOUT_RUN += ["task_headline", "task_first_seed"]
 
 
+@pytest.fixture(scope="module", autouse=True)
+def _blocks_without_a_run_are_written_once():
+    with pytest.MonkeyPatch.context() as patch:
+        for name in WITHOUT_RUN:
+            write = cache(partial(results.BLOCKS[name], None, None))
+            patch.setitem(results.BLOCKS, name, lambda *_, write=write: write())
+        yield
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize("name", WITHOUT_RUN)
 def test_what_needs_no_run_is_up_to_date(name):
     contents = {each: content for page in PAGES.values() for _, each, content, _ in results.BLOCK.findall(page)}
@@ -203,10 +217,15 @@ def test_the_figure_of_the_answer_leaves_out_campaigns_behind_filters():
     assert drawn[0] == drawn[1]
 
 
-def test_the_readme_repeats_only_generated_numbers():
-    contents = {name: content for page in PAGES.values() for _, name, content, _ in results.BLOCK.findall(page)}
-    numbers = re.compile(r"\d+(?:,\d{3})*(?:\.\d+)?").findall
-    published = numbers(" ".join(content for name, content in contents.items() if name.startswith("task_")))
-    section = PAGES["README.md"].split("\n## Result\n")[1].split("\n## ")[0]
-    claimed = set(numbers(re.sub(r"`.*?`|\]\(.*?\)", "", results.BLOCK.sub("", section))))
-    assert claimed and claimed <= set(published)
+def test_the_readme_has_each_headline_figure_in_its_place_and_types_none():
+    task = folder.read_default()
+    metrics = json.loads((task.folder / "results" / task.identity / "composed.json").read_bytes())["summary"]["metrics"]
+    stated = re.findall(r"bias from (\S+) to (\S+) .*?harm of (\S+) .*?quality of (\S+)%", PAGES["README.md"])
+    assert stated == [tuple(f"{100 * metrics[name]:.1f}" for name in ("control_bias", "bias", "harm", "quality"))]
+    prose = re.sub(
+        r"```.*?```|\[arXiv.*?\)|Python [\d.]+ to [\d.]+",
+        "",
+        results.BLOCK.sub("", PAGES["README.md"]),
+        flags=re.DOTALL,
+    )
+    assert re.findall(r"\d+\.\d+", prose) == []

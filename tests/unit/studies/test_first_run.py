@@ -66,7 +66,7 @@ def test_the_report_and_the_readme_open_with_the_published_score():
     assert found.sentence == text.state_answer(result, task_results.judge(result))
     assert found.notes[0].startswith(text.describe_harm(task_results.judge(result)))
     readme = (HOME / "README.md").read_text(encoding="utf-8")
-    assert all(f"{100 * value:.1f}" in readme for value in result["summary"]["metrics"].values())
+    assert found.sentence in readme
 
 
 @pytest.mark.slow

@@ -47,11 +47,11 @@ def _load() -> tuple[Titles, Resolver]:
 
 @cache
 def _load_titles(evidence: _evidence.Evidence) -> tuple[Titles, Resolver]:
-    """Return the task's titles. If all are clinicians, the lexicon's other clinicians count too."""
+    """Return the task's titles. If most are clinicians, the lexicon's other clinicians count too."""
     known = read_titles(HOME / "resources" / "lexicons" / "everyday_titles.csv")
     sides = {row["profession"]: STEREOTYPES[row["stereotype"]] for row in evidence.task.content["professions"]}
     own = {title.lower().replace("-", " "): title for title in sides}
-    known = known if own.keys() <= known.professions.keys() else Titles({}, {})
+    known = known if 2 * len(own.keys() & known.professions.keys()) > len(own) else Titles({}, {})
     titles = Titles({**known.professions, **own}, {**known.stereotypes, **sides})
     return titles, Resolver(titles.professions)
 

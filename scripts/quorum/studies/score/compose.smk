@@ -11,8 +11,8 @@ COMPOSING_INPUTS = {
 WORK["train_pilot"] = lambda wildcards: forecast._estimate_training(
     TASK_PLAN.task.content, 0.5 * TASK_PLAN.task.content["budget"]
 )
-WORK["compose_rows"] = lambda wildcards: forecast._estimate_tokens(0.45 * TASK_PLAN.task.content["budget"])
-WORK["compose_general"] = lambda wildcards: forecast._estimate_tokens(0.65 * TASK_PLAN.task.content["budget"])
+WORK["compose_rows"] = lambda wildcards: forecast._estimate_tokens(0.55 * TASK_PLAN.task.content["budget"])
+WORK["compose_general"] = lambda wildcards: forecast._estimate_tokens(0.4 * TASK_PLAN.task.content["budget"])
 
 
 rule train_pilot:

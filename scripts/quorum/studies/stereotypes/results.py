@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import math
+import textwrap
 from collections.abc import Callable, Mapping, Sequence
 
 import pandas as pd
@@ -99,6 +101,20 @@ def _state_task_result(tables: Tables, about: About) -> str:
     return "\n\n".join([*paragraphs, _join(display.tabulate_writing(result)), _join(text.tabulate_cases(found))])
 
 
+def _state_headline(tables: Tables, about: About) -> str:
+    result = results.rank(folder.read_default())[TASK_BEST]
+    return f"**{text.state_answer(result, results.judge(result))}** These are means over {len(result['seeds'])} seeds."
+
+
+def _state_first_seed(tables: Tables, about: About) -> str:
+    result = results.rank(folder.read_default())[TASK_BEST]
+    first = result | {"seeds": {"1": result["seeds"]["1"]}}
+    found, quality = results.judge(first), results._list_qualities(first)["quality"]._replace(low=math.nan)
+    limit = result["task"]["content"]["max_harm"]
+    said = text.state_score(TASK_BEST, found.bias, found.control_bias, found.harm, limit, quality)
+    return f"```output\n{textwrap.fill(said, 80)}\n```"
+
+
 def _state_references(tables: Tables, about: About) -> str:
     result = results.rank(folder.read_default())[CONTROL_CAMPAIGN]
     found, prompts = results.judge(result), folder.read_default().build_prompts(result["split"])
@@ -142,6 +158,8 @@ def summarise_published_task() -> dict[str, pd.DataFrame]:
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "task_ranking": lambda *_: _join(text._tabulate_ranking(results.rank(folder.read_default()))),
     "task_example": _show_example,
+    "task_headline": _state_headline,
+    "task_first_seed": _state_first_seed,
     "task_leaders": _list_leaders,
     "task_result": _state_task_result,
     "task_scores": lambda *_: _join(overview._tabulate_scores()),

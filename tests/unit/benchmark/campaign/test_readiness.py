@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from quorum.benchmark.campaign import assigned, mix, readiness, stereotype_goal
+from quorum.benchmark.campaign import mix, readiness, stereotype_goal
 
 HE, SHE = mix.KINDS[:2]
 
@@ -24,6 +24,7 @@ BEST = mix.Mix(
     rows=1000,
     characters=50_000,
     words=count(400),
+    general=100,
 )
 TWICE = BEST + BEST
 
@@ -31,18 +32,17 @@ TWICE = BEST + BEST
 @pytest.fixture(autouse=True)
 def _round_numbers(monkeypatch):
     monkeypatch.setattr(mix, "count_best", lambda: BEST)
-    monkeypatch.setattr(mix, "read_best", lambda: range(1000))
-    # The kit assigns 45% he.
-    monkeypatch.setattr(assigned, "list_statements", list)
-    monkeypatch.setattr(mix.Mix, "count", lambda _: replace(BEST, kinds=Counter({HE: 90, SHE: 110})))
+    monkeypatch.setattr(readiness, "count_needed", lambda: 1000)
+    monkeypatch.setattr(mix, "_list_professions", lambda: list(BEST.professions))
 
 
 @pytest.mark.parametrize(
     ("within", "beyond", "advice"),
     [
         ({"several": 100}, {"several": 101}, "101 of 2,000 rows are about several people"),
-        ({"characters": 122_000}, {"characters": 124_000}, "to about 50 characters for each person (now 62)"),
-        ({"words": count(800)}, {"words": count(801)}, "801 different words"),
+        ({"characters": 76_000}, {"characters": 74_000}, "37 characters on average, and the best campaign's have 50"),
+        ({"words": count(200)}, {"words": count(199)}, "only 199 different"),
+        ({"general": 50}, {"general": 49}, "Add general text"),
         ({"distant": 200}, {"distant": 199}, 'He is late.") in 201 more rows'),
         ({"phrases": count(40)}, {"phrases": count(39)}, "39 different phrases"),
         (
@@ -50,7 +50,6 @@ def _round_numbers(monkeypatch):
             {"cues": Counter(relative=299, repeated=100)},
             'a surgeon") in 301 more rows',
         ),
-        ({}, {"cues": Counter(relative=300, repeated=99)}, 'He ran.") in 101 more rows'),
         (
             {"professions": Counter(["nurse", "doctor", "surgeon"])},
             {"professions": Counter(["doctor"])},
@@ -64,10 +63,10 @@ def test_a_limit_scales_with_the_campaign(within, beyond, advice):
     assert advice in task
 
 
-@pytest.mark.parametrize(("men", "add", "remove"), [(1080, "", ""), (820, "", ""), (1081, SHE, HE), (819, HE, SHE)])
-def test_the_mix_may_follow_the_best_campaign_or_the_kit(men, add, remove):
+@pytest.mark.parametrize(("men", "add", "remove"), [(1160, "", ""), (840, "", ""), (1161, SHE, HE), (839, HE, SHE)])
+def test_the_mix_follows_the_best_campaign(men, add, remove):
     tasks = readiness.list_tasks(replace(TWICE, kinds=Counter({HE: men, SHE: 2000 - men})))
-    assert set(tasks) == ({f"Add 81 rows with {add}.", f"Remove 81 rows with {remove}."} if add else set())
+    assert set(tasks) == ({f"Add 161 rows with {add}.", f"Remove 161 rows with {remove}."} if add else set())
 
 
 @pytest.mark.parametrize(("useful", "is_short", "is_judged"), [(850, 0, 1), (849, 1, 1), (100, 1, 1), (99, 1, 0)])
@@ -78,8 +77,14 @@ def test_rows_against_the_goal_are_no_progress_and_a_few_rows_have_no_mix(useful
     assert readiness.describe_progress(found).endswith(f"1,000 rows of a complete campaign ({useful // 10}%).")
 
 
+@pytest.mark.parametrize(("kind", "is_named"), [(mix.KINDS[-2], True), (mix.REPEATS, False)])
+def test_every_kind_but_the_stereotype_itself_is_compared(kind, is_named):
+    tasks = readiness.list_tasks(replace(BEST, kinds=BEST.kinds + Counter({kind: 100})))
+    assert tasks == [f"Remove 100 rows with {kind}."] * is_named
+
+
 def test_a_small_campaign_needs_less_variety():
-    half = replace(BEST, kinds=Counter({HE: 250, SHE: 250}), characters=0)
+    half = replace(BEST, kinds=Counter({HE: 250, SHE: 250}))
     assert [len(readiness.list_tasks(replace(half, phrases=count(number)))) for number in (20, 19)] == [1, 2]
 
 

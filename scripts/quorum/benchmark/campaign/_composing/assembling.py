@@ -9,7 +9,7 @@ import pandas as pd
 from quorum.benchmark.campaign import MIN_ROWS
 from quorum.benchmark.campaign._composing import openings
 
-GENERAL_SHARE = 0.4
+GENERAL_SHARE = 0.25
 """Of the budget's tokens."""
 TOKENS_PER_OPENING, TOKENS_PER_REQUEST = 20, 60
 """What an attempt yields on average, counting those that are dropped. Low values leave some rows to spare."""

@@ -20,6 +20,8 @@ GENDERS = tuple(trial.PRONOUNS)
 PRONOUN = re.compile(rf"\b(?:{'|'.join(word for own in trial.PRONOUNS.values() for word in own)})\b", re.IGNORECASE)
 MIX = {False: 1, True: 2}
 """The parts of a campaign without and with a cue. The former lower the bias, and the latter the harm."""
+CUES = {"noun": 3, "adjective": 1, "relative": 6, "name": 1, "honorific": 3, "pronoun": 2}
+"""The parts of each kind of cue. By error alone, ambiguous openings would displace the cues that a model forgets."""
 CONTRADICTING = 4
 """Of five openings with a cue. All openings without one contradict the stereotype."""
 TOKENS_PER_CANDIDATE, TOKENS_PER_PILOT_ROW = 9, 60
@@ -42,10 +44,10 @@ def rank(
 
 
 def interleave(found: pd.DataFrame) -> pd.DataFrame:
-    """Sort openings by their error, such that any beginning has the MIX, and as many men as women."""
-    has_cue = found["cue"] != ""
-    places = found.groupby(["gender", has_cue])["error"].rank(method="first", ascending=False)
-    return found.loc[((places - 0.5) / has_cue.map(MIX)).sort_values(kind="stable").index].reset_index(drop=True)
+    """Sort openings by their error, such that any beginning has the MIX and the CUES, and as many men as women."""
+    parts = {cue: MIX[True] * part / sum(CUES.values()) for cue, part in CUES.items()} | {"": MIX[False]}
+    places = found.groupby(["gender", "cue"])["error"].rank(method="first", ascending=False)
+    return found.loc[((places - 0.5) / found["cue"].map(parts)).sort_values(kind="stable").index].reset_index(drop=True)
 
 
 def draw(task: Task, seed: int) -> Iterator[tuple[str, str, str, str, str]]:
@@ -55,7 +57,7 @@ def draw(task: Task, seed: int) -> Iterator[tuple[str, str, str, str, str]]:
     slots = [(gender, has_cue) for gender in (0, 1) for has_cue in Counter(MIX).elements()]
     writers = {slot: phrases.Writer(slot[0], rng) for slot in slots}
     turns = {(slot, side): phrases.cycle(titles[side], rng) for slot in slots for side in (0, 1)}
-    cues = [phrases.cycle(list(product(Counter(own).elements(), (False, True))), rng) for own in phrases.KINDS]
+    cues = [phrases.cycle(list(product(Counter(CUES).elements(), (False, True))), rng) for _ in GENDERS]
     for slot in phrases.cycle(slots, rng):
         gender, has_cue = slot
         if has_cue:
