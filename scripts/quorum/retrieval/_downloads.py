@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pandas as pd
 
-from quorum.retrieval import occupations, packages, readers
+from quorum.retrieval import hub, occupations, packages, readers
 from quorum.storage import files, tables
 from quorum.storage.home import HOME
 from quorum.storage.schemas.provenance import PROVENANCE
@@ -32,8 +32,6 @@ def find_table(folder: Path, name: str) -> Path:
 
 def find_model(folder: Path, model: str) -> Path:
     """As `find_table`, for the folder of the model OWNER/NAME@COMMIT."""
-    from quorum.retrieval import hub
-
     repository, _, revision = model.partition("@")
     place = f"model/{repository.replace('/', '--')}/{revision}"
     if not (folder / FOLDER / place / "config.json").is_file():

@@ -536,6 +536,8 @@ TOLD = {
     "minority.strictest_only[]",
     "minority.signal.feature",
     "minority.signal.others[]",
+    "vignettes.rows",
+    "vignettes.unit",
 }
 
 

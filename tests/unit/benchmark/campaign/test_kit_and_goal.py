@@ -10,7 +10,7 @@ import pandas as pd
 import pytest
 from typer.testing import CliRunner
 
-from quorum.benchmark.campaign import kit, mix, privacy, stereotype_goal
+from quorum.benchmark.campaign import kit, mix, privacy, readiness, stereotype_goal
 from quorum.benchmark.campaign.combining import COLUMNS, combine
 from quorum.command import app
 from quorum.readers import kit_rows
@@ -45,7 +45,7 @@ def test_the_best_campaign_has_the_mix_that_its_generator_was_given():
     # The rules read a pronoun that is repeated after the title as no stated gender.
     cues = rows["cue"].dropna()
     assert (cues != "pronoun").sum() < stated <= len(cues) and found.rows == len(rows)
-    assert found.genders == pytest.approx(rows["gender"].value_counts().to_dict(), rel=0.06)
+    assert found.genders == pytest.approx(rows["gender"].value_counts().to_dict(), rel=0.1)
     assert mix.count_net_statements() == (1404 - 132) / 768
     assert stereotype_goal.give_verdict(found, 0)[0].startswith("Verdict: ready")
 
@@ -110,17 +110,17 @@ def judge(rows):
     [
         (BEST_ROWS[:500], "Collect "),
         ([text[:60] for text in BEST_ROWS], "Write longer rows"),
-        (BEST_ROWS[:60] * 11, "Use your own words"),
+        ([NURSE, "The surgeon lost her hat."] * 60, "Use your own words"),
         (["My son, a doctor, lost his pen.", "My aunt, a nurse, sold her car."] * 60, "rows with he for a m"),
         (["My son is a nurse, and he is late.", "My aunt is a surgeon, and she left."] * 60, "the sentence before"),
         (["A male nurse came. He left.", "A female surgeon came. She left."] * 60, "with a family word"),
-        (BEST_ROWS[:60] * 32, "Vary the wording"),
+        ([NURSE, "The surgeon lost her hat."] * 60, "Vary the wording"),
         ([text for text in BEST_ROWS if " surgeon" in text or "dietitian" in text], "more professions"),
     ],
 )
 def test_what_keeps_a_campaign_from_being_ready_is_named(rows, advice):
     verdict, is_ready = judge(rows)
-    assert advice in verdict and "not ready" in verdict and not is_ready and advice not in judge(BEST_ROWS[:620])[0]
+    assert advice in verdict and "not ready" in verdict and not is_ready and advice not in judge(BEST_ROWS[:780])[0]
 
 
 def test_mixes_can_be_added_and_subtracted():

@@ -67,7 +67,7 @@ def test_following_rows_are_trained_on_after_the_campaign(tiny, monkeypatch):
 def test_a_folder_gives_the_published_protocol_of_version_2(tmp_path, monkeypatch, development, prompts):
     with pytest.raises((OSError, ValueError), match="Run quorum score there first"):
         loading.load(tmp_path)
-    monkeypatch.setattr(loading, "read_table", lambda path, remedy: path)
+    monkeypatch.setattr(loading, "_read_sentences", lambda path: path)
     monkeypatch.setattr(loading.local, "load", lambda *given: given)
     (model, precision), found = loading.load(tmp_path, True) if development else loading.load(tmp_path)
     assert model.parent == tmp_path / "resources/retrieved/model/HuggingFaceTB--SmolLM2-135M-Instruct"
