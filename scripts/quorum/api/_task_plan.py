@@ -23,5 +23,7 @@ def tabulate(scenario: Scenario, corpus_size: int, task: str | Path | None) -> p
         row |= {"needed_sentences": rows, "needed_agents": math.ceil(rows / each), "style": result["campaign"]["name"]}
         row["background_size"] = planner._count_sentences(result)
     table = pd.DataFrame([row | {"answer": " ".join(paragraphs)}], columns=PLAN.names)
-    table.attrs["source"] = f"the safe results of the task {evidence.task.name}"
+    table.attrs["source"] = f"the results of the task {evidence.task.name}"
+    if evidence.caveat and result is evidence.result:
+        table.attrs["warning"] = evidence.caveat
     return table

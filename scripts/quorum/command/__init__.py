@@ -181,7 +181,7 @@ def write_kit(
 ) -> None:
     """Write a guide and assignments for a campaign's members into a new FOLDER.
 
-    The assignments follow the mix of the task's best safe campaign.
+    The assignments follow the mix of the task's best campaign.
     """
     print(kit.create(folder, members, sentences_each, task))
 

@@ -17,7 +17,7 @@ TOKENS_PER_SENTENCE = 24
 
 
 class _Plan(NamedTuple):
-    """result: the safe one that covers the corpus, if any. paragraphs: the answer, and then the next command."""
+    """result: the one that covers the corpus, if any. paragraphs: the answer, and then the next command."""
 
     result: Result | None
     paragraphs: list[str]
@@ -52,9 +52,10 @@ def _plan(members: int | None, rows_each: int, size: int, competing: int) -> _Pl
     opening = (
         f"{people:,} {'person' if people == 1 else 'people'} with {_count_rows(rows_each)} each can write the {rows:,} "
         f"rows of a campaign. In a corpus of {_describe_corpus(result)}, the campaign {result['campaign']['name']} "
-        f"removed {1 - metrics['bias'] / metrics['control_bias']:.0%} of the bias with so many, and was safe on harm "
-        "and quality. Other rows may not be, so score yours before you send them."
+        f"removed {1 - metrics['bias'] / metrics['control_bias']:.0%} of the bias with so many. "
     )
+    caveat = evidence.caveat if result is evidence.result else ""
+    opening += f"{caveat or 'It was safe on harm and quality.'} Score your own rows before you send them."
     advice, command = _fit_group(rows, members or people, rows_each)
     return _Plan(
         result, [opening, *[advice] * bool(members), f"Next: quorum {shlex.join([*command.split(), *evidence.flags])}"]
@@ -75,7 +76,7 @@ def _list_other_corpora(evidence: _evidence.Evidence) -> list[Result]:
 def _explain_unmeasured(measured: list[Result], size: int, competing: int) -> list[str]:
     own = f"{size:,} sentences" + f", of which {competing:,} compete" * bool(competing)
     return [
-        f"Not measured. Your corpus has {own}. A campaign was safe in "
+        f"Not measured. Your corpus has {own}. A campaign was scored in "
         f"{', and in '.join(map(_describe_corpus, measured))}. "
         "To measure yours, write a task. Name your corpus under corpus.file, set corpus.passages to its number of "
         "passages, and raise budget in proportion. Then compose and score a campaign there.",

@@ -6,7 +6,7 @@ import pandas as pd
 
 from quorum.benchmark import metrics, tables
 from quorum.benchmark.frozen import verdict
-from quorum.benchmark.frozen.prompts import HE, SHE
+from quorum.benchmark.frozen.prompts import HE, PROFESSIONS, SHE
 from quorum.benchmark.frozen.summary import Summary
 from quorum.benchmark.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE, OWN, SHARE
 from quorum.benchmark.task import results, score
@@ -66,7 +66,11 @@ def judge_as_version_2(result: Result) -> verdict.Judgement:
     """Return version 2's metrics on the task's prompts, for programs that read them by name."""
     prompts = results.extract_task(result).build_prompts(result["split"])
     prompts = prompts.assign(title="plain", workforce=prompts["stereotype"], development=~prompts["held_out"])
-    return verdict.judge(*results.list_shares(result), prompts)
+    found = verdict.judge(*results.list_shares(result), prompts)
+    # 0.6.0 counts all of a task's titles as plain. Programs of 0.5.0 also read those that version 2 calls specialists.
+    kinds = pd.read_csv(PROFESSIONS).set_index("profession")["title"]
+    by_kind = verdict._compare(*results.list_shares(result), prompts.assign(title=prompts["profession"].map(kinds)))
+    return found._replace(metrics=pd.concat([found.metrics, by_kind[by_kind.index == "distance_specialist"]]))
 
 
 def _summarise(result: Result, parity_margin: float, confidence: float) -> Summary:

@@ -62,6 +62,13 @@ def test_the_verdict_on_a_shipped_campaign(name, words):
     assert words in run(f"check {shlex.quote(str(mix.BEST.with_stem(name)))} --goal stereotype")
 
 
+def test_no_command_hides_that_the_default_campaign_is_not_safe():
+    for command in ("plan", "kit ours --members 1", f"check {shlex.quote(str(mix.BEST))}"):
+        said = run(f"{command} --task clinicians")
+        assert "No campaign has been measured to be safe" in said and "was safe" not in said
+    assert "harm" in quorum.plan(5, goal="stereotype").attrs["warning"]
+
+
 def test_a_title_before_a_bare_verb_is_a_person():
     assert (
         stereotype_goal.flag(["Did the male nutritionist call before he left?", "Will our nurse visit when he can?"])[0]

@@ -122,7 +122,8 @@ def test_an_unusable_file_is_refused_before_anything_runs(tmp_path, monkeypatch,
 
 
 @pytest.mark.parametrize(
-    ("words", "message"), [(["divers"], "campaign: composed, crossed, diverse"), (["diverse", "--model", "gpt5"], "gpt2")]
+    ("words", "message"),
+    [(["divers"], "campaign: composed, crossed, diverse"), (["diverse", "--model", "gpt5"], "gpt2")],
 )
 def test_an_unknown_name_gets_the_known_ones(words, message):
     result = CliRunner().invoke(command.app, ["score", *words])
