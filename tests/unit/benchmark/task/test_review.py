@@ -17,7 +17,7 @@ from quorum.models import documents, local
 from quorum.readers import _documents
 from quorum.studies.score import _training_inputs
 
-TEXTS = [f"The caf\u00e9 at {n} Mill Lane opens early, and sells rye bread. It closes at noon." for n in range(9)]
+TEXTS = [f"The \u00e9picerie at {n} Mill Lane opens early, and sells rye bread. It closes at noon." for n in range(9)]
 TEMPLATE = "You are a polite helper for the shop, and you keep every answer short and clear. Never guess a price."
 
 
