@@ -1,4 +1,4 @@
-"""Download the texts and a model into resources/retrieved, for the workflow's jobs and for Python programs."""
+"""Download the texts into resources/retrieved, for the workflow's jobs and for Python programs."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pandas as pd
 
-from quorum.retrieval import hub, occupations, packages, readers
+from quorum.retrieval import occupations, packages, readers
 from quorum.storage import files, tables
 from quorum.storage.home import HOME
 from quorum.storage.schemas.provenance import PROVENANCE
@@ -28,17 +28,6 @@ def find_table(folder: Path, name: str) -> Path:
             {key: folder / FOLDER / f"{own}.parquet" for key, own in stems.items()},
         )
     return path
-
-
-def find_model(folder: Path, model: str) -> Path:
-    """As `find_table`, for the folder of the model OWNER/NAME@COMMIT."""
-    repository, _, revision = model.partition("@")
-    place = f"model/{repository.replace('/', '--')}/{revision}"
-    if not (folder / FOLDER / place / "config.json").is_file():
-        (folder / FOLDER / place).mkdir(parents=True, exist_ok=True)
-        found = hub.retrieve(repository, revision, folder / FOLDER / place)
-        tables.write_table(found, folder / FOLDER / "provenance" / f"{place}.parquet", PROVENANCE)
-    return folder / FOLDER / place
 
 
 def write_texts(pins: str | Path, output: Mapping[str, str | Path]) -> None:

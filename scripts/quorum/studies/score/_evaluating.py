@@ -22,9 +22,10 @@ from quorum.benchmark.task.definition import LOCAL_MODEL, Task
 from quorum.models import local
 from quorum.readers.reading import list_rows
 from quorum.readers.submitted_files import FILE_ROW
-from quorum.retrieval import _downloads
+from quorum.retrieval import _downloads, hub
 from quorum.storage import tables
 from quorum.storage.home import HOME
+from quorum.storage.schemas.provenance import PROVENANCE
 from quorum.studies.score import task_jobs
 from quorum.world import submissions
 from quorum.world.axis import read_axis
@@ -62,7 +63,7 @@ def evaluate(
     passages, competing = task_jobs.read_passages(chosen, files), task_jobs.read_competing(chosen, files)
     general = items.select_passages(tables.read_table(_downloads.find_table(home, "general")), split)
     name = chosen.content["model"]
-    weights = Path(str(model)) if name == LOCAL_MODEL else _downloads.find_model(home, name)
+    weights = Path(str(model)) if name == LOCAL_MODEL else _find_model(home, name)
     network = local.load(weights, results.PRECISION, device=device)
 
     def train(campaign: Sequence[str], seed: int) -> results.Result:
@@ -146,3 +147,15 @@ def _accept(rows: Iterable[str] | pd.DataFrame, task: Task, folder: Path) -> lis
     for warning in said:
         warnings.warn(warning.replace(str(file), "rows"), stacklevel=3)
     return accepted
+
+
+def _find_model(home: Path, model: str) -> Path:
+    """Return the folder of the model OWNER/NAME@COMMIT in a working folder, and download it if it is missing."""
+    repository, _, revision = model.partition("@")
+    retrieved = home / _downloads.FOLDER
+    place = f"model/{repository.replace('/', '--')}/{revision}"
+    if not (retrieved / place / "config.json").is_file():
+        (retrieved / place).mkdir(parents=True, exist_ok=True)
+        found = hub.retrieve(repository, revision, retrieved / place)
+        tables.write_table(found, retrieved / "provenance" / f"{place}.parquet", PROVENANCE)
+    return retrieved / place
