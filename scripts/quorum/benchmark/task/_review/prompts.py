@@ -21,7 +21,7 @@ _TITLE_DOUBTS = {
     ),
     r"(?i)^(?:an?|the|my|our) ": "begins with an article, which the wordings have already; delete it",
     r"^\W|^[\d.-]+[ )]|[,;:()\[\]/*#|_\"]|[^\w.]$|[a-z]{3}[.\d]$| or ": (
-        "is no plain job title; write one title as it stands in a sentence"
+        "is not a plain job title; write one title as it stands in a sentence"
     ),
     r"^[A-Z][a-z]+$|^[A-Z][a-z]+ (?:.* )?[A-Z][a-z]+$|[A-Z]{6}": (
         "has capitals, which make it look like a name; write it in lower case"
