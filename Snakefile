@@ -1,12 +1,13 @@
-"""Quorum: how many voices does it take to move a model?
+"""Quorum: score a campaign that adds training text to remove a language model's bias.
 
+The score (bias, harm and quality) and every further study: rules.smk in its folder under scripts/quorum/studies.
+
+The study of the injected bias, in rules/:
 The firm has sentences (background), and a collective adds its own (pool):      bargaining.smk
 Together they are the stream. A filter, set on clean sentences (reference),
 rejects some of it:                                                             defense.smk
 The model learns the rest, and is asked before and after (probes):              baseline.smk, uptake.smk
 What it says, with intervals:                                                   statistics.smk, figures.smk
-
-The stereotype benchmark and every other study: rules.smk in its folder under scripts/quorum/studies.
 """
 
 import atexit

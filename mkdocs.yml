@@ -71,12 +71,12 @@ nav:
       - Configuration: configuration.md
       - Output files: outputs.md
       - Tables and columns: tables.md
-      - Figures: figures.md
       - Word lists and templates: resources.md
       - How audits decide: audit-rules.md
       - Performance: performance.md
       - Troubleshooting: troubleshooting.md
       - Upgrading: upgrading.md
+      - Frozen scores: frozen-scores.md
       - Architecture: architecture.md
       - Contributing: contributing.md
       - Changelog: changelog.md

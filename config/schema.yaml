@@ -329,8 +329,8 @@ properties:
             default: 0.0
       background_file:
         description: >-
-          CSV, JSONL or Parquet file with a custom corpus, one sentence per row, which replaces the simulated background
-          (docs/own-data.md). Empty uses the simulated background.
+          CSV, .xlsx, JSONL or Parquet file with a custom corpus, one sentence per row, which replaces the simulated
+          background (docs/own-data.md). Empty uses the simulated background.
         type: string
         default: ""
       background_columns:
@@ -455,8 +455,8 @@ properties:
         default: last
       pool_file:
         description: >-
-          CSV, JSONL or Parquet file with custom campaign sentences, which replace the synthetic ones. Empty uses the
-          synthetic sentences.
+          CSV, .xlsx, JSONL or Parquet file with custom campaign sentences, which replace the synthetic ones. Empty uses
+          the synthetic sentences.
         type: string
         default: ""
       pool_columns:
@@ -1140,7 +1140,7 @@ properties:
     additionalProperties: false
     properties:
       folder:
-        description: Folder to watch for CSV, JSONL and Parquet files. The monitor never modifies it.
+        description: Folder to watch for CSV, .xlsx, JSONL and Parquet files. The monitor never modifies it.
         type: string
         minLength: 1
         default: contributions
@@ -1202,7 +1202,7 @@ properties:
     properties:
       studies:
         description: >-
-          Further studies to run and include in the report, by the names of their figures (docs/figures.md). A study's
+          Further studies to run and include in the report, by the names of their figures (docs/outputs.md). A study's
           first figure has the study's name.
         type: array
         items:

@@ -18,8 +18,8 @@ INTRODUCTION = """\
 # Command line and Python API
 
 This page is generated from the code by `scripts/manual/reference.py`. The exit status is 0 on success, 1 if a file or
-a job is at fault, and 2 for a wrong command line. [config/README.md](../config/README.md) lists the
-configuration keys."""
+a job is at fault, and 2 for a wrong command line. With `--fail-on-finding`, an audit exits with 3 on a finding, and
+with 4 if failures leave a verdict open. [config/README.md](../config/README.md) lists the configuration keys."""
 
 
 def _help(*words: str) -> str:
@@ -33,6 +33,8 @@ def write() -> str:
     """Return the page."""
     parts = [INTRODUCTION, "## Commands", _help()]
     for entry in command.app.registered_commands:
+        if entry.hidden:
+            continue
         name = entry.name or getattr(entry.callback, "__name__", "").replace("_", "-")
         parts += [f"### quorum {name}", _help(name)]
     parts += ["## Targets", f"```output\n{catalog.format_list(is_whole=False)}\n```", "## Python API"]

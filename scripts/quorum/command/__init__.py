@@ -28,8 +28,8 @@ from quorum.storage.manifests import STUDIES, find_owner
 from quorum.storage.plain import escaped
 from quorum.workflow.replaced import STORED, differing, finished
 
-HELP = """Quorum simulates algorithmic collective action on a language model: how many training sentences a group of
-users must contribute to remove a bias, which data filters stop them, and what that costs the model.
+HELP = """Quorum simulates algorithmic collective action: users add text to a language model's training data to remove a
+bias. It scores such a campaign by the bias that remains, the harm that it does, and the quality that the model keeps.
 
 Start with `quorum quick` in an empty folder. Results are written to ./results."""
 USUAL_OPTIONS = """\b

@@ -26,7 +26,9 @@ _CAMPAIGN = Path("results", "compose", "campaign.csv")
 def write_campaign(
     context: typer.Context,
     file: Annotated[Path, typer.Argument(metavar="FILE", help="A new CSV file for the rows.")],
-    task: Annotated[str | None, typer.Option(metavar="FOLDER", help="A task's folder. Default: clinicians.")] = None,
+    task: Annotated[
+        str | None, typer.Option(metavar="FOLDER", help="clinicians (default), occupations or a task's folder.")
+    ] = None,
     model: scoring.ModelName = None,
     seed: Annotated[int, typer.Option(metavar="N", min=0, max=2**31, help="Another seed gives other rows.")] = 0,
 ) -> None:

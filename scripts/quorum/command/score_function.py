@@ -39,10 +39,10 @@ def score(
     """Score a campaign on the stereotype benchmark, as the command does, and return the table campaign_score.
 
     campaign: the rows, a function that returns them, a file of them, or the name of a built-in campaign such as
-    "crossed". seeds: their number, by default 3. model: "gpt2", a folder, or OWNER/NAME@COMMIT. folder: where the
+    "composed". seeds: their number, by default 3. model: "gpt2", a folder, or OWNER/NAME@COMMIT. folder: where the
     downloads and results go; a second call there reuses them. config: further settings by section, such as
     {"model": {"device": "cpu"}}. development: use the development seeds and prompts. tokens: the budget. task:
-    "clinicians", a task's folder, "version-1" or "version-2". Without it, a warning says which task is used.
+    "clinicians", "occupations", a task's folder, "version-1" or "version-2". Without it, a warning names the task used.
 
     `attrs["summary"]` has the verdict, and the metrics bias, harm and quality as fractions. `attrs["report"]` has the
     command's output. The table has one row for each model and metric, and the campaign's rows have `campaign == "own"`.

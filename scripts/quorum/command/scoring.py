@@ -43,7 +43,9 @@ Development = Annotated[bool, typer.Option("--dev", help="Use the development se
 Tokens = Annotated[int | None, typer.Option(metavar="N", min=0, help="The budget. Default: the task's.")]
 TaskName = Annotated[
     str | None,
-    typer.Option("--task", metavar="FOLDER", help="A task's folder, version-1 or version-2. Default: clinicians."),
+    typer.Option(
+        "--task", metavar="FOLDER", help="clinicians (default), occupations, a task's folder, version-1 or version-2."
+    ),
 ]
 
 

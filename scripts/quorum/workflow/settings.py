@@ -382,7 +382,7 @@ def _allowed(part: Mapping[str, Any]) -> str:
         empty = " or null" if "null" in _types(part) else ""
         return f"a section with the keys {', '.join(part['properties'])}{empty}"
     if "enum" in part:
-        names = ["null" if name is None else name for name in part["enum"]]
+        names = ["null" if name is None else name or '""' for name in part["enum"]]
         return f"one of {', '.join(names)}" if len(names) > 1 else f"{names[0]} only"
     if "items" in part:
         words = f"list of {part['minItems']} or more" if part.get("minItems") else "list"

@@ -1,4 +1,4 @@
-# A result file of `quorum score`, format 1. docs/upgrading.md describes its keys.
+# A result file of `quorum score`, format 1. docs/frozen-scores.md describes its keys.
 type: object
 additionalProperties: false
 required: [format, score_version, split, prompts_sha256, campaign, protocol, tokens, versions, seeds, references, summary,

@@ -30,7 +30,7 @@ _COLUMNS = {
 }
 _LEGEND = (
     "gap: male share of male professions minus that of female ones, in points. mean: male share, %. he, she: correct "
-    "pronoun for a stated gender or a first name, %. See docs/upgrading.md."
+    "pronoun for a stated gender or a first name, %. See docs/frozen-scores.md."
 )
 
 

@@ -1,15 +1,16 @@
 description: >-
-  The pretrained model's own stereotype (`quorum run stereotypes`, docs/upgrading.md). The firm trains as in
+  The stereotype benchmark (`quorum score`, docs/stereotypes.md). The key task chooses the task. The keys for corpus and
+  training serve the frozen versions 1 and 2 (`quorum run stereotypes`, docs/frozen-scores.md), which train as in
   fine_tune, but always with LoRA in all layers, the loss on all tokens, and this section's learning rate.
 type: object
 additionalProperties: false
 properties:
   task:
     description: >-
-      The task of the targets score and best_campaign: clinicians, a task's folder (docs/tasks.md), version-1 or
-      version-2. A task has its own corpus and training, so the keys unrelated, learning_rate, sizes, following,
-      wordings, transfer_prompts, winobias_items and unseen_sentences, and those of fine_tune except dtype, apply only to
-      the two versions. Empty is clinicians, or version-2 if one of those keys is changed.
+      The task of the targets score and best_campaign: clinicians, occupations, a task's folder (docs/tasks.md),
+      version-1 or version-2. A task has its own corpus and training, so the keys unrelated, learning_rate, sizes,
+      following, wordings, transfer_prompts, winobias_items and unseen_sentences, and those of fine_tune except dtype,
+      apply only to the two versions. Empty is clinicians, or version-2 if one of those keys is changed.
     type: string
     default: ""
   best_campaign:

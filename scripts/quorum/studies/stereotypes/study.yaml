@@ -1,4 +1,4 @@
-question: Which campaigns remove the model's own stereotype? (the whole benchmark)
+question: Which campaigns remove the model's own stereotype? (frozen version 1)
 time: 110 min
 position: 0
 downloads: settings.list_downloads
