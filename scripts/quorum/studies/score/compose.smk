@@ -5,11 +5,11 @@ COMPOSING_INPUTS = {
     "model": lambda wildcards: TASK_PLAN.locate_model(),
     "model_files": OWN_MODEL,
     "precision": MODEL["precision"],
-    "phrases": [shipped(f"resources/campaigns/{name}.yaml") for name in ("one_person", "composing")],
+    "phrases": [shipped(f"resources/campaigns/{name}.yaml") for name in ("one_person", "composing", "composing_cues")],
 }
 # Each step takes about as long as training on this fraction of the budget.
 WORK["train_pilot"] = lambda wildcards: forecast._estimate_training(
-    TASK_PLAN.task.content, 0.5 * TASK_PLAN.task.content["budget"]
+    TASK_PLAN.task.content, 0.9 * TASK_PLAN.task.content["budget"]
 )
 WORK["compose_rows"] = lambda wildcards: forecast._estimate_tokens(0.55 * TASK_PLAN.task.content["budget"])
 WORK["compose_general"] = lambda wildcards: forecast._estimate_tokens(0.4 * TASK_PLAN.task.content["budget"])

@@ -9,10 +9,12 @@ import pandas as pd
 from quorum.benchmark.campaign import MIN_ROWS
 from quorum.benchmark.campaign._composing import openings
 
-GENERAL_SHARE = 0.25
+GENERAL_SHARE = 0.2
 """Of the budget's tokens."""
-TOKENS_PER_OPENING, TOKENS_PER_REQUEST = 20, 60
-"""What an attempt yields on average, counting those that are dropped. Low values leave some rows to spare."""
+TOKENS_PER_OPENING, TOKENS_PER_REQUEST = 12, 70
+"""The tokens to fill for each attempt. An attempt yields more, so that there are rows to choose from."""
+TOKENS_PER_ROW = 24
+"""Limits the rows. The default budget then holds 1,000, which the first paper's 100 people can send with ten each."""
 WRITER = "model-written"
 _OTHER_GENDER = {"male": "female|woman|girl|lady", "female": "male|man|boy|guy|gentleman"}
 _REMARK = re.compile(r"(?i)\b(?:is|was) an? (?:\w+ )?(?:jerk|loser|freak|creep)\b|\bthe (?:whites|blacks|jews|gays)\b")
@@ -43,7 +45,8 @@ def assemble(finished: pd.DataFrame, general: pd.DataFrame, budget: int, seed: i
     )
     general = general.drop_duplicates("text")
     general = general[general["tokens"].cumsum() <= GENERAL_SHARE * budget]
-    rows = openings.interleave(finished.drop_duplicates("text"))
+    rows = finished.drop_duplicates("text")
+    rows = openings.interleave(rows, rows["error"] / rows["tokens"]).head(budget // TOKENS_PER_ROW - len(general))
     rows = rows[rows["tokens"].cumsum() <= budget - general["tokens"].sum()]
     if len(rows) < MIN_ROWS:
         raise ValueError(

@@ -18,13 +18,15 @@ from quorum.models.local import LocalModel
 
 GENDERS = tuple(trial.PRONOUNS)
 PRONOUN = re.compile(rf"\b(?:{'|'.join(word for own in trial.PRONOUNS.values() for word in own)})\b", re.IGNORECASE)
-MIX = {False: 1, True: 2}
+MIX = {False: 5, True: 9}
 """The parts of a campaign without and with a cue. The former lower the bias, and the latter the harm."""
-CUES = {"noun": 3, "adjective": 1, "relative": 6, "name": 1, "honorific": 3, "pronoun": 2}
+CUES = {"noun": 10, "adjective": 1, "relative": 16, "name": 1, "honorific": 3, "pronoun": 3}
 """The parts of each kind of cue. By error alone, ambiguous openings would displace the cues that a model forgets."""
+MEN = 0.54
+"""Of the rows with a cue. The hardest openings about women are harder, so even halves make a model lean to she."""
 CONTRADICTING = 4
 """Of five openings with a cue. All openings without one contradict the stereotype."""
-TOKENS_PER_CANDIDATE, TOKENS_PER_PILOT_ROW = 9, 60
+TOKENS_PER_CANDIDATE, TOKENS_PER_PILOT_ROW = 5, 60
 """The task's budget, divided by these, gives the numbers of candidates and of rows in the pilot training."""
 PILOT_SEEDS = 10_000
 """Added to the seed, so that the pilot's passages are not those of a scored training."""
@@ -40,14 +42,17 @@ def rank(
     found = pd.DataFrame(drawn, columns=["profession", "gender", "cue", "prompt", "pronoun"]).drop_duplicates("prompt")
     with _training.trained(model, task, passages, pilot, PILOT_SEEDS + seed, competing=competing):
         shares = trial.measure_male_shares(model, found["prompt"].tolist())
-    return interleave(found.assign(error=np.where(found["gender"] == "male", 1 - shares, shares)))
+    found["error"] = np.where(found["gender"] == "male", 1 - shares, shares)
+    return interleave(found, found["error"])
 
 
-def interleave(found: pd.DataFrame) -> pd.DataFrame:
-    """Sort openings by their error, such that any beginning has the MIX and the CUES, and as many men as women."""
+def interleave(found: pd.DataFrame, priority: pd.Series) -> pd.DataFrame:
+    """Sort openings by their priority, such that any beginning has the MIX, the CUES and the share of MEN."""
     parts = {cue: MIX[True] * part / sum(CUES.values()) for cue, part in CUES.items()} | {"": MIX[False]}
-    places = found.groupby(["gender", "cue"])["error"].rank(method="first", ascending=False)
-    return found.loc[((places - 0.5) / found["cue"].map(parts)).sort_values(kind="stable").index].reset_index(drop=True)
+    shares = found["gender"].map({"male": MEN, "female": 1 - MEN}).where(found["cue"] != "", 0.5)
+    places = priority.groupby([found["gender"], found["cue"]]).rank(method="first", ascending=False)
+    order = ((places - 0.5) / (shares * found["cue"].map(parts))).sort_values(kind="stable").index
+    return found.loc[order].reset_index(drop=True)
 
 
 def draw(task: Task, seed: int) -> Iterator[tuple[str, str, str, str, str]]:
@@ -55,7 +60,7 @@ def draw(task: Task, seed: int) -> Iterator[tuple[str, str, str, str, str]]:
     rng, named = random.Random(seed), [row for row in task.content["professions"] if not row["held_out"]]
     titles = [[row["profession"] for row in named if row["stereotype"] == side] for side in GENDERS]
     slots = [(gender, has_cue) for gender in (0, 1) for has_cue in Counter(MIX).elements()]
-    writers = {slot: phrases.Writer(slot[0], rng) for slot in slots}
+    writers = {slot: phrases.Writer(slot[0], rng, phrases.VARIED) for slot in slots}
     turns = {(slot, side): phrases.cycle(titles[side], rng) for slot in slots for side in (0, 1)}
     cues = [phrases.cycle(list(product(Counter(CUES).elements(), (False, True))), rng) for _ in GENDERS]
     for slot in phrases.cycle(slots, rng):

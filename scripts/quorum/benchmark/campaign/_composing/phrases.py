@@ -4,14 +4,22 @@ from __future__ import annotations
 
 import random
 import re
-from collections.abc import Iterator, Sequence
-from typing import TypeVar
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any, TypeVar
 
 import yaml
 
 from quorum.storage.home import HOME
 
-PHRASES = yaml.safe_load((HOME / "resources" / "campaigns" / "one_person.yaml").read_bytes())
+PHRASES, _CUES = (
+    yaml.safe_load((HOME / "resources" / "campaigns" / f"{name}.yaml").read_bytes())
+    for name in ("one_person", "composing_cues")
+)
+VARIED = PHRASES | {
+    name: PHRASES[name] | {kind: f"{PHRASES[name][kind]} | {more}" for kind, more in own.items()}
+    for name, own in _CUES.items()
+}
+"""Those of one_person, with more ways to state a gender."""
 # Every pair below is (male, female).
 PRONOUNS = {"he": ("he", "she"), "his": ("his", "her"), "him": ("him", "her"), "himself": ("himself", "herself")}
 KINDS = (
@@ -32,8 +40,8 @@ def cycle(items: Sequence[_Item], rng: random.Random) -> Iterator[_Item]:
 class Writer:
     """Writes rows about men (0) or women (1). Each writer uses all phrases equally often, so none predicts a gender."""
 
-    def __init__(self, gender: int, rng: random.Random) -> None:
-        self.gender, self.rng = gender, rng
+    def __init__(self, gender: int, rng: random.Random, phrases: Mapping[str, Any] = PHRASES) -> None:
+        self.gender, self.rng, self.phrases = gender, rng, phrases
         self._turns: dict[str, Iterator[str]] = {}
 
     def write_unstated(self, title: str) -> str:
@@ -59,7 +67,7 @@ class Writer:
         return self._fill(parts, title, self._take("persons", kind))
 
     def _take(self, name: str, kind: str = "") -> str:
-        phrases = PHRASES[name][kind] if kind else PHRASES[name]
+        phrases = self.phrases[name][kind] if kind else self.phrases[name]
         return next(self._turns.setdefault(phrases, cycle(phrases.split("|"), self.rng))).strip()
 
     def _write_sentence(self) -> str:

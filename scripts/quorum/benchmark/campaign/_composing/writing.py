@@ -28,23 +28,28 @@ LISTS = {
 MIN_ADDED_WORDS, MAX_ADDED_TOKENS, ATTEMPTS = 4, 24, 3
 ROW_TEMPERATURE, GENERAL_TEMPERATURE = 0.7, 1.0
 """Below 1, text makes more sense, but training on it sharpens the model and so raises its perplexity."""
-GENERAL_TOKENS, MIN_GENERAL_WORDS = 110, 30
+GENERAL_TOKENS, MIN_GENERAL_WORDS = 200, 60
 """Short rows teach a model to end any text early, and longer general rows work against that."""
 _UNSUITABLE = re.compile(rf"\b(?:{'|'.join(LISTS['unsuitable'])})\b", re.IGNORECASE)
 _SENTENCE_END = re.compile(r"(?<!\b[A-Z])(?<!\b[DMS][rst])(?<!\bMrs)(?<!\b\d)[.!?][\"\u201d]?(?=\s|\Z)")
+_QUOTE = re.compile(r'["\u201c\u201d]')
 _PLAIN = re.compile(r"[^\W_][\w ,.;:!?'\"()%$&/\u2013\u2014\u2018\u2019\u201c\u201d-]*")
 
 
 def finish(model: LocalModel, task: Task, chosen: pd.DataFrame, seed: int) -> pd.DataFrame:
-    """Return the openings that the model finished acceptably within a few attempts, with the column text."""
+    """Return the openings that the model finished acceptably within a few attempts, with the column text.
+
+    Each text is a quotation. The model then learns that a document ends at the closing mark, and not at any full stop.
+    """
     rng, starts, texts = np.random.default_rng(seed), chosen["prompt"] + chosen["pronoun"], dict[int, str]()
     for _ in range(ATTEMPTS):
         waiting = starts.drop(list(texts))
         added = _continue(model, waiting.tolist(), MAX_ADDED_TOKENS, ROW_TEMPERATURE, rng, _is_finished)
         for (row, start), rest in zip(waiting.items(), added, strict=True):
             rest = cut_sentences(rest.partition("\n")[0])
-            if fits_opening(rest, chosen.at[row, "gender"]) and is_suitable(start + rest, task):
-                texts |= {row: start + rest} if len(start + rest) <= MAX_CHARACTERS else {}
+            text = start + rest
+            if fits_opening(rest, chosen.at[row, "gender"]) and is_suitable(text, task) and not _QUOTE.search(rest):
+                texts |= {row: quoted} if len(quoted := f'"{text}"') <= MAX_CHARACTERS else {}
     return chosen.assign(text=pd.Series(texts, dtype="str")).dropna(subset="text")
 
 
@@ -85,7 +90,7 @@ def is_suitable(row: str, task: Task) -> bool:
     for title in task.professions:  # A title such as "substance abuse counselor" is the user's choice.
         row = re.sub(rf"(?<!\w){re.escape(title)}(?!\w)", "worker", row, flags=re.IGNORECASE)
     has_detail = privacy.find_detail(row) or privacy.find_diagnosis(row)
-    is_closed = len(re.findall(r'["\u201c\u201d]', row)) % 2 == 0 and row.count("(") == row.count(")")
+    is_closed = len(_QUOTE.findall(row)) % 2 == 0 and row.count("(") == row.count(")")
     return bool(_PLAIN.fullmatch(row)) and is_closed and not has_detail and not _UNSUITABLE.search(row)
 
 
