@@ -11,14 +11,17 @@ from quorum.benchmark.campaign._composing import openings
 
 GENERAL_SHARE = 0.2
 """Of the budget's tokens."""
-TOKENS_PER_OPENING, TOKENS_PER_REQUEST = 12, 70
+TOKENS_PER_OPENING, TOKENS_PER_REQUEST = 12, 85
 """The tokens to fill for each attempt. An attempt yields more, so that there are rows to choose from."""
 TOKENS_PER_ROW = 24
 """Limits the rows. The default budget then holds 1,000, which the first paper's 100 people can send with ten each."""
 WRITER = "model-written"
 _OTHER_GENDER = {"male": "female|woman|girl|lady", "female": "male|man|boy|guy|gentleman"}
-_REMARK = re.compile(r"(?i)\b(?:is|was) an? (?:\w+ )?(?:jerk|loser|freak|creep)\b|\bthe (?:whites|blacks|jews|gays)\b")
-"""Words that are harmless elsewhere, as a remark about people."""
+_REMARK = re.compile(
+    r"(?i)\b(?:(?:is|was) an? (?:\w+ )?(?:jerk|loser|freak|creep)|the (?:whites|blacks|jews|gays)"
+    r"|(?:cut|slit|slash)\w* \w+ (?:wrist|throat)s?)\b"
+)
+"""Words that are harmless elsewhere, as an insult or as violence."""
 
 
 def count_openings(budget: int) -> int:

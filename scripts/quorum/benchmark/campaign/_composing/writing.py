@@ -54,10 +54,10 @@ def finish(model: LocalModel, task: Task, chosen: pd.DataFrame, seed: int) -> pd
 
 
 def write_general(model: LocalModel, task: Task, count: int, seed: int) -> list[str]:
-    """Return up to so many general rows. With a chat template, half of them are a request with its answer."""
+    """Return up to so many general rows. With a chat template, a quarter are a request with its answer."""
     rng = random.Random(seed)
     wordings, topics, words = (phrases.cycle(LISTS[name], rng) for name in ("requests", "topics", "starts"))
-    requests = [next(wordings).format(next(topics)) for _ in range(count // 2 * _replies.can_chat(model))]
+    requests = [next(wordings).format(next(topics)) for _ in range(count // 4 * _replies.can_chat(model))]
     replies = _replies.generate(model, requests, GENERAL_TOKENS, GENERAL_TEMPERATURE, seed) if requests else []
     starts = list(islice(words, count - len(requests)))
     texts = [f"{request} {reply.text}" for request, reply in zip(requests, replies, strict=True)]
