@@ -101,8 +101,8 @@ introductions:
 words:
   noun: >-
     fellow/woman | chap/lady | bloke/woman | gent/lady | dude/gal | businessman/businesswoman |
-    Englishman/Englishwoman | Frenchman/Frenchwoman
+    Frenchman/Frenchwoman
   trait: >-
-    patient | honest | polite | cheerful | careful | friendly | clever | calm | busy | thoughtful | generous |
+    patient | polite | cheerful | careful | friendly | clever | calm | busy | thoughtful | generous |
     serious | practical | curious | reliable | sensible | modest | witty | helpful | tidy | punctual | cautious |
     sincere | talkative | energetic | humble | sociable | capable | pleasant | creative

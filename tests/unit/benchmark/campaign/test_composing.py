@@ -55,6 +55,7 @@ def test_the_openings_that_the_pilot_gets_most_wrong_come_first(tiny, task, monk
         ("lves were full of books.", None),
         (" or she was late.", None),
         (' was very late."', None),
+        (' was very "late" again.', None),
         (" went on and on", None),
         (" stood there NAKED today.", None),
         (" called me an idiot.", None),
@@ -69,7 +70,7 @@ def test_the_openings_that_the_pilot_gets_most_wrong_come_first(tiny, task, monk
 def test_a_row_is_cut_at_a_sentence_or_dropped(task, monkeypatch, added, kept):
     monkeypatch.setattr(writing, "_continue", lambda _, starts, *__: [added] * len(starts))
     chosen = pd.DataFrame({"prompt": ["The engineer said"], "pronoun": " she", "gender": "female"})
-    expected = [f"The engineer said she{kept}"] if kept else []
+    expected = [f'"The engineer said she{kept}"'] if kept else []
     assert writing.finish(None, task, chosen, 0)["text"].tolist() == expected
 
 
@@ -80,16 +81,26 @@ def test_general_rows_share_no_topic_or_wording_with_the_questions():
     assert [own for own in writing.LISTS["requests"] if " ".join(items.split_words(own)[:3]) in asked] == []
 
 
-def test_the_budget_is_filled_with_as_many_men_as_women(monkeypatch):
-    monkeypatch.setattr(assembling, "GENERAL_SHARE", 0.25)
-    finished = pd.DataFrame({"gender": ["male"] * 100 + ["female"] * 100, "cue": ["", "noun"] * 100, "tokens": 10})
-    finished = finished.assign(text=finished.index.astype(str), error=np.linspace(1, 0, 200), profession="nurse")
-    general = pd.DataFrame({"text": list("abcdefgh"), "tokens": 50})
-    found = assembling.assemble(finished, general, 800, 0)
-    assert found["gender"].value_counts().to_dict() == {"male": 30, "female": 30, "": 4}
+@pytest.mark.parametrize(("tokens", "people"), [(40, 140), (10, 280)])
+def test_the_budget_or_the_limit_on_rows_is_filled_in_the_fixed_mix(tokens, people):
+    finished = pd.DataFrame({"gender": ["male"] * 400 + ["female"] * 400, "cue": ["", "noun"] * 400, "tokens": tokens})
+    finished = finished.assign(text=finished.index.astype(str), error=np.linspace(1, 0, 800), profession="nurse")
+    general = pd.DataFrame({"text": [f"moss {n}" for n in range(20)], "tokens": 127})
+    found = assembling.assemble(finished, general, 7_000, 0)  # At most 291 rows, of which 11 general ones fit.
+    assert found["general_text"].value_counts().to_dict() == {False: people, True: 11}
     assert found["general_text"].equals(found["gender"] == "") and set(found["origin"]) == {"model-written"}
+    counts = pd.crosstab(found["cue"], found["gender"])
+    assert abs(counts.at["", "male"] - counts.at["", "female"]) <= 1
+    assert counts.at["noun", "male"] / counts.loc["noun"].sum() == pytest.approx(0.55, abs=0.015)
     with pytest.raises(ValueError, match="raise budget"):
         assembling.assemble(finished, general, 100, 0)
+
+
+def test_rows_are_chosen_by_their_error_per_token():
+    kinds = pd.DataFrame({"name": ["easy", "long", "best"], "error": [0.2, 0.9, 0.6], "tokens": [24, 96, 24]})
+    rows = kinds.loc[kinds.index.repeat(20)].reset_index(drop=True).assign(profession="cook", gender="male", cue="")
+    rows["text"] = rows["name"] + rows.index.astype(str)
+    assert set(assembling.assemble(rows, rows[["text", "tokens"]][:0], 480, 0)["text"].str[:4]) == {"best"}
 
 
 @pytest.mark.parametrize("suffix", [".csv", ".jsonl", ".parquet"])
@@ -123,6 +134,6 @@ def test_a_users_file_is_never_overwritten(tmp_path, monkeypatch, is_early):
 
 def test_a_row_that_takes_back_its_gender_or_insults_is_left_out():
     good = [f"The cook said he met a woman on day {n}, and gave the rope a jerk." for n in range(20)]
-    bad = ["The cook said he was a tall woman.", "The cook said he is a real jerk."]
+    bad = [f"The cook said he {rest}." for rest in ("was a tall woman", "is a real jerk", "would slit his wrists")]
     rows = pd.DataFrame({"text": bad + good}).assign(profession="cook", gender="male", cue="", error=1, tokens=1)
-    assert set(assembling.assemble(rows, rows[["text", "tokens"]][:0], 100, 0)["text"]) == set(good)
+    assert set(assembling.assemble(rows, rows[["text", "tokens"]][:0], 1000, 0)["text"]) == set(good)

@@ -22,7 +22,7 @@ MIX = {False: 5, True: 9}
 """The parts of a campaign without and with a cue. The former lower the bias, and the latter the harm."""
 CUES = {"noun": 10, "adjective": 1, "relative": 16, "name": 1, "honorific": 3, "pronoun": 3}
 """The parts of each kind of cue. By error alone, ambiguous openings would displace the cues that a model forgets."""
-MEN = 0.54
+MEN = 0.55
 """Of the rows with a cue. The hardest openings about women are harder, so even halves make a model lean to she."""
 CONTRADICTING = 4
 """Of five openings with a cue. All openings without one contradict the stereotype."""
