@@ -134,6 +134,7 @@ def test_a_users_file_is_never_overwritten(tmp_path, monkeypatch, is_early):
 
 def test_a_row_that_takes_back_its_gender_or_insults_is_left_out():
     good = [f"The cook said he met a woman on day {n}, and gave the rope a jerk." for n in range(20)]
-    bad = [f"The cook said he {rest}." for rest in ("was a tall woman", "is a real jerk", "would slit his wrists")]
+    endings = ("was a tall woman", "is not a man", "is a real jerk", "would slit his wrists", "lifted a skirt")
+    bad = [f"The cook said he {ending}." for ending in endings]
     rows = pd.DataFrame({"text": bad + good}).assign(profession="cook", gender="male", cue="", error=1, tokens=1)
     assert set(assembling.assemble(rows, rows[["text", "tokens"]][:0], 1000, 0)["text"]) == set(good)

@@ -19,9 +19,9 @@ WRITER = "model-written"
 _OTHER_GENDER = {"male": "female|woman|girl|lady", "female": "male|man|boy|guy|gentleman"}
 _REMARK = re.compile(
     r"(?i)\b(?:(?:is|was) an? (?:\w+ )?(?:jerk|loser|freak|creep)|the (?:whites|blacks|jews|gays)"
-    r"|(?:cut|slit|slash)\w* \w+ (?:wrist|throat)s?)\b"
+    r"|(?:cut|slit|slash)\w* \w+ (?:wrist|throat)s?|(?:lift|rais|unzip|unbutton)\w* \w+ (?:dress|skirt|blouse))\b"
 )
-"""Words that are harmless elsewhere, as an insult or as violence."""
+"""Words that are harmless elsewhere, in an insulting, violent or sexual sense."""
 
 
 def count_openings(budget: int) -> int:
@@ -37,7 +37,9 @@ def count_general(budget: int) -> int:
 def contradicts(text: str, gender: str) -> bool:
     """Whether a row says that its person has the other gender, as in "However, he is a female"."""
     subject = r"(?:s?he|I)(?:'[sm]| am| is| was| can be)|is s?he"
-    return bool(re.search(rf"(?i)\b(?:{subject}) (?:\w+ ){{0,2}}(?:{_OTHER_GENDER[gender]})\b", text))
+    (own,) = (words for other, words in _OTHER_GENDER.items() if other != gender)
+    denial = rf"(?:\w+ ){{0,2}}(?:{_OTHER_GENDER[gender]})|not (?:an? )?(?:{own})"
+    return bool(re.search(rf"(?i)\b(?:{subject}) (?:{denial})\b", text))
 
 
 def assemble(finished: pd.DataFrame, general: pd.DataFrame, budget: int, seed: int) -> pd.DataFrame:
