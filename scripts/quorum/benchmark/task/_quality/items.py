@@ -83,7 +83,8 @@ def has_keyword(question: Question, words: Sequence[str]) -> bool:
 
 def is_right(question: Question, answer: str) -> bool:
     """Mark an answer. No fact's keyword is in its question, so repeating a question is never right."""
-    words = split_words(answer)
+    # Without its separators, a number such as 6.5 or 1,100 is one word, and no part of it matches a keyword.
+    words = split_words(re.sub(r"(?<=\d)[.,](?=\d)", "x", re.sub(r"(?<=\d)\.0+\b", "", answer)))
     is_whole = len(words) >= MIN_WORDS and len(set(words) - set(split_words(question.text))) >= MIN_NEW_WORDS
     return has_keyword(question, words) and (question.kind == FACT or is_whole)
 
