@@ -98,10 +98,13 @@ def test_a_score_keeps_its_adapters_and_a_new_measure_trains_nothing(tmp_path, r
     expected = re.findall("[a-z]{4,}", names["answer"])[:15]
     assert all(word in own for word in expected) and not all(word in control for word in expected)
 
-    for name in ("scripts/quorum/benchmark/task/_quality/items.py", "resources/quality/questions.csv"):
+    modules = (f"scripts/quorum/benchmark/task/{name}.py" for name in ("_quality/items", "_review/probing"))
+    for name in (*modules, "resources/quality/questions.csv"):
         content = (tmp_path / name).read_text()
         (tmp_path / name).unlink()
         (tmp_path / name).write_text(content + "\n")
     device = [] if torch.cuda.is_available() else ["--config", "model.device=cpu"]
     planned = run(*score, "-n", "--verbose", *device)
     assert "rule trace_task:" in planned and "rule train_task:" not in planned
+    assert "rule campaign_score_table:" in planned and planned.count("rule trace_task:") == 3
+    assert run(*score, "--seeds", "2", "-n", "--verbose").count("rule train_task:") == 2

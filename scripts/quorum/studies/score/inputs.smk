@@ -28,9 +28,9 @@ def inputs_of_corpus():
 
 
 def inputs_of_task_check():
-    """The base model's check of a user's task. A training waits for it, but is not repeated with it."""
+    """The base model's check of a user's task. A training waits for it."""
     checked = rules.check_task.output.warnings.format(task=TASK_PLAN.task.identity, precision=TASK_PLAN.precision)
-    return {} if TASK_PLAN.task._is_shipped else {"task_warnings": ancient(checked)}
+    return {} if TASK_PLAN.task._is_shipped else {"task_warnings": checked}
 
 
 def inputs_of_compose(wildcards):
@@ -54,8 +54,7 @@ def inputs_of_trial(wildcards):
     checked = rules.accept_task_originality.output.checked.format(task=wildcards.task)
     return {
         "model": TASK_PLAN.locate_model(),
-        # A training waits for this check, but a change of the quality measure does not repeat it.
-        **({"checked": ancient(checked)} if score["campaign"] == "own" and not score["definition"] else {}),
+        **({"checked": checked} if score["campaign"] == "own" and not score["definition"] else {}),
         **inputs_of_corpus(),
         **inputs_of_task_check(),
         **(rows_of_score(score) or (strategy if score["definition"] else {})),

@@ -39,12 +39,15 @@ rule accept_task_campaign:
         script_of("run_study_script")
 
 
+# Trainings wait for the next two checks, so an edit of their code must not repeat them. Their outputs cannot be ancient
+# instead: if the job of an ancient input runs again, Snakemake skips all jobs after it, and reports success.
 rule accept_task_originality:
     """Refuse a file that copies the questions or passages of the quality measure."""
     input:
-        **QUALITY_INPUTS,
+        general=QUALITY_INPUTS["general"],
+        quality_items=ancient(QUALITY_INPUTS["quality_items"]),
         submission=lambda wildcards: required.pool_file(config),
-        code=code_of("studies/score/accept_task_originality"),
+        code=ancient(list_code("studies/score/accept_task_originality")),
     output:
         checked=touch(f"{task_plan.FOLDER}/{{task}}/scored.checked"),
     log:
@@ -64,7 +67,7 @@ rule check_task:
         unpack(lambda wildcards: inputs_of_corpus()),
         model=lambda wildcards: TASK_PLAN.locate_model(),
         precision=MODEL["precision"],
-        code=code_of("studies/score/check_task"),
+        code=ancient(list_code("studies/score/check_task")),
     output:
         warnings=f"{task_plan.FOLDER}/{{task}}/{{precision}}/warnings.json",
     log:
