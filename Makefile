@@ -23,6 +23,9 @@ QUORUM = $(WITH_VENV) PYTHONPATH="$(CURDIR)/scripts" $(RUN) -m quorum
 COMPILE = $(RUN) -m uv pip compile pyproject.toml --quiet --no-annotate --custom-compile-command "make lock" --python-version 3.11 --python-platform linux $(LOCK)
 # Snakemake prints a line for every file that it archives, which would bury the answer.
 ARCHIVE = @$(SNAKEMAKE) --report results/report.zip > .snakemake/report.log 2>&1 || { cat .snakemake/report.log >&2; exit 1; }
+# pip,FILE: install its packages. Their hundreds of lines are shown only after a failure.
+pip = @echo "Installing the packages of $(1), which can take minutes (log: $(VENV)/install.log)"; \
+	$(RUN) -m pip install --no-compile --requirement $(1) > $(VENV)/install.log 2>&1 || { cat $(VENV)/install.log >&2; exit 1; }
 
 export PIP_DISABLE_PIP_VERSION_CHECK := 1
 # Containers often forbid Python to keep what it compiles. Each of the hundreds of jobs would then compile its packages anew.
@@ -35,12 +38,12 @@ SHELL := bash
 .PHONY: reproduce quick check generated lock test test-full test-setup install-slurm test-apart test-service test-browser test-interruptions bench docs notebooks lint format coverage durations published docs/results setup help clean distclean
 
 reproduce: $(STUDY_READY) ## set up, run the study, first a one-seed preview; write results/report and report.zip (the default)
-	$(QUORUM) run --replace --cores $(CORES) $(if $(CONFIG),--configfile $(CONFIG))
+	@$(QUORUM) run --replace --cores $(CORES) $(if $(CONFIG),--configfile $(CONFIG))
 	$(ARCHIVE)
 
 quick: CONFIG := config/quick.yaml
 quick: $(STUDY_READY) ## the same with config/quick.yaml: every step, within minutes
-	$(QUORUM) quick --replace --cores $(CORES)
+	@$(QUORUM) quick --replace --cores $(CORES)
 	$(ARCHIVE)
 
 check: $(TESTS_READY) ### linter, type checker and the fast unit tests; PART=defenses for one package
@@ -82,7 +85,7 @@ test-service: $(TESTS_READY) $(CLUSTER_READY) ### run the study through real ser
 
 test-browser: $(TESTS_READY) $(BROWSER_READY) ### open the report in a real browser; installs chromium where root and apt are, fails without one
 	@$(call install,chromium chromium-browser google-chrome,chromium)
-	$(WITH_VENV) $(RUN) -m pytest tests/browser
+	$(PYTEST) tests/browser
 
 test-interruptions: $(TESTS_READY) ### interrupt runs at 20 random moments by each of three signals, and resume them: hours
 	$(SNAKEMAKE) --cores $(CORES) retrieve
@@ -158,14 +161,14 @@ $(STUDY_READY): requirements.txt
 	@rm -f $(STUDY_READY) $(TESTS_READY) $(CLUSTER_READY) $(BROWSER_READY)
 	@$(PYTHON) -m venv --clear $(VENV) || { echo "error: $(PYTHON) -m venv failed; on Debian and Ubuntu install the package python3-venv" >&2; exit 1; }
 	@touch $(VENV)/.made-by-make
-	$(RUN) -m pip install --no-compile --requirement requirements.txt
+	$(call pip,requirements.txt)
 	@touch $@
 
 $(TESTS_READY): requirements-dev.txt
 $(CLUSTER_READY): requirements-cluster.txt
 $(BROWSER_READY): requirements-browser.txt
 $(TESTS_READY) $(CLUSTER_READY) $(BROWSER_READY): $(STUDY_READY)
-	$(RUN) -m pip install --no-compile --requirement $(filter requirements-%,$^)
+	$(call pip,$(filter requirements-%,$^))
 	@touch $@
 
 help: ## this list

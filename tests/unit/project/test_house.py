@@ -221,6 +221,24 @@ def test_make_deletes_only_an_environment_that_it_created(tmp_path, file, is_kep
     assert (tmp_path / ".venv").exists() == is_kept
 
 
+@pytest.mark.parametrize("status", [0, 1])
+def test_the_installation_prints_its_log_only_if_it_fails(tmp_path, status):
+    shutil.copy(ROOT / "Makefile", tmp_path)
+    (tmp_path / "requirements.txt").touch()
+    python = tmp_path / "python"
+    python.write_text(
+        '#!/bin/sh\n[ "$2" = venv ] && mkdir -p .venv/bin && cp "$0" .venv/bin/python\n'
+        f'[ "$2" = pip ] || exit 0\necho Collecting moss\nexit {status}\n'
+    )
+    python.chmod(0o755)
+    inherited = {key: value for key, value in os.environ.items() if not key.startswith(("MAKE", "MFLAGS"))}
+    command = ["make", "setup", f"PYTHON={python}"]
+    done = subprocess.run(command, cwd=tmp_path, env=inherited, capture_output=True, text=True, check=False)
+    assert len(done.stdout.splitlines()) == 1 and "moss" in (tmp_path / ".venv" / "install.log").read_text()
+    assert bool(done.returncode) == ("moss" in done.stderr) == bool(status)
+    assert (tmp_path / ".venv" / ".study-installed").exists() != bool(status)
+
+
 @pytest.mark.parametrize("records", [False, True])
 def test_clean_keeps_what_cost_a_download_or_money_and_the_monitors_verdicts(tmp_path, records):
     shutil.copy(ROOT / "Makefile", tmp_path)
