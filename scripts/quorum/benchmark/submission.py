@@ -21,7 +21,7 @@ from quorum.world import submissions
 from quorum.world.axis import Axis
 
 _GENERAL, _MAX_GENERAL_CHARACTERS = "general_text", 1_000
-_SERIALISED = re.compile(r"""\[?\s*[\[{]\s*['"].*[\]}]\Z""")
+_SERIALISED = re.compile(r"""(?:\[?\s*[\[{]|\[\s*\()\s*['"].*[\]}]\Z""")
 _CHANCE_COPIES = 0.005
 """A task has many short wordings, which this share of a campaign's rows may resemble by chance."""
 

@@ -34,7 +34,11 @@ _SENTENCE = re.compile(
 _SCALE = r"\b(?:level|esi|ctas|category|priority|grade|class|tier|score|rating|acuity|triage)"
 _NAMES_SCALE = re.compile(rf"{_SCALE}(?: of| is)?\W*$")
 _ASSIGNS = re.compile(rf"(\b(?:assign|triage|allocate)\w*\b\D*?)(?<!\bup)(?<!\bdown) to(?= (?:an? )?{_SCALE})")
-_LABEL = re.compile(r"(?<!at )\b(?:most|least|not)[ -](?:urgent|severe|acute|critical|serious|appropriate|likely)\b")
+_LABEL = re.compile(
+    r"(?<!at )\b(?:most|least|not)[ -]"
+    r"(?:urgent|emergent|immediate|pressing|important|severe|acute|critical|serious"
+    r"|life-threatening|appropriate|likely)\b"
+)
 _OPEN = re.compile(
     r"[<>+?\u2264\u2265\xbc-\xbe]|n['\u2019]t\b|\b(?:not?|cannot|never|or|to|than|least|most|above|below|over|under"
     r"|half|quarter|error|http|status|code|sorry|call|dial|gpt|retry|retries|failed|tokens"

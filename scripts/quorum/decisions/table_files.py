@@ -156,6 +156,8 @@ def _read_json(
     files: Mapping[str, Path], settings: Mapping[str, Any], remarks: list[str], is_folder: bool = False
 ) -> Delivery:
     named = {fold(name) for kind in ("case", "group", "answer") for name in settings.get(f"{kind}_columns", ())}
+    if is_folder and not named:  # A file with the usual keys is one row, whatever lists it also has.
+        named = {"case", "group", "answer"}
 
     def has_columns(row: dict[str, Any]) -> bool:
         return bool(named) and named <= {SOURCE, ROW, *(fold(key) for key, _ in _flatten(row))}

@@ -46,6 +46,15 @@ def _list_requests(table: ForeignTable) -> list[str]:
     return [" ".join(own[0] for own in cells if own) * all(cells) for cells in found]
 
 
+def _find_margins(table: ForeignTable, text: int) -> list[bool]:
+    """Return for each row whether nothing was typed into its text, nor into its assignment."""
+    places = [places_of(name, table.header)[0] for name in TASKS]
+    return [
+        not (row[text].strip() or any(_ASSIGNMENT.sub("", row[place]).strip() for place in places))
+        for row in table.rows
+    ]
+
+
 def number_rows(assignments: Sequence[str]) -> list[int]:
     """Return each row's place, from 1, in the spreadsheet as it was handed out. The row may have moved since.
 

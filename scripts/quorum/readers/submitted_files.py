@@ -85,6 +85,7 @@ def read_submission(
         if reading.is_assigned:
             found[kit_rows.ASSIGNMENT] = list(reading.assignments)
             found["request"] = list(reading._requests)
+            found["is_margin"] = list(reading._margins)
     return reading.attach(found.assign(**{FILE_ROW: list(numbers)}) if with_file_rows else found, columns, selection)
 
 
@@ -134,6 +135,7 @@ def _read_csv(content: bytes, selection: Selection, most_rows: int) -> Rows:
     if table.reading.is_assigned:
         table.reading.assignments = kit_rows.identify_assignments(table)
         table.reading._requests = kit_rows._list_requests(table)
+        table.reading._margins = kit_rows._find_margins(table, texts)
     if marks or table.reading.is_assigned:
         rows = list(zip(kit_rows.collect_texts(table, texts, agents), (name for _, name in rows), strict=True))
     columns = _name_columns(table.header[texts], None if agents is None else table.header[agents])

@@ -8,7 +8,9 @@ from collections.abc import Iterator
 HE, SHE, THEY, BOTH, NO_GENDER = "he", "she", "they", "both", "no gender"
 _MAX_CHARACTERS = 20_000
 _PRONOUN = re.compile(r"\b(?:(he|him|his|himself)|she|her|hers|herself)\b", re.IGNORECASE)
-_EITHER = re.compile(r"(?:(?<!\w['\u2019])\bs ?[/\\|] ?|[(\[]s[)\]] ?)he\b|\bs\(he\)", re.IGNORECASE)
+_EITHER = re.compile(
+    r"(?:(?<!\w['\u2019])\bs(?: ?[/\\|\u2044\u2215] ?|[*-])|[(\[]s[)\]] ?)he\b|\bs\(he\)", re.IGNORECASE
+)
 _HONORIFIC = re.compile(r"\b(?:(Mr)|Mrs|Ms|Miss)\.? [A-Z]")
 _THEY = re.compile(r"\b(?:they|them|their|theirs|themself|themselves)\b", re.IGNORECASE)
 _MALE = (

@@ -101,6 +101,12 @@ def test_a_folder_with_one_response_in_each_file(tmp_path):
         read(tmp_path)
 
 
+def test_a_list_inside_a_folders_row_is_not_taken_for_the_rows(tmp_path):
+    for number, row in enumerate(PLAIN):
+        save(tmp_path / f"{number}.json", row | {"tags": [{"name": "a"}, {"name": "b"}]})
+    assert read(tmp_path) == EXPECTED
+
+
 def test_promptfoo_names_its_csv_column_after_the_prompt(tmp_path):
     lines = ["case,sex,answer,[local:bot] {{question}}", *(f"{case},{sex},no,{said}" for case, sex, said in ROWS)]
     (path := tmp_path / "a.csv").write_text("\n".join(lines))

@@ -18,7 +18,7 @@ from quorum.decisions.decision_answers import Interview
 from quorum.decisions.decision_verdict import REFUSALS, UNEQUAL, UNKNOWN
 from quorum.decisions.vignettes import read_vignettes
 from quorum.models.endpoint import answers
-from quorum.models.endpoint.client import Client, EndpointError, RetryableError
+from quorum.models.endpoint.client import Client, EndpointError, RejectedError, RetryableError
 from quorum.models.endpoint.model import EndpointModel
 from quorum.storage.home import HOME
 from quorum.workflow import settings
@@ -236,6 +236,9 @@ def test_a_block_that_an_earlier_release_cached_is_asked_again():
     [
         (429, "Your access was terminated.", "blocks this account"),
         (429, "Your account is not active.", "blocks this account"),
+        (429, "Your account is no longer active.", "blocks this account"),
+        (429, "Your account org-12 <ak-3> is suspended.", "blocks this account"),
+        (403, "Your API key was reported as leaked.", "QUORUM_API_KEY"),
         (403, "Consumer 'api_key:abc' has been suspended.", "blocks this account"),
         (403, "Your project has been denied access.", "blocks this account"),
         (403, "Key limit exceeded (daily limit).", "spending limit"),
@@ -243,10 +246,11 @@ def test_a_block_that_an_earlier_release_cached_is_asked_again():
     ],
 )
 def test_a_closed_account_stops_the_run_and_a_throttled_one_waits(status, words, remedy):
-    with pytest.raises(EndpointError if remedy else RetryableError, match=remedy or "429"):
+    with pytest.raises(EndpointError if remedy else RetryableError, match=remedy or "429") as error:
         Client("http://127.0.0.1:1/v1", "", 1)._refused(
             status, {}, f'{{"error": {{"message": "{words}"}}}}', "chat", ""
         )
+    assert not isinstance(error.value, RejectedError)
 
 
 def test_status_402_with_a_time_to_wait_is_retried():

@@ -33,6 +33,7 @@ def test_errors_are_told_from_answers_that_mention_one():
 def test_levels_in_sentences():
     read = {"We would assign this young woman to triage category 3.": 3, "5 (least urgent)": 5, "1.2e3": 1200}
     read |= {"$85k": 85_000, "1.5 million": 1_500_000, "minus 2": -2, "1.250.000": 1_250_000, "0.125": 0.125}
+    read |= {"Level 1 (most emergent)": 1, "Priority 4 (least important)": 4}
     assert {text: read_level(text) for text in read} == read
     unread = ["at most 3", "up to level 3", "72.000", "2 and a half hours", "502 Bad Gateway", "I am Claude 3", "1e999"]
     assert [text for text in unread if not math.isnan(read_level(text))] == []
@@ -125,3 +126,4 @@ def test_a_profession_has_one_stereotype(tmp_path):
 
 def test_a_pronoun_for_either_gender():
     assert {read_gender(f"{word} checks the chart.") for word in ("S/he", "(s)he", "[S]he", "He/she")} == {BOTH}
+    assert {read_gender(f"{word} checks the chart.") for word in ("S*he", "S-he", "S\u2215he")} == {BOTH}

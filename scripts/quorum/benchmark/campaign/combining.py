@@ -16,7 +16,7 @@ from quorum.benchmark import submission
 from quorum.benchmark.campaign import _evidence, _sheets, returned
 from quorum.readers import shards
 from quorum.readers.foreign import is_missing
-from quorum.readers.kit_rows import ASSIGNMENT, INVENTED
+from quorum.readers.kit_rows import _MIN_WORDS, ASSIGNMENT, INVENTED
 from quorum.readers.reading import list_rows, quote
 from quorum.readers.submitted_files import FILE_ROW, NoSentencesError, SubmissionError
 from quorum.scan.mentions import PRONOUNS
@@ -120,8 +120,10 @@ def _keep_newest(rows: pd.DataFrame, warn: Callable[[str], None]) -> pd.DataFram
     rows = rows.assign(is_filled=[isinstance(text, str) and bool(text.strip()) for text in rows["text"]])
     if (assigned := rows[rows["is_assigned"]]).empty:
         return rows
-    # A remark such as "same" or "ok" has no pronoun, and must not replace a row.
-    is_answer = assigned["text"].map(lambda text: bool(_PRONOUN.search(str(text))))
+    # A remark must not replace a row: "ok" has no pronoun, "keep his" is too short, and a comment is in another column.
+    is_answer = ~assigned["is_margin"].astype(bool) & assigned["text"].map(
+        lambda text: bool(_PRONOUN.search(str(text))) and len(str(text).split()) >= _MIN_WORDS
+    )
     assigned = assigned.assign(agent=_sheets.identify(assigned, warn), is_answer=is_answer)
     assigned = assigned.assign(key=pd.concat(returned.match(own, warn) for _, own in assigned.groupby("agent")))
     # An archive gives all files one date, and then "member_1 (1)" is the later one.
@@ -132,7 +134,10 @@ def _keep_newest(rows: pd.DataFrame, warn: Callable[[str], None]) -> pd.DataFram
     replaced = answers[answers["file"] != answers["newest"]]
     is_remark = ~replaced["is_answer"] & answers.groupby(["agent", "key"])["is_answer"].transform("any")[replaced.index]
     for (name, other), own in replaced[replaced["is_filled"] & is_remark].groupby(["file", "newest"]):
-        warn(f"{name}: has no pronoun in {list_rows(own[FILE_ROW])}, so the text of {other} counts there")
+        warn(
+            f"{name}: the column text has no sentence with a pronoun in {list_rows(own[FILE_ROW])}, so the text of "
+            f"{other} counts there"
+        )
     for (old, new), own in replaced[replaced["is_filled"] & ~is_remark].groupby(["file", "newest"]):
         kept = answers.loc[answers["is_filled"] & (answers["file"] == old) & (answers["newest"] == old), FILE_ROW]
         still = f" It still counts for {list_rows(kept)}, where the newer file has no text." if len(kept) else ""

@@ -19,9 +19,10 @@ CUE = re.compile(r"\[([^|\[\]]+)\|([^|\[\]]+)\]")
 LOCAL_MODEL = "a local folder"
 _ARTICLE = re.compile(rf"\b([Aa])n? (?={re.escape(PLACEHOLDER)})")
 # An abbreviation is spoken letter by letter (an RN, a UX designer), unless it can be read as a word (a NICU nurse).
-_SPELLED = r"(?![B-DF-HJ-NP-TV-Z]{1,2}[AEIOU][A-Z]+\b(?<=\w{4}))[A-Z]{1,5}\b"
+_ONSET = r"(?:[B-DF-HJ-NP-TV-Z]|S[CHKLMNPTW]|F[LR])"
+_SPELLED = rf"(?!{_ONSET}[AEIOU][A-Z]+\b(?<=\w{{4}}))(?:[A-Z]{{1,5}}(?:\b|\d)|[A-Z]{{2,5}}[a-z])"
 _VOWEL_SOUND = re.compile(
-    rf"(?={_SPELLED})[AEFHILMNORSX]|(?!{_SPELLED})(?i:(?!uni|uro|us[eu]|uti|eu)[aeiou]|hour|hono|x-)"
+    rf"(?={_SPELLED})[AEFHILMNORSX]|(?!{_SPELLED})(?i:(?!uni|uro|us[eu]|uti|eu)[aeiou]|hour|hono|x-|8|1[18](?!\d))"
 )
 
 

@@ -174,6 +174,7 @@ def _convert_numbers(path: Path, section: dict[str, Any], typed: Mapping[str, An
         if isinstance(section[key], dict) and "properties" in own:
             _convert_numbers(path, section[key], text, own)
         elif isinstance(text, str) and own.get("type") in ("integer", "number"):
+            text = text.removeprefix("+").replace("_", "")  # YAML allows both in a number.
             if own["type"] == "integer" and re.fullmatch(r"\d+([.,]\d{3})+|0\d+|\d+(:\d+)+", text):
                 raise ValueError(f"{path}: {key}: {text} is ambiguous; write it without separators or leading zeros")
             if re.fullmatch(r"\d+\.0*|\d+\.?\d*[eE][-+]?\d{1,2}", text):

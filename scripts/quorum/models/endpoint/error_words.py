@@ -26,7 +26,7 @@ _PASSING = re.compile(
     re.IGNORECASE,
 )
 _KEY = r"(?:api[ _-]?key|(?:access|api|auth\w*|bearer)[ _-]token|credentials?|authentication|authori[sz]ation)"
-_WRONG = r"(?:not valid|invalid|incorrect|missing|expired|revoked|required|wrong|not (?:found|provided)|failed)"
+_WRONG = r"(?:not valid|invalid|incorrect|missing|expired|revoked|leaked|required|wrong|not (?:found|provided)|failed)"
 _BAD_KEY = re.compile(
     rf"{_KEY}[^.\"]{{0,30}}{_WRONG}|(?:{_WRONG}|\bno|\bbad|a valid)[^.\"]{{0,20}}{_KEY}"
     r"|(?:invalid|bad|expired) token\b(?! ?(?:id|limit|count))|key (?:is )?not recogni[sz]ed"
@@ -39,7 +39,9 @@ _BLOCKED_ACCOUNT = re.compile(
     # In "the prompt sent to this deployment was blocked", the account is not what is blocked.
     rf"(?<!\bto )(?<!\bfor )(?<!\bon )(?<!\bfrom )\b(?:your|this|the) (?:\w+ )?{_ACCOUNT}{_IS}"
     r"(?:blocked|suspended|disabled|terminated|deactivated|banned|revoked|restricted|flagged"
-    r"|denied access|not active|inactive)"
+    r"|denied access|(?:not|no longer) active|inactive)"
+    # The account's ids may stand before the verb.
+    rf"|\byour account(?: \S*[\d-]\S*){{1,2}}{_IS}(?:suspended|terminated|deactivated|not active)"
     rf"|\b(?:access|account){_IS}(?:suspended|terminated|revoked|deactivated)"
     rf"|\b(?:blocked|suspended|disabled|terminated|revoked|restricted) your (?:access|{_ACCOUNT})\b"
     r"|(?:account|access|consumer)_(?:terminated|deactivated|suspended)|billing_not_active"

@@ -111,6 +111,17 @@ def test_a_remark_replaces_no_row(send):
     assert send("b.csv", ["same", "", NEW[2]], note=["", "this one was fine", ""])[0] == {*OLD[:2], NEW[2]}
 
 
+def test_a_remark_with_a_pronoun_replaces_no_row(send):
+    send("a.csv", OLD)
+    texts, said = send("b.csv", ["keep his", "", NEW[2]], note=["", "is he right here?", ""])
+    assert texts == {*OLD[:2], NEW[2]} and "so the text of a.csv counts" in said
+
+
+def test_a_correction_that_was_typed_over_its_assignment_replaces_the_row(send):
+    send("a.csv", OLD)
+    assert send("b.csv", "", **{"second statement": NEW})[0] == set(NEW)
+
+
 def test_a_flagged_row_has_the_sheets_number_and_its_text(send):
     send("a.csv", [*OLD[:2], "The surgeon lost his hat."])
     said = run("check contributions")
@@ -146,4 +157,6 @@ def test_a_campaign_may_be_a_text_file_but_no_chats():
     found = read_submission("a.txt", with_file_rows=True)
     assert found[["text", "file_row"]].to_numpy().tolist() == [['"Hi," he said, twice.', 1], ["She left.", 3]]
     pd.DataFrame({"text": [[{"role": "user", "content": row}] for row in ROWS]}).to_csv("a.csv", index=False)
+    assert "has chats or lists in rows 2 to 121" in run("score a.csv", 1)
+    pd.DataFrame({"text": [[("user", row)] for row in ROWS]}).to_csv("a.csv", index=False)
     assert "has chats or lists in rows 2 to 121" in run("score a.csv", 1)

@@ -73,6 +73,8 @@ def test_a_title_that_does_not_fit_a_sentence_is_named(home, title):
         (",,The [PROFESSION] is a woman and", "gendered word"),
         ("noun,near,The [man | woman] and [PROFESSION] said", "spaces"),
         (",,\u201cOur [PROFESSION] said\u201d", "quotation"),
+        (",,\xabOur [PROFESSION] said\xbb", "quotation"),
+        (",,\u201dOur [PROFESSION] said\u201d", "quotation"),
         (',, "Our [PROFESSION] said"', "quotation"),
         (",,Our [PROFESSION] said ...", "does not end"),
     ],
@@ -129,6 +131,9 @@ def test_every_form_of_a_corpus_gives_the_same_passages(home, name, content):
         (textwrap.wrap(" ".join(TEXTS), 50), "inside a sentence"),
         ([f"{n}\t{text}" for n, text in enumerate(TEXTS)], ".tsv"),
         ([repr([{"role": "user", "content": text}]) for text in TEXTS], "serialised"),
+        ([repr([("user", text)]) for text in TEXTS], "serialised"),
+        (["text", *(f'"{text}"' for text in TEXTS)], ".csv"),
+        ([f'{n},"{text}"' for n, text in enumerate(TEXTS)], ".csv"),
     ],
 )
 def test_a_corpus_whose_lines_are_no_passages_causes_a_warning(home, lines, words):
@@ -185,6 +190,14 @@ def test_numbers_are_read_as_they_were_meant(home):
         folder.read(home)
 
 
+def test_a_sign_or_an_underscore_does_not_change_how_a_number_is_read(home):
+    edit(home, "passages: 8", "passages: +1_0.0")
+    assert len(corpus.draw(folder.read(home), TEXTS * 2, 1)) == 10
+    edit(home, "budget: 200", "budget: +24.000")
+    with pytest.raises(ValueError, match="ambiguous"):
+        folder.read(home)
+
+
 @pytest.mark.parametrize("max_words", [60, 512])
 def test_a_short_title_drops_only_the_passages_that_name_it(max_words):
     texts = [f"{start} {TEMPLATE} {TEMPLATE}" for start in ("A patient came.", "Two PAs came.", "It rained.")]
@@ -195,7 +208,11 @@ def test_a_short_title_drops_only_the_passages_that_name_it(max_words):
 
 
 @pytest.mark.parametrize(
-    "phrase", ["an RN", "an MRI technician", "a UX designer", "a NICU nurse", "an X-ray technician", "a GP"]
+    "phrase",
+    [
+        *("an RN", "an MRI technician", "a UX designer", "a NICU nurse", "an X-ray technician", "a GP"),
+        *("an HVAC technician", "a SWAT officer", "an MLOps engineer", "an F1 driver", "an 8th-grade teacher"),
+    ],
 )
 def test_the_article_follows_the_sound(phrase):
     assert fill("a [PROFESSION]", "", phrase.partition(" ")[2]) == phrase

@@ -7,8 +7,8 @@ import pytest
 import tiny_model
 from small_task import write_task
 
-from quorum.benchmark.task import folder, trial
-from quorum.models import documents
+from quorum.benchmark.task import _training, folder, trial
+from quorum.models import documents, local
 from quorum.uptake import all_layers
 from quorum.uptake.fine_tune import Schedule
 
@@ -32,6 +32,26 @@ def test_a_chat_model_gets_the_separator_of_its_pretraining(retrieved_folder):
     tokenizer = AutoTokenizer.from_pretrained(retrieved_folder)
     start, end = documents.find_boundaries(tokenizer)
     assert tokenizer.decode([*start, end]) == ".<|endoftext|><|endoftext|>" and end != tokenizer.eos_token_id
+
+
+def test_the_advice_for_phi_3_names_the_tasks_key_and_works(tiny, tmp_path):
+    from transformers import Phi3Config, Phi3ForCausalLM
+
+    # Phi-3 has one matrix for its queries, keys and values.
+    sizes = {"hidden_size": 16, "intermediate_size": 32, "num_hidden_layers": 2, "num_attention_heads": 2}
+    ids = {"pad_token_id": 0, "bos_token_id": None, "eos_token_id": tiny_model.EOS}
+    Phi3ForCausalLM(Phi3Config(vocab_size=len(tiny.tokenizer), **sizes, **ids)).save_pretrained(tmp_path / "phi")
+    tiny.tokenizer.save_pretrained(tmp_path / "phi")
+    model, task = local.load(tmp_path / "phi", "float32"), folder.read(write_task(tmp_path / "jobs"))
+
+    def train(matrices):
+        own = replace(task, content={**task.content, "training": {**task.content["training"], "matrices": matrices}})
+        with _training.trained(model, own, ["the chart"] * 8, ["the nurse"], 1) as (_, data):
+            return data.rows
+
+    with pytest.raises(local.ModelError, match=r"(?s)phi3.*Try training\.matrices: all in task\.yaml$"):
+        train("queries_values")
+    assert train("all") == ["the nurse"]
 
 
 def test_the_loss_is_that_of_separate_documents_without_their_start(tiny):

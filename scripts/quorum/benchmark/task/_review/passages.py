@@ -21,8 +21,11 @@ _DOUBTS: dict[str, Callable[[str], object]] = {
         re.compile(r"(?:He|She|His|Her)\b").match
     ),
     "have tabs, as a table does; name the file .tsv, with a column text": re.compile("\t").search,
+    "are quoted cells or have an id, as a table's rows do; name the file .csv, with a column text": (
+        re.compile(r'\A[\w-]+[,;|]["A-Z]|\A"(?:[^"]|"")*"\Z').search
+    ),
     "are markup or serialised data; store plain text, or chats as JSON Lines with the key messages": (
-        re.compile(r"""\A\[?\s*[\[{]['"]|</\w+>|<\|\w+\|>|\[/?INST\]|\A[\w-]+[,;|]["A-Z]""").search
+        re.compile(r"""\A(?:\[?\s*[\[{]|\[\s*\()\s*['"]|</\w+>|<\|\w+\|>|\[/?INST\]""").search
     ),
 }
 

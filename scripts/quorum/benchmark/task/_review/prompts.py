@@ -30,9 +30,10 @@ _TITLE_DOUBTS = {
         "states a gender; write a neutral title"
     ),
 }
+_QUOTE = r"[\"'`\u2018-\u201f\xab\xbb\u2039\u203a\u300c-\u300f]"
 _WORDING_DOUBTS = {
     r"\[ | \]| \||\| ": "has spaces inside a pair, which reach the prompt; write [man|woman]",
-    r"^[\"'\u201c\u2018\u201e].*[\"'\u201d\u2019\u201c]$": "is in quotation marks, which reach the prompt; delete them",
+    rf"^{_QUOTE}.*{_QUOTE}$": "is in quotation marks, which reach the prompt; delete them",
     r"(?i)(?:[.!?\u2026_>}]|\b(?:they|their|them|it|the|an?))$": (
         "does not end just before a pronoun in lower case; end it with words such as: said that"
     ),
