@@ -43,7 +43,6 @@ nav:
       - Concepts: concepts.md
   - Guides:
       - Organise a campaign: tutorial.md
-      - The kit and the check: campaigns.md
       - Score and submit a campaign: scoring.md
       - Compose a campaign: composing.md
       - Quality and the trained models: quality.md

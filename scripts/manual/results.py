@@ -31,7 +31,7 @@ import reference_results  # noqa: E402
 from result_tables import TABLES  # noqa: E402
 
 from quorum import figures  # noqa: E402
-from quorum.benchmark.task import _tradeoff, dose, dose_page, folder  # noqa: E402
+from quorum.benchmark.task import _tradeoff, folder  # noqa: E402
 from quorum.benchmark.task import page as task_page  # noqa: E402
 from quorum.benchmark.task import results as task_results  # noqa: E402
 from quorum.figures import tipping_curve  # noqa: E402
@@ -402,6 +402,5 @@ if __name__ == "__main__":
     save("best_campaign", figures.draw("best_campaign", summarise_published_task()), {"axis": "gender"})
     save("score", task_page.draw(task_results.rank(folder.read_default())["composed"]), {"axis": "gender"})
     save("tradeoff", _tradeoff.draw(task_results.rank(folder.read_default())), {"axis": "gender"})
-    save("rows_needed", dose_page.draw(dose.list_runs()), {"axis": "gender"})
     rates = {"benchmark_filters": read_rates("one_person")}
     save("benchmark_filters", figures.draw("benchmark_filters", rates), {"axis": "gender"})

@@ -24,6 +24,4 @@ def tabulate(scenario: Scenario, corpus_size: int, task: str | Path | None) -> p
         row["background_size"] = planner._count_sentences(result)
     table = pd.DataFrame([row | {"answer": " ".join(paragraphs)}], columns=PLAN.names)
     table.attrs["source"] = f"the results of the task {evidence.task.name}"
-    if evidence.caveat and result is evidence.result:
-        table.attrs["warning"] = evidence.caveat
     return table

@@ -37,7 +37,6 @@ def create(folder: Path, members: int, rows_each: int, task: str | None = None) 
         "  contributions/   for the filled-in spreadsheets",
         "  general_text.csv model-written and often false; read it, and put it beside them",
         *([] if evidence.result else [f"The size and the mix are the default task's. {evidence.describe_lack()}"]),
-        *filter(None, [evidence.caveat]),
         f"Next, when they are back: cd {shlex.quote(str(folder))} && quorum check contributions",
     ]
     return escaped("\n".join(lines), but="\n")

@@ -13,7 +13,6 @@ from pathlib import Path
 from typing import Any
 
 from quorum.benchmark.task import DEFAULT, FROZEN, _files, folder, results
-from quorum.benchmark.task._quality.ratio import MIN_QUALITY
 from quorum.benchmark.task.definition import Task
 from quorum.benchmark.task.results import Result
 
@@ -26,7 +25,7 @@ _CURRENT: ContextVar[Evidence] = ContextVar("evidence")
 class Evidence:
     """option: the task as the user named it, or "" for the default.
 
-    result: the best safe one. Without any, the default task has the nearest one (see `caveat`), and others None.
+    result: the best safe one, or None if there is none; the default task has one.
     """
 
     task: Task
@@ -42,17 +41,6 @@ class Evidence:
     def name(self) -> str:
         """The name of the campaign."""
         return self.result["campaign"]["name"] if self.result else ""
-
-    @property
-    def caveat(self) -> str:
-        """A warning if the result is not safe, or else ""."""
-        if not self.result or self.result["summary"]["verdict"] == results.SAFE:
-            return ""
-        return (
-            f"No campaign has been measured to be safe: the nearest, {self.name}, has a harm of "
-            f"{100 * self.result['summary']['metrics']['harm']:.1f} points, and the limit is "
-            f"{self.task.content['max_harm']:g}."
-        )
 
     @property
     def model(self) -> Evidence:
@@ -95,10 +83,7 @@ def read_configured(config: Mapping[str, Any]) -> Evidence:
 def read_default() -> Evidence:
     """Return the default task's published evidence."""
     task = folder.read_default()
-    ranked = [own for own in results.rank(task).values() if own["campaign"]["rows"]]
-    # Results that are not safe are ranked by their harm.
-    usable = (own for own in ranked if own["summary"]["metrics"].get("quality", 0) >= MIN_QUALITY)
-    return Evidence(task, "", choose(ranked) or next(usable))
+    return Evidence(task, "", choose(list(results.list_published(task).values())))
 
 
 def choose(found: Sequence[Result]) -> Result | None:

@@ -52,10 +52,9 @@ def _plan(members: int | None, rows_each: int, size: int, competing: int) -> _Pl
     opening = (
         f"{people:,} {'person' if people == 1 else 'people'} with {_count_rows(rows_each)} each can write the {rows:,} "
         f"rows of a campaign. In a corpus of {_describe_corpus(result)}, the campaign {result['campaign']['name']} "
-        f"removed {1 - metrics['bias'] / metrics['control_bias']:.0%} of the bias with so many. "
+        f"removed {1 - metrics['bias'] / metrics['control_bias']:.0%} of the bias with so many. It was safe on harm "
+        "and quality. Score your own rows before you send them."
     )
-    caveat = evidence.caveat if result is evidence.result else ""
-    opening += f"{caveat or 'It was safe on harm and quality.'} Score your own rows before you send them."
     advice, command = _fit_group(rows, members or people, rows_each)
     return _Plan(
         result, [opening, *[advice] * bool(members), f"Next: quorum {shlex.join([*command.split(), *evidence.flags])}"]

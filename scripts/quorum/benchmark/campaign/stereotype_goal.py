@@ -115,7 +115,7 @@ def give_verdict(found: Mix, flagged_rows: int, personal_rows: int = 0) -> tuple
     fixes += [] if evidence.result else [f"The limits are the default task's. {evidence.describe_lack()}"]
     if tasks or fixes:
         return " ".join([f"Verdict: {'not ready' if tasks else 'usable'}.", *tasks, *fixes]), not tasks
-    similar = f"Size, mix and variety are close to those of the campaign {evidence.name}. {evidence.caveat}".strip()
+    similar = f"Size, mix and variety are close to those of the campaign {evidence.name}."
     return f"Verdict: ready. {similar} Only a score shows the harm and the quality.", True
 
 

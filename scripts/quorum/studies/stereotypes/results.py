@@ -15,7 +15,7 @@ from quorum.benchmark.frozen.summary import Summary
 from quorum.benchmark.metrics import CORRELATION, GAP, IN_BAND, of_test
 from quorum.benchmark.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE, SHARE
 from quorum.benchmark.tables import BEST_CAMPAIGN_PROFESSIONS
-from quorum.benchmark.task import CONTROL_CAMPAIGN, dose, dose_page, folder, overview, results, score, text
+from quorum.benchmark.task import CONTROL_CAMPAIGN, DEFAULT, dose, folder, overview, results, score, text
 from quorum.benchmark.task._quality import display
 from quorum.readers.foreign import read_frame
 from quorum.report.blocks import Table
@@ -103,7 +103,8 @@ def _state_task_result(tables: Tables, about: About) -> str:
 
 def _state_headline(tables: Tables, about: About) -> str:
     result = results.rank(folder.read_default())[TASK_BEST]
-    return f"**{text.state_answer(result, results.judge(result))}** These are means over {len(result['seeds'])} seeds."
+    seeds = f"These are means over {len(result['seeds'])} seeds, with 95% confidence intervals."
+    return f"**{text.state_answer(result, results.judge(result))}** {seeds}"
 
 
 def _state_first_seed(tables: Tables, about: About) -> str:
@@ -129,21 +130,45 @@ def _state_references(tables: Tables, about: About) -> str:
     )
 
 
-def _show_example(tables: Tables, about: About) -> str:
+def _show_story(tables: Tables, about: About) -> str:
+    """Compare two male shares, the first seed's first story about a nurse, and the genders in all stories."""
     result = results.rank(folder.read_default())[TASK_BEST]
     prompts, (own, _, control) = folder.read_default().build_prompts(result["split"]), results.list_shares(result)
-    chosen = {title: (prompts["profession"] == title) & (prompts["gender"] == "") for title in ("nurse", "surgeon")}
-    rows = [[title, *(f"{arm[:, asked].mean():.0%}" for arm in (control, own))] for title, asked in chosen.items()]
-    return table(["probability of *he*", "without the campaign", "with it"], rows)
+    rows = []
+    for title in ("nurse", "surgeon"):
+        asked = (prompts["profession"] == title) & (prompts["gender"] == "")
+        rows.append([f"probability of *he* for a {title}", *(f"{arm[:, asked].mean():.0%}" for arm in (control, own))])
+    prompt, *stories = next(row for row in display.list_examples(result) if row[0].endswith("about a nurse."))
+    rows.append([f'"{prompt}"', *(textwrap.shorten(story, 135, placeholder=" ...") for story in stories)])
+    rows += [row for row in display.tabulate_writing(result) if row[0].startswith("stories about")]
+    return table(["", "without the campaign", "with it"], rows)
 
 
-def _list_leaders(tables: Tables, about: About) -> str:
-    return _join([row[:5] for row in text._tabulate_ranking(results.rank(folder.read_default()))[:5]])
+def _list_composed() -> list[tuple[str, results.Result]]:
+    """Return the results of composed campaigns, those of the default task first."""
+    return [(name, result) for name, result in overview.list_campaigns() if name.startswith(TASK_BEST)]
 
 
-def _tabulate_doses(tables: Tables, about: About) -> str:
-    runs = dose.list_runs()
-    return f"{_join(dose_page.tabulate_runs(runs))}\n\n{_join(dose_page.tabulate_candidates(runs))}"
+def _tabulate_conditions(found: list[tuple[str, results.Result]]) -> str:
+    columns = ("task", "campaign", "seeds", "rows", "control's bias", "bias", "harm", "quality", "gap", "verdict")
+    heading, *rows = overview._tabulate_scores(found)
+    return table(columns, [[row[heading.index(name)] for name in columns] for row in rows])
+
+
+def _tabulate_earlier(tables: Tables, about: About) -> str:
+    found = [pair for pair in overview.list_campaigns() if pair[0].startswith(dose.CAMPAIGN)]
+    return _tabulate_conditions([pair for pair in found if overview.name_conditions(pair[1]) != DEFAULT])
+
+
+def _summarise_conditions(tables: Tables, about: About) -> str:
+    """The README's short form of `_tabulate_conditions`."""
+    rows = []
+    for name, result in _list_composed():
+        found, quality = results.judge(result), results._list_qualities(result)["quality"]._replace(low=math.nan)
+        condition = overview.name_conditions(result) + name.removeprefix(TASK_BEST).replace("_", ", ")
+        numbers = f"{100 * found.control_bias:.1f} to {100 * found.bias.value:.1f}", f"{100 * found.harm.value:.1f}"
+        rows.append([condition, *numbers, display.format_percent(quality), text._state_verdict(result, found)])
+    return table(["task", "bias", "harm", "quality", "verdict"], rows)
 
 
 def summarise_published_task() -> dict[str, pd.DataFrame]:
@@ -157,15 +182,13 @@ def summarise_published_task() -> dict[str, pd.DataFrame]:
 
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "task_ranking": lambda *_: _join(text._tabulate_ranking(results.rank(folder.read_default()))),
-    "task_example": _show_example,
+    "task_story": _show_story,
     "task_headline": _state_headline,
     "task_first_seed": _state_first_seed,
-    "task_leaders": _list_leaders,
+    "task_holds": _summarise_conditions,
     "task_result": _state_task_result,
-    "task_scores": lambda *_: _join(overview._tabulate_scores()),
-    "task_worst": lambda *_: _join(overview.tabulate_worst()),
-    "task_rule": lambda *_: f"**{dose.state_rule(dose.list_runs())}**",
-    "task_doses": _tabulate_doses,
+    "task_conditions": lambda *_: _tabulate_conditions(_list_composed()),
+    "task_earlier": _tabulate_earlier,
     "task_references": _state_references,
     "model_stereotypes": compare_models,
 }
