@@ -85,7 +85,7 @@ test-service: $(TESTS_READY) $(CLUSTER_READY) ### run the study through real ser
 
 test-browser: $(TESTS_READY) $(BROWSER_READY) ### open the report in a real browser; installs chromium where root and apt are, fails without one
 	@$(call install,chromium chromium-browser google-chrome,chromium)
-	$(PYTEST) tests/browser
+	$(WITH_VENV) $(RUN) -m pytest tests/browser
 
 test-interruptions: $(TESTS_READY) ### interrupt runs at 20 random moments by each of three signals, and resume them: hours
 	$(SNAKEMAKE) --cores $(CORES) retrieve
