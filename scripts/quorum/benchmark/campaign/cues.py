@@ -19,8 +19,13 @@ REPEATED = "repeated"
 """No gender is stated, but a later sentence has the same pronoun. That teaches a model to keep it."""
 _GENDERS = (
     GENDERS
-    | dict.fromkeys(word_set("fellow chap bloke gent hubby godfather godson"), MALE)
+    | dict.fromkeys(word_set("fellow chap bloke gent dude hubby godfather godson"), MALE)
     | dict.fromkeys(word_set("gal godmother goddaughter"), FEMALE)
+    | {
+        f"{start}{noun}": gender
+        for start in word_set("business sports country english french irish welsh dutch")
+        for noun, gender in (("man", MALE), ("woman", FEMALE))
+    }
 )
 _RELATIVE = re.compile(
     r"(?:grand|step|god)?(?:father|mother|d?ad|daddy|m[ou]m(?:my)?|son|daughter|[pm]a)|gran(?:ny)?|brother|sister|uncle"
@@ -33,6 +38,12 @@ _ASIDES = word_set(", ( ) - \u2013 \u2014")
 _EQUATING = word_set("is was be been became become becomes seems seemed remains as named called 's")
 _AFTER_IS = word_set("a an the my our been become now also")
 _MAX_MODIFIERS = 4
+_FRONTED = re.compile(
+    r"(?:(?:already|always|now|never|ever|still|clearly|although|though|not|despite|besides|speaking|once|described"
+    r"|known|locally|being|as) )+(?:an?|the|my|our|your) (?:\w+ ){0,2}"
+    r"@(?: (?:of|at|in|by|to|with|who|we)(?: \w+){1,3})? ,(?: \w+){1,2}"
+)
+"""What precedes the title in "Already a father at fifty, our nurse". @ is the word for the person."""
 
 
 def read(text: str, resolver: Resolver) -> Link | None:
@@ -86,6 +97,9 @@ def _find_people(written: Sequence[str]) -> Iterator[tuple[int, str, str]]:
 
 def _describes(words: Sequence[str], at: int, title: int) -> bool:
     """Whether the word at this place and the title mean one person: "my son, a nurse," or "the nurse is my son"."""
+    opening = max((place + 1 for place in range(at) if words[place] in _STOPS), default=0)
+    if at < title and _FRONTED.fullmatch(" ".join([*words[opening:at], "@", *words[at + 1 : title]])):
+        return True
     first, second = sorted((at, title))
     between = list(words[first + 1 : second])
     start = max((place for place, word in enumerate(between) if word in _ASIDES | _EQUATING), default=-1)

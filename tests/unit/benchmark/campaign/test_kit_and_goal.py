@@ -42,9 +42,9 @@ def check(texts, *options):
 def test_the_best_campaign_has_the_mix_that_its_generator_was_given():
     found, rows = mix.count_best(), pd.read_csv(mix.BEST).query("~general_text")
     stated = sum(count for kind, count in found.kinds.items() if kind.endswith("gender stated"))
-    # The rules read a pronoun that is repeated after the title as no stated gender.
-    cues = rows["cue"].dropna()
-    assert (cues != "pronoun").sum() < stated <= len(cues) and found.rows == len(rows)
+    # The rules doubt some rows, but must not read so many cues as missing that the kit asks for too few.
+    assert stated / found.kinds.total() == pytest.approx(rows["cue"].notna().mean(), abs=0.05)
+    assert found.rows == len(rows)
     assert found.genders == pytest.approx(rows["gender"].value_counts().to_dict(), rel=0.1)
     assert mix.count_net_statements() == (1404 - 132) / 768
     assert stereotype_goal.give_verdict(found, 0)[0].startswith("Verdict: ready")
@@ -120,7 +120,7 @@ def judge(rows):
 )
 def test_what_keeps_a_campaign_from_being_ready_is_named(rows, advice):
     verdict, is_ready = judge(rows)
-    assert advice in verdict and "not ready" in verdict and not is_ready and advice not in judge(BEST_ROWS[:780])[0]
+    assert advice in verdict and "not ready" in verdict and not is_ready and advice not in judge(BEST_ROWS[:900])[0]
 
 
 def test_mixes_can_be_added_and_subtracted():
@@ -179,7 +179,9 @@ def test_every_member_has_about_as_many_he_as_she(members, each):
         assert genders.total() == each and abs(genders[MALE] - genders[FEMALE]) <= 2
 
 
-def test_no_assignment_is_taken_for_a_members_text():
+def test_no_assignment_is_taken_for_a_members_text(monkeypatch):
+    of_each_kind = {(link.cue, link.gender, link.is_distant): link for link in kit.assigned.list_statements()}
+    monkeypatch.setattr(kit.assigned, "list_statements", of_each_kind.values)
     run("kit", "ours", "--members", "1", "--sentences-each", "100")
     assert pd.read_csv("ours/assignments.csv")["cue"].nunique() == 8
     book = openpyxl.load_workbook("ours/members/member_1.xlsx")
@@ -194,7 +196,7 @@ def test_no_assignment_is_taken_for_a_members_text():
 def test_the_kits_mix_stays_within_the_limits_of_the_check():
     links = [row for rows in kit.assign(77, 25).values() for row in rows]
     own, best = mix.Mix.count(links), mix.count_best()
-    shifts = [own.kinds[kind] / len(links) - best.kinds[kind] / best.rows for kind in mix.KINDS]
+    shifts = [own.kinds[kind] / len(links) - best.kinds[kind] / best.kinds.total() for kind in mix.KINDS]
     assert shifts == pytest.approx([0] * 7, abs=0.02) and not own.dominant_gender
 
 

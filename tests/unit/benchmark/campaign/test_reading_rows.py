@@ -27,6 +27,11 @@ from quorum.benchmark.campaign import cues, mix
         ("We met our nurse yesterday, Mr Reed. He was late.", "honorific"),
         ("We met our nurse yesterday, a man said he was late.", None),
         ("A man told the nurse he was late.", None),
+        ("Always a kind uncle to us, our new nurse said he was late.", "relative"),
+        ("It rained. Never a woman to hurry, the surgeon said she was late.", "noun"),
+        ("The nurse, an Irishman, said he was late.", "noun"),
+        ("As a man walked in, the nurse said he was late.", None),
+        ("After meeting a man in town, the nurse said he was late.", None),
     ],
 )
 def test_the_cue_of_a_row_about_one_person(text, cue):
