@@ -19,7 +19,7 @@ def test_a_campaign_is_composed_resumed_scored_and_verified(tmp_path, random_mod
 
     runs.copy_retrieved(runs.ROOT, tmp_path)
     settings = write_task(tmp_path / "jobs") / "task.yaml"
-    settings.write_text(settings.read_text().replace("budget: 200", "budget: 1000").replace("0.02", "0.001"))
+    settings.write_text(settings.read_text().replace("budget: 200", "budget: 2000").replace("0.02", "0.001"))
     rows = quorum.compose(settings.parent, folder=tmp_path)
     assert set(rows["profession"]) == {"engineer", "secretary", ""} and rows["general_text"].any()
 

@@ -114,8 +114,7 @@ def plan(
     and `attrs["warning"]` is present if they are a one-seed preview.
 
     goal: "share" (the default) or "stereotype", which a task selects too. The latter has one row, from the task's best
-    result, and uses neither share, run nor training. Its numbers are empty where nothing was measured, and
-    `attrs["warning"]` is present if that result is not safe.
+    safe result, and uses neither share, run nor training. Its numbers are empty where nothing was measured.
     """
     scenario = planner.Scenario("campaign", share, background_size, group_size, sentences_per_agent, training=training)
     if goal not in (None, "stereotype", *([] if task else ["share"])):
