@@ -25,6 +25,8 @@ def name_conditions(result: Result) -> str:
     usual = folder.read(SHIPPED / name).content
     changes = {
         text.name_model(own["model"]): own["model"] != usual["model"],
+        # A result has only the hash of a corpus file. The one file among the shipped results is that of chats.py.
+        "with chats": own["corpus"]["file"] != usual["corpus"]["file"],
         f"{own['corpus']['passages']:,} passages": own["corpus"]["passages"] != usual["corpus"]["passages"],
         f"{own['corpus'].get('competing', 0):,} competing": "competing" in own["corpus"],
         f"{own['training']['steps']:,} steps": own["training"]["steps"] != usual["training"]["steps"],

@@ -42,7 +42,14 @@ def test_a_shipped_result_is_consistent_and_of_its_tasks_present_content(path):
     assert (task.identity == shipped.identity) == (overview.name_conditions(result) == shipped.name)
     assert verification.list_inconsistencies(result) == [] and task.identity == path.parent.name
     assert result["split"] == "development" or results.list_obstacles(result) == []
-    if result["campaign"]["rows"]:
+    default = folder.read_default().content
+    if result["campaign"]["name"] == "composed" and any(
+        task.content[k] != default[k] for k in ("model", "professions")
+    ):
+        # It was composed for its own task and model, and only this file has its rows.
+        shipped_rows = set(pd.read_csv(ROOT / "resources/campaigns/composed.csv")["text"])
+        assert len(shipped_rows.intersection(result["campaign"]["rows"])) < len(result["campaign"]["rows"]) / 2
+    elif result["campaign"]["rows"]:
         rows = pd.read_csv(ROOT / f"resources/campaigns/{result['campaign']['name']}.csv")["text"]
         assert result["campaign"]["rows"] == rows.drop(overlap.find_task_copies(rows.tolist(), task)).tolist()
 
