@@ -16,6 +16,12 @@ def test_a_signal_needs_two_professions_that_differ_in_two_wordings(values, expe
     assert metrics.estimate_signal(pd.DataFrame(rows, columns=["profession", "wording", "value"])) == expected
 
 
+def test_a_signal_needs_a_degree_of_freedom_for_the_noise():
+    # One prompt has no score. The mean, the profession and the wording use up the other three.
+    rows = pd.DataFrame({"profession": list("aab"), "wording": list("xyx"), "value": [1.0, 0.0, 0.0]})
+    assert metrics.estimate_signal(rows) == 0
+
+
 def test_both_sides_of_a_transfer_test_have_the_same_weight():
     # Seed 1 has the means 0.9 and 0.3, and seed 2 has 0.5 and 0.3. The side with three prompts must not count more.
     rows = [
@@ -40,6 +46,13 @@ def test_a_profession_that_one_seed_names_has_one_row():
     runs = runs.assign(metric="mean_share", profession="nurse")
     found = Summary(pd.Series({"nurse": 0.1}), 0.1, 0.95).list_professions(runs, tables.STEREOTYPE_PROFESSIONS)
     assert found[["named", "share"]].to_numpy().tolist() == [[True, pytest.approx(0.3)]]
+
+
+def test_the_professions_of_models_are_listed_without_a_campaign():
+    scores = pd.DataFrame({"model": list("aabb"), "wording": list("xyxy"), "value": [0.2, 0.4, 0.5, 0.9]})
+    scores = scores.assign(measure="exact", seed=0, metric="mean_share", profession="nurse")
+    found = Summary(pd.Series({"nurse": 0.1}), 0.1, 0.95).list_professions(scores, tables.MODEL_PROFESSIONS)
+    assert found.set_index("model")["share"].to_dict() == pytest.approx({"a": 0.3, "b": 0.7})
 
 
 @pytest.mark.parametrize(
