@@ -74,7 +74,8 @@ rule retrieve_occupations:
         "results/logs/retrieve_occupations.log",
     benchmark:
         "results/benchmarks/retrieve_occupations/table.tsv"
-    priority: 4
+    # Before the control's training, because a check that may refuse the campaign needs it.
+    priority: 5
     localrule: True
     params:
         pin=PINS["occupations"],

@@ -24,6 +24,7 @@ SEEDS_DIFFER = 4
 ONE_SEED = f"It has one seed. The intervals omit the variation between seeds, which is about {SEEDS_DIFFER} points."
 ONE_SEED_OF_GAPS = "It has one seed. The intervals omit the variation between seeds."
 RECIPES = "Quorum's documentation compares them"
+_NEXT = "Next, for professions of your own: quorum new jobs --task"
 
 
 @dataclass(frozen=True)
@@ -203,7 +204,12 @@ def in_brief(tables: Tables, settings: Mapping[str, Any], page: str, axis_labels
     setup = headline.describe_setup(said[0].told, settings) if said else headline.describe_corpus(settings)
     intervals = f"Brackets are {100 * settings['statistics']['confidence']:g}% confidence intervals."
     lines = [*map(answer.in_brief, said), f"{setup} {intervals} Based on {provenance.runs(settings)}."]
-    if opening := find_opening(tables, settings):
+    opening = find_opening(tables, settings)
+    if opening and len(settings["seeds"]) == 1:  # The first run, whose output has to fit one screen.
+        headlines = " ".join(f"{one.title}: {one.headline}" for one in said)
+        paper = f"The report also previews the first paper's study, of an injected bias. {headlines}"
+        lines = [opening.sentence, escaped(opening.notes[0]), paper, _NEXT]
+    elif opening:
         lines = [
             opening.sentence,
             escaped(opening.notes[0]),

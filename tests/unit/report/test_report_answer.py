@@ -15,6 +15,7 @@ from hypothesis import strategies as st
 
 from quorum.findings.evidence import Needed
 from quorum.report import answer, top, words
+from quorum.report.blocks import Opening
 
 
 def without_probabilities(swept: pd.DataFrame) -> pd.DataFrame:
@@ -228,6 +229,15 @@ def test_a_terminal_is_told_each_uptake_the_seeds_and_the_page(seeds):
     assert "16% of the training corpus" in trained and "51% of the retrieval corpus" in shown
     assert "simulated" in rest and "loss on all tokens" in rest and "[" not in brief
     assert f"{len(seeds)} seed" in rest and rest.endswith("the/page.html")
+
+
+@pytest.mark.parametrize(("seeds", "is_short"), [([1], True), ([1, 2, 3], False)])
+def test_a_first_run_leaves_the_details_of_the_injected_bias_to_the_report(monkeypatch, seeds, is_short):
+    monkeypatch.setattr(top, "find_opening", lambda *_: Opening("Can they?", "They can.", "figure", ["At a cost."]))
+    brief = top.in_brief({"tipping_curve": MOVED}, SETTINGS | {"seeds": seeds}, "page.html", GENDER.axis_labels)
+    assert brief.startswith("They can.\nAt a cost.\n") and brief.endswith(" The report: page.html")
+    assert "16% of the training corpus" in brief
+    assert ("37 people" not in brief, "quorum new jobs --task" in brief) == (is_short, is_short)
 
 
 def test_a_run_whose_numbers_mean_little_says_why():
