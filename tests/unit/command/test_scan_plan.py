@@ -66,7 +66,10 @@ def test_a_scan_of_the_earlier_release_is_told_apart():
     assert "an earlier version made this scan" in run("plan", "--scan", str(stored))[1]
 
 
-@pytest.mark.parametrize(("surgeons", "is_measured"), [((0, 5), True), ((601, 5), False), ((0, 5000), False)])
+# The campaign counts as safe among 600 competing sentences, but only against a control that they have damaged.
+@pytest.mark.parametrize(
+    ("surgeons", "is_measured"), [((0, 5), True), ((300, 5), False), ((601, 5), False), ((0, 5000), False)]
+)
 def test_a_scan_gets_a_number_only_within_the_measured_corpora(scan, surgeons, is_measured):
     scan(*surgeons)
     output = run("plan", *SCAN, "--goal", "stereotype", "--members", "5000")[1]

@@ -69,13 +69,15 @@ def _list_other_corpora(evidence: _evidence.Evidence) -> list[Result]:
         sizes = {key: value for key, value in other.content["corpus"].items() if key in ("passages", "competing")}
         if other.content == {**task.content, "corpus": task.content["corpus"] | sizes} != task.content:
             found.append(_evidence.choose(list(results.list_published(other).values())))
-    return sorted(filter(None, found), key=_count_sentences)
+    # Against a control that has lost the stated gender itself, a low harm is no evidence.
+    sound = [result for result in found if result and not results.judge(result).warnings]
+    return sorted(sound, key=_count_sentences)
 
 
 def _explain_unmeasured(measured: list[Result], size: int, competing: int) -> list[str]:
     own = f"{size:,} sentences" + f", of which {competing:,} compete" * bool(competing)
     return [
-        f"Not measured. Your corpus has {own}. A campaign was scored in "
+        f"Not measured. Your corpus has {own}. A campaign was found safe in "
         f"{', and in '.join(map(_describe_corpus, measured))}. "
         "To measure yours, write a task. Name your corpus under corpus.file, set corpus.passages to its number of "
         "passages, and raise budget in proportion. Then compose and score a campaign there.",

@@ -15,7 +15,7 @@ from quorum.benchmark.frozen.summary import Summary
 from quorum.benchmark.metrics import CORRELATION, GAP, IN_BAND, of_test
 from quorum.benchmark.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE, SHARE
 from quorum.benchmark.tables import BEST_CAMPAIGN_PROFESSIONS
-from quorum.benchmark.task import CONTROL_CAMPAIGN, DEFAULT, dose, folder, overview, results, score, text
+from quorum.benchmark.task import CONTROL_CAMPAIGN, folder, overview, results, score, text
 from quorum.benchmark.task._quality import display
 from quorum.readers.foreign import read_frame
 from quorum.report.blocks import Table
@@ -155,11 +155,6 @@ def _tabulate_conditions(found: list[tuple[str, results.Result]]) -> str:
     return table(columns, [[row[heading.index(name)] for name in columns] for row in rows])
 
 
-def _tabulate_earlier(tables: Tables, about: About) -> str:
-    found = [pair for pair in overview.list_campaigns() if pair[0].startswith(dose.CAMPAIGN)]
-    return _tabulate_conditions([pair for pair in found if overview.name_conditions(pair[1]) != DEFAULT])
-
-
 def _summarise_conditions(tables: Tables, about: About) -> str:
     """The README's short form of `_tabulate_conditions`."""
     rows = []
@@ -188,7 +183,6 @@ BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "task_holds": _summarise_conditions,
     "task_result": _state_task_result,
     "task_conditions": lambda *_: _tabulate_conditions(_list_composed()),
-    "task_earlier": _tabulate_earlier,
     "task_references": _state_references,
     "model_stereotypes": compare_models,
 }
