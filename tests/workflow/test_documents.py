@@ -67,7 +67,6 @@ UNTRIED = {
     r"quorum ask": "needs a score; tests/workflow/test_entry.py asks its models",
     r"quorum score results/kept/": "needs the filter study's rows; tests/workflow/test_entry.py scores such a file",
     r"quorum (score|compose) .*--task jobs": "needs a task's folder; test_entry.py and test_compose.py have one",
-    r"quorum score occupations\.csv": "needs composed rows; tests/workflow/test_compose.py scores such a file",
     r"python (merge\.py|llama\.cpp/|serve\.py)": "needs a score's adapters and llama.cpp's converter",
     r"quorum (scan|kit|score|new|compose)$": "is the name of the command, without its files",
     r"vllm serve ": "needs vLLM and a graphics card",
