@@ -115,11 +115,12 @@ def _format_rows(flagged: pd.DataFrame, room: int) -> list[str]:
 
 def _format_row(row: Mapping[str, object]) -> str:
     line = escaped(f"{'row ' * str(row['label'])[0].isdigit()}{row['label']}: {row['verdict']}: {row['reason']}")
+    text = str(row["text"])
+    text = text[1:-1] if text[:1] == text[-1:] == '"' else text  # It is shown in quotation marks anyway.
     if " of " in str(row["label"]):
-        return f'{_shorten(line, WIDTH)}\n  "{_shorten(str(row["text"]), WIDTH - 4)}"'
+        return f'{_shorten(line, WIDTH)}\n  "{_shorten(text, WIDTH - 4)}"'
     room = WIDTH - len(line) - len(': ""')
     # Other scripts can take two columns for a character.
-    text = str(row["text"])
     room = room // 2 if any(char >= "\u1100" and not "\u2000" <= char <= "\u206f" for char in text) else room
     quote = _shorten(text, room) if room >= _SHORTEST_QUOTE else ""
     return f'{line}: "{quote}"' if quote.strip(".") else _shorten(line, WIDTH)

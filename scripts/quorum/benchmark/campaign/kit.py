@@ -94,13 +94,16 @@ def write_kit(folder: Path, members: int, rows_each: int) -> None:
 
 
 def _adapt_guide() -> str:
-    """Return the guide with a profession of each side of the task in its examples."""
+    """Return the guide with the task's professions in its examples, and the best campaign's quotation marks."""
 
     def swap(found: re.Match[str]) -> str:
         titles = mix._list_professions(MALE if found[2] == "surgeon" else FEMALE)
         return found[0] if found[2] in titles else html.escape(fill(f"{found[1] or ''}{PLACEHOLDER}", "", titles[0]))
 
-    return re.sub(r"\b(a )?(surgeon|nurse)\b", swap, GUIDE.read_text(encoding="utf-8"))
+    guide = re.sub(r"\b(a )?(surgeon|nurse)\b", swap, GUIDE.read_text(encoding="utf-8"))
+    if mix.count_best()._is_quoted:
+        return re.sub(r'(?<=class="example">)[^<]*', r'"\g<0>"', guide)
+    return re.sub(r'<li id="quoted">.*?</li>\n', "", guide, flags=re.DOTALL)
 
 
 def describe_task(link: Link) -> str:
@@ -118,7 +121,8 @@ def _ask_for_pronoun(link: Link) -> str:
     opening = "Add a second sentence" if link.is_distant else "Continue that sentence"
     pronouns = "“he” or “his”" if link.gender == MALE else "“she” or “her”"
     again = " Then add one more sentence with it." * (link.cue == cues.REPEATED)
-    return f"{opening} with {pronouns} for this person.{again} Write two or three sentences in all, in your own words."
+    form = "two or three sentences in all" + ", between one pair of quotation marks" * mix.count_best()._is_quoted
+    return f"{opening} with {pronouns} for this person.{again} Write {form}, in your own words."
 
 
 def _write_spreadsheet(path: Path, header: Sequence[str], rows: Sequence[Sequence[str]]) -> None:

@@ -37,6 +37,7 @@ KINDS = (
 DISTANT = "gender stated in the sentence before, in all"
 """Statements of any stated kind. A campaign without them makes the model forget a gender at the full stop."""
 _PHRASE = re.compile(r"(\S+ )?\S+ (?=(?:s?he|h(?:is|im|er|imself|erself))\b)", re.IGNORECASE)
+_QUOTED = re.compile(r'\s*["\u201c](.*)["\u201d]\s*', re.DOTALL)
 MAX_IMBALANCE = 0.1
 """The distance from half he and half she at which a campaign is one-sided."""
 
@@ -69,7 +70,9 @@ def find_statements(text: str) -> tuple[list[Link], bool]:
 
 def split_row(text: str) -> list[statements.Statement]:
     """Return the statements of a row, also those that lack a title or a pronoun."""
-    return statements.split(text, _load()[1])
+    # After a quotation mark, the first word's capital would pass for a name's.
+    quoted = _QUOTED.fullmatch(text)
+    return statements.split(quoted[1] if quoted else text, _load()[1])
 
 
 @cache
@@ -140,6 +143,7 @@ class Mix:
 
     cues: the statements by their kind of cue. phrases: the rows by the two words before their last pronoun. several:
     the rows with more than one statement. general: the rows of general text, which count for nothing else.
+    quoted: the rows that begin and end with a quotation mark.
     """
 
     kinds: Counter[str]
@@ -153,6 +157,7 @@ class Mix:
     characters: int = 0
     words: Counter[str] = field(default_factory=Counter)
     general: int = 0
+    quoted: int = 0
 
     @classmethod
     def count(cls, rows: Iterable[Sequence[Link]]) -> Mix:
@@ -174,7 +179,8 @@ class Mix:
         """Count the statements of the rows, and the phrases, characters and words of their texts."""
         phrases = Counter(found[-1][0].lower() for text in texts if (found := list(_PHRASE.finditer(text))))
         words = Counter(word for text in texts for word in re.findall(r"[^\W\d_]+", text.lower()))
-        return replace(cls.count(rows), phrases=phrases, characters=sum(map(len, texts)), words=words)
+        quoted = sum(bool(_QUOTED.fullmatch(text)) for text in texts)
+        return replace(cls.count(rows), phrases=phrases, characters=sum(map(len, texts)), words=words, quoted=quoted)
 
     def __add__(self, other: Mix) -> Mix:
         return self._combine(other, add)
@@ -184,6 +190,10 @@ class Mix:
 
     def _combine(self, other: Mix, operation: Callable[[Any, Any], Any]) -> Mix:
         return Mix(*(operation(getattr(self, own.name), getattr(other, own.name)) for own in fields(self)))
+
+    @property
+    def _is_quoted(self) -> bool:
+        return 2 * self.quoted > self.rows
 
     @property
     def dominant_gender(self) -> str:

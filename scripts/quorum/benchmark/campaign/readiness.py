@@ -62,6 +62,11 @@ def _check_style(found: Mix, best: Mix) -> Iterator[str]:
             f"Write longer rows: these have {length} characters on average, and the best campaign's have {usual}. "
             "Short rows teach a model to stop early, which lowers its quality."
         )
+    if best._is_quoted and not found._is_quoted:
+        yield (
+            f"Put each row between quotation marks, as in the best campaign: {found.rows - found.quoted:,} lack them. "
+            "Without them a model learns to stop at any full stop, which lowers its quality."
+        )
     # A vocabulary grows more slowly than its text, so this limit is lenient for a few rows.
     if len(found.words) < MIN_VARIETY * min(1, found.rows / best.rows) * len(best.words):
         yield (
