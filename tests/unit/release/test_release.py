@@ -24,7 +24,7 @@ from quorum.readers import submitted_files
 from quorum.release import card, checksums, citation, croissant, description, forms, versions
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
-from quorum.workflow import settings
+from quorum.workflow import _schema, settings
 from quorum.world import collective, contributions, probes, submissions
 
 ROOT = Path(__file__).parents[3]
@@ -543,7 +543,7 @@ TOLD = {
 
 def free_texts(part: dict, path: str = ""):
     """Path and key of every text in the schema that may hold anything."""
-    part = settings._resolved(part, SCHEMA)
+    part = _schema._resolved(part, SCHEMA)
     for key, below in part.get("properties", {}).items():
         yield from free_texts(below, f"{path}.{key}" if path else key)
     if "items" in part:
