@@ -35,7 +35,7 @@ SHELL := bash
 .DEFAULT_GOAL := reproduce
 # What a failed or interrupted recipe has begun must not pass for finished.
 .DELETE_ON_ERROR:
-.PHONY: reproduce quick check generated lock test test-full test-setup install-slurm test-apart test-service test-browser test-interruptions bench docs notebooks lint format coverage durations published docs/results setup help clean distclean
+.PHONY: reproduce quick check generated lock test test-full test-setup install-slurm install-chromium test-apart test-service test-browser test-interruptions bench docs notebooks lint format coverage durations published docs/results setup help clean distclean
 
 reproduce: $(STUDY_READY) ## set up, run the study, first a one-seed preview; write results/report and report.zip (the default)
 	@$(QUORUM) run --replace --cores $(CORES) $(if $(CONFIG),--configfile $(CONFIG))
@@ -68,7 +68,7 @@ test-full: $(TESTS_READY) ### the slow unit tests and the other workflow tests; 
 # install,PROGRAMS,PACKAGE: unless one of the programs is there, install the package, which needs root and apt.
 install = command -v $(1) > /dev/null || { apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends $(2); } || { echo "error: these tests need $(2); install it" >&2; exit 1; }
 
-test-setup: $(TESTS_READY) $(CLUSTER_READY) ### only install and retrieve what make test and make test-service need
+test-setup: $(TESTS_READY) $(CLUSTER_READY) $(BROWSER_READY) ### only install the packages and retrieve the data of the tests
 	$(WITH_VENV) $(RUN) -m snakemake retrieve --cores $(CORES) --configfile config/full.yaml
 
 test-apart: $(TESTS_READY) ### whole runs: reruns, damaged files, full disks, interruptions, long streams, use as a module; 90 minutes
@@ -83,8 +83,10 @@ test-service: $(TESTS_READY) $(CLUSTER_READY) ### run the study through real ser
 	$(SNAKEMAKE) --cores $(CORES) retrieve
 	$(WITH_VENV) $(RUN) -m pytest $(SERVICE)
 
-test-browser: $(TESTS_READY) $(BROWSER_READY) ### open the report in a real browser; installs chromium where root and apt are, fails without one
+install-chromium: ### install Chromium for make test-browser; needs root and apt
 	@$(call install,chromium chromium-browser google-chrome,chromium)
+
+test-browser: $(TESTS_READY) $(BROWSER_READY) install-chromium ### open the pages in a real browser; fails without one
 	$(WITH_VENV) $(RUN) -m pytest tests/browser
 
 test-interruptions: $(TESTS_READY) ### interrupt runs at 20 random moments by each of three signals, and resume them: hours
@@ -124,7 +126,7 @@ generated: $(STUDY_READY) ### rewrite the four files below, the studies' part of
 	$(MAKE) --assume-old=$(STUDY_READY) --always-make config/README.md docs/tables.md docs/cli.md docs/figures/map.svg
 	$(RUN) scripts/manual/results.py
 
-config/README.md: config/schema.yaml $(wildcard scripts/quorum/studies/*/schema.yaml) scripts/quorum/workflow/settings.py $(STUDY_READY) ### describe every configuration key, out of the schema
+config/README.md: config/schema.yaml $(wildcard scripts/quorum/studies/*/schema.yaml) scripts/quorum/workflow/_schema.py $(STUDY_READY) ### describe every configuration key, out of the schema
 	PYTHONPATH=scripts $(RUN) -c 'from quorum.workflow import settings; print(settings.describe(settings.read("$<")), end="")' > $@
 
 docs/tables.md: $(wildcard scripts/quorum/storage/*.* scripts/quorum/*/schemas/*.py scripts/quorum/studies/*/schemas/*.py scripts/quorum/studies/*/*.*) $(STUDY_READY) ### describe every table and column, out of the schemas

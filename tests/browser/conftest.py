@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import shutil
 from collections.abc import Iterator
+from contextlib import contextmanager
 from datetime import UTC, datetime
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -72,7 +74,7 @@ def browser() -> Iterator[Any]:
 
     with sync_api.sync_playwright() as playwright:
         # As root Chromium has no sandbox; what it opens here is our own page.
-        started = playwright.chromium.launch(executable_path=CHROMIUM, args=["--no-sandbox"])
+        started = playwright.chromium.launch(executable_path=CHROMIUM, args=["--no-sandbox", "--disable-gpu"])
         yield started
         started.close()
 
@@ -81,13 +83,27 @@ def browser() -> Iterator[Any]:
 def opened(browser, address) -> Iterator[Any]:
     """opened(size, at=address, **options of the context) is the page with all of its parts open and drawn, or as it
     comes (folded); what it logs and asks for is kept."""
+    with open_pages(browser, address) as open_page:
+        yield open_page
+
+
+@pytest.fixture(scope="module")
+def drawn(browser, address) -> Iterator[Any]:
+    """drawn(size) is the same page, shared by the tests that only read it. Drawing it takes seconds."""
+    with open_pages(browser, address) as open_page:
+        by_size = cache(lambda **size: open_page(size))
+        yield lambda size=WIDE: by_size(**size)
+
+
+@contextmanager
+def open_pages(browser, address) -> Iterator[Any]:
     contexts = []
 
     def open_page(size: dict[str, int] = WIDE, at: str = address, folded: bool = False, **options: Any) -> Any:
         context = browser.new_context(viewport=size, offline=True, **options)
         contexts.append(context)
         page = context.new_page()
-        page.set_default_timeout(300_000)
+        page.set_default_timeout(120_000)
         page.complaints, page.asked = [], []
         page.on("console", lambda message: page.complaints.append(f"{message.type}: {message.text}"))
         page.on("pageerror", lambda error: page.complaints.append(str(error)))

@@ -115,8 +115,8 @@ def test_a_large_corpus_is_marked_as_an_extrapolation(form):
     assert re.search(r"is [\d,]+ times the largest measured", page.inner_text("#plan-extrapolation"))
 
 
-def test_the_table_stands_in_for_the_form_without_scripts_and_on_paper(form):
-    bare = form(java_script_enabled=False)
+def test_the_table_stands_in_for_the_form_without_scripts_and_on_paper(form, opened, run):
+    bare = opened(at=f"{run[0]}#planner", java_script_enabled=False)
     for summary in bare.locator("details:has(details.planned) > summary").all():
         summary.click()
     assert not bare.locator("#plan").is_visible()

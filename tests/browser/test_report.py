@@ -24,15 +24,15 @@ def luminance(colour: str) -> float:
 
 
 @SIZES
-def test_the_page_is_drawn_quietly_and_asks_for_nothing(opened, address, size):
-    page = opened(size)
+def test_the_page_is_drawn_quietly_and_asks_for_nothing(drawn, address, size):
+    page = drawn(size)
     assert page.complaints == []
     assert page.asked == [address]
 
 
 @SIZES
-def test_every_chart_is_drawn_with_marks_within_its_place(opened, size):
-    page = opened(size)
+def test_every_chart_is_drawn_with_marks_within_its_place(drawn, size):
+    page = drawn(size)
     charts = page.locator(".chart")
     assert charts.count() > 20
     for chart in charts.all():
@@ -66,8 +66,8 @@ def test_the_answer_and_its_chart_end_together(opened, injected_address):
     assert left["y"] + left["height"] == pytest.approx(right["y"] + right["height"], abs=2)
 
 
-def test_links_are_named_as_their_headings(opened):
-    page = opened()
+def test_links_are_named_as_their_headings(drawn):
+    page = drawn()
     assert (
         page.locator("#injected nav a").all_inner_texts() == page.locator("#injected > section > h2").all_inner_texts()
     )
@@ -123,15 +123,15 @@ def test_a_link_opens_its_section(opened):
 
 @SIZES
 @pytest.mark.parametrize("folded", [True, False])
-def test_nothing_makes_the_page_wider_than_the_screen(opened, size, folded):
-    page = opened(size)
+def test_nothing_makes_the_page_wider_than_the_screen(opened, drawn, size, folded):
+    page = drawn(size) if folded else opened(size)
     if not folded:
         page.evaluate("document.querySelectorAll('details').forEach((details) => (details.open = true))")
     assert page.evaluate("document.documentElement.scrollWidth") <= size["width"]
 
 
-def test_every_chart_keeps_its_own_name(opened):
-    page = opened()
+def test_every_chart_keeps_its_own_name(drawn):
+    page = drawn()
     named = "[...document.querySelectorAll('.chart')].map((chart) => [chart.role, chart.ariaLabel])"
     names = page.evaluate(named)
     assert {role for role, _ in names} == {"img"}
@@ -147,8 +147,8 @@ def test_charts_follow_when_the_screen_is_turned(opened):
     assert page.evaluate("document.documentElement.scrollWidth") <= NARROW["width"]
 
 
-def test_text_in_charts_is_as_large_on_a_phone(opened):
-    page = opened(NARROW)
+def test_text_in_charts_is_as_large_on_a_phone(drawn):
+    page = drawn(NARROW)
     sizes = page.evaluate("[...document.querySelectorAll('.chart text')].map((t) => t.getBoundingClientRect().height)")
     assert min(height for height in sizes if height) >= 10
 
