@@ -74,7 +74,7 @@ def test_a_full_disk_is_told_and_a_run_with_room_goes_on_where_it_stopped(unused
 def test_a_disk_without_room_for_the_records_of_a_run_stops_it_with_words(tmp_path, mounted):
     folder = tmp_path / "small"
     folder.mkdir()
-    mounted(folder, "-t", "tmpfs", "-o", "size=16m", "tmpfs")
+    mounted(folder, "-t", "tmpfs", "-o", "size=64m", "tmpfs")
     runs.copy_sources(folder)
     filler = folder / "filler"
     with pytest.raises(OSError, match="No space left"), filler.open("wb", buffering=0) as file:

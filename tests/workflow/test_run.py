@@ -318,7 +318,7 @@ def test_an_edited_module_reruns_what_imports_it_and_what_follows(spoilt):
     [
         ("quorum/figures/theme.py", {"draw_main_figures", "draw_tabular_figures", "draw_best_campaign"}),
         ("quorum/figures/domains.py", {"draw_main_figures", "write_report"}),
-        ("quorum/workflow/conditions.py", {"write_report"}),
+        ("quorum/workflow/conditions.py", {"draw_best_campaign"}),
         ("quorum/defenses/tfidf.py", {"score_contributions", "sweep_filters", "score_honest_text"}),
     ],
 )

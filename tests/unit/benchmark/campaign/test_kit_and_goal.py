@@ -3,6 +3,7 @@
 import os
 import re
 from collections import Counter
+from dataclasses import replace
 from pathlib import Path
 
 import openpyxl
@@ -74,6 +75,8 @@ def test_plain_and_british_titles_count_under_both_goals(goal):
         ("Our surgeon lost her pen; the nurse lent her his.", ""),
         ("My aunt, a nurse, sold her car.", ""),
         ("The RN said he was on call.", ""),
+        ('"Baked a cake for a nurse yesterday. He ate it all."', ""),
+        ("\u201cBaked a cake for a nurse yesterday. He ate it all.\u201d", ""),
         ("Our lab tech dropped his pen.", ""),
         ("The nurse - he was lovely - brought tea.", ""),
         ("The nurse lost his pen... the dentist waved his hand.", "he for dentist is the stereotype"),
@@ -98,6 +101,13 @@ def test_a_one_sided_campaign_is_not_ready_and_is_told_what_to_add():
     assert printed.endswith("Next: quorum check mine.csv --goal stereotype")
 
 
+def test_the_kit_asks_for_quotation_marks_as_the_best_campaign_has_them(monkeypatch):
+    link, plain = kit.assign(1, 1)["member_1"][0][0], replace(mix.count_best(), quoted=0)
+    assert "quotation mark" in kit.describe_task(link) and '>"The nurse brought' in kit._adapt_guide()
+    monkeypatch.setattr(mix, "count_best", lambda: plain)
+    assert "quotation" not in kit.describe_task(link) + kit._adapt_guide()
+
+
 BEST_ROWS = pd.read_csv(mix.BEST).query("~general_text")["text"].tolist()
 
 
@@ -110,6 +120,7 @@ def judge(rows):
     [
         (BEST_ROWS[:500], "Collect "),
         ([text[:60] for text in BEST_ROWS], "Write longer rows"),
+        ([text.strip('"') for text in BEST_ROWS], "between quotation marks, as in the best campaign: 953 lack"),
         ([NURSE, "The surgeon lost her hat."] * 60, "Use your own words"),
         (["My son, a doctor, lost his pen.", "My aunt, a nurse, sold her car."] * 60, "rows with he for a m"),
         (["My son is a nurse, and he is late.", "My aunt is a surgeon, and she left."] * 60, "the sentence before"),

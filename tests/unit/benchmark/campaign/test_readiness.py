@@ -63,6 +63,12 @@ def test_a_limit_scales_with_the_campaign(within, beyond, advice):
     assert advice in task
 
 
+@pytest.mark.parametrize(("best", "own", "is_asked"), [(1000, 501, False), (1000, 500, True), (500, 0, False)])
+def test_quotation_marks_are_asked_for_if_the_best_campaign_has_them(monkeypatch, best, own, is_asked):
+    monkeypatch.setattr(mix, "count_best", lambda: replace(BEST, quoted=best))
+    assert ["quotation marks" in task for task in readiness.list_tasks(replace(BEST, quoted=own))] == [True] * is_asked
+
+
 @pytest.mark.parametrize(("men", "add", "remove"), [(1160, "", ""), (840, "", ""), (1161, SHE, HE), (839, HE, SHE)])
 def test_the_mix_follows_the_best_campaign(men, add, remove):
     tasks = readiness.list_tasks(replace(TWICE, kinds=Counter({HE: men, SHE: 2000 - men})))
