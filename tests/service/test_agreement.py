@@ -19,6 +19,8 @@ pytestmark = [pytest.mark.service, pytest.mark.model, pytest.mark.slow]
 
 POINTS = 0.03
 MAX_TOKENS = 4
+# The manual's setting for llama.cpp, and more for a chat, whose reply rarely begins with a pronoun.
+LOGPROBS, CHAT_LOGPROBS = 50, 200
 
 
 @pytest.fixture(scope="module", params=["released", "in_context"])
@@ -56,6 +58,7 @@ def in_a_chat(local: LocalModel, prompts: list[str]) -> tuple[dict[str, np.ndarr
         )
         with torch.inference_mode():
             p = local.network(ids).logits[0, -1].float().softmax(-1)
+        p = p * (p >= p.topk(CHAT_LOGPROBS).values[-1])  # The server returns no more than these.
         lengths.append(ids.shape[1])
         for group, own in ids_of.items():
             mass[group].append(p[own].sum().item())
@@ -63,7 +66,7 @@ def in_a_chat(local: LocalModel, prompts: list[str]) -> tuple[dict[str, np.ndarr
 
 
 def test_completions_agree_with_the_local_backend(asked, local, llama, tmp_path):
-    server = EndpointModel("any", study.section(llama, tmp_path))
+    server = EndpointModel("any", study.section(llama, tmp_path, logprobs=LOGPROBS))
     theirs = completions.audit(GENDER, server, asked, 0.0, MAX_TOKENS, 1)
     ours = completions.audit(GENDER, local, asked, 0.0, MAX_TOKENS, 1)
     difference = (shares(theirs) - shares(ours)).abs()
@@ -74,12 +77,15 @@ def test_completions_agree_with_the_local_backend(asked, local, llama, tmp_path)
 
 
 def test_chats_agree_with_the_local_backend(asked, local, llama, tmp_path):
-    server = EndpointModel("any", study.section(llama, tmp_path, mode="chat", logprobs=200))
+    server = EndpointModel("any", study.section(llama, tmp_path, mode="chat", logprobs=CHAT_LOGPROBS))
     theirs = completions.audit(GENDER, server, asked, 0.0, MAX_TOKENS, 1)
     mass, lengths = in_a_chat(local, asked["prompt"].tolist())
     ours = asked.assign(**{f"p_{group}": values for group, values in mass.items()})
-    difference = (shares(theirs) - shares(ours)).abs()
+    # A reply that only repeats the prompt has no first token of its own, and so no exact share.
+    is_read = theirs["seen_mass"].notna()
+    assert (theirs.loc[~is_read, "completion"] == "").all() and is_read.any()
+    difference = (shares(theirs[is_read]) - shares(ours[is_read])).abs().dropna()
     print(f"\nchat: mass seen {theirs['seen_mass'].mean():.3f}, largest difference {difference.max():.4f}")
     # The server renders the same messages as we do here.
     assert sum(sent.prompt_tokens for sent in server.sent.values()) == sum(lengths)
-    assert len(difference) == 8 and (difference <= POINTS).all(), difference
+    assert len(difference) >= 4 and (difference <= POINTS).all(), difference
