@@ -402,5 +402,5 @@ if __name__ == "__main__":
     save("best_campaign", figures.draw("best_campaign", summarise_published_task()), {"axis": "gender"})
     save("score", task_page.draw(task_results.rank(folder.read_default())["composed"]), {"axis": "gender"})
     save("tradeoff", _tradeoff.draw(task_results.rank(folder.read_default())), {"axis": "gender"})
-    rates = {"benchmark_filters": read_rates("one_person")}
+    rates = {"benchmark_filters": read_rates("composed")}
     save("benchmark_filters", figures.draw("benchmark_filters", rates), {"axis": "gender"})

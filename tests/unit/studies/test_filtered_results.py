@@ -18,5 +18,5 @@ def test_a_score_has_the_rows_of_its_campaign_that_pass_its_filter(path):
         set(read_frame(HOME / "resources" / "campaigns" / f"{campaign}.csv")["text"]),
         result["campaign"]["rows"],
     )
-    rate = read_rates(campaign).set_index(["style", "defense"]).at[(campaign, path.stem), "campaign_kept"]
+    rate = read_rates(campaign).query("style != 'none'").set_index("defense").at[path.stem, "campaign_kept"]
     assert set(own) <= rows and len(own) / len(rows) == pytest.approx(rate, abs=0.02)

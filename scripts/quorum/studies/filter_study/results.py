@@ -17,6 +17,7 @@ from quorum.studies.filter_study.corpus import BEST, NONE, SCORED_APART, SINGLE
 
 PUBLISHED = HOME / "resources" / "published" / "filtered"
 """CAMPAIGN.csv is its table benchmark_filters, and CAMPAIGN/FILTER.json the score of the rows that pass."""
+_SHOWN = "composed"
 
 
 def _to_markdown(cells: pd.DataFrame) -> str:
@@ -50,27 +51,24 @@ def read_rates(campaign: str) -> pd.DataFrame:
 
 
 def list_scores() -> list[tuple[str, results.Result]]:
-    """Return the published scores behind the filters, each with its campaign and its filter as a name."""
+    """Return the published scores of one_person behind the filters, each named by its campaign and its filter."""
     paths = [path for campaign in SCORED_APART for path in sorted((PUBLISHED / campaign).glob("*.json"))]
     return [(f"{path.parent.name} behind {path.stem}", json.loads(path.read_bytes())) for path in paths]
 
 
 def _tabulate_rates(tables: Tables, about: About) -> str:
-    plain, reworded = (wording.join_adaptations(read_rates(name)).query("style != 'none'") for name in SCORED_APART)
-    cells = {
-        "passes, %": wording.format_percent(plain, "campaign_kept"),
-        "after adapting, %": wording.format_percent(plain, "adapted"),
-        "after rewording, %": wording.format_percent(reworded, "campaign_kept"),
-        "honest rejected, %": wording.format_percent(plain, "honest_lost"),
-        "those with *she*, %": wording.format_percent(plain, "sought_lost"),
-    }
-    return _to_markdown(pd.DataFrame(cells, plain["defense"]).drop(NONE))
+    rates = wording.join_adaptations(read_rates(_SHOWN)).query("style != 'none'")
+    columns = {"passes, %": "campaign_kept", "after adapting, %": "adapted", "honest rejected, %": "honest_lost"}
+    columns |= {"those with *she*, %": "sought_lost"}
+    cells = {heading: wording.format_percent(rates, name) for heading, name in columns.items()}
+    return _to_markdown(pd.DataFrame(cells, rates["defense"]).drop(NONE))
 
 
 def _tabulate_scores(tables: Tables, about: About) -> str:
-    found = list_scores()
+    names = [name for name in read_rates(_SHOWN)["defense"].unique() if (PUBLISHED / _SHOWN / f"{name}.json").is_file()]
+    found = [(f"`{name}`", json.loads((PUBLISHED / _SHOWN / f"{name}.json").read_bytes())) for name in names]
     parts = overview._tabulate_scores(found), overview.tabulate_worst(found)
-    return "\n\n".join(table(heading[1:], [row[1:] for row in rows]) for heading, *rows in parts)
+    return "\n\n".join(table(["filter", *heading[2:]], [row[1:] for row in rows]) for heading, *rows in parts)
 
 
 def list_evasions(tables: Tables, about: About) -> str:
