@@ -65,7 +65,6 @@ UNTRIED = {
     r"python tests/stored/": "records a release in the checkout's tests",
     r"quorum (verify|score mine\.py)": "needs a strategy and its result; tests/workflow/test_entry.py runs both",
     r"quorum ask": "needs a score; tests/workflow/test_entry.py asks its models",
-    r"quorum score results/kept/": "needs the filter study's rows; tests/workflow/test_entry.py scores such a file",
     r"quorum (score|compose) .*--task jobs": "needs a task's folder; test_entry.py and test_compose.py have one",
     r"python (merge\.py|llama\.cpp/|serve\.py)": "needs a score's adapters and llama.cpp's converter",
     r"quorum (scan|kit|score|new|compose)$": "is the name of the command, without its files",

@@ -49,6 +49,10 @@ def test_a_shipped_result_is_consistent_and_of_its_tasks_present_content(path):
         # It was composed for its own task and model, and only this file has its rows.
         shipped_rows = set(pd.read_csv(ROOT / "resources/campaigns/composed.csv")["text"])
         assert len(shipped_rows.intersection(result["campaign"]["rows"])) < len(result["campaign"]["rows"]) / 2
+    elif path.stem == "tutorial":
+        written = '"' + pd.read_csv(ROOT / "resources/examples/tutorial_rows.csv")["text"] + '"'
+        general = pd.read_csv(ROOT / "resources/campaigns/composed.csv").query("general_text")["text"]
+        assert sorted(result["campaign"]["rows"]) == sorted([*written, *general])
     elif result["campaign"]["rows"]:
         rows = pd.read_csv(ROOT / f"resources/campaigns/{result['campaign']['name']}.csv")["text"]
         assert result["campaign"]["rows"] == rows.drop(overlap.find_task_copies(rows.tolist(), task)).tolist()
