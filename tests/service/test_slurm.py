@@ -5,7 +5,6 @@ Needs root and Debian's packages (see cluster.py) and requirements-cluster.txt; 
 
 from __future__ import annotations
 
-import math
 import os
 import shutil
 import signal
@@ -152,7 +151,7 @@ def test_artifacts_are_those_of_a_local_run_and_few_jobs_are_submitted(
     assert differing(workflow, local) == []
     states = states_of(cluster, older)
     assert set(states) == {"COMPLETED"}
-    assert len(states) <= (math.ceil(planned / 3) if parts == STUDY else planned - 1)
+    assert len(states) <= (planned / 3 if parts == STUDY else planned - 1)
 
 
 def start_quorum(folder: Path, *arguments: str, **environment: str) -> subprocess.Popen[str]:
