@@ -121,6 +121,8 @@ def absent() -> str:
         return f"no {missing[0]}: apt-get install --no-install-recommends {PACKAGES}"
     if os.geteuid() != 0:
         return "SLURM's daemons want to be started by root"
+    if CONFIGURATION.exists() and CONFIGURATION.read_text(encoding="utf-8").startswith(_HEAD.splitlines()[0]):
+        return f"{CONFIGURATION} is from another run of these tests: wait for it, or delete the file if it was killed"
     if CONFIGURATION.exists():
         return f"{CONFIGURATION} is there: this machine belongs to a cluster already"
     return ""
