@@ -103,6 +103,8 @@ groups:
   find_contexts_filtered: streams
   encode_background: encodings
   encode_pool: encodings
+  audit_base: references
+  audit_professions: references
   act_collectively: people
   mitigate: people
   plant_signal: people
@@ -163,6 +165,7 @@ groups:
 group-components:
   streams: 5
   encodings: 6
+  references: 2
   uptake: 5
   filtered_uptake: 5
   people: 10
