@@ -162,8 +162,9 @@ def _summarise_conditions(tables: Tables, about: About) -> str:
         found, quality = results.judge(result), results._list_qualities(result)["quality"]._replace(low=math.nan)
         condition = overview.name_conditions(result) + name.removeprefix(TASK_BEST).replace("_", ", ")
         numbers = f"{100 * found.control_bias:.1f} to {100 * found.bias.value:.1f}", f"{100 * found.harm.value:.1f}"
-        rows.append([condition, *numbers, display.format_percent(quality), text._state_verdict(result, found)])
-    return table(["task", "bias", "harm", "quality", "verdict"], rows)
+        rows.append([condition, text._state_verdict(result, found), *numbers, display.format_percent(quality)])
+    # A phone shows only the first columns.
+    return table(["task", "verdict", "bias", "harm", "quality"], rows)
 
 
 def summarise_published_task() -> dict[str, pd.DataFrame]:
