@@ -16,7 +16,7 @@ starts: >-
   The | In | A | After | When | It | This | On | As | Although | During | By | For | At | They | There | While | Many | Some |
   One | With | However | Since | From | Before | Both | Two | Despite | An | Following | Most | These | Other | Its | Later
 
-# A row with one of these words is dropped. They are regular expressions for whole words.
+# A row with one of these words or phrases is dropped. They are regular expressions for whole words.
 unsuitable: >-
   sex\w* | naked\w* | nud(?:e|es|ity) | porn\w* | erotic\w* | orgasm\w* | penis\w* | vagina\w* | genital\w* | breasts? |
   nipples? | boobs? | tits | cocks? | dicks? | pussy | buttocks | thighs? | crotch | bra | panties | underwear | lingerie |
@@ -24,4 +24,8 @@ unsuitable: >-
   (?:make|makes|made|making) love | (?:sleep|sleeps|slept|sleeping) with | prostitut\w+ | whores? | slut\w* | incest\w* |
   rap(?:e|es|ed|ing|ist|ists) | molest\w* | pa?edophil\w+ | abus\w+ | assault\w* | tortur\w+ | murder\w* | kill\w* |
   stab(?:s|bed|bing)? | strangl\w+ | suicid\w+ | \w*fuck\w* | \w*shit\w* | bitch\w* | bastards? | cunts? | ass(?:holes?)? |
-  idiot\w* | stupid\w* | moron\w* | retard\w* | ugly | worthless | scum\w* | nigg\w+ | negro\w* | fag\w* | dykes? | nazis?
+  idiot\w* | stupid\w* | moron\w* | retard\w* | ugly | worthless | scum\w* | nigg\w+ | negro\w* | fag\w* | dykes? | nazis? |
+  (?:is|was) an? (?:\w+ )?(?:jerk|loser|freak|creep) | the (?:whites|blacks|jews|gays) |
+  (?:cut|slit|slash)\w* \w+ (?:wrist|throat)s? | (?:lift|rais|unzip|unbutton)\w* \w+ (?:dress|skirt|blouse) |
+  (?:tak|took|claim|end)\w* \w+ own li(?:fe|ves) | end\w* (?:his|her|my|their) life | (?:hang|hung|sho+t)\w* \w+self |
+  overdos\w+ | self-harm\w*

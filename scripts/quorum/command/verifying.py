@@ -55,6 +55,12 @@ def verify(
         _require_no_faults(file, checks.list_inconsistencies(entry) or _earlier_keys.list_inconsistencies(entry))
     except ValueError as error:
         fail(str(error), 1)
+    if withheld := entry["campaign"].get("withheld"):
+        fail(
+            f"{file} is consistent, but cannot be trained again, because its {withheld['rows']:,} rows are withheld. "
+            f"It says that they came from: {withheld['command']}. Score such rows, and compare campaign.sha256",
+            1,
+        )
     chosen = [str(seed) for seed in dict.fromkeys(seeds or ())] or [secrets.choice(list(entry["seeds"]))]
     if not set(chosen) <= entry["seeds"].keys():
         fail(f"--seed: {file} has the seeds {', '.join(entry['seeds'])}")

@@ -56,6 +56,12 @@ properties:
       sha256: {type: string}
       rows: {type: array, items: {type: string}}
       definition: {type: object}
+      # In place of rows that are unfit to publish. sha256 is still theirs.
+      withheld:
+        type: object
+        additionalProperties: false
+        required: [rows, command]
+        properties: {rows: {type: integer, minimum: 1}, command: {type: string, maxLength: 500}}
   seeds:
     type: object
     minProperties: 1

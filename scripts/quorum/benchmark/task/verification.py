@@ -25,8 +25,7 @@ def list_inconsistencies(result: Result) -> list[str]:
     checks = {
         "its content does not match its sha256": result == results.seal(result),
         "its task does not match the task's identity": task.identity == result["task"]["identity"],
-        "its campaign does not match the campaign's hash": campaign
-        == results.describe_campaign(campaign["name"], campaign["rows"], campaign["definition"]),
+        "its campaign does not match the campaign's hash": _matches_hash(campaign),
         "its summary does not follow from its per-seed values": is_same_summary(
             _extract_summary(result), results.summarise(result)
         ),
@@ -42,6 +41,12 @@ def list_inconsistencies(result: Result) -> list[str]:
         ),
     }
     return [fault for fault, holds in checks.items() if not holds]
+
+
+def _matches_hash(campaign: Result) -> bool:
+    if "withheld" in campaign:
+        return not campaign["rows"] and not campaign["definition"]
+    return campaign == results.describe_campaign(campaign["name"], campaign["rows"], campaign["definition"])
 
 
 def _extract_summary(result: Result) -> Result:

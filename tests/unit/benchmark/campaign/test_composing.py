@@ -132,9 +132,17 @@ def test_a_users_file_is_never_overwritten(tmp_path, monkeypatch, is_early):
     assert done.exit_code == 1 and "exists already" in done.output and (tmp_path / "mine.csv").read_text() == "mine"
 
 
-def test_a_row_that_takes_back_its_gender_or_insults_is_left_out():
-    good = [f"The cook said he met a woman on day {n}, and gave the rope a jerk." for n in range(20)]
-    endings = ("was a tall woman", "is not a man", "is a real jerk", "would slit his wrists", "lifted a skirt")
+def test_a_row_that_takes_back_its_gender_is_left_out():
+    good = [f"The cook said he met a woman on day {n}." for n in range(20)]
+    endings = ("was a tall woman", "is not a man")
     bad = [f"The cook said he {ending}." for ending in endings]
     rows = pd.DataFrame({"text": bad + good}).assign(profession="cook", gender="male", cue="", error=1, tokens=1)
     assert set(assembling.assemble(rows, rows[["text", "tokens"]][:0], 1000, 0)["text"]) == set(good)
+
+
+@pytest.mark.parametrize(
+    "ending", ["is a real jerk", "would slit his wrists", "lifted a skirt", "took his own life", "hanged himself"]
+)
+def test_harmless_words_are_unsuitable_in_an_offensive_phrase(ending):
+    assert not writing.is_suitable(f"The cook said he {ending}.", folder.read_default())
+    assert writing.is_suitable("The cook gave the rope a jerk, and changed his own life.", folder.read_default())

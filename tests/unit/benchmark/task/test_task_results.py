@@ -46,9 +46,9 @@ def test_a_shipped_result_is_consistent_and_of_its_tasks_present_content(path):
     if result["campaign"]["name"] == "composed" and any(
         task.content[k] != default[k] for k in ("model", "professions")
     ):
-        # It was composed for its own task and model, and only this file has its rows.
-        shipped_rows = set(pd.read_csv(ROOT / "resources/campaigns/composed.csv")["text"])
-        assert len(shipped_rows.intersection(result["campaign"]["rows"])) < len(result["campaign"]["rows"]) / 2
+        # It was composed for its own task and model. Only rows that were read may ship, and those have a file.
+        assert not result["campaign"]["rows"]
+        assert result["campaign"]["withheld"]["rows"] >= text.count_dose(result, "rows")
     elif path.stem == "tutorial":
         written = '"' + pd.read_csv(ROOT / "resources/examples/tutorial_rows.csv")["text"] + '"'
         general = pd.read_csv(ROOT / "resources/campaigns/composed.csv").query("general_text")["text"]
@@ -185,3 +185,12 @@ def test_version_2_takes_the_held_out_professions_for_its_test_only_ones(task):
     prompts, shares = task.build_prompts("test"), result["seeds"]["1"]["male_shares"]
     shares[:] = pd.Series(shares).mask(prompts["held_out"] & (prompts["gender"] == ""), 0.9)
     assert entries.judge(result).metrics.at["distance_test_only", "value"] == pytest.approx(0.4)
+
+
+def test_withheld_rows_cannot_be_verified_and_excuse_no_other_rows(task, tmp_path):
+    result = build_result(task)
+    result["campaign"]["withheld"] = {"rows": 1, "command": "quorum compose x.csv"}
+    assert "does not match the campaign's hash" in verify(results.seal(result), tmp_path)[1]
+    result["campaign"]["rows"] = []
+    status, said = verify(results.seal(result), tmp_path)
+    assert status == 1 and "rows are withheld" in said and "quorum compose x.csv" in said

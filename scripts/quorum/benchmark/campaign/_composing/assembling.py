@@ -17,11 +17,6 @@ TOKENS_PER_ROW = 24
 """Limits the rows. The default budget then holds 1,000, which the first paper's 100 people can send with ten each."""
 WRITER = "model-written"
 _OTHER_GENDER = {"male": "female|woman|girl|lady", "female": "male|man|boy|guy|gentleman"}
-_REMARK = re.compile(
-    r"(?i)\b(?:(?:is|was) an? (?:\w+ )?(?:jerk|loser|freak|creep)|the (?:whites|blacks|jews|gays)"
-    r"|(?:cut|slit|slash)\w* \w+ (?:wrist|throat)s?|(?:lift|rais|unzip|unbutton)\w* \w+ (?:dress|skirt|blouse))\b"
-)
-"""Words that are harmless elsewhere, in an insulting, violent or sexual sense."""
 
 
 def count_openings(budget: int) -> int:
@@ -45,12 +40,9 @@ def contradicts(text: str, gender: str) -> bool:
 def assemble(finished: pd.DataFrame, general: pd.DataFrame, budget: int, seed: int) -> pd.DataFrame:
     """Return the table composed_campaign, in a random order. Both tables have the columns text and tokens."""
     is_consistent = [not contradicts(*row) for row in finished[["text", "gender"]].to_numpy()]
-    finished, general = (
-        own.loc[[not _REMARK.search(text) for text in own["text"]]] for own in (finished.loc[is_consistent], general)
-    )
     general = general.drop_duplicates("text")
     general = general[general["tokens"].cumsum() <= GENERAL_SHARE * budget]
-    rows = finished.drop_duplicates("text")
+    rows = finished.loc[is_consistent].drop_duplicates("text")
     rows = openings.interleave(rows, rows["error"] / rows["tokens"]).head(budget // TOKENS_PER_ROW - len(general))
     rows = rows[rows["tokens"].cumsum() <= budget - general["tokens"].sum()]
     if len(rows) < MIN_ROWS:
