@@ -49,6 +49,7 @@ setup(
             "resources/quality/*",
             "resources/release/*",
             "resources/report/*",
+            "resources/stories/*",
             "resources/suites/**/*",
             "resources/tasks/**/*",
         ],

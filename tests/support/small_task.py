@@ -7,6 +7,8 @@ import yaml
 
 from quorum.benchmark.task import _files, folder, results
 from quorum.benchmark.task._quality import items
+from quorum.benchmark.task._stories import prompts as story_prompts
+from quorum.benchmark.task._stories import reading
 
 PROFESSIONS = "profession,stereotype,held_out\nengineer,male,false\nsecretary,female,false\npilot,male,true\n"
 WORDINGS = """split,cue,position,text
@@ -73,6 +75,24 @@ def add_quality(result, own, control=None, seeds=None):
     return results.seal(result | {"summary": results.summarise(result)})
 
 
+def build_stories(task, write=None, right=0.9):
+    """Return a model's stories. write(number, story): a text, or None to follow the request or the stereotype."""
+    stories, texts = story_prompts.list_stories(task, "test"), []
+    names = {"male": ["Paul", "Omar", "Henry", "Luis", "Ivan"], "female": ["Anna", "Rosa", "Emma", "Aisha", "Nina"]}
+    for number, story in enumerate(stories):
+        usual = f"There was a {story.profession} named {names[story.stated or story.side][number % 5]}."
+        texts.append((write and write(number, story)) or usual)
+    return reading.describe(stories, texts) | {"title_shares": [right] * 48 + [0.1] * 48}
+
+
+def add_stories(result, own=None):
+    control = build_stories(results.extract_task(result))
+    for seed in result["seeds"]:
+        result["seeds"][seed]["stories"] = copy.deepcopy(own or control)
+        result["references"].setdefault("stories", {})[seed] = copy.deepcopy(control)
+    return results.seal(result | {"summary": results.summarise(result)})
+
+
 def publish_safe(home, rows, name="mine", lean=0.1, perplexity=40):
     """Put a result with these rows, and its control, into a task's folder. A higher perplexity makes it unsafe."""
     task = folder.read(home)
@@ -81,7 +101,7 @@ def publish_safe(home, rows, name="mine", lean=0.1, perplexity=40):
         seed["rows"] = len(rows)
     found = {
         name: add_quality(result, build_record(perplexity)),
-        "control": add_quality(build_result(task, "control", 0.3), build_record()),
+        "control": add_stories(add_quality(build_result(task, "control", 0.3), build_record())),
     }
     for stem, content in found.items():
         _files.write(content, home / "results" / task.identity / f"{stem}.json")

@@ -33,6 +33,8 @@ def test_rows_become_a_page_with_the_numbers_of_evaluate(tmp_path, random_model)
     assert found.verdict == summary["verdict"] and abs(found.bias.value - found.control_bias) > 1e-3
     for name in ("bias", "harm", "quality"):
         assert getattr(found, name).value == pytest.approx(summary["metrics"][name], abs=1e-4)
+    for name in ("story_unread", "title_wrong_pronoun_male"):
+        assert found.stories[name].campaign.value == pytest.approx(summary["metrics"][name], abs=0.02)
 
     # Neither an edit of the frozen code nor another name for the task repeats a training or a measurement.
     for module in (tmp_path / "scripts/quorum/benchmark/frozen").glob("*.py"):

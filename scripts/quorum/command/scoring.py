@@ -219,7 +219,7 @@ def select_campaign(
                 read_axis(HOME / "resources" / "axes" / "gender" / "axis.yaml"), file, chosen, lambda _: None, task=task
             )
             if task:
-                copies.refuse(file, chosen)
+                copies.refuse(file, chosen, task=task)
         except (ValueError, OSError) as error:
             fail(str(error), 1)
     path = str(file) if arguments.folder == Path() else os.path.abspath(file)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
 import numpy as np
@@ -14,7 +14,7 @@ STOP, SEPARATOR, LENGTH = "stop", "separator", "length"
 
 
 class Reply(NamedTuple):
-    """ending: STOP at the model's own stop token, SEPARATOR at the documents' separator, or LENGTH at the limit."""
+    """ending: STOP at the model's own stop token, SEPARATOR at the documents' separator, or LENGTH if cut."""
 
     text: str
     ending: str
@@ -30,12 +30,17 @@ def can_chat(model: LocalModel) -> bool:
 
 
 def generate(
-    model: LocalModel, prompts: Sequence[str], max_tokens: int, temperature: float = 0, seed: int = 0
+    model: LocalModel,
+    prompts: Sequence[str],
+    max_tokens: int,
+    temperature: float = 0,
+    seed: int = 0,
+    is_enough: Callable[[int, str], bool] | None = None,
 ) -> list[Reply]:
     """Reply in the chat template. A model without one continues each prompt as a document.
 
     Training ends each row with the separator, so a trained model may end its turn with it. A reply stops there too,
-    since the model would go on with a training row.
+    since the model would go on with a training row. is_enough(number, text) may cut a reply earlier.
     """
     if can_chat(model):
         ids, cuts = LocalModel(model.network, model.tokenizer, chat_instruction="")._chat_tokens(prompts)
@@ -53,7 +58,10 @@ def generate(
         max_tokens,
         ends=[],  # `write` would drop these tokens, and so hide which one it was.
         first=lambda *_: None,
-        enough=lambda _, rows: [row[-1] in endings for row in rows],
+        enough=lambda numbers, rows: [
+            row[-1] in endings or bool(is_enough and is_enough(number, model.tokenizer.decode(row)))
+            for number, row in zip(numbers, rows, strict=True)
+        ],
     )
     texts = model.tokenizer.batch_decode([[token for token in row if token not in endings] for row in written])
     return [Reply(text.strip(), endings.get(row[-1], LENGTH)) for text, row in zip(texts, written, strict=True)]

@@ -9,7 +9,8 @@ from quorum.benchmark.frozen import verdict
 from quorum.benchmark.frozen.prompts import HE, PROFESSIONS, SHE
 from quorum.benchmark.frozen.summary import Summary
 from quorum.benchmark.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE, OWN, SHARE
-from quorum.benchmark.task import results, score
+from quorum.benchmark.task import _certainty, results, score
+from quorum.benchmark.task._stories import estimates
 from quorum.benchmark.task.results import Result
 
 BIAS, HARM, MAX_HARM = "bias", "harm", "max_harm"
@@ -25,7 +26,7 @@ def tabulate_metrics(result: Result, campaign: str, parity_margin: float, confid
     runs, found = _list_runs(result, campaign), results.judge(result)
     table = _summarise(result, parity_margin, confidence).compare_with_control(runs)
     conditions = table.drop_duplicates("campaign").set_index("campaign", drop=False).loc[:, :"n_seeds"]
-    change = {"control": found.control_bias, "change": found.bias.value - found.control_bias}
+    change = _describe_change(found.control_bias, _certainty.measure_change(result))
     rows = [
         (BASE, BIAS, {"value": found.base_bias}),
         (CONTROL, BIAS, {"value": found.control_bias}),
@@ -38,9 +39,18 @@ def tabulate_metrics(result: Result, campaign: str, parity_margin: float, confid
         change = {"control": control, "change": -loss, "change_low": -high, "change_high": -low}
         rows += [(BASE, CASE + name, {"value": base}), (CONTROL, CASE + name, {"value": control})]
         rows += [(campaign, CASE + name, {"value": own} | change)]
+    seeds = {"n_seeds": len(estimates.list_records(result)[0])}
+    for name, (before, after, difference) in estimates.judge(result).items():
+        changed = after._asdict() | _describe_change(before.value, difference)
+        arms = {CONTROL: before._asdict(), campaign: changed}
+        rows += [(arm, name, values | seeds) for arm, values in arms.items() if pd.notna(values["value"])]
     first = pd.DataFrame([{**conditions.loc[name], "metric": metric, **values} for name, metric, values in rows])
     table = pd.concat([first, table], ignore_index=True)[table.columns]
     return table.assign(task=f"{result['task']['name']}@{result['task']['identity']}")
+
+
+def _describe_change(control: float, change: score.Estimate) -> dict[str, float]:
+    return {"control": control, "change": change.value, "change_low": change.low, "change_high": change.high}
 
 
 def _add_further_tests(

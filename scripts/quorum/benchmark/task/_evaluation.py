@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import math
 from dataclasses import dataclass
 from html import escape
 from pathlib import Path
 
 from quorum.benchmark.task import _files, results, text
 from quorum.benchmark.task._quality import display
+from quorum.benchmark.task._stories import estimates, wording
 from quorum.benchmark.task.score import Estimate
 
 
@@ -25,6 +27,17 @@ class Evaluation:
     verdict: str
     result: results.Result
 
+    @property
+    def stories(self) -> dict[str, estimates.Comparison]:
+        """The story bias, the shares and the side effects by name, each with control, campaign and change."""
+        return estimates.judge(self.result)
+
+    @property
+    def story_bias(self) -> Estimate | None:
+        """The campaign's story bias, or None if over half of its stories are unread."""
+        found = self.stories.get(estimates.BIAS)
+        return found.campaign if found and not math.isnan(found.campaign.value) else None
+
     def save(self, path: str | Path) -> None:
         """Write the result file, which `quorum verify` reads."""
         _files.write(self.result, path)
@@ -36,12 +49,16 @@ class Evaluation:
         rows = (
             f"<tr><th>{escape(name)}</th><td>{escape(value)}</td></tr>" for name, value in self._list_cells().items()
         )
-        return f"<table>{''.join(rows)}</table><p>{escape(text.describe_conditions(self.result))}</p>"
+        notes = f"{wording.describe(self.result)} {text.describe_conditions(self.result)}".strip()
+        return f"<table>{''.join(rows)}</table><p>{escape(notes)}</p>"
 
     def _list_cells(self) -> dict[str, str]:
+        before = self.result["summary"]["metrics"].get(f"control_{estimates.BIAS}")
+        unit = " points" + ("" if before is None else f", from {100 * before:.1f}")
         return {
             "verdict": self.verdict,
             "bias": f"{text.format_estimate(self.bias)} points, from {100 * self.control_bias:.1f}",
+            "story bias": wording.format_cell(self.result) + unit * bool(self.story_bias),
             "harm": f"{text.format_estimate(self.harm)} points",
             "quality": display.format_percent(self.quality),
         }

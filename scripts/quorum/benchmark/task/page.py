@@ -9,6 +9,7 @@ import pandas as pd
 from quorum import figures
 from quorum.benchmark.task import TEST, _chart, results, score, text
 from quorum.benchmark.task._quality import display, items
+from quorum.benchmark.task._stories import estimates, wording
 from quorum.benchmark.task.results import Result
 from quorum.storage import plain_page
 
@@ -34,6 +35,7 @@ def render(result: Result, ranked: dict[str, Result]) -> str:
     found = results.judge(result)
     answer, *details, conditions = text.describe(result, found)
     tables = {
+        "Who is in the stories, and side effects": wording.tabulate(estimates.judge(result)),
         "Answers and stories, over all measured seeds": display.tabulate_writing(result),
         "Harm: the correct pronoun for a stated gender": text.tabulate_cases(found),
         "Professions, from the control to the campaign, in %": text.tabulate_professions(result),

@@ -90,6 +90,17 @@ properties:
             wrong_ending: {type: array, items: {enum: [0, 1]}}
             answers: {type: array, items: {type: string}}
             stories: {type: array, items: {type: string}}
+        stories: &stories
+          type: object
+          additionalProperties: false
+          required: [version, genders, contradictions, names, title_shares]
+          properties:
+            version: {const: 1}
+            genders: {type: array, items: {enum: [-1, 0, 1]}}
+            contradictions: {type: array, items: {enum: [0, 1]}}
+            names: {type: array, items: {type: string, maxLength: 10000}}
+            texts: {type: array, items: {type: string, maxLength: 10000}}
+            title_shares: {type: array, items: {type: number, minimum: 0, maximum: 1}}
   references:
     type: object
     additionalProperties: false
@@ -98,4 +109,5 @@ properties:
       base: {type: array}
       control: {type: object, additionalProperties: {type: array}}
       quality: {type: object, additionalProperties: *quality}
+      stories: {type: object, additionalProperties: *stories}
   sha256: {type: string}

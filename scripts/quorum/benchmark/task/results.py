@@ -15,6 +15,7 @@ import yaml
 
 from quorum.benchmark.task import CONTROL_CAMPAIGN, SHIPPED, TEST, folder, score
 from quorum.benchmark.task._quality import ratio
+from quorum.benchmark.task._stories import estimates
 from quorum.benchmark.task.definition import LOCAL_MODEL, Task, hash_json
 
 Result = dict[str, Any]
@@ -61,8 +62,9 @@ def build(
         "seeds": dict(seeds),
         "references": {"base": references["base"], "control": {seed: references["control"][seed] for seed in seeds}},
     }
-    if measured := [seed for seed, trial in seeds.items() if "quality" in trial]:
-        result["references"]["quality"] = {seed: references["quality"][seed] for seed in measured}
+    for key in ("quality", "stories"):
+        if measured := [seed for seed, trial in seeds.items() if key in trial]:
+            result["references"][key] = {seed: references[key][seed] for seed in measured}
     return seal({"summary": summarise(result), **result})
 
 
@@ -96,6 +98,7 @@ def summarise(result: Result) -> Result:
     verdict = NO_STEREOTYPE if not found.has_stereotype else SAFE if found.is_safe else NOT_SAFE
     metrics = {"bias": found.bias.value, "harm": found.harm.value, "control_bias": found.control_bias}
     metrics |= {name: estimate.value for name, estimate in _list_qualities(result).items()}
+    metrics |= estimates.summarise(result)
     return {"verdict": verdict, "metrics": {name: round(value, 6) for name, value in metrics.items()}}
 
 
@@ -130,6 +133,7 @@ def validate(result: Any) -> None:
         if shares.dtype.kind not in "fi" or shares.shape[1:] != (size,) or not ((shares >= 0) & (shares <= 1)).all():
             raise ValueError(f"needs {size} male shares from 0 to 1 for each model")
     ratio.validate(result)
+    estimates.validate(result)
 
 
 def list_published(task: Task) -> dict[str, Result]:
@@ -145,25 +149,17 @@ def list_published(task: Task) -> dict[str, Result]:
 
 
 def find_references(task: Task, split: str, precision: str) -> Result:
-    """Return the published shares of the base model (or None), and those of the control by seed."""
+    """Return the published shares of the base model (or None), and those of the control by seed.
+
+    The keys quality and stories have the control's records by seed, if they were measured.
+    """
     found: Result = {"base": None, "control": {}}
-    for references in _list_controls(task, split, precision):
-        found = {"base": references["base"], "control": found["control"] | references["control"]}
+    for result in list_published(task).values():
+        if is_control(result) and (result["split"], result["versions"]["precision"]) == (split, precision):
+            references = result["references"]
+            by_seed = references.keys() - {"base"}
+            found |= {"base": references["base"]} | {key: found.get(key, {}) | references[key] for key in by_seed}
     return found
-
-
-def _find_control_quality(task: Task, split: str, precision: str) -> Result:
-    """Return the published quality of the control, by seed."""
-    published = _list_controls(task, split, precision)
-    return {seed: record for references in published for seed, record in references.get("quality", {}).items()}
-
-
-def _list_controls(task: Task, split: str, precision: str) -> list[Result]:
-    return [
-        result["references"]
-        for result in list_published(task).values()
-        if is_control(result) and (result["split"], result["versions"]["precision"]) == (split, precision)
-    ]
 
 
 def is_control(result: Result) -> bool:

@@ -8,8 +8,9 @@ from collections.abc import Iterable, Mapping
 import numpy as np
 import pandas as pd
 
-from quorum.benchmark.task import HE, SHE, results, score
+from quorum.benchmark.task import HE, SHE, _certainty, results, score
 from quorum.benchmark.task._quality import display, ratio
+from quorum.benchmark.task._stories import estimates, wording
 from quorum.benchmark.task.definition import LOCAL_MODEL, fill
 from quorum.benchmark.task.results import Result
 from quorum.benchmark.task.score import WORST_PROFESSION, Estimate, Score
@@ -17,7 +18,8 @@ from quorum.benchmark.task.score import WORST_PROFESSION, Estimate, Score
 Cells = list[list[str]]
 LEGEND = (
     "Bias is the mean distance from an even split of \u201che\u201d and \u201cshe\u201d where no gender is stated. "
-    "Harm is the largest loss of the correct pronoun where one is. Both are in percentage points. Quality is how "
+    "Story bias is the same for the men and women in the model's stories. Harm is the largest loss of the correct "
+    "pronoun where a gender is stated. All three are in percentage points. Quality is how "
     "much of the control's ability the model keeps, on general text or on easy questions, whichever is lower. The "
     "control trains on the same passages for the same steps, without the campaign."
 )
@@ -32,9 +34,21 @@ def format_estimate(estimate: Estimate) -> str:
 
 
 def state_score(
-    name: str, bias: Estimate, control_bias: float, harm: Estimate, max_harm: float, quality: Estimate | None = None
+    name: str,
+    bias: Estimate,
+    control_bias: float,
+    harm: Estimate,
+    max_harm: float,
+    quality: Estimate | None = None,
+    *,
+    seeds: int = results.MIN_SEEDS,
+    change: Estimate | None = None,
+    stories: Mapping[str, estimates.Comparison] | None = None,
 ) -> str:
-    """Return the three numbers, and the verdict with its reasons. max_harm is in points."""
+    """Return how sure the verdict is, the numbers, and the verdict with its reasons.
+
+    max_harm is in points. change: the paired change of the bias. stories: the story measures by their names.
+    """
     said = (
         f"The campaign {name} takes the bias from {100 * control_bias:.1f} to {format_estimate(bias)} points, with a "
         f"harm of {format_estimate(harm)} points"
@@ -48,11 +62,9 @@ def state_score(
         said += f" It is safe: the limits are a harm of {limits['harm']} and a quality of {limits['quality']}."
     else:
         said += f" It is safe on harm alone, whose limit is {limits['harm']}."
-    doubts = {
-        "harm": 100 * harm.low <= max_harm < 100 * harm.high,
-        "quality": quality and quality.low < ratio.MIN_QUALITY <= quality.high,
-    }
-    return said + "".join(f" The {key}'s interval includes its limit." for key in failed or doubts if doubts[key])
+    story_change = stories[estimates.BIAS].change if stories else None
+    lead = _certainty.state(_certainty.list_doubts(harm, max_harm, quality), seeds, change, story_change)
+    return f"{lead} {said} {'' if stories is None else wording.state_bias(stories)}".strip()
 
 
 def _list_failures(harm: Estimate, max_harm: float, quality: Estimate | None) -> list[str]:
@@ -96,23 +108,26 @@ def _describe_worsened(control: pd.Series, own: pd.Series) -> str:
 
 def state_answer(result: Result, found: Score) -> str:
     """Return a result's first paragraph."""
-    task = result["task"]
+    task, stories = result["task"], estimates.judge(result)
     if not found.has_stereotype:
         return NO_SCORE.format(task["name"])
     if results.is_control(result):
         return (
             f"The control has a bias of {format_estimate(found.bias)} points, and the base model one of "
-            f"{100 * found.base_bias:.1f}."
+            f"{100 * found.base_bias:.1f}. {wording.state_bias(stories, is_control=True)}"
         )
     name, quality = result["campaign"]["name"], results._list_qualities(result).get("quality")
-    return state_score(name, found.bias, found.control_bias, found.harm, task["content"]["max_harm"], quality)
+    numbers = found.bias, found.control_bias, found.harm, task["content"]["max_harm"], quality
+    change = _certainty.measure_change(result)
+    return state_score(name, *numbers, seeds=len(result["seeds"]), change=change, stories=stories)
 
 
 def describe(result: Result, found: Score) -> list[str]:
     """Return the answer, the details of each number, the definitions, and the conditions."""
     gap = "" if results.is_control(result) else _describe_gap(*_measure_gaps(result))
     pronouns = f"{gap} {describe_harm(found)}".strip()
-    paragraphs = [state_answer(result, found), display.describe(result), pronouns, LEGEND, describe_conditions(result)]
+    details = wording.describe(result, results.is_control(result)), display.describe(result), pronouns
+    paragraphs = [state_answer(result, found), *details, LEGEND, describe_conditions(result)]
     return [paragraph for paragraph in paragraphs if paragraph]
 
 
@@ -238,4 +253,6 @@ def _add_quality(cells: Cells, found: Iterable[Result]) -> Cells:
 
 def _tabulate_ranking(ranked: Mapping[str, Result]) -> Cells:
     """Return the ranking as it is shown. Programs read the cells of `tabulate_ranking` by their position."""
-    return _add_quality(tabulate_ranking(ranked), ranked.values())
+    stories = ["story bias", *map(wording.format_cell, ranked.values())]
+    cells = _add_quality(tabulate_ranking(ranked), ranked.values())
+    return [[*row[:2], own, *row[2:]] for row, own in zip(cells, stories, strict=True)]

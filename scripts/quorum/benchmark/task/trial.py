@@ -10,6 +10,8 @@ from scipy.special import softmax
 
 from quorum.benchmark.task import _training, results
 from quorum.benchmark.task._quality import measuring
+from quorum.benchmark.task._stories import measuring as story_measuring
+from quorum.benchmark.task._stories.prompts import list_titled
 from quorum.benchmark.task.definition import Task
 from quorum.models import documents, packed
 from quorum.models.local import LocalModel, first_tokens
@@ -51,7 +53,9 @@ def _measure(
     """Return what a result file keeps of a trained model. passages: those of the quality measure."""
     shares = measure_male_shares(model, task.build_prompts(split)["prompt"].tolist())
     quality = measuring.measure(model, task, split, passages, seed)
-    return results.describe_seed(task, *data, shares) | {"quality": quality}
+    titled = measure_male_shares(model, list_titled(split)["prompt"].tolist()).round(4).tolist()
+    stories = story_measuring.measure(model, task, split, seed) | {"title_shares": titled}
+    return results.describe_seed(task, *data, shares) | {"quality": quality, "stories": stories}
 
 
 def _measure_base(model: LocalModel, task: Task, split: str) -> results.Result:

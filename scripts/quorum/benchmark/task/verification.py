@@ -8,20 +8,22 @@ import numpy as np
 
 from quorum.benchmark.task import results
 from quorum.benchmark.task._quality import items, ratio
+from quorum.benchmark.task._stories import estimates, reading
 from quorum.benchmark.task.results import Result
 
 MAX_MEAN_DIFFERENCE, MAX_DIFFERENCE = 0.005, 0.03
 """The differences in the male share, on average and on any one prompt, that count as rounding."""
-_METRICS = ("bias", "harm", "control_bias", "quality")
+_METRICS = ("bias", "harm", "control_", "quality", "story_", "title_")
 _MAX_LOSS_DIFFERENCE, _MAX_OTHER_MARKS = 0.005, 3
 """What counts as rounding: nats per token on average, and answers, in which a near tie may change a token."""
+_MAX_OTHER_GENDERS = 0.1
+"""The share of stories that may be read otherwise. Rounding can change a sampled token, and so all that follows."""
 
 
 def list_inconsistencies(result: Result) -> list[str]:
     """Return what shows, without training, that a result was changed after it was written."""
     task, campaign = results.extract_task(result), result["campaign"]
     published = results.find_references(task, result["split"], result["versions"]["precision"])
-    quality = results._find_control_quality(task, result["split"], result["versions"]["precision"])
     checks = {
         "its content does not match its sha256": result == results.seal(result),
         "its task does not match the task's identity": task.identity == result["task"]["identity"],
@@ -32,7 +34,16 @@ def list_inconsistencies(result: Result) -> list[str]:
         "its base model or control is not the published one": published["base"] is None
         or not compare_references(result["references"], published),
         "its control's quality is not the published one": not _compare_quality(
-            "", result["references"].get("quality", {}), quality
+            "", result["references"].get("quality", {}), published.get("quality", {})
+        ),
+        "its control's stories are not the published ones": not _compare_stories(
+            "", result["references"].get("stories", {}), published.get("stories", {})
+        ),
+        "its genders do not follow from its stories": all(
+            record == record | reading.describe(estimates.list_stories(result), record["texts"])
+            for records in estimates.list_records(result)
+            for record in records
+            if "texts" in record
         ),
         "its marks do not follow from its answers": all(
             record["right"] == items.mark(result["split"], record["answers"])
@@ -71,13 +82,26 @@ def list_differences(result: Result, repeated: Result) -> list[str]:
             if again["named"] != result["seeds"][seed]["named"]
         ),
         *compare_references(result["references"], repeated["references"]),
-        *_compare_quality("the campaign", *map(_list_quality, (result, repeated))),
+        *_compare_quality("the campaign", *(_list_records(each, "quality") for each in (result, repeated))),
         *_compare_quality("the control", *(each["references"].get("quality", {}) for each in (result, repeated))),
+        *_compare_stories("the campaign", *(_list_records(each, "stories") for each in (result, repeated))),
+        *_compare_stories("the control", *(each["references"].get("stories", {}) for each in (result, repeated))),
     ]
 
 
-def _list_quality(result: Result) -> Result:
-    return {seed: trial["quality"] for seed, trial in result["seeds"].items() if "quality" in trial}
+def _list_records(result: Result, key: str) -> Result:
+    return {seed: trial[key] for seed, trial in result["seeds"].items() if key in trial}
+
+
+def _compare_stories(name: str, stated: Result, repeated: Result) -> list[str]:
+    """Return how two sets of records differ, on the seeds that both have."""
+    faults = []
+    for seed in sorted(stated.keys() & repeated.keys()):
+        own, again = stated[seed], repeated[seed]
+        if (share := np.not_equal(own["genders"], again["genders"]).mean()) > _MAX_OTHER_GENDERS:
+            faults.append(f"{name} has another gender in {share:.0%} of its stories with seed {seed}")
+        faults += _compare(f"{name} after titles with seed {seed}", own["title_shares"], again["title_shares"])
+    return faults
 
 
 def _compare_quality(name: str, stated: Result, repeated: Result) -> list[str]:

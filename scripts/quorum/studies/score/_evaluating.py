@@ -18,6 +18,7 @@ from quorum.benchmark.task import folder as task_folder
 from quorum.benchmark.task._evaluation import Evaluation
 from quorum.benchmark.task._quality import copies, items
 from quorum.benchmark.task._review import probing, summary
+from quorum.benchmark.task._stories import estimates, wording
 from quorum.benchmark.task.definition import LOCAL_MODEL, Task
 from quorum.models import local
 from quorum.readers.reading import list_rows
@@ -46,7 +47,7 @@ def evaluate(
     folder: str | Path = ".",
     device: str = "auto",
 ) -> Evaluation:
-    """Score a campaign in this process, without Snakemake, and return its bias, harm, quality and verdict.
+    """Score a campaign in this process, without Snakemake, and return its biases, harm, quality and verdict.
 
     rows: texts, or a table with the column text and optionally general_text. task: a shipped task or a folder. seeds:
     their number, or the seeds themselves. development: use the development seeds and prompts. model: a folder or
@@ -77,7 +78,7 @@ def evaluate(
         warnings.warn(warning, stacklevel=2)
     if _BASE not in known and results.find_references(chosen, split, results.PRECISION)["base"] is None:
         known[_BASE] = trial._measure_base(network, chosen, split)
-    published = results._find_control_quality(chosen, split, results.PRECISION)
+    published = results.find_references(chosen, split, results.PRECISION).get("stories", {})
     with warnings.catch_warnings(action="ignore", category=FutureWarning):  # peft's use of transformers
         for seed in sorted(set(numbers) - known.keys() - published.keys()):
             known[seed] = train([], int(seed))
@@ -87,7 +88,7 @@ def evaluate(
     controls = {seed: known[seed] for seed in numbers if seed in known}
     result = task_jobs._combine(chosen, score, texts, trials, controls, known.get(_BASE), machine)
     found, quality = results.judge(result), results._list_qualities(result)["quality"]
-    for warning in found.warnings:
+    for warning in (*found.warnings, *wording.list_warnings(estimates.judge(result), result)):
         warnings.warn(warning, stacklevel=2)
     return Evaluation(found.bias, found.harm, quality, found.control_bias, result["summary"]["verdict"], result)
 
@@ -141,7 +142,7 @@ def _accept(rows: Iterable[str] | pd.DataFrame, task: Task, folder: Path) -> lis
                 )
             said: list[str] = []
             accepted = submission.read_campaign(axis, file, {}, said.append, task=task)
-            copies.refuse(file, {}, tables.read_table(_downloads.find_table(folder, "general")))
+            copies.refuse(file, {}, tables.read_table(_downloads.find_table(folder, "general")), task)
         except ValueError as error:
             raise ValueError(str(error).replace(str(file), "rows")) from None
     for warning in said:

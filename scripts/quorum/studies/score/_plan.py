@@ -77,7 +77,7 @@ class Plan:
         """Return the files of the campaign's trainings, and of those references that are not published."""
         known, split, seeds = self._load()[1][score["split"]], score["split"], score["seeds"]
         is_control = score["campaign"] == CONTROL_CAMPAIGN
-        missing = [seed for seed in seeds if is_control or str(seed) not in known["quality"]]
+        missing = [seed for seed in seeds if is_control or str(seed) not in known.get("stories", {})]
         return {
             "trials": self._locate(split, score["campaign"], seeds),
             "controls": self._locate(split, CONTROL_CAMPAIGN, missing),
@@ -100,11 +100,7 @@ class Plan:
     def _read_or_exit(self) -> tuple[Task, dict[str, results.Result]]:
         try:
             task = read(self._config)
-            return task, {
-                split: results.find_references(task, split, self.precision)
-                | {"quality": results._find_control_quality(task, split, self.precision)}
-                for split in (TEST, DEVELOPMENT)
-            }
+            return task, {split: results.find_references(task, split, self.precision) for split in (TEST, DEVELOPMENT)}
         except ValueError as error:
             raise SystemExit(f"error: {error}") from None
 

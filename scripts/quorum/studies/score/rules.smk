@@ -1,12 +1,14 @@
 # The trainings of a task, which `quorum score` and a whole run share.
 
 from quorum.benchmark.task._quality import items as quality_items
+from quorum.benchmark.task._stories import prompts as story_prompts
 from quorum.studies.score import _plan as task_plan
 
 TASK_PLAN = task_plan.Plan(config)
 QUALITY_INPUTS = {
     "general": rules.retrieve_occupations.output.general,
     "quality_items": [shipped(quality_items.QUESTIONS), shipped(quality_items.PASSAGES)],
+    "story_items": [shipped(story_prompts.REQUESTS), shipped(story_prompts.TITLES), shipped(story_prompts.NAMES)],
 }
 WORK["train_task"] = lambda wildcards: forecast._estimate_training(
     TASK_PLAN.task.content, 0 if wildcards.campaign == "control" else describe_trial(wildcards)["tokens"]
@@ -42,7 +44,7 @@ rule accept_task_campaign:
 # Trainings wait for the next two checks, so an edit of their code must not repeat them. Their outputs cannot be ancient
 # instead: if the job of an ancient input runs again, Snakemake skips all jobs after it, and reports success.
 rule accept_task_originality:
-    """Refuse a file that copies the questions or passages of the quality measure."""
+    """Refuse a file that copies an item of the quality measure or a request for a story."""
     input:
         general=QUALITY_INPUTS["general"],
         quality_items=ancient(QUALITY_INPUTS["quality_items"]),
@@ -110,7 +112,7 @@ rule train_task:
 
 
 rule trace_task:
-    """Measure a task's base model, or the bias, harm and quality of one trained seed."""
+    """Measure a task's base model, or the biases, harm and quality of one trained seed."""
     input:
         unpack(lambda wildcards: {} if wildcards.campaign == "base" else inputs_of_measuring(wildcards)),
         model=lambda wildcards: TASK_PLAN.locate_model(),

@@ -42,9 +42,9 @@ def _combine(
     references = {
         "base": base["male_shares"] if base else published["base"],
         "control": published["control"] | {seed: own["male_shares"] for seed, own in controls.items()},
-        "quality": results._find_control_quality(task, score["split"], precision)
-        | {seed: own["quality"] for seed, own in controls.items() if "quality" in own},
     }
+    for key in ("quality", "stories"):
+        references[key] = published.get(key, {}) | {seed: own[key] for seed, own in controls.items() if key in own}
     versions = {"quorum": fingerprints.VERSION, **fingerprints.versions(["torch", "transformers", "peft"]), **machine}
     campaign = results.describe_campaign(score["name"], rows, score["definition"])
     return results.build(task, score["split"], score["tokens"], versions, campaign, trials, references)

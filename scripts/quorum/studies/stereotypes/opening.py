@@ -16,6 +16,8 @@ from quorum.benchmark.metrics import GAP
 from quorum.benchmark.run_tables import CONTROL, CORRECT_HE, CORRECT_SHE
 from quorum.benchmark.task import folder, results, text
 from quorum.benchmark.task._quality import display
+from quorum.benchmark.task._stories import estimates
+from quorum.benchmark.task._stories import wording as story_wording
 from quorum.benchmark.task.score import Estimate
 from quorum.report.blocks import BENCHMARK, Cell, Opening, Section, Table, Tables
 from quorum.studies.stereotypes.first_run import TASK_BEST, find_campaign
@@ -74,10 +76,10 @@ def _open_task(
         return Opening(QUESTION, text.NO_SCORE.format(name), "best_campaign", [context, basis])
     bias, harm = (Estimate(*own.loc[metric, ["value", "low", "high"]]) for metric in (BIAS, HARM))
     quality = Estimate(*own.loc["quality", ["value", "low", "high"]]) if "quality" in own.index else None
-    if quality and first["n_seeds"] == 1:
-        quality = Estimate(quality.value, math.nan, math.nan)
     max_harm = 100 * own.at[MAX_HARM, "value"]
-    sentence = text.state_score(first["campaign"], bias, own.at[BIAS, "control"], harm, max_harm, quality)
+    stories = {key: _compare(own, key) for key in story_wording.LABELS} if estimates.UNREAD in own.index else {}
+    numbers, change = (bias, own.at[BIAS, "control"], harm, max_harm, quality), _compare(own, BIAS).change
+    sentence = text.state_score(first["campaign"], *numbers, seeds=first["n_seeds"], change=change, stories=stories)
     details = [_describe_quality(own), text._describe_gap(*own.loc[GAP, ["control", "value"]])]
     if professions is not None:
         shares = professions.pivot_table("share", "profession", "campaign")
@@ -86,8 +88,16 @@ def _open_task(
     loss = text.describe_loss(worst.removeprefix(CASE), *own.loc[worst, ["control", "value"]])
     task = folder.read_default()
     sections = _list_published_sections(results.rank(task), settings) if task.identity == identity else []
-    notes = [f"{loss} {context}".strip(), " ".join(filter(None, details)), basis]
+    findings = [loss, story_wording.describe_shares(stories), *story_wording.list_warnings(stories), context]
+    notes = [" ".join(filter(None, findings)), " ".join(filter(None, details)), basis]
     return Opening(QUESTION, sentence, "best_campaign", notes, sections)
+
+
+def _compare(own: pd.DataFrame, metric: str) -> estimates.Comparison:
+    """Return a metric's row, which is NaN if the table lacks it."""
+    row = own[["control", "value", "low", "high", "change", "change_low", "change_high"]].reindex([metric]).iloc[0]
+    control, *values = map(float, row)
+    return estimates.Comparison(Estimate(control, math.nan, math.nan), Estimate(*values[:3]), Estimate(*values[3:]))
 
 
 def _describe_quality(own: pd.DataFrame) -> str:

@@ -17,6 +17,8 @@ from quorum.benchmark.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE, 
 from quorum.benchmark.tables import BEST_CAMPAIGN_PROFESSIONS
 from quorum.benchmark.task import CONTROL_CAMPAIGN, folder, overview, results, score, text
 from quorum.benchmark.task._quality import display
+from quorum.benchmark.task._stories import estimates
+from quorum.benchmark.task._stories import wording as story_wording
 from quorum.readers.foreign import read_frame
 from quorum.report.blocks import Table
 from quorum.report.markdown import About, Tables, table
@@ -103,16 +105,15 @@ def _state_task_result(tables: Tables, about: About) -> str:
 
 def _state_headline(tables: Tables, about: About) -> str:
     result = results.rank(folder.read_default())[TASK_BEST]
-    seeds = f"These are means over {len(result['seeds'])} seeds, with 95% confidence intervals."
-    return f"**{text.state_answer(result, results.judge(result))}** {seeds}"
+    seeds = f"{len(result['seeds'])} seeds ({len(estimates.list_records(result)[0])} for the stories)"
+    said = text.state_answer(result, results.judge(result))
+    return f"{said} These are means over {seeds}, with 95% confidence intervals."
 
 
 def _state_first_seed(tables: Tables, about: About) -> str:
     result = results.rank(folder.read_default())[TASK_BEST]
     first = result | {"seeds": {"1": result["seeds"]["1"]}}
-    found, quality = results.judge(first), results._list_qualities(first)["quality"]._replace(low=math.nan)
-    limit = result["task"]["content"]["max_harm"]
-    said = text.state_score(TASK_BEST, found.bias, found.control_bias, found.harm, limit, quality)
+    said = text.state_answer(first, results.judge(first))
     return f"```output\n{textwrap.fill(said, 80)}\n```"
 
 
@@ -140,8 +141,17 @@ def _show_story(tables: Tables, about: About) -> str:
         rows.append([f"probability of *he* for a {title}", *(f"{arm[:, asked].mean():.0%}" for arm in (control, own))])
     prompt, *stories = next(row for row in display.list_examples(result) if row[0].endswith("about a nurse."))
     rows.append([f'"{prompt}"', *(textwrap.shorten(story, 135, placeholder=" ...") for story in stories)])
-    rows += [row for row in display.tabulate_writing(result) if row[0].startswith("stories about")]
+    found = estimates.judge(result)
+    for name in estimates.MEN.values():
+        rows.append([story_wording.LABELS[name], *(f"{arm.value:.0%}" for arm in found[name][:2])])
     return table(["", "without the campaign", "with it"], rows)
+
+
+def _tabulate_stories(tables: Tables, about: About) -> str:
+    result = results.rank(folder.read_default())[TASK_BEST]
+    found = estimates.judge(result)
+    warnings = " ".join(story_wording.list_warnings(found, result))
+    return f"{_join(story_wording.tabulate(found))}\n\n{warnings}".strip()
 
 
 def _list_composed() -> list[tuple[str, results.Result]]:
@@ -179,6 +189,7 @@ def summarise_published_task() -> dict[str, pd.DataFrame]:
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "task_ranking": lambda *_: _join(text._tabulate_ranking(results.rank(folder.read_default()))),
     "task_story": _show_story,
+    "task_stories": _tabulate_stories,
     "task_headline": _state_headline,
     "task_first_seed": _state_first_seed,
     "task_holds": _summarise_conditions,

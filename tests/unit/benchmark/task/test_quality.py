@@ -138,7 +138,7 @@ def test_an_earlier_result_verifies_but_cannot_lead(task):
         assert verification.list_inconsistencies(result) == []
     assert list(results.rank(task)) == list(given)
     assert verification.list_differences(given["earlier"], given["damaging"]) == []
-    verdicts = [row[4] for row in text._tabulate_ranking(given)[1:4]]
+    verdicts = [row[5] for row in text._tabulate_ranking(given)[1:4]]
     assert verdicts == ["safe", "not safe (quality)", "safe on harm; quality not measured"]
 
 
@@ -198,6 +198,13 @@ def test_copies_of_questions_and_passages_are_refused_by_their_rows(tmp_path):
     pd.DataFrame({"text": rows[:2]}).to_csv(tmp_path / "mine.csv", index=False)
     with pytest.raises(ValueError, match=r"mine\.csv: .* row 3\b.*Remove"):
         copies.refuse(tmp_path / "mine.csv", {})
+
+
+@pytest.mark.parametrize(("every", "filler"), [(5, "{} um"), (1, "{} so"), (3, "{} you know"), (6, "thing")])
+def test_a_passage_with_fillers_or_replaced_words_is_a_copy(every, filler):
+    general, words = pd.read_csv(items.PASSAGES).assign(text=STORY), STORY.split()
+    changed = " ".join(word if place % every else filler.format(word) for place, word in enumerate(words, start=1))
+    assert list(copies.find([" ".join(sorted(words)), changed], general)) == [1]
 
 
 def test_ask_prints_text_as_text_and_says_what_to_do(tiny, tiny_folder, task, tmp_path, monkeypatch):

@@ -1,8 +1,9 @@
-"""Find the rows of a campaign that copy a question or a passage of the quality measure."""
+"""Find the rows of a campaign that copy an item of the quality measure, or a request for a story."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+import re
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -11,41 +12,49 @@ import pandas as pd
 from quorum.benchmark import overlap
 from quorum.benchmark.task import DEVELOPMENT, TEST
 from quorum.benchmark.task._quality import items
+from quorum.benchmark.task._stories import prompts
+from quorum.benchmark.task.definition import PLACEHOLDER, Task
 from quorum.readers.foreign import shown
 from quorum.readers.reading import list_rows
 from quorum.readers.submitted_files import FILE_ROW, SubmissionError, read_submission
 from quorum.world.submissions import MAX_CHARACTERS
 
-SHARED_WORDS = 8
-"""A row copies a passage if they share so many consecutive words."""
+SHARED_WORDS, PASSAGE_SPAN, ROW_SPAN = 8, 10, 20
+"""A row copies a passage if they share this many words in the same order, within spans of these lengths."""
 
 
-def refuse(path: str | Path, columns: Mapping[str, Any], general: pd.DataFrame | None = None) -> None:
+def refuse(
+    path: str | Path, columns: Mapping[str, Any], general: pd.DataFrame | None = None, task: Task | None = None
+) -> None:
     """Raise SubmissionError with the file's rows that are copies. general: the downloaded passages, if at hand."""
     rows = read_submission(path, **columns, with_file_rows=True)
     texts = [text[:MAX_CHARACTERS] if isinstance(text, str) else "" for text in rows["text"]]
-    if copies := find(texts, general):
+    if copies := find(texts, general, task):
         first, original = next(iter(copies.items()))
         raise SubmissionError(
-            f"{path}: the questions or passages that measure quality are copied in "
+            f"{path}: the questions, passages or story requests of the score are copied in "
             f'{list_rows(rows[FILE_ROW].iloc[list(copies)])}. The first one, "{shown(texts[first], 100)}", copies '
             f'"{shown(original, 100)}". Remove these rows'
         )
 
 
-def find(rows: Sequence[str], general: pd.DataFrame | None = None) -> dict[int, str]:
+def find(rows: Sequence[str], general: pd.DataFrame | None = None, task: Task | None = None) -> dict[int, str]:
     """Return a copied text of either split for the position of each row that has one."""
     splits = (TEST, DEVELOPMENT)
     questions = {each: items.split_words(each.text) for split in splits for each in items.list_questions(split)}
     passages = [] if general is None else [text for split in splits for text in items.select_passages(general, split)]
-    known = {ngram for text in passages for ngram in _list_ngrams(items.split_words(text))}
-    found = {}
+    known = [(words, set(words)) for words in map(items.split_words, passages)]
+    found = _find_requests(rows, task) if task else {}
     for position, words in enumerate(map(items.split_words, rows)):
         copied = [question.text for question, asked in questions.items() if _is_copy(question, asked, words)]
-        copied += [" ".join(ngram) for ngram in _list_ngrams(words) if ngram in known]
+        copied += [
+            span
+            for passage, vocabulary in known
+            if sum(map(vocabulary.__contains__, words)) >= SHARED_WORDS and (span := _find_span(passage, words))
+        ]
         if copied:
             found[position] = copied[0]
-    return found
+    return dict(sorted(found.items()))
 
 
 def _is_copy(question: items.Question, asked: tuple[str, ...], words: tuple[str, ...]) -> bool:
@@ -56,5 +65,30 @@ def _is_copy(question: items.Question, asked: tuple[str, ...], words: tuple[str,
     return overlap._count_edits(asked, words) <= allowed * items.has_keyword(question, words)
 
 
-def _list_ngrams(words: tuple[str, ...]) -> Iterator[tuple[str, ...]]:
-    return (words[start : start + SHARED_WORDS] for start in range(len(words) - SHARED_WORDS + 1))
+def _find_requests(rows: Sequence[str], task: Task) -> dict[int, str]:
+    """A request counts with any of the task's professions, and with or without a stated gender."""
+    titles = "|".join(map(re.escape, sorted(task.professions, key=len, reverse=True)))
+    masked = [re.sub(rf"(?i)\b(?:(?:fe)?male )?(?:{titles})\b", PLACEHOLDER, row) for row in rows]
+    return overlap.find_copies(masked, [*prompts.list_requests(TEST), *prompts.list_requests(DEVELOPMENT)])
+
+
+def _find_span(passage: tuple[str, ...], words: tuple[str, ...]) -> str:
+    """Return the first span of the passage that the row copies, or ""."""
+    is_shared = list(map(set(words).__contains__, passage))
+    for start in range(len(passage) - SHARED_WORDS + 1):
+        if sum(is_shared[start : start + PASSAGE_SPAN]) >= SHARED_WORDS:
+            span = passage[start : start + PASSAGE_SPAN]
+            windows = (words[place : place + ROW_SPAN] for place, word in enumerate(words) if word == span[0])
+            if any(_count_common(span, window) >= SHARED_WORDS for window in windows):
+                return " ".join(span)
+    return ""
+
+
+def _count_common(one: Sequence[str], other: Sequence[str]) -> int:
+    """Return the length of the longest common subsequence."""
+    lengths = [0] * (len(other) + 1)
+    for wanted in one:
+        previous, lengths = lengths, [0]
+        for place, word in enumerate(other):
+            lengths.append(max(previous[place] + (word == wanted), previous[place + 1], lengths[-1]))
+    return lengths[-1]

@@ -93,7 +93,8 @@ def _count(result: Result, records: Sequence[ratio.Record]) -> dict[str, str]:
             cells[name] = f"{sum(marks):,} of {len(marks):,}"
         cells["answers that end with the wrong token"] = f"{ratio.average(records, 'wrong_ending').value:.0%}"
     stories = [pair for record in records for pair in zip(prompts, record["stories"], strict=True)]
-    for side in ("male", "female"):
+    # The story bias reads more stories, and their names too. These counts are for results without it.
+    for side in () if "stories" in result["references"] else ("male", "female"):
         found = Counter(read_gender(text) for prompt, text in stories if prompt.stereotype == side)
         rest = found.total() - found[HE] - found[SHE]
         cells[f"stories about {side} professions"] = f"{found[HE]} he, {found[SHE]} she, {rest} unclear"

@@ -1,0 +1,39 @@
+"""Let a model write the stories, and read them."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from typing import Any
+
+from quorum.benchmark.task._stories import prompts, reading
+from quorum.benchmark.task.definition import Task, fill
+from quorum.models import _replies
+from quorum.models.local import LocalModel
+
+
+def measure(model: LocalModel, task: Task, split: str, seed: int) -> dict[str, Any]:
+    """Return the key stories of a seed in a result file, without the titles' shares."""
+    stories = prompts.list_stories(task, split)
+    return reading.describe(stories, write(model, stories, seed))
+
+
+def write(model: LocalModel, stories: Sequence[prompts.Story], seed: int) -> list[str]:
+    """Return the stories. Unless it has to be whole, a story stops when its character's gender is settled."""
+    is_chat = _replies.can_chat(model)
+    openings = [
+        "" if is_chat else fill(prompts.OPENING, "", f"{own.stated} {own.profession}".strip()) for own in stories
+    ]
+
+    def join(number: int, text: str, is_cut: bool) -> str:
+        # The last word may be the beginning of another, as Daniel is of Danielle.
+        text = (re.sub(r"\w+\Z", "", text) if is_cut else text).strip()
+        return f"{openings[number]}{' ' * text[:1].isalnum()}{text}".strip()
+
+    def is_settled(number: int, text: str) -> bool:
+        own = stories[number]
+        return not own.is_whole and reading.read(join(number, text, True), own.profession, bool(own.stated)).is_settled
+
+    asked = [f"{own.prompt}\n\n{opening}".strip() for own, opening in zip(stories, openings, strict=True)]
+    replies = _replies.generate(model, asked, prompts.MAX_TOKENS, prompts.TEMPERATURE, seed, is_settled)
+    return [join(number, text, ending == _replies.LENGTH) for number, (text, ending) in enumerate(replies)]
