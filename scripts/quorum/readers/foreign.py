@@ -14,7 +14,7 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.readers import header, layout, limits
+from quorum.readers import _quoting, header, layout, limits
 from quorum.readers.limits import MOST_COLUMNS, MOST_ROWS, ForeignTableError
 from quorum.readers.names import places_of as places_of
 from quorum.readers.names import plain_name, same_form
@@ -166,7 +166,12 @@ def _read_text(
         told = selection.header_row - 1 + hidden if selection.header_row else None
         separator, places, text = _layout(text, selection.names, told)
         first = _require_one_header([place + 1 - hidden for place in places], selection, reading)
-        reader = csv.reader(io.StringIO(text, newline=""), strict=True, delimiter=separator)
+        separator = _quoting.choose_separator(text, separator, places[0], selection.file_name)
+        is_literal = _quoting.keeps_marks(text, separator, places[0], selection.file_name, bool(column), reading)
+        stream = io.StringIO(text, newline="")
+        reader = csv.reader(
+            stream, strict=True, delimiter=separator, quoting=csv.QUOTE_NONE if is_literal else csv.QUOTE_MINIMAL
+        )
         for number, fields in enumerate(reader, start=1 - hidden):
             if number < first:
                 titles += [number] if any(map(str.strip, fields)) else []

@@ -21,7 +21,8 @@ class Selection:
 
     names: the columns that the header is expected to have. uses_others: whether further columns are used too, apart
     from those that are `dropped`. has_flags: whether a command has flags for the choices, beside configuration keys.
-    fixed: the choices (sheet, header_row) that the user has no option for.
+    fixed: the choices (sheet, header_row) that the user has no option for. file_name: given where the quotation marks
+    around a text matter, since only its name shows that a file of one column is tab-separated.
     """
 
     sheet: str = ""
@@ -31,6 +32,7 @@ class Selection:
     dropped: Sequence[str] = ()
     has_flags: bool = True
     fixed: Sequence[str] = ()
+    file_name: str = ""
 
     def name_option(self, key: str) -> str:
         """Return how the user sets `sheet` or `header_row`."""

@@ -60,7 +60,7 @@ def read_submission(
     """
     path = Path(path)
     readers = {CSV: _read_csv, JSON_LINES: _read_jsonl, PARQUET: _read_parquet}
-    selection = Selection(sheet, header_row, (text, agent), uses_others=False)
+    selection = Selection(sheet, header_row, (text, agent), uses_others=False, file_name=path.name)
     try:
         read = _read_lines if path.suffix.lower() == ".txt" else readers[foreign.form_of(path)]
         content = path.read_bytes() if content is None else content

@@ -46,7 +46,7 @@ def find_text_column(path: Path, sheet: str = "", header_row: int = 0) -> str:
             names = list(dict.fromkeys(name for row in objects for name in row))
             columns = [[str(row.get(name) or "") for row in objects] for name in names]
         elif len(content) < _SMALL_FILE:
-            selection = Selection(sheet, header_row, ("text", "agent"), uses_others=False)
+            selection = Selection(sheet, header_row, ("text", "agent"), uses_others=False, file_name=Path(path).name)
             table = foreign.read_csv(content, "text", may_be_short=True, selection=selection)
             names, columns = table.header, [list(cells) for cells in zip(*table.rows[:_SAMPLE], strict=True)]
         else:
