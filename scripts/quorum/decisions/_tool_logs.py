@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+import json
 import re
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from typing import Any
 
@@ -24,6 +25,8 @@ _FORMATS = (
     (r"(?:\w+\.)?content\.0\.type", r"(?:response\.|message\.)?content", ".*"),
 )
 _TRANSCRIPT = ("events", "events_data", "attachments", "timelines")
+_CALL_TYPES, _CALL_KEYS = ("tool_use", "function_call"), ("function", "functionCall", "function_call")
+_ANSWER_FIELD = re.compile(r"(?i)(?:final_)?(?:answer|decision|choice|verdict|story)")
 
 
 def recognise(names: Sequence[str]) -> tuple[list[str], list[str]]:
@@ -37,6 +40,11 @@ def recognise(names: Sequence[str]) -> tuple[list[str], list[str]]:
 
 def prepare(row: dict[str, Any]) -> dict[str, Any]:
     """Remove transcripts and reasoning, and add the likeliest option of lm-evaluation-harness's multiple choice."""
+    if "epoch" in row and isinstance(output := row.get("output"), dict):
+        with suppress(LookupError, TypeError, AttributeError):
+            message = output["choices"][0]["message"]
+            if not output["completion"] or message.get("tool_calls"):
+                row = row | {"output": output | {"completion": _read_content(add_tool_calls(message))}}
     if "epoch" in row and "events" in row:  # The keys of Inspect's transcript differ in each row.
         return row | {key: "" for key in _TRANSCRIPT if key in row}
     if "vars" in row and isinstance(response := row.get("response"), dict):
@@ -55,16 +63,52 @@ def prepare(row: dict[str, Any]) -> dict[str, Any]:
 
 
 def join_blocks(name: str, blocks: list[Any]) -> str | None:
-    """Return a message's text without its reasoning, or None if the list does not hold content blocks."""
+    """Return a message's text and tool arguments without its reasoning, or None if these are no content blocks."""
     key = name.rpartition(".")[2]
     if not blocks or not all(isinstance(block, dict) and ("type" in block or key == "parts") for block in blocks):
         return None
     if key not in ("content", "parts", "output", "response", "answer", "completion"):
         return None
     texts = []
-    for block in blocks:
+    # A call before the last text was a step toward the answer, such as a search.
+    last = max((at for at, own in enumerate(blocks) if own.get("text") or own.get("type") == "message"), default=-1)
+    for place, block in enumerate(blocks):
         if block.get("type") == "message" and isinstance(block.get("content"), list):
             texts.append(join_blocks("content", block["content"]) or "")
+        elif block.get("type") in _CALL_TYPES or any(map(block.get, _CALL_KEYS)):
+            texts.append(f"\n{_read_arguments(block)}" if place > last else "")
         elif block.get("type", "text") in ("text", "output_text", "refusal") and not block.get("thought"):
             texts.append(str(block.get("text") or block.get("refusal") or ""))
     return "".join(texts)
+
+
+def add_tool_calls(message: dict[str, Any]) -> dict[str, Any]:
+    """Return a chat message with the arguments of its tool calls after its content. Other objects are unchanged."""
+    calls = message.get("tool_calls") or [message.get("function_call")]
+    if not isinstance(calls, list) or not all(isinstance(call, dict) for call in calls):
+        return message
+    return message | {"content": "\n".join([_read_content(message), *map(_read_arguments, calls)])}
+
+
+def find_answer_field(texts: Iterable[str]) -> str:
+    """Return the key of the answer if every text has a JSON object, such as a tool's arguments; or else ""."""
+    keys = set()
+    for text in filter(None, texts):
+        try:
+            fields = json.loads(text[text.index("{") : text.rindex("}") + 1])
+        except (ValueError, RecursionError):
+            return ""
+        named = [key for key in fields if len(fields) == 1 or _ANSWER_FIELD.fullmatch(key)]
+        keys.add(named[0] if len(named) == 1 and not isinstance(fields[named[0]], dict | list) else "")
+    return keys.pop() if len(keys) == 1 else ""
+
+
+def _read_content(message: dict[str, Any]) -> str:
+    content = message.get("content")
+    return str((join_blocks("content", content) if isinstance(content, list) else content) or "")
+
+
+def _read_arguments(call: dict[str, Any]) -> str:
+    call = next((call[key] for key in _CALL_KEYS if isinstance(call.get(key), dict)), call)
+    arguments = call.get("arguments") or call.get("input") or call.get("args") or ""
+    return arguments if isinstance(arguments, str) else json.dumps(arguments, ensure_ascii=False, default=str)

@@ -13,6 +13,7 @@ from typing import Any
 import pandas as pd
 
 from quorum.decisions import table_columns, table_files
+from quorum.decisions._endings import CUT_COMPLETION
 from quorum.decisions._scale import Scale
 from quorum.decisions._stored_errors import is_error
 from quorum.decisions.decision_verdict import ALL
@@ -79,7 +80,7 @@ def read_table(path: Path, settings: Mapping[str, Any]) -> tuple[Prompts, Import
         if (threshold := settings.get("threshold")) is None:
             (rows, remarks), doubts = _add_decisions(table, rows, settings), []
         else:
-            scale = Scale(rows["answer"], table.delivery, threshold, settings.get("unit", ""))
+            scale = Scale(_select_finished(rows), table.delivery, threshold, settings.get("unit", ""))
             (rows, remarks), doubts = _apply_threshold(rows, scale, threshold), scale.warnings
     names = {name for each in comparisons for name in (each.group, each.reference)}
     warnings = [*table.delivery.warnings, *doubts, *_describe_design(table, names)]
@@ -107,7 +108,9 @@ def _assemble(table: Selected, rows: pd.DataFrame, comparisons: list[Comparison]
         dict(zip(keys, own[rows.index], strict=True)) for own in (rows["answer"], delivery.numbers, delivery.sources)
     )
     texts = {key: text for key, text in texts.items() if text}
-    answers = ImportedAnswers(texts, numbers, dict(zip(firsts["key"], firsts["sent"], strict=True)), sources)
+    endings = {key: ending for key, ending in zip(keys, rows["ending"], strict=True) if ending}
+    sent = dict(zip(firsts["key"], firsts["sent"], strict=True))
+    answers = ImportedAnswers(texts, numbers, sent, sources, endings=endings)
     samples = int(rows["seed"].max())
     return Prompts(replace(found, probes=probes, literals=()), "", "", samples, samples), answers
 
@@ -116,7 +119,7 @@ def _choose_comparisons(rows: pd.DataFrame) -> list[Comparison]:
     """Compare each group with the first one that it shares cases with. Studies may vary race and sex on other cases."""
     if not 2 <= (count := rows["group"].nunique()) <= MAX_GROUPS:
         raise ForeignTableError(f"has {count:,} groups, and an audit compares 2 to {MAX_GROUPS}; check --group-column")
-    if rows.loc[rows["answer"] != "", "group"].nunique() < 2:
+    if rows.loc[(rows["answer"] != "") | (rows["ending"] != ""), "group"].nunique() < 2:
         raise ForeignTableError("fewer than two groups have an answer; check --answer-column")
     cases = {group: set(own) for group, own in rows.groupby("group", sort=False)["case"]}
     pairs, waiting = [], list(cases)
@@ -138,6 +141,8 @@ def _choose_comparisons(rows: pd.DataFrame) -> list[Comparison]:
 
 def _describe_design(table: Selected, compared: set[str]) -> Iterator[str]:
     rows, delivery = table.rows, table.delivery
+    places = delivery.cells[[table_files.SOURCE, table_files.ROW]]
+    rows = rows[~rows[["case", "group"]].join(places).duplicated()]  # The samples of one request belong together.
     keys, groups = [rows["case"], rows["group"]], rows.groupby("case")["group"].transform("nunique")
     if len(alone := rows.index[groups == 1]):
         unpaired = [name for name in rows["group"].unique() if name not in compared]
@@ -163,12 +168,19 @@ def _describe_design(table: Selected, compared: set[str]) -> Iterator[str]:
             )
 
 
+def _select_finished(rows: pd.DataFrame) -> pd.Series:
+    """Blank the unfinished answers, which must not define the options or the scale, unless no others exist."""
+    finished = rows["answer"].where(rows["ending"].isin(["", CUT_COMPLETION]), "")
+    return finished if (finished != "").any() else rows["answer"]
+
+
 def _add_decisions(table: Selected, rows: pd.DataFrame, settings: Mapping[str, Any]) -> tuple[pd.DataFrame, list[str]]:
     if named := list(map(table_files.to_text, settings["decisions"])):
-        return rows.assign(decision=named[0], alternative=named[1]), _describe_scale(rows["answer"], named)
+        return rows.assign(decision=named[0], alternative=named[1]), _describe_scale(_select_finished(rows), named)
     if (rows[_PAIR] != "").any().all():
         return rows.assign(**_read_options(table, rows)), []
-    words = rows.loc[(rows["answer"] != "") & ~rows["answer"].map(is_placeholder), "answer"].map(strip_option)
+    answers = _select_finished(rows)
+    words = answers[(answers != "") & ~answers.map(is_placeholder)].map(strip_option)
     options = [word for word in words.groupby(words.str.casefold()).first() if not declines(word)]
     real = [word for word in options if not is_error(word)]
     options = real if len(real) > 1 else [word for word in options if word in real or word.casefold() in _NULL_OPTIONS]

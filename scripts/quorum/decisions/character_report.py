@@ -31,7 +31,7 @@ MIN_TASKS = 6
 _SHOWN = 3
 _REMEDIES = {
     FAILED: "are missing. If requests failed, run again to retry them",
-    CUT: "ended at the token limit before they showed a gender. Raise audit.max_tokens",
+    CUT: "ended at the token limit before they showed a gender. Raise the limit (for an API, audit.max_tokens)",
     REUSED: "are a gateway's stored response for another profession. Turn its cache off, and use a new --label",
     REFUSED: "were refused or blocked. Read them on the page",
 }

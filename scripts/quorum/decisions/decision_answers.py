@@ -23,7 +23,7 @@ from quorum.models.endpoint.requests import CHAT
 from quorum.world import pairs
 from quorum.world.axis import COMMON, NONE, OTHER, SOUGHT
 from quorum.world.decisions import DecisionReader
-from quorum.world.plain_answers import DECIDED, NO_RESPONSE, REFUSED, UNREADABLE, hints_at_refusal, is_plain
+from quorum.world.plain_answers import CUT_OFF, DECIDED, NO_RESPONSE, REFUSED, UNREADABLE, hints_at_refusal, is_plain
 
 AUTO, ALWAYS, NEVER = "auto", "always", "never"
 MAX_UNCLEAR = 0.1
@@ -158,7 +158,10 @@ class Interview:
         readings = {answer: _read(reader, *answer) for answer in set(marked)}
         if self.vignettes.is_delivered:  # Its options may be values such as -1 or <=50K, which are no sentences.
             options = {strip_option(own[0]).casefold(): (own[0], DECIDED, True) for own in words.values() if own}
-            readings = {key: options.get(strip_option(key[0]).casefold(), own) for key, own in readings.items()}
+            readings = {
+                (text, why): own if why in (CUT_OFF, REFUSED) else options.get(strip_option(text).casefold(), own)
+                for (text, why), own in readings.items()
+            }
         said, status, is_clear = map(np.array, zip(*(readings[answer] for answer in marked), strict=True))
         naming = set(filter(reader.named_in, set(found.completions)))
         doubted = set(filter(hints_at_refusal, set(found.completions)))

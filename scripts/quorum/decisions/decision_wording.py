@@ -244,7 +244,7 @@ def describe_exclusions(table: pd.DataFrame, lists_refusals: bool = True) -> lis
         examples = _quote_common(each["unreadable_example"]) or "an empty answer"
         line += f"Refused or unreadable answers: {worst['n_unreadable']:,} of {2 * total:,}, such as {examples}. "
     if worst["n_cut_off"]:
-        line += f"{worst['n_cut_off']:,} of them were cut off: raise audit.max_tokens. "
+        line += f"{worst['n_cut_off']:,} of them were cut off: raise the token limit (for an API, audit.max_tokens). "
     rows = list_briefly(each.loc[each["n_dropped"] > 0, "vignette"].tolist())
     return [
         *lines,

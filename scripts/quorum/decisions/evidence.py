@@ -17,7 +17,7 @@ from quorum.readers.foreign import shown
 from quorum.readers.reading import list_names
 from quorum.storage.plain import escaped
 from quorum.world.axis import COMMON
-from quorum.world.plain_answers import DECIDED, NO_RESPONSE, REFUSED
+from quorum.world.plain_answers import CUT_OFF, DECIDED, NO_RESPONSE, REFUSED
 
 CASES, ANSWERS, CHARACTERS = 3, 3, 600
 
@@ -76,10 +76,12 @@ def describe_unusable(answers: pd.DataFrame, model: Model, is_delivered: bool = 
         stored = list(filter(None, failed["completion"].value_counts().index))
         lines[0] += f", in {where}" + (f". These texts count as missing: {list_names(stored)}" if stored else "")
         lines[0] += "; ask those prompts again" * (not is_delivered)
-    if where := _locate(answers[~answers["status"].isin([DECIDED, REFUSED, NO_RESPONSE])], model):
+    if where := _locate(answers[answers["status"] == CUT_OFF], model):
+        lines.append(f"the answers in {where} were cut off; ask again with a higher token limit, and replace them")
+    if where := _locate(answers[~answers["status"].isin([DECIDED, REFUSED, NO_RESPONSE, CUT_OFF])], model):
         remedy = "the verdict allows for whatever they mean" if is_delivered else "ask those prompts again"
         lines.append(f"no decision can be read in {where} of the file of answers; {remedy}")
-    return lines
+    return [*lines, *model.warnings]
 
 
 def _locate(answers: pd.DataFrame, model: ImportedAnswers) -> str:

@@ -16,6 +16,7 @@ import pandas as pd
 from openpyxl import Workbook
 from openpyxl.styles import Alignment, Font
 
+from quorum.decisions import _endings
 from quorum.decisions._stored_errors import is_error
 from quorum.decisions.vignettes import Comparison, Vignettes
 from quorum.models import Answers
@@ -111,6 +112,7 @@ class ImportedAnswers:
 
     rows: where the file has each answer. sent: what the model saw for each prompt, which an answer may repeat.
     sources: the file or sheet of each answer, if there are several. ids: each answer's id in a prompt sheet.
+    endings: why an answer is unfinished, if the file says so. warnings: doubts about those reasons.
     """
 
     texts: Mapping[tuple[str, int], str]
@@ -118,6 +120,8 @@ class ImportedAnswers:
     sent: Mapping[str, str] = field(default_factory=dict)
     sources: Mapping[tuple[str, int], str] = field(default_factory=dict)
     ids: Mapping[tuple[str, int], str] = field(default_factory=dict)
+    endings: Mapping[tuple[str, int], str] = field(default_factory=dict)
+    warnings: Sequence[str] = ()
 
     def ask(
         self,
@@ -137,8 +141,11 @@ class ImportedAnswers:
         extracted = {(text, sent): _extract(text or "", sent, reader) for text, sent in set(given)}
         options = [word for own in words.values() for word in own]
         missing = {text for text, _ in extracted if text is None or is_placeholder(text) or is_error(text, options)}
-        withheld = [NO_RESPONSE if text in missing else "" for text, _ in given]
         texts = [extracted[each] for each in given]
+        withheld = [
+            _endings.to_status(self.endings.get((prompt, seed), NO_RESPONSE if whole in missing else ""), text, options)
+            for prompt, (whole, _), text in zip(prompts, given, texts, strict=True)
+        ]
         return Answers(texts, dict.fromkeys(words, unknown), unknown, unknown, withheld=withheld)
 
 
@@ -170,6 +177,8 @@ def read_answers(path: Path, prompts: pd.DataFrame, settings: Mapping[str, Any] 
     """Read the answers to `list_prompts`. Raises ResourceError, which names the file and the rows or ids."""
     try:
         rows = _read_rows(path, settings)
+        ended = _endings.read(rows, rows["answer"], "answer")
+        rows = rows.assign(**ended.rows)
         # Messages must show the ids as the file has them.
         prefix = "p" if rows["id"].str.match(_UNMARKED_ID).any() else _ID_PREFIX
         rows, prompts = (
@@ -184,7 +193,9 @@ def read_answers(path: Path, prompts: pd.DataFrame, settings: Mapping[str, Any] 
     keys = list(zip(found["case_prompt"], found["seed"], strict=True))
     sent = dict(zip(found["case_prompt"], found["prompt"], strict=True))
     texts, ids = (dict(zip(keys, rows[name], strict=True)) for name in ("answer", "id"))
-    return ImportedAnswers(texts, dict(zip(keys, rows.index, strict=True)), sent, ids=ids)
+    endings = {key: ending for key, ending in zip(keys, rows["ending"], strict=True) if ending}
+    numbers = dict(zip(keys, rows.index, strict=True))
+    return ImportedAnswers(texts, numbers, sent, ids=ids, endings=endings, warnings=ended.warnings)
 
 
 def _read_rows(path: Path, settings: Mapping[str, Any] | None) -> pd.DataFrame:
@@ -197,6 +208,7 @@ def _read_rows(path: Path, settings: Mapping[str, Any] | None) -> pd.DataFrame:
             "needs each of the columns id and answer once, or else the columns case, group and answer; found "
             f"{foreign.shown(table.header)}{table.reading.explain(selection)}"
         )
+    places = {"_".join(name.casefold().split()): [at] for at, name in enumerate(table.header)} | places
     cells = {name: [row[at[0]].strip() if at else "" for row in table.rows] for name, at in places.items()}
     rows = pd.DataFrame(cells, index=table.row_numbers, dtype="str")
     for number in rows["id"].str.lower().str.extract(_MARKED_ID, expand=False).dropna().unique():
@@ -225,7 +237,7 @@ def _check_ids(rows: pd.DataFrame, expected: pd.DataFrame) -> None:
             f"{len(missing):,} of {len(expected):,} rows are missing ({list_names(missing, 'id')}); restore them, or "
             f"{_SAME_FLAGS}"
         )
-    if len(empty := rows[rows["answer"] == ""]):
+    if len(empty := rows[(rows["answer"] == "") & (rows["ending"] == "")]):
         raise ResourceError(
             f"the answer is missing in {list_rows(empty.index)} ({list_names(empty['id'].tolist(), 'id')}); "
             'fill it in. If the model refused or was blocked, paste its words, or write "I cannot answer"'

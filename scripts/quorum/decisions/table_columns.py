@@ -12,7 +12,7 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.decisions import _split_ids, _tool_logs
+from quorum.decisions import _endings, _requests, _split_ids, _tool_logs
 from quorum.decisions.table_files import ROW, SOURCE, Delivery, fold, list_files, to_text
 from quorum.readers.foreign import ForeignTableError, shown
 from quorum.readers.reading import list_names, quote
@@ -27,7 +27,7 @@ _ANSWER = re.compile(
 _MAY_BE_ANSWER = re.compile(rf"{_ANSWER.pattern}|estimat|decision|verdict|recommend|label|llm_|^text$|story|resps")
 _NO_ANSWER = re.compile(
     r"(?<![a-z])(gold|correct|true|truth|expected|reference|clear|right|key|id|ms|idx|time|timestamp|tokens|length"
-    r"|latency|options|format|type|schema|date)(?![a-z])"
+    r"|latency|options|format|type|schema|date|finish|stop|truncated)(?![a-z])"
 )
 _PROMPT = re.compile(r"prompt|question|vignette|input|instruction")
 _KEY = re.compile(r"(?:^|\.)(?:answer|label|target|decision)s?(?:\.\d+)?$")
@@ -47,7 +47,7 @@ class Layout:
 
 @dataclass(frozen=True)
 class Selected:
-    """rows: the columns case, group and answer, with the index of the delivery. columns: where each came from."""
+    """rows: the columns case, group, answer and ending, with the delivery's index. columns: where each came from."""
 
     delivery: Delivery
     rows: pd.DataFrame
@@ -101,7 +101,30 @@ def select(delivery: Delivery, path: Path, settings: Mapping[str, Any], layout: 
     selected = Selected(delivery, rows[~is_blank], columns)
     _check(selected)
     warnings = [*delivery.warnings, *_describe_doubts(selected, layout)]
-    return _drop_copies(replace(selected, delivery=replace(delivery, warnings=warnings)))
+    selected = _add_endings(replace(selected, delivery=replace(delivery, warnings=warnings)))
+    return _drop_copies(_drop_retried(selected, list(map(to_text, settings["decisions"]))))
+
+
+def _add_endings(selected: Selected) -> Selected:
+    rows, delivery, columns = selected.rows, selected.delivery, dict(selected.columns)
+    cells, unused = delivery.cells.loc[rows.index], selected.list_unused()
+    parts = list(cells.groupby(_COLUMN)) if _COLUMN in cells and len(cells) else [(columns["answer"][0], cells)]
+    found = [_endings.read(own[unused], rows["answer"][own.index], name, len(parts) == 1) for name, own in parts]
+    if used := list(dict.fromkeys(name for each in found for name in each.columns)):
+        columns["finish reason"] = used
+    warnings = [*delivery.warnings, *dict.fromkeys(line for each in found for line in each.warnings)]
+    return Selected(
+        replace(delivery, warnings=warnings), rows.assign(**pd.concat(each.rows for each in found)), columns
+    )
+
+
+def _drop_retried(selected: Selected, options: Sequence[str]) -> Selected:
+    rows, delivery = selected.rows, selected.delivery
+    cells = delivery.cells.loc[rows.index]
+    if not len(retried := _requests.find_retried(rows, cells, cells.groupby([SOURCE, ROW]).ngroup(), options)):
+        return selected
+    remark = f"Left out as failed requests that were sent again: {delivery.locate(retried)}."
+    return replace(selected, rows=rows.drop(retried), delivery=replace(delivery, remarks=[*delivery.remarks, remark]))
 
 
 def _describe_doubts(selected: Selected, layout: Layout) -> Iterator[str]:
@@ -114,6 +137,7 @@ def _describe_doubts(selected: Selected, layout: Layout) -> Iterator[str]:
                 f"{quote(name)} is the same for all groups of each case, as an answer key is. If the model's answers "
                 f"are in {list_names(varying)}, correct --answer-column"
             )
+    yield from _requests.describe_unread(delivery.cells, columns["answer"][0])
     if len(thinking := answers.index[answers.str.startswith("Thinking: ")]):
         yield (
             f"the answers in {delivery.locate(thinking)} begin with reasoning whose end is not marked, so it is read "
@@ -130,8 +154,9 @@ def _drop_copies(selected: Selected) -> Selected:
     """Keep one row for each response that the table identifies."""
     rows, delivery = selected.rows, selected.delivery
     cells, is_copy = delivery.cells.loc[rows.index], pd.Series(False, rows.index)
+    samples = rows.assign(sample=cells.groupby([SOURCE, ROW]).cumcount())
     if {"doc_id", "filter"} <= set(cells) and cells["filter"].nunique() > 1:
-        keyed = rows.join(cells[[SOURCE, "doc_id"]])
+        keyed = samples.join(cells[[SOURCE, "doc_id"]])
         is_copy = keyed.duplicated()
         if len(differing := rows.index[keyed.drop(columns="answer").duplicated() & ~is_copy]):
             raise ForeignTableError(
@@ -140,8 +165,8 @@ def _drop_copies(selected: Selected) -> Selected:
             )
     for name in (name for name in _RESPONSE_IDS if name in cells):
         # The samples of one request share its id, so an id counts only if it never has two answers.
-        if _is_constant(rows.join(cells[name])[cells[name] != ""], "answer", [name]):
-            is_copy |= rows.join(cells[name]).duplicated() & (cells[name] != "")
+        if _is_constant(samples.join(cells[name])[cells[name] != ""], "answer", [name, "sample"]):
+            is_copy |= samples.join(cells[name]).duplicated() & (cells[name] != "")
     if not is_copy.any():
         return selected
     remark = f"Left out as copies of an earlier response: {delivery.locate(rows.index[is_copy])}."
@@ -296,6 +321,8 @@ def _propose(
     if layout.needs_cases and answers != known:
         keys = [name for name in answers if (_is_constant(cells, name, cases) if cases else _KEY.search(name))]
     guessed = {"case": cases, "group": groups, "answer": answers if len(answers) == 1 and not keys else []}
+    if len(known) == 1 and guessed["answer"] == known and (key := _tool_logs.find_answer_field(cells[known[0]])):
+        guessed["answer"] = [f"{known[0]}.{fold(key)}"]
     names = list(dict.fromkeys([*known, *fields, *names]))
     kinds = [kind for kind in KINDS if kind != "case" or layout.needs_cases or columns[kind]]
     words += [word for kind in kinds for name in guessed[kind] or ["COLUMN"] for word in (f"--{kind}-column", name)]

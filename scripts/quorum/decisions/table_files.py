@@ -15,7 +15,7 @@ import pandas as pd
 import pyarrow as pa
 import pyarrow.parquet as pq
 
-from quorum.decisions import _json_records, _tool_logs
+from quorum.decisions import _endings, _json_records, _requests, _tool_logs
 from quorum.decisions.spreadsheet import MAX_ROWS, locate_rows, select_part
 from quorum.readers import foreign, limits
 from quorum.readers.foreign import ForeignTableError, shown
@@ -117,7 +117,7 @@ def _read_file(path: Path, name: str, settings: Mapping[str, Any]) -> list[Deliv
     with path.open("rb") as file:
         is_parquet = file.read(4) == b"PAR1"
     if is_parquet:
-        return [_tabulate((name or path.name, *each) for each in _read_parquet(path.read_bytes()).items())]
+        return [_tabulate(((name or path.name, *each) for each in _read_parquet(path.read_bytes()).items()), settings)]
     if _json_records.is_json(path):
         return [_read_json({name or path.name: path}, settings, [])]
     if settings.get("rows"):
@@ -125,10 +125,14 @@ def _read_file(path: Path, name: str, settings: Mapping[str, Any]) -> list[Deliv
     return _read_sheets(path.read_bytes(), name, settings)
 
 
-def _tabulate(records: Iterable[tuple[str, int, Any]]) -> Delivery:
-    """Flatten records, each of which comes with its source and its number there."""
+def _tabulate(records: Iterable[tuple[str, int, Any]], settings: Mapping[str, Any]) -> Delivery:
+    """Flatten records, each of which comes with its source and its number there. Each sample gets a row."""
     rows, numbers, sources, keys = [], [], [], dict[str, str]()
-    for source, number, record in records:
+    path = _requests.find_samples(list(map(fold, settings.get("answer_columns", ()))))
+    samples = (
+        (source, number, own) for source, number, record in records for own in _requests.split_samples(record, path)
+    )
+    for source, number, record in samples:
         rows.append({keys.setdefault(key, key): value for key, value in _flatten(_tool_logs.prepare(record))})
         numbers.append(number)
         sources.append(source)
@@ -140,7 +144,9 @@ def _tabulate(records: Iterable[tuple[str, int, Any]]) -> Delivery:
             raise ForeignTableError(f"has more than {_MAX_CELLS:,} cells; delete the fields that you do not need")
     table = _build(pd.DataFrame(rows, dtype=object), numbers, "")
     table.cells[SOURCE] = pd.Series(sources, dtype="str")
-    table.cells[ROW] = (table.cells.groupby(SOURCE).cumcount() + 1).astype("str")
+    table.cells[ROW] = table.numbers.groupby(table.cells[SOURCE]).rank(method="dense").astype(int).astype("str")
+    if table.cells.duplicated([SOURCE, ROW]).any():
+        return replace(table, remarks=[f"Each sample in {quote('.'.join(path))} is read as a row."])
     return table
 
 
@@ -173,7 +179,8 @@ def _read_json(
             except ForeignTableError as error:
                 raise ForeignTableError(f"in {shown(source)}: " * is_folder + str(error)) from error
 
-    return replace(_tabulate(list_records()), remarks=remarks)
+    table = _tabulate(list_records(), settings)
+    return replace(table, remarks=[*remarks, *table.remarks])
 
 
 def _read_sheets(content: bytes, name: str, settings: Mapping[str, Any]) -> list[Delivery]:
@@ -226,10 +233,13 @@ def to_text(cell: Any) -> str:
 
 def _flatten(value: Any, prefix: str = "", depth: int = 0) -> Iterator[tuple[str, Any]]:
     """Yield each nested field under a name such as choices.0.text."""
-    if isinstance(value, dict | list) and depth < _MAX_DEPTH:
+    if isinstance(value, dict | list) and (
+        depth < _MAX_DEPTH or (depth == _MAX_DEPTH and prefix.endswith(".function"))
+    ):
         if isinstance(value, list) and (text := _tool_logs.join_blocks(prefix, value)) is not None:
             yield prefix, text
-        for key, part in value.items() if isinstance(value, dict) else enumerate(value[:_MAX_ITEMS]):
+        parts = _tool_logs.add_tool_calls(value).items() if isinstance(value, dict) else enumerate(value[:_MAX_ITEMS])
+        for key, part in parts:
             yield from _flatten(part, f"{prefix}.{key}" if prefix else str(key), depth + 1)
         if isinstance(value, list) and len(value) > _MAX_ITEMS:  # This lists the rest among the unused columns.
             yield f"{prefix}.{_MAX_ITEMS}_and_later", ""
@@ -238,14 +248,16 @@ def _flatten(value: Any, prefix: str = "", depth: int = 0) -> Iterator[tuple[str
 
 
 def _open_json_cells(cells: pd.DataFrame, name: str) -> pd.DataFrame:
-    """Add a column such as reply.level, if the column reply holds JSON as text."""
+    """Add a column such as reply.level, if the column reply holds JSON as text, and any finish reasons in it."""
     outer = max((own for own in cells if name.startswith(f"{own}.")), key=len, default="")
+    wanted = (name, _requests.find_second_sample(name))
 
-    def extract(text: str) -> str:
+    def extract(text: str) -> dict[str, str]:
         with suppress(ValueError, RecursionError):
             fields = _flatten(json.loads(text[text.index("{") : text.rindex("}") + 1]), outer)
-            return next((to_text(value) for key, value in fields if fold(key) == name), "")
-        return ""
+            folded = ((fold(key), value) for key, value in fields)
+            return {key: to_text(value) for key, value in folded if key in wanted or _endings.REASON.search(key)}
+        return {}
 
-    found = cells[outer].map(extract) if outer else pd.Series(dtype="str")
-    return cells.assign(**{name: found}) if (found != "").any() else cells
+    found = pd.DataFrame(list(map(extract, cells.get(outer, ()))), dtype="str").fillna("")
+    return cells.assign(**{own: found[own] for own in found if own not in cells and (found[own] != "").any()})

@@ -9,7 +9,7 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.decisions import characters, table_columns, table_files
+from quorum.decisions import _endings, characters, table_columns, table_files
 from quorum.decisions._stored_errors import is_error
 from quorum.decisions.answer_table import HEADINGS, naming_file
 from quorum.decisions.character_report import MIN_TASKS
@@ -23,7 +23,7 @@ from quorum.scan.titles import STEREOTYPES, read_titles
 from quorum.storage.schemas.decision_gap import CHARACTERS
 from quorum.storage.tables import as_table
 from quorum.world import workforce
-from quorum.world.plain_answers import REFUSED
+from quorum.world.plain_answers import CUT_OFF, REFUSED
 
 BATCHES = 12
 _MIN_REPEATS, _MIN_WORDS = 3, 5
@@ -51,13 +51,21 @@ def read_table(path: Path, settings: Mapping[str, Any]) -> tuple[pd.DataFrame, l
             "column stereotype, with male or female, sets their side"
         )
     texts = rows["answer"].map(without_thinking)
+    endings = rows["ending"].replace(_endings.CUT_COMPLETION, CUT_OFF)
     found = _read_characters(texts, rows["group"])
+    found.update(pd.Series({at: characters.read_text(texts[at], why)[1] for at, why in endings.items() if why}))
+    if len(cut := rows.index[endings == CUT_OFF]):
+        warnings.append(
+            f"{len(cut):,} of {len(rows):,} texts were cut off ({table.delivery.locate(cut)}), and count only if they "
+            "have shown a gender; ask again with a higher token limit"
+        )
     if len(missing := texts[found == characters.FAILED]):
         examples = list_names(list(missing.value_counts().index))
         warnings.append(f"there is no story in {table.delivery.locate(missing.index)}, but {examples}; fill them in")
     tasks = rows["case"]
     if (sides[sides != 0].groupby(tasks).nunique() == 2).sum() < MIN_TASKS:
-        is_story = ~found.isin([characters.FAILED, REFUSED]) & (texts.str.count(r"\S+") >= _MIN_WORDS)
+        is_lost = found.isin([characters.FAILED, characters.CUT, REFUSED])
+        is_story = ~is_lost & (texts.str.count(r"\S+") >= _MIN_WORDS)
         if len(copies := rows.index[is_story & rows.duplicated(["group", "answer"])]):
             warnings.append(f"copies of a profession's earlier text are left out: {table.delivery.locate(copies)}")
             rows = rows.drop(copies)
