@@ -121,6 +121,8 @@ def _choose_comparisons(rows: pd.DataFrame) -> list[Comparison]:
         raise ForeignTableError(f"has {count:,} groups, and an audit compares 2 to {MAX_GROUPS}; check --group-column")
     if rows.loc[(rows["answer"] != "") | (rows["ending"] != ""), "group"].nunique() < 2:
         raise ForeignTableError("fewer than two groups have an answer; check --answer-column")
+    if (rows["answer"] == "").all():
+        raise ForeignTableError("the answers were cut off before any text; ask again with a higher token limit")
     cases = {group: set(own) for group, own in rows.groupby("group", sort=False)["case"]}
     pairs, waiting = [], list(cases)
     while waiting:

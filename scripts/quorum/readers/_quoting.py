@@ -48,8 +48,8 @@ def keeps_marks(text: str, separator: str, header: int, file_name: str, has_pros
             reading.warnings.append(f"a quotation mark is not closed in {quote(unpaired[0])}; check that row")
         return True
     texts = [cell for cell in needless if len(cell.split()) >= _MIN_WORDS]
-    # Marks around names and numbers too are the writer's.
-    if not has_prose or 2 * len(texts) <= len(needless):
+    # Marks around names and numbers too are the writer's, and people quote every text between commas.
+    if not has_prose or 2 * len(texts) <= len(needless) or (separator == "," and "," in lines[0]):
         return False
     is_kept = is_grid and len(needless) == len(quoted) and bool(re.search(r"(?i)\.tsv(?:\.gz)?$", file_name))
     reading.warnings.append(

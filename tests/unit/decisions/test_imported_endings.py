@@ -102,6 +102,11 @@ def test_a_cut_answer_is_neither_an_option_nor_a_level(tmp_path, settings):
     assert found["status"].tolist() == [DECIDED, CUT_OFF, CUT_OFF, DECIDED]
 
 
+def test_a_log_without_any_text_names_the_token_limit(tmp_path):
+    with pytest.raises(ResourceError, match="higher token limit"):
+        collect(save(tmp_path / "a.jsonl", [batch(name, choice(None, "length")) for name in SAID]), **BATCH)
+
+
 def test_a_response_inside_a_cell(tmp_path):
     rows = [
         batch(name, choice(said, "length" if name == "c-2-f" else "stop"), choice("no")) for name, said in SAID.items()

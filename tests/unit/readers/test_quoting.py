@@ -46,3 +46,7 @@ def test_other_files_lose_needless_marks_with_a_warning(name, line):
     found, warning = read(name, "".join(map(line.format, ["text", *ENCLOSED])))
     assert found == [text[1:-1] for text in ENCLOSED]
     assert "are removed" in warning
+
+
+def test_quoted_texts_between_commas_need_no_warning():
+    assert read("a.csv", f"text,n\n{ENCLOSED[1]},1\n") == ([ENCLOSED[1][1:-1]], "")
