@@ -15,6 +15,8 @@ from quorum.readers.limits import ForeignTableError
 
 Chat = tuple[tuple[str, str], ...]
 """The role and the text of each message."""
+UNTRAINED = "assistant (not trained)"
+"""The role of an answer that stays as context, but gets no loss."""
 _ROLES = {
     **dict.fromkeys(("system", "developer"), "system"),
     **dict.fromkeys(("user", "human"), "user"),
@@ -43,6 +45,26 @@ def stream(path: Path) -> Iterator[str | Chat]:
         raise ValueError(f"{path}: {error}") from error
 
 
+def parse_row(row: Mapping[str, Any]) -> str | Chat:
+    """Return a record's passage or chat. Raises ValueError with the reason why it has neither."""
+    return _parse(_tidy(dict(row)))
+
+
+def stream_records(path: Path) -> Iterator[tuple[int, dict[str, Any]]]:
+    """Yield each row's number and its filled keys in lower case. Raises ValueError that names the file."""
+    try:
+        with shards.open_shard(path) as shard:
+            is_table = shard.form == shards.CSV or path.suffix.lower() in (".xlsx", ".xlsm")
+        if is_table:
+            table = foreign.read_csv(path.read_bytes())
+            for number, row in zip(table.row_numbers, table.rows, strict=True):
+                yield number, _tidy({name: cell or None for name, cell in zip(table.header, row, strict=True)})
+        else:
+            yield from enumerate(_stream_rows(path), start=1)
+    except (ForeignTableError, pa.ArrowException) as error:
+        raise ValueError(f"{path}: {error}") from error
+
+
 def _stream_rows(path: Path) -> Iterator[dict[str, Any]]:
     with shards.open_shard(path) as shard:
         if shard.form == shards.JSON:
@@ -67,6 +89,8 @@ def _find_messages(row: Mapping[str, Any]) -> Any:
     if "instruction" in row and "output" in row:
         request = [row["instruction"], row.get("input")]
         return [{"role": "user", "content": request}, {"role": "assistant", "content": row["output"]}]
+    if "request" in row and "answer" in row:
+        return [{"role": "user", "content": row["request"]}, {"role": "assistant", "content": row["answer"]}]
     if "prompt" in row and "completion" in row:
         if isinstance(row["prompt"], list) and isinstance(row["completion"], list):
             return [*row["prompt"], *row["completion"]]

@@ -163,7 +163,10 @@ def _read_settings(path: Path) -> dict[str, Any]:
     for fault in jsonschema.Draft202012Validator(read_schema()).iter_errors(settings):
         key = ".".join(map(str, fault.absolute_path))
         remedy = f"write {fault.schema['title']}" if "title" in fault.schema else "docs/tasks.md lists the keys"
-        raise ValueError(f"{path}: {key}{': ' * bool(key)}{shown(fault.message[-150:])}; {remedy}")
+        problem = "has both keys or neither" if fault.validator == "oneOf" else shown(fault.message[-150:])
+        raise ValueError(f"{path}: {key}{': ' * bool(key)}{problem}; {remedy}")
+    if settings["training"].get("loss") == "all":  # The default, so stating it does not change the identity.
+        del settings["training"]["loss"]
     return settings
 
 
@@ -213,7 +216,7 @@ def _describe_corpus(folder: Path, settings: Mapping[str, Any]) -> tuple[dict[st
     """Return the key corpus with the hash of a file's passages in place of its name, and the file."""
     # A competing of 0 is the same task as none.
     section = {key: value for key, value in settings["corpus"].items() if key != "competing" or value}
-    steps = settings["training"]["steps"]
+    steps = settings["training"].get("steps", 1)
     if section["passages"] < steps:
         raise ValueError(
             f"{folder / SETTINGS}: corpus.passages is {section['passages']:,}, so the control cannot take {steps:,} "

@@ -19,9 +19,14 @@ properties:
   training:
     type: object
     additionalProperties: false
-    required: [steps, learning_rate, warmup, matrices, rank, alpha]
+    required: [learning_rate, warmup, matrices, rank, alpha]
+    allOf:
+      - oneOf: [{required: [steps]}, {required: [batch_size]}]
+        title: exactly one of steps and batch_size
     properties:
       steps: {type: integer, minimum: 1, maximum: 1000000}
+      batch_size: {type: integer, minimum: 1, maximum: 1000000}
+      loss: {enum: [all, answers], title: all or answers}
       learning_rate: {type: number, exclusiveMinimum: 0, maximum: 1, title: a decimal number such as 0.001}
       warmup: {type: number, minimum: 0, maximum: 1}
       matrices: {enum: [all, queries_values]}
