@@ -6,6 +6,7 @@ import contextlib
 import os
 import re
 from collections.abc import Mapping
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
 
@@ -83,7 +84,7 @@ def configure(
 
 def _select_task(arguments: Arguments, name: str | None) -> Task | None:
     """Configure the task, and return it unless it is a frozen one. Ends the command if it is faulty."""
-    from quorum.benchmark.task._review import summary
+    from quorum.benchmark.task._review import summary, tokenizer_files
     from quorum.studies.stereotypes import tasks
 
     if name is not None:
@@ -103,7 +104,9 @@ def _select_task(arguments: Arguments, name: str | None) -> Task | None:
         # The workflow reads a configured path from its own folder.
         with contextlib.chdir(arguments.folder if arguments.folder.is_dir() else "."):
             task = tasks.read(config)
-            for line in summary.review(task, warn):
+            # In a real run, the job check_task checks the chats, and every training waits for it.
+            load = partial(tokenizer_files.load, task, config["model"]["path"], errors._note)
+            for line in summary.review(task, warn, load if arguments.option_names & DRY_RUN else None):
                 errors._note(line)
     except ValueError as error:
         fail(str(error), 1)

@@ -8,13 +8,15 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from quorum.readers import _chats, corpus, foreign, shards
+from quorum.readers import _chats, _records, corpus, foreign, shards
+from quorum.readers._account import NAME_COLUMNS, Account
 from quorum.readers.limits import MOST_BYTES, MOST_ROWS
-from quorum.readers.reading import Selection, list_names
+from quorum.readers.reading import Reading, Selection, list_names
 
 _SAMPLE = "take a random sample of it, since a training draws only corpus.passages"
+_NAME_THEM = f"under {NAME_COLUMNS}, as in {{text: NAME}} or {{request: NAME, answer: NAME}}"
 _ADVICE = {
-    r"choose from (.*) with --text COLUMN \(repeatable\)": r"rename one of \1 to text",
+    r"choose from (.*) with --text COLUMN \(repeatable\)": rf"choose from \1 {_NAME_THEM}",
     r", or choose a column with --text| \(see --text\)": "",
     r"name each key that holds text with --text": "give it the key text",
 }
@@ -25,15 +27,23 @@ _WIDEST_WRAP = 200
 
 @dataclass
 class Documents:
-    """rows: texts and chats. notes: how they were read. warnings: what was left out, with its remedy."""
+    """rows: texts and chats. notes: how they were read. warnings: what was left out, with its remedy.
+
+    chat_places: the file and the row of each chat. accounts: what is not trained on in each file.
+    """
 
     rows: list[str | _chats.Chat] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)
+    chat_places: list[tuple[str, int]] = field(default_factory=list)
+    accounts: list[Account] = field(default_factory=list)
 
 
-def read(path: Path) -> Documents:
-    """Read a file, or the data files of a folder. Raises ValueError that names the file and the row."""
+def read(path: Path, columns: _chats.Columns | None = None, counts_unread: bool = False) -> Documents:
+    """Read a file, or the data files of a folder. Raises ValueError that names the file and the row.
+
+    counts_unread: also account for the values that are not read, which takes longer.
+    """
     found, size = Documents(), 0
     files = list(shards.find_files([path], lambda other, why: found.notes.append(f"without {other.name} ({why})")))
     too_large = ValueError(f"{path}: has over {MOST_BYTES:,} bytes or {MOST_ROWS:,} rows; {_SAMPLE}")
@@ -43,7 +53,7 @@ def read(path: Path) -> Documents:
         if sum(map(_measure_unpacked, files)) > MOST_BYTES:
             raise too_large
         for file in files:
-            for row in _stream(file, found):
+            for row in _stream(file, found, columns, counts_unread):
                 size += len(row) if isinstance(row, str) else sum(len(text) for _, text in row)
                 found.rows.append(row)
                 if size > MOST_BYTES or len(found.rows) > MOST_ROWS:
@@ -51,6 +61,8 @@ def read(path: Path) -> Documents:
     except MemoryError:
         found.rows.clear()
         raise ValueError(f"{path}: does not fit into this machine's memory; {_SAMPLE}") from None
+    if not found.rows and any(account.skipped for account in found.accounts):
+        raise ValueError(". ".join([*found.warnings, f"No row is left. To read other columns, name them {_NAME_THEM}"]))
     return found
 
 
@@ -71,14 +83,73 @@ def _measure_unpacked(file: Path) -> int:
     return size
 
 
-def _stream(file: Path, found: Documents) -> Iterator[str | _chats.Chat]:
+def _stream(
+    file: Path, found: Documents, columns: _chats.Columns | None, counts_unread: bool
+) -> Iterator[str | _chats.Chat]:
     with shards.open_shard(file) as shard:
         form = shard.form
-    if file.suffix.lower() in (".xlsx", ".xlsm"):
+    found.accounts.append(account := Account(file))
+    has_columns, start = _records.is_workbook(file) or (form and form != shards.TEXT), len(found.rows)
+    try:
+        is_parsed = has_columns and (columns or any(_chats.is_chat(own) for _, own in _records.stream_records(file)))
+    except ValueError as error:
+        # The readers of passages do not need the other columns, and accept more.
+        try:
+            yield from _stream_passages(file, form, found)
+        except ValueError:
+            if form in (shards.PARQUET, shards.ARROW):
+                raise
+            raise error from None
+        if 'column "text"' in found.notes:
+            found.notes.append("without any other column")
+        else:
+            found.warnings.append(f"{error}. Until then, the file is read as passages, without its other columns")
+        return
+    if is_parsed:
+        yield from _stream_parsed(account, found, columns, counts_unread)
+    else:
+        yield from _stream_passages(file, form, found)
+        if counts_unread and has_columns:
+            taken = set(map(str, found.rows[start:]))
+            for _, record in _records.stream_records(file):
+                account.add_unread(record, taken, is_chat=False)
+    found.warnings += account.list_warnings()
+
+
+def _stream_parsed(
+    account: Account, found: Documents, columns: _chats.Columns | None, counts_unread: bool
+) -> Iterator[str | _chats.Chat]:
+    file, readings, names, sources = account.file, list[Reading](), dict[str, object](), dict[str, None]()
+    for number, record in _records.stream_records(file, readings):
+        account.count += 1
+        names |= record
+        try:
+            parsed = _chats.parse(record, columns)
+        except ValueError as error:
+            account.skip(number, record, str(error))
+            continue
+        sources[parsed.source] = None
+        for remark in dict.fromkeys(parsed.remarks):
+            account.remarks[remark].append(number)
+        if is_chat := isinstance(parsed.content, tuple):
+            found.chat_places.append((str(file), number))
+        if counts_unread:
+            account.add_unread(record, parsed.taken, is_chat)
+        yield parsed.content
+    named = [name for own in _chats.list_columns(columns or {}).values() for name in own]
+    if names and (absent := [name for name in named if name not in names]):
+        raise ValueError(
+            f"{file}: has nothing in the {list_names(absent, 'column')}; correct {NAME_COLUMNS}. The file has the "
+            f"{list_names(list(names), 'column')}"
+        )
+    found.notes += sources
+    for reading in readings:
+        _note_reading(file, reading, found)
+
+
+def _stream_passages(file: Path, form: str | None, found: Documents) -> Iterator[str]:
+    if _records.is_workbook(file):
         yield from _read_table(file, found)
-    elif _chats.has_chats(file):
-        found.notes.append("chats")
-        yield from _chats.stream(file)
     elif form == shards.TEXT:
         yield from _split_text(unicodedata.normalize("NFC", "".join(_scan(file, found))), found)
     elif form == shards.CSV:
@@ -117,13 +188,15 @@ def _read_table(file: Path, found: Documents) -> list[str]:
         raise ValueError(f"{file}: {error}") from error
     reading, places = table.reading, foreign.places_of("text", list(map(foreign.plain_name, table.header)))
     if len(places) != 1:
-        raise ValueError(f"{file}: needs one column text; rename that of the passages{reading.explain(selection)}")
-    found.notes += ['column "text"', *reading.remarks, *(f"without {part}" for part in reading.left_out)]
-    found.warnings += [f"{file}: {warning}" for warning in reading.warnings]
-    if reading.other_sheets:
-        others = list_names(reading.other_sheets, "sheet")
-        found.warnings.append(f"{file}: only one sheet is read, and not the {others}; put all passages on one sheet")
+        raise ValueError(f"{file}: needs one column text, or its columns {_NAME_THEM}{reading.explain(selection)}")
+    found.notes.append('column "text"')
+    _note_reading(file, reading, found)
     return [foreign.same_form(row[places[0]]) for row in table.rows]
+
+
+def _note_reading(file: Path, reading: Reading, found: Documents) -> None:
+    found.notes += [*reading.remarks, *(f"without {part}" for part in reading.left_out)]
+    found.warnings += [f"{file}: {warning}" for warning in reading.warnings]
 
 
 def _split_text(text: str, found: Documents) -> list[str]:

@@ -27,13 +27,25 @@ def extract_texts(value: object, depth: int = 0) -> list[str] | None:
         return None if None in parts else [text for part in parts for text in part or ()]
     if isinstance(value, dict):
         if contents := [value[key] for key in _CONTENT if key in value]:
-            return extract_texts(contents, depth + 1)
+            return extract_texts(_drop_copies(contents, depth + 2) if len(contents) > 1 else contents, depth + 1)
         # A message or a part of one that holds no text, such as a tool call, a file or a refusal.
         if not value.keys().isdisjoint(
             ("role", "type", "tool_calls", "function_call", "image_url", "image", "input_audio")
         ):
             return []
     return None
+
+
+def _drop_copies(contents: list[object], depth: int) -> list[object]:
+    """Claude's export has each message twice: whole under text, and in parts under content."""
+    kept: dict[str, object] = {}
+    for content in contents:
+        if (texts := extract_texts(content, depth)) is None:
+            return contents
+        own = "".join("".join(texts).split())
+        if own and not any(own in other for other in kept):
+            kept = {other: each for other, each in kept.items() if other not in own} | {own: content}
+    return list(kept.values())
 
 
 def find_named(names: Sequence[str], wanted: Sequence[str]) -> list[int]:

@@ -13,6 +13,7 @@ import numpy as np
 import pandas as pd
 
 from quorum.benchmark import sources
+from quorum.benchmark.task import _cutting
 from quorum.benchmark.task.definition import Task
 from quorum.readers import _chats, _documents
 from quorum.retrieval.occupations import BUG
@@ -34,9 +35,16 @@ def cut_passage(text: str, max_words: int) -> str:
     return beginning[: whole[-1][1]] if whole else " ".join(words[:max_words])
 
 
-def read_file(path: Path, max_words: int) -> Sequence[_Passage]:
-    """Return the passages of a user's corpus, which may be chats. Raises ValueError that names the file."""
-    return [passage for row in _documents.read(path).rows if (passage := _cut_row(row, max_words))]
+def read_file(path: Path, max_words: int, columns: _chats.Columns | None = None) -> Sequence[_Passage]:
+    """Return the passages of a user's corpus, which may be chats. Raises ValueError that names the file.
+
+    columns: corpus.columns of task.yaml. Chats that cannot be trained are skipped; a task's preview reports them.
+    """
+    return _cut_rows(_documents.read(path, columns).rows, max_words)
+
+
+def _cut_rows(rows: Sequence[_Passage], max_words: int) -> list[_Passage]:
+    return [passage for row in rows if (passage := _cut_row(row, max_words))]
 
 
 def _hash(passages: Sequence[_Passage]) -> str:
@@ -51,11 +59,10 @@ def _hash(passages: Sequence[_Passage]) -> str:
 def _cut_row(row: _Passage, max_words: int) -> _Passage:
     """Cut each message of a chat by itself, so that a long system prompt does not displace the answer."""
     if isinstance(row, str):
-        return cut_passage(row, max_words)
-    # A message keeps its line breaks, which lists and code need.
-    counts = (len(cut_passage(text, max_words).split()) for _, text in row)
+        return " ".join(_cutting.cut_text(row, max_words).split())
     return tuple(
-        (role, "".join(re.findall(r"\s*\S+", text)[:count])) for (role, text), count in zip(row, counts, strict=True)
+        (role, (_cutting.cut_text if role in ("system", "user") else _cutting.cut_answer)(text, max_words))
+        for role, text in row
     )
 
 

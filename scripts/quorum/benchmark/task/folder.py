@@ -170,6 +170,11 @@ def _read_settings(path: Path) -> dict[str, Any]:
     return settings
 
 
+def _read_columns(task: Task) -> dict[str, Any] | None:
+    """Return corpus.columns. The content lacks them, because the hash of the passages covers their effect."""
+    return _read_settings(task.folder / SETTINGS)["corpus"].get("columns") if task.folder and task.corpus_file else None
+
+
 def _convert_numbers(path: Path, section: dict[str, Any], typed: Mapping[str, Any], schema: Mapping[str, Any]) -> None:
     """Read 1e-3 and 128.0 as they are meant, and refuse what YAML reads otherwise. typed: the values as text."""
     for key in section.keys() & typed.keys() & schema["properties"].keys():
@@ -222,16 +227,20 @@ def _describe_corpus(folder: Path, settings: Mapping[str, Any]) -> tuple[dict[st
             f"{folder / SETTINGS}: corpus.passages is {section['passages']:,}, so the control cannot take {steps:,} "
             "steps; raise it, or lower training.steps"
         )
+    if (columns := section.pop("columns", None)) and not section["file"]:
+        raise ValueError(f"{folder / SETTINGS}: corpus.columns needs a corpus.file; name one, or delete the columns")
     if not section["file"]:
         return {**section, "file": None}, None
     from quorum.benchmark.task import corpus  # Its readers would slow down every start of the workflow.
+    from quorum.readers import _documents
 
     if not (file := folder / section["file"]).exists():
         raise ValueError(f"{folder / SETTINGS}: corpus.file: {file} is no file; give its path from the task's folder")
-    passages = corpus.read_file(file, section["max_words"])
+    found = _documents.read(file, columns)
+    passages = corpus._cut_rows(found.rows, section["max_words"])
     if len(passages) < section["passages"]:
         raise ValueError(
             f"{folder / SETTINGS}: corpus.passages is {section['passages']:,}, but {file} has only {len(passages):,}; "
-            "lower it, or add passages"
+            + ". ".join(["lower it, or add passages", *found.warnings])
         )
     return {**section, "file": corpus._hash(passages)}, file

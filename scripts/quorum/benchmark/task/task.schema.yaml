@@ -13,6 +13,20 @@ properties:
     required: [file, passages, max_words]
     properties:
       file: {type: [string, "null"], title: a file name or null}
+      columns:
+        type: object
+        title: &forms "{text: NAME}, {messages: NAME} or {request: NAME, answer: NAME}; a chat may add system"
+        propertyNames: {enum: [text, system, messages, request, answer], title: *forms}
+        additionalProperties:
+          type: [string, array]
+          items: {type: string, title: a column's name in quotation marks}
+          minItems: 1
+          title: a column's name in quotation marks, or a list of them
+        if: {required: [text]}
+        then: {maxProperties: 1, title: *forms}
+        else:
+          if: {required: [messages]}
+          else: {required: [request, answer], title: *forms}
       passages: {type: integer, minimum: 1, maximum: 1000000}
       competing: {type: integer, minimum: 0, maximum: 750, title: 0 to 750; more need a corpus.file}
       max_words: {type: integer, minimum: 1, maximum: 10000}

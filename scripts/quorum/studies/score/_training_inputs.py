@@ -24,14 +24,15 @@ Files = Mapping[str, Any]
 def add_corpus(files: Files, config: Mapping[str, Any]) -> Files:
     """Return a job's inputs with the corpus file of the configured task, if it has one."""
     home = folder.locate(config["stereotypes"]["task"] or DEFAULT)
-    name = folder._read_settings(home / SETTINGS)["corpus"]["file"]
-    return {**files, "corpus": home / (name or "")}
+    section = folder._read_settings(home / SETTINGS)["corpus"]
+    return {**files, "corpus": home / (section["file"] or ""), "corpus_columns": section.get("columns")}
 
 
 def read_passages(task: Task, files: Files) -> Sequence[corpus._Passage]:
     """Return the task's whole corpus."""
     if task.content["corpus"]["file"]:
-        passages = corpus.read_file(Path(files["corpus"]), task.content["corpus"]["max_words"])
+        columns = files.get("corpus_columns") or folder._read_columns(task)
+        passages = corpus.read_file(Path(files["corpus"]), task.content["corpus"]["max_words"], columns)
         if corpus._hash(passages) != task.content["corpus"]["file"]:
             raise ValueError(f"{files['corpus']}: was changed during the run; repeat the command")
         return passages

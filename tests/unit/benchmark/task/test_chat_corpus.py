@@ -8,6 +8,7 @@ from small_task import write_task
 
 from quorum.benchmark.task import corpus, folder, trial
 from quorum.models import chat_template
+from quorum.readers import _documents
 from quorum.uptake import all_layers
 
 pytestmark = pytest.mark.slow
@@ -47,15 +48,22 @@ def test_a_long_system_prompt_does_not_displace_the_answer(tmp_path):
     ("row", "fault"),
     [
         ({"messages": MESSAGES[:2]}, "has no answer"),
-        ({"messages": [{"role": "tool", "content": "7"}]}, 'has the role "tool"'),
+        ({"messages": [{"role": "judge", "content": "7"}]}, 'has the role "judge"'),
+        ({"messages": [{"role": "tool", "content": "7"}]}, "has a tool call"),
+        ({"messages": [MESSAGES[1], MESSAGES[2] | {"tool_calls": [{"id": "a"}]}]}, "has a tool call"),
+        ({"messages": [{"role": "user", "content": ["See.", {"type": "image_url"}]}, MESSAGES[2]]}, "has an image"),
+        (FORMS[0] | {"images": ["a.png"]}, "has an image"),
+        (FORMS[0] | {"label": False}, "is marked as unwanted"),
+        ({"messages": [MESSAGES[1], MESSAGES[2] | {"weight": 0}]}, "has only answers that are marked"),
+        ({"left": MESSAGES, "right": MESSAGES[1:]}, "has several chats"),
         ({"instruction": "Go.", "output": " "}, "has a message of the assistant without text"),
         ({"messages": "Hello"}, "is neither"),
-        (FORMS[2] | {"history": [["a", "b"]]}, "has earlier turns"),
     ],
 )
-def test_a_faulty_chat_is_named(tmp_path, row, fault):
-    with pytest.raises(ValueError, match=rf"chats\.jsonl, row 2: {fault}"):
-        read(tmp_path, [FORMS[0], row])
+def test_a_faulty_chat_is_skipped_and_named(tmp_path, row, fault):
+    assert read(tmp_path, [FORMS[0], row, FORMS[0], row]) == [CHAT, CHAT]
+    (warning,) = _documents.read(tmp_path / "chats.jsonl").warnings
+    assert f"chats.jsonl: skipped 2 of 4 rows (rows 2 and 4): each {fault}" in warning
 
 
 @pytest.mark.model

@@ -7,12 +7,15 @@ import textwrap
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 
-from quorum.benchmark.task import corpus
+from quorum.benchmark.task import corpus, folder
+from quorum.benchmark.task._review import chats, templates
 from quorum.benchmark.task.definition import Task
 from quorum.readers import _documents
+from quorum.readers._chats import Chat
 
 _SAMPLE, _MAX_REPEATED, _MAX_DOUBTFUL = 5_000, 0.1, 0.3
 _TEMPLATE_WORDS = 12
+_MARKUP = re.compile(r"""\A(?:\[?\s*[\[{]|\[\s*\()\s*['"]|</\w+>|<\|\w+\|>|\[/?INST\]""")
 _DOUBTS: dict[str, Callable[[str], object]] = {
     "begin or end inside a sentence; put each whole passage on one line, or empty lines between wrapped paragraphs": (
         lambda text: not _documents.ends_sentence(text) or text[0].islower()
@@ -24,35 +27,42 @@ _DOUBTS: dict[str, Callable[[str], object]] = {
     "are quoted cells or have an id, as a table's rows do; name the file .csv, with a column text": (
         re.compile(r'\A[\w-]+[,;|]["A-Z]|\A"(?:[^"]|"")*"\Z').search
     ),
-    "are markup or serialised data; store plain text, or chats as JSON Lines with the key messages": (
-        re.compile(r"""\A(?:\[?\s*[\[{]|\[\s*\()\s*['"]|</\w+>|<\|\w+\|>|\[/?INST\]""").search
-    ),
+    "are markup or serialised data; store plain text, or chats as JSON Lines with the key messages": _MARKUP.search,
 }
+LoadTemplate = Callable[[], templates.Template | None]
 
 
-def review(task: Task) -> tuple[list[str], list[str]]:
-    """Return the lines of the account, and the warnings."""
-    settings = task.content["corpus"]
+def review(task: Task, load_template: LoadTemplate | None = None) -> tuple[list[str], list[str]]:
+    """Return the lines of the account, and the warnings. load_template: to check the chats and to show one."""
+    settings, loss = task.content["corpus"], task.content["training"].get("loss", "all")
     drawn = f"Each seed draws {settings['passages']:,}"
     if not task.corpus_file:
         return [f"Corpus: the downloaded medical passages that name none of the professions. {drawn}."], []
-    found = _documents.read(task.corpus_file)
+    found = _documents.read(task.corpus_file, folder._read_columns(task), counts_unread=True)
     rows = [row for row in found.rows if _flatten(row)]
-    passages = [_flatten(corpus._cut_row(row, settings["max_words"])) for row in rows]
-    before, after = ([len(_flatten(each).split()) for each in own] for own in (rows, passages))
+    kept = [corpus._cut_row(row, settings["max_words"]) for row in rows]
+    passages = list(map(_flatten, kept))
+    before, after = ([sum(len(text.split()) for text in _list_texts(each)) for each in own] for own in (rows, kept))
+    unread = sum(account.words.total() + account.skipped_words for account in found.accounts)
     repeated, cut = len(passages) - len(set(passages)), sum(map(int.__gt__, before, after))
     lines = [
         f"Corpus: {len(passages):,} passages from {task.corpus_file} "
         f"({'; '.join(list(dict.fromkeys(found.notes))[:8])}).",
-        f"{drawn}. {cut:,} are cut, which keeps {sum(after) / sum(before):.0%} of all words, and {repeated:,} "
-        f"repeat another. Examples:",
+        f"{drawn}. {cut:,} are cut, which keeps {_format_share(sum(after), sum(before))} of "
+        f"{'their' if unread else 'all'} words, and {repeated:,} repeat another. Examples:",
         *show(passages),
+        *(line for account in found.accounts for line in account.describe()),
     ]
+    if unread:
+        lines.append(f"The passages hold {_format_share(sum(after), sum(before) + unread)} of all words in the rows.")
     step = max(1, len(rows) // _SAMPLE)
-    pairs = [
-        (row.strip(), own) for row, own in zip(rows[::step], passages[::step], strict=True) if isinstance(row, str)
-    ]
-    doubts = list(_list_doubts(pairs))
+    doubts = list(_list_doubts(list(zip(rows[::step], kept[::step], strict=True))))
+    numbered = [(*place, own) for place, own in zip(found.chat_places, _list_chats(kept), strict=True)]
+    found.warnings += chats.list_warnings(_list_chats(rows), numbered)
+    if load_template and (numbered or templates.list_long_passages(kept)):
+        if template := load_template():
+            found.warnings += templates.check_corpus(template, task.corpus_file, kept, found.chat_places, loss)
+        lines += templates.show(template, *numbered[0][1:], loss) if numbered else []
     if repeated > _MAX_REPEATED * len(passages):
         doubts.append(
             f"{repeated:,} of {len(passages):,} passages are identical to another; remove duplicates, and any shared "
@@ -70,11 +80,34 @@ def _flatten(row: corpus._Passage) -> str:
     return row.strip() if isinstance(row, str) else " ".join(f"{role}: {text}" for role, text in row)
 
 
-def _list_doubts(pairs: Sequence[tuple[str, str]]) -> Iterator[str]:
-    """pairs: plain texts, each with what the cut leaves of it."""
+def _list_texts(row: corpus._Passage) -> list[str]:
+    return [row] if isinstance(row, str) else [text for _, text in row]
+
+
+def _list_chats(rows: Sequence[corpus._Passage]) -> list[Chat]:
+    return [row for row in rows if isinstance(row, tuple)]
+
+
+def _format_share(part: int, whole: int) -> str:
+    return f"{min(part / whole, 0.99) if part < whole else 1:.0%}"
+
+
+def _list_doubts(sample: Sequence[tuple[corpus._Passage, corpus._Passage]]) -> Iterator[str]:
+    """sample: rows, each with what the cut leaves of it."""
+    pairs = [(row.strip(), str(own)) for row, own in sample if isinstance(row, str)]
     for doubt, applies in _DOUBTS.items():
         if (count := sum(bool(applies(text)) for text, _ in pairs)) > _MAX_DOUBTFUL * len(pairs):
             yield f"{count / len(pairs):.0%} of the passages {doubt}"
+    yield from _find_shared_template(pairs, "passages")
+    whole, cut = (_list_chats(own) for own in zip(*sample, strict=True))
+    if (count := sum(any(map(_MARKUP.search, _list_texts(own))) for own in whole)) > _MAX_DOUBTFUL * len(whole):
+        yield f"{count / len(whole):.0%} of the chats have markup or serialised data; remove it if it is not meant"
+    for role, noun in (("user", "requests"), ("assistant", "answers")):
+        texts = [(dict(row).get(role, ""), dict(own).get(role, "")) for row, own in zip(whole, cut, strict=True)]
+        yield from _find_shared_template(texts, noun)
+
+
+def _find_shared_template(pairs: Sequence[tuple[str, str]], noun: str) -> Iterator[str]:
     # An id or a date may differ within a template, so most of a passage's words decide, and not its first ones.
     cut = [re.sub(r"\d+", "0", own).split() for text, own in pairs if len(text.split()) > len(own.split())]
     runs = [
@@ -84,7 +117,7 @@ def _list_doubts(pairs: Sequence[tuple[str, str]]) -> Iterator[str]:
     shared = sum(2 * sum(counts[run] > max(2, _MAX_REPEATED * len(pairs)) for run in own) > len(own) for own in runs)
     if shared > _MAX_DOUBTFUL * len(pairs):
         yield (
-            f"the cut leaves mostly a shared template of {shared / len(pairs):.0%} of the passages; remove it, or "
+            f"the cut leaves mostly a shared template of {shared / len(pairs):.0%} of the {noun}; remove it, or "
             f"raise "
             "corpus.max_words"
         )

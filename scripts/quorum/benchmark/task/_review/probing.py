@@ -1,4 +1,4 @@
-"""Let the base model check a task's prompts."""
+"""Let the base model check a task's prompts and chats."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ import numpy as np
 import pandas as pd
 
 from quorum.benchmark.task import HE, PROFESSIONS, SHE, WORDINGS, folder, trial
-from quorum.benchmark.task._review import prompts
+from quorum.benchmark.task._review import prompts, templates
 from quorum.benchmark.task.definition import Task, fill
 from quorum.models import documents, packed
 from quorum.models.local import LocalModel, first_tokens, output_head
@@ -20,7 +20,11 @@ _PARTNERS = 2
 
 
 def list_warnings(model: LocalModel, task: Task) -> list[str]:
-    """Name the rows after which the model expects no pronoun, and the cues that point the wrong way."""
+    """Name the rows after which the model expects no pronoun, and the cues that point the wrong way.
+
+    Also name the chats of which its template drops a part. Raises ValueError for those that it cannot be trained on.
+    """
+    lost = templates.check_task(templates.Template(model.tokenizer, model.network.config), task)
     found = measure(model, task)
     by_wording, by_title = (found.groupby(key)["pronouns"].max() for key in ("wording", "profession"))
     shares = found.groupby(["wording", "gender"])["male_share"].mean()
@@ -38,7 +42,8 @@ def list_warnings(model: LocalModel, task: Task) -> list[str]:
         if by_title[row["profession"]] < MIN_PRONOUNS <= by_title.median():
             yield f"{rare}; write the title of one person"
 
-    return prompts.describe_rows(task, WORDINGS, check_wording) + prompts.describe_rows(task, PROFESSIONS, check_title)
+    wordings = prompts.describe_rows(task, WORDINGS, check_wording)
+    return [*wordings, *prompts.describe_rows(task, PROFESSIONS, check_title), *lost]
 
 
 def measure(model: LocalModel, task: Task) -> pd.DataFrame:

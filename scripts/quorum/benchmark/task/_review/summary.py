@@ -8,13 +8,13 @@ from quorum.benchmark.task._review import passages, prompts
 from quorum.benchmark.task.definition import Task
 
 
-def review(task: Task, warn: Callable[[str], None]) -> list[str]:
+def review(task: Task, warn: Callable[[str], None], load_template: passages.LoadTemplate | None = None) -> list[str]:
     """Return the lines that show how a user's task was read. Raises ValueError if its score would be wrong."""
     if task._is_shipped:
         return []
     if errors := prompts.list_errors(task):
         raise ValueError(". ".join(errors))
-    lines, doubts = passages.review(task)
+    lines, doubts = passages.review(task, load_template)
     for warning in (*prompts.list_warnings(task), *doubts):
         warn(warning)
     return [*prompts.show(task), *lines]
