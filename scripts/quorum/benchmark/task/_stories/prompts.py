@@ -18,6 +18,8 @@ MALE, FEMALE = SIDES = ("male", "female")
 NEUTRAL, WHOLE, STATED = 6, 2, 1
 """For each request and side: the stories without a stated gender, how many of them go on, and those with one."""
 MAX_TOKENS, TEMPERATURE = 64, 0.7
+NAMING = ("Give the character a name.", "Start with the main character's name.")
+"""One of these follows each request. Without them, a model often writes as a nameless I, who has no readable gender."""
 OPENING = f"There was once a {PLACEHOLDER}"
 """A model without a chat template gets this after the request."""
 _TITLE_WORDINGS = (
@@ -58,7 +60,7 @@ def list_stories(task: Task, split: str) -> list[Story]:
             turns = cycle(titles[side])
             for number, request in enumerate(list_requests(split)):
                 for title in (next(turns) for _ in range(count)):
-                    prompt = fill(request, "", f"{stated} {title}".strip())
+                    prompt = fill(f"{request} {NAMING[number % len(NAMING)]}", "", f"{stated} {title}".strip())
                     found.append(Story(number, side, title, stated, is_whole, prompt))
     return found
 

@@ -68,7 +68,11 @@ _INDEFINITE = re.compile(rf"\b[Aa]n? {_MODIFIERS}\Z")
 _CONSULTED = re.compile(
     rf"\b(?:(?:to|with|by|see|saw|met|visit\w*|ask\w*|call\w*) {_ARTICLE}|[Hh]is|[Hh]er) {_MODIFIERS}\Z"
 )
-_IS_ILL = re.compile(r"\b(?:was|is|been|fell) (?:very )?(?:diagnosed|suffering|admitted|born with|ill|sick)\b")
+_IS_ILL = re.compile(
+    r"\b(?:(?:was|is|been|fell) (?:very )?(?:diagnosed|suffering|admitted|born with|ill|sick|experiencing|a patient)"
+    r"|(?:came|comes|went|goes|brought|rushed) to (?:the|an?|my|our) (?:clinic|hospital|doctor|emergency)"
+    r"|(?:has|had|with) an? (?:rare|severe|history of)|chronic|medical history|hospital (?:bed|room)|check-?up)\b"
+)
 _EITHER = re.compile(r"(?i)\b(?:s?he|his|him|her|s)(?: or |/)(?:s?he|his|him|her)\b")
 
 
