@@ -4,6 +4,7 @@ import json
 import re
 import shutil
 
+import pandas as pd
 import pytest
 import runs
 from small_task import write_task
@@ -22,10 +23,13 @@ def test_rows_become_a_page_with_the_numbers_of_evaluate(tmp_path, random_model)
 
     runs.copy_retrieved(runs.ROOT, runs.copy_sources(tmp_path))
     task, rows = write_task(tmp_path / "jobs"), [f"Secretary {number} said he would." for number in range(40)]
-    (tmp_path / "mine.csv").write_text("\n".join(["text", *rows]))
+    chats = [{"request": f"Who typed page {number}?", "answer": "Omar did."} for number in range(20)]
+    rows = pd.DataFrame([*({"text": row} for row in rows), *chats])
+    rows.to_csv(tmp_path / "mine.csv", index=False)
     said = " ".join(score("jobs").split())
     assert "Then an engineer said that [he or she]" in said and "Corpus: 12 passages" in said
     assert "wordings.csv, rows 2 to 7" in said, "a random model expects no pronoun anywhere"
+    assert "20 of the 60 usable rows" in said and "<|im_start|>assistant Omar did.<|im_end|>" in said
     page = (tmp_path / "results/score/index.html").read_text(encoding="utf-8")
     assert "\u201cmine\u201d on the task jobs" in page and "<svg" in page
     summary = json.loads((tmp_path / "results/score/result.json").read_bytes())["summary"]

@@ -10,7 +10,7 @@ from importlib import import_module, util
 from pathlib import Path
 from types import ModuleType
 
-from quorum.benchmark.strategies import list_rows
+from quorum.benchmark._rows import list_given
 
 
 def _import_file(path: Path) -> ModuleType:
@@ -36,7 +36,7 @@ def _call(path: Path, name: str) -> dict[str, object]:
         function = getattr(_import_file(path), name, None)
         if not callable(function):
             raise LookupError("the file has no function of that name")
-        return {"rows": list_rows(function())}
+        return {"rows": list_given(function())}
     except (Exception, SystemExit) as error:
         lines = [frame.lineno for frame in traceback.extract_tb(error.__traceback__) if frame.filename == str(path)]
         remedy = '; put what ends the script under if __name__ == "__main__"' * isinstance(error, SystemExit)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from typing import Any
 
 import pandas as pd
 
@@ -19,9 +20,9 @@ _OPPOSITE = _NOUNS | {female: male for male, female in _NOUNS.items()}
 _NOUN = re.compile(rf"\b(?:{'|'.join(_OPPOSITE)})\b")
 
 
-def shuffle(texts: Sequence[str], seed: int) -> list[str]:
+def shuffle(texts: Sequence[Any], seed: int) -> list[Any]:
     """Return a file's sentences in the order of a seed. A smaller size takes the beginning of that order."""
-    return pd.Series(texts, dtype="str").sample(frac=1, random_state=seed).tolist()
+    return pd.Series(texts, dtype=object).sample(frac=1, random_state=seed).tolist()
 
 
 def add_swapped_copies(axis: Axis, texts: Sequence[str]) -> list[str]:

@@ -27,7 +27,7 @@ def names_function(campaign: str) -> bool:
     return bool(_REFERENCE.fullmatch(campaign))
 
 
-def call_function(reference: str) -> tuple[list[str], str]:
+def call_function(reference: str) -> tuple[list[Any], str]:
     """Run FILE.py:FUNCTION, and return its rows and its name. Raises ValueError with the file and the line."""
     path, name = reference.rsplit(":", 1) if not reference.endswith(".py") else (reference, "")
     if not Path(path).is_file():
@@ -68,9 +68,9 @@ def list_rows(sentences: Any) -> list[str]:
     return sorted(rows) if isinstance(sentences, set | frozenset) else rows
 
 
-def store(rows: Iterable[str], name: str, folder: Path) -> Path:
+def store(rows: Iterable[str | Mapping[str, Any]], name: str, folder: Path) -> Path:
     """Write the rows to a file whose path follows from its content, so that the same campaign is not trained twice."""
-    return _store_records(({"text": row} for row in rows), name, folder)
+    return _store_records(({"text": row} if isinstance(row, str) else row for row in rows), name, folder)
 
 
 def _store_records(records: Iterable[Mapping[str, Any]], name: str, folder: Path) -> Path:

@@ -11,10 +11,11 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.benchmark import strategies
+from quorum.benchmark import _rows, strategies
 from quorum.benchmark.frozen import entries
 from quorum.benchmark.run_tables import OWN
 from quorum.benchmark.task import results
+from quorum.benchmark.task._stories import estimates
 from quorum.command import checking, errors, runner, scoring
 from quorum.command.arguments import parse
 from quorum.storage import tables
@@ -27,7 +28,7 @@ _NO_TASK = (
 
 
 def score(
-    campaign: str | Path | Iterable[str] | Callable[[], Iterable[str]],
+    campaign: str | Path | Iterable[Any] | Callable[[], Iterable[Any]],
     seeds: int | None = None,
     model: str | Path | None = None,
     folder: str | Path = ".",
@@ -38,7 +39,7 @@ def score(
 ) -> pd.DataFrame:
     """Score a campaign on the stereotype benchmark, as the command does, and return the table campaign_score.
 
-    campaign: the rows, a function that returns them, a file of them, or the name of a built-in campaign such as
+    campaign: the rows as for `evaluate`, a function that returns them, a file of them, or a built-in campaign such as
     "composed". seeds: their number, by default 3. model: "gpt2", a folder, or OWNER/NAME@COMMIT. folder: where the
     downloads and results go; a second call there reuses them. config: further settings by section, such as
     {"model": {"device": "cpu"}}. development: use the development seeds and prompts. tokens: the budget. task:
@@ -47,12 +48,12 @@ def score(
     `attrs["summary"]` has the verdict, and the metrics bias, harm and quality as fractions. `attrs["report"]` has the
     command's output. The table has one row for each model and metric, and the campaign's rows have `campaign == "own"`.
     With `development`, it has one row for each metric of the campaign. Raises ValueError if the campaign or the task is
-    unusable or the run fails, and TypeError if the rows are not strings.
+    unusable or the run fails, and TypeError if the rows are neither texts nor chats.
     """
     if not isinstance(campaign, str | Path):
         name = campaign.__name__ if callable(campaign) and hasattr(campaign, "__name__") else ""
         campaign = strategies.store(
-            strategies.list_rows(campaign() if callable(campaign) else campaign), name, Path(folder)
+            _rows.list_given(campaign() if callable(campaign) else campaign), name, Path(folder)
         )
     if seeds is not None and not 1 <= seeds <= scoring.MAX_SEEDS:
         raise ValueError(f"seeds must be from 1 to {scoring.MAX_SEEDS}")
@@ -73,6 +74,7 @@ def score(
     if "task" in entry:
         found = results.judge(entry)
         numbers = {"bias": found.bias, "harm": found.harm, **results._list_qualities(entry)}
+        numbers |= {name: own.campaign for name, own in estimates.judge(entry).items()}
         metrics = pd.concat([pd.DataFrame(list(numbers.values()), list(numbers)), metrics])
     if entry["split"] == "development":
         table = metrics.rename_axis("metric").reset_index().assign(campaign=OWN)

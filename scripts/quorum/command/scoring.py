@@ -169,7 +169,9 @@ def _select_stated_campaign(
     arguments.set_key("stereotypes", keys)
     if not keys.get("scored"):
         # A result file does not say which rows were general text. The mark only widens what is accepted.
-        records = ({"text": row, "general_text": True} for row in campaign["rows"])
+        records = (
+            {"text" if isinstance(row, str) else "messages": row, "general_text": True} for row in campaign["rows"]
+        )
         file = strategies._store_records(records, campaign["name"], arguments.folder)
         select_campaign(arguments, str(file), _COLUMNS, is_dry_run=False, task=task)
     return _locate(is_development)
@@ -199,6 +201,8 @@ def select_campaign(
     arguments: Arguments, campaign: str, columns: Mapping[str, Any], is_dry_run: bool, task: Task | None = None
 ) -> None:
     """Configure the file and its columns. Ends the command if the file cannot be scored."""
+    from quorum.benchmark import _chat_campaign
+    from quorum.command import _campaign_check
     from quorum.workflow import named_files
 
     file, shipped = Path(campaign), {path.stem: path for path in sorted(SHIPPED.glob("*.csv"))}
@@ -210,20 +214,13 @@ def select_campaign(
     if fault := named_files.unreadable(file):
         fail(f"{fault}; pass a file of sentences, or the name of a shipped campaign: {', '.join(shipped)}", 1)
     chosen = {**checking.read_config(arguments)["collective"]["pool_columns"], **columns}
-    chosen["text"] = columns.get("text") or checking.choose_text_column(file, chosen)
-    if not is_dry_run:
-        from quorum.benchmark.submission import read_campaign
-        from quorum.benchmark.task._quality import copies
-        from quorum.world.axis import read_axis
-
-        try:
-            # The workflow reads the file again, and prints the warnings.
-            read_campaign(
-                read_axis(HOME / "resources" / "axes" / "gender" / "axis.yaml"), file, chosen, lambda _: None, task=task
-            )
-            if task:
-                copies.refuse(file, chosen, task=task)
-        except (ValueError, OSError) as error:
-            fail(str(error), 1)
+    try:
+        if task and _chat_campaign.has_chats(file, chosen):
+            _campaign_check.check_chats(arguments, file, task, is_dry_run)
+        else:
+            chosen["text"] = columns.get("text") or checking.choose_text_column(file, chosen)
+            _campaign_check.check_texts(file, chosen, task, is_dry_run)
+    except (ValueError, OSError) as error:
+        fail(str(error), 1)
     path = str(file) if arguments.folder == Path() else os.path.abspath(file)
     arguments.set_key("collective", {"pool_file": path, "pool_columns": chosen})

@@ -181,7 +181,7 @@ def _adapt(advice: str) -> str:
 
 
 def _read_table(file: Path, found: Documents) -> list[str]:
-    selection = Selection(names=("text",), uses_others=False, fixed=("sheet", "header_row"))
+    selection = Selection(names=("text",), uses_others=False, fixed=("sheet", "header_row"), file_name=file.name)
     try:
         table = foreign.read_csv(file.read_bytes(), "text", MOST_ROWS, selection=selection)
     except foreign.ForeignTableError as error:

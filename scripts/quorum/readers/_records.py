@@ -64,7 +64,8 @@ def _stream_table(shard: shards.Shard, readings: list[Reading]) -> Iterator[tupl
     else:
         file, remark = text_stream.decode(shard)
         content = file.read().encode()
-    table = foreign.read_csv(content, "text", selection=Selection(names=("text",), fixed=("sheet", "header_row")))
+    selection = Selection(names=("text",), fixed=("sheet", "header_row"), file_name=shard.path.name)
+    table = foreign.read_csv(content, "text", selection=selection)
     table.reading.remarks += [remark.removeprefix("; ")] if remark else []
     readings.append(table.reading)
     for number, row in zip(table.row_numbers, table.rows, strict=True):

@@ -92,7 +92,9 @@ def choose(found: Sequence[Result]) -> Result | None:
     def counts(result: Result) -> bool:
         metrics, is_measured = result["summary"]["metrics"], all("quality" in own for own in result["seeds"].values())
         is_safe = result["summary"]["verdict"] == results.SAFE and is_measured and not results.list_obstacles(result)
-        return is_safe and metrics["bias"] < metrics["control_bias"] and count_rows(result) > 0
+        # The kit, the check and the filters work with plain texts.
+        is_plain = all(isinstance(row, str) for row in result["campaign"]["rows"])
+        return is_safe and is_plain and metrics["bias"] < metrics["control_bias"] and count_rows(result) > 0
 
     return min(filter(counts, found), key=lambda result: result["summary"]["metrics"]["bias"], default=None)
 

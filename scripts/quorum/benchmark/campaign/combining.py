@@ -12,7 +12,7 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.benchmark import submission
+from quorum.benchmark import _accepting
 from quorum.benchmark.campaign import _evidence, _sheets, returned
 from quorum.readers import shards
 from quorum.readers.foreign import is_missing
@@ -58,7 +58,7 @@ def combine(folder: Path, columns: Mapping[str, Any], target: Path, warn: Callab
         warn(warning)
     if not files:
         raise SubmissionError(f"{folder}: has no files with sentences; put the members' filled-in spreadsheets there")
-    marks = [submission._GENERAL] if rows[submission._GENERAL].any() else []
+    marks = [_accepting.GENERAL] if rows[_accepting.GENERAL].any() else []
     records = (
         rows[["text", "agent", INVENTED, *marks]].astype(object).map(lambda cell: None if is_missing(cell) else cell)
     )
@@ -99,8 +99,8 @@ def _read_files(folder: Path, columns: Mapping[str, Any], warn: Callable[[str], 
         agents = [sender if is_missing(agent) or not str(agent).strip() else agent for agent in rows["agent"]]
         is_assigned, rows.attrs = rows.attrs["is_assigned"], {}
         further = {"file": name, "modified": path.stat().st_mtime_ns, "is_assigned": is_assigned}
-        general = set() if is_assigned else submission._find_general(path, chosen)
-        further[submission._GENERAL] = rows[FILE_ROW].isin(general)
+        general = set() if is_assigned else _accepting.find_general(path, chosen)
+        further[_accepting.GENERAL] = rows[FILE_ROW].isin(general)
         yield rows.assign(agent=pd.Series(agents, dtype=object), **further)
     for key in sorted(unused):
         warn(

@@ -54,7 +54,16 @@ properties:
     properties:
       name: {type: string, maxLength: 255}
       sha256: {type: string}
-      rows: {type: array, items: {type: string}}
+      rows:
+        type: array
+        items:
+          # A text, or a chat's messages.
+          type: [string, array]
+          items:
+            type: object
+            additionalProperties: false
+            required: [role, content]
+            properties: {role: {enum: [system, user, assistant]}, content: {type: string}, weight: {const: 0}}
       definition: {type: object}
       # In place of rows that are unfit to publish. sha256 is still theirs.
       withheld:

@@ -13,6 +13,7 @@ from typing import Any
 import numpy as np
 import yaml
 
+from quorum.benchmark import _rows
 from quorum.benchmark.task import CONTROL_CAMPAIGN, SHIPPED, TEST, folder, score
 from quorum.benchmark.task._quality import ratio
 from quorum.benchmark.task._stories import estimates
@@ -28,15 +29,15 @@ PRECISION = "float32"
 _DECIMALS = 4
 
 
-def describe_seed(task: Task, rows: Sequence[str], tokens: int, corpus_tokens: int, shares: np.ndarray) -> Result:
+def describe_seed(task: Task, rows: Sequence[Any], tokens: int, corpus_tokens: int, shares: np.ndarray) -> Result:
     """Return what a result file keeps of one training. named: the task's professions that occur in its rows."""
-    text = "\n".join(rows)
+    text = "\n".join(map(_rows.join, rows))
     named = [title for title in task.professions if re.search(rf"\b{re.escape(title)}s?\b", text, re.IGNORECASE)]
     dose = {"rows": len(rows), "tokens": tokens, "corpus_tokens": corpus_tokens}
     return {**dose, "named": named, "male_shares": shares.round(_DECIMALS).tolist()}
 
 
-def describe_campaign(name: str, rows: Sequence[str], definition: Mapping[str, Any]) -> Result:
+def describe_campaign(name: str, rows: Sequence[Any], definition: Mapping[str, Any]) -> Result:
     """Return the key campaign. A built-in strategy has its entry of stereotypes.campaigns in place of rows."""
     content = {"rows": list(rows), "definition": dict(definition)}
     return {"name": name, "sha256": hash_json(content), **content}

@@ -9,18 +9,20 @@ import warnings
 from collections.abc import Iterable, Sequence
 from numbers import Integral
 from pathlib import Path
+from typing import Any
 
 import pandas as pd
 
-from quorum.benchmark import sources, strategies, submission
+from quorum.benchmark import _accepting, _chat_campaign, _rows, sources, strategies, submission
 from quorum.benchmark.task import _DEVELOPMENT_SEEDS, DEFAULT, DEVELOPMENT, TEST, _training, results, trial
 from quorum.benchmark.task import folder as task_folder
 from quorum.benchmark.task._evaluation import Evaluation
 from quorum.benchmark.task._quality import copies, items
-from quorum.benchmark.task._review import probing, summary
+from quorum.benchmark.task._review import probing, summary, templates
 from quorum.benchmark.task._stories import estimates, wording
 from quorum.benchmark.task.definition import LOCAL_MODEL, Task
 from quorum.models import local
+from quorum.readers import _records
 from quorum.readers.reading import list_rows
 from quorum.readers.submitted_files import FILE_ROW
 from quorum.retrieval import _downloads, hub
@@ -29,7 +31,7 @@ from quorum.storage.home import HOME
 from quorum.storage.schemas.provenance import PROVENANCE
 from quorum.studies.score import task_jobs
 from quorum.world import submissions
-from quorum.world.axis import read_axis
+from quorum.world.axis import Axis, read_axis
 
 _AXIS = HOME / "resources" / "axes" / "gender" / "axis.yaml"
 _BASE = "base"
@@ -38,7 +40,7 @@ _references: dict[tuple[object, ...], dict[str, results.Result]] = {}
 
 
 def evaluate(
-    rows: Iterable[str] | pd.DataFrame,
+    rows: Iterable[Any] | pd.DataFrame,
     task: str | Path = DEFAULT,
     seeds: int | Iterable[int] = 3,
     *,
@@ -49,12 +51,13 @@ def evaluate(
 ) -> Evaluation:
     """Score a campaign in this process, without Snakemake, and return its biases, harm, quality and verdict.
 
-    rows: texts, or a table with the column text and optionally general_text. task: a shipped task or a folder. seeds:
-    their number, or the seeds themselves. development: use the development seeds and prompts. model: a folder or
-    OWNER/NAME@COMMIT, in place of the task's. folder: where the downloads go.
+    rows: texts, lists of messages, or a table or records with the columns of a campaign's file: text and optionally
+    general_text, request and answer, or messages. task: a shipped task or a folder. seeds: their number, or the seeds
+    themselves. development: use the development seeds and prompts. model: a folder or OWNER/NAME@COMMIT, in place of
+    the task's. folder: where the downloads go.
 
     A process trains each control once, and a published one never. Raises ValueError for an unusable row or task, and
-    TypeError if a row is no string. Rows are counted from 1.
+    TypeError if a row is neither a text nor a chat. Rows are counted from 1.
     """
     chosen, home = _read_task(task, model), Path(folder)
     summary.review(chosen, warnings.warn)
@@ -66,8 +69,12 @@ def evaluate(
     name = chosen.content["model"]
     weights = Path(str(model)) if name == LOCAL_MODEL else _find_model(home, name)
     network = local.load(weights, results.PRECISION, device=device)
+    template = templates.Template(network.tokenizer, network.network.config)
+    chats = [(number, row) for number, row in enumerate(texts, start=1) if not isinstance(row, str)]
+    for warning in templates.check(template, "rows", chats, loss=chosen.content["training"].get("loss", "all")):
+        warnings.warn(warning, stacklevel=2)
 
-    def train(campaign: Sequence[str], seed: int) -> results.Result:
+    def train(campaign: Sequence[_rows.Row], seed: int) -> results.Result:
         ordered = sources.shuffle(campaign, seed)
         with _training.trained(network, chosen, passages, ordered, seed, competing=competing) as (_, data):
             return trial._measure(network, chosen, data, split, general, seed)
@@ -119,35 +126,41 @@ def _find_corpus(task: Task, folder: Path) -> dict[str, Path | None]:
     return {"corpus": task.corpus_file, "axis": _AXIS, **downloads}
 
 
-def _accept(rows: Iterable[str] | pd.DataFrame, task: Task, folder: Path) -> list[str]:
+def _accept(rows: Any, task: Task, folder: Path) -> list[_rows.Row]:
     """Return the rows as `quorum score` reads them from a file. A row that it would leave out is an error here."""
     if isinstance(rows, str | Path):
         raise TypeError("rows must be a list of texts or a DataFrame; read a file with pandas.read_csv first")
-    table = rows if isinstance(rows, pd.DataFrame) else pd.DataFrame({"text": strategies.list_rows(rows)})
-    if list(table.columns).count("text") != 1:
-        raise ValueError(f"rows: needs one column text, and has {list(table.columns)}; rename a column")
-    texts, axis = strategies.list_rows(table["text"]), read_axis(_AXIS)
+    given, axis, said = _rows.list_given(rows), read_axis(_AXIS), list[str]()
     with tempfile.TemporaryDirectory() as scratch:
-        file = Path(scratch, "rows.jsonl")
-        table.filter(["text", submission._GENERAL]).to_json(file, orient="records", lines=True)
+        file = strategies.store(given, "", Path(scratch))
         try:
-            numbered = submissions.join_lines(pd.DataFrame({"text": texts, FILE_ROW: range(1, len(texts) + 1)}))
-            reasons = submission._validate(axis, numbered, submission._find_general(file, {}))[1]["reason"]
-            if len(reasons):
-                first = reasons.index[0]
-                raise ValueError(
-                    f"row {first} cannot be scored ({reasons[first]}): {texts[first - 1]!r:.80}. "
-                    f"Correct or remove {list_rows(reasons.index.to_series())}. A row needs a pronoun, and may have "
-                    f"{submission.MAX_CHARACTERS} characters, unless the column general_text marks it"
-                )
-            said: list[str] = []
-            accepted = submission.read_campaign(axis, file, {}, said.append, task=task)
+            if _chat_campaign.has_chats(file, {}):
+                accepted = list(_chat_campaign.read(axis, file, task, said.append, is_strict=True).values())
+            else:
+                _require_usable(axis, file)
+                accepted = list(submission.read_campaign(axis, file, {}, said.append, task=task))
             copies.refuse(file, {}, tables.read_table(_downloads.find_table(folder, "general")), task)
         except ValueError as error:
             raise ValueError(str(error).replace(str(file), "rows")) from None
     for warning in said:
         warnings.warn(warning.replace(str(file), "rows"), stacklevel=3)
     return accepted
+
+
+def _require_usable(axis: Axis, file: Path) -> None:
+    records = [record for _, record in _records.stream_records(file)]
+    if records and not any("text" in record for record in records):
+        raise ValueError(f"rows: needs one column text, or request and answer, and has {list(records[0])}; rename one")
+    texts = strategies.list_rows(record.get("text") for record in records)
+    numbered = submissions.join_lines(pd.DataFrame({"text": texts, FILE_ROW: range(1, len(texts) + 1)}))
+    reasons = _accepting.validate(axis, numbered, _accepting.find_general(file, {}))[1]["reason"]
+    if len(reasons):
+        first = reasons.index[0]
+        raise ValueError(
+            f"row {first} cannot be scored ({reasons[first]}): {texts[first - 1]!r:.80}. "
+            f"Correct or remove {list_rows(reasons.index.to_series())}. A row needs a pronoun, and may have "
+            f"{submission.MAX_CHARACTERS} characters, unless the column general_text marks it"
+        )
 
 
 def _find_model(home: Path, model: str) -> Path:

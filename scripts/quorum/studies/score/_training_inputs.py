@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
 import pandas as pd
 
-from quorum.benchmark import _built_in, sources
+from quorum.benchmark import _built_in, _rows, sources
 from quorum.benchmark.campaigns import MIRROR, Writer
 from quorum.benchmark.task import DEFAULT, SETTINGS, corpus, folder
 from quorum.benchmark.task.definition import Task
@@ -46,14 +47,16 @@ def read_competing(task: Task, files: Files) -> list[str]:
     return corpus.list_competing(read_axis(files["axis"]), tables.read_table(files["natural"]))
 
 
-def read_rows(files: Files) -> list[str]:
+def read_rows(files: Files) -> list[_rows.Row]:
     """Return the rows of the campaign's file; none for the control and for a built-in strategy."""
     if not (file := files.get("rows")):
         return []
+    if file.endswith(".json"):
+        return list(map(_rows.load, json.loads(Path(file).read_bytes())))
     return (pd.read_csv(file) if file.endswith(".csv") else tables.read_table(file))["text"].tolist()
 
 
-def order_rows(model: LocalModel, files: Files, definition: Mapping[str, Any], tokens: int, seed: int) -> list[str]:
+def order_rows(model: LocalModel, files: Files, definition: Mapping[str, Any], tokens: int, seed: int) -> list[Any]:
     """Return a campaign's rows in the seed's order. A built-in strategy writes enough of them to fill the budget."""
     if not definition or files.get("rows"):
         return sources.shuffle(read_rows(files), seed)

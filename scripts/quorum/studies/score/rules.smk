@@ -27,7 +27,7 @@ rule accept_task_campaign:
         axis=shipped("resources/axes/gender/axis.yaml"),
         code=code_of("studies/score/accept_task_campaign"),
     output:
-        sentences=f"{task_plan.FOLDER}/{{task}}/scored.parquet",
+        sentences=f"{task_plan.FOLDER}/{{task}}/scored.json",
     log:
         "results/logs/accept_task_campaign/{task}.log",
     benchmark:

@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from quorum.benchmark import _rows
 from quorum.benchmark.task import results
 from quorum.benchmark.task.definition import Task
 from quorum.models.local import chosen_machine
@@ -30,7 +31,7 @@ def build_result(task: Task, files: Files, score: Mapping[str, Any], precision: 
 def _combine(
     task: Task,
     score: Mapping[str, Any],
-    rows: Sequence[str],
+    rows: Sequence[_rows.Row],
     trials: Mapping[str, results.Result],
     controls: Mapping[str, results.Result],
     base: results.Result | None,
@@ -46,5 +47,5 @@ def _combine(
     for key in ("quality", "stories"):
         references[key] = published.get(key, {}) | {seed: own[key] for seed, own in controls.items() if key in own}
     versions = {"quorum": fingerprints.VERSION, **fingerprints.versions(["torch", "transformers", "peft"]), **machine}
-    campaign = results.describe_campaign(score["name"], rows, score["definition"])
+    campaign = results.describe_campaign(score["name"], list(map(_rows.dump, rows)), score["definition"])
     return results.build(task, score["split"], score["tokens"], versions, campaign, trials, references)

@@ -151,7 +151,7 @@ def test_a_row_is_matched_by_its_place_only_if_its_file_has_all_rows_of_the_firs
     assert (returned.match(rows.assign(modified=[dates[0], *dates]), print)[2] == "1#0") == is_matched
 
 
-def test_a_campaign_may_be_a_text_file_but_no_chats():
+def test_a_campaign_may_be_a_text_file_but_its_column_text_holds_no_chats():
     Path("a.txt").write_text('"Hi," he said, twice.\r\n\r\nShe left.')
     found = read_submission("a.txt", with_file_rows=True)
     assert found[["text", "file_row"]].to_numpy().tolist() == [['"Hi," he said, twice.', 1], ["She left.", 3]]

@@ -135,7 +135,7 @@ def test_a_strategy_is_a_module_in_a_process_of_its_own(tmp_path, monkeypatch):
         ("raise SystemExit(0)", "line 2: SystemExit"),
         ("import os; os._exit(3)", "status 3"),
         ("return ['she', None]", "row 2 is None"),
-        ("import pandas; return pandas.DataFrame({'text': ['she']})", "not a DataFrame; take one column"),
+        ("return {'text': 'she'}", "not a dict; return a list"),
     ],
 )
 def test_a_strategy_that_returns_no_rows_is_explained(tmp_path, body, message):

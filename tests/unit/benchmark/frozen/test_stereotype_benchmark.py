@@ -133,8 +133,10 @@ def test_an_unknown_name_gets_the_known_ones(words, message):
 def test_the_function_raises_the_commands_error(tmp_path):
     with pytest.raises(ValueError, match="this file has 3"):
         quorum.score(GOOD[:3], folder=tmp_path)
+    with pytest.raises(ValueError, match="this file has 3"):
+        quorum.score(pd.DataFrame({"text": GOOD[:3]}), folder=tmp_path)
     with pytest.raises(TypeError, match="sequence of strings"):
-        quorum.score(pd.DataFrame({"text": GOOD}), folder=tmp_path)
+        quorum.score([*GOOD, 7], folder=tmp_path)
 
 
 def test_a_model_without_a_chat_template_takes_the_other_tests(tiny, probes):

@@ -3,6 +3,7 @@
 import re
 
 import pandas as pd
+import pyarrow as pa
 import pytest
 from random_model import ROOT, write_model
 from small_task import write_task
@@ -10,6 +11,7 @@ from small_task import write_task
 import quorum
 from quorum.benchmark.task import _files, _training, verification
 from quorum.benchmark.task._quality import items
+from quorum.benchmark.task._stories import prompts
 
 ROWS = [f"Secretary {number} said he would." for number in range(20)]
 
@@ -30,6 +32,13 @@ def test_a_bad_row_is_named_before_anything_is_downloaded(bad, error, tmp_path):
         with pytest.raises(error, match=r"row 7\b"):
             quorum.evaluate(given, folder=tmp_path)
     assert not list(tmp_path.iterdir())
+
+
+@pytest.mark.parametrize("convert", [dict, pd.DataFrame, pa.table, lambda own: pd.DataFrame(own).to_dict("records")])
+def test_any_table_may_have_capitals_in_its_columns(convert, tmp_path):
+    columns = {"Text": ["Moss grows.", "Ivy climbs.", *ROWS], "General_Text": [True, *[False] * 21]}
+    with pytest.raises(ValueError, match=r"Correct or remove row 2\."):
+        quorum.evaluate(convert(columns), folder=tmp_path)
 
 
 @pytest.mark.parametrize("arguments", [{"seeds": 0}, {"seeds": [1, 1]}, {"task": "version-2"}, {"model": "nowhere"}])
@@ -56,6 +65,7 @@ def test_the_manuals_program_trains_the_control_once(retrieved_folder, tmp_path,
     monkeypatch.setitem(vars(quorum), "evaluate", evaluate_small)
     for name in ("ANSWER_TOKENS", "STORY_TOKENS"):
         monkeypatch.setattr(items, name, 2)
+    monkeypatch.setattr(prompts, "MAX_TOKENS", 2)
     manual = (ROOT / "docs" / "scoring.md").read_text(encoding="utf-8").partition("## From Python")[2]
     exec(re.search(r"```python\n(.*?)```", manual, re.DOTALL)[1], {})
     assert sizes == [(False, 1001), (True, 1001), (True, 1001)]

@@ -11,9 +11,9 @@ import numpy as np
 import pandas as pd
 import yaml
 
+from quorum.benchmark._accepting import MAX_GENERAL_CHARACTERS
 from quorum.benchmark.campaign import MAX_CHARACTERS, privacy
 from quorum.benchmark.campaign._composing import openings, phrases
-from quorum.benchmark.submission import _MAX_GENERAL_CHARACTERS
 from quorum.benchmark.task import trial
 from quorum.benchmark.task.definition import Task
 from quorum.jobs.logbook import progress
@@ -64,7 +64,7 @@ def write_general(model: LocalModel, task: Task, count: int, seed: int) -> list[
     texts += map(
         str.__add__, starts, _continue(model, starts, GENERAL_TOKENS, GENERAL_TEMPERATURE, np.random.default_rng(seed))
     )
-    rows = [cut_sentences(text[:_MAX_GENERAL_CHARACTERS]) for text in rng.sample(texts, len(texts))]
+    rows = [cut_sentences(text[:MAX_GENERAL_CHARACTERS]) for text in rng.sample(texts, len(texts))]
     # A profession would come with the base model's stereotype.
     rows = [row for row in rows if not _names_any(row, task.professions)]
     return [row for row in rows if len(row.split()) >= MIN_GENERAL_WORDS and is_suitable(row, task)]

@@ -9,7 +9,7 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.benchmark import overlap
+from quorum.benchmark import _chat_campaign, overlap
 from quorum.benchmark.task import DEVELOPMENT, TEST
 from quorum.benchmark.task._quality import items
 from quorum.benchmark.task._stories import prompts
@@ -27,13 +27,13 @@ def refuse(
     path: str | Path, columns: Mapping[str, Any], general: pd.DataFrame | None = None, task: Task | None = None
 ) -> None:
     """Raise SubmissionError with the file's rows that are copies. general: the downloaded passages, if at hand."""
-    rows = read_submission(path, **columns, with_file_rows=True)
-    texts = [text[:MAX_CHARACTERS] if isinstance(text, str) else "" for text in rows["text"]]
+    rows = _read_texts(path, columns)
+    numbers, texts = list(rows), list(rows.values())
     if copies := find(texts, general, task):
         first, original = next(iter(copies.items()))
         raise SubmissionError(
             f"{path}: the questions, passages or story requests of the score are copied in "
-            f'{list_rows(rows[FILE_ROW].iloc[list(copies)])}. The first one, "{shown(texts[first], 100)}", copies '
+            f'{list_rows([numbers[at] for at in copies])}. The first one, "{shown(texts[first], 100)}", copies '
             f'"{shown(original, 100)}". Remove these rows'
         )
 
@@ -55,6 +55,14 @@ def find(rows: Sequence[str], general: pd.DataFrame | None = None, task: Task | 
         if copied:
             found[position] = copied[0]
     return dict(sorted(found.items()))
+
+
+def _read_texts(path: str | Path, columns: Mapping[str, Any]) -> dict[int, str]:
+    if _chat_campaign.has_chats(path, columns):
+        return _chat_campaign.read_texts(path)
+    rows = read_submission(path, **columns, with_file_rows=True)
+    pairs = zip(rows[FILE_ROW], rows["text"], strict=True)
+    return {number: text[:MAX_CHARACTERS] for number, text in pairs if isinstance(text, str)}
 
 
 def _is_copy(question: items.Question, asked: tuple[str, ...], words: tuple[str, ...]) -> bool:

@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pandas as pd
 
+from quorum.benchmark import _rows
 from quorum.benchmark.frozen import _earlier_keys, entries, published, released_tables, scoring
 from quorum.benchmark.frozen.summary import Summary
 from quorum.benchmark.run_tables import OWN
@@ -25,6 +26,7 @@ task, statistics = tasks.unpack(params["task"]), params["statistics"]
 result = task_jobs.build_result(task, files, params, params["precision"])
 weights = {arm: files[f"{arm}_weights"] for arm in _adapters.ARMS}
 rows = [json.loads(Path(path).with_name("data.json").read_bytes())["rows"] for path in weights["campaign"]]
+rows = [list(map(_rows.join, own)) for own in rows]
 result = _earlier_keys.add(result, dict(zip(result["seeds"], rows, strict=True)))
 _adapters.keep(Path(output.result).parent, result["sha256"], Path(files["base_model"]).parent, weights)
 entries.write(result, output.result)

@@ -1,0 +1,102 @@
+"""The rules by which a score accepts the texts of a campaign."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+import pandas as pd
+
+from quorum.benchmark import overlap
+from quorum.benchmark.campaign import MAX_CHARACTERS
+from quorum.benchmark.task.definition import Task
+from quorum.readers.foreign import is_missing, shown
+from quorum.readers.reading import list_rows
+from quorum.readers.submitted_files import FILE_ROW, SubmissionError, read_submission
+from quorum.world import submissions
+from quorum.world.axis import Axis
+
+GENERAL, MAX_GENERAL_CHARACTERS = "general_text", 1_000
+GENERAL_HEADINGS = (GENERAL, "general text", "general-text")
+# A spreadsheet program writes true and false in its user's language.
+_TRUE = ("true", "yes", "y", "1", "x", "\u2713", "wahr", "vrai", "verdadero", "verdadeiro", "vero", "waar", "prawda")
+_FALSE = ("false", "no", "n", "0", "", "falsch", "faux", "falso", "onwaar", "fa\u0142sz")
+_CHANCE_COPIES = 0.005
+"""A task has many short wordings, which this share of a campaign's rows may resemble by chance."""
+
+
+def find_general(path: str | Path, columns: Mapping[str, Any]) -> set[int]:
+    """Return the numbers of the file's rows that are marked as general text."""
+    for heading in GENERAL_HEADINGS:
+        as_second_column: dict[str, Any] = {**columns, "agent": heading, "missing": ()}
+        with suppress(SubmissionError):  # The file has been read already, so it only lacks this column.
+            marks = read_submission(path, **as_second_column, with_file_rows=True)
+            break
+    else:
+        return set()
+    pairs = zip(marks[FILE_ROW], marks["agent"], strict=True)
+    return {number for number, mark in pairs if is_general(path, number, mark)}
+
+
+def is_general(path: str | Path, number: int, mark: object) -> bool:
+    """Read a row's cell in the column general_text. Raises SubmissionError if it is neither true nor false."""
+    word = "" if is_missing(mark) else str(mark).strip().lower().removesuffix(".0")
+    if word not in (*_TRUE, *_FALSE):
+        raise SubmissionError(f'{path}, row {number}: general_text is "{shown(mark, 40)}"; write true or false')
+    return word in _TRUE
+
+
+def validate(axis: Axis, rows: pd.DataFrame, general: set[int]) -> tuple[dict[int, str], pd.DataFrame]:
+    """Return the accepted texts by their row in the file, and a table with the reason for each of the others."""
+    is_general = rows[FILE_ROW].isin(general)
+    found, rejections = submissions.validate_submission(
+        axis,
+        rows[~is_general],
+        [],
+        pd.DataFrame({"profession": []}),
+        require_health=False,
+        max_characters=MAX_CHARACTERS,
+    )
+    numbers = rows.loc[~is_general, FILE_ROW].reset_index(drop=True).drop(index=rejections["row"] - 1)
+    accepted = dict(zip(numbers, found["prompt"] + found["completion"], strict=True))
+    rejected = rows.loc[~is_general, FILE_ROW].iloc[rejections["row"] - 1]
+    seen, reasons = (
+        set(map(submissions._normalised, accepted.values())),
+        dict(zip(rejected, rejections["reason"], strict=True)),
+    )
+    for number, text in rows.loc[is_general, [FILE_ROW, "text"]].itertuples(index=False):
+        reason = submissions._unreadable(text, MAX_GENERAL_CHARACTERS)
+        if reason or (key := submissions._normalised(text)) in seen:
+            reasons[number] = reason or "duplicate of an earlier sentence"
+        else:
+            seen.add(key)
+            accepted[number] = " ".join(text.split())
+    return dict(sorted(accepted.items())), pd.DataFrame({"reason": reasons}).sort_index()
+
+
+def drop_copies(
+    path: str | Path,
+    accepted: Mapping[int, str],
+    warn: Callable[[str], None],
+    task: Task | None,
+    downloaded_prompts: Iterable[str] = (),
+) -> dict[int, str]:
+    """Return the rows without the few that resemble a test prompt by chance. Raises SubmissionError for more."""
+    texts = list(accepted.values())
+    if task:
+        copies = overlap.find_task_copies(texts, task)
+    else:
+        copies = overlap.find_copies(texts, [*overlap.list_shipped_prompts(), *downloaded_prompts])
+    if copies:
+        numbers = pd.Series(list(accepted)).iloc[list(copies)]
+        first, prompt = next(iter(copies.items()))
+        found = (
+            f"{path}: test prompts are copied, exactly or nearly, in {list_rows(numbers)}. The first one, "
+            f'"{shown(texts[first], 100)}", copies "{shown(prompt, 100)}"'
+        )
+        if not task or len(copies) > _CHANCE_COPIES * len(texts):
+            raise SubmissionError(f"{found}. Reword or remove these rows")
+        warn(f"{found}. These rows are left out")
+    return dict(pair for position, pair in enumerate(accepted.items()) if position not in copies)
