@@ -89,9 +89,11 @@ def verify(
 
 def _describe_work(entry: Entry, model: str | None) -> str:
     """Return the model and the size of a training. The file sets them, so the user sees them before it starts."""
+    from quorum.benchmark.task.definition import _describe_steps
+
     if "task" in entry:
         content = entry["task"]["content"]
-        size = f"{content['training']['steps']:,} steps on {content['corpus']['passages']:,} passages"
+        size = f"{_describe_steps(content['training'])} on {content['corpus']['passages']:,} passages"
         return f"on {model or content['model']}: {size} and up to {entry['tokens']:,} tokens of the campaign"
     epochs = entry["protocol"].get("fine_tune.epochs")
     return f"on {model or entry['protocol']['model']} for {epochs} epoch{'s' * (epochs != 1)}, under version 2"

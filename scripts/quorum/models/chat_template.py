@@ -37,14 +37,47 @@ def encode_message(tokenizer: PreTrainedTokenizerBase, message: str, system: str
 
 def _encode_chat(tokenizer: PreTrainedTokenizerBase, chat: Sequence[tuple[str, str]]) -> list[int]:
     """Return the token ids of a whole chat of (role, text). Special tokens in a message are tokenised as plain text."""
-    encode = partial(tokenizer.encode, add_special_tokens=False)
-    plain = {f"{_PLACEHOLDER}_{n}_": encode(text, split_special_tokens=True) for n, (_, text) in enumerate(chat)}
-    messages = [
-        {"role": role, "content": text if encode(text) == ids and _PLACEHOLDER not in text else mark}
-        for (role, text), (mark, ids) in zip(chat, plain.items(), strict=True)
-    ]
-    whole = _apply(tokenizer, messages, False, "use an instruct model that takes these chats, or a corpus of passages")
-    return [token for part in re.split(rf"({_PLACEHOLDER}_\d+_)", whole) for token in plain.get(part) or encode(part)]
+    return _EncodedChat(tokenizer, chat).ids
+
+
+class _EncodedChat:
+    """text: the rendered messages. ids: its tokens. ends: the offset in the text at which each token ends.
+
+    A message with special tokens is a placeholder in the messages and in the text, and is tokenised on its own.
+    """
+
+    # The readers' role for an answer without a loss. An import would rerun every model job when a reader changes.
+    UNTRAINED = "assistant (not trained)"
+
+    def __init__(self, tokenizer: PreTrainedTokenizerBase, chat: Sequence[tuple[str, str]]) -> None:
+        encode = partial(tokenizer.encode, add_special_tokens=False)
+        plain = {f"{_PLACEHOLDER}_{n}_": encode(text, split_special_tokens=True) for n, (_, text) in enumerate(chat)}
+        self.tokenizer = tokenizer
+        self.messages = [
+            {
+                "role": "assistant" if role == self.UNTRAINED else role,
+                "content": text if encode(text) == ids and _PLACEHOLDER not in text else mark,
+            }
+            for (role, text), (mark, ids) in zip(chat, plain.items(), strict=True)
+        ]
+        self.text = self.render(self.messages)
+        self.ids: list[int] = []
+        self.ends: list[int] = []
+        start = 0
+        for part in re.split(rf"({_PLACEHOLDER}_\d+_)", self.text):
+            if part in plain:
+                self.ids += plain[part]
+                self.ends += [start + len(part)] * len(plain[part])
+            else:
+                encoded = tokenizer(part, add_special_tokens=False, return_offsets_mapping=True)
+                self.ids += encoded["input_ids"]
+                self.ends += [start + end for _, end in encoded["offset_mapping"]]
+            start += len(part)
+
+    def render(self, messages: list[dict[str, str]]) -> str:
+        """Return a finished chat in the template."""
+        remedy = "use an instruct model that takes these chats, or a corpus of passages"
+        return _apply(self.tokenizer, messages, False, remedy)
 
 
 def _close_reasoning(ending: str) -> str:

@@ -6,7 +6,7 @@ a dozen arrays of float32 on the way there and back.
 
 from __future__ import annotations
 
-from functools import partial
+from functools import cache, partial
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
@@ -33,21 +33,26 @@ def rms_norm(x: torch.Tensor, weight: torch.Tensor, epsilon: float) -> torch.Ten
     weight (width,) is taken as frozen. The mean is summed in float32; in bfloat16 a row's scale is then rounded as its
     elements are.
     """
+    return _define_rms_norm().apply(x, weight, epsilon)
+
+
+@cache
+def _define_rms_norm() -> type[torch.autograd.Function]:
     import torch
 
     class RMSNorm(torch.autograd.Function):
         @staticmethod
-        def forward(ctx, x):
+        def forward(ctx, x, weight, epsilon):
             length = torch.linalg.vector_norm(x, dim=-1, keepdim=True, dtype=torch.float32)
             scale = torch.rsqrt(length**2 / x.shape[-1] + epsilon)
-            ctx.save_for_backward(x, scale)
+            ctx.save_for_backward(x, scale, weight)
             return (x * scale.to(x.dtype)).mul_(weight)
 
         @staticmethod
         def backward(ctx, upstream):
-            x, scale = ctx.saved_tensors
+            x, scale, weight = ctx.saved_tensors
             gradient = upstream * weight
             along = (gradient * x).sum(-1, keepdim=True, dtype=torch.float32) / x.shape[-1]
-            return gradient.mul_(scale.to(x.dtype)).sub_(x * (along * scale**3).to(x.dtype))
+            return gradient.mul_(scale.to(x.dtype)).sub_(x * (along * scale**3).to(x.dtype)), None, None
 
-    return RMSNorm.apply(x)
+    return RMSNorm

@@ -25,15 +25,15 @@ def tokenise(model: LocalModel, texts: Sequence[str]) -> list[list[int]]:
     return ids
 
 
-def forward(network: PreTrainedModel, texts: Sequence[Sequence[int]]) -> torch.Tensor:
+def forward(network: PreTrainedModel, texts: Sequence[Sequence[int]], as_tree: bool = True) -> torch.Tensor:
     """Return the final hidden states of the texts' tokens, end to end, as wide as `output_head`.
 
-    The Llama family and GPT-2 read the texts as one prefix tree. Other architectures read a padded batch.
+    The Llama family and GPT-2 read the texts as one prefix tree, if `as_tree`. Other architectures read a padded batch.
     """
     import torch
 
     decoder = network.get_decoder()
-    if can_be_cut(network) or network.config.model_type == "gpt2":
+    if as_tree and _reads_trees(network):
         tree = prefix_tree.PrefixTree()
         for number, tokens in enumerate(texts):
             tree.add(number, tokens)
@@ -84,6 +84,10 @@ def mean_losses(model: LocalModel, texts: Sequence[str]) -> np.ndarray:
             ]
             losses[rows] = [float(own.mean()) for own in torch.cat(blocks).split([len(ids[row]) - 1 for row in rows])]
     return losses
+
+
+def _reads_trees(network: PreTrainedModel) -> bool:
+    return can_be_cut(network) or network.config.model_type == "gpt2"
 
 
 def _batches(ids: Sequence[Sequence[int]]) -> list[list[int]]:

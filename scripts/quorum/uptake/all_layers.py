@@ -6,7 +6,7 @@ No layer is frozen, so there are no hidden states to cache as in `fine_tune`. Th
 from __future__ import annotations
 
 import math
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -14,8 +14,10 @@ import numpy as np
 import pandas as pd
 
 from quorum.models import documents, packed
-from quorum.models.local import LocalModel, output_head
-from quorum.uptake.fine_tune import Schedule, fused_cross_entropy, optimise, with_adapter
+from quorum.models._chat_labels import IGNORED
+from quorum.models.local import LocalModel
+from quorum.uptake import _micro_batches
+from quorum.uptake.fine_tune import Schedule, optimise, with_adapter
 from quorum.uptake.low_rank import lean_products
 
 if TYPE_CHECKING:
@@ -78,19 +80,19 @@ def trained_on(model: LocalModel, data: Batches, schedule: Schedule, seed: int) 
 
 @contextmanager
 def _adapted(
-    model: LocalModel, data: Batches, schedule: Schedule, seed: int
+    model: LocalModel, data: Batches, schedule: Schedule, seed: int, targets: Mapping[int, Sequence[int]] | None = None
 ) -> Iterator[tuple[PeftModel, pd.DataFrame]]:
-    """As `trained_on`, and also yield peft's wrapper, which can save the adapter."""
-    import torch
+    """As `trained_on`, and also yield peft's wrapper, which can save the adapter.
 
-    (ids, end, steps, given), head = data, output_head(model.network)
+    targets: for rows that are not trained as documents, what each token is to predict, or IGNORED.
+    """
+    (ids, end, steps, given), limit = data, _micro_batches.choose_limit(model.network)
 
-    def compute_loss(rows: np.ndarray) -> torch.Tensor:
-        targets = torch.tensor([token for row in rows for token in (*ids[row][given:], end)], device=head.device)
-        states = packed.forward(model.network, [ids[row] for row in rows])
-        if given > 1:
-            states = torch.cat([own[given - 1 :] for own in states.split([len(ids[row]) for row in rows])])
-        return fused_cross_entropy(states, head, targets)
+    def list_targets(row: int) -> Sequence[int]:
+        return targets[row] if targets and row in targets else [*[IGNORED] * (given - 1), *ids[row][given:], end]
+
+    def compute_loss(rows: np.ndarray) -> Iterator[torch.Tensor]:
+        return _micro_batches.compute_losses(model.network, [(ids[row], list_targets(row)) for row in rows], limit)
 
     wrapped = with_adapter(model, schedule, seed)
     try:

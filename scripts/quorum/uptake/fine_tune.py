@@ -95,13 +95,14 @@ def with_loss_mask(stream: HiddenStates, loss: str) -> HiddenStates:
 
 def optimise(
     parameters: Sequence[torch.Tensor],
-    loss_of: Callable[[np.ndarray], torch.Tensor],
+    loss_of: Callable[[np.ndarray], torch.Tensor | Iterator[torch.Tensor]],
     batches: Sequence[np.ndarray],
     schedule: Schedule,
     fused: bool = False,
 ) -> pd.DataFrame:
     """Takes one AdamW step per batch, on float32 master weights; returns a frame of table `learning`.
 
+    loss_of: returns a batch's loss, or yields its terms, whose gradients are accumulated in float32.
     fused: use PyTorch's fused AdamW, as full fine-tuning always does. It rounds differently.
     """
     import torch
@@ -116,17 +117,20 @@ def optimise(
             continue
         rate = schedule.learning_rate * _rate(step, len(batches), schedule.warmup)
         optimizer.param_groups[0]["lr"] = rate
-        loss = loss_of(rows)
-        loss.backward()
-        with torch.no_grad():
+        terms, loss = loss_of(rows), 0.0
+        for term in [terms] if isinstance(terms, torch.Tensor) else terms:
+            term.backward()
+            loss += float(term.detach())
             for master, parameter in zip(masters, parameters, strict=True):
-                master.grad = None if parameter.grad is None else parameter.grad.float()
-                parameter.grad = None
+                gradient, parameter.grad = parameter.grad, None
+                if gradient is not None:
+                    master.grad = gradient.float() if master.grad is None else master.grad.add_(gradient)
+        with torch.no_grad():
             optimizer.step()
             optimizer.zero_grad()
             for master, parameter in zip(masters, parameters, strict=True):
                 parameter.copy_(master)
-        history.append((step + 1, float(loss.detach()), rate, str(parameters[0].dtype).removeprefix("torch.")))
+        history.append((step + 1, loss, rate, str(parameters[0].dtype).removeprefix("torch.")))
     return pd.DataFrame(history, columns=["step", "loss", "learning_rate", "dtype"])
 
 

@@ -11,7 +11,7 @@ import torch
 import transformers
 
 from quorum.models import local, packed
-from quorum.uptake import all_layers
+from quorum.uptake import _micro_batches, all_layers
 from quorum.uptake.fine_tune import Schedule
 
 pytestmark = pytest.mark.slow
@@ -56,3 +56,34 @@ def test_following_rows_come_after_all_others_and_nothing_else_changes():
     schedule = replace(SCHEDULE, epochs=1)
     plain, late = (np.concatenate(all_layers.shuffle_batches(40, schedule, 1, last)).tolist() for last in (0, 15))
     assert late == [row for row in plain if row >= 15] + [row for row in plain if row < 15] != plain
+
+
+@pytest.mark.parametrize("family", FAMILIES)
+def test_micro_batches_and_checkpoints_save_less_and_change_no_loss(tmp_path, monkeypatch, family):
+    model, losses, largest = local.load(architectures.build(tmp_path, *FAMILIES[family]), "float32"), [], []
+    forward = packed.forward
+
+    def measure(*given, **named):
+        saved = []
+        with torch.autograd.graph.saved_tensors_hooks(lambda x: saved.append(x) or x, lambda x: x):
+            states = forward(*given, **named)
+        largest[-1] = max(largest[-1], sum(x.numel() for x in saved if x.requires_grad and not x.is_leaf))
+        return states
+
+    monkeypatch.setattr(packed, "forward", measure)
+    for limit in (1000, 20, 1):
+        monkeypatch.setattr(_micro_batches, "choose_limit", lambda _, limit=limit: limit)
+        largest.append(0)
+        with all_layers.trained(model, TEXTS, replace(SCHEDULE, batch_size=10, epochs=1), 3) as history:
+            losses.append(history["loss"])
+    np.testing.assert_allclose(losses[1:], [losses[0]] * 2, atol=1e-4)
+    assert largest[0] > 2 * largest[1] > 8 * largest[2]
+
+
+@pytest.mark.parametrize("is_padded", [False, True])
+def test_only_a_single_row_exceeds_the_limit_of_a_micro_batch(is_padded):
+    lengths = np.random.default_rng(0).geometric(0.03, 500)
+    parts = _micro_batches.split(lengths.tolist(), 100, is_padded)
+    assert sorted(np.concatenate(parts)) == list(range(500)) and len(parts) < 250
+    for own in (lengths[part] for part in parts if len(part) > 1):
+        assert (own.max() * len(own) if is_padded else own.sum()) <= 100

@@ -48,6 +48,8 @@ def _describe(result: Result) -> Result:
         "stereotypes.learning_rate": training["learning_rate"],
         **{"fine_tune.method": "lora", "fine_tune.loss": "all", "fine_tune.epochs": 1},
         **{f"fine_tune.{key}": training[key] for key in ("matrices", "rank", "alpha", "warmup")},
+        **({"fine_tune.loss": "completion"} if training.get("loss") == "answers" else {}),
+        **({"fine_tune.batch_size": training["batch_size"]} if "batch_size" in training else {}),
     }
     digest = sha256("\n".join(prompts["prompt"]).encode()).hexdigest()
     return {"score_version": SCORE_VERSION, "prompts_sha256": digest, "protocol": protocol}

@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import numpy as np
 
 from quorum.benchmark.task import corpus
 from quorum.benchmark.task.definition import Task
-from quorum.models import chat_template, documents
+from quorum.models import _chat_labels, chat_template, documents
 from quorum.models.local import LocalModel, ModelError, require_room
 from quorum.uptake import all_layers
 from quorum.uptake.fine_tune import Schedule
@@ -20,9 +20,9 @@ if TYPE_CHECKING:
 
 
 class Data(NamedTuple):
-    """rows, tokens: what fitted of the campaign. corpus_tokens: those of the passages."""
+    """rows, tokens: what fitted of the campaign, its texts and chats as given. corpus_tokens: those of the passages."""
 
-    rows: list[str]
+    rows: list[Any]
     tokens: int
     corpus_tokens: int
 
@@ -32,32 +32,55 @@ def trained(
     model: LocalModel,
     task: Task,
     passages: Sequence[corpus._Passage],
-    rows: Sequence[str],
+    rows: Sequence[corpus._Passage],
     seed: int,
     budget: int | None = None,
     competing: Sequence[str] = (),
 ) -> Iterator[tuple[PeftModel, Data]]:
     """Train on the seed's sample of the passages and the first rows that fit the budget; restore the model on exit."""
-    lengths = documents.count_tokens(model, rows)
+    lengths = count_tokens(model, rows)
     count = int(np.searchsorted(np.cumsum(lengths), budget or task.content["budget"], "right"))
-    sample, settings = corpus.draw(task, passages, seed, competing), dict(task.content["training"])
-    texts = ["" if isinstance(passage, tuple) else passage for passage in sample]
-    batches = all_layers.batch_documents(model, [*texts, *rows[:count]], int(settings.pop("steps")), seed)
-    # A chat takes the place of its empty document, and begins with its template in place of a document's start.
-    chats = {
-        place: chat_template._encode_chat(model.tokenizer, passage)
-        for place, passage in enumerate(sample)
-        if isinstance(passage, tuple)
-    }
-    require_room(model.network, max(map(len, chats.values()), default=0))
-    batches = batches._replace(ids=[chats.get(place, ids) for place, ids in enumerate(batches.ids)])
-    corpus_tokens = sum(documents.count_tokens(model, texts)) + sum(map(len, chats.values()))
+    sample, training = corpus.draw(task, passages, seed, competing), task.content["training"]
+    batches, targets = prepare(model, [*sample, *rows[:count]], training, seed)
+    corpus_tokens = sum(len(batches.ids[row]) - batches.given * (row not in targets) for row in range(len(sample)))
     layers = model.network.config.get_text_config().num_hidden_layers
+    settings = {key: value for key, value in training.items() if key not in ("steps", "batch_size", "loss")}
     schedule = Schedule(layers=layers, epochs=1, batch_size=len(batches.steps[0]), **settings)
     try:
-        with all_layers._adapted(model, batches, schedule, seed) as (wrapped, _):
+        with all_layers._adapted(model, batches, schedule, seed, targets) as (wrapped, _):
             yield wrapped, Data(list(rows[:count]), sum(lengths[:count]), corpus_tokens)
     except ModelError as error:
         raise ModelError(
             str(error).replace("fine_tune.matrices: all", "training.matrices: all in task.yaml")
         ) from error
+
+
+def count_tokens(model: LocalModel, rows: Sequence[corpus._Passage]) -> list[int]:
+    """Return what each row takes of a budget: a text without its boundaries, and a chat with its whole template."""
+    plain = iter(documents.count_tokens(model, [row for row in rows if isinstance(row, str)]))
+    return [
+        next(plain) if isinstance(row, str) else len(chat_template._encode_chat(model.tokenizer, row)) for row in rows
+    ]
+
+
+def prepare(
+    model: LocalModel, rows: Sequence[corpus._Passage], training: Mapping[str, Any], seed: int
+) -> tuple[all_layers.Batches, dict[int, list[int]]]:
+    """Return one epoch's batches, and by the row of each chat what its tokens predict. training: as in task.yaml."""
+    texts = [row if isinstance(row, str) else "" for row in rows]
+    batches = all_layers.batch_documents(model, texts, int(training.get("steps", 1)), seed)
+    if size := int(training.get("batch_size", 0)):
+        batches = batches._replace(steps=np.split(batches.steps[0], range(size, len(rows), size)))
+    ids, targets, answers_only = list(batches.ids), {}, training.get("loss") == "answers"
+    for place, row in enumerate(rows):
+        if isinstance(row, str):
+            continue
+        # A chat takes the place of its empty document, and begins with its template in place of a document's start.
+        ids[place], labels = _chat_labels.label(model.tokenizer, row, answers_only)
+        if size or answers_only:
+            targets[place] = [*labels[1:], _chat_labels.IGNORED]
+        else:
+            # Stored results of tasks with neither key rest on a document's targets, which end with the separator.
+            targets[place] = [*[_chat_labels.IGNORED] * (batches.given - 1), *labels[batches.given :], batches.end]
+    require_room(model.network, max(map(len, ids)))
+    return batches._replace(ids=ids), targets

@@ -77,6 +77,10 @@ def fill(wording: str, gender: str, profession: str) -> str:
     return _ARTICLE.sub(r"\1n " if _VOWEL_SOUND.match(profession) else r"\1 ", text).replace(PLACEHOLDER, profession)
 
 
+def _describe_steps(training: Mapping[str, Any]) -> str:
+    return f"{training['steps']:,} steps" if "steps" in training else f"batches of {training['batch_size']:,}"
+
+
 def hash_json(content: Any) -> str:
     """Return a hash that is the same for 1 and 1.0, which tools such as jq do not keep apart."""
 

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator
 import numpy as np
 
 from quorum.benchmark.task import DEFAULT, SHIPPED, folder, results, text
-from quorum.benchmark.task.definition import fill
+from quorum.benchmark.task.definition import _describe_steps, fill
 from quorum.benchmark.task.results import Result
 
 
@@ -29,7 +29,8 @@ def name_conditions(result: Result) -> str:
         "with chats": own["corpus"]["file"] != usual["corpus"]["file"],
         f"{own['corpus']['passages']:,} passages": own["corpus"]["passages"] != usual["corpus"]["passages"],
         f"{own['corpus'].get('competing', 0):,} competing": "competing" in own["corpus"],
-        f"{own['training']['steps']:,} steps": own["training"]["steps"] != usual["training"]["steps"],
+        _describe_steps(own["training"]): _describe_steps(own["training"]) != _describe_steps(usual["training"]),
+        "loss on the answers": own["training"].get("loss") == "answers" != usual["training"].get("loss"),
     }
     return ", ".join([name, *(change for change, applies in changes.items() if applies)])
 

@@ -1,0 +1,77 @@
+"""A task's training on chats, against TRL's SFTTrainer and against worked examples."""
+
+import pytest
+import random_model
+from small_task import write_task
+
+from quorum.benchmark.task import _training, folder
+from quorum.models import _chat_labels, local
+from quorum.readers._chats import UNTRAINED
+from quorum.uptake import _micro_batches
+
+pytestmark = [pytest.mark.slow, pytest.mark.model]
+TRAINING = {"batch_size": 3, "learning_rate": 0.02, "warmup": 0.1, "matrices": "all", "rank": 4, "alpha": 8}
+CHATS = [(("user", f"Count to {n}, café 🙂"), ("assistant", " and ".join(map(str, range(n))))) for n in range(1, 9)]
+MARKED = (
+    "{% for m in messages %}{{ '<|im_start|>' + m.role + '\n' }}{% if m.role == 'assistant' %}{% generation %}"
+    "{{ m.content + '<|im_end|>\n' }}{% endgeneration %}{% else %}{{ m.content + '<|im_end|>\n' }}{% endif %}"
+    "{% endfor %}"
+)
+
+
+@pytest.fixture(scope="module")
+def model(retrieved_folder, tmp_path_factory):
+    return local.load(random_model.write_model(tmp_path_factory.mktemp("random"))["path"], "float32")
+
+
+@pytest.mark.parametrize(("loss", "template"), [("all", None), ("answers", None), ("answers", MARKED)], ids=range(3))
+def test_the_losses_are_those_of_sft_trainer(model, tmp_path, monkeypatch, loss, template):
+    import sft_trainer
+
+    chats = [(("system", "Be brief."), *chat, *CHATS[2]) for chat in CHATS] if template else CHATS
+    training = TRAINING | {"loss": loss}
+    trainer = sft_trainer.build(model.tokenizer.name_or_path, chats, training, 1, tmp_path, template)
+    monkeypatch.setattr(_micro_batches, "choose_limit", lambda _: 120)
+    found = sft_trainer.train_with_quorum(model, chats, training, 1)
+    assert len(found) == 3 and found == pytest.approx(sft_trainer.train(trainer), abs=1e-4)
+
+
+@pytest.mark.parametrize(
+    ("turn", "ending"),
+    [
+        ("{{ m.content }}", ""),
+        ("{{ (' ' + m.content) | trim }}", "<|endoftext|>"),  # Phi-3 ends the whole chat.
+        ("{% if loop.last %}{{ '<think></think>\n' }}{% endif %}{{ m.content }}", ""),  # Qwen3's last turn differs.
+    ],
+)
+def test_answers_are_found_in_any_template_and_untrained_ones_get_no_loss(model, monkeypatch, turn, ending):
+    template = "{% for m in messages %}<|im_start|>{{ m.role + '\n' }}" + turn + "<|im_end|>{% endfor %}" + ending
+    monkeypatch.setattr(model.tokenizer, "chat_template", template)
+    chat = [("user", "Yes"), ("assistant", "Yes"), ("user", "QUORUM_ANSWER"), (UNTRAINED, "No")]
+    chat += [("user", "No"), ("assistant", "a<|im_end|>b")]
+    decode = model.tokenizer.decode
+    _, labels = _chat_labels.label(model.tokenizer, chat, answers_only=True)
+    assert decode([token for token in labels if token >= 0]) == f"Yes<|im_end|>a<|im_end|>b<|im_end|>{ending}"
+    ids, labels = _chat_labels.label(model.tokenizer, chat, answers_only=False)
+    assert decode([token for token, label in zip(ids, labels, strict=True) if label < 0]) == "No<|im_end|>"
+    assert decode(ids).count("assistant\n") == 3
+
+
+def test_a_task_with_steps_and_all_tokens_keeps_the_targets_of_its_stored_results(model):
+    batches, targets = _training.prepare(model, CHATS[:1], {"steps": 1}, 1)
+    assert targets == {0: [-100, *batches.ids[0][2:], model.tokenizer.convert_tokens_to_ids("<|endoftext|>")]}
+
+
+def test_a_campaigns_chats_count_with_their_template(model, tmp_path):
+    task, rows = folder.read(write_task(tmp_path)), ["One two", CHATS[0], "Three", CHATS[1]]
+    messages = [{"role": role, "content": text} for role, text in CHATS[0]]
+    tokens = 3 + len(model.tokenizer.apply_chat_template(messages)["input_ids"])
+    with _training.trained(model, task, ["A bridge"] * 8, rows, 1, tokens + 20) as (_, data):
+        assert data == (rows[:3], tokens, 16)
+
+
+def test_a_step_without_a_trained_answer_is_skipped(model):
+    import sft_trainer
+
+    chats, training = [(("user", "Hi"), (UNTRAINED, "No"))] * 3, TRAINING | {"loss": "answers"}
+    assert sft_trainer.train_with_quorum(model, chats, training, 1) == [0]
