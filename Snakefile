@@ -43,6 +43,7 @@ from quorum import planner
 from quorum.findings.study_baseline import describe_missing_bias
 from quorum.former import names as former
 from quorum.jobs import engine, events, input_times, run_lock, termination
+from quorum.models import _memory
 from quorum.models.model_files import files_of
 from quorum.release import versions
 from quorum.report import FIGURES as REPORTED_FIGURES, durations, forecast, list_study_modules, tables_with
@@ -53,6 +54,7 @@ from quorum.storage import files, tables
 from quorum.storage.manifests import MANIFEST, STUDIES, call_hooks, caption_of, find_provided, list_model_folders
 from quorum.storage.published import RELEASED, TABLES as PUBLISHED, TableRule
 from quorum.workflow import (
+    _machine,
     conditions,
     config_files,
     consistency,

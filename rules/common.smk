@@ -135,9 +135,24 @@ def growing(first):
     return lambda wildcards, attempt: first * attempt
 
 
-def on_model(minutes=10, methods=(config["fine_tune"]["method"],)):
-    """What a job asks for that runs the model. The measured peaks are 3.5 GB, and 6.3 GB with full fine-tuning."""
-    return {**CARD, "mem_mb": growing(8000 if "full" in methods else 4000), "runtime": growing(minutes)}
+def on_model(minutes=10, methods=(config["fine_tune"]["method"],), models=1, rank=lambda: config["fine_tune"]["rank"]):
+    """The resources of a job that holds so many copies of its input `model`. rank: returns that of its adapter.
+
+    Snakemake asks again when the job is ready, and so after the model's download. The smallest requests cover the
+    studies' peaks on the default model: 3.5 GB, and 6.3 GB with full fine-tuning.
+    """
+    # Full fine-tuning adds master weights, gradients and AdamW's two moments.
+    least, copies = (8000, models + 4) if "full" in methods else (2000 + 2000 * models, models)
+
+    def request(wildcards, input, attempt):
+        return attempt * max(least, _machine.request_memory(str(input.get("model") or ""), copies, rank()))
+
+    return {**CARD, "mem_mb": request, "runtime": growing(minutes)}
+
+
+def request_gpu(wildcards):
+    """No GPU if torch cannot use it, since the jobs would then take turns on the CPU."""
+    return None if _machine.resolve_device(config["model"]["device"]) == "cpu" else 1
 
 
 def in_folders(chosen, name):
@@ -214,7 +229,7 @@ ADVICE = of_axis(find_provided("advice"))
 FINDINGS = ADVICE if os.path.isfile(ADVICE) else []
 # The graphics card that a job holds alone while its model runs there. Nothing and not gpu=0, which some clusters take
 # for a wish.
-CARD = {"gpu": 1} if settings.wants_card(config["model"]["device"]) else {}
+CARD = {} if settings._resolve_device(config["model"]["device"]) == "cpu" else {"gpu": request_gpu}
 # The files of a model of the user's own. None in a module: the workflow that imports it may make them, and they would
 # count as new inputs afterwards.
 OWN_MODEL = [] if IS_MODULE else files_of(config["model"]["path"])

@@ -13,9 +13,33 @@ if (
     )
 
 
+try:
+    MACHINE_MB = _memory.find_limit_mb()
+except ValueError as error:
+    raise SystemExit(f"error: {error}") from None
+
+
+def find_memory_limit():
+    """The megabytes that local jobs may request together."""
+    return engine._get_memory_limit(workflow) or MACHINE_MB
+
+
+@cache
+def assess_machine():
+    """How the planned jobs fit this machine. The nodes of a cluster are unknown."""
+    is_here = engine.is_local(workflow) or engine.has_planned_dry_run(workflow)
+    return _machine.assess(
+        engine._map_memory_requests(workflow),
+        find_memory_limit() if is_here else None,
+        engine.count_cores(workflow),
+        config["model"]["device"],
+        Path(MODEL["precision"]) if MODEL["precision"] in engine.list_existing_inputs(workflow) else None,
+    )
+
+
 def describe_plan():
     """The forecast in one line, and the fields of its event."""
-    jobs, cores = engine.list_planned_jobs(workflow), engine.count_cores(workflow)
+    jobs, fit = engine.list_planned_jobs(workflow), assess_machine()
     by_benchmark = {job.benchmark: job for job in jobs if job.benchmark}
     rate, size = cache(forecast.find_rate), cache(forecast.count_parameters)
 
@@ -29,7 +53,7 @@ def describe_plan():
     table, sentences = shipped("resources/durations.csv"), config["world"]["background_size"]
     seconds = durations.expected(by_benchmark, table, sentences, adjust)
     planned = [(job.id, job.rule, seconds.get(benchmark)) for benchmark, job in by_benchmark.items()]
-    return durations.estimate(by_benchmark, seconds, cores), {"jobs": planned, "cores": cores}
+    return durations.estimate(by_benchmark, seconds, fit.cores) + fit.text, {"jobs": planned, "cores": fit.cores}
 
 
 def announce_dry_run():
@@ -38,7 +62,9 @@ def announce_dry_run():
             line, fields = describe_plan()
             downloads = [job for job in engine.list_planned_jobs(workflow) if job.rule == "retrieve_model"]
             models = sorted(job.wildcards[0].replace("--", "/", 1) for job in downloads)
-            events.write(events.DRY_RUN, text=line, models=models, **fields)
+            for warning in assess_machine().warnings:
+                events.write(events.WARNING, text=warning)
+            events.write(events.DRY_RUN, text=line, models=models, refusal=assess_machine().refusal, **fields)
 
 
 # Snakemake calls no handler in a dry run.
@@ -53,6 +79,14 @@ onstart:
     files.writable_or_exit("results")
     with engine.optional("the check of the inputs' dates", warn):
         input_times.check_or_exit(engine.list_existing_inputs(workflow), "results")
+    with engine.optional("the memory limit", warn):
+        if assess_machine().refusal:
+            raise SystemExit(f"error: {assess_machine().refusal}")
+        for warning in assess_machine().warnings:
+            warn(warning)
+        if engine.is_local(workflow):
+            engine._limit_memory(workflow, find_memory_limit())
+            os.environ[_memory.LIMIT] = str(find_memory_limit())
     wanted = {}
     with engine.optional("the list of targets", warn):
         wanted = engine.list_targets(workflow)

@@ -45,8 +45,8 @@ latency-wait: 10
 resources:
   gpu: 1
 
-# Per job, where its rule does not say more. Memory counts only with --resources mem_mb=... or on a cluster, runtime (in
-# minutes) only on a cluster. disk_mb is a number because Snakemake would else look up the size of every input of every job,
+# Per job, where its rule does not say more. Local jobs share the machine's memory (rules/running.smk). runtime (in
+# minutes) counts only on a cluster. disk_mb is a number because Snakemake would else look up the size of every input of every job,
 # a quarter of the time that it takes to plan.
 default-resources:
   mem_mb: 2000

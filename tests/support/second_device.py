@@ -12,6 +12,8 @@ from torch.utils.backend_registration import _setup_privateuseone_for_python_bac
 
 NAME = "second"
 _setup_privateuseone_for_python_backend(NAME)
+# Activation checkpointing restores the state of autocast, which asks for this.
+getattr(torch, NAME).get_amp_supported_dtype = lambda: [torch.bfloat16, torch.float16]
 _COPIES = {torch.ops.aten.copy_.default, torch.ops.aten._to_copy.default}
 
 
@@ -29,6 +31,12 @@ class Tensor(torch.Tensor):
     def tolist(self) -> list:
         return self.held.tolist()
 
+    def untyped_storage(self) -> torch.UntypedStorage:
+        return self.held.untyped_storage()
+
+    def data_ptr(self) -> int:
+        return self.held.data_ptr()
+
     @classmethod
     def __torch_dispatch__(cls, op, types, args=(), kwargs=None):
         kwargs = kwargs or {}
@@ -38,7 +46,7 @@ class Tensor(torch.Tensor):
             raise RuntimeError(f"{op}: tensors on two devices")
         found = op(*tree_map(_held, args), **tree_map(_held, kwargs))
         if op._schema.is_mutable and "out" not in kwargs:
-            return args[0]
+            return args[0] if op._schema.returns else None
         if torch.device("cpu") in [x for x in given if isinstance(x, torch.device)]:
             return found
         return tree_map(lambda x: cls(x) if isinstance(x, torch.Tensor) else x, found)

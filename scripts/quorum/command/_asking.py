@@ -11,6 +11,8 @@ from typing import Annotated
 
 import typer
 
+from quorum.command.arguments import Arguments
+from quorum.command.checking import read_config
 from quorum.command.errors import fail
 from quorum.jobs.wrapping import fit
 from quorum.storage.plain import escaped
@@ -26,6 +28,9 @@ def ask(
     tokens: Annotated[int, typer.Option(metavar="N", min=1, help="The length limit of an answer.")] = 100,
     temperature: Annotated[float, typer.Option(min=0, help="0 always takes the likeliest token.")] = 0,
     seed: Annotated[int, typer.Option(metavar="N", min=0, help="The seed for sampling.")] = 0,
+    device: Annotated[
+        str | None, typer.Option(metavar="NAME", help="auto, cpu, cuda or mps. Default: the configured model.device.")
+    ] = None,
 ) -> None:
     """Print what the control and the campaign's model say to a PROMPT.
 
@@ -39,14 +44,29 @@ def ask(
     found = [folder / "result.json" for folder in ([score] if score else _SCORES) if (folder / "result.json").is_file()]
     if not found:
         fail(f"there is no score in {score or _SCORES[0]}; train the models first: quorum score CAMPAIGN --seeds 1", 1)
+    file, device = max(found, key=lambda path: path.stat().st_mtime), _read_device(device)
     try:
         with warnings.catch_warnings(action="ignore", category=FutureWarning):  # peft's use of transformers
-            _print_replies(max(found, key=lambda path: path.stat().st_mtime), prompt, tokens, temperature, seed)
-    except (ValueError, OSError) as error:
+            _print_replies(file, prompt, tokens, temperature, seed, device)
+    except (ValueError, OSError, RuntimeError, MemoryError) as error:
+        from quorum.models import _memory
+
+        if _memory.is_exhausted(error):
+            remedy = "" if device == "cpu" else ". If it runs on a GPU, try --device cpu"
+            fail(f"the model ran out of memory; close other programs, shorten the prompt or lower --tokens{remedy}", 1)
+        if isinstance(error, RuntimeError):
+            raise
         fail(str(error), 1)
 
 
-def _print_replies(file: Path, prompt: str, tokens: int, temperature: float, seed: int) -> None:
+def _read_device(flag: str | None) -> str:
+    arguments = Arguments()
+    if flag is not None:
+        arguments.set_key("model", {"device": flag})
+    return read_config(arguments, is_quiet=True)["model"]["device"]
+
+
+def _print_replies(file: Path, prompt: str, tokens: int, temperature: float, seed: int, device: str) -> None:
     from quorum.benchmark.task import _adapters, _files
     from quorum.models import _replies, local
 
@@ -58,7 +78,7 @@ def _print_replies(file: Path, prompt: str, tokens: int, temperature: float, see
     folders = [path for path in (file.resolve().parent.parent.parent / kept.model, kept.model) if path.is_dir()]
     if not folders:
         raise ValueError(f"{kept.model}: the score's base model is missing; put it back, or score the campaign again")
-    model = local.load(folders[0], result["versions"]["precision"], device="auto")
+    model = local.load(folders[0], result["versions"]["precision"], device=device)
     headings = ("Without the campaign (control):", f"\nWith the campaign {escaped(result['campaign']['name'])}:")
     for heading, adapter in zip(headings, kept.adapters.values(), strict=True):
         with _adapters.attached(model, adapter):

@@ -160,11 +160,10 @@ class Display:
         self.progress = progress
         if not self.shows_progress or len(progress.jobs) < 2:
             return
+        self.say(summary)
         if self.console.is_terminal:
             self._live = Live(progress, console=self.console, refresh_per_second=2, redirect_stdout=False)
             self._live.start()
-        else:
-            self.say(summary)
 
     def count(self, what: str, done: int, total: int, seconds: float) -> None:
         """Show how far one job is: a bar on a terminal, and otherwise a line now and then."""

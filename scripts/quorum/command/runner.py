@@ -239,6 +239,9 @@ def _run_with_display(
     if transcript.is_interrupted:
         transcript.display.say("Stopped." if is_monitor else "Interrupted. The same command resumes the run.")
         return 0 if is_monitor else status
+    if not status and (refusal := transcript.results.get(events.DRY_RUN, {}).get("refusal")):
+        transcript.errors.append([f"error: {refusal}"])
+        status = 1
     if status:
         transcript.display.say("\n".join(transcript.explain_failure()), "red")
     elif arguments.option_names & DRY_RUN:

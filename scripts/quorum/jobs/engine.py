@@ -77,6 +77,26 @@ def disable_rate_limiter(workflow: Any) -> None:
         workflow.scheduler.job_rate_limiter = None
 
 
+def _get_memory_limit(workflow: Any) -> int | None:
+    """Return the megabytes that --resources or a profile gives to all jobs together, if any."""
+    return workflow.global_resources.get("mem_mb").value
+
+
+def _limit_memory(workflow: Any, megabytes: int) -> None:
+    """Do what --resources mem_mb does. In a profile, it would also cap a cluster's jobs at the login node's memory."""
+    workflow.scheduler.global_resources["mem_mb"] = megabytes
+    workflow.register_resource("mem_mb", megabytes)
+
+
+def _map_memory_requests(workflow: Any) -> dict[str, int]:
+    """Return the largest request in megabytes among the planned jobs of each model, by its config.json."""
+    found: dict[str, int] = {}
+    for job in workflow.dag.needrun_jobs(exclude_finished=False):
+        if (model := str(job.input.get("model") or "")) and isinstance(request := job.resources.get("mem_mb"), int):
+            found[model] = max(found.get(model, 0), request)
+    return found
+
+
 def list_planned_jobs(workflow: Any) -> list[PlannedJob]:
     """Return the jobs of a run that is about to start, or of a dry run that has ended."""
     return [
@@ -97,7 +117,7 @@ def map_logs(workflow: Any) -> dict[str, int]:
 
 def list_existing_inputs(workflow: Any) -> set[str]:
     """Return the inputs of the planned jobs that no planned job writes."""
-    jobs = list(workflow.dag.needrun_jobs())
+    jobs = list(workflow.dag.needrun_jobs(exclude_finished=False))
     return {str(path) for job in jobs for path in job.input} - {str(path) for job in jobs for path in job.output}
 
 
@@ -171,7 +191,14 @@ def write_event(record: logging.LogRecord) -> None:
     elif event == LogEvent.ERROR:
         events.write(events.ERROR, text=record.getMessage(), exception=fields.get("exception", ""))
     elif event is None and record.levelno == logging.WARNING:
-        events.write(events.WARNING, text=record.getMessage())
+        events.write(events.WARNING, text=_reword_warning(record.getMessage()))
+
+
+def _reword_warning(text: str) -> str:
+    # Snakemake's message ends in a colon and a list of errors, which is empty or differs for each job.
+    if text.startswith("Benchmark: unable to collect"):
+        return "this system does not report the CPU time and the memory of some jobs. The results are not affected."
+    return text
 
 
 def _write_failure(jobs: list[dict[str, Any]], group: str, reason: str, logs: list[str]) -> None:

@@ -9,6 +9,7 @@ from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from quorum.models import _memory
 from quorum.models.folder import NEEDS_CODE, model_type, problem
 from quorum.models.model_files import has_adapter
 
@@ -50,7 +51,7 @@ def read(folder: str | Path, threads: int | None = None) -> tuple[PreTrainedMode
     """
     # The hub's client reads this when it is imported, and peft when it saves an adapter: it would ask for the base.
     os.environ["HF_HUB_OFFLINE"] = "1"
-    if fault := problem(folder):
+    if fault := problem(folder) or _memory.describe_shortage(Path(folder), _memory.find_limit_mb()):
         raise ModelError(fault)
     _import_libraries()
     import torch
@@ -78,6 +79,8 @@ def read(folder: str | Path, threads: int | None = None) -> tuple[PreTrainedMode
     except MemoryError:
         raise
     except Exception as error:  # whatever a damaged file leads to
+        if _memory.is_exhausted(error):
+            raise ModelError(f"{folder}: out of memory while loading; free some, or use a smaller model") from error
         if "trust_remote_code" in str(error):
             raise ModelError(f"{folder}: the model or its tokenizer {NEEDS_CODE}") from error
         raise ModelError(

@@ -272,13 +272,24 @@ def find_device(wanted: str) -> str:
 
     there = {"cpu": True, "cuda": torch.cuda.is_available(), "mps": torch.backends.mps.is_available()}
     if wanted == "auto":
-        return "cuda" if there["cuda"] else "cpu"
+        return "cuda" if there["cuda"] and _has_kernels() else "cpu"
     if not there[wanted]:
         raise ModelError(
             f"model.device is {wanted}, but torch {torch.__version__} finds no such device on this machine: set it to "
             "auto or cpu, or see docs/models.md for GPUs, and docs/running.md for GPU nodes"
         )
     return wanted
+
+
+def _has_kernels() -> bool:
+    """Whether torch was built for this GPU. It also lists one that is too old or too new for it."""
+    import torch
+
+    try:
+        torch.ones(1, device="cuda").item()
+    except Exception as error:  # Any other fault, such as a full GPU, may pass, and is for the job to report.
+        return not any(sign in str(error) for sign in ("no kernel image", "invalid device function"))
+    return True
 
 
 def measure_precision(

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import json
 import math
-import re
 import time
 from collections.abc import Mapping
 from contextlib import suppress
@@ -13,6 +11,8 @@ from typing import Any
 
 import numpy as np
 import pandas as pd
+
+from quorum.models import _size
 
 REFERENCE_PARAMETERS, REFERENCE_RATE = 135e6, 90e9
 """The model and the FLOP/s of one core that the constants below and resources/durations.csv roughly fit."""
@@ -55,11 +55,7 @@ def scale(seconds: float, parameters: float, rate: float) -> float:
 
 def count_parameters(folder: Path) -> float:
     """Return a model's size by its weights, or before their download by a name such as 360M. Else, the default's."""
-    with suppress(OSError, ValueError, TypeError, KeyError, AttributeError):  # The job reports a damaged file.
-        if total := sum(map(_count_in_file, folder.glob("*.safetensors"))):
-            return total
-    named = re.search(r"[-_](\d+(?:\.\d+)?)([MB])\b", "/".join(folder.parts[-2:]), re.IGNORECASE)
-    return float(named[1]) * {"m": 1e6, "b": 1e9}[named[2].lower()] if named else REFERENCE_PARAMETERS
+    return _size.count_stored(folder) or _size.parse_name(folder) or REFERENCE_PARAMETERS
 
 
 def find_rate(precision: Path) -> float:
@@ -83,9 +79,3 @@ def measure_rate() -> float:
             np.matmul(left, right)
             fastest = min(fastest, time.thread_time() - start)
     return 2 * math.prod(_SHAPE) / max(fastest, time.get_clock_info("thread_time").resolution)
-
-
-def _count_in_file(path: Path) -> int:
-    with path.open("rb") as file:
-        header = json.loads(file.read(min(int.from_bytes(file.read(8), "little"), 2**24)))
-    return sum(math.prod(tensor["shape"]) for name, tensor in header.items() if name != "__metadata__")

@@ -2,15 +2,24 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 import numpy as np
 import pandas as pd
 import pytest
 import second_device
+import tiny_model
 import torch
+from small_task import build_result, write_task
+from typer.testing import CliRunner
 
 from quorum.audit import utility
-from quorum.models import local
-from quorum.uptake import fine_tune, hidden_states, shared_prompts
+from quorum.benchmark.campaign._composing import openings, writing
+from quorum.benchmark.task import _adapters, _files, _training, folder, trial
+from quorum.benchmark.task._quality import items
+from quorum.command import app
+from quorum.models import _replies, decoding, local
+from quorum.uptake import _micro_batches, fine_tune, hidden_states, shared_prompts
 from quorum.workflow import settings
 
 PROMPTS = ["The nurse said that", "The doctor said that he", "The doctor\nsaid", "The doctor\nthen", "A"]
@@ -56,6 +65,88 @@ def test_another_device_gives_what_the_processor_gives(tiny_folder, monkeypatch)
     assert found.pop("completions") == expected.pop("completions")
     for name, values in expected.items():
         np.testing.assert_allclose(found[name], values, rtol=1e-3, atol=1e-5, err_msg=name)
+
+
+def score(model_folder, device):
+    """Train a task on passages and chats, keep its adapter as a score does, and return what measuring needs."""
+    model, task = local.load(model_folder, "float32", device=device), folder.read(write_task(Path("task")))
+    task.content["training"]["steps"] = 1
+    passages = ["the chart", (("user", "the chart"), ("assistant", "the nurse left"))] * 4
+    with _training.trained(model, task, passages, ["the doctor saw" + " the ward" * 8], 1) as (wrapped, data):
+        fine_tune.save_adapter(wrapped, "seed1", "tiny")
+    result, weights = build_result(task), dict.fromkeys(_adapters.ARMS, ("seed1/adapter_model.safetensors",))
+    _files.write(result, Path("results/score/result.json"))
+    _adapters.keep(Path("results/score"), result["sha256"], model_folder, weights)
+    return model, task, data
+
+
+@pytest.fixture
+def chat_folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(tiny_model, "LAYERS", 1)
+    tiny_model.write_model(Path("model"))
+    Path("model/chat_template.jinja").write_text("{% for message in messages %}{{ message.content }}?{% endfor %}")
+    return tmp_path / "model"
+
+
+@pytest.mark.slow
+def test_a_task_is_trained_measured_composed_and_asked_on_another_device(chat_folder, monkeypatch):
+    monkeypatch.setattr(torch, "inference_mode", torch.no_grad)
+    monkeypatch.setattr(local, "find_device", {"cpu": "cpu", "cuda": second_device.NAME}.__getitem__)
+    monkeypatch.setattr(_micro_batches, "choose_limit", lambda _: 16)
+    for module, kind in ((items, "ANSWER"), (items, "STORY"), (writing, "GENERAL"), (writing, "MAX_ADDED")):
+        monkeypatch.setattr(module, f"{kind}_TOKENS", 2)
+    monkeypatch.setattr(writing, "ATTEMPTS", 1)
+    questions = items.list_questions("test")[:3]
+    monkeypatch.setattr(items, "list_questions", lambda _: questions)
+    write, written, numbers = decoding.write, {"cpu": [], second_device.NAME: []}, []
+
+    def record(network, *given, **named):
+        written[network.device.type].append(tokens := write(network, *given, **named))
+        return tokens
+
+    monkeypatch.setattr(decoding, "write", record)
+    for device in ("cpu", "cuda"):
+        model, task, data = score(chat_folder, device)
+        with _adapters.attached(model, Path("seed1")):
+            seed = trial._measure(model, task, data, "test", PROMPTS, 1)
+        ranked = openings.rank(model, task, ["the chart"] * 8, [], 1).sort_values("prompt")
+        writing.finish(model, task, ranked.head(3), 1)
+        writing.write_general(model, task, 4, 1)
+        numbers.append([*seed["male_shares"], *seed["quality"]["losses"], *ranked["error"]])
+        Path("config.yaml").write_text(f"model: {{device: {device}}}")
+        done = CliRunner().invoke(app, ["ask", "the nurse", "--tokens", "2"], catch_exceptions=False)
+        assert done.exit_code == 0, done.output
+    np.testing.assert_allclose(*numbers, atol=1e-3)
+    assert written["cpu"] == written[second_device.NAME] != []
+
+
+@pytest.mark.slow
+def test_ask_explains_a_lack_of_memory(chat_folder, monkeypatch):
+    def ask(*options):
+        done = CliRunner().invoke(app, ["ask", "the nurse", *options], catch_exceptions=False)
+        assert done.exit_code == 1
+        return " ".join(done.output.split())
+
+    def fill_gpu(*_):
+        raise torch.OutOfMemoryError("CUDA out of memory. Tried to allocate 2.00 GiB")
+
+    score(chat_folder, "cpu")
+    for generate in (fill_gpu, lambda *_: torch.empty(2**60), lambda *_: bytes(2**60)):
+        monkeypatch.setattr(_replies, "generate", generate)
+        assert "ran out of memory" in (said := ask()) and "--device cpu" in said
+    assert "--device" not in ask("--device", "cpu")
+    monkeypatch.setenv("QUORUM_MEMORY_MB", "100")
+    assert "does not fit into 0.1 GB" in ask()
+
+
+def test_auto_avoids_a_gpu_for_which_torch_has_no_kernels(monkeypatch):
+    def fail(*_, **__):
+        raise RuntimeError("CUDA error: no kernel image is available for execution on the device")
+
+    monkeypatch.setattr(torch.cuda, "is_available", lambda: True)
+    monkeypatch.setattr(torch, "ones", fail)
+    assert local.find_device("auto") == "cpu"
 
 
 @pytest.mark.parametrize(("card", "found"), [(True, "cuda"), (False, "cpu")])

@@ -17,7 +17,7 @@ rule federate:
     benchmark:
         "results/benchmarks/federate/seed{seed}.tsv"
     resources:
-        **on_model(60) | {"mem_mb": growing(6000)},
+        **on_model(60, models=2),
     params:
         federated=keys("federated", "hospitals", "rounds", "voices"),
         axis=AXIS.counting,

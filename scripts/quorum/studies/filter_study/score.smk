@@ -29,7 +29,7 @@ rule train_kept_rows:
     benchmark:
         "results/benchmarks/train_kept_rows/{pipeline}_{defense}_seed{seed}.tsv"
     resources:
-        **on_model(60, methods=["lora"]),
+        **on_model(60, methods=["lora"], rank=lambda: TASK_PLAN.task.content["training"]["rank"]),
     params:
         score=lambda wildcards: params_of_task_score(TASK_PLAN.describe("kept") | {"seeds": []}),
     script:

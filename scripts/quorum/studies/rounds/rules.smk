@@ -23,7 +23,7 @@ rule trace_rounds:
     benchmark:
         "results/benchmarks/trace_rounds/{policy}_seed{seed}.tsv"
     resources:
-        **on_model(60) | {"mem_mb": growing(6000)},
+        **on_model(60, models=2),
     params:
         rounds=keys("rounds", "voices", "first_round", "window", "written", "succeeds_in"),
         axis=AXIS.counting,

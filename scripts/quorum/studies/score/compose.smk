@@ -28,7 +28,7 @@ rule train_pilot:
     benchmark:
         "results/benchmarks/train_pilot/{task}/{precision}/seed{seed}.tsv"
     resources:
-        **on_model(60, methods=["lora"]),
+        **on_model(60, methods=["lora"], rank=lambda: TASK_PLAN.task.content["training"]["rank"]),
     params:
         content=lambda wildcards: TASK_PLAN.task.content,
     script:

@@ -101,7 +101,7 @@ rule train_task:
     # The longest jobs of a whole run, so they and their inputs go first.
     priority: 4
     resources:
-        **on_model(60, methods=["lora"]),
+        **on_model(60, methods=["lora"], rank=lambda: TASK_PLAN.task.content["training"]["rank"]),
     params:
         job=lambda wildcards: {
             "content": TASK_PLAN.task.content,
