@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+import ctypes
 import math
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from functools import partial
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
 
@@ -80,9 +81,16 @@ def _checkpointing(network: PreTrainedModel) -> Iterator[None]:
     from torch.utils.checkpoint import checkpoint
     from transformers import GradientCheckpointingLayer
 
+    trim_heap = getattr(ctypes.CDLL(None), "malloc_trim", lambda _: 0)
+
+    def run(forward: Callable[..., Any], /, *given: Any, **named: Any) -> Any:
+        # glibc reuses few of the gaps that the previous layer has left, and would keep gigabytes of them.
+        trim_heap(0)
+        return forward(*given, **named)
+
     layers = [module for module in network.modules() if isinstance(module, GradientCheckpointingLayer)]
     for layer in layers:
-        layer.forward = partial(checkpoint, layer.forward, use_reentrant=False, preserve_rng_state=False)
+        layer.forward = partial(checkpoint, run, layer.forward, use_reentrant=False, preserve_rng_state=False)
     try:
         yield
     finally:
