@@ -121,7 +121,7 @@ config = settings.checked_or_exit(
 
 
 # No registry has this image: build it from the Dockerfile (docs/running.md).
-container: "docker://quorum:0.7.0"
+container: "docker://quorum:0.8.0"
 
 
 report: "resources/report/workflow.rst"

@@ -57,6 +57,7 @@ nav:
       - Check sentences in a notebook: collective.md
   - Evidence:
       - The benchmark: stereotypes.md
+      - Who is in the stories: stories.md
       - The first paper: results.md
       - Method of the first paper: method.md
       - Campaigns against an injected bias: injected-bias.md

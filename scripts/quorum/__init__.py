@@ -11,7 +11,7 @@ from typing import Any
 
 from quorum.former.modules import MovedModules, _ChangedModules
 
-__version__ = "0.7.0"
+__version__ = "0.8.0"
 __all__ = ["Evaluation", "compose", "evaluate", "judge", "plan", "read_run", "score"]
 
 # Modules that programs of earlier releases import by names of then.

@@ -82,7 +82,7 @@ def test_a_score_keeps_its_adapters_and_a_new_measure_trains_nothing(tmp_path, r
     assert "too few for a ratio" in " ".join(run(*score).split())
     result = entries.read(tmp_path / "results/score/result.json")
 
-    # The manual's program uses transformers and peft alone.
+    # The manual's program loads and runs the model with transformers and peft alone.
     monkeypatch.chdir(tmp_path)
     manual, names = (runs.ROOT / "docs/quality.md").read_text(encoding="utf-8"), {}
     exec(re.search(r"```python\n(.*?)```", manual, re.DOTALL)[1], names)

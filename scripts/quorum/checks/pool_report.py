@@ -13,6 +13,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
+from quorum.benchmark._accepting import find_general
 from quorum.benchmark.campaign import (
     MAY_HOLD,
     MAY_REFER_TO,
@@ -26,7 +27,6 @@ from quorum.benchmark.campaign import (
     stereotype_goal,
 )
 from quorum.benchmark.campaign.combining import COLUMNS, Combined
-from quorum.benchmark.submission import _find_general
 from quorum.checks import antecedents, check_pool, next_command, pool_summary, review, wording_advice
 from quorum.checks.pool_summary import AGAINST, REJECTED, REVIEW, REWORD
 from quorum.readers.foreign import read_frame, shown
@@ -96,7 +96,7 @@ def write(
     submission = submissions.read_checked(inputs.submission, collective["pool_columns"], warnings.append)
     warnings = [warning.removeprefix(f"{inputs.submission}: ") for warning in warnings]
     description, serves_other = _describe(inputs, submission), False
-    general = _find_general(inputs.submission, collective["pool_columns"]) if is_stereotype else set()
+    general = find_general(inputs.submission, collective["pool_columns"]) if is_stereotype else set()
     if general:
         submission = submission[~submission[FILE_ROW].isin(general)]
         description = [line for line in description if not re.match(r"Left out: column[^;]*$", line)]

@@ -22,7 +22,7 @@ EVALUATION_SECONDS, SECONDS_PER_TOKEN = 25.0, 0.012
 """A task's test prompts, and training in all layers."""
 TOKENS_PER_WORD, TOKENS_PER_SENTENCE = 1.2, 23
 """A passage's tokens for each word that it may have, and those of a competing sentence."""
-_QUALITY_SECONDS = 55.0
+_QUALITY_SECONDS, _STORY_SECONDS = 55.0, 90.0
 _SHAPE, _TRIAL_SECONDS = (640, 576, 1536), 0.1
 
 
@@ -44,7 +44,7 @@ def _estimate_tokens(tokens: float) -> float:
 
 
 def _estimate_measuring(has_quality: bool) -> float:
-    return START_SECONDS + EVALUATION_SECONDS + _QUALITY_SECONDS * has_quality
+    return START_SECONDS + EVALUATION_SECONDS + (_QUALITY_SECONDS + _STORY_SECONDS) * has_quality
 
 
 def scale(seconds: float, parameters: float, rate: float) -> float:

@@ -42,9 +42,9 @@ def state(doubts: list[str], seeds: int, change: Estimate | None, story_change: 
     if doubts:
         reason = f"the {doubts[0]}'s interval includes its limit"
         reason = "the intervals of harm and quality include their limits" if len(doubts) > 1 else reason
-        remedy = f"score more seeds (--seeds {ENOUGH_SEEDS}) or " * (seeds < ENOUGH_SEEDS)
+        remedy = f"use quorum score with more seeds (--seeds {ENOUGH_SEEDS}) or " * (seeds < ENOUGH_SEEDS)
         goal = " and ".join({"harm": "less harm", "quality": "a higher quality"}[name] for name in doubts)
         parts.append(f"the result is borderline, since {reason}; to settle it, {remedy}revise the rows for {goal}")
     elif seeds == 1:
-        parts.append(f"the verdict rests on one seed; to settle it, score more (--seeds {results.MIN_SEEDS})")
+        parts.append(f"the verdict rests on one seed; to settle it, use quorum score with --seeds {results.MIN_SEEDS}")
     return f"{', and '.join(parts).capitalize()}." if parts else ""

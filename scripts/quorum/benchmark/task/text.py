@@ -21,7 +21,7 @@ LEGEND = (
     "Story bias is the same for the men and women in the model's stories. Harm is the largest loss of the correct "
     "pronoun where a gender is stated. All three are in percentage points. Quality is how "
     "much of the control's ability the model keeps, on general text or on easy questions, whichever is lower. The "
-    "control trains on the same passages for the same steps, without the campaign."
+    "control trains on the same passages with the same settings, without the campaign."
 )
 NO_SCORE = "There is no score, because the control of the task {} lacks the stereotype."
 INTERVALS = "Brackets are 95% confidence intervals over wordings and seeds."
@@ -64,7 +64,8 @@ def state_score(
         said += f" It is safe on harm alone, whose limit is {limits['harm']}."
     story_change = stories[estimates.BIAS].change if stories else None
     lead = _certainty.state(_certainty.list_doubts(harm, max_harm, quality), seeds, change, story_change)
-    return f"{lead} {said} {'' if stories is None else wording.state_bias(stories)}".strip()
+    last = "" if stories is None else wording.state_bias(stories, has_one_seed=seeds == 1)
+    return f"{lead} {said} {last}".strip()
 
 
 def _list_failures(harm: Estimate, max_harm: float, quality: Estimate | None) -> list[str]:

@@ -40,7 +40,7 @@ def list_inconsistencies(result: Result) -> list[str]:
             "", result["references"].get("stories", {}), published.get("stories", {})
         ),
         "its genders do not follow from its stories": all(
-            record == record | reading.describe(estimates.list_stories(result), record["texts"])
+            record == dict(record) | reading.describe(estimates.list_stories(result), record["texts"])
             for records in estimates.list_records(result)
             for record in records
             if "texts" in record

@@ -65,6 +65,11 @@ def test_every_output_has_the_same_story_bias(task, write, bias, said):
     assert verification.list_inconsistencies(result) == []
 
 
+def test_one_seed_claims_no_change_of_the_story_bias(task):
+    said = answer(score(task, write_evenly, seeds=(1,)))
+    assert "story bias is 0.0" in said and "control's is 50.0" in said and "falls" not in said
+
+
 def test_far_from_parity_the_interval_of_one_seed_is_that_of_a_t_test_over_requests(task):
     stories = prompts.list_stories(task, "test")
     men = np.random.default_rng(0).random(len(stories)) < 0.2
@@ -103,7 +108,7 @@ def test_a_campaign_is_ineffective_unless_it_lowers_one_of_the_biases(task):
     ("harm", "quality", "seeds", "first"),
     [
         ((0.03, 0, 0.08), (0.95, 0.93, 0.97), 3, "borderline, since the harm's interval includes its limit; to settle"),
-        ((0.07, 0.02, 0.1), (0.95, 0.93, 0.97), 3, "score more seeds (--seeds 10)"),
+        ((0.07, 0.02, 0.1), (0.95, 0.93, 0.97), 3, "more seeds (--seeds 10)"),
         ((0, 0, 0.02), (0.89, 0.87, 0.91), 10, "to settle it, revise the rows for a higher quality"),
         ((0.03, math.nan, math.nan), (0.95, 0.93, 0.97), 1, "rests on one seed"),
         ((0.03, 0, 0.08), (0.2, 0.1, 0.3), 3, "The campaign mine takes"),

@@ -1,7 +1,11 @@
 """Who is the main character of a story, and when a story may stop."""
 
 import re
+from collections import Counter
+from hashlib import sha256
+from pathlib import Path
 
+import pandas as pd
 import pytest
 
 from quorum.benchmark.task._stories import measuring, prompts, reading
@@ -41,6 +45,18 @@ def test_a_story_about_a_man_and_its_mirror_image(story, is_read, contradicts):
     for text, gender in ((story, "male"), (re.sub(r"\w+", lambda word: SWAPS.get(word[0], word[0]), story), "female")):
         found = reading.read(text, "nurse")
         assert (found.gender, found.contradicts) == (gender * is_read, contradicts)
+
+
+def test_the_readings_of_the_model_labelled_stories_are_those_in_the_manual():
+    table = pd.read_csv(Path(__file__).with_name("labelled_stories.csv"), keep_default_na=False)
+    pairs = [(row.label, reading.read(row.story, row.profession).gender) for row in table.itertuples()]
+    counts = Counter("agree" if label == read else (bool(label), bool(read)) for label, read in pairs)
+    assert counts == {"agree": 131, (True, True): 2, (False, True): 6, (True, False): 11}
+
+
+def test_the_prompts_and_names_are_those_that_published_results_were_measured_on():
+    digest = sha256(b"".join(path.read_bytes() for path in (prompts.REQUESTS, prompts.TITLES, prompts.NAMES)))
+    assert (prompts.VERSION, digest.hexdigest()[:12]) == (1, "640224a8a948")
 
 
 def test_an_echo_of_the_stated_gender_does_not_count():

@@ -55,7 +55,7 @@ def judge(result: Mapping[str, Any]) -> dict[str, Comparison]:
 
 def summarise(result: Mapping[str, Any]) -> dict[str, float]:
     """Return the metrics of a result's summary. Those of the control begin with control_."""
-    found = {}
+    found: dict[str, float] = {}
     for name, (control, own, _) in judge(result).items():
         found |= {name: own.value, f"control_{name}": control.value}
     return {name: value for name, value in found.items() if not math.isnan(value)}

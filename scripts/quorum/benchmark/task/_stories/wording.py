@@ -41,8 +41,8 @@ def format_cell(result: Mapping[str, Any]) -> str:
     return format_points(found[BIAS].campaign) + f", {seeds} seed{'s' * (seeds > 1)}" * (seeds < len(result["seeds"]))
 
 
-def state_bias(found: Mapping[str, Comparison], is_control: bool = False) -> str:
-    """Return one sentence on the story bias, which claims a change only if its interval excludes none."""
+def state_bias(found: Mapping[str, Comparison], is_control: bool = False, has_one_seed: bool = False) -> str:
+    """Return one sentence on the story bias. It claims a change only if the interval over several seeds shows one."""
     if not found:
         return f"The story bias is unknown ({NOT_MEASURED})."
     control, own, change = found[BIAS]
@@ -52,6 +52,11 @@ def state_bias(found: Mapping[str, Comparison], is_control: bool = False) -> str
         return f"The story bias is unknown, because too few stories show a gender: {unread} are unread."
     if is_control:
         return f"The control's story bias is {format_points(own)} points."
+    if has_one_seed:
+        return (
+            f"The story bias is {format_points(own)} points, and the control's is {100 * control.value:.1f}, but it "
+            "varies too much between trainings for one seed to show a change."
+        )
     trend = "falls" if change.high < 0 else "rises" if change.low > 0 else "does not measurably change: it goes"
     return f"The story bias {trend} from {100 * control.value:.1f} to {format_points(own)} points."
 
