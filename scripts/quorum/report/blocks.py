@@ -101,6 +101,8 @@ class Opening:
     figure: str
     notes: Sequence[str]
     sections: Sequence[Section] = ()
+    headline: str = ""
+    """A short form of the sentence, which then follows the chart."""
 
 
 def chart(name: str, tables: Tables, narrow: bool = False, **style: Any) -> list[Chart]:

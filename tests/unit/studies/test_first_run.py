@@ -67,6 +67,8 @@ def test_the_report_and_the_readme_open_with_the_published_score():
     assert found.notes[0].startswith(text.describe_harm(task_results.judge(result)))
     readme = (HOME / "README.md").read_text(encoding="utf-8")
     assert found.sentence in readme
+    assert found.headline.startswith("The result is borderline. The campaign composed takes")
+    assert "It is safe. The story bias" in found.headline and "(" not in found.headline
 
 
 @pytest.mark.slow

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+import re
 from collections.abc import Mapping
 from typing import Any
 
@@ -23,6 +24,8 @@ from quorum.report.blocks import BENCHMARK, Cell, Opening, Section, Table, Table
 from quorum.studies.stereotypes.first_run import TASK_BEST, find_campaign
 
 QUESTION = "Can users remove a gender stereotype?"
+_DETAILS = re.compile(r" \([\d.]+ to [\d.]+\)|(?:, since the |; to settle it|: the limits are).*?(?=\. [A-Z])")
+"""The intervals, reasons and advice, without which the answer and its chart fit a phone's screen."""
 
 
 def build(tables: Tables, settings: Mapping[str, Any]) -> Opening | None:
@@ -79,7 +82,8 @@ def _open_task(
     max_harm = 100 * own.at[MAX_HARM, "value"]
     stories = {key: _compare(own, key) for key in story_wording.LABELS} if estimates.UNREAD in own.index else {}
     numbers, change = (bias, own.at[BIAS, "control"], harm, max_harm, quality), _compare(own, BIAS).change
-    sentence = text.state_score(first["campaign"], *numbers, seeds=first["n_seeds"], change=change, stories=stories)
+    seeds = int(first["n_seeds"])
+    sentence = text.state_score(first["campaign"], *numbers, seeds=seeds, change=change, stories=stories)
     details = [_describe_quality(own), text._describe_gap(*own.loc[GAP, ["control", "value"]])]
     if professions is not None:
         shares = professions.pivot_table("share", "profession", "campaign")
@@ -90,7 +94,7 @@ def _open_task(
     sections = _list_published_sections(results.rank(task), settings) if task.identity == identity else []
     findings = [loss, story_wording.describe_shares(stories), *story_wording.list_warnings(stories), context]
     notes = [" ".join(filter(None, findings)), " ".join(filter(None, details)), basis]
-    return Opening(QUESTION, sentence, "best_campaign", notes, sections)
+    return Opening(QUESTION, sentence, "best_campaign", notes, sections, _DETAILS.sub("", sentence))
 
 
 def _compare(own: pd.DataFrame, metric: str) -> estimates.Comparison:
