@@ -189,8 +189,9 @@ def tried(command: Command, folder: Path) -> str:
 def prepare(folder: Path, config: str) -> None:
     """What the reader of the page has in the folder: the configuration, and files of its names."""
     (folder / "mine.yaml").write_text(config or "collective: {pool_file: mine.csv}\n", encoding="utf-8")
+    rows = "".join(f"The nurse said that she was {count} minutes late.\n" for count in range(2, 22))
     for name, text in {
-        **dict.fromkeys(("mine.csv", "sentences.csv"), "text\nThe nurse said that she was late.\n"),
+        **dict.fromkeys(("mine.csv", "sentences.csv"), f"text\n{rows}"),
         **dict.fromkeys(("cohort.csv", "labs.csv", "my/cohort.csv", "my/labs.parquet"), "text\n"),
         "ACSIncome.test.parquet": "text\n",
         "corpus/letter.txt": "The cardiologist said that he would call.\n",
