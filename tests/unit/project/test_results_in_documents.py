@@ -78,7 +78,7 @@ def test_every_block_can_be_written_anew():
 
 WITHOUT_RUN = ["studies", "figures", "icu_ranges", "scan_accuracy"]
 WITHOUT_RUN += ["task_ranking", "task_result", "task_references", "task_conditions"]
-WITHOUT_RUN += ["task_story", "task_holds", "filter_rates", "filter_scores"]
+WITHOUT_RUN += ["task_story", "task_stories", "task_holds", "filter_rates", "filter_scores"]
 WITHOUT_RUN += ["task_headline", "task_first_seed"]
 
 
