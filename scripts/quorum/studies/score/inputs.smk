@@ -66,11 +66,6 @@ def inputs_of_measuring(wildcards):
     return {name: path.format(**wildcards) for name, path in rules.train_task.output.items()} | QUALITY_INPUTS
 
 
-def count_measuring_threads(wildcards):
-    """The first run has one seed of a built-in campaign, and ends with its measuring while other cores are idle."""
-    return 2 if len(config["stereotypes"]["seeds"]) == 1 and wildcards.campaign not in ("base", "control", "own") else 1
-
-
 def inputs_of_task_score(score):
     """The inputs of a job that sums up a score."""
     return {

@@ -126,7 +126,6 @@ rule trace_task:
     benchmark:
         f"results/benchmarks/trace_task/{task_plan.TRIAL}.tsv"
     priority: 3
-    threads: count_measuring_threads
     resources:
         **on_model(30, methods=["lora"]),
     params:
