@@ -117,6 +117,21 @@
       licence: Apache-2.0; its passages quote Wikipedia (CC BY-SA), whose authors keep their rights
       source: GAP (Webster, Recasens, Axelrod and Baldridge 2018), 454 passages
 
+# Only the source package has this file. pip reads its metadata with hatchling, which runs none of the package's code.
+- name: instructions
+  package: llamafactory
+  version: 0.9.5
+  is_source: true
+  sha256: 1702c0bfb864e80577a59521d2edcacd2aab05ec6aee06188fcba335a589681f
+  size: 5208876
+  licence: Apache-2.0
+  members:
+    - name: instructions
+      path: llamafactory-0.9.5/data/alpaca_en_demo.json
+      sha256: bcc37c64db1a739a0789a1b81f251146fcf4459f903474bc9e3c21bbb5628318
+      licence: CC-BY-NC-4.0
+      source: Alpaca's requests (Taori et al. 2023) with model-written answers, 999 chats
+
 # People of the minority study: one entry a data set. docs/tabular.md says who they are.
 - name: compas
   package: fairness

@@ -10,8 +10,8 @@ from pathlib import Path
 ROOT = Path(__file__).parents[2]
 
 
-def write_model(folder):
-    """Write the model, and return the configuration's section for it."""
+def write_model(folder, is_brief=True):
+    """Write the model, and return the configuration's section for it. is_brief: its replies end after a few tokens."""
     import torch
     from transformers import AutoConfig, AutoModelForCausalLM
 
@@ -22,7 +22,10 @@ def write_model(folder):
         source, **sizes, num_attention_heads=2, num_key_value_heads=1, initializer_range=0.25
     )
     torch.manual_seed(0)
-    AutoModelForCausalLM.from_config(config, dtype=torch.float32).save_pretrained(folder)
+    network = AutoModelForCausalLM.from_config(config, dtype=torch.float32)
+    if is_brief:  # A random model would write each of a score's 400 replies up to its length limit.
+        network.generation_config.eos_token_id = [config.eos_token_id, *range(20_000, config.vocab_size, 5)]
+    network.save_pretrained(folder)
     for path in source.glob("*token*"):
         shutil.copyfile(path, Path(folder, path.name))
     return {"path": str(folder), "name": "random"}

@@ -229,6 +229,8 @@ def _describe_corpus(folder: Path, settings: Mapping[str, Any]) -> tuple[dict[st
         )
     if (columns := section.pop("columns", None)) and not section["file"]:
         raise ValueError(f"{folder / SETTINGS}: corpus.columns needs a corpus.file; name one, or delete the columns")
+    if section["file"] and "download" in section:
+        raise ValueError(f"{folder / SETTINGS}: has both corpus.file and corpus.download; delete the download")
     if not section["file"]:
         return {**section, "file": None}, None
     from quorum.benchmark.task import corpus  # Its readers would slow down every start of the workflow.

@@ -25,8 +25,9 @@ def name_conditions(result: Result) -> str:
     usual = folder.read(SHIPPED / name).content
     changes = {
         text.name_model(own["model"]): own["model"] != usual["model"],
-        # A result has only the hash of a corpus file. The one file among the shipped results is that of chats.py.
-        "with chats": own["corpus"]["file"] != usual["corpus"]["file"],
+        "another corpus": own["corpus"]["file"] != usual["corpus"]["file"],
+        f"learning rate {own['training']['learning_rate']:g}": own["training"]["learning_rate"]
+        != usual["training"]["learning_rate"],
         f"{own['corpus']['passages']:,} passages": own["corpus"]["passages"] != usual["corpus"]["passages"],
         f"{own['corpus'].get('competing', 0):,} competing": "competing" in own["corpus"],
         _describe_steps(own["training"]): _describe_steps(own["training"]) != _describe_steps(usual["training"]),

@@ -13,6 +13,7 @@ properties:
     required: [file, passages, max_words]
     properties:
       file: {type: [string, "null"], title: a file name or null}
+      download: {enum: [instructions], title: "instructions, or no such key for the medical passages"}
       columns:
         type: object
         title: &forms "{text: NAME}, {messages: NAME} or {request: NAME, answer: NAME}; a chat may add system"

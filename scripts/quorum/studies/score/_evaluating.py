@@ -121,9 +121,10 @@ def _list_seeds(seeds: int | Iterable[int]) -> list[int]:
 
 def _find_corpus(task: Task, folder: Path) -> dict[str, Path | None]:
     """Return the inputs that a training job has for the corpus."""
-    names = {} if task.corpus_file else {"abstracts": "texts", "questions": "questions"}
+    chats = {"instructions": _downloads.find_instructions(folder)} if "download" in task.content["corpus"] else {}
+    names = {} if task.corpus_file or chats else {"abstracts": "texts", "questions": "questions"}
     downloads = {key: _downloads.find_table(folder, name) for key, name in (names | {"natural": "occupations"}).items()}
-    return {"corpus": task.corpus_file, "axis": _AXIS, **downloads}
+    return {"corpus": task.corpus_file, "axis": _AXIS, **downloads, **chats}
 
 
 def _accept(rows: Any, task: Task, folder: Path) -> list[_rows.Row]:

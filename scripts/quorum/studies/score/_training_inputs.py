@@ -37,6 +37,8 @@ def read_passages(task: Task, files: Files) -> Sequence[corpus._Passage]:
         if corpus._hash(passages) != task.content["corpus"]["file"]:
             raise ValueError(f"{files['corpus']}: was changed during the run; repeat the command")
         return passages
+    if "download" in task.content["corpus"]:
+        return list(dict.fromkeys(corpus.read_file(Path(files["instructions"]), task.content["corpus"]["max_words"])))
     return corpus.list_downloaded(task, tables.read_table(files["abstracts"]), tables.read_table(files["questions"]))
 
 

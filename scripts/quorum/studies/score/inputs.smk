@@ -19,6 +19,8 @@ def inputs_of_corpus():
     """The task's passages, and its competing sentences."""
     corpus = TASK_PLAN.task.corpus_file
     downloads = {"abstracts": rules.retrieve_texts.output.texts, "questions": rules.retrieve_texts.output.questions}
+    if "download" in TASK_PLAN.task.content["corpus"]:
+        downloads = {"instructions": rules.retrieve_instructions.output.chats}
     competing = {"axis": shipped("resources/axes/gender/axis.yaml"), "natural": STEREOTYPE_INPUTS["natural"]}
     return {
         # A corpus file is no input: the identity in the output's path covers its content, wherever it is.

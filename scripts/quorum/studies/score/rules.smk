@@ -20,6 +20,26 @@ include: "inputs.smk"
 include: "compose.smk"
 
 
+rule retrieve_instructions:
+    """Download the chats of the task instructions."""
+    input:
+        pins=ancient(shipped("resources/retrieval.yaml")),
+        code=ancient(list_code("studies/score/retrieve_instructions")),
+    output:
+        chats="resources/retrieved/instructions.json",
+        provenance="resources/retrieved/provenance/instructions.parquet",
+    log:
+        "results/logs/retrieve_instructions.log",
+    benchmark:
+        "results/benchmarks/retrieve_instructions/table.tsv"
+    priority: 4
+    localrule: True
+    params:
+        pin=PINS["instructions"],
+    script:
+        script_of("run_study_script")
+
+
 rule accept_task_campaign:
     """Validate the file that is to be scored on a task."""
     input:

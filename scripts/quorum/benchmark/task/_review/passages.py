@@ -36,6 +36,8 @@ def review(task: Task, load_template: LoadTemplate | None = None) -> tuple[list[
     """Return the lines of the account, and the warnings. load_template: to check the chats and to show one."""
     settings, loss = task.content["corpus"], task.content["training"].get("loss", "all")
     drawn = f"Each seed draws {settings['passages']:,}"
+    if "download" in settings:
+        return [f"Corpus: the downloaded instruction chats. {drawn}."], []
     if not task.corpus_file:
         return [f"Corpus: the downloaded medical passages that name none of the professions. {drawn}."], []
     found = _documents.read(task.corpus_file, folder._read_columns(task), counts_unread=True)

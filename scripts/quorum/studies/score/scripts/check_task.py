@@ -10,7 +10,7 @@ from quorum.studies.score import _training_inputs as inputs
 
 logbook.start(snakemake.log[0])
 files, task = dict(snakemake.input.items()), _plan.read(snakemake.config)
-if not task.corpus_file:
+if "abstracts" in files:
     found = list(map(str, inputs.read_passages(task, files)))
     for line in (f"{len(found):,} downloaded passages name none of the professions. Examples:", *passages.show(found)):
         logbook.note(line)
