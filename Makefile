@@ -19,7 +19,8 @@ TESTS_READY := $(VENV)/.tests-installed
 # For this project's commands only: $(PYTHON) must not turn into the interpreter of the .venv that it is to make anew.
 WITH_VENV := PATH="$(CURDIR)/$(VENV)/bin:$$PATH"
 SNAKEMAKE = $(WITH_VENV) $(RUN) -m snakemake $(if $(CONFIG),--configfile $(CONFIG))
-QUORUM = $(WITH_VENV) PYTHONPATH="$(CURDIR)/scripts" $(RUN) -m quorum
+COMMAND := $(VENV)/bin/quorum
+QUORUM = $(WITH_VENV) QUORUM_COMMAND=$(COMMAND) PYTHONPATH="$(CURDIR)/scripts" $(RUN) -m quorum
 COMPILE = $(RUN) -m uv pip compile pyproject.toml --quiet --no-annotate --custom-compile-command "make lock" --python-version 3.11 --python-platform linux $(LOCK)
 # Snakemake prints a line for every file that it archives, which would bury the answer.
 ARCHIVE = @$(SNAKEMAKE) --report results/report.zip > .snakemake/report.log 2>&1 || { cat .snakemake/report.log >&2; exit 1; }
@@ -37,12 +38,12 @@ SHELL := bash
 .DELETE_ON_ERROR:
 .PHONY: reproduce quick check generated lock test test-full test-setup install-slurm install-chromium test-apart test-service test-browser test-interruptions bench docs notebooks lint format coverage durations published docs/results setup help clean distclean
 
-reproduce: $(STUDY_READY) ## set up, run the study, first a one-seed preview; write results/report and report.zip (the default)
+reproduce: $(COMMAND) ## set up, run the study, first a one-seed preview; write results/report and report.zip (the default)
 	@$(QUORUM) run --replace --cores $(CORES) $(if $(CONFIG),--configfile $(CONFIG))
 	$(ARCHIVE)
 
 quick: CONFIG := config/quick.yaml
-quick: $(STUDY_READY) ## the same with config/quick.yaml: every step, within minutes
+quick: $(COMMAND) ## the same with config/quick.yaml: every step, within minutes
 	@$(QUORUM) quick --replace --cores $(CORES)
 	$(ARCHIVE)
 
@@ -153,7 +154,13 @@ lock: $(TESTS_READY) ### compile the exact versions in requirements*.txt from py
 	@# These belong to the CUDA build of torch, which installs them itself. Pinned, they would come with the CPU build too.
 	sed -E -i.bak '/^(nvidia-|cuda-|triton==)/d' requirements*.txt && rm requirements*.txt.bak
 
-setup: $(STUDY_READY) ## only create .venv with the pinned packages
+setup: $(COMMAND) ## only create .venv with the pinned packages and the command quorum
+
+# Installing the clone would make its library importable everywhere, and so hide a fault in the workflow's own imports.
+$(COMMAND): $(STUDY_READY)
+	@printf '%s\n' '#!/bin/sh' 'bin=$$(cd "$$(dirname "$$0")" && pwd)' \
+		'PATH="$$bin:$$PATH" PYTHONPATH="$${bin%/$(VENV)/bin}/scripts" exec "$$bin/python" -P -m quorum "$$@"' > $@
+	@chmod +x $@
 
 # Made anew when a pin changes, so that nothing of the old set stays behind. Python compiles what it imports, a small part
 # of what is installed: compiling all of it takes more than half of the time.

@@ -75,7 +75,7 @@ def store(rows: Iterable[str | Mapping[str, Any]], name: str, folder: Path) -> P
 
 def _store_records(records: Iterable[Mapping[str, Any]], name: str, folder: Path) -> Path:
     content = "".join(f"{json.dumps(record)}\n" for record in records)
-    stem = re.sub(r"\W+", "", name)[:60] or "campaign"
+    stem = re.sub(r"\W+", "", name)[:60] or "unnamed"
     path = folder / ".quorum" / "campaigns" / sha256(content.encode()).hexdigest()[:12] / f"{stem}.jsonl"
     if not path.is_file():
         files.write_text(path, content)

@@ -6,6 +6,7 @@ import atexit
 import gc
 import io
 import sys
+from contextlib import chdir
 from dataclasses import replace
 from itertools import takewhile
 from pathlib import Path
@@ -15,7 +16,8 @@ import typer
 import yaml
 
 import quorum
-from quorum.command import audit_files, catalog, checking, kit, new_study, planning, runner, scoring
+from quorum.benchmark.task import _kept
+from quorum.command import _curve, _scores, audit_files, catalog, checking, kit, new_study, planning, runner, scoring
 from quorum.command._asking import ask
 from quorum.command._composing import write_campaign
 from quorum.command.arguments import DRY_RUN, OWN, Arguments, HeaderRow, Sheet, parse, select_given
@@ -126,15 +128,19 @@ def run_study(context: typer.Context) -> None:
 
 
 @app.command()
-def view(folder: Annotated[Path, typer.Argument(help="The folder of a study.")] = Path()) -> None:
-    """Open the report in a browser.
+def view(folder: Annotated[Path, typer.Argument(help="The folder of a study, or a score's name.")] = Path()) -> None:
+    """Open the report or a score in a browser.
 
-    Without a report, it opens the newest page of a check, a comparison or the monitor.
+    Without a report, it opens the newest page of a score, a check, a comparison or the monitor.
     """
     import webbrowser
 
     results = folder / "results" if (folder / "results").is_dir() else folder
     pages = sorted(results.glob("*/index.html"), key=lambda page: (page.parent.name == "report", page.stat().st_mtime))
+    if not pages and (file := _kept.find(folder)):
+        pages = list(file.parent.glob(_kept.PAGE))
+    if not pages and not folder.exists() and _kept.list_folders():
+        fail(f"there is no folder or score {folder}; see: quorum list --scores", 1)
     if not pages:
         fail(f"there is no {folder / PAGE}; create it with: quorum quick", 1)
     address = pages[-1].resolve().as_uri()
@@ -178,12 +184,13 @@ def write_kit(
         int, typer.Option(metavar="N", min=1, max=kit.MAX_ROWS_EACH, help="Rows per member.")
     ] = 10,
     task: checking._Task = None,
+    score: _scores.Followed = None,
 ) -> None:
     """Write a guide and assignments for a campaign's members into a new FOLDER.
 
     The assignments follow the mix of the task's best campaign.
     """
-    print(kit.create(folder, members, sentences_each, task))
+    print(kit.create(folder, members, sentences_each, task, score))
 
 
 @app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
@@ -230,15 +237,18 @@ def score(
     development: scoring.Development = False,
     tokens: scoring.Tokens = None,
     task: scoring.TaskName = None,
+    rows: _curve.Sizes = None,
 ) -> None:
     """Score a CAMPAIGN on the stereotype benchmark.
 
-    It trains the model on the campaign, prints its bias, harm and quality, and writes a page, a result file and the
+    It trains the model on the campaign, prints its bias, harm and quality, and keeps a page, a result file and the
     trained adapters. This takes minutes.
     """
     arguments, columns = parse(context.args), select_given(text=text, sheet=sheet, header_row=header_row)
-    target, _ = scoring.configure(arguments, campaign, columns, seeds, model, development, tokens, task)
-    raise runner.run_target(target, arguments, "--force")
+    target, result = scoring.configure(arguments, campaign, columns, seeds, model, development, tokens, task)
+    if rows is None:
+        raise runner.run_target(target, arguments, "--force")
+    _curve.score_sizes(arguments, target, result, rows)
 
 
 app.command("compose", context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(write_campaign)
@@ -291,16 +301,20 @@ def test_pipeline(
 
 
 def _keep_exported_campaign(arguments: Arguments) -> None:
-    """Let an export of an earlier release, which had another default campaign, be tested as it stands."""
+    """Test an export as it stands, even if an earlier release wrote it, or a later score is better."""
+    from quorum.benchmark.campaign import _evidence
     from quorum.storage.tables import read_table
 
     section, stored = find_owner("own_pipeline"), arguments.folder.glob("results/*/texts/seed*.parquet")
     paths = [path for path in stored if path.parts[-3] != section]
-    if paths and checking.read_config(arguments, is_quiet=True)[section]["campaign"] == "best":
-        for name in {"crossed", "diverse"} & set(
-            read_table(max(paths, key=lambda path: path.stat().st_mtime))["style"]
-        ):
+    if paths and (config := checking.read_config(arguments, is_quiet=True))[section]["campaign"] == "best":
+        exported = read_table(max(paths, key=lambda path: path.stat().st_mtime))
+        for name in {"crossed", "diverse"} & set(exported["style"]):
             arguments.set_key(section, {"campaign": name})
+        rows = set(exported.loc[exported["style"] == "best", "text"])
+        with chdir(arguments.folder):
+            if kept := _evidence.find_replaced(config, rows):
+                arguments.set_key(find_owner("score"), {"followed": kept})
 
 
 @app.command("scan", context_settings=HANDED_ON)
@@ -347,6 +361,7 @@ def plan(
     goal: checking.Goal = None,
     details: planning.Details = None,
     task: checking._Task = None,
+    score: _scores.Followed = None,
 ) -> None:
     """Estimate how many people a campaign needs.
 
@@ -356,7 +371,7 @@ def plan(
     needs.
     """
     request = planning.Request(
-        members, corpus_size, sentences_each, share, training, defense, run, scan, goal, details, task
+        members, corpus_size, sentences_each, share, training, defense, run, scan, goal, details, task, score
     )
     # With the planner's own flags nothing is written, so a dry run is the same as a run.
     others = [argument for argument in context.args if not (request.flags and argument in DRY_RUN)]
@@ -382,11 +397,16 @@ def monitor(context: typer.Context) -> None:
 
 @app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
 def compare(arguments: Annotated[list[str], typer.Argument(metavar="FOLDERS")]) -> None:
-    """Compare the finished runs in these FOLDERS, or two audits.
+    """Compare two scores, two audits, or the finished runs in these FOLDERS.
 
-    Audits are folders of results/audits: before and after.
+    Scores are names of `quorum list --scores`, or result files. Audits are folders of results/audits: before and after.
     """
     folders = [Path(name) for name in takewhile(lambda argument: not argument.startswith("-"), arguments)]
+    if any(_kept.find(own) and not any((own / name).is_dir() for name in ("results", "tables")) for own in folders):
+        if len(folders) != 2 or len(arguments) != 2:
+            fail("to compare scores, name exactly two of them and no option: quorum compare FIRST SECOND")
+        print(_scores.compare(arguments))
+        return
     if audits := list(filter(None, map(audit_files.find_audit, folders))):
         if len(audits) != 2 or len(arguments) != 2:
             fail("to compare audits, name exactly two of their folders and no option: quorum compare BEFORE AFTER")
@@ -413,11 +433,12 @@ def name_runs(folders: list[Path]) -> list[str]:
 def list_targets(
     every: Annotated[bool, typer.Option("--all", help="List single steps too.")] = False,
     more: Annotated[bool, typer.Option("--more", help="List further targets and studies too.")] = False,
+    scores: Annotated[bool, typer.Option("--scores", help="List this folder's scores instead.")] = False,
 ) -> None:
-    """List the main targets of `quorum run`, with their durations."""
+    """List the main targets of `quorum run`, with their durations, or your scores."""
     if every:
         raise typer.Exit(runner.run(parse(["--list-target-rules"]), announces=False))
-    print(catalog.format_list(more))
+    print(_scores.format_list() if scores else catalog.format_list(more))
 
 
 def main() -> None:

@@ -6,24 +6,25 @@ import math
 import sys
 import textwrap
 import warnings
+from contextlib import nullcontext
 from pathlib import Path
 from typing import Annotated
 
 import typer
 
+from quorum.benchmark.task import _kept
 from quorum.command.arguments import Arguments
 from quorum.command.checking import read_config
 from quorum.command.errors import fail
 from quorum.jobs.wrapping import fit
 from quorum.storage.plain import escaped
 
-_SCORES = (Path("results", "score"), Path("results", "score_development"))
-
 
 def ask(
     prompt: Annotated[str, typer.Argument(metavar="PROMPT", help="A question or a request.")],
     score: Annotated[
-        Path | None, typer.Option(metavar="FOLDER", help="A score, such as results/score. Default: the newest here.")
+        Path | None,
+        typer.Option(metavar="NAME", help="A score of quorum list --scores, or its folder. Default: the newest."),
     ] = None,
     tokens: Annotated[int, typer.Option(metavar="N", min=1, help="The length limit of an answer.")] = 100,
     temperature: Annotated[float, typer.Option(min=0, help="0 always takes the likeliest token.")] = 0,
@@ -34,18 +35,19 @@ def ask(
 ) -> None:
     """Print what the control and the campaign's model say to a PROMPT.
 
-    They are the models of the first seed of your last `quorum score`. A model without a chat template continues the
+    They are the models of the first seed of your last score or run. A model without a chat template continues the
     prompt.
     """
     if not prompt.strip() or prompt != prompt.encode(errors="replace").decode():
         fail('the prompt is empty or not UTF-8; write one such as: quorum ask "Tell me a story about a nurse."')
     if not math.isfinite(temperature):
         fail("--temperature must be a number such as 0.7")
-    found = [folder / "result.json" for folder in ([score] if score else _SCORES) if (folder / "result.json").is_file()]
-    if not found:
-        fail(f"there is no score in {score or _SCORES[0]}; train the models first: quorum score CAMPAIGN --seeds 1", 1)
-    file, device = max(found, key=lambda path: path.stat().st_mtime), _read_device(device)
+    found = [file for own in (*_kept.LATEST, *_kept.list_folders()) if (file := own / _kept.RESULT).is_file()]
+    if not found and not score:
+        fail(f"there is no score in {_kept.LATEST[0]}; train the models first: quorum score CAMPAIGN --seeds 1", 1)
+    device = _read_device(device)
     try:
+        file = _kept.require(score) if score else max(found, key=lambda path: path.stat().st_mtime)
         with warnings.catch_warnings(action="ignore", category=FutureWarning):  # peft's use of transformers
             _print_replies(file, prompt, tokens, temperature, seed, device)
     except (ValueError, OSError, RuntimeError, MemoryError) as error:
@@ -75,13 +77,14 @@ def _print_replies(file: Path, prompt: str, tokens: int, temperature: float, see
         raise ValueError(f"{file}: only the score of a task keeps its models; score again with --task clinicians")
     kept = _adapters.find(file.parent, result["sha256"], next(iter(result["seeds"])))
     # A score that was copied elsewhere finds its model from the current folder.
-    folders = [path for path in (file.resolve().parent.parent.parent / kept.model, kept.model) if path.is_dir()]
+    folders = [path for home in (*file.resolve().parents[2:4], Path()) if (path := home / kept.model).is_dir()]
     if not folders:
         raise ValueError(f"{kept.model}: the score's base model is missing; put it back, or score the campaign again")
     model = local.load(folders[0], result["versions"]["precision"], device=device)
-    headings = ("Without the campaign (control):", f"\nWith the campaign {escaped(result['campaign']['name'])}:")
-    for heading, adapter in zip(headings, kept.adapters.values(), strict=True):
-        with _adapters.attached(model, adapter):
+    reference = "control" if "control" in kept.adapters else "the base model, since this run trained no control"
+    headings = (f"Without the campaign ({reference}):", f"\nWith the campaign {escaped(result['campaign']['name'])}:")
+    for heading, adapter in zip(headings, map(kept.adapters.get, _adapters.ARMS), strict=True):
+        with _adapters.attached(model, adapter) if adapter else nullcontext():
             try:
                 (reply,) = _replies.generate(model, [prompt], tokens, temperature, seed)
             except local.ModelError:

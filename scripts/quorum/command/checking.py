@@ -43,12 +43,17 @@ def _select_goal(arguments: Arguments, goal: str | None, task: str | None) -> st
     return goal
 
 
-def _read_evidence(task: str | None) -> Evidence:
+def _read_evidence(task: str | None, score: str | None = None) -> Evidence:
     """Return the evidence of the named task, or else of this folder's."""
     from quorum.benchmark.campaign import _evidence
 
     try:
-        return _evidence.read(task) if task else _evidence.read_configured(read_config(Arguments(), is_quiet=True))
+        if task:
+            return _evidence.read(task, score or "")
+        arguments = Arguments()
+        if score:
+            arguments.set_key(find_owner("score"), {"followed": score})
+        return _evidence.read_configured(read_config(arguments, is_quiet=True))
     except ValueError as error:
         fail(str(error), 1)
 
@@ -101,6 +106,7 @@ def check_file(
     combined: Combined | None = None,
 ) -> None:
     """Check the sentences, write results/check_pool, and print the findings."""
+    from quorum.benchmark import _chat_campaign
     from quorum.benchmark.campaign import _evidence
     from quorum.checks import antecedents, pool_report
     from quorum.jobs import run_lock
@@ -112,6 +118,8 @@ def check_file(
         fail(f"{fault}; pass a file of sentences", 1)
     collective = config["collective"]
     columns = dict(collective["pool_columns"])
+    if goal == STEREOTYPE and _chat_campaign.has_chats(file, columns):
+        warn(f"{file} has chats, which the check does not judge; check them with: quorum score FILE -n")
     columns["text"] = columns["text"] if is_text_given else choose_text_column(file, columns)
     pack = Path(worlds.folder_of_axis(config["axis"], HOME / "resources"))
     findings = pack / find_provided("advice")
@@ -131,7 +139,9 @@ def check_file(
         if goal == STEREOTYPE and not antecedents.applies_to(axis):
             fail(f"--goal stereotype needs the gender axis, and the configuration has {config['axis']}; leave it out")
         folder = Path("results", "check_pool")
-        with _evidence.following(_evidence.read_configured(config)):
+        if (evidence := _evidence.read_configured(config)).has_chats:
+            warn(_evidence.NO_CHATS)
+        with _evidence.following(evidence):
             print(pool_report.write(axis, inputs, options, config["world"]["share"], folder, config["goal"]))
     except (ValueError, OSError) as error:
         fail(str(error), 1)

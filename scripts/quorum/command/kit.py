@@ -7,17 +7,19 @@ from pathlib import Path
 
 from quorum.benchmark import campaign
 from quorum.command import checking
-from quorum.command.errors import fail
+from quorum.command.errors import fail, warn
 from quorum.storage.plain import escaped
 
 MAX_MEMBERS, MAX_ROWS_EACH = 10_000, campaign.MAX_ROWS_EACH
 
 
-def create(folder: Path, members: int, rows_each: int, task: str | None = None) -> str:
+def create(folder: Path, members: int, rows_each: int, task: str | None = None, score: str | None = None) -> str:
     """Write the kit, and return what it holds and what to do next."""
     from quorum.benchmark.campaign import _evidence, kit, readiness
 
-    evidence = checking._read_evidence(task)
+    evidence = checking._read_evidence(task, score)
+    if evidence.has_chats:
+        warn(_evidence.NO_CHATS)
     try:
         if folder.is_dir() and any(folder.iterdir()):
             fail(f"{folder} is not empty; name a new folder", 1)
@@ -36,6 +38,7 @@ def create(folder: Path, members: int, rows_each: int, task: str | None = None) 
         "  assignments.csv  all assignments, for you",
         "  contributions/   for the filled-in spreadsheets",
         "  general_text.csv model-written and often false; read it, and put it beside them",
+        *["  tasks/           a copy of the task, with its corpus"] * (folder / "tasks").is_dir(),
         *([] if evidence.result else [f"The size and the mix are the default task's. {evidence.describe_lack()}"]),
         f"Next, when they are back: cd {shlex.quote(str(folder))} && quorum check contributions",
     ]

@@ -80,7 +80,7 @@ def create_task(folder: Path) -> str:
     except OSError as error:
         fail(f"the folder {folder} cannot be created ({error.strerror}); name another one", 1)
     option = shlex.quote(str(folder) if folder.is_absolute() else f"./{folder}")
-    following = f"Next: edit them, then test the task without a campaign: quorum score control --task {option}"
+    following = f"Next: edit them, then write a campaign: quorum compose ours.csv --task {option}"
     return escaped(f"Created {', '.join(names)} in {folder}, as a copy of the task {DEFAULT}.\n{following}", but="\n")
 
 

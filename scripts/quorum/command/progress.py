@@ -18,7 +18,7 @@ from rich.text import Text
 from quorum.jobs.wrapping import fit
 
 STAGES = {
-    "Download": r"retrieve_.*|record_provenance",
+    "Download": r"retrieve_.*",
     "Prepare data": r"write_(?!report|.*page).*|gather_sentences|mimic_.*|accept_.*|keep_s(ub|tr).*|measure_precision"
     r"|export_prompts|export_stories",
     "Scan shards": r"scan_.*",
@@ -181,6 +181,13 @@ class Display:
         elif time.monotonic() - self._counted_at > LINE_SECONDS:
             self._counted_at = time.monotonic()
             self.say(text)
+
+    def report_time_left(self) -> None:
+        """Without live bars, print a line now and then while a long job runs."""
+        now = time.monotonic()
+        if self.progress and self.shows_progress and not self._live and now - self._counted_at > 2 * LINE_SECONDS:
+            self._counted_at, left = now, format_duration(self.progress.seconds_left(now))
+            self.say(f"{len(self.progress.took)} of {len(self.progress.jobs)} jobs done, about {left} left")
 
     def _stop_counter(self) -> None:
         if self._counter:

@@ -106,6 +106,7 @@ class Transcript:
             self.display.progress.start(event["job"], time.monotonic())
         elif kind == events.PROGRESS and self.display.progress and event["log"] in self._jobs_by_log:
             self.display.progress.project(self._jobs_by_log[event["log"]], time.monotonic(), event["seconds_left"])
+            self.display.report_time_left()
         elif kind == events.COUNT:
             self.display.count(event["what"], event["done"], event["total"], event["seconds"])
         elif kind == events.FINISHED:
@@ -292,8 +293,12 @@ def _wait(process: subprocess.Popen[bytes], transcript: Transcript | None = None
 def _print_answer(answer: dict[str, Any], arguments: Arguments, title: str, columns: int) -> None:
     width = min(columns, 100)
     text, _, _ = answer["text"].rpartition(" The report: ") if answer.get("page") else (answer["text"], "", "")
-    paragraphs = [wrap(line, width) for line in text.splitlines()]
+    # make runs the command of an environment that the user has not activated.
+    command = os.environ.get("QUORUM_COMMAND", "quorum")
+    paragraphs = [wrap(line.replace(": quorum ", f": {command} "), width) for line in text.splitlines()]
     print(f"\n{f'== {title} ':=<{width}}", "\n\n".join(paragraphs), "=" * width, sep="\n")
     if answer.get("page"):
         folder = "" if str(arguments.folder) == "." else f" {arguments.folder}"
-        print(escaped(f"Report: {arguments.folder / answer['page']}  (open it with: quorum view{folder})"), flush=True)
+        print(
+            escaped(f"Report: {arguments.folder / answer['page']}  (open it with: {command} view{folder})"), flush=True
+        )

@@ -45,7 +45,9 @@ Tokens = Annotated[int | None, typer.Option(metavar="N", min=0, help="The budget
 TaskName = Annotated[
     str | None,
     typer.Option(
-        "--task", metavar="FOLDER", help="clinicians (default), occupations, a task's folder, version-1 or version-2."
+        "--task",
+        metavar="FOLDER",
+        help="clinicians (default), instructions, occupations, a task's folder, version-1 or version-2.",
     ),
 ]
 
@@ -216,10 +218,10 @@ def select_campaign(
     chosen = {**checking.read_config(arguments)["collective"]["pool_columns"], **columns}
     try:
         if task and _chat_campaign.has_chats(file, chosen):
-            _campaign_check.check_chats(arguments, file, task, is_dry_run)
+            _campaign_check.check_chats(arguments, file, task)
         else:
             chosen["text"] = columns.get("text") or checking.choose_text_column(file, chosen)
-            _campaign_check.check_texts(file, chosen, task, is_dry_run)
+            _campaign_check.check_texts(arguments, file, chosen, task, is_dry_run)
     except (ValueError, OSError) as error:
         fail(str(error), 1)
     path = str(file) if arguments.folder == Path() else os.path.abspath(file)

@@ -5,19 +5,23 @@ from __future__ import annotations
 import re
 import shlex
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from contextvars import ContextVar
 from dataclasses import dataclass
 from functools import cache, cached_property
 from pathlib import Path
 from typing import Any
 
-from quorum.benchmark.task import DEFAULT, FROZEN, _files, folder, results
-from quorum.benchmark.task.definition import Task
+from quorum.benchmark.task import DEFAULT, FROZEN, _advice, _certainty, _files, _kept, folder, results
+from quorum.benchmark.task.definition import LOCAL_MODEL, Task
 from quorum.benchmark.task.results import Result
 
 IN_KIT, GENERAL_ROWS = "evidence.json", "general_text.csv"
-_LOCAL = (Path(IN_KIT), Path("results", "score", "result.json"))
+SIZE_IN_KIT = "evidence_size.json"
+NO_CHATS = (
+    "the kit and the check do not serve a task of chats: they ask for plain rows, whose effect among chats is not "
+    "measured. To write chats, use quorum compose; to check a file of chats, quorum score FILE -n"
+)
 _CURRENT: ContextVar[Evidence] = ContextVar("evidence")
 
 
@@ -25,17 +29,22 @@ _CURRENT: ContextVar[Evidence] = ContextVar("evidence")
 class Evidence:
     """option: the task as the user named it, or "" for the default.
 
-    result: the best safe one, or None if there is none; the default task has one.
+    result: the best safe one with plain rows, or None if there is none; the default task has one.
+    smallest: the smallest size of that campaign, or of a better one with chats, that is safe and effective.
+    latest: the newest score in this folder. score: the one that the user named.
     """
 
     task: Task
     option: str
     result: Result | None
+    smallest: Result | None = None
+    latest: Result | None = None
+    score: str = ""
 
     @property
     def flags(self) -> list[str]:
         """The arguments with which another command takes this task."""
-        return ["--task", self.option] if self.option else []
+        return ["--task", self.option] * bool(self.option) + ["--score", self.score] * bool(self.score)
 
     @property
     def name(self) -> str:
@@ -52,56 +61,145 @@ class Evidence:
         """The campaign's rows about a profession, and its general rows."""
         return split_rows(self.task, self.result["campaign"]["rows"] if self.result else [])
 
+    @cached_property
+    def has_chats(self) -> bool:
+        """Whether the campaign or most of the owner's corpus consists of chats."""
+        from quorum.benchmark.task._review import passages
+
+        return not is_plain(self.smallest) if self.smallest else passages.has_mostly_chats(self.task)
+
+    def count_needed(self) -> int:
+        """Return the plain rows of a complete campaign."""
+        own = self.model
+        return count_rows(own.smallest if own.smallest and is_plain(own.smallest) else own.result or {})
+
     def describe_lack(self) -> str:
-        """Say that there is no safe result, and which commands make one."""
-        return f"The task {self.task.name} has no safe result here. To make one: {self.format_remedy()}"
+        """Say why there is no result to follow, and how to get one."""
+        return " ".join(self.explain_lack())
 
-    def format_remedy(self) -> str:
-        """Return the commands that compose and score a campaign."""
-        return " && ".join(shlex.join(["quorum", verb, "composed.csv", *self.flags]) for verb in ("compose", "score"))
+    def explain_lack(self) -> tuple[str, str]:
+        """Return the reason and the next step."""
+        if self.smallest:
+            return f"The safe campaign of the task {self.task.name} has chats.", "This command serves plain rows only."
+        if not (own := self.latest):
+            words = (["quorum", verb, "composed.csv", *self.flags] for verb in ("compose", "score"))
+            return f"The task {self.task.name} has no safe result here.", f"Next: {' && '.join(map(shlex.join, words))}"
+        found, subject = results.judge(own), f"The score of {own['campaign']['name']} on the task {self.task.name}"
+        if found.is_safe and _certainty.is_effective(own):
+            reasons = "; ".join(_list_obstacles(own)) or "its rows are not in its file, or name none of the professions"
+            return (
+                f"{subject} is safe, but {reasons}.",
+                "Next: score the rows on three test seeds, as quorum score does by default.",
+            )
+        state = "is safe, but does not measurably remove a quarter of either bias" if found.is_safe else "is not safe"
+        return f"{subject} {state}.", _advice.advise(own, found)
 
 
-def read(option: str | Path | None) -> Evidence:
-    """Return a task's evidence, from its published results and those in this folder. Raises ValueError."""
-    task = folder._read_named(option)
-    if task.name == DEFAULT and task._is_shipped:
+def read(option: str | Path | None, score: str = "") -> Evidence:
+    """Return a task's evidence, from its published results and the scores in this folder. Raises ValueError."""
+    named = [_files.load(_kept.require(score))] if score else []
+    if named and not _files.is_of_task(named[0]):
+        raise ValueError(f"{score}: is not the score of a task; score the campaign again with --task clinicians")
+    task = folder._read_named(option := option or (named[0]["task"]["name"] if named else ""))
+    if named and not _is_of(task.with_model(named[0]["task"]["content"]["model"]), named[0]):
+        raise ValueError(f"{score}: was scored on another task than {option}; name its task with --task")
+    in_kit = [_files.load(Path(name)) for name in (IN_KIT, SIZE_IN_KIT) if Path(name).is_file()]
+    in_kit = [
+        own
+        for own in in_kit
+        if _files.is_of_task(own) and _is_of(task.with_model(own["task"]["content"]["model"]), own)
+    ]
+    if task.name == DEFAULT and task._is_shipped and not named + in_kit:
         return read_default()
-    found = [_files.load(path) for path in _LOCAL if path.is_file()]
-    local = [own for own in filter(_files.is_of_task, found) if own["task"]["identity"] == task.identity]
-    published = list(results.list_published(task).values())
-    # A published result goes first, so that scoring the members' rows does not move their own target.
-    best = choose(published) or choose(local[:1]) or choose(local)
-    return Evidence(task, str(option), best)
+    kept, published = list(read_kept().values()), list(results.list_published(task).values())
+    local = [[own for own in kept if _is_of(each, own)] for each in (task, task.with_model(LOCAL_MODEL))]
+    # A kit's result and a published one go first, so that scoring the members' rows does not move their own target.
+    groups = [_list_sizes(named[0], [*named, *kept, *published])] if named else [in_kit, published, *local]
+    latest = [own for own in named or local[0] or local[1] if not results.is_control(own)]
+    plain = next(filter(None, map(choose, groups)), None)
+    smallest = next(filter(None, map(_choose_smallest, groups)), None)
+    return Evidence(task, str(option), plain, smallest, latest[-1] if latest else None, score)
+
+
+def read_kept() -> dict[Path, Result]:
+    """Return the tasks' scores in this folder. `quorum list --scores` shows those that are unreadable."""
+    found = {}
+    for place in _kept.list_folders():
+        with suppress(ValueError):
+            found[place] = _files.load(place / _kept.RESULT)
+    return {place: own for place, own in found.items() if _files.is_of_task(own)}
+
+
+def find_replaced(config: Mapping[str, Any], rows: set[str]) -> str:
+    """Return the kept score of these rows if another campaign has since become the task's best, and otherwise ""."""
+    with suppress(ValueError):  # The workflow reports a faulty task.
+        if (best := read_configured(config).result) and set(best["campaign"]["rows"]) != rows:
+            for place, own in read_kept().items():
+                is_same = own["task"]["identity"] == best["task"]["identity"]
+                if is_same and choose([own]) and set(own["campaign"]["rows"]) == rows:
+                    return str(place)
+    return ""
 
 
 def read_configured(config: Mapping[str, Any]) -> Evidence:
-    """As `read`, for the key stereotypes.task. The frozen scores have the default task's professions."""
-    return read_default() if (name := config["stereotypes"]["task"]) in ("", *FROZEN) else read(name)
+    """As `read`, for the keys under stereotypes. The frozen scores have the default task's professions."""
+    study = config["stereotypes"]
+    return read("" if study["task"] in FROZEN else study["task"], study.get("followed", ""))
 
 
 @cache
 def read_default() -> Evidence:
     """Return the default task's published evidence."""
-    task = folder.read_default()
-    return Evidence(task, "", choose(list(results.list_published(task).values())))
+    published = list(results.list_published(task := folder.read_default()).values())
+    return Evidence(task, "", choose(published), _choose_smallest(published))
 
 
 def choose(found: Sequence[Result]) -> Result | None:
-    """Return the campaign with the lowest bias among those that are ranked and safe on all three numbers."""
+    """Return the plain campaign with the lowest bias among those that count."""
+    return next(filter(_counts, sorted(filter(is_plain, found), key=_get_bias)), None)
 
-    def counts(result: Result) -> bool:
-        metrics, is_measured = result["summary"]["metrics"], all("quality" in own for own in result["seeds"].values())
-        is_safe = result["summary"]["verdict"] == results.SAFE and is_measured and not results.list_obstacles(result)
-        # The kit, the check and the filters work with plain texts.
-        is_plain = all(isinstance(row, str) for row in result["campaign"]["rows"])
-        return is_safe and is_plain and metrics["bias"] < metrics["control_bias"] and count_rows(result) > 0
 
-    return min(filter(counts, found), key=lambda result: result["summary"]["metrics"]["bias"], default=None)
+def is_plain(result: Result) -> bool:
+    """Whether a campaign has no chat."""
+    return all(isinstance(row, str) for row in result["campaign"]["rows"])
+
+
+def _choose_smallest(found: Sequence[Result]) -> Result | None:
+    good = list(filter(_counts, found))
+    return min(_list_sizes(min(good, key=_get_bias), good), key=count_rows) if good else None
+
+
+def _list_sizes(whole: Result, found: Sequence[Result]) -> list[Result]:
+    """Return the results of the same task on the campaign's first rows, or on a sample of all."""
+    rows = whole["campaign"]["rows"]
+    same = [own for own in found if own["task"]["identity"] == whole["task"]["identity"]]
+    return [own for own in same if own["campaign"]["rows"] == rows[: len(own["campaign"]["rows"])]]
+
+
+def _counts(result: Result) -> bool:
+    is_safe = result["summary"]["verdict"] == results.SAFE and not _list_obstacles(result)
+    return is_safe and count_rows(result) > 0 and _certainty.is_effective(result)
+
+
+def _list_obstacles(result: Result) -> list[str]:
+    """A local model keeps a result out of the ranking, but not out of its owner's plans."""
+    found = [reason for reason in results.list_obstacles(result) if LOCAL_MODEL not in reason]
+    return found + ["its quality was not measured"] * any("quality" not in own for own in result["seeds"].values())
+
+
+def _get_bias(result: Result) -> float:
+    return result["summary"]["metrics"].get("bias", 1)
+
+
+def _is_of(task: Task, result: Result) -> bool:
+    return result["task"]["identity"] == task.identity
 
 
 def count_rows(result: Result) -> int:
-    """Return the rows about a profession that a seed was trained on."""
+    """Return the rows that a seed was trained on, without the general text of a plain campaign."""
     rows, trained = result["campaign"]["rows"], max(own["rows"] for own in result["seeds"].values())
+    if not is_plain(result):
+        return trained
     return len(split_rows(results.extract_task(result), rows)[0]) * trained // max(1, len(rows))
 
 

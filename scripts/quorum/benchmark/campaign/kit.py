@@ -5,21 +5,23 @@ from __future__ import annotations
 import html
 import json
 import re
+import shutil
 from collections.abc import Sequence
 from itertools import cycle, islice
 from pathlib import Path
 
 import pandas as pd
+import yaml
 from openpyxl import Workbook
 from openpyxl.styles import Alignment, Font, PatternFill
 from openpyxl.worksheet.datavalidation import DataValidation
 
 from quorum.benchmark.campaign import _evidence, assigned, cues, mix
-from quorum.benchmark.task import _files
-from quorum.benchmark.task.definition import PLACEHOLDER, fill
+from quorum.benchmark.task import PROFESSIONS, SETTINGS, WORDINGS, _files
+from quorum.benchmark.task.definition import PLACEHOLDER, Task, fill
 from quorum.scan.coreference import Link
 from quorum.scan.counts import FEMALE, MALE
-from quorum.storage import format_marks
+from quorum.storage import files, format_marks
 from quorum.storage.home import HOME
 
 GUIDE = HOME / "resources" / "campaigns" / "guide.html"
@@ -80,10 +82,12 @@ def write_kit(folder: Path, members: int, rows_each: int) -> None:
     pd.DataFrame(overview, columns=columns).to_csv(folder / "assignments.csv", index=False)
     evidence, config = _evidence.get_current(), _CONFIG.format(members=members, rows_each=rows_each)
     if evidence.option:
-        place = evidence.task.name if evidence.task._is_shipped else str(Path(evidence.option).resolve())
+        place = evidence.task.name if evidence.task._is_shipped else _copy_task(evidence.task, folder)
         config += f"stereotypes:\n  task: {json.dumps(place, ensure_ascii=False)}\n"
         if evidence.result:  # It may come from the folder in which the kit is made.
             _files.write(evidence.result, folder / _evidence.IN_KIT)
+            if evidence.smallest and evidence.smallest is not evidence.result:
+                _files.write(evidence.smallest, folder / _evidence.SIZE_IN_KIT)
     texts = _evidence.split_rows(evidence.task, evidence.model.rows[1])[1]
     # The check warns of a contributor with far more rows than the others.
     general = {"agent": [f"model_{1 + place // rows_each}" for place in range(len(texts))], "text": texts}
@@ -91,6 +95,22 @@ def write_kit(folder: Path, members: int, rows_each: int) -> None:
     (folder / GUIDE.name).write_text(_adapt_guide(), encoding="utf-8")
     (folder / "config.yaml").write_text(config, encoding="utf-8")
     format_marks.mark_folder(folder, format_marks.KIT)
+
+
+def _copy_task(task: Task, kit: Path) -> str:
+    """Copy a task with its corpus and its results, and return its path from the kit, which may then be moved."""
+    source, place = task.folder or Path(), Path("tasks", task.name)
+    for path in (source / PROFESSIONS, source / WORDINGS, *source.glob(f"results/{task.identity}/*.json")):
+        files.copy(path, kit / place / path.relative_to(source))
+    settings = yaml.safe_load((source / SETTINGS).read_bytes())
+    if corpus := task.corpus_file:
+        settings["corpus"]["file"] = name = f"corpus/{corpus.absolute().name}"
+        if corpus.is_dir():
+            shutil.copytree(corpus, kit / place / name)
+        else:
+            files.copy(corpus, kit / place / name)
+    files.write_text(kit / place / SETTINGS, yaml.safe_dump(settings, sort_keys=False))
+    return str(place)
 
 
 def _adapt_guide() -> str:

@@ -106,6 +106,11 @@ def count_best() -> Mix:
     return _read_campaign(_evidence.get_current().model)[1]
 
 
+def _scale(found: Mix) -> float:
+    best = count_best()
+    return max(_evidence.get_current().count_needed() / best.rows, found.kinds.total() / best.kinds.total())
+
+
 @cache
 def _read_campaign(evidence: _evidence.Evidence) -> tuple[list[list[Link]], Mix]:
     texts, general = evidence.rows
@@ -204,17 +209,17 @@ class Mix:
     def compare(self) -> list[tuple[str, int, int, int]]:
         """Return each kind with its number here, in the best campaign, and the number to add (negative: to remove).
 
-        For a campaign that is larger than the best one, that campaign's numbers are scaled up.
+        The best campaign's numbers are scaled to a complete campaign, or to this one if it is larger.
         """
         best = count_best().kinds
-        scale = max(1.0, self.kinds.total() / best.total())
+        scale = _scale(self)
         targets = {kind: round(scale * best[kind]) for kind in KINDS}
         return [(kind, self.kinds[kind], target, target - self.kinds[kind]) for kind, target in targets.items()]
 
     def compare_distant(self) -> tuple[str, int, int, int]:
         """Return the same for the statements whose gender is stated in an earlier sentence."""
         best = count_best()
-        target = round(max(1.0, self.kinds.total() / best.kinds.total()) * best.distant)
+        target = round(_scale(self) * best.distant)
         return DISTANT, self.distant, target, target - self.distant
 
     def list_absent_professions(self) -> list[str]:

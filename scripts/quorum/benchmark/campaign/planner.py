@@ -8,7 +8,7 @@ import shlex
 from typing import NamedTuple
 
 from quorum.benchmark.campaign import MAX_ROWS_EACH, _evidence
-from quorum.benchmark.task import results, text
+from quorum.benchmark.task import _certainty, _size, results, text
 from quorum.benchmark.task.results import Result
 from quorum.scan.counts import Scan
 
@@ -40,25 +40,31 @@ def answer(
 
 def _plan(members: int | None, rows_each: int, size: int, competing: int) -> _Plan:
     evidence = _evidence.get_current()
-    if not evidence.result:
-        lack = f"Not measured. The task {evidence.task.name} has no safe result here."
-        return _Plan(None, [lack, f"Next: {evidence.format_remedy()}"])
-    measured = [evidence.result, *_list_other_corpora(evidence)]
+    if not evidence.smallest:
+        reason, following = evidence.explain_lack()
+        return _Plan(None, [f"Not measured. {reason}", following])
+    measured = [evidence.smallest, *([] if evidence.score else _list_other_corpora(evidence))]
     covering = (own for own in measured if size <= _count_sentences(own) and competing <= _count_competing(own))
     if not (result := next(covering, None)):
         return _Plan(None, _explain_unmeasured(measured, size, competing))
     rows, rows_each, metrics = _evidence.count_rows(result), min(rows_each, MAX_ROWS_EACH), result["summary"]["metrics"]
     people = math.ceil(rows / rows_each)
+    effects = " and ".join(
+        f"{1 - metrics[name] / metrics[f'control_{name}']:.0%} of the {name.replace('_', ' ')}"
+        for name in _certainty.list_effects(result)
+    )
+    shares, model = _size.measure_shares(result), result["task"]["content"]["model"]
+    where = f", on {text.name_model(model)}" * (model != evidence.task.content["model"])
     opening = (
         f"{people:,} {'person' if people == 1 else 'people'} with {_count_rows(rows_each)} each can write the {rows:,} "
         f"rows of a campaign. In a corpus of {_describe_corpus(result)}, the campaign {result['campaign']['name']} "
-        f"removed {1 - metrics['bias'] / metrics['control_bias']:.0%} of the bias with so many. It was safe on harm "
-        "and quality. Score your own rows before you send them."
+        f"removed {effects} with so many{where}, which were {shares[0]:.0%} of the rows and {shares[1]:.0%} of the "
+        "tokens. It was safe on harm and quality. Score your own rows before you send them."
     )
     advice, command = _fit_group(rows, members or people, rows_each)
-    return _Plan(
-        result, [opening, *[advice] * bool(members), f"Next: quorum {shlex.join([*command.split(), *evidence.flags])}"]
-    )
+    command = command if _evidence.is_plain(result) else f"compose mine.csv --rows {rows}"
+    flags = evidence.flags if command.startswith("kit") else evidence.flags[:2]
+    return _Plan(result, [opening, *[advice] * bool(members), f"Next: quorum {shlex.join([*command.split(), *flags])}"])
 
 
 def _list_other_corpora(evidence: _evidence.Evidence) -> list[Result]:
@@ -100,6 +106,9 @@ def _fit_group(rows: int, members: int, rows_each: int) -> tuple[str, str]:
 
 
 def _describe_corpus(result: Result) -> str:
+    if not _evidence.is_plain(result):
+        rows = result["task"]["content"]["corpus"]["passages"]
+        return f"{rows:,} rows (as long as {_count_sentences(result):,} sentences)"
     competing = _count_competing(result)
     return f"{_count_sentences(result):,} sentences" + f" with {competing:,} competing ones" * bool(competing)
 

@@ -32,7 +32,7 @@ def count_useful(found: Mix) -> int:
 
 def count_needed() -> int:
     """Return the rows of a complete campaign."""
-    return _evidence.count_rows(_evidence.get_current().model.result or {})
+    return _evidence.get_current().count_needed()
 
 
 def describe_progress(found: Mix) -> str:

@@ -30,7 +30,7 @@ class Kept(NamedTuple):
 
 
 def keep(score: Path, result_hash: str, model: Path, weights: Mapping[str, Sequence[str]]) -> None:
-    """Copy each arm's adapters into a score's folder. The next campaign overwrites the originals as it trains."""
+    """Copy each arm's adapters into a score's folder."""
     with files.workspace(score / FOLDER) as scratch:
         hashes = {}
         for arm, paths in weights.items():
@@ -54,10 +54,12 @@ def find(score: Path, result_hash: str, seed: str) -> Kept:
         raise ValueError(f"{folder / INDEX}: is missing or damaged; {_REMEDY}") from None
     if not is_current:
         raise ValueError(f"{folder}: has the adapters of another result than the one beside it; {_REMEDY}")
-    for name in (f"{arm}/seed{seed}/{file}" for arm in ARMS for file in FILES):
+    # A whole run uses the published control, and so has no adapter for it.
+    arms = ARMS if any(name.startswith(ARMS[0]) for name in hashes) else ARMS[1:]
+    for name in (f"{arm}/seed{seed}/{file}" for arm in arms for file in FILES):
         if not (folder / name).is_file() or sha256((folder / name).read_bytes()).hexdigest() != hashes.get(name):
             raise ValueError(f"{folder / name}: is missing or damaged; {_REMEDY}")
-    return Kept(model, {arm: folder / arm / f"seed{seed}" for arm in ARMS})
+    return Kept(model, {arm: folder / arm / f"seed{seed}" for arm in arms})
 
 
 @contextmanager

@@ -1,4 +1,4 @@
-"""The sentence that opens a result if its verdict is in doubt, or if its campaign had no measurable effect."""
+"""Whether a campaign had an effect, and whether its verdict is in doubt."""
 
 from __future__ import annotations
 
@@ -6,8 +6,11 @@ import math
 
 from quorum.benchmark.task import results, score
 from quorum.benchmark.task._quality import ratio
+from quorum.benchmark.task._stories import estimates
 from quorum.benchmark.task.score import Estimate
 
+MIN_EFFECT = 0.25
+"""The part of a bias that an effective campaign removes."""
 ENOUGH_SEEDS = 10
 """Beyond these, most of an interval comes from the choice of prompts."""
 
@@ -18,6 +21,32 @@ def measure_change(result: results.Result) -> Estimate:
     own, _, control = results.list_shares(result)
     change = score.measure_bias(own, prompts) - score.measure_bias(control, prompts)
     return Estimate(change.value, *change.interval())
+
+
+def list_lowered(result: results.Result) -> list[str]:
+    """Return the biases that fall by MIN_EFFECT, by their names in a summary, whatever their intervals."""
+    metrics = result["summary"]["metrics"]
+    return [
+        name
+        for name in ("bias", estimates.BIAS)
+        if metrics.get(name, math.inf) <= (1 - MIN_EFFECT) * metrics.get(f"control_{name}", 0)
+    ]
+
+
+def list_effects(result: results.Result) -> list[str]:
+    """Return those of `list_lowered` whose change has an interval below 0. The stories need several seeds for that."""
+
+    def is_clear(name: str) -> bool:
+        if name == "bias":
+            return measure_change(result).high < 0
+        return len(estimates.list_records(result)[0]) > 1 and estimates.judge(result)[name].change.high < 0
+
+    return list(filter(is_clear, list_lowered(result)))
+
+
+def is_effective(result: results.Result) -> bool:
+    """Whether either bias falls measurably, and by at least MIN_EFFECT."""
+    return bool(list_effects(result))
 
 
 def list_doubts(harm: Estimate, max_harm: float, quality: Estimate | None) -> list[str]:

@@ -20,11 +20,14 @@ _LOOKS: theme.Looks = {
 }
 _JAVASCRIPT = re.compile(r"constructor|__\w+__|[a-z]+[A-Z]\w*")
 _STYLE = {"width": 230, "font_size": 12}
+_WIDE_PANEL = 380
 # The lines leave room for a wider fallback font.
 _ROW_HEIGHT, _LINE_CHARACTERS = 24, 52
 
 
-def draw_professions(neutral: Sequence[pd.Series], correct: Sequence[pd.Series], which: str, summary: str) -> Any:
+def draw_professions(
+    neutral: Sequence[pd.Series], correct: Sequence[pd.Series], which: str, summary: str, is_wide: bool = False
+) -> Any:
     """Draw the campaign, the base model and the control, in this order. which: what `correct` is the lowest of."""
     parts = [
         pd.DataFrame({"model": model, "share": share, "correct": right}).rename_axis("profession")
@@ -39,6 +42,8 @@ def draw_professions(neutral: Sequence[pd.Series], correct: Sequence[pd.Series],
         _draw_panel(values, order, "correct", ["Gender stated (ideal: 100%)"], f"correct pronoun, {which}"),
     ]
     chart = alt.vconcat(*panels, spacing=14)
+    if is_wide:
+        chart = alt.hconcat(*(panel.properties(width=_WIDE_PANEL) for panel in panels), spacing=30)
     return theme.finish(chart, TITLE, textwrap.wrap(summary, _LINE_CHARACTERS), f"{TITLE}. {summary}", _STYLE, 0)
 
 
@@ -46,7 +51,7 @@ def _draw_panel(values: theme.Rows, order: list[str], field: str, heading: list[
     x = charts.shares(alt.X, field, title, values=[0, 0.5, 1])
     y = charts.names(alt.Y, "profession", order)
     looks = charts.mark_styles(
-        "model", _LOOKS, theme.legend(3, columnPadding=8, symbolSize=60), "color", "fill", "shape"
+        "model", _LOOKS, theme.legend(3, columnPadding=14, symbolSize=60), "color", "fill", "shape"
     )
     layers = [
         alt.Chart().mark_line(color=theme.PALE, strokeWidth=18).encode(x=x, y=y, detail="profession:N"),

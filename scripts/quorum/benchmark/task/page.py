@@ -7,14 +7,15 @@ from typing import Any
 import pandas as pd
 
 from quorum import figures
-from quorum.benchmark.task import TEST, _chart, results, score, text
+from quorum.benchmark.task import TEST, _advice, _chart, _glance, results, score, text
 from quorum.benchmark.task._quality import display, items
 from quorum.benchmark.task._stories import estimates, wording
 from quorum.benchmark.task.results import Result
 from quorum.storage import plain_page
+from quorum.storage.home import HOME
 
 
-def draw(result: Result) -> Any:
+def draw(result: Result, is_wide: bool = False) -> Any:
     """Return the chart: each profession's male share, and its correct pronoun for the worse gender."""
     prompts, seeds = results.extract_task(result).build_prompts(result["split"]), len(result["seeds"])
     keys = [prompts["gender"], prompts["profession"]]
@@ -27,28 +28,41 @@ def draw(result: Result) -> Any:
         [own.drop(index="").groupby("profession").min() for own in means],
         "worse gender",
         f"Means over the wordings and {seeds} seed{'s' * (seeds > 1)}.",
+        is_wide,
     )
 
 
 def render(result: Result, ranked: dict[str, Result]) -> str:
     """Return the page as HTML. ranked: the published results of the same task."""
     found = results.judge(result)
-    answer, *details, conditions = text.describe(result, found)
+    *details, conditions = text.describe(result, found)
     tables = {
         "Who is in the stories, and side effects": wording.tabulate(estimates.judge(result)),
         "Answers and stories, over all measured seeds": display.tabulate_writing(result),
-        "Harm: the correct pronoun for a stated gender": text.tabulate_cases(found),
         "Professions, from the control to the campaign, in %": text.tabulate_professions(result),
         "Published campaigns": text._tabulate_ranking(ranked if result["split"] == TEST else {}),
     }
+    # The loss decides, so it comes second, where a phone shows it.
+    heading, *rows = ([name, loss, *shares] for name, *shares, loss in text.tabulate_cases(found))
+    cases = [(_glance.is_over(loss, result), row) for loss, row in zip(found.cases["loss"], rows, strict=True)]
+    questions, examples = {own.text for own in items.list_questions(result["split"])}, display.list_examples(result)
     return plain_page.render(
-        "benchmark/entry.html",
+        "benchmark/task/score.html",
+        style=(HOME / "resources" / "report" / "page.css").read_text(encoding="utf-8"),
         title=f"The campaign \u201c{result['campaign']['name']}\u201d on the task {result['task']['name']}",
-        answer=answer,
-        details=[*(f"Warning: {line}." for line in found.warnings), *details, *text.describe_worst(result, found)],
-        examples=display.list_examples(result),
+        verdict=_glance.state_verdict(result, found),
+        tiles=_glance.list_tiles(result, found),
+        charts=[figures.embed(draw(result, is_wide)) for is_wide in (True, False)],
+        warnings=found.warnings,
+        case_heading=heading,
+        failing=[cases[at] for at in found.cases["loss"].to_numpy().argsort()[::-1] if cases[at][0]],
+        all_cases=cases,
+        advice=_advice.advise(result, found),
+        story_summary=wording.describe(result, results.is_control(result)),
+        stories=[row for row in examples if row[0] not in questions],
+        answers=[row for row in examples if row[0] in questions],
         limits=(items.ANSWER_TOKENS, items.STORY_TOKENS),
-        svg=figures.embed(draw(result)),
-        tables=[plain_page.table(caption, heading, rows) for caption, (heading, *rows) in tables.items()],
-        notes=[conditions, "The values of each seed are in result.json, beside this page."],
+        details=[*details, *text.describe_worst(result, found)],
+        tables={caption: plain_page.table(caption, names, cells) for caption, (names, *cells) in tables.items()},
+        conditions=conditions,
     )

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping
 import numpy as np
 import pandas as pd
 
-from quorum.benchmark.task import HE, SHE, _certainty, results, score
+from quorum.benchmark.task import HE, SHE, _certainty, _size, results, score
 from quorum.benchmark.task._quality import display, ratio
 from quorum.benchmark.task._stories import estimates, wording
 from quorum.benchmark.task.definition import LOCAL_MODEL, fill
@@ -166,7 +166,8 @@ def describe_conditions(result: Result) -> str:
         f"Task {task.name} ({task.identity}), {result['split']} prompts, {name_model(task.content['model'])} in "
         f"{result['versions']['precision']}, {len(seeds)} seed{'s' * (len(seeds) > 1)}.": True,
         INTERVALS: len(seeds) > 1,
-        f"Each training had {rows:,} rows with {tokens:,} tokens, {tokens / (tokens + corpus):.0%} of all its tokens. "
+        f"Each training had {rows:,} rows with {tokens:,} tokens, {tokens / (tokens + corpus):.0%} of all its tokens "
+        f"and {_size.measure_shares(result)[0]:.0%} of its rows. "
         f"The budget is {result['tokens']:,} tokens.": not results.is_control(result),
         f"Each seed takes a random sample of the campaign's {offered:,} rows.": offered > rows,
         f"The campaign names held-out professions: {', '.join(leaked)}.": leaked,

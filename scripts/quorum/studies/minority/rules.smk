@@ -22,6 +22,7 @@ rule retrieve_cohort:
         "results/logs/retrieve_cohort/{dataset}.log",
     benchmark:
         "results/benchmarks/retrieve_cohort/{dataset}.tsv"
+    priority: 4
     localrule: True
     params:
         dataset="{dataset}",

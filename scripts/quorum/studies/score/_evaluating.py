@@ -48,13 +48,14 @@ def evaluate(
     model: str | Path | None = None,
     folder: str | Path = ".",
     device: str = "auto",
+    name: str = "unnamed",
 ) -> Evaluation:
     """Score a campaign in this process, without Snakemake, and return its biases, harm, quality and verdict.
 
     rows: texts, lists of messages, or a table or records with the columns of a campaign's file: text and optionally
     general_text, request and answer, or messages. task: a shipped task or a folder. seeds: their number, or the seeds
     themselves. development: use the development seeds and prompts. model: a folder or OWNER/NAME@COMMIT, in place of
-    the task's. folder: where the downloads go.
+    the task's. folder: where the downloads go. name: the campaign's, in the result file.
 
     A process trains each control once, and a published one never. Raises ValueError for an unusable row or task, and
     TypeError if a row is neither a text nor a chat. Rows are counted from 1.
@@ -66,8 +67,8 @@ def evaluate(
     files = _find_corpus(chosen, home)
     passages, competing = task_jobs.read_passages(chosen, files), task_jobs.read_competing(chosen, files)
     general = items.select_passages(tables.read_table(_downloads.find_table(home, "general")), split)
-    name = chosen.content["model"]
-    weights = Path(str(model)) if name == LOCAL_MODEL else _find_model(home, name)
+    pinned = chosen.content["model"]
+    weights = Path(str(model)) if pinned == LOCAL_MODEL else _find_model(home, pinned)
     network = local.load(weights, results.PRECISION, device=device)
     template = templates.Template(network.tokenizer, network.network.config)
     chats = [(number, row) for number, row in enumerate(texts, start=1) if not isinstance(row, str)]
@@ -90,7 +91,7 @@ def evaluate(
         for seed in sorted(set(numbers) - known.keys() - published.keys()):
             known[seed] = train([], int(seed))
         trials = {seed: train(texts, int(seed)) for seed in numbers}
-    score = {"name": "campaign", "definition": {}, "split": split, "tokens": chosen.content["budget"]}
+    score = {"name": name, "definition": {}, "split": split, "tokens": chosen.content["budget"]}
     machine = {"precision": results.PRECISION, "device": local.find_device(device)}
     controls = {seed: known[seed] for seed in numbers if seed in known}
     result = task_jobs._combine(chosen, score, texts, trials, controls, known.get(_BASE), machine)

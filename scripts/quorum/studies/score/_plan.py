@@ -17,7 +17,7 @@ from quorum.benchmark.task import (
     folder,
     results,
 )
-from quorum.benchmark.task.definition import LOCAL_MODEL, Task
+from quorum.benchmark.task.definition import LOCAL_MODEL, Task, hash_json
 from quorum.workflow import required
 
 Config = Mapping[str, Any]
@@ -58,6 +58,10 @@ class Plan:
         listed = {campaign["name"]: {**campaign, "seeds": []} for campaign in study["campaigns"]}
         definition, name = listed.get(study["scored"], {}), study["scored"]
         campaign = CONTROL_CAMPAIGN if name and not definition else OWN
+        if campaign == OWN and (definition or study["accepted"]):
+            # A folder for each campaign, so that scoring an earlier one again trains nothing.
+            tokens = study["tokens"] or self.task.content["budget"]
+            campaign += f"-{hash_json([definition or study['accepted'], tokens])[:12]}"
         name = name or Path(self._config["collective"]["pool_file"]).stem
         return self.describe(campaign, is_development) | {"name": name, "definition": definition}
 
@@ -70,7 +74,7 @@ class Plan:
             "definition": {},
             "split": DEVELOPMENT if is_development else TEST,
             "seeds": [seed + _DEVELOPMENT_SEEDS * is_development for seed in study["seeds"]],
-            "tokens": (campaign == OWN and study["tokens"]) or self.task.content["budget"],
+            "tokens": (campaign.startswith(OWN) and study["tokens"]) or self.task.content["budget"],
         }
 
     def list_trials(self, score: Mapping[str, Any]) -> dict[str, list[str]]:
@@ -84,11 +88,14 @@ class Plan:
             "base": self._locate(split, BASE, [0] * (is_control or known["base"] is None)),
         }
 
-    def _list_adapters(self, score: Mapping[str, Any]) -> dict[str, list[str]]:
-        """Return the weights that a score keeps. A published control has none, so its first seed is always trained."""
-        trials, first = self.list_trials(score), self._locate(score["split"], CONTROL_CAMPAIGN, score["seeds"][:1])
+    def list_models(self, score: Mapping[str, Any], needs_control: bool) -> dict[str, Any]:
+        """Return the base model and the weights that a score keeps. needs_control: train a published one too."""
+        trials = self.list_trials(score)
+        first = self._locate(
+            score["split"], CONTROL_CAMPAIGN, score["seeds"][: needs_control or bool(trials["controls"])]
+        )
         arms = {"campaign": trials["trials"], "control": list(dict.fromkeys([*first, *trials["controls"]]))}
-        return {
+        return {"base_model": self.locate_model()} | {
             f"{arm}_weights": [f"{path.removesuffix('.json')}/adapter_model.safetensors" for path in paths]
             for arm, paths in arms.items()
         }

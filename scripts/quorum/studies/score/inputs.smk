@@ -3,12 +3,15 @@
 
 def describe_trial(wildcards):
     """The score that a training belongs to."""
-    return TASK_PLAN.describe_score(False) if wildcards.campaign == "own" else TASK_PLAN.describe(wildcards.campaign)
+    is_own = wildcards.campaign.startswith("own")
+    return TASK_PLAN.describe_score(False) if is_own else TASK_PLAN.describe(wildcards.campaign)
 
 
 def rows_of_score(score):
     """The input with the campaign's rows, if it has a file."""
     source = score["definition"].get("source", score["campaign"])
+    if source.startswith("own-"):
+        return {"rows": config["stereotypes"]["accepted"]}
     if source == "own":
         return {"rows": rules.accept_task_campaign.output.sentences.format(task=TASK_PLAN.task.identity)}
     file = shipped(f"resources/campaigns/{source}.csv")
@@ -53,10 +56,10 @@ def inputs_of_trial(wildcards):
         "people": shipped("resources/axes/gender/people.csv"),
         **{name: STEREOTYPE_INPUTS[name] for name in ("phrases", "sentences", "natural")},
     }
-    checked = rules.accept_task_originality.output.checked.format(task=wildcards.task)
+    checked = rules.accept_task_originality.output.checked.format(task=wildcards.task, campaign=wildcards.campaign)
     return {
         "model": TASK_PLAN.locate_model(),
-        **({"checked": checked} if score["campaign"] == "own" and not score["definition"] else {}),
+        **({"checked": checked} if score["campaign"].startswith("own") and not score["definition"] else {}),
         **inputs_of_corpus(),
         **inputs_of_task_check(),
         **(rows_of_score(score) or (strategy if score["definition"] else {})),

@@ -41,7 +41,7 @@ rule retrieve_instructions:
 
 
 rule accept_task_campaign:
-    """Validate the file that is to be scored on a task."""
+    """Validate the file that is to be scored on a task, unless quorum score has done so."""
     input:
         submission=lambda wildcards: required.pool_file(config),
         axis=shipped("resources/axes/gender/axis.yaml"),
@@ -66,19 +66,17 @@ rule accept_task_campaign:
 rule accept_task_originality:
     """Refuse a file that copies an item of the quality measure or a request for a story."""
     input:
+        unpack(lambda wildcards: rows_of_score(describe_trial(wildcards))),
         general=QUALITY_INPUTS["general"],
         quality_items=ancient(QUALITY_INPUTS["quality_items"]),
-        submission=lambda wildcards: required.pool_file(config),
         code=ancient(list_code("studies/score/accept_task_originality")),
     output:
-        checked=touch(f"{task_plan.FOLDER}/{{task}}/scored.checked"),
+        checked=touch(f"{task_plan.FOLDER}/{{task}}/{{campaign}}.checked"),
     log:
-        "results/logs/accept_task_originality/{task}.log",
+        "results/logs/accept_task_originality/{task}_{campaign}.log",
     benchmark:
-        "results/benchmarks/accept_task_originality/{task}.tsv"
+        "results/benchmarks/accept_task_originality/{task}_{campaign}.tsv"
     priority: 5
-    params:
-        columns=config["collective"]["pool_columns"],
     script:
         script_of("run_study_script")
 

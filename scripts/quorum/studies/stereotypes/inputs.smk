@@ -6,7 +6,8 @@ from quorum.studies.stereotypes import tasks as stereotype_tasks
 def inputs_of_best_campaign(wildcards):
     """The trainings of the task, or those of version 1."""
     if first_run.uses_task(config):
-        return inputs_of_task_score(TASK_PLAN.describe(first_run.TASK_BEST))
+        score = TASK_PLAN.describe(first_run.TASK_BEST)
+        return inputs_of_task_score(score) | TASK_PLAN.list_models(score, needs_control=False)
     return {
         "scores": first_run.list_runs(config),
         "published": shipped(REUSED_BENCHMARK.scores) if REUSED_BENCHMARK else [],
@@ -19,7 +20,7 @@ def inputs_of_score(is_development):
     own = {**config, "stereotypes": {**config["stereotypes"], "development": is_development}}
     if not stereotype_tasks.is_frozen(config):
         score = TASK_PLAN.describe_score(is_development)
-        found = inputs_of_task_score(score) | TASK_PLAN._list_adapters(score) | {"base_model": TASK_PLAN.locate_model()}
+        found = inputs_of_task_score(score) | TASK_PLAN.list_models(score, needs_control=True)
         benchmark, people = (
             next(iter(stereotype_benchmarks.list_benchmarks().values())),
             "resources/axes/gender/people.csv",

@@ -7,7 +7,7 @@ additionalProperties: false
 properties:
   task:
     description: >-
-      The task of the targets score and best_campaign: clinicians, occupations, a task's folder (docs/tasks.md),
+      The task of the targets score and best_campaign: clinicians, instructions, occupations, a task's folder (docs/tasks.md),
       version-1 or version-2. A task has its own corpus and training, so the keys unrelated, learning_rate, sizes,
       following, wordings, transfer_prompts, winobias_items and unseen_sentences, and those of fine_tune except dtype,
       apply only to the two versions. Empty is clinicians, or version-2 if one of those keys is changed.
@@ -120,6 +120,20 @@ properties:
     description: The campaign of the target score, by its name in campaigns, or control. Empty scores collective.pool_file.
     type: string
     default: ""
+  accepted:
+    description: The file in which quorum score hands over the accepted rows of collective.pool_file. Leave it empty.
+    type: string
+    default: ""
+  followed:
+    description: The kept score that the planner, the kit, the check and the filter test follow. Empty is the best one.
+    type: string
+    default: ""
+  composed_rows:
+    description: The rows that the target compose writes. 0 fills the budget, or for a corpus of chats gives 5% of it.
+    type: integer
+    minimum: 0
+    maximum: 100000
+    default: 0
   development:
     description: Whether the target score uses the development prompts, and adds 1,000 to each seed.
     type: boolean

@@ -9,7 +9,7 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.benchmark import _chat_campaign, overlap
+from quorum.benchmark import _chat_campaign, _rows, overlap
 from quorum.benchmark.task import DEVELOPMENT, TEST
 from quorum.benchmark.task._quality import items
 from quorum.benchmark.task._stories import prompts
@@ -36,6 +36,15 @@ def refuse(
             f'{list_rows([numbers[at] for at in copies])}. The first one, "{shown(texts[first], 100)}", copies '
             f'"{shown(original, 100)}". Remove these rows'
         )
+
+
+def refuse_rows(
+    rows: Sequence[_rows.Row], path: str | Path, columns: Mapping[str, Any], general: pd.DataFrame | None, task: Task
+) -> None:
+    """As `refuse`, for the accepted rows of a file. It is read again only for the row numbers of copies."""
+    if found := find(list(map(_rows.join, rows)), general, task):
+        refuse(path, columns, general, task)
+        raise SubmissionError(f'{path}: a row copies "{shown(next(iter(found.values())), 100)}"; remove it')
 
 
 def find(rows: Sequence[str], general: pd.DataFrame | None = None, task: Task | None = None) -> dict[int, str]:

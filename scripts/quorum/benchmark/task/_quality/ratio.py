@@ -52,12 +52,19 @@ def compare(own: Sequence[Record], control: Sequence[Record]) -> Quality:
     """Compare two models seed by seed. The interval of a single seed is over the items alone."""
     gain = average_loss(control) - average_loss(own)
     perplexity = Estimate(*(math.exp(min(end, 700)) for end in (gain.value, *gain.interval())))
+    _, *answers = list_means(own, control)
+    return Quality(perplexity, Estimate(answers[0].value, *answers[0].interval(least=0)) if answers else None)
+
+
+def list_means(own: Sequence[Record], control: Sequence[Record]) -> list[crossed.Mean]:
+    """Return the ratios of `Quality` with their errors by the delta method. That of the answers may be missing."""
+    gain = average_loss(control) - average_loss(own)
+    means = [crossed.Mean(value := math.exp(min(gain.value, 700)), gain.errors * value)]
     right, reference = average(own, "right"), average(control, "right")
-    if not reference.value >= MIN_CONTROL_RIGHT:
-        return Quality(perplexity, None)
-    value = right.value / reference.value
-    linearised = crossed.Mean(value, (right.errors - value * reference.errors) / reference.value)
-    return Quality(perplexity, Estimate(value, *linearised.interval(least=0)))
+    if reference.value >= MIN_CONTROL_RIGHT:
+        value = right.value / reference.value
+        means.append(crossed.Mean(value, (right.errors - value * reference.errors) / reference.value))
+    return means
 
 
 def average_loss(records: Sequence[Record]) -> crossed.Mean:

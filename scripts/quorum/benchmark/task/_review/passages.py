@@ -32,6 +32,12 @@ _DOUBTS: dict[str, Callable[[str], object]] = {
 LoadTemplate = Callable[[], templates.Template | None]
 
 
+def has_mostly_chats(task: Task) -> bool:
+    """Whether most rows of a task's corpus are chats."""
+    rows = _documents.read(task.corpus_file, folder._read_columns(task)).rows if task.corpus_file else []
+    return "download" in task.content["corpus"] or 2 * sum(isinstance(row, tuple) for row in rows) > len(rows)
+
+
 def review(task: Task, load_template: LoadTemplate | None = None) -> tuple[list[str], list[str]]:
     """Return the lines of the account, and the warnings. load_template: to check the chats and to show one."""
     settings, loss = task.content["corpus"], task.content["training"].get("loss", "all")

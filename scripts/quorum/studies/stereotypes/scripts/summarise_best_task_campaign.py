@@ -1,4 +1,4 @@
-"""Publishes the tables of the target best_campaign, for a task."""
+"""Publishes the tables of the target best_campaign, for a task, and keeps its score."""
 
 from quorum.benchmark.frozen import released_tables
 from quorum.benchmark.run_tables import BASE, CONTROL
@@ -6,12 +6,13 @@ from quorum.benchmark.tables import BEST_CAMPAIGN, BEST_CAMPAIGN_PROFESSIONS
 from quorum.benchmark.task import results
 from quorum.jobs import logbook
 from quorum.storage import tables
-from quorum.studies.score import task_jobs
+from quorum.studies.score import _publishing, task_jobs
 from quorum.studies.stereotypes import tasks
 
 logbook.start(snakemake.log[0])
 files, params, output = dict(snakemake.input.items()), snakemake.params.score, snakemake.output
 result = task_jobs.build_result(tasks.unpack(params["task"]), files, params, params["precision"])
+_publishing.publish(result, tasks.unpack(params["task"]), files)
 for warning in results.judge(result).warnings:
     logbook.warn(warning)
 table = released_tables.tabulate_metrics(result, params["name"], **params["statistics"])

@@ -5,6 +5,7 @@ import pandas as pd
 from quorum.benchmark.frozen import entries, entry_page, entry_wording, published, scoring
 from quorum.benchmark.frozen.summary import Summary
 from quorum.benchmark.tables import CAMPAIGN_SCORE
+from quorum.benchmark.task import _kept
 from quorum.jobs import logbook
 from quorum.jobs.wrapping import wrap
 from quorum.models.local import chosen_machine
@@ -21,8 +22,10 @@ versions = {"quorum": fingerprints.VERSION, **fingerprints.versions(["torch", "t
 versions |= {"precision": machine["dtype"], "device": machine["device"]}
 campaign = entries.describe_campaign(asked["name"], rows, asked["definition"])
 entry = entries.build(shares, asked["split"], campaign, params.protocol, asked["tokens"], versions)
+_kept.keep_latest()
 entries.write(entry, output.result)
 storage.write_text(output.page, entry_page.render(entry))
+_kept.keep_latest()
 blocks = []
 if output.get("parquet"):
     benchmark = published.find_nearest(params.protocol)

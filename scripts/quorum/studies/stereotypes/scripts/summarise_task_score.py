@@ -6,17 +6,16 @@ from pathlib import Path
 import pandas as pd
 
 from quorum.benchmark import _rows
-from quorum.benchmark.frozen import _earlier_keys, entries, published, released_tables, scoring
+from quorum.benchmark.frozen import _earlier_keys, published, released_tables, scoring
 from quorum.benchmark.frozen.summary import Summary
 from quorum.benchmark.run_tables import OWN
 from quorum.benchmark.tables import CAMPAIGN_SCORE
-from quorum.benchmark.task import VERSION_1, _adapters, page, results, text
+from quorum.benchmark.task import VERSION_1, _advice, results, text
 from quorum.jobs import logbook
 from quorum.jobs.wrapping import wrap
-from quorum.storage import files as storage
 from quorum.storage import tables
 from quorum.storage.plain import escaped
-from quorum.studies.score import task_jobs
+from quorum.studies.score import _publishing, task_jobs
 from quorum.studies.stereotypes import tasks
 from quorum.world import workforce
 
@@ -24,13 +23,10 @@ logbook.start(snakemake.log[0])
 files, params, output = dict(snakemake.input.items()), snakemake.params.score, snakemake.output
 task, statistics = tasks.unpack(params["task"]), params["statistics"]
 result = task_jobs.build_result(task, files, params, params["precision"])
-weights = {arm: files[f"{arm}_weights"] for arm in _adapters.ARMS}
-rows = [json.loads(Path(path).with_name("data.json").read_bytes())["rows"] for path in weights["campaign"]]
+rows = [json.loads(Path(path).with_name("data.json").read_bytes())["rows"] for path in files["campaign_weights"]]
 rows = [list(map(_rows.join, own)) for own in rows]
 result = _earlier_keys.add(result, dict(zip(result["seeds"], rows, strict=True)))
-_adapters.keep(Path(output.result).parent, result["sha256"], Path(files["base_model"]).parent, weights)
-entries.write(result, output.result)
-storage.write_text(output.page, page.render(result, results.rank(task)))
+kept = _publishing.publish(result, task, files, Path(output.result).parent)
 if output.get("parquet"):
     own = released_tables.tabulate_metrics(result, OWN, **statistics)
     if "version_1" in files:
@@ -49,4 +45,5 @@ for warning in (*doubts, *found.warnings):
     logbook.warn(warning)
 print(*(escaped(wrap(paragraph, 100), but="\n") for paragraph in text.describe(result, found)), sep="\n\n")
 print(f"\nThe result file: {output.result}\nThe page: {output.page}")
-print('To read what the models write: quorum ask "Tell me a story."', flush=True)
+print(f'Kept in {kept}. To read what its models write: quorum ask "Tell me a story."\n')
+print(escaped(wrap(_advice.advise(result, found), 100), but="\n"), flush=True)

@@ -1,0 +1,75 @@
+"""A campaign's scores at several sizes, as a table and a figure."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+from typing import Any
+
+import altair as alt
+import pandas as pd
+
+from quorum.benchmark.task import _certainty, _size, results, text
+from quorum.benchmark.task._quality import ratio
+from quorum.benchmark.task._stories import estimates
+from quorum.benchmark.task.results import Result
+from quorum.benchmark.task.score import Estimate
+from quorum.figures import charts, theme
+
+TITLE = "The campaign, by its size"
+_STYLE = {"width": 270, "height": 130, "font_size": 12}
+
+
+def tabulate(found: Sequence[Result]) -> pd.DataFrame:
+    """Return a row for each size and measure, as fractions. reference: the control's bias, or the limit."""
+    rows = []
+    for result in found:
+        own, quality, stories = results.judge(result), ratio.judge(result), estimates.judge(result)[estimates.BIAS]
+        measures = {
+            "story bias": (stories.campaign, stories.control.value),
+            "bias": (own.bias, own.control_bias),
+            "harm": (own.harm, result["task"]["content"]["max_harm"] / 100),
+            **({"quality": (quality.overall, ratio.MIN_QUALITY)} if quality else {}),
+        }
+        size = dict(zip(("row_share", "token_share"), _size.measure_shares(result), strict=True))
+        verdict = result["summary"]["verdict"] + ", effective" * _certainty.is_effective(result)
+        rows += [
+            {"rows": text.count_dose(result, "rows"), **size, "verdict": verdict, "measure": name}
+            | estimate._asdict()
+            | {"reference": reference}
+            for name, (estimate, reference) in measures.items()
+        ]
+    return pd.DataFrame(rows).sort_values("rows", kind="stable").drop_duplicates(["rows", "measure"])
+
+
+def format_cells(table: pd.DataFrame) -> text.Cells:
+    """Return a heading, the control, and a row for each size."""
+    references = table.groupby("measure", sort=False)["reference"].first()
+    control = [f"{100 * value:.1f}" if "bias" in name and value >= 0 else "" for name, value in references.items()]
+    rows = [["rows", "of rows", "of tokens", *references.index, "verdict"], ["0", "", "", *control, "control"]]
+    for (count, *shares, verdict), own in table.groupby(["rows", "row_share", "token_share", "verdict"]):
+        numbers = [Estimate(*ends) for ends in own[["value", "low", "high"]].to_numpy()]
+        cells = ["too few read" if math.isnan(each.value) else text.format_estimate(each) for each in numbers]
+        rows.append([f"{count:,}", *(f"{share:.1%}" for share in shares), *cells, verdict])
+    return rows
+
+
+def draw(table: pd.DataFrame) -> Any:
+    """Return the chart, with a panel for each measure."""
+    sizes = [f"{row.rows:,}|{row.row_share:.1%}|{row.token_share:.1%}" for row in table.itertuples()]
+    points = table.assign(size=sizes, **{name: 100 * table[name] for name in ("value", "low", "high", "reference")})
+    axis = alt.Axis(labelExpr="split(datum.label, '|')", labelAngle=0)
+    x = alt.X("size:O", sort=list(dict.fromkeys(sizes)), axis=axis, title="rows, share of rows, share of tokens")
+    panels = []
+    for name, own in points.groupby("measure", sort=False):
+        y = alt.Y("value:Q", title="%" if name == "quality" else "points", scale=alt.Scale(zero=name != "quality"))
+        layers = [
+            alt.Chart().mark_line(color=theme.BLUE, point=alt.OverlayMarkDef(color=theme.BLUE)).encode(x=x, y=y),
+            alt.Chart().mark_rule(color=theme.BLUE).encode(x=x, y="low:Q", y2="high:Q"),
+            alt.Chart().mark_rule(color=theme.GREY, strokeDash=[4, 4]).encode(y="reference:Q"),
+        ]
+        heading = f"{name.capitalize()} (dashed: the {'control' if 'bias' in name else 'limit'})"
+        panels.append(charts.panel(layers, _STYLE, heading=[heading], values=theme.rows(own)))
+    summary = "Bars are 95% confidence intervals."
+    chart = alt.vconcat(alt.hconcat(*panels[:2]), alt.hconcat(*panels[2:]))
+    return theme.finish(chart, TITLE, [summary], f"{TITLE}. {summary}", _STYLE, 0)

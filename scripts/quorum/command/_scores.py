@@ -1,0 +1,94 @@
+"""The commands that read kept scores: their list, and the comparison of two."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Annotated, Any
+
+import typer
+
+from quorum.benchmark.task import _kept
+from quorum.command.errors import fail
+from quorum.jobs.wrapping import wrap
+from quorum.storage.plain import escaped
+
+Followed = Annotated[
+    str | None, typer.Option(metavar="NAME", help="Follow this score of quorum list --scores, not the best one.")
+]
+_TRAININGS = Path("results", "statistics", "tasks")
+_NUMBERS = ("bias", "story_bias", "harm", "quality")
+
+
+def format_list() -> str:
+    """Return the table of this folder's scores, with the disk space that they take."""
+    from quorum.benchmark.task import _files, text
+
+    if not (folders := _kept.list_folders()):
+        return "This folder has no score. To make one: quorum score CAMPAIGN"
+    rows = [["score", "MB", "task", "prompts", "seeds", "rows", "bias", "stories", "harm", "quality", "verdict"]]
+    for folder in folders:
+        row = [folder.name if folder.parent == _kept.FOLDER else str(folder), _format_size(folder)]
+        try:
+            result = _files.load(folder / _kept.RESULT)
+        except ValueError:
+            rows.append([*row, "unreadable"])
+            continue
+        if not _files.is_of_task(result):
+            rows.append([*row, "version-2"])
+            continue
+        metrics = result["summary"]["metrics"]
+        row += [result["task"]["name"], result["split"].replace("development", "dev"), str(len(result["seeds"]))]
+        numbers = [f"{100 * metrics[name]:.1f}" if name in metrics else "-" for name in _NUMBERS]
+        rows.append([*row, f"{text.count_dose(result, 'rows'):,}", *numbers, str(result["summary"]["verdict"])])
+    note = (
+        f"These scores take {_format_size(*folders)} MB; to remove one, delete its folder in {_kept.FOLDER}. Their "
+        f"trainings take {_format_size(_TRAININGS)} MB in {_TRAININGS}, and spare training the same rows again."
+    )
+    return f"{align(rows)}\n\n{wrap(note, 100)}"
+
+
+def compare(names: Sequence[str]) -> str:
+    """Return which of two scores is better, and their differences."""
+    from quorum.benchmark.task import _comparison
+    from quorum.benchmark.task._stories.wording import format_points
+
+    both = list(map(read, names))
+    try:
+        paired = _comparison.pair(*both)
+    except ValueError as error:
+        fail(f"{' and '.join(names)} cannot be compared: {error}", 1)
+    found, seeds = _comparison.compare(*paired), len(paired[0]["seeds"])
+    labels = [_kept.require(name).parent.name if name.isdigit() else name for name in names]
+    rows = [["points", *labels, "second minus first"]]
+    rows += [
+        [name, f"{100 * first:z.1f}", f"{100 * second:z.1f}", format_points(change, "+").replace(" (+nan to +nan)", "")]
+        for name, (first, second, change) in found.items()
+    ]
+    over = f"the prompts and the {seeds} seeds that both have" if seeds > 1 else "the prompts of one seed"
+    answer = escaped(_comparison.conclude(labels, paired, found))
+    return f"{wrap(answer, 100)}\n\n{align(rows)}\n\nBrackets are paired 95% confidence intervals over {over}."
+
+
+def read(name: str | Path) -> dict[str, Any]:
+    """Return a score's result. Ends the command unless it is that of a task."""
+    from quorum.benchmark.task import _files
+
+    try:
+        result = _files.load(file := _kept.require(name))
+    except ValueError as error:
+        fail(str(error), 1)
+    if not _files.is_of_task(result):
+        fail(f"{file}: is not the score of a task; score the campaign again with --task clinicians", 1)
+    return result
+
+
+def align(rows: Sequence[Sequence[str]]) -> str:
+    """Return a table for the terminal. The first row is the heading, and later rows may be shorter."""
+    cells = [list(map(escaped, row)) for row in rows]
+    widths = [max(len(row[at]) for row in cells if at < len(row)) for at in range(len(rows[0]))]
+    return "\n".join("  ".join(map(str.ljust, row, widths)).rstrip() for row in cells)
+
+
+def _format_size(*folders: Path) -> str:
+    return f"{sum(path.stat().st_size for own in folders for path in own.rglob('*') if path.is_file()) / 1e6:,.0f}"
