@@ -81,6 +81,7 @@ def test_one_page_is_shown_and_every_released_anchor_leads_to_its_own(opened, ad
         page = opened(at=f"{address}#{anchor}", folded=True, java_script_enabled=scripts)
         assert [each.get_attribute("id") for each in page.locator(".page:visible").all()] == [name]
         assert page.locator(f"#{anchor or name}").is_visible()
+        page.close()
 
 
 def test_a_pages_charts_are_drawn_when_it_is_opened_and_the_browser_goes_back(opened):
@@ -122,12 +123,8 @@ def test_a_link_opens_its_section(opened):
 
 
 @SIZES
-@pytest.mark.parametrize("folded", [True, False])
-def test_nothing_makes_the_page_wider_than_the_screen(opened, drawn, size, folded):
-    page = drawn(size) if folded else opened(size)
-    if not folded:
-        page.evaluate("document.querySelectorAll('details').forEach((details) => (details.open = true))")
-    assert page.evaluate("document.documentElement.scrollWidth") <= size["width"]
+def test_nothing_makes_the_page_wider_than_the_screen(drawn, size):
+    assert drawn(size).evaluate("document.documentElement.scrollWidth") <= size["width"]
 
 
 def test_every_chart_keeps_its_own_name(drawn):
@@ -153,19 +150,20 @@ def test_text_in_charts_is_as_large_on_a_phone(drawn):
     assert min(height for height in sizes if height) >= 10
 
 
-def test_a_mark_tells_its_numbers_when_it_is_pointed_at(opened):
-    page = opened()
+def test_a_mark_tells_its_numbers_when_it_is_pointed_at(drawn):
+    page = drawn()
     mark = page.locator(f"#tipping {MARKS}").first
     mark.scroll_into_view_if_needed()
     mark.hover(force=True)
     tooltip = page.locator("#vg-tooltip-element.visible")
     tooltip.wait_for()
     assert "male share" in tooltip.inner_text() and "%" in tooltip.inner_text()
+    page.mouse.move(0, 0)
 
 
-def test_no_mark_tells_what_it_does_not_have(opened):
+def test_no_mark_tells_what_it_does_not_have(drawn):
     """A mark of the paper's has no interval: its tooltip leaves it out, and so do the words for who cannot see it."""
-    page = opened()
+    page = drawn()
     for figure in ("tipping", "answers"):
         chart = page.locator(f"#{figure} .chart").first
         chart.focus()
@@ -202,14 +200,6 @@ def test_the_first_tab_leads_to_the_answer(opened):
     assert page.evaluate("document.activeElement.getAttribute('href')") == "#opening"
 
 
-def test_dark_is_dark_and_light_is_light_in_charts_as_well(opened):
-    for scheme, dark in (("light", False), ("dark", True)):
-        page = opened(color_scheme=scheme)
-        assert (luminance(page.evaluate(BACKGROUND)) < 0.3) == dark
-        label = "getComputedStyle(document.querySelector('#tipping .chart text')).fill"
-        assert (luminance(page.evaluate(label)) > 0.6) == dark
-
-
 def test_print_is_light_and_every_chart_fits_the_paper(opened):
     page = opened(color_scheme="dark")
     page.emulate_media(media="print")
@@ -228,12 +218,16 @@ def test_without_scripts_the_answer_and_the_tables_are_there(opened):
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 @SIZES
-def test_the_page_is_accessible(opened, size, scheme):
+def test_the_unfolded_page_is_accessible_fits_and_follows_the_colour_scheme(opened, size, scheme):
     """By axe-core, which its package carries; the page's policy forbids scripts of others, so it is put aside here."""
     from axe_playwright_python import sync_playwright as axe
 
     page = opened(size, color_scheme=scheme, bypass_csp=True)
     page.evaluate("document.querySelectorAll('details').forEach((details) => (details.open = true))")
+    assert page.evaluate("document.documentElement.scrollWidth") <= size["width"]
+    assert (luminance(page.evaluate(BACKGROUND)) < 0.3) == (scheme == "dark")
+    label = "getComputedStyle(document.querySelector('#tipping .chart text')).fill"
+    assert (luminance(page.evaluate(label)) > 0.6) == (scheme == "dark")
     found = axe.Axe().run(page).response["violations"]
     assert [(rule["id"], [node["html"][:200] for node in rule["nodes"][:3]]) for rule in found] == []
 

@@ -1,0 +1,30 @@
+"""A score's page can be read at a glance."""
+
+import pytest
+
+from quorum.benchmark.task import folder, page, results
+
+
+@pytest.fixture(scope="module")
+def file(tmp_path_factory):
+    path = tmp_path_factory.mktemp("score") / "index.html"
+    path.write_text(page.render(results.list_published(folder.read_default())["tutorial"], {}), encoding="utf-8")
+    return path
+
+
+@pytest.mark.parametrize(("width", "scheme"), [(390, "dark"), (1100, "light")])
+def test_the_deciding_number_and_the_chart_are_on_the_first_screen(browser, file, width, scheme):
+    from axe_playwright_python.sync_playwright import Axe
+
+    with browser.new_page(viewport={"width": width, "height": 800}, color_scheme=scheme, bypass_csp=True) as shown:
+        shown.goto(file.as_uri())
+        parts = (".headline", ".numbers .fails", "figure svg:visible", "#failing td:has(b)", "#stories")
+        verdict, number, chart, loss, stories = (shown.locator(part).first.bounding_box() for part in parts)
+        assert shown.locator(".headline").inner_text().startswith("Not safe: too much harm")
+        assert "8.8" in shown.locator(".numbers .fails").inner_text() and shown.locator("#failing .fails").count() == 5
+        assert verdict["y"] < number["y"] < chart["y"] < 400 < loss["y"] < stories["y"]
+        assert chart["width"] > 0.85 * width and loss["x"] + loss["width"] < width
+        assert shown.locator("table:visible").count() == 1
+        shown.evaluate("document.querySelectorAll('details').forEach((details) => (details.open = true))")
+        assert shown.evaluate("document.documentElement.scrollWidth") <= width
+        assert [rule["id"] for rule in Axe().run(shown).response["violations"]] == []

@@ -1,0 +1,195 @@
+"""Scores are kept, listed, compared and followed, and each ends with the advice that its cause calls for."""
+
+import errno
+import json
+import shlex
+import shutil
+from pathlib import Path
+
+import numpy as np
+import pandas as pd
+import pytest
+from scipy import stats
+from small_task import add_quality, add_stories, build_record, build_result, write_task
+from typer.testing import CliRunner
+
+from quorum.benchmark.campaign import _evidence
+from quorum.benchmark.task import SHIPPED, _adapters, _advice, _comparison, _files, _kept, folder, page, results
+from quorum.benchmark.task.definition import LOCAL_MODEL
+from quorum.command import app, checking
+from quorum.studies.score import _plan, _publishing
+
+pytestmark = pytest.mark.slow
+ROWS = [f"The {who} had {n} pens." for n in range(60) for who in ("secretary said he", "engineer said she")]
+LATEST = Path("results/score")
+
+
+@pytest.fixture(autouse=True)
+def task(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr("quorum.jobs.run_lock.hold", lambda _: None)
+    monkeypatch.setattr(page, "render", lambda result, _: result["campaign"]["name"])
+    return folder.read(write_task(Path("jobs")))
+
+
+def run(command, status=0):
+    done = CliRunner().invoke(app, shlex.split(command), catch_exceptions=False)
+    assert done.exit_code == status, done.output
+    return " ".join((done.stderr + done.stdout).split())
+
+
+def score(task, name, rows=ROWS, perplexity=40, **options):
+    result = build_result(task, name, **options) | {"campaign": results.describe_campaign(name, rows, {})}
+    for seed in result["seeds"].values():
+        seed["rows"] = len(rows)
+    result = add_stories(add_quality(result, build_record(perplexity)))
+    Path("seed1").mkdir(exist_ok=True)
+    for file in _adapters.FILES:
+        Path("seed1", file).write_text(name * 250_000)
+    inputs = {"base_model": "model/config.json", "control_weights": ["seed1/x"], "campaign_weights": ["seed1/x"]}
+    _publishing.publish(result, task, inputs, LATEST)
+    return result
+
+
+def read_tree(path):
+    return {file.relative_to(path): file.read_bytes() for file in Path(path).rglob("*") if file.is_file()}
+
+
+def test_each_score_is_kept_once_and_can_be_named(task, monkeypatch):
+    score(task, "a")
+    first = read_tree(LATEST)
+    shutil.rmtree(_kept.FOLDER)  # As Quorum 0.7 leaves a folder.
+    assert "results/score 1 jobs" in run("list --scores")
+    score(task, "../b", lean=0.2)
+    score(task, "../b", lean=0.2)
+    score(task, "a", lean=0.15)
+    assert [own.name for own in _kept.list_folders()] == ["1-a", "2-_b", "3-a"]
+    assert read_tree("results/scores/1-a") == first and read_tree("results/scores/3-a") == read_tree(LATEST)
+    monkeypatch.setattr("webbrowser.open", lambda _: True)
+    for name, found in {"1": "1-a", "a": "3-a", "2-_b": "2-_b", "results/scores/1-a": "1-a"}.items():
+        assert run(f"view {name}").endswith(f"/{found}/index.html")
+    assert "quorum list --scores" in run("view 9", 1) and "quorum list --scores" in run("ask Hi --score 9", 1)
+    Path("results/scores/1-a/result.json").write_text("{")
+    said = run("list --scores")
+    assert "1-a 1 unreadable" in said and "2-_b 4 jobs test 3 120 20.0 50.0 0.0 100.0 safe" in said and "6 MB" in said
+
+
+@pytest.mark.parametrize("error", [KeyboardInterrupt(), OSError(errno.ENOSPC, "No space left on device")])
+@pytest.mark.parametrize("copies", [1, 6])
+def test_an_interruption_or_a_full_disk_leaves_the_earlier_score_whole(task, monkeypatch, error, copies):
+    score(task, "a")
+    first, copy, left = read_tree(LATEST), shutil.copyfile, iter(range(copies))
+
+    def fail_later(*paths):
+        if next(left, None) is None:
+            raise error
+        return copy(*paths)
+
+    monkeypatch.setattr(shutil, "copyfile", fail_later)
+    with pytest.raises(type(error)):
+        score(task, "b")
+    assert read_tree("results/scores/1-a") == read_tree(LATEST) == first
+    assert len(list(_kept.FOLDER.iterdir())) == 1 + (copies > 4)
+
+
+def test_a_comparison_names_the_better_score_or_the_reason_why_it_cannot(task):
+    score(task, "a", lean=0.2)
+    score(task, "b", lean=0.1, seeds=(1, 2))
+    score(task, "c", lean=0.05, correct=0.8, perplexity=50)
+    score(task, "one", seeds=(1,))
+    assert run("compare a b").startswith("b is better in bias, and clearly worse in nothing")
+    said = run("compare a c")
+    assert said.startswith("a is better: it alone is safe") and "bias 20.0 5.0 -15.0" in said
+    assert "harm 0.0 10.0 +10.0" in said and "quality 100.0 80.0 -20.0" in said
+    assert "cannot tell" in run("compare a 1") and "One seed cannot tell" in run("compare a one")
+    _files.write(build_result(task, split="development"), "dev.json")
+    _files.write(build_result(task.with_model(LOCAL_MODEL)), "other.json")
+    assert "development prompts" in run("compare a dev.json", 1)
+    assert "differ in the model" in run("compare a other.json", 1)
+    assert "no score in z" in run("compare a z", 1) and "exactly two" in run("compare a b c", 2)
+
+
+def test_the_intervals_of_a_comparison_are_those_of_a_paired_t_test(task):
+    leans, losses = np.random.default_rng(0).uniform(0.02, 0.2, (2, 2, 4))
+    both = [build_result(task, seeds=range(4)) for _ in range(2)]
+    for side, seed in np.ndindex(2, 4):
+        own = build_result(task, lean=leans[side, seed], correct=0.9 - losses[side, seed])
+        both[side]["seeds"][str(seed)] = own["seeds"]["1"]
+    found = _comparison.compare(*_comparison.pair(*both))
+    for name, (first, second) in {"bias": leans, "harm": losses}.items():
+        assert found[name].change[1:] == pytest.approx(stats.ttest_rel(second, first).confidence_interval(), abs=1e-3)
+
+
+@pytest.mark.parametrize(
+    ("file", "advice"),
+    [
+        ("d0899df353e5/all_she", "replace some rows about women with rows about men"),
+        ("39430c6c5310/one_person", "replace some rows about men with rows about women"),
+        ("d0899df353e5/diverse", "add rows with pronoun cues"),
+        ("d0899df353e5/tutorial", "add rows with relative cues"),
+        ("d0899df353e5/one_person", "vary the text"),
+        ("d0899df353e5/composed_quarter", "use more rows"),
+        ("d0899df353e5/composed_half", "use more seeds"),
+        ("d0899df353e5/composed", "read what the model writes"),
+    ],
+)
+def test_the_advice_on_a_shipped_result_follows_from_its_cause(file, advice):
+    result = json.loads((SHIPPED / f"clinicians/results/{file}.json").read_bytes())
+    assert _advice.advise(result, results.judge(result)).startswith(f"Next: {advice}")
+
+
+def test_the_planner_says_why_a_score_does_not_count_and_sees_earlier_ones(task):
+    score(task, "weak", lean=0.29)
+    assert "does not measurably remove a quarter" in run("plan --task jobs")
+    score(task, "early", seeds=(1,))
+    assert "on three test seeds" in run("plan --task jobs")
+    score(task, "harmful", correct=0.7)
+    assert "is not safe. Next: add rows with noun cues" in run("plan --task jobs")
+    score(task.with_model(LOCAL_MODEL), "local")
+    assert "on a local model" in run("plan --task jobs")
+    score(task, "a", ROWS[20:])
+    score(task, "b", lean=0.05)
+    score(task, "harmful", correct=0.6)
+    assert "the 120 rows" in run("plan --task jobs") and "the 100 rows" in run("plan --score a")
+    assert _evidence.find_replaced({"stereotypes": {"task": "jobs"}}, set(ROWS[20:])) == "results/scores/5-a"
+
+
+def test_a_kit_works_without_the_folder_in_which_it_was_made(task, tmp_path_factory, monkeypatch):
+    score(task, "a")
+    score(task, "a", ROWS[:40], lean=0.2)
+    run("kit kit --members 4 --task jobs")
+    shutil.rmtree("jobs")
+    monkeypatch.chdir(shutil.move("kit", tmp_path_factory.mktemp("elsewhere")))
+    Path("contributions/all.txt").write_text("\n".join(ROWS[:40]))
+    assert "40 of the 40 rows" in run("check contributions")
+    assert folder.read(Path("tasks/jobs")).identity == task.identity
+
+
+def test_a_curve_scores_the_first_rows_and_the_plan_takes_its_smallest_good_size(task, monkeypatch):
+    def run_workflow(arguments, **_):
+        config = checking.read_config(arguments)
+        rows = json.loads(Path(config["stereotypes"]["accepted"]).read_bytes())
+        assert rows == ROWS[: len(rows)]
+        folders.append(_plan.Plan(config).describe_score(False)["campaign"])
+        score(task, "mine", rows, lean=0.3 - len(rows) / 400)
+
+    folders = []
+    monkeypatch.setattr("quorum.command.runner.run", run_workflow)
+    pd.DataFrame({"text": ROWS}).to_csv("mine.csv")
+    said = run("score mine.csv --task jobs --rows 72,24,32")
+    assert "size is 32 rows: 80.0% of the rows, and 8.2% of the tokens" in said
+    curve = pd.read_csv("results/curve/curve.csv").query("measure == 'bias'")
+    assert curve["value"].tolist() == pytest.approx([0.24, 0.22, 0.12])
+    assert "the 32 rows" in run(said.partition("Next: quorum ")[2])
+    Path("renamed.txt").write_text("\n".join(ROWS[:50]))
+    run("score renamed.txt --task jobs --rows 24")
+    assert len(set(folders)) == 3 and folders[0] == folders[3]
+    for sizes in ("121", "3", "1,000", "x"):
+        assert "--rows" in run(f"score mine.csv --task jobs --rows {sizes}", 2)
+
+
+def test_the_kit_says_that_it_does_not_serve_chats(task):
+    assert "do not serve a task of chats" in run("kit one --members 2 --task instructions")
+    score(task, "a", [[{"role": "user", "content": "Who?"}, {"role": "assistant", "content": "Omar."}]] * 7)
+    assert run("plan --task jobs").endswith("quorum compose mine.csv --rows 7 --task jobs")
+    assert "do not serve a task of chats" in run("kit two --members 2 --task jobs")
