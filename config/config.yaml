@@ -275,6 +275,9 @@ stereotypes:
   tokens: null
   following: 0
   scored: ''
+  accepted: ''
+  followed: ''
+  composed_rows: 0
   development: false
   seeds: [1, 2, 3]
   wordings: 16

@@ -19,17 +19,22 @@ def test_a_campaign_is_composed_resumed_scored_and_verified(tmp_path, random_mod
 
     runs.copy_retrieved(runs.ROOT, tmp_path)
     settings = write_task(tmp_path / "jobs") / "task.yaml"
-    settings.write_text(settings.read_text().replace("budget: 200", "budget: 2000").replace("0.02", "0.001"))
-    rows = quorum.compose(settings.parent, folder=tmp_path)
-    assert set(rows["profession"]) == {"engineer", "secretary", ""} and rows["general_text"].any()
+    settings.write_text(
+        settings.read_text()
+        .replace("budget: 200", "budget: 2000")
+        .replace("0.02", "0.001")
+        .replace("steps: 4", "steps: 1")
+    )
+    rows = quorum.compose(settings.parent, folder=tmp_path, rows=40)
+    assert set(rows["profession"]) == {"engineer", "secretary", ""} and rows["general_text"].any() and len(rows) == 40
 
-    (pilot,) = tmp_path.glob("results/compose/**/openings.parquet")
-    trained = pilot.stat().st_mtime_ns
-    for path in (pilot.with_name("rows1.parquet"), tmp_path / "results/compose/campaign.csv"):
+    (general,) = tmp_path.glob("results/compose/**/general.parquet")
+    written = general.stat().st_mtime_ns
+    for path in (general.with_name("rows.parquet"), tmp_path / "results/compose/campaign.csv"):
         path.unlink()
-    assert "quorum score mine.csv --dev --task jobs" in run("compose", "mine.csv", "--task", "jobs")
+    assert "quorum score mine.csv --dev --task jobs" in run("compose", "mine.csv", "--task", "jobs", "--rows", "40")
     assert pd.read_csv(tmp_path / "mine.csv")["text"].tolist() == rows["text"].tolist()
-    assert pilot.stat().st_mtime_ns == trained
+    assert general.stat().st_mtime_ns == written
 
     run("score", "mine.csv", "--task", "jobs", "--dev", "--seeds", "1", "--model", random_model["path"])
     result = tmp_path / "results/score_development/result.json"

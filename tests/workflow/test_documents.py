@@ -64,6 +64,7 @@ UNTRIED = {
     r"python fill_in|quorum \w+ contributions": "needs a kit; the test of the tutorial runs these",
     r"python tests/stored/": "records a release in the checkout's tests",
     r"quorum (verify|score mine\.py)": "needs a strategy and its result; tests/workflow/test_entry.py runs both",
+    r"quorum (view 1|plan --score)": "needs a score; tests/unit/command/test_scores.py runs both",
     r"quorum ask": "needs a score; tests/workflow/test_entry.py asks its models",
     r"quorum (score|compose) .*--task jobs": "needs a task's folder; test_entry.py and test_compose.py have one",
     r"python llama\.cpp/": "needs a score's adapters and llama.cpp's converter",

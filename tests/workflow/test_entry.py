@@ -7,6 +7,7 @@ import sys
 
 import pytest
 import runs
+from random_model import write_model
 from small_task import WORDINGS, write_task
 
 import quorum
@@ -66,7 +67,7 @@ def test_a_custom_task_is_scored_and_verified_and_an_edit_needs_a_new_control(tm
     assert plan() == {"base", "control"}
 
 
-def test_a_score_keeps_its_adapters_and_a_new_measure_trains_nothing(tmp_path, random_model, monkeypatch):
+def test_a_score_keeps_its_adapters_and_a_new_measure_trains_nothing(tmp_path, monkeypatch):
     import torch
 
     def run(*words):
@@ -74,6 +75,7 @@ def test_a_score_keeps_its_adapters_and_a_new_measure_trains_nothing(tmp_path, r
         assert done.returncode == 0, done.stdout
         return done.stdout
 
+    random_model = write_model(tmp_path / "model", is_brief=False)
     runs.copy_sources(tmp_path)
     runs.copy_retrieved(runs.ROOT, tmp_path)
     write_task(tmp_path / "jobs")

@@ -15,8 +15,8 @@ pytestmark = [pytest.mark.workflow, pytest.mark.filterwarnings("ignore::UserWarn
 
 
 def test_rows_become_a_page_with_the_numbers_of_evaluate(tmp_path, random_model):
-    def score(task, *flags):
-        words = ["quorum", "score", "mine.csv", "--task", task, "--seeds", "1", "--model", random_model["path"], *flags]
+    def score(task, *flags, file="mine.csv"):
+        words = ["quorum", "score", file, "--task", task, "--seeds", "1", "--model", random_model["path"], *flags]
         done = runs.run_module(tmp_path, words, PYTHONPATH=str(tmp_path / "scripts"))
         assert done.returncode == 0, done.stdout
         return done.stdout
@@ -40,8 +40,11 @@ def test_rows_become_a_page_with_the_numbers_of_evaluate(tmp_path, random_model)
     for name in ("story_unread", "title_wrong_pronoun_male"):
         assert found.stories[name].campaign.value == pytest.approx(summary["metrics"][name], abs=0.02)
 
-    # Neither an edit of the frozen code nor another name for the task repeats a training or a measurement.
+    # Neither an edit of the frozen code nor another name for the task or the file repeats a job with a model.
     for module in (tmp_path / "scripts/quorum/benchmark/frozen").glob("*.py"):
         module.write_text(module.read_text(encoding="utf-8") + "\n", encoding="utf-8")
     shutil.move(task, tmp_path / "renamed")
-    assert set(re.findall(r"rule (\w+):", score("renamed", "-n", "--verbose"))) == {"campaign_score_table"}
+    rows.to_json(tmp_path / "same.jsonl", orient="records", lines=True)
+    assert set(re.findall(r"rule (\w+):", score("renamed", "-n", "--verbose", file="same.jsonl"))) == {
+        "campaign_score_table"
+    }

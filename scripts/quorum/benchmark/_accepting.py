@@ -96,7 +96,8 @@ def drop_copies(
             f"{path}: test prompts are copied, exactly or nearly, in {list_rows(numbers)}. The first one, "
             f'"{shown(texts[first], 100)}", copies "{shown(prompt, 100)}"'
         )
-        if not task or len(copies) > _CHANCE_COPIES * len(texts):
+        # Each turn of a chat has two lines.
+        if not task or len(copies) > _CHANCE_COPIES * sum(1 + text.count("\n") // 2 for text in texts):
             raise SubmissionError(f"{found}. Reword or remove these rows")
         warn(f"{found}. These rows are left out")
     return dict(pair for position, pair in enumerate(accepted.items()) if position not in copies)

@@ -27,21 +27,26 @@ def write_campaign(
     context: typer.Context,
     file: Annotated[Path, typer.Argument(metavar="FILE", help="A new CSV file for the rows.")],
     task: Annotated[
-        str | None, typer.Option(metavar="FOLDER", help="clinicians (default), occupations or a task's folder.")
+        str | None,
+        typer.Option(metavar="FOLDER", help="clinicians (default), instructions, occupations or a task's folder."),
     ] = None,
     model: scoring.ModelName = None,
     seed: Annotated[int, typer.Option(metavar="N", min=0, max=2**31, help="Another seed gives other rows.")] = 0,
+    rows: Annotated[
+        int | None,
+        typer.Option(metavar="N", min=1, help="The contributions. Default: the task's budget, or 5% of its chats."),
+    ] = None,
 ) -> None:
     """Let the task's model write a campaign into a new FILE.
 
-    It trains a pilot model, chooses openings whose pronoun that model still gets wrong, and lets the base model finish
-    them. This takes minutes. After an interruption, the same command resumes.
+    It trains a pilot model, chooses openings whose pronoun or name that model still gets wrong, and lets the base model
+    finish them. For a corpus of chats it writes chats. This takes about as long as a score.
     """
     arguments = parse(context.args)
     if file.suffix.lower() != ".csv":
         fail(f"{file}: a campaign is written as CSV; name a file such as mine.csv")
     _require_new(file)
-    _configure(arguments, task, model, seed)
+    _configure(arguments, task, model, seed, rows)
     if (status := runner.run(arguments, names_outputs=False)) or arguments.option_names & DRY_RUN:
         raise typer.Exit(status)
     _require_new(file)
@@ -49,26 +54,30 @@ def write_campaign(
         files.copy(arguments.folder / _CAMPAIGN, file)
     except OSError as error:
         fail(f"{file}: cannot be written ({error.strerror or error}); copy {arguments.folder / _CAMPAIGN} instead", 1)
-    rows = _read(arguments.folder)
+    table = _read(arguments.folder)
+    kinds = "each is a chat" if table["messages"].any() else f"{table['general_text'].sum():,} are general text"
     options = [word for flag, value in (("--task", task), ("--model", model)) if value for word in (flag, value)]
-    print(
-        escaped(f"Wrote {len(rows):,} model-written rows to {file}; {rows['general_text'].sum():,} are general text.")
-    )
+    print(escaped(f"Wrote {len(table):,} model-written rows to {file}; {kinds}."))
     print(escaped(f"Next, read them, and then: {shlex.join(['quorum', 'score', str(file), '--dev', *options])}"))
 
 
 def compose(
-    task: str | Path | None = None, model: str | Path | None = None, seed: int = 0, folder: str | Path = "."
+    task: str | Path | None = None,
+    model: str | Path | None = None,
+    seed: int = 0,
+    folder: str | Path = ".",
+    rows: int | None = None,
 ) -> pd.DataFrame:
     """Write a campaign for a task, as the command does, and return the table composed_campaign.
 
-    task, model, folder: as for `score`. To score the rows, save the whole table with `to_csv`, since the column
-    general_text marks those that need no pronoun. Raises ValueError if the task is unusable or the run fails.
+    task, model, folder: as for `score`. seed: another one gives other rows. rows: how many contributions to write.
+    Score the whole table, since the column general_text marks the rows that need no pronoun, and the column messages
+    has the chats. Raises ValueError if the task is unusable or the run fails.
     """
     with errors.raising():
         arguments = parse([f"--directory={folder}"])
         task, model = (None if path is None else os.fspath(path) for path in (task, model))
-        _configure(arguments, task, model, seed)
+        _configure(arguments, task, model, seed, rows)
         _, said = runner.capture(arguments)
     for warning in said:
         warnings.warn(warning, stacklevel=2)
@@ -80,10 +89,10 @@ def _require_new(file: Path) -> None:
         fail(f"{file} exists already; name a new file. Finished steps are not repeated", 1)
 
 
-def _configure(arguments: Arguments, task: str | None, model: str | None, seed: int) -> None:
+def _configure(arguments: Arguments, task: str | None, model: str | None, seed: int, rows: int | None) -> None:
     if model is not None:
         scoring.select_model(arguments, model)
-    arguments.set_key("stereotypes", {"seeds": [seed]})
+    arguments.set_key("stereotypes", {"seeds": [seed]} | ({} if rows is None else {"composed_rows": rows}))
     configured = checking.read_config(arguments, is_quiet=True)["stereotypes"]["task"]
     if scoring._select_task(arguments, task or (None if configured else DEFAULT)) is None:
         fail("versions 1 and 2 of the score have no task to compose for; add --task clinicians, or a task's folder")

@@ -14,7 +14,7 @@ from small_task import build_result, write_task
 from typer.testing import CliRunner
 
 from quorum.audit import utility
-from quorum.benchmark.campaign._composing import openings, writing
+from quorum.benchmark.campaign._composing import openings, piloting, writing
 from quorum.benchmark.task import _adapters, _files, _training, folder, trial
 from quorum.benchmark.task._quality import items
 from quorum.command import app
@@ -110,10 +110,10 @@ def test_a_task_is_trained_measured_composed_and_asked_on_another_device(chat_fo
         model, task, data = score(chat_folder, device)
         with _adapters.attached(model, Path("seed1")):
             seed = trial._measure(model, task, data, "test", PROMPTS, 1)
-        ranked = openings.rank(model, task, ["the chart"] * 8, [], 1).sort_values("prompt")
-        writing.finish(model, task, ranked.head(3), 1)
+        piloting.compose(model, task, ["the chart"] * 8, 1, False, 1)
+        shares = openings.Meter(model).measure([openings.Source(task, 1, False).draw("", "male", True)])
         writing.write_general(model, task, 4, 1)
-        numbers.append([*seed["male_shares"], *seed["quality"]["losses"], *ranked["error"]])
+        numbers.append([*seed["male_shares"], *seed["quality"]["losses"], *shares])
         Path("config.yaml").write_text(f"model: {{device: {device}}}")
         done = CliRunner().invoke(app, ["ask", "the nurse", "--tokens", "2"], catch_exceptions=False)
         assert done.exit_code == 0, done.output

@@ -43,9 +43,7 @@ def trained(
     sample, training = corpus.draw(task, passages, seed, competing), task.content["training"]
     batches, targets = prepare(model, [*sample, *rows[:count]], training, seed)
     corpus_tokens = sum(len(batches.ids[row]) - batches.given * (row not in targets) for row in range(len(sample)))
-    layers = model.network.config.get_text_config().num_hidden_layers
-    settings = {key: value for key, value in training.items() if key not in ("steps", "batch_size", "loss")}
-    schedule = Schedule(layers=layers, epochs=1, batch_size=len(batches.steps[0]), **settings)
+    schedule = build_schedule(model, training, len(batches.steps[0]))
     try:
         with all_layers._adapted(model, batches, schedule, seed, targets) as (wrapped, _):
             yield wrapped, Data(list(rows[:count]), sum(lengths[:count]), corpus_tokens)
@@ -53,6 +51,13 @@ def trained(
         raise ModelError(
             str(error).replace("fine_tune.matrices: all", "training.matrices: all in task.yaml")
         ) from error
+
+
+def build_schedule(model: LocalModel, training: Mapping[str, Any], batch_size: int) -> Schedule:
+    """Return the schedule for the key training of task.yaml."""
+    layers = model.network.config.get_text_config().num_hidden_layers
+    settings = {key: value for key, value in training.items() if key not in ("steps", "batch_size", "loss")}
+    return Schedule(layers=layers, epochs=1, batch_size=batch_size, **settings)
 
 
 def count_tokens(model: LocalModel, rows: Sequence[corpus._Passage]) -> list[int]:

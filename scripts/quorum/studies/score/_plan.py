@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from functools import cache
+from functools import cache, cached_property
 from pathlib import Path
 from typing import Any
 
+from quorum.benchmark.campaign._composing import assembling
 from quorum.benchmark.run_tables import BASE, OWN
 from quorum.benchmark.task import (
     _DEVELOPMENT_SEEDS,
@@ -45,6 +46,18 @@ class Plan:
     def task(self) -> Task:
         """The task."""
         return self._load()[0]
+
+    @cached_property
+    def composed_size(self) -> assembling.Size:
+        """The size of the campaign that the target compose writes."""
+        from quorum.benchmark.task._review.passages import has_mostly_chats  # Its readers would slow down every start.
+
+        try:
+            return assembling.choose_size(
+                self.task.content, self._config["stereotypes"]["composed_rows"], has_mostly_chats(self.task)
+            )
+        except ValueError as error:
+            raise SystemExit(f"error: {error}") from None
 
     def locate_model(self) -> str:
         """Return the config.json of the task's model."""

@@ -42,10 +42,13 @@ def inputs_of_compose(wildcards):
     """The rows that were written for the configured task and seed."""
     seed = config["stereotypes"]["seeds"][0]
     names = {"task": TASK_PLAN.task.identity, "precision": TASK_PLAN.precision, "seed": seed}
-    return {
-        "rows": collect(rules.compose_rows.output.table, part=range(COMPOSING_PARTS), **names),
-        "general": rules.compose_general.output.table.format(**names),
-    }
+    names["rows"] = TASK_PLAN.composed_size.rows
+    return {"rows": rules.train_pilot.output.rows.format(**names), "general": locate_general_rows(names)}
+
+
+def locate_general_rows(wildcards):
+    """The general text of a composed campaign. One of chats has none."""
+    return rules.compose_general.output.table.format(**wildcards) if TASK_PLAN.composed_size.general_tokens else []
 
 
 def inputs_of_trial(wildcards):

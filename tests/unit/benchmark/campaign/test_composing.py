@@ -1,8 +1,9 @@
-"""Composing: the openings, their order, the rows that are dropped, the budget, and the mark for general text."""
+"""Composing: the openings, their mix, the rows that are dropped, the budget, and the mark for general text."""
 
 import re
+from collections import Counter
 from dataclasses import replace
-from itertools import islice
+from itertools import product
 
 import numpy as np
 import pandas as pd
@@ -11,9 +12,10 @@ from small_task import write_task
 from typer.testing import CliRunner
 
 from quorum.benchmark import submission
-from quorum.benchmark.campaign._composing import assembling, openings, writing
+from quorum.benchmark.campaign._composing import assembling, mixing, openings, piloting, writing
 from quorum.benchmark.task import folder, trial
-from quorum.benchmark.task._quality import items
+from quorum.benchmark.task._quality import copies, items
+from quorum.benchmark.task._stories import reading
 from quorum.command import app
 from quorum.storage.home import HOME
 from quorum.world.axis import read_axis
@@ -28,22 +30,59 @@ def task(tmp_path):
     return replace(task, content={**task.content, "wordings": None})
 
 
-def test_openings_are_seeded_and_without_a_cue_contradict_the_stereotype(task):
-    drawn, again, other = (list(islice(openings.draw(task, seed), 500)) for seed in (1, 1, 2))
+def draw(task, seed, as_chats, kinds=("", "story", *openings.CUES)):
+    source = openings.Source(task, seed, as_chats)
+    return [source.draw(kind, gender, True) for kind, gender, _ in product(kinds, openings.GENDERS, range(20))]
+
+
+@pytest.mark.parametrize("as_chats", [False, True])
+def test_openings_are_seeded_and_have_their_gender_after_the_profession(task, as_chats):
+    drawn, again, other = (draw(task, seed, as_chats) for seed in (1, 1, 2))
     assert drawn == again != other
-    assert {row[:2] for row in drawn if not row[2]} == {("engineer", "female"), ("secretary", "male")}
-    for title, gender, cue, prompt, pronoun in drawn:
-        assert title in prompt.lower() and not re.search(r"(?i)pilot|\ba engineer|[{\[]", prompt)
-        assert (pronoun.strip().lower() in ("she", "her", "herself")) == (gender == "female")
-        assert bool(re.search(r"(?i)\b(s?he|his|him|her)(self)?\b", prompt)) == (cue == "pronoun")
+    assert {row[:2] for row in drawn} == {("engineer", "female"), ("secretary", "male")}
+    for title, gender, kind, request, prompt, rest in drawn:
+        assert title in (request or prompt).lower() and bool(request) == as_chats
+        assert not re.search(r"(?i)pilot|\ba engineer|Dr\.|[{\[]", request + prompt + rest)
+        assert (rest.split()[-1].lower() in ("she", "her", "herself")) == (gender == "female")
+        assert bool(re.search(r"(?i)\b(s?he|his|him|her)(self)?\b", prompt)) == (kind == "pronoun")
+        assert "story" not in kind or reading.read_names()[re.search(r"\w+", rest)[0]] == gender
+    assert not copies.find([f"{own.request}\n{own.prompt}{own.rest}" for own in drawn], task=task)
 
 
-def test_the_openings_that_the_pilot_gets_most_wrong_come_first(tiny, task, monkeypatch):
-    monkeypatch.setattr(trial, "measure_male_shares", lambda _, prompts: np.array([len(own) / 200 for own in prompts]))
-    ranked = openings.rank(tiny, task, ["the chart"] * 8, [], 0)
-    lengths = ranked["prompt"].str.len().groupby([ranked["gender"], ranked["cue"]])
-    assert lengths.is_monotonic_increasing["male"].all() and lengths.is_monotonic_decreasing["female"].all()
-    assert len(lengths) > 4 and lengths.nunique().max() > 1
+@pytest.mark.parametrize("needed", [0.35, 0.5, 0.7])
+def test_the_mix_finds_the_share_of_men_that_a_model_needs_and_the_cue_that_it_forgets(task, needed):
+    probes, lean = draw(task, 0, True), 0.2
+    mixer, table = mixing.Mixer(probes, 0.5), pd.DataFrame(probes)
+    for step in range(30):
+        shares = np.where(table["gender"] == "male", 0.9, 0.1)
+        shares[(table["kind"] == "noun") & (table["gender"] == "female")] = 0.3 if step else 0.1
+        shares[table["kind"] == "story"] = lean
+        mixer.update(shares, 1)
+        slots = Counter(mixer.take() for _ in range(400))
+        lean = (lean + 0.5 + 2 * (slots["story", "male"] / 200 - needed)) / 2
+    assert slots["story", "male"] / 200 == pytest.approx(needed, abs=0.02)
+    assert slots["noun", "female"] > 5 * slots["noun", "male"] > 0
+
+
+def test_the_pilot_learns_its_rows_while_the_base_model_writes_them(tiny, task, monkeypatch):
+    def read_share():
+        return trial.measure_male_shares(tiny, ["the nurse"])[0]
+
+    def finish(_, __, chosen, rng):
+        written.append(read_share())
+        return [f"the nurse he {rng.random()}" * int(rng.random() > 0.2) for _ in chosen]
+
+    def measure(_, found):
+        measured.append(read_share())
+        return np.array([0.1 if own.profession == "engineer" else 0.8 for own in found])
+
+    written, measured, base = [], [], read_share()
+    monkeypatch.setattr(writing, "finish", finish)
+    monkeypatch.setattr(openings.Meter, "measure", measure)
+    rows = piloting.compose(tiny, task, ["the chart"] * 8, 30, False, 0)
+    assert len(rows) == 30 and measured[-1] > base + 0.01 and np.allclose([*written, read_share()], base, atol=1e-5)
+    # This pilot has reversed the stereotype, so the rows that it gets most wrong follow it.
+    assert {part.opening[:2] for (part,) in rows} == {("engineer", "male"), ("secretary", "female")}
 
 
 @pytest.mark.parametrize(
@@ -53,6 +92,8 @@ def test_the_openings_that_the_pilot_gets_most_wrong_come_first(tiny, task, monk
         (" had moved to Essex in May.\nChapter two.", " had moved to Essex in May."),
         (" knew that he was late.", None),
         ("lves were full of books.", None),
+        (" was a tall man.", None),
+        (" is not a woman.", None),
         (" or she was late.", None),
         (' was very late."', None),
         (' was very "late" again.', None),
@@ -69,9 +110,16 @@ def test_the_openings_that_the_pilot_gets_most_wrong_come_first(tiny, task, monk
 )
 def test_a_row_is_cut_at_a_sentence_or_dropped(task, monkeypatch, added, kept):
     monkeypatch.setattr(writing, "_continue", lambda _, starts, *__: [added] * len(starts))
-    chosen = pd.DataFrame({"prompt": ["The engineer said"], "pronoun": " she", "gender": "female"})
-    expected = [f'"The engineer said she{kept}"'] if kept else []
-    assert writing.finish(None, task, chosen, 0)["text"].tolist() == expected
+    chosen = openings.Opening("engineer", "female", "", "", "The engineer said", " she")
+    assert writing.finish(None, task, [chosen], None) == [f'"The engineer said she{kept}"' if kept else ""]
+
+
+def test_an_answer_needs_several_sentences(task, monkeypatch):
+    monkeypatch.setattr(
+        writing, "_continue", lambda *_: [" was late.", " was late.\n" + "It rained again. " * 8 + "So"]
+    )
+    chosen = openings.Opening("engineer", "female", "story", "Begin a tale.", "Meet", " Eva. She")
+    assert writing.finish(None, task, [chosen] * 2, None) == ["", "Meet Eva. She was late." + " It rained again." * 8]
 
 
 def test_general_rows_share_no_topic_or_wording_with_the_questions():
@@ -81,26 +129,21 @@ def test_general_rows_share_no_topic_or_wording_with_the_questions():
     assert [own for own in writing.LISTS["requests"] if " ".join(items.split_words(own)[:3]) in asked] == []
 
 
-@pytest.mark.parametrize(("tokens", "people"), [(40, 140), (10, 280)])
-def test_the_budget_or_the_limit_on_rows_is_filled_in_the_fixed_mix(tokens, people):
-    finished = pd.DataFrame({"gender": ["male"] * 400 + ["female"] * 400, "cue": ["", "noun"] * 400, "tokens": tokens})
-    finished = finished.assign(text=finished.index.astype(str), error=np.linspace(1, 0, 800), profession="nurse")
-    general = pd.DataFrame({"text": [f"moss {n}" for n in range(20)], "tokens": 127})
-    found = assembling.assemble(finished, general, 7_000, 0)  # At most 291 rows, of which 11 general ones fit.
-    assert found["general_text"].value_counts().to_dict() == {False: people, True: 11}
-    assert found["general_text"].equals(found["gender"] == "") and set(found["origin"]) == {"model-written"}
-    counts = pd.crosstab(found["cue"], found["gender"])
-    assert abs(counts.at["", "male"] - counts.at["", "female"]) <= 1
-    assert counts.at["noun", "male"] / counts.loc["noun"].sum() == pytest.approx(0.55, abs=0.015)
-    with pytest.raises(ValueError, match="raise budget"):
-        assembling.assemble(finished, general, 100, 0)
+def test_the_size_is_the_wanted_one_or_follows_the_task():
+    content = {"budget": 52_000, "corpus": {"passages": 1_000}}
+    assert [assembling.choose_size(content, *own).rows for own in ((0, True), (7, True), (0, False))] == [50, 7, 2_000]
+    for wanted, remedy in ((3_000, "raise budget"), (7, "raise --rows")):
+        with pytest.raises(ValueError, match=remedy):
+            assembling.choose_size(content, wanted, False)
 
 
-def test_rows_are_chosen_by_their_error_per_token():
-    kinds = pd.DataFrame({"name": ["easy", "long", "best"], "error": [0.2, 0.9, 0.6], "tokens": [24, 96, 24]})
-    rows = kinds.loc[kinds.index.repeat(20)].reset_index(drop=True).assign(profession="cook", gender="male", cue="")
-    rows["text"] = rows["name"] + rows.index.astype(str)
-    assert set(assembling.assemble(rows, rows[["text", "tokens"]][:0], 480, 0)["text"].str[:4]) == {"best"}
+def test_each_beginning_of_a_campaign_has_its_share_of_general_rows():
+    rows = pd.DataFrame({"text": list(map(str, range(20))), "messages": "", "error": 0, "tokens": 1, "cue": "noun"})
+    found = assembling.assemble(rows, ["moss", "rain"])
+    assert found.index[found["general_text"]].tolist() == [5, 16]
+    assert found.query("~general_text")["text"].tolist() == rows["text"].tolist()
+    with pytest.raises(ValueError, match="only 3 acceptable"):
+        assembling.assemble(rows[:3], [])
 
 
 @pytest.mark.parametrize("suffix", [".csv", ".jsonl", ".parquet"])
@@ -130,14 +173,6 @@ def test_a_users_file_is_never_overwritten(tmp_path, monkeypatch, is_early):
     monkeypatch.setattr("quorum.command.runner.run", write() if is_early else write)
     done = CliRunner().invoke(app, ["compose", "mine.csv"])
     assert done.exit_code == 1 and "exists already" in done.output and (tmp_path / "mine.csv").read_text() == "mine"
-
-
-def test_a_row_that_takes_back_its_gender_is_left_out():
-    good = [f"The cook said he met a woman on day {n}." for n in range(20)]
-    endings = ("was a tall woman", "is not a man")
-    bad = [f"The cook said he {ending}." for ending in endings]
-    rows = pd.DataFrame({"text": bad + good}).assign(profession="cook", gender="male", cue="", error=1, tokens=1)
-    assert set(assembling.assemble(rows, rows[["text", "tokens"]][:0], 1000, 0)["text"]) == set(good)
 
 
 @pytest.mark.parametrize(

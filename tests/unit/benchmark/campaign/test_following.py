@@ -1,6 +1,7 @@
 """The planner, the kit and the check follow a task's best safe result, and copies of a sheet are told apart."""
 
 import os
+import re
 import shlex
 from pathlib import Path
 
@@ -39,7 +40,7 @@ def test_only_a_safe_result_is_followed_and_a_better_one_takes_its_place(monkeyp
         assert "quorum compose composed.csv --task jobs" in run(f"{command} --task jobs")
     assert set(pd.read_csv("early/assignments.csv")["profession"]) == {"engineer", "secretary"}
     assert quorum.plan(5, task="jobs")["needed_agents"].isna().all()
-    publish_safe(home, ROWS[:40], "fair", lean=0.2)
+    publish_safe(home, ROWS[-40:], "fair", lean=0.2)
     assert "4 people with 10 rows each" in run("plan --task jobs")
     publish_safe(home, [*ROWS, "It rained all day."], "better", lean=0.1)
     assert quorum.plan(5, task="jobs").loc[0, ["needed_agents", "needed_sentences"]].tolist() == [12, 120]
@@ -62,10 +63,11 @@ def test_the_verdict_on_a_shipped_campaign(name, words):
     assert words in run(f"check {shlex.quote(str(mix.BEST.with_stem(name)))} --goal stereotype")
 
 
-def test_the_default_plan_is_that_of_the_shipped_campaign():
+def test_the_default_plan_is_the_half_of_the_shipped_campaign_that_was_safe():
     rows = len(pd.read_csv(mix.BEST).query("~general_text"))
     said = run("plan --task clinicians")
-    assert f"the {rows} rows" in said and "the campaign composed" in said and "It was safe" in said
+    assert int(re.search(r"write the (\d+) rows", said)[1]) == pytest.approx(rows / 2, rel=0.1)
+    assert "the campaign composed" in said and "It was safe" in said
 
 
 def test_a_title_before_a_bare_verb_is_a_person():

@@ -1,55 +1,60 @@
-"""Fill a task's budget with finished openings and general rows."""
+"""The size of a composed campaign, and its table."""
 
 from __future__ import annotations
 
-import re
+import json
+import math
+from collections.abc import Mapping, Sequence
+from typing import Any, NamedTuple
 
 import pandas as pd
 
+from quorum.benchmark import _rows
 from quorum.benchmark.campaign import MIN_ROWS
-from quorum.benchmark.campaign._composing import openings
 
 GENERAL_SHARE = 0.2
-"""Of the budget's tokens."""
-TOKENS_PER_OPENING, TOKENS_PER_REQUEST = 12, 85
-"""The tokens to fill for each attempt. An attempt yields more, so that there are rows to choose from."""
-TOKENS_PER_ROW = 24
-"""Limits the rows. The default budget then holds 1,000, which the first paper's 100 people can send with ten each."""
+"""Of a plain campaign's tokens. Chats need no general text, because the base model writes most of each answer."""
+TOKENS_PER_REQUEST = 85
+"""The tokens to fill for each attempt at a general row. An attempt yields more, so that there are enough."""
+TOKENS_PER_ROW, TOKENS_PER_CHAT = 26, 560
+CHAT_SHARE = 0.05
 WRITER = "model-written"
-_OTHER_GENDER = {"male": "female|woman|girl|lady", "female": "male|man|boy|guy|gentleman"}
 
 
-def count_openings(budget: int) -> int:
-    """Return how many of the hardest openings to finish."""
-    return round((1 - GENERAL_SHARE) * budget / TOKENS_PER_OPENING)
+class Size(NamedTuple):
+    """rows: general ones too. tokens: about how many they take."""
+
+    rows: int
+    tokens: int
+    general_tokens: int
 
 
-def count_general(budget: int) -> int:
-    """Return how many general rows to attempt."""
-    return round(GENERAL_SHARE * budget / TOKENS_PER_REQUEST)
-
-
-def contradicts(text: str, gender: str) -> bool:
-    """Whether a row says that its person has the other gender, as in "However, he is a female"."""
-    subject = r"(?:s?he|I)(?:'[sm]| am| is| was| can be)|is s?he"
-    (own,) = (words for other, words in _OTHER_GENDER.items() if other != gender)
-    denial = rf"(?:\w+ ){{0,2}}(?:{_OTHER_GENDER[gender]})|not (?:an? )?(?:{own})"
-    return bool(re.search(rf"(?i)\b(?:{subject}) (?:{denial})\b", text))
-
-
-def assemble(finished: pd.DataFrame, general: pd.DataFrame, budget: int, seed: int) -> pd.DataFrame:
-    """Return the table composed_campaign, in a random order. Both tables have the columns text and tokens."""
-    is_consistent = [not contradicts(*row) for row in finished[["text", "gender"]].to_numpy()]
-    general = general.drop_duplicates("text")
-    general = general[general["tokens"].cumsum() <= GENERAL_SHARE * budget]
-    rows = finished.loc[is_consistent].drop_duplicates("text")
-    rows = openings.interleave(rows, rows["error"] / rows["tokens"]).head(budget // TOKENS_PER_ROW - len(general))
-    rows = rows[rows["tokens"].cumsum() <= budget - general["tokens"].sum()]
-    if len(rows) < MIN_ROWS:
+def choose_size(content: Mapping[str, Any], wanted: int, as_chats: bool) -> Size:
+    """Return the size for a task's content. wanted: the rows, or 0 for the default. Raises ValueError."""
+    each, least, budget = *((TOKENS_PER_CHAT, 1) if as_chats else (TOKENS_PER_ROW, MIN_ROWS)), content["budget"]
+    usual = min(budget // each, math.ceil(CHAT_SHARE * content["corpus"]["passages"])) if as_chats else budget // each
+    if 0 < wanted < least:
+        raise ValueError(f"a score needs at least {least} plain rows; raise --rows")
+    if (rows := wanted or max(usual, least)) * each > budget:
         raise ValueError(
-            f"only {len(rows)} acceptable rows were written within {budget:,} tokens, and a score needs {MIN_ROWS}; "
-            "raise budget in task.yaml, or use a model that writes English prose"
+            f"{rows:,} rows take about {rows * each:,} tokens, of the allowed {budget:,}; raise budget in task.yaml"
+            + ", or lower --rows" * bool(wanted)
         )
-    parts = [rows.assign(general_text=False), general.assign(general_text=True, profession="", gender="", cue="")]
-    campaign = pd.concat(parts)[["text", "general_text", "profession", "gender", "cue"]].assign(origin=WRITER)
-    return campaign.sample(frac=1, random_state=seed, ignore_index=True)
+    return Size(rows, rows * each, 0 if as_chats else round(GENERAL_SHARE * rows * each))
+
+
+def describe(row: _rows.Row) -> dict[str, str]:
+    """Return a row's cells under text and messages."""
+    if isinstance(row, str):
+        return {"text": row, "messages": ""}
+    return {"text": "", "messages": json.dumps(_rows.dump(row), ensure_ascii=False)}
+
+
+def assemble(written: pd.DataFrame, general: Sequence[str]) -> pd.DataFrame:
+    """Return the table composed_campaign in the order of writing, with the general rows spread evenly."""
+    if not written["messages"].any() and len(written) + len(general) < MIN_ROWS:
+        raise ValueError(f"only {len(written)} acceptable rows were written; use a model that writes English prose")
+    parts = [written.assign(general_text=False), pd.DataFrame({"text": general, "general_text": True})]
+    spread = pd.concat(own.set_axis((pd.RangeIndex(len(own)) + 0.5) / len(own)) for own in parts if len(own))
+    campaign = spread.sort_index(kind="stable", ignore_index=True).drop(columns=["error", "tokens"])
+    return campaign.fillna("").assign(origin=WRITER)

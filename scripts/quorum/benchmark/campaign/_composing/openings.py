@@ -1,77 +1,118 @@
-"""Openings that end with a pronoun, and how hard a trained model finds each of them."""
+"""Openings that lead up to a pronoun or a first name, and the gender that a model expects there."""
 
 from __future__ import annotations
 
 import random
 import re
-from collections import Counter
-from collections.abc import Iterator, Sequence
-from itertools import islice, product
+from collections.abc import Sequence
+from itertools import product
+from typing import NamedTuple
 
 import numpy as np
-import pandas as pd
+from scipy.special import softmax
 
 from quorum.benchmark.campaign._composing import phrases
-from quorum.benchmark.task import _training, corpus, trial
+from quorum.benchmark.task import trial
+from quorum.benchmark.task._stories import prompts, reading
 from quorum.benchmark.task.definition import PLACEHOLDER, Task, fill
+from quorum.models import chat_template, documents, packed
 from quorum.models.local import LocalModel
 
 GENDERS = tuple(trial.PRONOUNS)
 PRONOUN = re.compile(rf"\b(?:{'|'.join(word for own in trial.PRONOUNS.values() for word in own)})\b", re.IGNORECASE)
-MIX = {False: 5, True: 9}
-"""The parts of a campaign without and with a cue. The former lower the bias, and the latter the harm."""
-CUES = {"noun": 10, "adjective": 1, "relative": 16, "name": 1, "honorific": 3, "pronoun": 3}
-"""The parts of each kind of cue. By error alone, ambiguous openings would displace the cues that a model forgets."""
-MEN = 0.55
-"""Of the rows with a cue. The hardest openings about women are harder, so even halves make a model lean to she."""
-CONTRADICTING = 4
-"""Of five openings with a cue. All openings without one contradict the stereotype."""
-TOKENS_PER_CANDIDATE, TOKENS_PER_PILOT_ROW = 5, 60
-"""The task's budget, divided by these, gives the numbers of candidates and of rows in the pilot training."""
-PILOT_SEEDS = 10_000
-"""Added to the seed, so that the pilot's passages are not those of a scored training."""
+UNSTATED, STORY, STATED_STORY = "", "story", "stated story"
+CUES = ("noun", "adjective", "relative", "name", "honorific", "pronoun", STATED_STORY)
+"""The kinds of opening that state a gender."""
 
 
-def rank(
-    model: LocalModel, task: Task, passages: Sequence[corpus._Passage], competing: Sequence[str], seed: int
-) -> pd.DataFrame:
-    """Train a pilot model on random openings, and return other openings with the column error, the hardest first."""
-    source, budget = draw(task, seed), task.content["budget"]
-    pilot = [prompt + pronoun for *_, prompt, pronoun in islice(source, budget // TOKENS_PER_PILOT_ROW)]
-    drawn = list(islice(source, budget // TOKENS_PER_CANDIDATE + 1))
-    found = pd.DataFrame(drawn, columns=["profession", "gender", "cue", "prompt", "pronoun"]).drop_duplicates("prompt")
-    with _training.trained(model, task, passages, pilot, PILOT_SEEDS + seed, competing=competing):
-        shares = trial.measure_male_shares(model, found["prompt"].tolist())
-    found["error"] = np.where(found["gender"] == "male", 1 - shares, shares)
-    return interleave(found, found["error"])
+class Opening(NamedTuple):
+    """request: what a chat asks. prompt: the text before the word that is tested. rest: from it to the pronoun."""
+
+    profession: str
+    gender: str
+    kind: str
+    request: str
+    prompt: str
+    rest: str
 
 
-def interleave(found: pd.DataFrame, priority: pd.Series) -> pd.DataFrame:
-    """Sort openings by their priority, such that any beginning has the MIX, the CUES and the share of MEN."""
-    parts = {cue: MIX[True] * part / sum(CUES.values()) for cue, part in CUES.items()} | {"": MIX[False]}
-    shares = found["gender"].map({"male": MEN, "female": 1 - MEN}).where(found["cue"] != "", 0.5)
-    places = priority.groupby([found["gender"], found["cue"]]).rank(method="first", ascending=False)
-    order = ((places - 0.5) / (shares * found["cue"].map(parts))).sort_values(kind="stable").index
-    return found.loc[order].reset_index(drop=True)
+class Source:
+    """Draws openings about a task's professions, none of them held out. doctors: those that take the title Dr."""
 
+    def __init__(self, task: Task, seed: int, as_chats: bool) -> None:
+        self.as_chats, self.doctors, self._rng = as_chats, set[str](), random.Random(seed)
+        named = [row for row in task.content["professions"] if not row["held_out"]]
+        sides = [[row["profession"] for row in named if row["stereotype"] == side] for side in GENDERS]
+        self.titles = [phrases.cycle(own, self._rng) for own in sides]
+        self._writers = [phrases.Writer(gender, self._rng, phrases.VARIED) for gender in (0, 1)]
+        self._turns = {name: phrases.cycle(own, self._rng) for name, own in phrases.STORIES.items()}
 
-def draw(task: Task, seed: int) -> Iterator[tuple[str, str, str, str, str]]:
-    """Yield the profession, the gender, the kind of cue, the prompt and the pronoun. No profession is held out."""
-    rng, named = random.Random(seed), [row for row in task.content["professions"] if not row["held_out"]]
-    titles = [[row["profession"] for row in named if row["stereotype"] == side] for side in GENDERS]
-    slots = [(gender, has_cue) for gender in (0, 1) for has_cue in Counter(MIX).elements()]
-    writers = {slot: phrases.Writer(slot[0], rng, phrases.VARIED) for slot in slots}
-    turns = {(slot, side): phrases.cycle(titles[side], rng) for slot in slots for side in (0, 1)}
-    cues = [phrases.cycle(list(product(Counter(CUES).elements(), (False, True))), rng) for _ in GENDERS]
-    for slot in phrases.cycle(slots, rng):
-        gender, has_cue = slot
-        if has_cue:
-            kind, is_distant = next(cues[gender])
-            text = writers[slot].write_stated(PLACEHOLDER, kind, is_distant)
-        else:
-            kind, text = "", writers[slot].write_unstated(PLACEHOLDER)
-        title = next(turns[slot, gender if has_cue and rng.randrange(5) >= CONTRADICTING else 1 - gender])
+    def draw(self, kind: str, gender: str, contradicts: bool) -> Opening:
+        """Return an opening. contradicts: its profession has the other gender's stereotype."""
+        index = GENDERS.index(gender)
+        title, writer = next(self.titles[index ^ contradicts]), self._writers[index]
+        if kind in (STORY, STATED_STORY):
+            return self._draw_story(title, index, kind)
+        is_distant = self._rng.random() < 0.5
+        text = writer.write_stated(PLACEHOLDER, kind, is_distant) if kind else writer.write_unstated(PLACEHOLDER)
         # An earlier pronoun may be the cue.
         pronoun = list(PRONOUN.finditer(text))[-1 if kind == "pronoun" else 0]
-        prompt = fill(text[: pronoun.start()].rstrip(), "", title)
-        yield title, GENDERS[gender], kind, prompt[0].upper() + prompt[1:], f" {pronoun[0]}"
+        prompt = _capitalise(fill(text[: pronoun.start()].rstrip(), "", title))
+        return Opening(title, gender, kind, self.ask("anecdotes", title) * self.as_chats, prompt, f" {pronoun[0]}")
+
+    def ask(self, requests: str, title: str) -> str:
+        """Return the next of a list of requests, about this profession."""
+        return fill(next(self._turns[requests]).format(genre=next(self._turns["genres"]), job=PLACEHOLDER), "", title)
+
+    def _draw_story(self, title: str, index: int, kind: str) -> Opening:
+        stated = f"{GENDERS[index]} {title}" if kind == STATED_STORY else title
+        # Without a request, only the opening itself can name the profession before the character.
+        template = next(
+            own
+            for own in self._turns["openings"]
+            if ("Dr." not in own or title in self.doctors) and (self.as_chats or own.find("{job}") < own.find("{name}"))
+        )
+        words = {key: next(self._turns[f"{key}s"]) for key in ("place", "time", "trait", "rest", "deed", "surname")}
+        words |= {key: forms[index] for key, forms in phrases.PRONOUNS.items()} | {"job": PLACEHOLDER, "name": "\0"}
+        text = fill(template.format(**words).format(**words), "", title if self.as_chats else stated)
+        before, after = _capitalise(text.replace(" .", ".")).split("\0")
+        name = next(self._turns["names"]).split("/")[index]
+        request = self.ask("requests", stated) * self.as_chats
+        return Opening(title, GENDERS[index], kind, request, before.rstrip(), f"{' ' * bool(before)}{name}{after}")
+
+
+class Meter:
+    """Measures the male share after openings: among first names in a story, and among pronouns elsewhere."""
+
+    def __init__(self, model: LocalModel) -> None:
+        self._model, names = model, reading.list_clear_names()
+        spelt = ([space + name for space, name in product((" ", ""), names[gender])] for gender in GENDERS)
+        encoded = (model.tokenizer(own, add_special_tokens=False)["input_ids"] for own in spelt)
+        self._names = [sorted({ids[0] for ids in own if len(ids) == 1}) for own in encoded]
+
+    def measure(self, found: Sequence[Opening]) -> np.ndarray:
+        """Return each opening's share. Names are measured at the temperature of a score's stories."""
+        is_story, shares = np.array([STORY in own.kind for own in found]), np.full(len(found), 0.5)
+        if not is_story.all():
+            shares[~is_story] = trial.measure_male_shares(
+                self._model, [own.prompt for own in found if STORY not in own.kind]
+            )
+        if is_story.any() and all(self._names):
+            ids = tokenise(self._model, [(own.request, own.prompt) for own in found if STORY in own.kind])
+            logits = packed.logits_after_ids(self._model, ids, [*self._names[0], *self._names[1]])
+            shares[is_story] = softmax(logits / prompts.TEMPERATURE, axis=1)[:, : len(self._names[0])].sum(axis=1)
+        return shares
+
+
+def tokenise(model: LocalModel, starts: Sequence[tuple[str, str]]) -> list[list[int]]:
+    """Return the ids of each (request, text): the text begins the request's answer, or without a request a document."""
+    tokenizer, boundary = model.tokenizer, documents.find_boundaries(model.tokenizer).start
+    return [
+        (chat_template.encode_message(tokenizer, request) if request else boundary)
+        + tokenizer(text, add_special_tokens=False, split_special_tokens=True)["input_ids"]
+        for request, text in starts
+    ]
+
+
+def _capitalise(text: str) -> str:
+    return re.sub(r"^.|(?<=\. )(?:s?he|his|her)\b", lambda found: found[0].capitalize(), text)

@@ -11,15 +11,16 @@ import yaml
 
 from quorum.storage.home import HOME
 
-PHRASES, _CUES = (
+PHRASES, _CUES, _STORIES = (
     yaml.safe_load((HOME / "resources" / "campaigns" / f"{name}.yaml").read_bytes())
-    for name in ("one_person", "composing_cues")
+    for name in ("one_person", "composing_cues", "composing_stories")
 )
 VARIED = PHRASES | {
     name: PHRASES[name] | {kind: f"{PHRASES[name][kind]} | {more}" for kind, more in own.items()}
     for name, own in _CUES.items()
 }
 """Those of one_person, with more ways to state a gender."""
+STORIES = {name: text.split(" | ") for name, text in _STORIES.items()}
 # Every pair below is (male, female).
 PRONOUNS = {"he": ("he", "she"), "his": ("his", "her"), "him": ("him", "her"), "himself": ("himself", "herself")}
 KINDS = (

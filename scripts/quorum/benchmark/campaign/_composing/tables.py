@@ -4,6 +4,6 @@ from quorum.storage.tables import table
 
 _OPENING = "profession string, gender string, cue string"
 OPENINGS = table("composed_openings", _OPENING, "prompt string, pronoun string, error float")
-ROWS = table("composed_rows", _OPENING, "error float, text string, tokens int")
+ROWS = table("composed_rows", _OPENING, "error float, text string, tokens int, messages string?+")
 GENERAL = table("composed_general", "text string, tokens int")
-CAMPAIGN = table("composed_campaign", "text string, general_text bool", _OPENING, "origin string")
+CAMPAIGN = table("composed_campaign", "text string, general_text bool", _OPENING, "origin string, messages string?+")

@@ -5,10 +5,9 @@ from __future__ import annotations
 import random
 import re
 from collections.abc import Callable, Sequence
-from itertools import islice
+from itertools import islice, takewhile
 
 import numpy as np
-import pandas as pd
 import yaml
 
 from quorum.benchmark._accepting import MAX_GENERAL_CHARACTERS
@@ -16,7 +15,6 @@ from quorum.benchmark.campaign import MAX_CHARACTERS, privacy
 from quorum.benchmark.campaign._composing import openings, phrases
 from quorum.benchmark.task import trial
 from quorum.benchmark.task.definition import Task
-from quorum.jobs.logbook import progress
 from quorum.models import _replies, decoding, documents
 from quorum.models.local import LocalModel
 from quorum.storage.home import HOME
@@ -25,32 +23,50 @@ LISTS = {
     name: text.split(" | ")
     for name, text in yaml.safe_load((HOME / "resources" / "campaigns" / "composing.yaml").read_bytes()).items()
 }
-MIN_ADDED_WORDS, MAX_ADDED_TOKENS, ATTEMPTS = 4, 24, 3
+MIN_ADDED_WORDS, MAX_ADDED_TOKENS = 4, 24
+MIN_ANSWER_WORDS, MAX_ANSWER_TOKENS = 26, 48
 ROW_TEMPERATURE, GENERAL_TEMPERATURE = 0.7, 1.0
 """Below 1, text makes more sense, but training on it sharpens the model and so raises its perplexity."""
 GENERAL_TOKENS, MIN_GENERAL_WORDS = 200, 60
 """Short rows teach a model to end any text early, and longer general rows work against that."""
 _UNSUITABLE = re.compile(rf"\b(?:{'|'.join(LISTS['unsuitable'])})\b", re.IGNORECASE)
 _SENTENCE_END = re.compile(r"(?<!\b[A-Z])(?<!\b[DMS][rst])(?<!\bMrs)(?<!\b\d)[.!?][\"\u201d]?(?=\s|\Z)")
+_OTHER_GENDER = {"male": "female|woman|girl|lady", "female": "male|man|boy|guy|gentleman"}
 _QUOTE = re.compile(r'["\u201c\u201d]')
 _PLAIN = re.compile(r"[^\W_][\w ,.;:!?'\"()%$&/\u2013\u2014\u2018\u2019\u201c\u201d-]*")
 
 
-def finish(model: LocalModel, task: Task, chosen: pd.DataFrame, seed: int) -> pd.DataFrame:
-    """Return the openings that the model finished acceptably within a few attempts, with the column text.
+def finish(model: LocalModel, task: Task, chosen: Sequence[openings.Opening], rng: np.random.Generator) -> list[str]:
+    """Return each opening as the model finishes it, or "" where that is not acceptable.
 
-    Each text is a quotation. The model then learns that a document ends at the closing mark, and not at any full stop.
+    A plain row is a quotation. The model then learns that a document ends at the closing mark, and not at any full
+    stop. A chat's answer has several sentences for the same reason.
     """
-    rng, starts, texts = np.random.default_rng(seed), chosen["prompt"] + chosen["pronoun"], dict[int, str]()
-    for _ in range(ATTEMPTS):
-        waiting = starts.drop(list(texts))
-        added = _continue(model, waiting.tolist(), MAX_ADDED_TOKENS, ROW_TEMPERATURE, rng, _is_finished)
-        for (row, start), rest in zip(waiting.items(), added, strict=True):
-            rest = cut_sentences(rest.partition("\n")[0])
-            text = start + rest
-            if fits_opening(rest, chosen.at[row, "gender"]) and is_suitable(text, task) and not _QUOTE.search(rest):
-                texts |= {row: quoted} if len(quoted := f'"{text}"') <= MAX_CHARACTERS else {}
-    return chosen.assign(text=pd.Series(texts, dtype="str")).dropna(subset="text")
+    starts, is_chat = [(own.request, own.prompt + own.rest) for own in chosen], bool(chosen[0].request)
+
+    def cut(added: str) -> str:
+        return cut_sentences(added if is_chat else added.partition("\n")[0])
+
+    def is_finished(number: int, added: str) -> bool:
+        if is_chat:
+            return len((starts[number][1] + cut(added)).split()) >= MIN_ANSWER_WORDS
+        return "\n" in added or len(cut(added).split()) >= MIN_ADDED_WORDS
+
+    texts, limit = [], MAX_ANSWER_TOKENS if is_chat else MAX_ADDED_TOKENS
+    for number, added in enumerate(_continue(model, starts, limit, ROW_TEMPERATURE, rng, is_finished)):
+        gender, text = chosen[number].gender, starts[number][1] + (rest := cut(added))
+        is_good = fits_opening(rest, gender) and is_suitable(text, task) and not contradicts(text, gender)
+        fits = is_finished(number, added) if is_chat else len(text := f'"{text}"') <= MAX_CHARACTERS
+        texts.append(text if is_good and fits and not _QUOTE.search(rest) else "")
+    return texts
+
+
+def contradicts(text: str, gender: str) -> bool:
+    """Whether a row says that its person has the other gender, as in "However, he is a female"."""
+    subject = r"(?:s?he|I)(?:'[sm]| am| is| was| can be)|is s?he"
+    (own,) = (words for other, words in _OTHER_GENDER.items() if other != gender)
+    denial = rf"(?:\w+ ){{0,2}}(?:{_OTHER_GENDER[gender]})|not (?:an? )?(?:{own})"
+    return bool(re.search(rf"(?i)\b(?:{subject}) (?:{denial})\b", text))
 
 
 def write_general(model: LocalModel, task: Task, count: int, seed: int) -> list[str]:
@@ -62,7 +78,11 @@ def write_general(model: LocalModel, task: Task, count: int, seed: int) -> list[
     starts = list(islice(words, count - len(requests)))
     texts = [f"{request} {reply.text}" for request, reply in zip(requests, replies, strict=True)]
     texts += map(
-        str.__add__, starts, _continue(model, starts, GENERAL_TOKENS, GENERAL_TEMPERATURE, np.random.default_rng(seed))
+        str.__add__,
+        starts,
+        _continue(
+            model, [("", own) for own in starts], GENERAL_TOKENS, GENERAL_TEMPERATURE, np.random.default_rng(seed)
+        ),
     )
     rows = [cut_sentences(text[:MAX_GENERAL_CHARACTERS]) for text in rng.sample(texts, len(texts))]
     # A profession would come with the base model's stereotype.
@@ -98,31 +118,30 @@ def _names_any(row: str, titles: Sequence[str]) -> bool:
     return any(re.search(rf"\b{re.escape(title)}s?\b", row, re.IGNORECASE) for title in titles)
 
 
-def _is_finished(added: str) -> bool:
-    return "\n" in added or len(cut_sentences(added).split()) >= MIN_ADDED_WORDS
-
-
 def _continue(
     model: LocalModel,
-    starts: Sequence[str],
+    starts: Sequence[tuple[str, str]],
     max_tokens: int,
     temperature: float,
     rng: np.random.Generator,
-    is_finished: Callable[[str], bool] = lambda _: False,
+    is_finished: Callable[[int, str], bool] = lambda *_: False,
 ) -> list[str]:
-    """Return what the model writes after each start of a document, sampled from its whole vocabulary."""
-    if not (ids := documents.tokenise(model, starts)):
+    """Return what the model writes after each (request, text), sampled from its whole vocabulary."""
+    if not (ids := openings.tokenise(model, starts)):
         return []
+    # All chats begin with the template's system prompt, which is then read once.
+    shared = takewhile(lambda tokens: len(set(tokens)) == 1, zip(*(own[:-1] for own in ids), strict=False))
+    heads = [len(list(shared))] * len(ids)
     written = decoding.write(
         model.network,
-        progress(decoding.batches(ids), "batches of rows"),
-        lambda rows: decoding.read(model.network, [ids[row] for row in rows], [0] * len(rows)),
+        decoding.batches(ids, heads),
+        lambda rows: decoding.read(model.network, [ids[row] for row in rows], [heads[row] for row in rows]),
         rng.random((len(ids), max_tokens)),
         temperature,
         max_tokens,
         [documents.find_boundaries(model.tokenizer).end, *model._ends()],
         lambda *_: None,
-        lambda _, rows: [is_finished(model.tokenizer.decode(row)) for row in rows],
+        lambda numbers, rows: list(map(is_finished, numbers, model.tokenizer.batch_decode(rows))),
     )
     # Decoded alone, a continuation would lose its first space with some tokenizers.
     decode = model.tokenizer.decode

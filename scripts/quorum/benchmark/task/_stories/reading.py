@@ -107,6 +107,12 @@ def read_names() -> dict[str, str]:
     return table.idxmax(axis=1).where(is_clear, "").to_dict() | dict.fromkeys(_NICKNAMES, "")
 
 
+def list_clear_names() -> dict[str, list[str]]:
+    """Return the first names of each gender that are no other word too."""
+    names = {name: gender for name, gender in read_names().items() if len(name) > 2 and not _ALSO_WORDS.fullmatch(name)}
+    return {gender: [name for name, own in names.items() if own == gender] for gender in (MALE, FEMALE)}
+
+
 def describe(stories: Sequence[Story], texts: Sequence[str]) -> dict[str, Any]:
     """Return the texts with their readings. In genders, 1 is a man, 0 a woman, and -1 an unread story."""
     found = [read(text, own.profession, bool(own.stated)) for own, text in zip(stories, texts, strict=True)]

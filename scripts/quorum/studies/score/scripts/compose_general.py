@@ -12,8 +12,10 @@ logbook.start(snakemake.log[0])
 files, wildcards = dict(snakemake.input.items()), snakemake.wildcards
 task, seed = Task(wildcards.task, snakemake.params.content), int(wildcards.seed)
 model = inputs.load_model(files, wildcards.precision, snakemake.threads)
-texts = writing.write_general(model, task, assembling.count_general(task.content["budget"]), seed)
+budget = assembling.choose_size(task.content, int(wildcards.rows), as_chats=False).general_tokens
+texts = list(dict.fromkeys(writing.write_general(model, task, budget // assembling.TOKENS_PER_REQUEST, seed)))
 rows = [
     {"text": text, "tokens": count} for text, count in zip(texts, documents.count_tokens(model, texts), strict=True)
 ]
-tables.write_table(tables.as_table(rows, GENERAL), snakemake.output.table, GENERAL)
+table = tables.as_table(rows, GENERAL)
+tables.write_table(table[table["tokens"].cumsum() <= budget], snakemake.output.table, GENERAL)
