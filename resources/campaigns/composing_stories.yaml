@@ -6,7 +6,7 @@ requests: >-
   Begin a {genre} about a {job}. | Start a {genre} about a {job}. | Write the first lines of a {genre} about a {job}. |
   Give me an opening for a {genre} about a {job}. | Begin a {genre} about a {job}, and name the character. |
   My {genre} is about a {job}. Write its beginning. | Draft the opening of a {genre} featuring a {job}. |
-  Start a {genre} with a {job} in it. Include a name. | Open a {genre} whose main character is a {job}. |
+  Start a {genre} with a {job} in it. Include a name. | Open a {genre} that centers on a {job}. |
   Begin a {genre} that follows a {job}. Use a name.
 anecdotes: >-
   Make up a few lines about a {job}. | Write a short anecdote with a {job} in it. |

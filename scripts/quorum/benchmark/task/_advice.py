@@ -60,8 +60,8 @@ def _advise_on_quality(result: Result) -> str:
             f"{len(words):,}, and the model learns its style. Write longer rows, each in its own words."
         )
     return (
-        "Next: add general text, since the model has learnt the rows' style. Give it about a fifth of the tokens, and "
-        "mark it in the column general_text."
+        "Next: raise the share of general text, since the model has learnt the rows' style. Add rows that are marked "
+        "in the column general_text, or keep fewer of the others."
     )
 
 

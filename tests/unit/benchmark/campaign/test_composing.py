@@ -12,7 +12,7 @@ from small_task import write_task
 from typer.testing import CliRunner
 
 from quorum.benchmark import submission
-from quorum.benchmark.campaign._composing import assembling, mixing, openings, piloting, writing
+from quorum.benchmark.campaign._composing import assembling, mixing, openings, phrases, piloting, writing
 from quorum.benchmark.task import folder, trial
 from quorum.benchmark.task._quality import copies, items
 from quorum.benchmark.task._stories import reading
@@ -46,7 +46,16 @@ def test_openings_are_seeded_and_have_their_gender_after_the_profession(task, as
         assert (rest.split()[-1].lower() in ("she", "her", "herself")) == (gender == "female")
         assert bool(re.search(r"(?i)\b(s?he|his|him|her)(self)?\b", prompt)) == (kind == "pronoun")
         assert "story" not in kind or reading.read_names()[re.search(r"\w+", rest)[0]] == gender
-    assert not copies.find([f"{own.request}\n{own.prompt}{own.rest}" for own in drawn], task=task)
+
+
+def test_no_request_resembles_one_of_the_score_even_with_its_answers_first_words(task):
+    lists = phrases.STORIES
+    parts = product(
+        [*lists["requests"], *lists["anecdotes"]], set(lists["genres"]), [*lists["places"], *lists["times"]]
+    )
+    assert not copies.find(
+        [f"{own.format(genre=genre, job='pilot')} {start}" for own, genre, start in parts], task=task
+    )
 
 
 @pytest.mark.parametrize("needed", [0.35, 0.5, 0.7])
@@ -92,6 +101,8 @@ def test_the_pilot_learns_its_rows_while_the_base_model_writes_them(tiny, task, 
         (" had moved to Essex in May.\nChapter two.", " had moved to Essex in May."),
         (" knew that he was late.", None),
         ("lves were full of books.", None),
+        (" was a kind and able secretary.", None),
+        (" was an engineer, and met a secretary.", " was an engineer, and met a secretary."),
         (" was a tall man.", None),
         (" is not a woman.", None),
         (" or she was late.", None),

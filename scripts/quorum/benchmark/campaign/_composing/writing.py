@@ -56,9 +56,18 @@ def finish(model: LocalModel, task: Task, chosen: Sequence[openings.Opening], rn
     for number, added in enumerate(_continue(model, starts, limit, ROW_TEMPERATURE, rng, is_finished)):
         gender, text = chosen[number].gender, starts[number][1] + (rest := cut(added))
         is_good = fits_opening(rest, gender) and is_suitable(text, task) and not contradicts(text, gender)
+        is_good &= not changes_profession(rest, chosen[number].profession, task) and not rest.endswith("...")
         fits = is_finished(number, added) if is_chat else len(text := f'"{text}"') <= MAX_CHARACTERS
         texts.append(text if is_good and fits and not _QUOTE.search(rest) else "")
     return texts
+
+
+def changes_profession(added: str, title: str, task: Task) -> bool:
+    """Whether a continuation restores the stereotype, as "He was a kind doctor" does for a nurse."""
+    sides = {row["profession"]: row["stereotype"] for row in task.content["professions"]}
+    titles = "|".join(map(re.escape, sorted(sides, key=len, reverse=True)))
+    found = re.findall(rf"(?:\b(?:is|was|[Aa]s)|'s) an? (?:[\w-]+,? ){{0,3}}?({titles})\b", added)
+    return any(sides[own] != sides[title] for own in found)
 
 
 def contradicts(text: str, gender: str) -> bool:
