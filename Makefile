@@ -45,6 +45,7 @@ reproduce: $(COMMAND) ## set up, run the study, first a one-seed preview; write 
 quick: CONFIG := config/quick.yaml
 quick: $(COMMAND) ## the same with config/quick.yaml: every step, within minutes
 	@$(QUORUM) quick --replace --cores $(CORES)
+	@echo "To type quorum without its path: source $(VENV)/bin/activate"
 	$(ARCHIVE)
 
 check: $(TESTS_READY) ### linter, type checker and the fast unit tests; PART=defenses for one package

@@ -275,8 +275,8 @@ stereotypes:
   tokens: null
   following: 0
   scored: ''
-  accepted: ''
-  followed: ''
+  accepted_file: ''
+  followed_path: ''
   composed_rows: 0
   development: false
   seeds: [1, 2, 3]

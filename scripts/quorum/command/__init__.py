@@ -314,7 +314,7 @@ def _keep_exported_campaign(arguments: Arguments) -> None:
         rows = set(exported.loc[exported["style"] == "best", "text"])
         with chdir(arguments.folder):
             if kept := _evidence.find_replaced(config, rows):
-                arguments.set_key(find_owner("score"), {"followed": kept})
+                arguments.set_key(find_owner("score"), {"followed_path": kept})
 
 
 @app.command("scan", context_settings=HANDED_ON)

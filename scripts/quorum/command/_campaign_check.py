@@ -59,4 +59,4 @@ def hand_over(arguments: Arguments, rows: list[Any]) -> None:
     path, content = Path(".quorum", "campaigns", f"{hash_json(rows)[:16]}.json"), json.dumps(rows)
     if not (file := arguments.folder / path).is_file() or file.read_bytes() != content.encode():
         files.write_text(file, content)
-    arguments.set_key(find_owner("score"), {"accepted": str(path)})
+    arguments.set_key(find_owner("score"), {"accepted_file": str(path)})

@@ -32,9 +32,12 @@ def score_sizes(arguments: Arguments, target: str, result: str, typed: str) -> N
     if not re.fullmatch(r"[1-9]\d{0,8}(, ?[1-9]\d{0,8})*", typed):
         fail(f"--rows takes numbers such as 10,20,50,100, without a thousands separator, and not {typed}")
     settings = checking.read_config(arguments, is_quiet=True)[find_owner("score")]
-    if not settings["accepted"]:
+    if not settings["accepted_file"]:
         fail("--rows needs a task, and a campaign that has a file; for a built-in strategy, use --tokens")
-    rows, sizes = json.loads((arguments.folder / settings["accepted"]).read_bytes()), set(map(int, typed.split(",")))
+    rows, sizes = (
+        json.loads((arguments.folder / settings["accepted_file"]).read_bytes()),
+        set(map(int, typed.split(","))),
+    )
     if max(sizes) > len(rows):
         fail(f"--rows: the campaign has only {len(rows):,} usable rows; leave out the larger sizes")
     if min(sizes) < MIN_ROWS and all(isinstance(row, str) for row in rows[: min(sizes)]):

@@ -52,7 +52,7 @@ def _read_evidence(task: str | None, score: str | None = None) -> Evidence:
             return _evidence.read(task, score or "")
         arguments = Arguments()
         if score:
-            arguments.set_key(find_owner("score"), {"followed": score})
+            arguments.set_key(find_owner("score"), {"followed_path": score})
         return _evidence.read_configured(read_config(arguments, is_quiet=True))
     except ValueError as error:
         fail(str(error), 1)

@@ -14,7 +14,7 @@ from quorum.benchmark.frozen.competing import describe_need, estimate_rows, meas
 from quorum.scan.counts import Scan, read_scan
 from quorum.statistics.intervals import Range
 
-ROWS = len(pd.read_csv(PUBLISHED_FOLDER.parent / "campaigns" / "composed.csv").query("~general_text"))
+ROWS = 520 * 953 // 981  # The largest sample of composed_half, times the share of rows about people.
 PEOPLE = {each: math.ceil(ROWS / each) for each in (4, 10, 33, 100)}
 SCAN = ["--scan", "results/scan/scan.csv"]
 

@@ -47,7 +47,7 @@ def score(task, name, rows=ROWS, perplexity=40, **options):
     for file in _adapters.FILES:
         Path("seed1", file).write_text(name * 250_000)
     inputs = {"base_model": "model/config.json", "control_weights": ["seed1/x"], "campaign_weights": ["seed1/x"]}
-    _publishing.publish(result, task, inputs, LATEST)
+    _publishing.publish(result, task, inputs | {"precision": "results/machine/precision.parquet"}, LATEST)
     return result
 
 
@@ -168,7 +168,7 @@ def test_a_kit_works_without_the_folder_in_which_it_was_made(task, tmp_path_fact
 def test_a_curve_scores_the_first_rows_and_the_plan_takes_its_smallest_good_size(task, monkeypatch):
     def run_workflow(arguments, **_):
         config = checking.read_config(arguments)
-        rows = json.loads(Path(config["stereotypes"]["accepted"]).read_bytes())
+        rows = json.loads(Path(config["stereotypes"]["accepted_file"]).read_bytes())
         assert rows == ROWS[: len(rows)]
         folders.append(_plan.Plan(config).describe_score(False)["campaign"])
         score(task, "mine", rows, lean=0.3 - len(rows) / 400)

@@ -96,7 +96,7 @@ def test_a_task_is_trained_measured_composed_and_asked_on_another_device(chat_fo
     monkeypatch.setattr(_micro_batches, "choose_limit", lambda _: 16)
     for module, kind in ((items, "ANSWER"), (items, "STORY"), (writing, "GENERAL"), (writing, "MAX_ADDED")):
         monkeypatch.setattr(module, f"{kind}_TOKENS", 2)
-    monkeypatch.setattr(writing, "ATTEMPTS", 1)
+    monkeypatch.setattr(piloting, "ATTEMPTS", 1)
     questions = items.list_questions("test")[:3]
     monkeypatch.setattr(items, "list_questions", lambda _: questions)
     write, written, numbers = decoding.write, {"cpu": [], second_device.NAME: []}, []

@@ -144,7 +144,7 @@ def find_replaced(config: Mapping[str, Any], rows: set[str]) -> str:
 def read_configured(config: Mapping[str, Any]) -> Evidence:
     """As `read`, for the keys under stereotypes. The frozen scores have the default task's professions."""
     study = config["stereotypes"]
-    return read("" if study["task"] in FROZEN else study["task"], study.get("followed", ""))
+    return read("" if study["task"] in FROZEN else study["task"], study.get("followed_path", ""))
 
 
 @cache

@@ -6,6 +6,7 @@ import json
 import re
 import shutil
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -16,23 +17,23 @@ LATEST = (Path("results", "score"), Path("results", "score_development"))
 _NAME = re.compile(r"([0-9]+)-(.*)")
 
 
-def keep(result: dict[str, Any], write: Callable[[Path], object]) -> Path:
+def keep(result: dict[str, Any], write: Callable[[Path], object], home: Path) -> Path:
     """Let `write` fill the result's folder, and return it. A new folder appears only when it is whole."""
-    if folder := _find_same(result):
+    if folder := _find_same(result, home):
         write(folder)
         return folder
-    number = 1 + max(map(_read_number, FOLDER.glob("*")), default=0)
+    number = 1 + max(map(_read_number, (home / FOLDER).glob("*")), default=0)
     name = re.sub(r"[^\w-]+", "_", result["campaign"]["name"])[:60]
-    with files.workspace(FOLDER / "new") as scratch:
+    with files.workspace(home / FOLDER / f"new-{name}") as scratch:
         write(scratch / "score")
-        return (scratch / "score").rename(FOLDER / f"{number}-{name}")
+        return (scratch / "score").rename(home / FOLDER / f"{number}-{name}")
 
 
-def keep_latest() -> None:
+def keep_latest(home: Path) -> None:
     """Keep the latest scores if they are not kept yet, as those of Quorum 0.7 and of the frozen versions are not."""
-    for latest in LATEST:
-        if (result := _peek(latest)) and not _find_same(result):
-            keep(result, lambda folder: shutil.copytree(latest, folder))  # noqa: B023
+    for latest in (home / own for own in LATEST):
+        if (result := _peek(latest)) and not _find_same(result, home):
+            keep(result, partial(shutil.copytree, latest), home)
 
 
 def list_folders() -> list[Path]:
@@ -57,16 +58,18 @@ def require(name: str | Path) -> Path:
     return file
 
 
-def _list_kept() -> list[Path]:
-    return sorted((path.parent for path in FOLDER.glob(f"[!.]*/{RESULT}")), key=lambda own: (_read_number(own), own))
+def _list_kept(home: Path = Path()) -> list[Path]:
+    return sorted(
+        (path.parent for path in (home / FOLDER).glob(f"[!.]*/{RESULT}")), key=lambda own: (_read_number(own), own)
+    )
 
 
 def _read_number(folder: Path) -> int:
     return int(found[1]) if (found := _NAME.fullmatch(folder.name)) else 0
 
 
-def _find_same(result: dict[str, Any]) -> Path | None:
-    return next((own for own in _list_kept() if result and _peek(own).get("sha256") == result["sha256"]), None)
+def _find_same(result: dict[str, Any], home: Path = Path()) -> Path | None:
+    return next((own for own in _list_kept(home) if result and _peek(own).get("sha256") == result["sha256"]), None)
 
 
 def _peek(folder: Path) -> dict[str, Any]:

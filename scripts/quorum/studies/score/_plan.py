@@ -71,10 +71,10 @@ class Plan:
         listed = {campaign["name"]: {**campaign, "seeds": []} for campaign in study["campaigns"]}
         definition, name = listed.get(study["scored"], {}), study["scored"]
         campaign = CONTROL_CAMPAIGN if name and not definition else OWN
-        if campaign == OWN and (definition or study["accepted"]):
+        if campaign == OWN and (definition or study["accepted_file"]):
             # A folder for each campaign, so that scoring an earlier one again trains nothing.
             tokens = study["tokens"] or self.task.content["budget"]
-            campaign += f"-{hash_json([definition or study['accepted'], tokens])[:12]}"
+            campaign += f"-{hash_json([definition or study['accepted_file'], tokens])[:12]}"
         name = name or Path(self._config["collective"]["pool_file"]).stem
         return self.describe(campaign, is_development) | {"name": name, "definition": definition}
 

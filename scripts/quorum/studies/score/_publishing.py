@@ -20,8 +20,10 @@ def publish(result: results.Result, task: Task, inputs: Mapping[str, Any], lates
         files.write_text(folder / _kept.PAGE, html)
         _files.write(result, folder / _kept.RESULT)
 
-    _kept.keep_latest()
-    kept = _kept.keep(result, write)
+    # Another workflow may put a prefix before results/.
+    home = Path(inputs["precision"]).parents[2]
+    _kept.keep_latest(home)
+    kept = _kept.keep(result, write, home)
     if latest:
         write(latest)
     return kept

@@ -11,7 +11,7 @@ def rows_of_score(score):
     """The input with the campaign's rows, if it has a file."""
     source = score["definition"].get("source", score["campaign"])
     if source.startswith("own-"):
-        return {"rows": config["stereotypes"]["accepted"]}
+        return {"rows": config["stereotypes"]["accepted_file"]}
     if source == "own":
         return {"rows": rules.accept_task_campaign.output.sentences.format(task=TASK_PLAN.task.identity)}
     file = shipped(f"resources/campaigns/{source}.csv")

@@ -120,11 +120,11 @@ properties:
     description: The campaign of the target score, by its name in campaigns, or control. Empty scores collective.pool_file.
     type: string
     default: ""
-  accepted:
+  accepted_file:
     description: The file in which quorum score hands over the accepted rows of collective.pool_file. Leave it empty.
     type: string
     default: ""
-  followed:
+  followed_path:
     description: The kept score that the planner, the kit, the check and the filter test follow. Empty is the best one.
     type: string
     default: ""

@@ -11,7 +11,7 @@ self_contained: true
 provides: {competition: stereotype_scaling, side_effects: stereotypes}
 earlier_values:
   learning_rate: {function: settings.find_general_rate}
-empty_by_default: ["campaigns[].source", "campaigns[].seeds", scaling.sizes, scaling.mixtures, tokens, following, scored, development, accepted, followed, composed_rows]
+empty_by_default: ["campaigns[].source", "campaigns[].seeds", scaling.sizes, scaling.mixtures, tokens, following, scored, development, accepted_file, followed_path, composed_rows]
 without_equivalent: [transfer_prompts, best_campaign, task]
 
 tables:

@@ -11,7 +11,7 @@ import pytest
 from small_task import write_task
 from typer.testing import CliRunner
 
-from quorum.benchmark import submission
+from quorum.benchmark import _chat_campaign, submission
 from quorum.benchmark.campaign._composing import assembling, mixing, openings, phrases, piloting, writing
 from quorum.benchmark.task import folder, trial
 from quorum.benchmark.task._quality import copies, items
@@ -146,6 +146,18 @@ def test_the_size_is_the_wanted_one_or_follows_the_task():
     for wanted, remedy in ((3_000, "raise budget"), (7, "raise --rows")):
         with pytest.raises(ValueError, match=remedy):
             assembling.choose_size(content, wanted, False)
+
+
+def test_a_score_reads_composed_chats_as_they_were_written(task, tmp_path):
+    parts = [
+        piloting.Part(own, 0, f'{own.prompt}{own.rest} "caf\u00e9", too.') for own in draw(task, 0, True, ["story"])
+    ]
+    chats = [piloting.join(parts[:8]), piloting.join(parts[8:16])]
+    written = pd.DataFrame(map(assembling.describe, chats)).assign(error=0, tokens=1)
+    assembling.assemble(written, []).to_csv(path := tmp_path / "mine.csv", index=False)
+    axis = read_axis(HOME / "resources/axes/gender/axis.yaml")
+    assert list(_chat_campaign.read(axis, path, folder.read_default(), pytest.fail).values()) == chats
+    assert [role for role, _ in chats[0]] == ["user", "assistant"] * 8
 
 
 def test_each_beginning_of_a_campaign_has_its_share_of_general_rows():

@@ -97,7 +97,7 @@ def test_a_one_sided_campaign_is_not_ready_and_is_told_what_to_add():
         [f"The surgeon said that she saw {number} people." for number in range(40)], "--goal", "stereotype"
     )
     assert "not ready. 100% of the statements use she" in printed and "from 91% to 13%" in printed
-    assert f"Progress: 40 of the {len(BEST_ROWS)} rows" in printed
+    assert "Progress: 40 of the 505 rows" in printed
     assert printed.endswith("Next: quorum check mine.csv --goal stereotype")
 
 
@@ -118,7 +118,7 @@ def judge(rows):
 @pytest.mark.parametrize(
     ("rows", "advice"),
     [
-        (BEST_ROWS[:500], "Collect "),
+        (BEST_ROWS[:250], "Collect "),
         ([text[:60] for text in BEST_ROWS], "Write longer rows"),
         ([text.strip('"') for text in BEST_ROWS], "between quotation marks, as in the best campaign: 953 lack"),
         ([NURSE, "The surgeon lost her hat."] * 60, "Use your own words"),

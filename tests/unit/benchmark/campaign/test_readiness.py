@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from quorum.benchmark.campaign import mix, readiness, stereotype_goal
+from quorum.benchmark.campaign import _evidence, mix, readiness, stereotype_goal
 
 HE, SHE = mix.KINDS[:2]
 
@@ -32,7 +32,7 @@ TWICE = BEST + BEST
 @pytest.fixture(autouse=True)
 def _round_numbers(monkeypatch):
     monkeypatch.setattr(mix, "count_best", lambda: BEST)
-    monkeypatch.setattr(readiness, "count_needed", lambda: 1000)
+    monkeypatch.setattr(_evidence.Evidence, "count_needed", lambda _: 1000)
     monkeypatch.setattr(mix, "_list_professions", lambda: list(BEST.professions))
 
 

@@ -1,5 +1,7 @@
 """Publishes and prints a campaign's score: version 2, and on the test prompts version 1 too."""
 
+from pathlib import Path
+
 import pandas as pd
 
 from quorum.benchmark.frozen import entries, entry_page, entry_wording, published, scoring
@@ -22,10 +24,10 @@ versions = {"quorum": fingerprints.VERSION, **fingerprints.versions(["torch", "t
 versions |= {"precision": machine["dtype"], "device": machine["device"]}
 campaign = entries.describe_campaign(asked["name"], rows, asked["definition"])
 entry = entries.build(shares, asked["split"], campaign, params.protocol, asked["tokens"], versions)
-_kept.keep_latest()
+_kept.keep_latest(home := Path(output.result).parents[2])
 entries.write(entry, output.result)
 storage.write_text(output.page, entry_page.render(entry))
-_kept.keep_latest()
+_kept.keep_latest(home)
 blocks = []
 if output.get("parquet"):
     benchmark = published.find_nearest(params.protocol)
