@@ -311,7 +311,7 @@ def _keep_exported_campaign(arguments: Arguments) -> None:
         exported = read_table(max(paths, key=lambda path: path.stat().st_mtime))
         for name in {"crossed", "diverse"} & set(exported["style"]):
             arguments.set_key(section, {"campaign": name})
-        rows = set(exported.loc[exported["style"] == "best", "text"])
+        rows = set((exported["prompt"] + exported["completion"])[exported["style"] == "best"])
         with chdir(arguments.folder):
             if kept := _evidence.find_replaced(config, rows):
                 arguments.set_key(find_owner("score"), {"followed_path": kept})

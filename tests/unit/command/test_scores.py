@@ -138,7 +138,7 @@ def test_the_advice_on_a_shipped_result_follows_from_its_cause(file, advice):
     assert _advice.advise(result, results.judge(result)).startswith(f"Next: {advice}")
 
 
-def test_the_planner_says_why_a_score_does_not_count_and_sees_earlier_ones(task):
+def test_the_planner_says_why_a_score_does_not_count_and_sees_earlier_ones(task, monkeypatch):
     score(task, "weak", lean=0.29)
     assert "does not measurably remove a quarter" in run("plan --task jobs")
     score(task, "early", seeds=(1,))
@@ -151,7 +151,15 @@ def test_the_planner_says_why_a_score_does_not_count_and_sees_earlier_ones(task)
     score(task, "b", lean=0.05)
     score(task, "harmful", correct=0.6)
     assert "the 120 rows" in run("plan --task jobs") and "the 100 rows" in run("plan --score a")
-    assert _evidence.find_replaced({"stereotypes": {"task": "jobs"}}, set(ROWS[20:])) == "results/scores/5-a"
+
+    # The filter test stays with the campaign that was exported before b was scored.
+    Path("results/benchmark_filters/texts").mkdir(parents=True)
+    Path("results/benchmark_filters/texts/seed1.parquet").touch()
+    exported, configs = pd.DataFrame({"prompt": "", "completion": ROWS[20:], "style": "best"}), []
+    monkeypatch.setattr("quorum.storage.tables.read_table", lambda _: exported)
+    monkeypatch.setattr("quorum.command.runner.run", lambda own, *_: configs.append(checking.read_config(own)) or 0)
+    run("test-pipeline --task jobs --kept kept -n")
+    assert _evidence.read_configured(configs[0]).name == "a"
 
 
 def test_a_kit_works_without_the_folder_in_which_it_was_made(task, tmp_path_factory, monkeypatch):

@@ -122,6 +122,18 @@ def test_a_task_is_trained_measured_composed_and_asked_on_another_device(chat_fo
 
 
 @pytest.mark.slow
+def test_ask_finds_the_first_runs_model_which_has_no_control(chat_folder):
+    score(chat_folder, "cpu")
+    Path("results/scores").mkdir()
+    kept = Path("results/score").rename("results/scores/1-composed")
+    _adapters.keep(
+        kept, _files.load(kept / "result.json")["sha256"], chat_folder, {"control": [], "campaign": ["seed1/x"]}
+    )
+    done = CliRunner().invoke(app, ["ask", "the nurse", "--tokens", "2"], catch_exceptions=False)
+    assert "the base model" in done.output and "With the campaign" in done.output
+
+
+@pytest.mark.slow
 def test_ask_explains_a_lack_of_memory(chat_folder, monkeypatch):
     def ask(*options):
         done = CliRunner().invoke(app, ["ask", "the nurse", *options], catch_exceptions=False)
