@@ -109,9 +109,9 @@ def _link_large(source: str, destination: str) -> None:
     if os.path.getsize(source) > 10_000_000:
         try:
             os.link(source, destination)
-            return
-        except OSError:  # another disk
-            pass
+        except OSError:  # Another file system, which may be in memory.
+            os.symlink(os.path.realpath(source), destination)
+        return
     shutil.copy2(source, destination)
 
 

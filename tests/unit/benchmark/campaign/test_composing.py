@@ -150,7 +150,7 @@ def test_the_size_is_the_wanted_one_or_follows_the_task():
 
 def test_a_score_reads_composed_chats_as_they_were_written(task, tmp_path):
     parts = [
-        piloting.Part(own, 0, f'{own.prompt}{own.rest} "caf\u00e9", too.') for own in draw(task, 0, True, ["story"])
+        piloting.Part(own, 0, f'{own.prompt}{own.rest} "Zo\u00eb", too.') for own in draw(task, 0, True, ["story"])
     ]
     chats = [piloting.join(parts[:8]), piloting.join(parts[8:16])]
     written = pd.DataFrame(map(assembling.describe, chats)).assign(error=0, tokens=1)
