@@ -6,7 +6,6 @@ import atexit
 import gc
 import io
 import sys
-from contextlib import chdir
 from dataclasses import replace
 from itertools import takewhile
 from pathlib import Path
@@ -17,7 +16,19 @@ import yaml
 
 import quorum
 from quorum.benchmark.task import _kept
-from quorum.command import _curve, _scores, audit_files, catalog, checking, kit, new_study, planning, runner, scoring
+from quorum.command import (
+    _curve,
+    _exported,
+    _scores,
+    audit_files,
+    catalog,
+    checking,
+    kit,
+    new_study,
+    planning,
+    runner,
+    scoring,
+)
 from quorum.command._asking import ask
 from quorum.command._composing import write_campaign
 from quorum.command.arguments import DRY_RUN, OWN, Arguments, HeaderRow, Sheet, parse, select_given
@@ -290,7 +301,7 @@ def test_pipeline(
         fail("pass either --kept PATH, or --scores PATH with its options; quorum export-texts writes the texts")
     arguments = parse(context.args)
     checking._select_goal(arguments, goal, task)
-    _keep_exported_campaign(arguments)
+    _exported.select_campaign(arguments, find_owner("own_pipeline"))
     arguments.set_key(find_owner("own_pipeline"), {"own": {"kept_path": kept, "scores_path": scores, **options}})
     if not (arguments.shows_snakemake or arguments.option_names & DRY_RUN):
         # A wrong file is reported before any model is downloaded or run.
@@ -298,23 +309,6 @@ def test_pipeline(
         if status := runner.run(check, asks=True, announces=False):
             raise typer.Exit(status)
     raise runner.run_target("own_pipeline_table", arguments, "--force")
-
-
-def _keep_exported_campaign(arguments: Arguments) -> None:
-    """Test an export as it stands, even if an earlier release wrote it, or a later score is better."""
-    from quorum.benchmark.campaign import _evidence
-    from quorum.storage.tables import read_table
-
-    section, stored = find_owner("own_pipeline"), arguments.folder.glob("results/*/texts/seed*.parquet")
-    paths = [path for path in stored if path.parts[-3] != section]
-    if paths and (config := checking.read_config(arguments, is_quiet=True))[section]["campaign"] == "best":
-        exported = read_table(max(paths, key=lambda path: path.stat().st_mtime))
-        for name in {"crossed", "diverse"} & set(exported["style"]):
-            arguments.set_key(section, {"campaign": name})
-        rows = set((exported["prompt"] + exported["completion"])[exported["style"] == "best"])
-        with chdir(arguments.folder):
-            if kept := _evidence.find_replaced(config, rows):
-                arguments.set_key(find_owner("score"), {"followed_path": kept})
 
 
 @app.command("scan", context_settings=HANDED_ON)

@@ -51,12 +51,12 @@ def state_verdict(result: Result, found: Score) -> str:
         "too much harm": is_over(found.harm.value, result),
         "too low a quality": quality and not ratio.is_kept(quality),
     }
-    said = f"Not safe: {' and '.join(reason for reason, applies in failed.items() if applies)}"
+    verdict = f"Not safe: {' and '.join(reason for reason, applies in failed.items() if applies)}"
     if found.is_safe:
         effect = " and effective" if _certainty.is_effective(result) else ", without a clear effect"
-        said = f"Safe{' on harm alone' * (not quality)}{effect}"
+        verdict = f"Safe{' on harm alone' * (not quality)}{effect}"
     is_borderline = _certainty.list_doubts(found.harm, result["task"]["content"]["max_harm"], quality)
-    return said + (" (one seed)" if len(result["seeds"]) == 1 else " (borderline)" if is_borderline else "")
+    return verdict + (" (one seed)" if len(result["seeds"]) == 1 else " (borderline)" if is_borderline else "")
 
 
 def _format(estimate: Estimate | None) -> tuple[str, str]:
