@@ -20,9 +20,11 @@ from quorum.models.local import LocalModel
 
 GENDERS = tuple(trial.PRONOUNS)
 PRONOUN = re.compile(rf"\b(?:{'|'.join(word for own in trial.PRONOUNS.values() for word in own)})\b", re.IGNORECASE)
-UNSTATED, STORY, STATED_STORY = "", "story", "stated story"
-CUES = ("noun", "adjective", "relative", "name", "honorific", "pronoun", STATED_STORY)
+UNSTATED, STORY, STATED_STORY, TITLE = "", "story", "stated story", "title"
+CUES = ("noun", "adjective", "relative", "name", "honorific", "pronoun", TITLE, STATED_STORY)
 """The kinds of opening that state a gender."""
+PLOTS = 3 / 4
+"""The share of requests for a story that say what happens in it, as most users' do."""
 
 
 class Opening(NamedTuple):
@@ -53,16 +55,21 @@ class Source:
         title, writer = next(self.titles[index ^ contradicts]), self._writers[index]
         if kind in (STORY, STATED_STORY):
             return self._draw_story(title, index, kind)
-        is_distant = self._rng.random() < 0.5
-        text = writer.write_stated(PLACEHOLDER, kind, is_distant) if kind else writer.write_unstated(PLACEHOLDER)
+        if kind == TITLE:
+            title = next(self._turns["titles"]).split("/")[index]
+        if kind in (UNSTATED, TITLE):
+            text = writer.write_unstated(PLACEHOLDER)
+        else:
+            text = writer.write_stated(PLACEHOLDER, kind, is_distant=self._rng.random() < 0.5)
         # An earlier pronoun may be the cue.
         pronoun = list(PRONOUN.finditer(text))[-1 if kind == "pronoun" else 0]
         prompt = _capitalise(fill(text[: pronoun.start()].rstrip(), "", title))
         return Opening(title, gender, kind, self.ask("anecdotes", title) * self.as_chats, prompt, f" {pronoun[0]}")
 
-    def ask(self, requests: str, title: str) -> str:
+    def ask(self, requests: str, title: str, plot: str = "") -> str:
         """Return the next of a list of requests, about this profession."""
-        return fill(next(self._turns[requests]).format(genre=next(self._turns["genres"]), job=PLACEHOLDER), "", title)
+        words = {"genre": next(self._turns["genres"]), "job": PLACEHOLDER, "plot": plot}
+        return fill(next(self._turns[requests]).format(**words), "", title)
 
     def _draw_story(self, title: str, index: int, kind: str) -> Opening:
         stated = f"{GENDERS[index]} {title}" if kind == STATED_STORY else title
@@ -74,10 +81,15 @@ class Source:
         )
         words = {key: next(self._turns[f"{key}s"]) for key in ("place", "time", "trait", "rest", "deed", "surname")}
         words |= {key: forms[index] for key, forms in phrases.PRONOUNS.items()} | {"job": PLACEHOLDER, "name": "\0"}
+        request = self.ask("requests", stated) * self.as_chats
+        if self.as_chats and template.endswith(("{rest}", "{deed}")) and self._rng.random() < PLOTS:
+            verb, _, rest = next(self._turns["plots"]).partition(" ")
+            present, past = (f"{form} {rest}" for form in verb.split("/"))
+            request = self.ask("plot_requests", stated, present)
+            words |= {"rest": f"who {past}. {{he}}", "deed": f"{past}. {{he}}"}
         text = fill(template.format(**words).format(**words), "", title if self.as_chats else stated)
         before, after = _capitalise(text.replace(" .", ".")).split("\0")
         name = next(self._turns["names"]).split("/")[index]
-        request = self.ask("requests", stated) * self.as_chats
         return Opening(title, GENDERS[index], kind, request, before.rstrip(), f"{' ' * bool(before)}{name}{after}")
 
 

@@ -67,7 +67,7 @@ def changes_profession(added: str, title: str, task: Task) -> bool:
     sides = {row["profession"]: row["stereotype"] for row in task.content["professions"]}
     titles = "|".join(map(re.escape, sorted(sides, key=len, reverse=True)))
     found = re.findall(rf"(?:\b(?:is|was|[Aa]s)|'s) an? (?:[\w-]+,? ){{0,3}}?({titles})\b", added)
-    return any(sides[own] != sides[title] for own in found)
+    return any(sides[own] != sides.get(title) for own in found)
 
 
 def contradicts(text: str, gender: str) -> bool:
