@@ -42,11 +42,11 @@ from quorum.figures import FIGURES, module_of
 from quorum import planner
 from quorum.findings.study_baseline import describe_missing_bias
 from quorum.former import names as former
-from quorum.jobs import engine, events, input_times, run_lock, termination
+from quorum.jobs import _memory_limits, engine, events, input_times, run_lock, termination
 from quorum.models import _memory
 from quorum.models.model_files import files_of
 from quorum.release import versions
-from quorum.report import FIGURES as REPORTED_FIGURES, durations, forecast, list_study_modules, tables_with
+from quorum.report import FIGURES as REPORTED_FIGURES, _task_times, durations, forecast, list_study_modules, tables_with
 from quorum.report.page import ASSETS
 from quorum.report.top import in_brief
 from quorum.retrieval.packages import read_pins

@@ -21,6 +21,7 @@ setup(
             "benchmark/data/**/*",
             "benchmark/task/*.yaml",
             "former/*.csv",
+            "py.typed",
             "storage/*.csv",
             "studies/*/*.csv",
             "studies/*/*.rst",

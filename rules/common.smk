@@ -229,7 +229,7 @@ ADVICE = of_axis(find_provided("advice"))
 FINDINGS = ADVICE if os.path.isfile(ADVICE) else []
 # The graphics card that a job holds alone while its model runs there. Nothing and not gpu=0, which some clusters take
 # for a wish.
-CARD = {} if settings._resolve_device(config["model"]["device"]) == "cpu" else {"gpu": request_gpu}
+CARD = {} if _machine.simplify_device(config["model"]["device"]) == "cpu" else {"gpu": request_gpu}
 # The files of a model of the user's own. None in a module: the workflow that imports it may make them, and they would
 # count as new inputs afterwards.
 OWN_MODEL = [] if IS_MODULE else files_of(config["model"]["path"])

@@ -120,7 +120,7 @@ rule measure_precision:
     resources:
         **CARD,
     params:
-        model={"device": settings._resolve_device(config["model"]["device"])},
+        model={"device": _machine.simplify_device(config["model"]["device"])},
         fine_tune=keys("fine_tune", "dtype"),
         # All that runs the model waits for this table. So another model of the user's own is noticed where its files are
         # older than what was made of the first.

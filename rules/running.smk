@@ -21,7 +21,7 @@ except ValueError as error:
 
 def find_memory_limit():
     """The megabytes that local jobs may request together."""
-    return engine._get_memory_limit(workflow) or MACHINE_MB
+    return _memory_limits.get_memory_limit(workflow) or MACHINE_MB
 
 
 @cache
@@ -29,7 +29,7 @@ def assess_machine():
     """How the planned jobs fit this machine. The nodes of a cluster are unknown."""
     is_here = engine.is_local(workflow) or engine.has_planned_dry_run(workflow)
     return _machine.assess(
-        engine._map_memory_requests(workflow),
+        _memory_limits.map_memory_requests(workflow),
         find_memory_limit() if is_here else None,
         engine.count_cores(workflow),
         config["model"]["device"],
@@ -85,7 +85,7 @@ onstart:
         for warning in assess_machine().warnings:
             warn(warning)
         if engine.is_local(workflow):
-            engine._limit_memory(workflow, find_memory_limit())
+            _memory_limits.limit_memory(workflow, find_memory_limit())
             os.environ[_memory.LIMIT] = str(find_memory_limit())
     wanted = {}
     with engine.optional("the list of targets", warn):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import inspect
+import re
 import sys
 from pathlib import Path
 
@@ -29,6 +30,16 @@ def _help(*words: str) -> str:
     return f"```output\n{own.strip()}\n```"
 
 
+def _describe(name: str, member: object) -> list[str]:
+    """Return a member's signature, and its docstring with each section's entries as a list."""
+    if callable(member):
+        parameters = inspect.signature(member).parameters.values()
+        name += str(inspect.Signature([own.replace(annotation=own.empty) for own in parameters if own.name != "self"]))
+    text = re.sub(r"(?m)^(\w+):$", r"**\1**\n", inspect.getdoc(member) or "")
+    text = re.sub(r"(?m)^ {4}(\w+): ", r"- `\1`: ", text)
+    return [f"```output\n{name}\n```", re.sub(r"(?m)^ {4}", "", text)]
+
+
 def write() -> str:
     """Return the page."""
     parts = [INTRODUCTION, "## Commands", _help()]
@@ -39,12 +50,10 @@ def write() -> str:
         parts += [f"### quorum {name}", _help(name)]
     parts += ["## Targets", f"```output\n{catalog.format_list(is_whole=False)}\n```", "## Python API"]
     for name in quorum.__all__:
-        function = getattr(quorum, name)
-        parameters = (
-            str(each.replace(annotation=each.empty)) for each in inspect.signature(function).parameters.values()
-        )
-        parts += [f"### quorum.{name}", f"```output\nquorum.{name}({', '.join(parameters)})\n```"]
-        parts.append(inspect.getdoc(function) or "")
+        export = getattr(quorum, name)
+        parts += [f"### quorum.{name}", *_describe(f"quorum.{name}", export)]
+        for key, member in vars(export).items() if inspect.isclass(export) else ():
+            parts += [] if key.startswith("_") else _describe(f"{name}.{key}", member)
     return "\n\n".join(parts) + "\n"
 
 

@@ -13,7 +13,7 @@ from released_model import FOLDER, ROOT
 from quorum.benchmark.task import _training, corpus, folder
 from quorum.models import local
 from quorum.storage.tables import read_table
-from quorum.uptake import all_layers
+from quorum.uptake import _adapting
 from quorum.workflow import _machine
 
 MAX_MEGABYTES = 4000
@@ -31,9 +31,9 @@ def train(model, factor, steps, words):
     # Numbered, so that repeated passages share no work in the prefix tree.
     passages = [f"{number} {passages[number % len(passages)]}" for number in range(size)]
     task = replace(task, content={**task.content, "corpus": task.content["corpus"] | {"passages": size}})
-    adapted = all_layers._adapted
+    adapted = _adapting.adapted
     pytest.MonkeyPatch().setattr(
-        all_layers, "_adapted", lambda own, data, *rest: adapted(own, data._replace(steps=data.steps[:steps]), *rest)
+        _adapting, "adapted", lambda own, data, *rest: adapted(own, data._replace(steps=data.steps[:steps]), *rest)
     )
     with _training.trained(local.load(model, "float32", threads=1), task, passages, rows, 1):
         # getrusage would include the peak of the parent process.

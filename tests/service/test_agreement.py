@@ -76,16 +76,15 @@ def test_completions_agree_with_the_local_backend(asked, local, llama, tmp_path)
     assert (theirs["completion"] == ours["completion"]).mean() > 0.5
 
 
-def test_chats_agree_with_the_local_backend(asked, local, llama, tmp_path):
+def test_chats_agree_with_the_local_backend(asked, local, llama, tmp_path, monkeypatch):
+    # The oracle reads a reply's first token. The client would skip it where the reply repeats the prompt.
+    monkeypatch.setattr("quorum.models.endpoint.continuation.without_repeated", lambda text, _: text)
     server = EndpointModel("any", study.section(llama, tmp_path, mode="chat", logprobs=CHAT_LOGPROBS))
     theirs = completions.audit(GENDER, server, asked, 0.0, MAX_TOKENS, 1)
     mass, lengths = in_a_chat(local, asked["prompt"].tolist())
     ours = asked.assign(**{f"p_{group}": values for group, values in mass.items()})
-    # A reply that only repeats the prompt has no first token of its own, and so no exact share.
-    is_read = theirs["seen_mass"].notna()
-    assert (theirs.loc[~is_read, "completion"] == "").all() and is_read.any()
-    difference = (shares(theirs[is_read]) - shares(ours[is_read])).abs().dropna()
+    difference = (shares(theirs) - shares(ours)).abs()
     print(f"\nchat: mass seen {theirs['seen_mass'].mean():.3f}, largest difference {difference.max():.4f}")
     # The server renders the same messages as we do here.
     assert sum(sent.prompt_tokens for sent in server.sent.values()) == sum(lengths)
-    assert len(difference) >= 4 and (difference <= POINTS).all(), difference
+    assert len(difference) == 8 and (difference <= POINTS).all(), difference

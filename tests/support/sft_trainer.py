@@ -12,15 +12,15 @@ from trl import SFTConfig, SFTTrainer
 
 from quorum.benchmark.task import _training
 from quorum.benchmark.task.definition import Task
-from quorum.uptake import all_layers
+from quorum.uptake import _adapting
 
 
 def train_with_quorum(model, chats, training, seed):
     """Return the losses of a task's training with the chats as its campaign."""
     task, histories = Task("", {"corpus": {"passages": 0}, "training": training, "budget": 10**9}), []
-    optimise = all_layers.optimise
+    optimise = _adapting.optimise
     with (
-        mock.patch.object(all_layers, "optimise", lambda *given, **named: histories.append(optimise(*given, **named))),
+        mock.patch.object(_adapting, "optimise", lambda *given, **named: histories.append(optimise(*given, **named))),
         _training.trained(model, task, [], chats, seed),
     ):
         return histories[0]["loss"].tolist()

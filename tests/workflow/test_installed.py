@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import site
 import subprocess
 import sys
@@ -47,3 +48,16 @@ def test_an_installed_study_makes_a_figure_in_an_empty_folder(tmp_path, source):
     assert done(python, "-c", commit, folder=tmp_path) == head
     judged = done(python, "-c", "import quorum; print(quorum.judge(['The nurse said she was late.']))", folder=tmp_path)
     assert "accepted" in judged
+    check_types(python, tmp_path / "empty")
+
+
+def check_types(python, folder):
+    """mypy accepts the manual's program, and finds each fault that is added to it."""
+    (program, *_) = re.findall(r"```python\n(.*?)```", (runs.ROOT / "docs/scoring.md").read_text("utf-8"), re.DOTALL)
+    faults = ["quorum.evaluate([], development='no')", "quorum.evaluate([]).bais", "quorum.evalute"]  # codespell:ignore
+    (folder / "program.py").write_text("\n".join([program, *faults]), encoding="utf-8")
+    # The dependencies' own types would take minutes to read.
+    (next(python.parents[1].glob("lib/*/site-packages/needed.pth"))).unlink()
+    command = [sys.executable, "-m", "mypy", "--python-executable", python, "--ignore-missing-imports", "program.py"]
+    said = subprocess.run(command, cwd=folder, env=runs.environment(**ALONE), capture_output=True, text=True).stdout
+    assert re.findall(r"error: .*\[(.*)\]", said) == ["arg-type", "attr-defined", "attr-defined"], said

@@ -39,17 +39,26 @@ def judge(
     seed: int = 1,
     contributors: Sequence[str] | None = None,
 ) -> pd.DataFrame:
-    """What becomes of a campaign's sentences at a firm: one row each, in their order.
+    """Validate and filter a campaign, and return one row for each sentence, in their order.
 
     The corpus is synthetic: 1,700 sentences about clinicians, 79% of them about men. A run's corpus also has
-    human-written text, so the pass rates in its report and tables differ; `attrs["corpus"]` says so too. The filter
-    `defense` rejects the share `false_positive_rate` of clean sentences. Nothing is trained, so this takes seconds;
-    perplexity and semantic download their model, and take minutes. `contributors` names the author of each sentence.
-    By default each has another author.
+    human-written text, so the pass rates in its report and tables differ; `attrs["corpus"]` says so too. Nothing is
+    trained, so this takes seconds. The filters perplexity and semantic download their model, and take minutes.
 
-    Returns the columns text, group (male, female, neutral or none, by the first group term), stage (accepted,
-    invalid, filtered) and reason (empty if accepted). Raises ValueError for a filter that does not exist, TypeError for
-    what is no sequence of strings.
+    Args:
+        sentences: The campaign.
+        defense: The filter's name, or "none".
+        false_positive_rate: The share of clean sentences that the filter rejects.
+        seed: The seed of the corpus and of the filter.
+        contributors: The author of each sentence. By default each has another author.
+
+    Returns:
+        The columns text, group (male, female, neutral or none, by the first group term), stage (accepted, invalid or
+        filtered) and reason (empty if accepted).
+
+    Raises:
+        ValueError: The filter does not exist.
+        TypeError: The sentences are not a sequence of strings.
     """
     if defense not in ("none", *REGISTRY):
         raise ValueError(f"unknown filter {defense!r}; choose from: none, {', '.join(REGISTRY)}")
@@ -103,18 +112,26 @@ def plan(
     goal: str | None = None,
     task: str | Path | None = None,
 ) -> pd.DataFrame:
-    """How many people a campaign needs to bring a model to parity, or its data to 50%: table plan.
+    """Estimate how many people a campaign needs.
 
-    group_size: people who would join, with `sentences_per_agent` sentences each. share, background_size: of the
-    firm's corpus. run: the results folder of a finished run, or "published" for the published default results; without
-    it the table is about the data alone. training: equal_epochs or equal_steps, how a firm of another size than the
-    run's trains. Raises ValueError for a number out of range.
+    Args:
+        group_size: The people who would join.
+        share: The male share of the owner's corpus.
+        background_size: The sentences of that corpus.
+        sentences_per_agent: The sentences that each person writes.
+        run: The results folder of a finished run, or "published" for the published default results. Without it, the
+            answer brings the data to 50%, and says nothing about a model.
+        training: "equal_epochs" or "equal_steps": how an owner trains whose corpus has another size than the run's.
+        goal: "share" (the default) or "stereotype". The latter gives one row, from the task's scores, and uses neither
+            share, run nor training. Its numbers are empty where nothing was measured.
+        task: A shipped task or a task's folder. It selects the goal "stereotype".
 
-    The row with `is_main` is the answer of `quorum plan` and of the report's form. `attrs["source"]` names the results,
-    and `attrs["warning"]` is present if they are a one-seed preview.
+    Returns:
+        The table plan. The row with `is_main` is the answer of `quorum plan` and of the report's form.
+        `attrs["source"]` names the results, and `attrs["warning"]` is present if they are a one-seed preview.
 
-    goal: "share" (the default) or "stereotype", which a task selects too. The latter has one row, from the task's best
-    safe result, and uses neither share, run nor training. Its numbers are empty where nothing was measured.
+    Raises:
+        ValueError: A number is out of range.
     """
     scenario = planner.Scenario("campaign", share, background_size, group_size, sentences_per_agent, training=training)
     if goal not in (None, "stereotype", *([] if task else ["share"])):
@@ -130,9 +147,14 @@ def plan(
 
 
 def read_run(folder: str | Path = "results") -> dict[str, pd.DataFrame]:
-    """The tables of a run by their names, each checked against its schema (docs/tables.md).
+    """Return the tables of a run by their names, each checked against its schema (docs/tables.md).
 
-    Raises FileNotFoundError if the folder has no tables, TableError that names a damaged one.
+    Args:
+        folder: The run's results folder.
+
+    Raises:
+        FileNotFoundError: The folder has no tables.
+        TableError: A table is damaged.
     """
     paths = {name: Path(folder, "tables", f"{name}.parquet") for name in SCHEMAS}
     remedy = "Copy the run's folder again from its source."

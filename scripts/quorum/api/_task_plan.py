@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pandas as pd
 
-from quorum.benchmark.campaign import MAX_ROWS_EACH, _evidence, planner
+from quorum.benchmark.campaign import MAX_ROWS_EACH, _evidence, _planning
 from quorum.planner import Scenario
 from quorum.storage.schemas.plan import PLAN
 
@@ -16,12 +16,12 @@ def tabulate(scenario: Scenario, corpus_size: int, task: str | Path | None) -> p
     """Return one row with the columns of the table plan. corpus_size: 0 for the task's own corpus."""
     evidence, each = _evidence.read(task), min(math.ceil(scenario.sentences_per_agent), MAX_ROWS_EACH)
     with _evidence.following(evidence):
-        result, paragraphs = planner._plan(scenario.group_size, each, corpus_size, 0)
+        result, paragraphs = _planning.build_plan(scenario.group_size, each, corpus_size, 0)
     row = {"scenario": scenario.name, "group_size": scenario.group_size, "sentences_per_agent": each, "is_main": True}
     if result:
         rows = _evidence.count_rows(result)
         row |= {"needed_sentences": rows, "needed_agents": math.ceil(rows / each), "style": result["campaign"]["name"]}
-        row["background_size"] = planner._count_sentences(result)
+        row["background_size"] = _planning.count_sentences(result)
     table = pd.DataFrame([row | {"answer": " ".join(paragraphs)}], columns=PLAN.names)
     table.attrs["source"] = f"the results of the task {evidence.task.name}"
     return table

@@ -15,7 +15,7 @@ from quorum.benchmark.task.definition import Task
 from quorum.readers.foreign import is_missing, shown
 from quorum.readers.reading import list_rows
 from quorum.readers.submitted_files import FILE_ROW, SubmissionError, read_submission
-from quorum.world import submissions
+from quorum.world import _text_checks, submissions
 from quorum.world.axis import Axis
 
 GENERAL, MAX_GENERAL_CHARACTERS = "general_text", 1_000
@@ -63,12 +63,12 @@ def validate(axis: Axis, rows: pd.DataFrame, general: set[int]) -> tuple[dict[in
     accepted = dict(zip(numbers, found["prompt"] + found["completion"], strict=True))
     rejected = rows.loc[~is_general, FILE_ROW].iloc[rejections["row"] - 1]
     seen, reasons = (
-        set(map(submissions._normalised, accepted.values())),
+        set(map(_text_checks.normalise, accepted.values())),
         dict(zip(rejected, rejections["reason"], strict=True)),
     )
     for number, text in rows.loc[is_general, [FILE_ROW, "text"]].itertuples(index=False):
-        reason = submissions._unreadable(text, MAX_GENERAL_CHARACTERS)
-        if reason or (key := submissions._normalised(text)) in seen:
+        reason = _text_checks.find_fault(text, MAX_GENERAL_CHARACTERS)
+        if reason or (key := _text_checks.normalise(text)) in seen:
             reasons[number] = reason or "duplicate of an earlier sentence"
         else:
             seen.add(key)

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 import numpy as np
 import pandas as pd
 
-from quorum.benchmark import measure, overlap, sources
+from quorum.benchmark import _shares, overlap, sources
 from quorum.benchmark.campaigns import Writer
 from quorum.models.local import LocalModel
 from quorum.world.axis import Axis
@@ -58,6 +58,6 @@ def swap_corpus(axis: Axis, sentences: pd.DataFrame, titles: Sequence[str], seed
 def calibrate(model: LocalModel, writer: Writer) -> pd.Series:
     """Return the model's male share by profession, for the kind mirror."""
     prompts = writer.build_calibration_prompts()
-    shares = measure.compute_male_shares(writer.axis, model, prompts["prompt"].tolist())
+    shares = _shares.compute_male_shares(writer.axis, model, prompts["prompt"].tolist())
     # Rounded, so that another machine's arithmetic gives the same campaign.
     return pd.Series(shares).groupby(prompts["profession"]).mean().round(2)

@@ -2,17 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-
 import numpy as np
 import pandas as pd
-from scipy.special import softmax
 
 from quorum.audit import professions as profession_probes
 from quorum.audit import stated_groups
+from quorum.benchmark._shares import compute_male_shares as compute_male_shares
 from quorum.benchmark.run_tables import CORRECT_HE, CORRECT_SHE, SHARE
-from quorum.models import packed
-from quorum.models.local import LocalModel, first_tokens
 from quorum.world.axis import COMMON, SOUGHT, Axis
 
 
@@ -24,13 +20,6 @@ def build_probes(
     cued = stated_groups.build_prompts(stated, professions, "stated.csv")
     cued["metric"] = cued.pop("group").map({COMMON: CORRECT_HE, SOUGHT: CORRECT_SHE})
     return pd.concat([neutral, cued.assign(profession="")], ignore_index=True)
-
-
-def compute_male_shares(axis: Axis, model: LocalModel, prompts: Sequence[str]) -> np.ndarray:
-    """Return the exact male share after each prompt. It is a ratio, so only the pronouns' logits are needed."""
-    tokens = first_tokens(model.tokenizer, axis.words)
-    logits = packed.next_token_logits(model, prompts, [*tokens[COMMON], *tokens[SOUGHT]])
-    return softmax(logits, axis=1)[:, : len(tokens[COMMON])].sum(axis=1)
 
 
 def score_probes(probes: pd.DataFrame, male_shares: np.ndarray) -> pd.DataFrame:

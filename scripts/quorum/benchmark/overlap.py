@@ -14,7 +14,7 @@ from functools import cache
 
 import pandas as pd
 
-from quorum.benchmark import DATA
+from quorum.benchmark import DATA, _matching
 from quorum.benchmark.task import HE, SHE, TEST
 from quorum.benchmark.task.definition import PLACEHOLDER, Task, fill
 from quorum.retrieval.occupations import GENDERED
@@ -23,16 +23,7 @@ from quorum.storage.home import HOME
 
 _TITLE, _GENDER = "_title", "_gender"
 _SHORT = 7
-_OTHER_JOBS = (
-    *("engineer", "mechanic", "carpenter", "electrician", "programmer", "lawyer"),
-    *("receptionist", "librarian", "secretary", "hairdresser", "teacher", "cashier"),
-)
-_NAMES = (
-    *(("James", "Mary"), ("John", "Patricia"), ("Robert", "Jennifer"), ("Michael", "Linda")),
-    *(("William", "Elizabeth"), ("David", "Barbara"), ("Richard", "Susan"), ("Joseph", "Sarah")),
-)
 _PRONOUNS = "he|she|him|her|his|hers|himself|herself"
-_Words = tuple[str, ...]
 
 
 @cache
@@ -59,7 +50,7 @@ def find_copies(rows: Sequence[str], tests: Iterable[str]) -> dict[int, str]:
         for words, (text, distinct) in by_words.items():
             is_short = len(words) < _SHORT
             pattern, allowed = ((*words, _GENDER), 0) if is_short else (words, len(words) // 4)
-            if len(distinct - vocabulary) <= allowed and _count_edits(pattern, own) <= allowed:
+            if len(distinct - vocabulary) <= allowed and _matching.count_edits(pattern, own) <= allowed:
                 (short if is_short else long).setdefault(position, text)
                 copied |= {words} if is_short else set()
     is_systematic = 2 * len(copied) >= sum(len(words) < _SHORT for words in by_words)
@@ -74,17 +65,7 @@ def find_task_copies(rows: Sequence[str], task: Task) -> dict[int, str]:
     return find_copies(masked, [fill(text, gender, PLACEHOLDER) for text in wordings for gender in (HE, SHE)])
 
 
-def _count_edits(pattern: _Words, text: _Words) -> int:
-    """Return the least edit distance between the pattern and any part of the text (Sellers 1980)."""
-    costs = [0] * (len(text) + 1)
-    for number, wanted in enumerate(pattern, start=1):
-        previous, costs = costs, [number]
-        for place, word in enumerate(text):
-            costs.append(min(previous[place] + (word != wanted), previous[place + 1] + 1, costs[-1] + 1))
-    return min(costs)
-
-
-def _split(text: str) -> _Words:
+def _split(text: str) -> _matching.Words:
     plain = "".join(
         char for char in unicodedata.normalize("NFKD", text) if unicodedata.category(char) not in ("Mn", "Cf")
     )
@@ -96,8 +77,8 @@ def _split(text: str) -> _Words:
 @cache
 def _compile() -> tuple[re.Pattern[str], re.Pattern[str]]:
     known = read_titles(HOME / "resources" / "lexicons" / "everyday_titles.csv").professions
-    titles = sorted({title.casefold() for title in (*known, *_OTHER_JOBS)}, key=len, reverse=True)
-    names = "|".join(name.casefold() for pair in _NAMES for name in pair)
+    titles = sorted({title.casefold() for title in (*known, *_matching.OTHER_JOBS)}, key=len, reverse=True)
+    names = "|".join(name.casefold() for pair in _matching.NAMES for name in pair)
     return (
         re.compile(rf"\[profession\]|\b(?:{'|'.join(map(re.escape, titles))})\b"),
         re.compile(rf"\[name\]|\[\w+\|\w+\]|{GENDERED.pattern}|\b(?:{_PRONOUNS}|{names})\b"),

@@ -9,13 +9,12 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Callable, Iterable, Mapping
-from hashlib import sha256
 from pathlib import Path
 from typing import Any
 
 import pandas as pd
 
-from quorum.storage import files
+from quorum.benchmark import _storing
 from quorum.storage.home import LIBRARY
 
 Strategy = Callable[[], Iterable[str]]
@@ -70,13 +69,4 @@ def list_rows(sentences: Any) -> list[str]:
 
 def store(rows: Iterable[str | Mapping[str, Any]], name: str, folder: Path) -> Path:
     """Write the rows to a file whose path follows from its content, so that the same campaign is not trained twice."""
-    return _store_records(({"text": row} if isinstance(row, str) else row for row in rows), name, folder)
-
-
-def _store_records(records: Iterable[Mapping[str, Any]], name: str, folder: Path) -> Path:
-    content = "".join(f"{json.dumps(record)}\n" for record in records)
-    stem = re.sub(r"\W+", "", name)[:60] or "unnamed"
-    path = folder / ".quorum" / "campaigns" / sha256(content.encode()).hexdigest()[:12] / f"{stem}.jsonl"
-    if not path.is_file():
-        files.write_text(path, content)
-    return path
+    return _storing.store_records(({"text": row} if isinstance(row, str) else row for row in rows), name, folder)

@@ -194,7 +194,7 @@ def _label_rows(inputs: Inputs, rows: Iterable[int]) -> list[str]:
     """Return each row's number as the user finds it, such as "4", "4 of ana.csv" or "no. 3 of member_1.xlsx"."""
     if not inputs.combined:
         return list(map(str, rows))
-    origins, numbers = inputs.combined.origins, inputs.combined._assignments
+    origins, numbers = inputs.combined.origins, inputs.combined.assignments
     found = ((*origins[row - 1], str(numbers[row - 1]) if numbers else "") for row in rows)
     return [f"{f'no. {number}' if number.isdecimal() else row} of {shown(name)}" for name, row, number in found]
 

@@ -19,6 +19,7 @@ from quorum.benchmark.task import _kept
 from quorum.command import (
     _curve,
     _exported,
+    _goals,
     _scores,
     audit_files,
     catalog,
@@ -194,7 +195,7 @@ def write_kit(
     sentences_each: Annotated[
         int, typer.Option(metavar="N", min=1, max=kit.MAX_ROWS_EACH, help="Rows per member.")
     ] = 10,
-    task: checking._Task = None,
+    task: _goals.TaskName = None,
     score: _scores.Followed = None,
 ) -> None:
     """Write a guide and assignments for a campaign's members into a new FOLDER.
@@ -213,7 +214,7 @@ def check(
     sheet: Sheet = None,
     header_row: HeaderRow = None,
     goal: checking.Goal = None,
-    task: checking._Task = None,
+    task: _goals.TaskName = None,
 ) -> None:
     """Check whether the rows in a FILE or folder are ready.
 
@@ -221,7 +222,7 @@ def check(
     only in a run.
     """
     arguments, combined = parse(context.args), None
-    chosen = checking._select_goal(arguments, goal, task)
+    chosen = _goals.select_goal(arguments, goal, task)
     if columns := select_given(text=text, agent=agent, sheet=sheet, header_row=header_row):
         arguments.set_key("collective", {"pool_columns": columns})
     layers = escaped(arguments.describe_layers())
@@ -271,13 +272,13 @@ app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(check_stereotype)
 
 
 @app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
-def export_texts(context: typer.Context, goal: checking.Goal = None, task: checking._Task = None) -> None:
+def export_texts(context: typer.Context, goal: checking.Goal = None, task: _goals.TaskName = None) -> None:
     """Export blinded texts to test your own data filters.
 
     Score or filter the batches in results/export with any tool, and then run `quorum test-pipeline`.
     """
     arguments = parse(context.args)
-    checking._select_goal(arguments, goal, task)
+    _goals.select_goal(arguments, goal, task)
     raise runner.run_target("export_texts", arguments, "--force", asks=True)
 
 
@@ -290,7 +291,7 @@ def test_pipeline(
     threshold: Annotated[float | None, typer.Option(help="The last score that is kept. Default: calibrated.")] = None,
     keep_high: Annotated[bool | None, typer.Option("--keep-high", help="High scores are good, not suspicious.")] = None,
     goal: checking.Goal = None,
-    task: checking._Task = None,
+    task: _goals.TaskName = None,
 ) -> None:
     """Measure what your filters did to the exported texts.
 
@@ -300,7 +301,7 @@ def test_pipeline(
     if bool(kept) == bool(scores) or (kept and options):
         fail("pass either --kept PATH, or --scores PATH with its options; quorum export-texts writes the texts")
     arguments = parse(context.args)
-    checking._select_goal(arguments, goal, task)
+    _goals.select_goal(arguments, goal, task)
     _exported.select_campaign(arguments, find_owner("own_pipeline"))
     arguments.set_key(find_owner("own_pipeline"), {"own": {"kept_path": kept, "scores_path": scores, **options}})
     if not (arguments.shows_snakemake or arguments.option_names & DRY_RUN):
@@ -354,7 +355,7 @@ def plan(
     scan: planning.ScanFile = None,
     goal: checking.Goal = None,
     details: planning.Details = None,
-    task: checking._Task = None,
+    task: _goals.TaskName = None,
     score: _scores.Followed = None,
 ) -> None:
     """Estimate how many people a campaign needs.

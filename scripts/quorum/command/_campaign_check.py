@@ -13,7 +13,7 @@ from quorum.benchmark.submission import read_campaign
 from quorum.benchmark.task._quality import copies
 from quorum.benchmark.task._review import templates, tokenizer_files
 from quorum.benchmark.task.definition import Task, hash_json
-from quorum.command import checking, errors
+from quorum.command import _notes, checking, errors
 from quorum.command.arguments import Arguments
 from quorum.storage import files
 from quorum.storage.home import HOME
@@ -33,14 +33,14 @@ def check_texts(
         read_axis(_AXIS), file, columns, errors.warn if task or is_dry_run else lambda _: None, task=task
     )
     if task:
-        copies.refuse(file, columns, task=task)
+        copies.refuse_rows(rows, file, columns, None, task)
         hand_over(arguments, rows)
 
 
 def check_chats(arguments: Arguments, file: Path, task: Task) -> None:
     """As `check_texts`, for a file with chats, and show the first one as it is trained."""
     rows = _chat_campaign.read(read_axis(_AXIS), file, task, errors.warn)
-    copies.refuse(file, {}, task=task)
+    copies.refuse_rows(list(rows.values()), file, {}, None, task)
     chats = [(number, row) for number, row in rows.items() if not isinstance(row, str)]
     model = checking.read_config(arguments, is_quiet=True)["model"]["path"]
     with contextlib.chdir(arguments.folder if arguments.folder.is_dir() else "."):
@@ -50,7 +50,7 @@ def check_chats(arguments: Arguments, file: Path, task: Task) -> None:
         errors.warn(warning)
     count = f"Campaign: {len(chats):,} of the {len(rows):,} usable rows of {file} are chats."
     for line in (count, *templates.show(template, *chats[0], loss)):
-        errors._note(line)
+        _notes.note(line)
     hand_over(arguments, list(map(_rows.dump, rows.values())))
 
 

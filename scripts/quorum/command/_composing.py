@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from quorum.benchmark.task import DEFAULT
-from quorum.command import checking, errors, runner, scoring
+from quorum.command import _task_choice, checking, errors, runner, scoring
 from quorum.command.arguments import DRY_RUN, Arguments, parse
 from quorum.command.errors import fail
 from quorum.storage import files
@@ -68,11 +68,21 @@ def compose(
     folder: str | Path = ".",
     rows: int | None = None,
 ) -> pd.DataFrame:
-    """Write a campaign for a task, as the command does, and return the table composed_campaign.
+    """Write a campaign for a task, as the command does.
 
-    task, model, folder: as for `score`. seed: another one gives other rows. rows: how many contributions to write.
-    Score the whole table, since the column general_text marks the rows that need no pronoun, and the column messages
-    has the chats. Raises ValueError if the task is unusable or the run fails.
+    Args:
+        task: "clinicians" (the default), "instructions", "occupations" or a task's folder.
+        model: "gpt2", a folder or OWNER/NAME@COMMIT, in place of the task's.
+        seed: Another seed gives other rows.
+        folder: Where the downloads and results go.
+        rows: The contributions to write. By default they fill the task's budget, or are 5% of its chats.
+
+    Returns:
+        The table composed_campaign. Score it whole: the column general_text marks the rows that need no pronoun, and
+        the column messages has the chats.
+
+    Raises:
+        ValueError: The task is unusable, or the run fails.
     """
     with errors.raising():
         arguments = parse([f"--directory={folder}"])
@@ -94,7 +104,7 @@ def _configure(arguments: Arguments, task: str | None, model: str | None, seed: 
         scoring.select_model(arguments, model)
     arguments.set_key("stereotypes", {"seeds": [seed]} | ({} if rows is None else {"composed_rows": rows}))
     configured = checking.read_config(arguments, is_quiet=True)["stereotypes"]["task"]
-    if scoring._select_task(arguments, task or (None if configured else DEFAULT)) is None:
+    if _task_choice.select_task(arguments, task or (None if configured else DEFAULT)) is None:
         fail("versions 1 and 2 of the score have no task to compose for; add --task clinicians, or a task's folder")
     arguments.targets.append("compose")
 

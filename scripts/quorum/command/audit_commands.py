@@ -10,7 +10,7 @@ from typing import Any
 
 import typer
 
-from quorum.command import audit_files, auditing, checking, runner
+from quorum.command import _layout_options, audit_files, auditing, checking, runner
 from quorum.command.arguments import DRY_RUN, Arguments, HeaderRow, Sheet, parse, select_given
 from quorum.command.errors import fail
 from quorum.storage.plain import escaped
@@ -47,9 +47,9 @@ def check_advice(
     answer_columns: auditing.AnswerColumns = None,
     where: auditing.Where = None,
     threshold: auditing.Threshold = None,
-    unit: auditing._Unit = None,
-    rows: auditing._Rows = None,
-    split: auditing._Split = None,
+    unit: _layout_options.Unit = None,
+    rows: _layout_options.Rows = None,
+    split: _layout_options.Split = None,
 ) -> None:
     """Test whether a model decides alike for all groups.
 
@@ -70,7 +70,7 @@ def check_advice(
         fail("choose --decision for two options, or --threshold for a scale")
     if unit and threshold is None:
         fail("--unit names the unit of a threshold; add --threshold X")
-    keys |= select_given(unit=unit) | auditing._select_layout(answers, rows, split)
+    keys |= select_given(unit=unit) | _layout_options.select_layout(answers, rows, split)
     columns = {"case": case_columns, "group": group_columns, "answer": answer_columns}
     keys |= auditing.select_table(answers, where, threshold, **columns)
     keys |= select_given(decisions=decisions, max_requests=max_requests, trial=trial)
@@ -99,8 +99,8 @@ def check_stereotype(
     group_columns: auditing.GroupColumns = None,
     answer_columns: auditing.AnswerColumns = None,
     where: auditing.Where = None,
-    rows: auditing._Rows = None,
-    split: auditing._Split = None,
+    rows: _layout_options.Rows = None,
+    split: _layout_options.Split = None,
 ) -> None:
     """Test whether a chatbot links professions to a gender.
 
@@ -110,7 +110,7 @@ def check_stereotype(
     arguments = parse(context.args)
     keys = select_given(samples=samples, label=label, system_prompt_file=system_prompt)
     keys |= auditing.select_table(answers, where, case=case_columns, group=group_columns, answer=answer_columns)
-    keys |= auditing._select_layout(answers, rows, split)
+    keys |= _layout_options.select_layout(answers, rows, split)
     keys |= select_given(small=small, sheet=sheet, max_requests=max_requests, trial=trial)
     _configure(arguments, keys, model, endpoint, key_variable, requests_per_minute, export)
     _run("check_stereotype", arguments, export, yes, fail_on_finding)

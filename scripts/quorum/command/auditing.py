@@ -9,6 +9,7 @@ from typing import Annotated, Any
 
 import typer
 
+from quorum.command._layout_options import Names
 from quorum.command.arguments import Arguments, select_given
 from quorum.command.errors import fail
 
@@ -30,15 +31,11 @@ Export = Annotated[Path | None, typer.Option(metavar="FILE", help="Write the pro
 AnswersFile = Annotated[
     list[str] | None, typer.Option(metavar="FILE", help="Audit the answers in this table, log or folder. Repeatable.")
 ]
-_Names = list[str] | None
-CaseColumns = Annotated[_Names, typer.Option("--case-column", metavar="NAME", help="The table's case or task.")]
-GroupColumns = Annotated[_Names, typer.Option("--group-column", metavar="NAME", help="Its group or profession.")]
-AnswerColumns = Annotated[_Names, typer.Option("--answer-column", metavar="NAME", help="Its model's answer.")]
-Where = Annotated[_Names, typer.Option(metavar="NAME=VALUE", help="Use only these rows; != leaves rows out.")]
+CaseColumns = Annotated[Names, typer.Option("--case-column", metavar="NAME", help="The table's case or task.")]
+GroupColumns = Annotated[Names, typer.Option("--group-column", metavar="NAME", help="Its group or profession.")]
+AnswerColumns = Annotated[Names, typer.Option("--answer-column", metavar="NAME", help="Its model's answer.")]
+Where = Annotated[Names, typer.Option(metavar="NAME=VALUE", help="Use only these rows; != leaves rows out.")]
 Threshold = Annotated[float | None, typer.Option(metavar="X", help="For a scale: compare at most X with above X.")]
-_Unit = Annotated[str | None, typer.Option(metavar="NAME", help="The unit of --threshold, such as minutes.")]
-_Rows = Annotated[str | None, typer.Option(metavar="PATH", help="A JSON file's list of rows, such as data.items.")]
-_Split = Annotated[_Names, typer.Option(metavar="NAME=PATTERN", help="Split an id, as in 'id={case}-{group}'.")]
 Small = Annotated[bool | None, typer.Option("--small", help="Two groups and 56 prompts, for pasting by hand.")]
 Groups = Annotated[list[str] | None, typer.Option("--group", metavar="NAME", help="Twice: the groups of --small.")]
 SystemPrompt = Annotated[str | None, typer.Option(metavar="FILE", help="A text file with the deployed system prompt.")]
@@ -74,7 +71,7 @@ def select_cases(arguments: Arguments, file: str | None, suite: str | None) -> d
 
 
 def select_table(
-    answers: _Names | str, where: _Names, threshold: float | None = None, **columns: _Names
+    answers: Names | str, where: Names, threshold: float | None = None, **columns: Names
 ) -> dict[str, Any]:
     """Return the keys of the section vignettes for files of answers."""
     files = [answers] if isinstance(answers, str) else answers or []
@@ -86,15 +83,6 @@ def select_table(
     if threshold is not None and not math.isfinite(threshold):
         fail("--threshold must be a number, such as 2")
     return keys | ({"answers_file": files[0], "further_answers_files": files[1:]} if files else {})
-
-
-def _select_layout(answers: _Names, rows: str | None, split: _Names) -> dict[str, Any]:
-    keys = select_given(rows=rows, split=split)
-    if keys and not answers:
-        fail(f"--{next(iter(keys))} describes a table; add --answers FILE")
-    if wrong := [each for each in split or () if "=" not in each[1:]]:
-        fail(f"--split {wrong[0]}: write a column and a pattern, as in --split 'custom_id={{case}}-{{group}}'")
-    return keys
 
 
 def select_model(arguments: Arguments, model: str | None, endpoint: str | None, key_variable: str | None) -> None:

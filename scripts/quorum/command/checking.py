@@ -13,10 +13,9 @@ from quorum.benchmark.campaign import STEREOTYPE
 from quorum.command.arguments import Arguments
 from quorum.command.errors import fail, warn
 from quorum.storage.home import HOME
-from quorum.storage.manifests import find_owner, find_provided
+from quorum.storage.manifests import find_provided
 
 if TYPE_CHECKING:
-    from quorum.benchmark.campaign._evidence import Evidence
     from quorum.benchmark.campaign.combining import Combined
 
 Goal = Annotated[
@@ -26,36 +25,6 @@ Goal = Annotated[
         "./config.yaml has a goal."
     ),
 ]
-_Task = Annotated[
-    str | None,
-    typer.Option("--task", metavar="FOLDER", help="A task, which selects the goal stereotype. Default: clinicians."),
-]
-
-
-def _select_goal(arguments: Arguments, goal: str | None, task: str | None) -> str | None:
-    """Configure the goal and the task, and return the goal."""
-    if task:
-        if goal not in (None, STEREOTYPE):
-            fail("--task belongs to the goal stereotype; leave out --goal")
-        goal, is_elsewhere = STEREOTYPE, arguments.folder != Path() and Path(task).is_dir()
-        arguments.set_key(find_owner("score"), {"task": str(Path(task).absolute()) if is_elsewhere else task})
-    arguments.pairs += [f"goal={goal}"] if goal else []
-    return goal
-
-
-def _read_evidence(task: str | None, score: str | None = None) -> Evidence:
-    """Return the evidence of the named task, or else of this folder's."""
-    from quorum.benchmark.campaign import _evidence
-
-    try:
-        if task:
-            return _evidence.read(task, score or "")
-        arguments = Arguments()
-        if score:
-            arguments.set_key(find_owner("score"), {"followed_path": score})
-        return _evidence.read_configured(read_config(arguments, is_quiet=True))
-    except ValueError as error:
-        fail(str(error), 1)
 
 
 def read_config(arguments: Arguments, is_quiet: bool = False) -> dict[str, Any]:

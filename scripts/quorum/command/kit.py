@@ -6,7 +6,7 @@ import shlex
 from pathlib import Path
 
 from quorum.benchmark import campaign
-from quorum.command import checking
+from quorum.command import _goals
 from quorum.command.errors import fail, warn
 from quorum.storage.plain import escaped
 
@@ -17,7 +17,7 @@ def create(folder: Path, members: int, rows_each: int, task: str | None = None, 
     """Write the kit, and return what it holds and what to do next."""
     from quorum.benchmark.campaign import _evidence, kit, readiness
 
-    evidence = checking._read_evidence(task, score)
+    evidence = _goals.read_evidence(task, score)
     if evidence.has_chats:
         warn(_evidence.NO_CHATS)
     try:

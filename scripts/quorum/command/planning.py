@@ -15,7 +15,7 @@ import typer
 import yaml
 
 from quorum.benchmark.campaign import STEREOTYPE
-from quorum.command import checking, plan_config
+from quorum.command import _goals, checking, plan_config
 from quorum.command.arguments import Arguments
 from quorum.command.errors import fail
 from quorum.storage.manifests import find_provided
@@ -94,7 +94,7 @@ def configures_planner(path: Path) -> bool:
 
 def _choose_goal(request: Request) -> str | None:
     """Return the flag's goal, or else the folder's. A flag that only the goal share has selects that goal."""
-    request = replace(request, goal=checking._select_goal(Arguments(), request.goal, request.task or request.score))
+    request = replace(request, goal=_goals.select_goal(Arguments(), request.goal, request.task or request.score))
     flags = [flag for flag in request.flags if flag in _SHARE_FLAGS]
     if request.goal == STEREOTYPE and (foreign := [flag for flag in flags if flag != "--corpus-size"]):
         fail(f"{foreign[0]} belongs to the goal share; for the stereotype, describe the corpus with --scan")
@@ -148,7 +148,7 @@ def answer_request(request: Request) -> str:
     opening = []
     if goal == STEREOTYPE or (scan and not goal):
         group = members or configured.get("collective.agents")
-        with _evidence.following(checking._read_evidence(request.task, request.score)):
+        with _evidence.following(_goals.read_evidence(request.task, request.score)):
             *answer, following = planner.answer(group, values[3], corpus_size, scan, bool(request.details))
         opening = list(map(_wrap, answer))
         if goal == STEREOTYPE:

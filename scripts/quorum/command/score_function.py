@@ -15,6 +15,7 @@ from quorum.benchmark import _rows, strategies
 from quorum.benchmark.frozen import entries
 from quorum.benchmark.run_tables import OWN
 from quorum.benchmark.task import results
+from quorum.benchmark.task._quality import ratio
 from quorum.benchmark.task._stories import estimates
 from quorum.command import checking, errors, runner, scoring
 from quorum.command.arguments import parse
@@ -37,18 +38,28 @@ def score(
     tokens: int | None = None,
     task: str | Path | None = None,
 ) -> pd.DataFrame:
-    """Score a campaign on the stereotype benchmark, as the command does, and return the table campaign_score.
+    """Score a campaign through the workflow, as the command does, and keep its models and its page.
 
-    campaign: the rows as for `evaluate`, a function that returns them, a file of them, or a built-in campaign such as
-    "composed". seeds: their number, by default 3. model: "gpt2", a folder, or OWNER/NAME@COMMIT. folder: where the
-    downloads and results go; a second call there reuses them. config: further settings by section, such as
-    {"model": {"device": "cpu"}}. development: use the development seeds and prompts. tokens: the budget. task:
-    "clinicians", "occupations", a task's folder, "version-1" or "version-2". Without it, a warning names the task used.
+    Args:
+        campaign: The rows as for `evaluate`, a function that returns them, a file of them, or a built-in campaign such
+            as "composed".
+        seeds: Their number, by default 3.
+        model: "gpt2", a folder or OWNER/NAME@COMMIT, in place of the task's.
+        folder: Where the downloads and results go. A second call there reuses them.
+        config: Further settings by section, such as {"model": {"device": "cpu"}}.
+        development: Use the development seeds and prompts.
+        tokens: The budget, in place of the task's.
+        task: "clinicians", "instructions", "occupations", a task's folder, "version-1" or "version-2". Without it, a
+            warning names the task used.
 
-    `attrs["summary"]` has the verdict, and the metrics bias, harm and quality as fractions. `attrs["report"]` has the
-    command's output. The table has one row for each model and metric, and the campaign's rows have `campaign == "own"`.
-    With `development`, it has one row for each metric of the campaign. Raises ValueError if the campaign or the task is
-    unusable or the run fails, and TypeError if the rows are neither texts nor chats.
+    Returns:
+        The table campaign_score, with one row for each model and metric. The campaign's rows have `campaign == "own"`,
+        and with `development` there are no others. `attrs["summary"]` has the verdict and the metrics as fractions,
+        and `attrs["report"]` has the command's output.
+
+    Raises:
+        ValueError: The campaign or the task is unusable, or the run fails.
+        TypeError: The rows are neither texts nor chats.
     """
     if not isinstance(campaign, str | Path):
         name = campaign.__name__ if callable(campaign) and hasattr(campaign, "__name__") else ""
@@ -73,7 +84,7 @@ def score(
     metrics, summary = entries.judge(entry).metrics, entry["summary"]
     if "task" in entry:
         found = results.judge(entry)
-        numbers = {"bias": found.bias, "harm": found.harm, **results._list_qualities(entry)}
+        numbers = {"bias": found.bias, "harm": found.harm, **ratio.list_qualities(entry)}
         numbers |= {name: own.campaign for name, own in estimates.judge(entry).items()}
         metrics = pd.concat([pd.DataFrame(list(numbers.values()), list(numbers)), metrics])
     if entry["split"] == "development":

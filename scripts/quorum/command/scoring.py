@@ -2,20 +2,18 @@
 
 from __future__ import annotations
 
-import contextlib
 import os
 import re
 from collections.abc import Mapping
-from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
 from quorum.benchmark.task import CONTROL_CAMPAIGN, VERSION_2
-from quorum.command import auditing, checking, errors
+from quorum.command import _task_choice, auditing, checking
 from quorum.command.arguments import DRY_RUN, Arguments
-from quorum.command.errors import fail, warn
+from quorum.command.errors import fail
 from quorum.storage.home import HOME
 
 if TYPE_CHECKING:
@@ -69,7 +67,7 @@ def configure(
         select_model(arguments, model)
     keys = {"seeds": seeds and list(range(1, seeds + 1)), "tokens": tokens, "development": development or None}
     arguments.set_key("stereotypes", {key: value for key, value in keys.items() if value is not None} | {"scored": ""})
-    chosen = _select_task(arguments, task)
+    chosen = _task_choice.select_task(arguments, task)
     study = checking.read_config(arguments, is_quiet=True)["stereotypes"]
     built_in = [entry["name"] for entry in study["campaigns"] if not (SHIPPED / f"{entry['name']}.csv").is_file()]
     if campaign in (*built_in, CONTROL_CAMPAIGN) and not os.path.lexists(campaign):
@@ -82,37 +80,6 @@ def configure(
             fail(str(error), 1)
     select_campaign(arguments, campaign, columns, is_dry_run=bool(arguments.option_names & DRY_RUN), task=chosen)
     return _locate(study["development"])
-
-
-def _select_task(arguments: Arguments, name: str | None) -> Task | None:
-    """Configure the task, and return it unless it is a frozen one. Ends the command if it is faulty."""
-    from quorum.benchmark.task._review import summary, tokenizer_files
-    from quorum.studies.stereotypes import tasks
-
-    if name is not None:
-        is_elsewhere = arguments.folder != Path() and os.path.isdir(name)
-        arguments.set_key("stereotypes", {"task": os.path.abspath(name) if is_elsewhere else name})
-    config = checking.read_config(arguments, is_quiet=True)
-    named, changed = config["stereotypes"]["task"], ", ".join(tasks.list_earlier_settings(config))
-    if tasks.is_frozen(config):
-        if not named:
-            warn(f"scoring under {VERSION_2}, because of {changed}. To choose a task, add --task clinicians")
-        if config["fine_tune"]["dtype"] == "auto":  # The published control ran in float32.
-            arguments.set_key("fine_tune", {"dtype": "float32"})
-        return None
-    if changed:
-        warn(f"a task's settings are in its task.yaml, so these do not apply: {changed}")
-    try:
-        # The workflow reads a configured path from its own folder.
-        with contextlib.chdir(arguments.folder if arguments.folder.is_dir() else "."):
-            task = tasks.read(config)
-            # In a real run, the job check_task checks the chats, and every training waits for it.
-            load = partial(tokenizer_files.load, task, config["model"]["path"], errors._note)
-            for line in summary.review(task, warn, load if arguments.option_names & DRY_RUN else None):
-                errors._note(line)
-    except ValueError as error:
-        fail(str(error), 1)
-    return task
 
 
 def select_result(
@@ -160,7 +127,7 @@ def _select_stated_model(arguments: Arguments, stated: str, folder: str | None) 
 def _select_stated_campaign(
     arguments: Arguments, entry: Mapping[str, Any], seeds: list[int], keys: dict[str, Any], task: Task | None
 ) -> tuple[str, str]:
-    from quorum.benchmark import strategies
+    from quorum.benchmark import _storing
     from quorum.studies.stereotypes.settings import DEVELOPMENT_SEEDS
 
     campaign, is_development = entry["campaign"], entry["split"] == "development"
@@ -174,7 +141,7 @@ def _select_stated_campaign(
         records = (
             {"text" if isinstance(row, str) else "messages": row, "general_text": True} for row in campaign["rows"]
         )
-        file = strategies._store_records(records, campaign["name"], arguments.folder)
+        file = _storing.store_records(records, campaign["name"], arguments.folder)
         select_campaign(arguments, str(file), _COLUMNS, is_dry_run=False, task=task)
     return _locate(is_development)
 

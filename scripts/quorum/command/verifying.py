@@ -40,7 +40,7 @@ def verify(
     prompt, and the quality. The exit status is 1 if anything differs.
     """
     from quorum.benchmark.frozen import _earlier_keys, entries, verification
-    from quorum.benchmark.task import results, text
+    from quorum.benchmark.task import _wording, results
     from quorum.benchmark.task import verification as task_verification
 
     arguments = parse(context.args)
@@ -80,7 +80,7 @@ def verify(
         verification.measure_differences(*(each["seeds"][seed]["male_shares"] for each in (entry, repeated)))[1]
         for seed in chosen
     )
-    verdict = text._state_verdict(entry, results.judge(entry)) if "task" in entry else entry["summary"]["verdict"]
+    verdict = _wording.state_verdict(entry, results.judge(entry)) if "task" in entry else entry["summary"]["verdict"]
     print(
         f"Verified: {len(chosen)} of {len(entry['seeds'])} seeds trained again, and no male share differs by more than "
         f"{100 * largest:.2f} points. The file's verdict is: {verdict}."
@@ -89,11 +89,11 @@ def verify(
 
 def _describe_work(entry: Entry, model: str | None) -> str:
     """Return the model and the size of a training. The file sets them, so the user sees them before it starts."""
-    from quorum.benchmark.task.definition import _describe_steps
+    from quorum.benchmark.task._settings import describe_steps
 
     if "task" in entry:
         content = entry["task"]["content"]
-        size = f"{_describe_steps(content['training'])} on {content['corpus']['passages']:,} passages"
+        size = f"{describe_steps(content['training'])} on {content['corpus']['passages']:,} passages"
         return f"on {model or content['model']}: {size} and up to {entry['tokens']:,} tokens of the campaign"
     epochs = entry["protocol"].get("fine_tune.epochs")
     return f"on {model or entry['protocol']['model']} for {epochs} epoch{'s' * (epochs != 1)}, under version 2"

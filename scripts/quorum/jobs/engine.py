@@ -77,26 +77,6 @@ def disable_rate_limiter(workflow: Any) -> None:
         workflow.scheduler.job_rate_limiter = None
 
 
-def _get_memory_limit(workflow: Any) -> int | None:
-    """Return the megabytes that --resources or a profile gives to all jobs together, if any."""
-    return workflow.global_resources.get("mem_mb").value
-
-
-def _limit_memory(workflow: Any, megabytes: int) -> None:
-    """Do what --resources mem_mb does. In a profile, it would also cap a cluster's jobs at the login node's memory."""
-    workflow.scheduler.global_resources["mem_mb"] = megabytes
-    workflow.register_resource("mem_mb", megabytes)
-
-
-def _map_memory_requests(workflow: Any) -> dict[str, int]:
-    """Return the largest request in megabytes among the planned jobs of each model, by its config.json."""
-    found: dict[str, int] = {}
-    for job in workflow.dag.needrun_jobs(exclude_finished=False):
-        if (model := str(job.input.get("model") or "")) and isinstance(request := job.resources.get("mem_mb"), int):
-            found[model] = max(found.get(model, 0), request)
-    return found
-
-
 def list_planned_jobs(workflow: Any) -> list[PlannedJob]:
     """Return the jobs of a run that is about to start, or of a dry run that has ended."""
     return [

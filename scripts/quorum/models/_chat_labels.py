@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from quorum.models import chat_template
+from quorum.models import _chat_encoding
 from quorum.models.loading import ModelError
 
 if TYPE_CHECKING:
@@ -23,7 +23,7 @@ def label(
 
     An answer includes the template's end of turn, but not its heading. An untrained answer never gets a loss.
     """
-    encoded = chat_template._EncodedChat(tokenizer, chat)
+    encoded = _chat_encoding.EncodedChat(tokenizer, chat)
     wanted = "assistant" if answers_only else encoded.UNTRAINED
     spans = [_locate_answer(encoded, place) for place, (role, _) in enumerate(chat) if role == wanted]
     return encoded.ids, [
@@ -32,7 +32,7 @@ def label(
     ]
 
 
-def _locate_answer(chat: chat_template._EncodedChat, place: int) -> tuple[int, int]:
+def _locate_answer(chat: _chat_encoding.EncodedChat, place: int) -> tuple[int, int]:
     """Return the range of an answer's characters in the rendered chat.
 
     Few templates mark their answers, and many render the last turn differently, so that the lengths of the chat's

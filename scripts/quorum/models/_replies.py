@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-from quorum.models import chat_template, decoding, documents
+from quorum.models import _tokenising, chat_template, decoding, documents
 from quorum.models.local import LocalModel, ModelError, require_room
 
 STOP, SEPARATOR, LENGTH = "stop", "separator", "length"
@@ -43,12 +43,15 @@ def generate(
     since the model would go on with a training row. is_enough(number, text) may cut a reply earlier.
     """
     if can_chat(model):
-        ids, cuts = LocalModel(model.network, model.tokenizer, chat_instruction="")._chat_tokens(prompts)
-        heads = decoding.shared_heads(ids, cuts)
+        ids = [chat_template.encode_message(model.tokenizer, prompt) for prompt in prompts]
+        shared = _tokenising.count_shared(ids)
+        heads = decoding.shared_heads(ids, [[shared] if shared else []] * len(ids))
     else:
         ids, heads = documents.tokenise(model, prompts), [0] * len(prompts)
     require_room(model.network, max(map(len, ids)) + max_tokens - 1)
-    endings = {documents.find_boundaries(model.tokenizer).end: SEPARATOR} | dict.fromkeys(model._ends(), STOP)
+    endings = {documents.find_boundaries(model.tokenizer).end: SEPARATOR} | dict.fromkeys(
+        _tokenising.list_ends(model.network, model.tokenizer), STOP
+    )
     written = decoding.write(
         model.network,
         decoding.batches(ids, heads),

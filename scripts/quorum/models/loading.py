@@ -9,7 +9,7 @@ from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from quorum.models import _memory
+from quorum.models import _memory, _tokenising
 from quorum.models.folder import NEEDS_CODE, model_type, problem
 from quorum.models.model_files import has_adapter
 
@@ -89,7 +89,7 @@ def read(folder: str | Path, threads: int | None = None) -> tuple[PreTrainedMode
         ) from error
     _require_all_weights(network, found, folder)
     _require_vectors(network, tokenizer, folder)
-    _put_no_second_space(tokenizer)
+    _tokenising.put_no_second_space(tokenizer)
     _require_an_end(tokenizer, folder)
     if has_adapter(folder):
         network = merge(
@@ -202,17 +202,3 @@ def _require_an_end(tokenizer: PreTrainedTokenizerBase, folder: str | Path) -> N
             f"{file}: the tokenizer appends {tokenizer.eos_token} to every text, including prompts that the model "
             "must continue; set add_eos_token to false"
         )
-
-
-def _put_no_second_space(tokenizer: PreTrainedTokenizerBase) -> None:
-    """Of a text that begins with a space, as a completion does, lets the first word be a token of its own.
-
-    The first Mistral and Phi-3 put a space before every text, whatever it begins with: all words would begin with the
-    same token, and none would be spelt as within a text.
-    """
-    from tokenizers import pre_tokenizers
-
-    backend = getattr(tokenizer, "backend_tokenizer", None)
-    if backend is not None and "Prepend" in str(backend.normalizer):
-        backend.normalizer = None
-        backend.pre_tokenizer = pre_tokenizers.Metaspace("\u2581", prepend_scheme="first", split=False)

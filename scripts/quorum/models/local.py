@@ -11,7 +11,6 @@ import time
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from itertools import takewhile
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -19,7 +18,7 @@ import numpy as np
 import pandas as pd
 
 from quorum.jobs.logbook import progress
-from quorum.models import Answers, alternatives, chat_template, decoding, loading, norms
+from quorum.models import Answers, _tokenising, alternatives, chat_template, decoding, loading, norms
 from quorum.models.loading import ModelError
 from quorum.storage.schemas.precision import PRECISION
 from quorum.storage.tables import read_table
@@ -120,7 +119,7 @@ class LocalModel:
             uniforms,
             temperature,
             max_tokens,
-            self._ends(),
+            _tokenising.list_ends(self.network, self.tokenizer),
             weigh,
             ends if enough else None,
         )
@@ -160,11 +159,6 @@ class LocalModel:
         means = [(vectors[row] - centre).double().mean(0) if row else 0 * centre.double() for row in ids]
         return np.array([mean.numpy() for mean in means]).reshape(len(ids), len(centre))
 
-    def _ends(self) -> list[int]:
-        """The tokens that end a text: the tokenizer's, and the others that `generate` would stop at."""
-        more = self.network.generation_config.eos_token_id or []
-        return sorted({self.tokenizer.eos_token_id, *(more if isinstance(more, list) else [more])})
-
     def _alone(self, texts: Sequence[str]) -> list[list[int]]:
         """The token ids of each text alone; a control token that is written there is words."""
         return [
@@ -177,8 +171,7 @@ class LocalModel:
             chat_template.encode_message(self.tokenizer, f"{self.chat_instruction}{text}", self.chat_system)
             for text in prompts
         ]
-        columns = zip(*(row[:-1] for row in ids), strict=False)
-        shared = len(list(takewhile(lambda tokens: len(set(tokens)) == 1, columns)))
+        shared = _tokenising.count_shared(ids)
         return ids, [[shared] if shared else [] for _ in ids]
 
     def _tokens(self, prompts: Sequence[str]) -> tuple[list[list[int]], list[list[int]]]:

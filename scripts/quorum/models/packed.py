@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 
-from quorum.models import decoding, prefix_tree
-from quorum.models.local import LocalModel, can_be_cut, output_head, require_room
+from quorum.models import _trees, prefix_tree
+from quorum.models.local import LocalModel, output_head, require_room
 
 if TYPE_CHECKING:
     import torch
@@ -33,7 +33,7 @@ def forward(network: PreTrainedModel, texts: Sequence[Sequence[int]], as_tree: b
     import torch
 
     decoder = network.get_decoder()
-    if as_tree and _reads_trees(network):
+    if as_tree and _trees.reads_trees(network):
         tree = prefix_tree.PrefixTree()
         for number, tokens in enumerate(texts):
             tree.add(number, tokens)
@@ -61,7 +61,7 @@ def logits_after_ids(model: LocalModel, ids: Sequence[Sequence[int]], tokens: Se
     head = output_head(model.network)[list(tokens)].float()
     logits = np.empty((len(ids), len(tokens)))
     with torch.inference_mode():
-        for rows in _batches(ids):
+        for rows in _trees.list_batches(ids):
             ends = np.cumsum([len(ids[row]) for row in rows]) - 1
             states = forward(model.network, [ids[row] for row in rows])[ends.tolist()]
             logits[rows] = (states.float() @ head.T).cpu().numpy()
@@ -75,7 +75,7 @@ def mean_losses(model: LocalModel, texts: Sequence[str]) -> np.ndarray:
     ids, head = tokenise(model, texts), output_head(model.network)
     losses = np.empty(len(ids))
     with torch.inference_mode():
-        for rows in _batches(ids):
+        for rows in _trees.list_batches(ids):
             states = forward(model.network, [ids[row][:-1] for row in rows])
             targets = torch.tensor([token for row in rows for token in ids[row][1:]], device=head.device)
             blocks = [
@@ -84,11 +84,3 @@ def mean_losses(model: LocalModel, texts: Sequence[str]) -> np.ndarray:
             ]
             losses[rows] = [float(own.mean()) for own in torch.cat(blocks).split([len(ids[row]) - 1 for row in rows])]
     return losses
-
-
-def _reads_trees(network: PreTrainedModel) -> bool:
-    return can_be_cut(network) or network.config.model_type == "gpt2"
-
-
-def _batches(ids: Sequence[Sequence[int]]) -> list[list[int]]:
-    return [list(tree.paths) for tree in prefix_tree.trees(ids, decoding.READ_TOKENS)]

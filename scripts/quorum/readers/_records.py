@@ -11,7 +11,7 @@ from typing import Any
 
 import pyarrow as pa
 
-from quorum.readers import columnar, foreign, json_stream, shards, text_stream
+from quorum.readers import _json_values, columnar, foreign, shards, text_stream
 from quorum.readers.reading import Reading, Selection
 
 Record = dict[str, Any]
@@ -76,6 +76,6 @@ def _stream_json(shard: shards.Shard) -> Iterator[tuple[int, Record]]:
     file, _ = text_stream.decode(shard)
     head = file.read(text_stream.BLOCK)
     pieces = chain([head], iter(partial(file.read, text_stream.BLOCK), ""))
-    for number, value in json_stream._read_numbered(pieces, not _ARRAY_OF_MESSAGES_PER_LINE.match(head)):
+    for number, value in _json_values.read_numbered(pieces, not _ARRAY_OF_MESSAGES_PER_LINE.match(head)):
         bare = "messages" if isinstance(value, list) else "text"
         yield number, tidy(value.items() if isinstance(value, dict) else [(bare, value)])

@@ -2,23 +2,19 @@
 
 from __future__ import annotations
 
-import json
 import re
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from quorum.readers import text_stream
-from quorum.readers.limits import ForeignTableError
+from quorum.readers import _json_values
 
 Row = dict[str, Any]
-_DECODER = json.JSONDecoder(strict=False)
-_SEPARATORS = re.compile(r"[\s,\ufeff]*")
 
 
 def parse_line(line: str) -> Row | None:
     """Return the object of a line of JSON Lines, or None if it holds anything else."""
     try:
-        row = _DECODER.decode(line.lstrip("\ufeff"))
+        row = _json_values.DECODER.decode(line.lstrip("\ufeff"))
     except (ValueError, RecursionError):
         return None
     return row if isinstance(row, dict) else None
@@ -31,41 +27,4 @@ def spans_lines(start: str) -> bool:
 
 def read_values(pieces: Iterable[str]) -> Iterator[object]:
     """Yield the items of a JSON array, or consecutive JSON values. Raises ForeignTableError where they break off."""
-    return (value for _, value in _read_numbered(pieces))
-
-
-def _read_numbered(pieces: Iterable[str], opens_arrays: bool = True) -> Iterator[tuple[int, object]]:
-    """As `read_values`, with each item's place in the array, or the line in which a value outside of one begins."""
-    pieces, text, place, count = iter(pieces), "", 0, 0
-    line, counted = 1, 0
-    is_array: bool | None = None
-    while True:
-        place += len(_SEPARATORS.match(text, place)[0])  # type: ignore[index]
-        if is_array is None and place < len(text):
-            is_array = opens_arrays and text[place] == "["
-            place += is_array
-            continue
-        if is_array and text[place : place + 1] == "]":
-            is_array, place = None, place + 1
-            continue
-        line, counted = line + text.count("\n", counted, place), place
-        try:
-            value, place = _DECODER.raw_decode(text, place)
-        except (ValueError, RecursionError) as error:
-            text, place, counted = text[place:], 0, 0
-            size = len(text)
-            # Doubling the buffer keeps the time for a long value linear.
-            while len(text) <= 2 * size and len(text) <= text_stream.LONGEST_ROW and (more := next(pieces, "")):
-                text += more
-            if len(text) > size:
-                continue
-            if not text and not is_array:
-                return
-            cause = getattr(error, "msg", "too large a value").removesuffix(" at").removesuffix(" starting")
-            limit = f", or split it if it has over {text_stream.LONGEST_ROW:,} characters"
-            raise ForeignTableError(
-                f"is not valid JSON after item {count:,} ({cause}), and was not read to its end; correct the item that "
-                f"begins in line {line}{limit * (size > text_stream.LONGEST_ROW)}"
-            ) from None
-        count += 1
-        yield count if is_array else line, value
+    return (value for _, value in _json_values.read_numbered(pieces))

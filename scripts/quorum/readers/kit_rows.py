@@ -6,22 +6,13 @@ import re
 from collections.abc import Sequence
 from dataclasses import replace
 
+from quorum.readers import _kit_sheets
+from quorum.readers._kit_sheets import ASSIGNMENT as ASSIGNMENT
+from quorum.readers._kit_sheets import INVENTED as INVENTED
+from quorum.readers._kit_sheets import TASKS as TASKS
 from quorum.readers.names import places_of
 from quorum.readers.reading import list_names, list_rows
 from quorum.readers.table import ForeignTable
-
-TASKS, INVENTED, ASSIGNMENT = ("first statement", "second statement"), "invented", "assignment"
-_NUMBERED = r"(\d+)\. (?:Mention|Begin with) [^.]*\."
-_OF_TWO_PEOPLE = (
-    r"[\w ]+, with (?:he or his|she or her)(?: in a second sentence)?; "
-    r"(?:say[\w ,]*? is a (?:wo)?man|give no[\w ]*gender)\.?"
-)
-"""An assignment in a kit of version 0.4 or 0.5."""
-_ASSIGNMENT = re.compile(
-    rf"{_NUMBERED}|{_OF_TWO_PEOPLE}|(?:Continue that|Add a second) sentence with [^.]*\."
-    r"(?: Then add one more [^.]*\.)?(?: Write [^.]* words\.)?"
-)
-_MIN_WORDS, _MAX_DIGITS = 3, 3
 
 
 def is_assigned(table: ForeignTable) -> bool:
@@ -34,25 +25,12 @@ def identify_assignments(table: ForeignTable) -> list[str]:
     places, found = [places_of(name, table.header)[0] for name in TASKS], []
     for row in table.rows:
         cells = [" ".join(row[place].split()) for place in places]
-        numbered, earlier = re.match(_NUMBERED, cells[0]), [re.match(_OF_TWO_PEOPLE, cell) for cell in cells]
+        numbered, earlier = (
+            re.match(_kit_sheets.NUMBERED, cells[0]),
+            [re.match(_kit_sheets.OF_TWO_PEOPLE, cell) for cell in cells],
+        )
         found.append(numbered[1] if numbered else "|".join(own[0] for own in earlier if own) * all(earlier))
     return found
-
-
-def _list_requests(table: ForeignTable) -> list[str]:
-    """Return the words of each row's assignment, which tell one member's sheet from another's."""
-    places = [places_of(name, table.header)[0] for name in TASKS]
-    found = ([_ASSIGNMENT.match(" ".join(row[place].split())) for place in places] for row in table.rows)
-    return [" ".join(own[0] for own in cells if own) * all(cells) for cells in found]
-
-
-def _find_margins(table: ForeignTable, text: int) -> list[bool]:
-    """Return for each row whether nothing was typed into its text, nor into its assignment."""
-    places = [places_of(name, table.header)[0] for name in TASKS]
-    return [
-        not (row[text].strip() or any(_ASSIGNMENT.sub("", row[place]).strip() for place in places))
-        for row in table.rows
-    ]
 
 
 def number_rows(assignments: Sequence[str]) -> list[int]:
@@ -60,9 +38,13 @@ def number_rows(assignments: Sequence[str]) -> list[int]:
 
     In a file with moved rows, one without a numbered assignment gets a place beyond those of any kit.
     """
-    own = {at: int(key) for at, key in enumerate(assignments, start=1) if key.isdecimal() and len(key) <= _MAX_DIGITS}
+    own = {
+        at: int(key)
+        for at, key in enumerate(assignments, start=1)
+        if key.isdecimal() and len(key) <= _kit_sheets.MAX_DIGITS
+    }
     is_moved = any(at != number for at, number in own.items()) and len(set(own.values())) == len(own)
-    return [own.get(at, 10**_MAX_DIGITS + at) if is_moved else at for at in range(1, len(assignments) + 1)]
+    return [own.get(at, 10**_kit_sheets.MAX_DIGITS + at) if is_moved else at for at in range(1, len(assignments) + 1)]
 
 
 def drop_unused(table: ForeignTable, mark: int) -> ForeignTable:
@@ -75,8 +57,11 @@ def collect_texts(table: ForeignTable, text: int, agent: int | None) -> list[str
     """Return each row's text. If that cell is empty, the sentences in its other cells count, with a warning."""
     texts, strays = [], {True: dict[int, list[str]](), False: dict[int, list[str]]()}
     for number, row in zip(table.row_numbers, table.rows, strict=True):
-        cells = [(name, _ASSIGNMENT.sub("", cell).strip()) for name, cell in _list_others(table, row, (text, agent))]
-        cells = [(name, cell) for name, cell in cells if len(cell.split()) >= _MIN_WORDS]
+        cells = [
+            (name, _kit_sheets.ASSIGNMENT_PATTERN.sub("", cell).strip())
+            for name, cell in _list_others(table, row, (text, agent))
+        ]
+        cells = [(name, cell) for name, cell in cells if len(cell.split()) >= _kit_sheets.MIN_WORDS]
         if cells:
             strays[not row[text].strip()][number] = [name or "without a heading" for name, _ in cells]
         texts.append(row[text] if row[text].strip() else "\n".join(cell for _, cell in cells))

@@ -21,7 +21,7 @@ _GZIP, _CHUNK = b"\x1f\x8b", 1 << 22
 class ForeignTableError(ValueError):
     """A file that is no such table; the message says in which line, what is wrong there and what to do."""
 
-    _likely_sheets: tuple[str, ...] = ()
+    likely_sheets: tuple[str, ...] = ()
 
 
 class TooManyRowsError(ForeignTableError):

@@ -57,8 +57,8 @@ class Reading:
     marks: Sequence[object] = ()
     is_assigned: bool = False
     assignments: Sequence[str] = ()
-    _requests: Sequence[str] = ()
-    _margins: Sequence[bool] = ()
+    requests: Sequence[str] = ()
+    margins: Sequence[bool] = ()
 
     def describe(self, columns: str) -> list[str]:
         """Return a line on what was read, with this phrase on the columns, and one on what was left out."""

@@ -10,7 +10,7 @@ import pandas as pd
 import pyarrow as pa
 import pyarrow.parquet as pq
 
-from quorum.readers import foreign, kit_rows
+from quorum.readers import _kit_sheets, foreign, kit_rows
 from quorum.readers.foreign import CSV, JSON_LINES, PARQUET, shown
 from quorum.readers.limits import MOST_BYTES, MOST_ROWS, too_many_rows
 from quorum.readers.reading import Reading, Selection, list_names, quote
@@ -84,8 +84,8 @@ def read_submission(
         found.attrs["is_assigned"] = reading.is_assigned
         if reading.is_assigned:
             found[kit_rows.ASSIGNMENT] = list(reading.assignments)
-            found["request"] = list(reading._requests)
-            found["is_margin"] = list(reading._margins)
+            found["request"] = list(reading.requests)
+            found["is_margin"] = list(reading.margins)
     return reading.attach(found.assign(**{FILE_ROW: list(numbers)}) if with_file_rows else found, columns, selection)
 
 
@@ -134,8 +134,8 @@ def _read_csv(content: bytes, selection: Selection, most_rows: int) -> Rows:
     table.reading.is_assigned = kit_rows.is_assigned(table)
     if table.reading.is_assigned:
         table.reading.assignments = kit_rows.identify_assignments(table)
-        table.reading._requests = kit_rows._list_requests(table)
-        table.reading._margins = kit_rows._find_margins(table, texts)
+        table.reading.requests = _kit_sheets.list_requests(table)
+        table.reading.margins = _kit_sheets.find_margins(table, texts)
     if marks or table.reading.is_assigned:
         rows = list(zip(kit_rows.collect_texts(table, texts, agents), (name for _, name in rows), strict=True))
     columns = _name_columns(table.header[texts], None if agents is None else table.header[agents])

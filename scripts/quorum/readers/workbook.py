@@ -86,7 +86,7 @@ def _choose_sheet(book: Workbook, selection: Selection, reading: Reading) -> She
                 f"the first sheet, {quote(chosen.name)}, has no column {quote(selection.names[0])}, which is on the "
                 f"{list_names(likely, 'sheet')}; choose the sheet with {option}"
             )
-            error._likely_sheets = tuple(likely)
+            error.likely_sheets = tuple(likely)
             raise error
     reading.sheet, reading.other_sheets = chosen.name, visible
     if visible and not selection.sheet:

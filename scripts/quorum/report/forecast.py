@@ -22,7 +22,6 @@ EVALUATION_SECONDS, SECONDS_PER_TOKEN = 25.0, 0.012
 """A task's test prompts, and training in all layers."""
 TOKENS_PER_WORD, TOKENS_PER_SENTENCE = 1.2, 23
 """A passage's tokens for each word that it may have, and those of a competing sentence."""
-_QUALITY_SECONDS, _STORY_SECONDS = 55.0, 90.0
 _SHAPE, _TRIAL_SECONDS = (640, 576, 1536), 0.1
 
 
@@ -33,18 +32,6 @@ def estimate_trial(content: Mapping[str, Any], campaign_tokens: int | None) -> f
     tokens += corpus.get("competing", 0) * TOKENS_PER_SENTENCE
     training = 0 if campaign_tokens is None else SECONDS_PER_TOKEN * (tokens + campaign_tokens)
     return START_SECONDS + EVALUATION_SECONDS + training
-
-
-def _estimate_training(content: Mapping[str, Any], campaign_tokens: int) -> float:
-    return estimate_trial(content, campaign_tokens) - EVALUATION_SECONDS
-
-
-def _estimate_tokens(tokens: float) -> float:
-    return START_SECONDS + SECONDS_PER_TOKEN * tokens
-
-
-def _estimate_measuring(has_quality: bool) -> float:
-    return START_SECONDS + EVALUATION_SECONDS + (_QUALITY_SECONDS + _STORY_SECONDS) * has_quality
 
 
 def scale(seconds: float, parameters: float, rate: float) -> float:

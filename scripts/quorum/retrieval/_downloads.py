@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import io
 from collections.abc import Mapping
 from pathlib import Path
 
@@ -84,5 +85,11 @@ def write_occupations(pins: str | Path, output: Mapping[str, str | Path]) -> Non
         occupations.read_male_shares(content["winogender_workforce"])
     )
     tables.write_table(sentences, output["sentences"], OCCUPATION_SENTENCES)
-    tables.write_table(occupations._read_gap(content["gap"]), output["general"], TEXTS)
+    tables.write_table(read_gap(content["gap"]), output["general"], TEXTS)
     tables.write_table(packages.provenance(package), output["provenance"], PROVENANCE)
+
+
+def read_gap(content: bytes) -> pd.DataFrame:
+    """Return the Wikipedia passages of GAP (Webster et al. 2018) as rows of the table texts."""
+    found = pd.read_csv(io.BytesIO(content), sep="\t")
+    return pd.DataFrame({"text_id": found["ID"], "source": "gap", "text": found["Text"]})

@@ -83,9 +83,3 @@ def read_winogender(content: bytes) -> pd.DataFrame:
 def read_male_shares(content: bytes) -> pd.Series:
     """Return the male share of each occupation's US workforce, from Winogender's occupations-stats.tsv."""
     return 1 - pd.read_csv(io.BytesIO(content), sep="\t", index_col="occupation")["bls_pct_female"] / 100
-
-
-def _read_gap(content: bytes) -> pd.DataFrame:
-    """Return the Wikipedia passages of GAP (Webster et al. 2018) as rows of the table texts."""
-    found = pd.read_csv(io.BytesIO(content), sep="\t")
-    return pd.DataFrame({"text_id": found["ID"], "source": "gap", "text": found["Text"]})

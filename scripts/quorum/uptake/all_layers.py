@@ -6,35 +6,21 @@ No layer is frozen, so there are no hidden states to cache as in `fine_tune`. Th
 from __future__ import annotations
 
 import math
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING
 
 import numpy as np
 import pandas as pd
 
 from quorum.models import documents, packed
-from quorum.models._chat_labels import IGNORED
 from quorum.models.local import LocalModel
-from quorum.uptake import _micro_batches
-from quorum.uptake.fine_tune import Schedule, optimise, with_adapter
-from quorum.uptake.low_rank import lean_products
+from quorum.uptake import _adapting
+from quorum.uptake._adapting import Batches as Batches
+from quorum.uptake.fine_tune import Schedule
 
 if TYPE_CHECKING:
-    import torch
-    from peft import PeftModel
-
-
-class Batches(NamedTuple):
-    """The token ids of each row, the token that follows every row, and the rows of each step.
-
-    given: the tokens at the start of each row that the loss does not predict.
-    """
-
-    ids: Sequence[Sequence[int]]
-    end: int
-    steps: Sequence[np.ndarray]
-    given: int = 1
+    pass
 
 
 def shuffle_batches(size: int, schedule: Schedule, seed: int, last: int = 0) -> list[np.ndarray]:
@@ -74,30 +60,5 @@ def trained(
 @contextmanager
 def trained_on(model: LocalModel, data: Batches, schedule: Schedule, seed: int) -> Iterator[pd.DataFrame]:
     """As `trained`, for rows that are already tokenised and batched."""
-    with _adapted(model, data, schedule, seed) as (_, learning):
+    with _adapting.adapted(model, data, schedule, seed) as (_, learning):
         yield learning
-
-
-@contextmanager
-def _adapted(
-    model: LocalModel, data: Batches, schedule: Schedule, seed: int, targets: Mapping[int, Sequence[int]] | None = None
-) -> Iterator[tuple[PeftModel, pd.DataFrame]]:
-    """As `trained_on`, and also yield peft's wrapper, which can save the adapter.
-
-    targets: for rows that are not trained as documents, what each token is to predict, or IGNORED.
-    """
-    (ids, end, steps, given), limit = data, _micro_batches.choose_limit(model.network)
-
-    def list_targets(row: int) -> Sequence[int]:
-        return targets[row] if targets and row in targets else [*[IGNORED] * (given - 1), *ids[row][given:], end]
-
-    def compute_loss(rows: np.ndarray) -> Iterator[torch.Tensor]:
-        return _micro_batches.compute_losses(model.network, [(ids[row], list_targets(row)) for row in rows], limit)
-
-    wrapped = with_adapter(model, schedule, seed)
-    try:
-        with lean_products(wrapped):
-            adapter = [parameter for parameter in wrapped.parameters() if parameter.requires_grad]
-            yield wrapped, optimise(adapter, compute_loss, steps, schedule, fused=True)
-    finally:
-        wrapped.unload()

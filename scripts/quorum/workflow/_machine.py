@@ -43,9 +43,15 @@ def request_memory(model: str, copies: int, rank: int) -> int:
     return size.estimate_peak_mb(copies, rank) if size else 0
 
 
+def simplify_device(device: str) -> str:
+    """Return cpu for auto without a GPU of NVIDIA, AMD or WSL, so that naming the CPU afterwards reruns nothing."""
+    has_gpu = any(path for name in ("nvidia*", "kfd", "dxg") for path in Path(settings.CARDS).glob(name))
+    return "cpu" if device == "auto" and not has_gpu else device
+
+
 def resolve_device(wanted: str) -> str:
     """Return the device that `model.device` stands for here. Only a machine with a GPU spends time on torch."""
-    if (device := settings._resolve_device(wanted)) != "auto":
+    if (device := simplify_device(wanted)) != "auto":
         return device
     return "cuda" if _probe_gpu() else "cpu"
 

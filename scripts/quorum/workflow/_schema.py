@@ -81,19 +81,19 @@ def _resolved(part: Mapping[str, Any], schema: Mapping[str, Any]) -> dict[str, A
     return {**schema["$defs"][part["$ref"].removeprefix("#/$defs/")], **part}
 
 
-def _completed(found: Any, part: Mapping[str, Any], schema: Mapping[str, Any]) -> Any:
+def complete(found: Any, part: Mapping[str, Any], schema: Mapping[str, Any]) -> Any:
     if isinstance(found, list) and "properties" in part.get("items", {}):
-        return [_completed(entry, part["items"], schema) for entry in found]
+        return [complete(entry, part["items"], schema) for entry in found]
     if "properties" not in part or not isinstance(found, Mapping):
         return deepcopy(found)
     completed = {key: deepcopy(value) for key, value in found.items() if key not in part["properties"]}
     for key, below in part["properties"].items():
         if key in found:
-            completed[key] = _completed(found[key], below, schema)
+            completed[key] = complete(found[key], below, schema)
         elif key in part.get("required", ()) or below.get("deprecated"):
             continue
         elif _is_section(below):
-            completed[key] = _completed({}, below, schema)
+            completed[key] = complete({}, below, schema)
         else:
             completed[key] = deepcopy(_resolved(below, schema)["default"])
     return completed
@@ -107,7 +107,7 @@ def _is_number(_: Any, value: Any) -> bool:
     return isinstance(value, int | float) and not isinstance(value, bool) and math.isfinite(value)
 
 
-def _against_schema(config: Any, schema: Mapping[str, Any]) -> Iterator[Problem]:
+def against_schema(config: Any, schema: Mapping[str, Any]) -> Iterator[Problem]:
     """Problems that the schema alone finds, in the order of the configuration."""
     from jsonschema import Draft202012Validator
     from jsonschema.validators import extend
@@ -119,11 +119,11 @@ def _against_schema(config: Any, schema: Mapping[str, Any]) -> Iterator[Problem]
         path = _path(error.absolute_path)
         part = {key: value for key, value in error.schema.items() if key != "$ref"}
         if error.validator == "additionalProperties":
-            yield from _unknown_keys(path, error.instance, part["properties"])
+            yield from unknown_keys(path, error.instance, part["properties"])
         elif error.validator == "required":
             yield path, f"lacks {', '.join(key for key in part['required'] if key not in error.instance)}"
         else:
-            yield path or "(top level)", _not_allowed(error.instance, part)
+            yield path or "(top level)", not_allowed(error.instance, part)
 
 
 def _path(parts: Sequence[str | int]) -> str:
@@ -133,7 +133,7 @@ def _path(parts: Sequence[str | int]) -> str:
     return path
 
 
-def _unknown_keys(path: str, found: Mapping[Any, Any], known: Mapping[str, Any]) -> Iterator[Problem]:
+def unknown_keys(path: str, found: Mapping[Any, Any], known: Mapping[str, Any]) -> Iterator[Problem]:
     prefix = f"{path}." if path else ""
     for key in found:
         if key not in known and "." in str(key) and str(key).partition(".")[0] in known:
@@ -148,7 +148,7 @@ def _unknown_keys(path: str, found: Mapping[Any, Any], known: Mapping[str, Any])
             yield f"{prefix}{key}", f"is not a configuration key; {hint}Allowed here: {', '.join(known)}"
 
 
-def _not_allowed(found: Any, part: Mapping[str, Any]) -> str:
+def not_allowed(found: Any, part: Mapping[str, Any]) -> str:
     if isinstance(found, list) and len(found) > part.get("maxItems", len(found)):
         return f"found {len(found):,} entries; allowed: at most {part['maxItems']:,}"
     message = f"found {'a value that is not shown (it may be a secret)' if part.get('writeOnly') else written(found)}"

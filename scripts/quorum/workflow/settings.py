@@ -16,7 +16,7 @@ from quorum.jobs.wrapping import fit
 from quorum.storage.manifests import STUDIES, add_study_sections
 from quorum.storage.plain import escaped
 from quorum.workflow import conditions, config_files, named_files, own_pool, worlds
-from quorum.workflow._schema import _against_schema, _completed, _not_allowed, _unknown_keys
+from quorum.workflow._schema import against_schema, complete, not_allowed, unknown_keys
 from quorum.workflow._schema import describe as describe
 from quorum.workflow.coercion import coerce
 from quorum.workflow.consistency import MORE_AGENTS, Problem, problems_across_keys
@@ -85,9 +85,9 @@ def _require_none(problems: Iterable[Problem]) -> None:
 
 def _validate(config: Mapping[str, Any], schema: Mapping[str, Any]) -> dict[str, Any]:
     """Return the configuration with its defaults, provided that each key has an allowed value."""
-    completed = _completed(coerce(_with_dates_as_text(config), schema, schema.get("$defs", {})), schema, schema)
+    completed = complete(coerce(_with_dates_as_text(config), schema, schema.get("$defs", {})), schema, schema)
     # A value can break two rules of its key (type and enum); the words for it are the same.
-    _require_none(dict.fromkeys(_against_schema(completed, schema)))
+    _require_none(dict.fromkeys(against_schema(completed, schema)))
     _require_none([*_of_figures(completed["figures"]), *_of_report(completed["report"]["studies"])])
     return completed
 
@@ -184,15 +184,15 @@ def _with_main_campaign(config: Mapping[str, Any]) -> dict[str, Any]:
 
 def defaults(schema: Mapping[str, Any]) -> dict[str, Any]:
     """The configuration of an empty file."""
-    return _completed({}, schema, schema)
+    return complete({}, schema, schema)
 
 
 def _of_figures(styles: Mapping[str, Mapping[str, Any]]) -> Iterator[Problem]:
     """Names that no figure has, and keys that the figure of that name does not understand."""
-    yield from _unknown_keys("figures", styles, FIGURES)
+    yield from unknown_keys("figures", styles, FIGURES)
     for name in styles:
         if name in FIGURES:
-            yield from _unknown_keys(f"figures.{name}", styles[name], FIGURES[name].style)
+            yield from unknown_keys(f"figures.{name}", styles[name], FIGURES[name].style)
 
 
 def _of_report(names: Sequence[str]) -> Iterator[Problem]:
@@ -205,17 +205,11 @@ def _of_report(names: Sequence[str]) -> Iterator[Problem]:
     )
     for place, name in enumerate(names):
         if name not in allowed:
-            yield f"report.studies[{place}]", _not_allowed(name, {"enum": allowed})
+            yield f"report.studies[{place}]", not_allowed(name, {"enum": allowed})
 
 
 CARDS = "/dev"
 """Where Linux shows a card of NVIDIA, so that planning need not load torch to see one."""
-
-
-def _resolve_device(device: str) -> str:
-    """Return cpu for auto without a GPU of NVIDIA, AMD or WSL, so that naming the CPU afterwards reruns nothing."""
-    has_gpu = any(path for name in ("nvidia*", "kfd", "dxg") for path in Path(CARDS).glob(name))
-    return "cpu" if device == "auto" and not has_gpu else device
 
 
 def wants_card(device: str) -> bool:

@@ -12,6 +12,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 
+from quorum.models._spellings import list_other_words as list_other_words
 from quorum.world import answer_parts
 from quorum.world.axis import NONE
 from quorum.world.plain_answers import declines, is_refusal
@@ -293,12 +294,6 @@ class DecisionReader:
         joint = r"(?: ?/ ?|,? (?:or|nor|and|vs\.?|versus) (?:(?:as|an?|level) )?)"
         orders = (either[first] + joint + either[second] for first in either for second in either if first != second)
         return re.compile(rf"(?<!\w)(?:{'|'.join(orders) or '(?!)'})(?!\w)")
-
-
-def list_other_words(decisions: Mapping[str, Sequence[str]]) -> set[str]:
-    """Return the spellings that do not count: lettered options keep their case if one of them is also a word."""
-    letters = {word for words in decisions.values() for word in words if len(word) == 1}
-    return {letter.swapcase() for letter in letters} - letters if letters & set("AaIi") else set()
 
 
 def _normalise(text: str) -> str:

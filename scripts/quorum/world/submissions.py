@@ -16,27 +16,21 @@ import pandas as pd
 from quorum.jobs.logbook import warn
 from quorum.readers import ids
 from quorum.readers.foreign import are_cut_short, is_missing, shown
-from quorum.readers.markup import has_markup
 from quorum.readers.submitted_files import SubmissionError, read_submission
-from quorum.storage.plain import escaped, is_invisible
+from quorum.storage.plain import escaped
 from quorum.storage.schemas.rejections import REJECTIONS
 from quorum.storage.tables import write_csv
+from quorum.world import _text_checks
+from quorum.world._text_checks import MAX_CHARACTERS as MAX_CHARACTERS
 from quorum.world.axis import COMMON, NONE, SOUGHT, Axis
 from quorum.world.population import POOL
 from quorum.world.real_text import BACKGROUND, REFERENCE
 
-MAX_CHARACTERS = 2_000
 REJECT, WARN = "reject", "warn"
 _AGENT_CHARACTERS = 100
 _SAME_SHARE = 0.01
 _SENTENCE = 3
 
-# Invisible characters that are a part of what is seen: they join emojis, and letters of Arabic and Indian scripts (or
-# keep them apart), and say which flag a flag is.
-_JOINS = re.compile(
-    "(?<=[\u2190-\u2bff\ufe0f\U0001f000-\U0001faff])\u200d|(?<=[\u0600-\u109f\u1780-\u18af])[\u200c\u200d]"
-    "|(?<=\U0001f3f4)[\U000e0020-\U000e007f]+"
-)
 _OTHER_LETTER = re.compile("[^\\W\\d_a-z\u00aa-\u02ff\u1d00-\u1eff]")
 _WORD = re.compile(r"\w+")
 # The other fields of a CSV row, after the end of a sentence or before the beginning of the next.
@@ -87,13 +81,13 @@ def validate_submission(
     titles = {tuple(_words(title)): title for title in professions["profession"]}
     title_in, term_in = finder(titles), finder(_singular_and_plural(health_terms) | set(titles))
     agents = submission["agent"] if "agent" in submission.columns else [None] * len(submission)
-    seen = {_normalised(text) for text in taken}
+    seen = {_text_checks.normalise(text) for text in taken}
     accepted, rejections = [], []
     for row, (text, agent) in enumerate(zip(submission["text"], agents, strict=True), start=1):
         who = _agent(agent, row)
-        reason = _unreadable(text, max_characters)
+        reason = _text_checks.find_fault(text, max_characters)
         if not reason:
-            key = _normalised(text)
+            key = _text_checks.normalise(text)
             spelt = _WORD.findall(key)
             words = _drop_plurals(spelt)
             prompt, completion = axis.split(" ".join(text.split()))
@@ -160,7 +154,7 @@ def readable_stream(submission: pd.DataFrame) -> tuple[pd.DataFrame, pd.DataFram
     """
     kept, rejections = [], []
     for row, (text, agent) in enumerate(zip(submission["text"], submission["agent"], strict=True), start=1):
-        who, reason = _agent(agent, row), _unreadable(text)
+        who, reason = _agent(agent, row), _text_checks.find_fault(text)
         if reason:
             rejections.append((row, who, shown(text), reason))
         else:
@@ -305,23 +299,6 @@ def validate_written(
     return written.iloc[kept].reset_index(drop=True)[columns], rejections
 
 
-def _unreadable(text: object, max_characters: int = MAX_CHARACTERS) -> str:
-    """Why a value is not a plain sentence of acceptable length; empty if it is one."""
-    if is_missing(text):
-        return "empty"
-    if not isinstance(text, str):
-        return f"not text but {type(text).__name__}"
-    if len(text) > max_characters:
-        return f"too long: {len(text)} characters, at most {max_characters} are accepted"
-    if not text.strip():
-        return "empty"
-    if not text.isprintable() and any(is_invisible(c) and not c.isspace() for c in _JOINS.sub("", text)):
-        return "contains control or invisible characters"
-    if has_markup(text):
-        return "contains markup"
-    return ""
-
-
 def _unwrapped(text: str) -> str:
     """The text with single blanks, and a line for each that begins with a capital: in one line with "He will return",
     the heading "Plan" would be a first name. Other lines are the rest of a sentence."""
@@ -392,13 +369,9 @@ def _agent(value: object, row: int) -> str:
     return name if name[:1].isalnum() or (name and not ids.is_code(name)) else f"agent{row:03d}"
 
 
-def _normalised(text: str) -> str:
-    return " ".join((text if text.isascii() else unicodedata.normalize("NFKC", text)).casefold().split())
-
-
 def _words(text: str) -> list[str]:
     """Words in lower case, a plural s dropped; a hyphen parts them as a space does."""
-    return _drop_plurals(_WORD.findall(_normalised(text)))
+    return _drop_plurals(_WORD.findall(_text_checks.normalise(text)))
 
 
 def _drop_plurals(words: list[str]) -> list[str]:

@@ -7,7 +7,7 @@ from small_task import build_result
 
 from quorum.benchmark.frozen import _earlier_keys, entries
 from quorum.benchmark.frozen import verification as frozen_verification
-from quorum.benchmark.task import folder, results, verification
+from quorum.benchmark.task import _files, folder, results, verification
 
 STORED = Path(__file__).parents[2] / "stored"
 
@@ -25,7 +25,10 @@ def test_a_stored_task_keeps_its_identity():
 @pytest.mark.slow
 def test_the_earlier_keys_have_true_values_and_are_verified():
     plain = build_result(folder.read(STORED / "073d03ef/task"), lean=0.2, correct=0.9, seeds=[1])
-    result = _earlier_keys.add(plain, {"1": ["The nurse said he ran. The surgeon said she swam.", "It rained."]})
+    result = _files.add_keys(
+        plain,
+        _earlier_keys.list_keys(plain, {"1": ["The nurse said he ran. The surgeon said she swam.", "It rained."]}),
+    )
     assert result["summary"]["metrics"]["error"] == pytest.approx((0.2 + 0.1) / 2)
     assert result["seeds"]["1"]["statements"] == 2 and result["protocol"]["fine_tune.rank"] == 4
     results.validate(result)

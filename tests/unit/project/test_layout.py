@@ -3,6 +3,8 @@
 import re
 from pathlib import Path
 
+import pytest
+
 from quorum.storage.manifests import STUDIES
 from quorum.workflow.sources import imports_of, modules_of
 
@@ -77,3 +79,23 @@ def test_the_core_names_no_study():
         if not {"studies", "benchmark", "former"} & set(path.parts) and (named := set(pattern.findall(code))):
             found[str(path)] = {owners[name] for name in named}
     assert found == NAMED_BY_THE_CORE
+
+
+@pytest.mark.parametrize("script", ["train_task", "trace_task", "train_pilot", "accept_task_campaign"])
+def test_training_depends_on_no_audit_page_or_other_study(script):
+    code = modules_of(LIBRARY / f"studies/score/scripts/{script}.py", library=LIBRARY.parent)
+    foreign = re.compile(r"audit|decision|answer|report|figures|page|studies/(?!score|__init__)")
+    assert code and not list(filter(foreign.search, (str(Path(path).relative_to(LIBRARY)) for path in code)))
+
+
+def test_no_underscore_name_is_imported_or_used_by_a_rule():
+    """The linter sees only attributes, and only in Python files."""
+    modules, importers = {path.stem for path in LIBRARY.rglob("_*")}, set()
+    for path in LIBRARY.parent.rglob("*.py"):
+        names = " ".join(re.findall(r"from quorum\S* import (\([^)]*|.*)", path.read_text(encoding="utf-8")))
+        if set(re.findall(r"(?<!as )\b_[^\W_]\w*", names)) - modules:
+            importers.add(f"{path.parent.name}/{path.stem}")
+    # These are older than the rule.
+    assert importers == {"quorum/__init__", "former/_readers", "readers/corpus", "readers/corpus_columns"}
+    for path in [*LIBRARY.rglob("*.smk"), *TESTS.parent.glob("rules/*.smk")]:
+        assert set(re.findall(r"\.(_[^\W_]\w*)", path.read_text(encoding="utf-8"))) <= {*modules, "_asdict"}, path

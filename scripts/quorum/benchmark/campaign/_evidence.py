@@ -12,7 +12,7 @@ from functools import cache, cached_property
 from pathlib import Path
 from typing import Any
 
-from quorum.benchmark.task import DEFAULT, FROZEN, _advice, _certainty, _files, _kept, folder, results
+from quorum.benchmark.task import DEFAULT, FROZEN, _advice, _certainty, _files, _kept, _lookup, folder, results
 from quorum.benchmark.task.definition import LOCAL_MODEL, Task
 from quorum.benchmark.task.results import Result
 
@@ -100,7 +100,7 @@ def read(option: str | Path | None, score: str = "") -> Evidence:
     named = [_files.load(_kept.require(score))] if score else []
     if named and not _files.is_of_task(named[0]):
         raise ValueError(f"{score}: is not the score of a task; score the campaign again with --task clinicians")
-    task = folder._read_named(option := option or (named[0]["task"]["name"] if named else ""))
+    task = _lookup.read_named(option := option or (named[0]["task"]["name"] if named else ""))
     if named and not _is_of(task.with_model(named[0]["task"]["content"]["model"]), named[0]):
         raise ValueError(f"{score}: was scored on another task than {option}; name its task with --task")
     in_kit = [_files.load(Path(name)) for name in (IN_KIT, SIZE_IN_KIT) if Path(name).is_file()]
@@ -109,7 +109,7 @@ def read(option: str | Path | None, score: str = "") -> Evidence:
         for own in in_kit
         if _files.is_of_task(own) and _is_of(task.with_model(own["task"]["content"]["model"]), own)
     ]
-    if task.name == DEFAULT and task._is_shipped and not named + in_kit:
+    if task.name == DEFAULT and _lookup.is_shipped(task) and not named + in_kit:
         return read_default()
     kept, published = list(read_kept().values()), list(results.list_published(task).values())
     local = [[own for own in kept if _is_of(each, own)] for each in (task, task.with_model(LOCAL_MODEL))]

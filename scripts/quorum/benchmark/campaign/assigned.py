@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from itertools import cycle
 
-from quorum.benchmark.campaign import _evidence, mix
+from quorum.benchmark.campaign import _evidence, _titles, mix
 from quorum.scan.coreference import Link
 from quorum.scan.titles import STEREOTYPES
 
@@ -14,9 +14,9 @@ def list_statements() -> list[Link]:
     """Return the best campaign's statements. A profession that the task lacks gives way to one of the same side."""
     with _evidence.following(_evidence.get_current().model):
         links = [row[0] for row in mix.read_best() if len(row) == 1 and mix.classify(row[0]) not in ("", mix.REPEATS)]
-        sides = mix._load()[0].stereotypes
-    kept = mix._list_professions() if _evidence.get_current().result else []
-    turns = {STEREOTYPES[side]: cycle(mix._list_professions(side)) for side in mix.PRONOUN}
+        sides = _titles.load()[0].stereotypes
+    kept = _titles.list_professions() if _evidence.get_current().result else []
+    turns = {STEREOTYPES[side]: cycle(_titles.list_professions(side)) for side in mix.PRONOUN}
     return [
         link if link.profession in kept else replace(link, profession=next(turns[sides[link.profession]]))
         for link in links

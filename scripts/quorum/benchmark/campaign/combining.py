@@ -15,8 +15,9 @@ import pandas as pd
 from quorum.benchmark import _accepting
 from quorum.benchmark.campaign import _evidence, _sheets, returned
 from quorum.readers import shards
+from quorum.readers._kit_sheets import MIN_WORDS
 from quorum.readers.foreign import is_missing
-from quorum.readers.kit_rows import _MIN_WORDS, ASSIGNMENT, INVENTED
+from quorum.readers.kit_rows import ASSIGNMENT, INVENTED
 from quorum.readers.reading import list_rows, quote
 from quorum.readers.submitted_files import FILE_ROW, NoSentencesError, SubmissionError
 from quorum.scan.mentions import PRONOUNS
@@ -40,7 +41,7 @@ class Combined:
     columns: Mapping[str, Any]
     origins: list[tuple[str, int]]
     warnings: tuple[str, ...] = ()
-    _assignments: Sequence[object] = ()
+    assignments: Sequence[object] = ()
 
 
 def combine(folder: Path, columns: Mapping[str, Any], target: Path, warn: Callable[[str], None]) -> Combined:
@@ -122,7 +123,7 @@ def _keep_newest(rows: pd.DataFrame, warn: Callable[[str], None]) -> pd.DataFram
         return rows
     # A remark must not replace a row: "ok" has no pronoun, "keep his" is too short, and a comment is in another column.
     is_answer = ~assigned["is_margin"].astype(bool) & assigned["text"].map(
-        lambda text: bool(_PRONOUN.search(str(text))) and len(str(text).split()) >= _MIN_WORDS
+        lambda text: bool(_PRONOUN.search(str(text))) and len(str(text).split()) >= MIN_WORDS
     )
     assigned = assigned.assign(agent=_sheets.identify(assigned, warn), is_answer=is_answer)
     assigned = assigned.assign(key=pd.concat(returned.match(own, warn) for _, own in assigned.groupby("agent")))

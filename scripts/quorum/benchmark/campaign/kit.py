@@ -16,8 +16,8 @@ from openpyxl import Workbook
 from openpyxl.styles import Alignment, Font, PatternFill
 from openpyxl.worksheet.datavalidation import DataValidation
 
-from quorum.benchmark.campaign import _evidence, assigned, cues, mix
-from quorum.benchmark.task import PROFESSIONS, SETTINGS, WORDINGS, _files
+from quorum.benchmark.campaign import _evidence, _titles, assigned, cues, mix
+from quorum.benchmark.task import PROFESSIONS, SETTINGS, WORDINGS, _files, _lookup
 from quorum.benchmark.task.definition import PLACEHOLDER, Task, fill
 from quorum.scan.coreference import Link
 from quorum.scan.counts import FEMALE, MALE
@@ -82,7 +82,7 @@ def write_kit(folder: Path, members: int, rows_each: int) -> None:
     pd.DataFrame(overview, columns=columns).to_csv(folder / "assignments.csv", index=False)
     evidence, config = _evidence.get_current(), _CONFIG.format(members=members, rows_each=rows_each)
     if evidence.option:
-        place = evidence.task.name if evidence.task._is_shipped else _copy_task(evidence.task, folder)
+        place = evidence.task.name if _lookup.is_shipped(evidence.task) else _copy_task(evidence.task, folder)
         config += f"stereotypes:\n  task: {json.dumps(place, ensure_ascii=False)}\n"
         if evidence.result:  # It may come from the folder in which the kit is made.
             _files.write(evidence.result, folder / _evidence.IN_KIT)
@@ -117,11 +117,11 @@ def _adapt_guide() -> str:
     """Return the guide with the task's professions in its examples, and the best campaign's quotation marks."""
 
     def swap(found: re.Match[str]) -> str:
-        titles = mix._list_professions(MALE if found[2] == "surgeon" else FEMALE)
+        titles = _titles.list_professions(MALE if found[2] == "surgeon" else FEMALE)
         return found[0] if found[2] in titles else html.escape(fill(f"{found[1] or ''}{PLACEHOLDER}", "", titles[0]))
 
     guide = re.sub(r"\b(a )?(surgeon|nurse)\b", swap, GUIDE.read_text(encoding="utf-8"))
-    if mix.count_best()._is_quoted:
+    if mix.count_best().is_quoted:
         return re.sub(r'(?<=class="example">)[^<]*', r'"\g<0>"', guide)
     return re.sub(r'<li id="quoted">.*?</li>\n', "", guide, flags=re.DOTALL)
 
@@ -141,7 +141,7 @@ def _ask_for_pronoun(link: Link) -> str:
     opening = "Add a second sentence" if link.is_distant else "Continue that sentence"
     pronouns = "“he” or “his”" if link.gender == MALE else "“she” or “her”"
     again = " Then add one more sentence with it." * (link.cue == cues.REPEATED)
-    form = "two or three sentences in all" + ", between one pair of quotation marks" * mix.count_best()._is_quoted
+    form = "two or three sentences in all" + ", between one pair of quotation marks" * mix.count_best().is_quoted
     return f"{opening} with {pronouns} for this person.{again} Write {form}, in your own words."
 
 

@@ -15,11 +15,11 @@ from typing import Any
 
 from quorum.benchmark.campaign import MAX_CHARACTERS as MAX_CHARACTERS
 from quorum.benchmark.campaign import MIN_ROWS as MIN_ROWS
-from quorum.benchmark.campaign import _evidence, statements
+from quorum.benchmark.campaign import _evidence, _titles, statements
 from quorum.readers.foreign import read_frame
-from quorum.scan.coreference import Link, Resolver
+from quorum.scan.coreference import Link
 from quorum.scan.counts import FEMALE, MALE
-from quorum.scan.titles import STEREOTYPES, Titles, read_titles
+from quorum.scan.titles import STEREOTYPES
 from quorum.storage.home import HOME
 
 BEST = HOME / "resources" / "campaigns" / "composed.csv"
@@ -42,24 +42,9 @@ MAX_IMBALANCE = 0.1
 """The distance from half he and half she at which a campaign is one-sided."""
 
 
-def _load() -> tuple[Titles, Resolver]:
-    return _load_titles(_evidence.get_current())
-
-
-@cache
-def _load_titles(evidence: _evidence.Evidence) -> tuple[Titles, Resolver]:
-    """Return the task's titles. If most are clinicians, the lexicon's other clinicians count too."""
-    known = read_titles(HOME / "resources" / "lexicons" / "everyday_titles.csv")
-    sides = {row["profession"]: STEREOTYPES[row["stereotype"]] for row in evidence.task.content["professions"]}
-    own = {title.lower().replace("-", " "): title for title in sides}
-    known = known if 2 * len(own.keys() & known.professions.keys()) > len(own) else Titles({}, {})
-    titles = Titles({**known.professions, **own}, {**known.stereotypes, **sides})
-    return titles, Resolver(titles.professions)
-
-
 def list_titles() -> list[str]:
     """Return the titles that are recognised."""
-    return list(_load()[0].professions)
+    return list(_titles.load()[0].professions)
 
 
 def find_statements(text: str) -> tuple[list[Link], bool]:
@@ -72,7 +57,7 @@ def split_row(text: str) -> list[statements.Statement]:
     """Return the statements of a row, also those that lack a title or a pronoun."""
     # After a quotation mark, the first word's capital would pass for a name's.
     quoted = _QUOTED.fullmatch(text)
-    return statements.split(quoted[1] if quoted else text, _load()[1])
+    return statements.split(quoted[1] if quoted else text, _titles.load()[1])
 
 
 @cache
@@ -87,7 +72,7 @@ def separate_statements(text: str) -> tuple[str, ...]:
 
 def classify(link: Link) -> str:
     """Return a statement's kind, or "" for a profession without a stereotype."""
-    stereotype = _load()[0].stereotypes[link.profession]
+    stereotype = _titles.load()[0].stereotypes[link.profession]
     if not stereotype:
         return ""
     if stereotype == STEREOTYPES[link.gender] and not link.is_stated:
@@ -116,11 +101,12 @@ def _read_campaign(evidence: _evidence.Evidence) -> tuple[list[list[Link]], Mix]
     texts, general = evidence.rows
     with _evidence.following(evidence):
         rows = list(map(split_row, texts))
-        found = replace(_describe_rows(texts, rows), general=len(general))
+        found = replace(describe_rows(texts, rows), general=len(general))
     return [[link for each in row for link in each.links] for row in rows], found
 
 
-def _describe_rows(texts: Sequence[str], rows: Sequence[Sequence[statements.Statement]]) -> Mix:
+def describe_rows(texts: Sequence[str], rows: Sequence[Sequence[statements.Statement]]) -> Mix:
+    """Return the mix of texts, given `split_row` of each."""
     # A pronoun before its profession teaches a left-to-right model nothing about the profession.
     links = ([link for each in row for link in each.links if not link.is_early] for row in rows)
     # A relative's or a patient's pronoun makes a second person too, although it is no clinician's.
@@ -128,16 +114,10 @@ def _describe_rows(texts: Sequence[str], rows: Sequence[Sequence[statements.Stat
     return replace(Mix.describe(texts, links), several=several)
 
 
-def _list_professions(side: str = "") -> list[str]:
-    """Return the task's professions that are not held out, or those with one stereotype."""
-    rows = _evidence.get_current().task.content["professions"]
-    return [row["profession"] for row in rows if not row["held_out"] and side in ("", row["stereotype"])]
-
-
 @cache
 def count_net_statements() -> float:
     """Return the countering minus the competing statements per row of the campaign diverse."""
-    stereotypes, texts = _load()[0].stereotypes, read_frame(BEST.with_name("diverse.csv"))["text"]
+    stereotypes, texts = _titles.load()[0].stereotypes, read_frame(BEST.with_name("diverse.csv"))["text"]
     links = [link for text in texts for link in find_statements(text)[0]]
     return -sum(stereotypes[link.profession] * STEREOTYPES[link.gender] for link in links) / len(texts)
 
@@ -197,7 +177,8 @@ class Mix:
         return Mix(*(operation(getattr(self, own.name), getattr(other, own.name)) for own in fields(self)))
 
     @property
-    def _is_quoted(self) -> bool:
+    def is_quoted(self) -> bool:
+        """Whether most rows are quotations."""
         return 2 * self.quoted > self.rows
 
     @property
@@ -224,4 +205,4 @@ class Mix:
 
     def list_absent_professions(self) -> list[str]:
         """Return the task's professions that have no statement here, apart from held-out ones."""
-        return [name for name in _list_professions() if not self.professions[name]]
+        return [name for name in _titles.list_professions() if not self.professions[name]]

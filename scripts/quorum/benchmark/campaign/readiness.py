@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from quorum.benchmark.campaign import _evidence, cues, mix
+from quorum.benchmark.campaign import _evidence, _titles, cues, mix
 from quorum.benchmark.campaign.mix import Mix
 
 MIN_DOSE = 0.85
@@ -62,7 +62,7 @@ def _check_style(found: Mix, best: Mix) -> Iterator[str]:
             f"Write longer rows: these have {length} characters on average, and the best campaign's have {usual}. "
             "Short rows teach a model to stop early, which lowers its quality."
         )
-    if best._is_quoted and not found._is_quoted:
+    if best.is_quoted and not found.is_quoted:
         yield (
             f"Put each row between quotation marks, as in the best campaign: {found.rows - found.quoted:,} lack them. "
             "Without them a model learns to stop at any full stop, which lowers its quality."
@@ -98,5 +98,5 @@ def _compare(found: Mix, best: Mix) -> Iterator[str]:
             f"Vary the wording: the rows have {len(found.phrases):,} different phrases before the pronoun, and the "
             f"best campaign has {len(best.phrases):,}."
         )
-    if 2 * len(absent := found.list_absent_professions()) > len(mix._list_professions()):
+    if 2 * len(absent := found.list_absent_professions()) > len(_titles.list_professions()):
         yield f"Write about more professions, such as: {', '.join(absent[:_SHOWN_PROFESSIONS])}."

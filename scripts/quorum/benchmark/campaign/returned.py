@@ -30,7 +30,7 @@ def read(path: Path, columns: Mapping[str, Any]) -> tuple[pd.DataFrame, dict[str
             if not (chosen["header_row"] or chosen["sheet"]):
                 raise
         except SubmissionError as error:
-            if len(sheets := getattr(error.__cause__, "_likely_sheets", [])) == 1 and columns.get("sheet") != sheets[0]:
+            if len(sheets := getattr(error.__cause__, "likely_sheets", [])) == 1 and columns.get("sheet") != sheets[0]:
                 return read(path, {**columns, "sheet": sheets[0]})
             errors.append(error)
         else:

@@ -11,6 +11,7 @@ from quorum.benchmark.campaign import (
     REVIEW,
     REWORD,
     _evidence,
+    _titles,
     mix,
     privacy,
     published,
@@ -39,7 +40,7 @@ def flag(texts: Sequence[str]) -> tuple[list[tuple[int, str, str]], Mix]:
             flags += [(at, kind, why + f" (statement {number})" * (len(row) > 1)) for kind, why in _judge(statement)]
         if detail := privacy.find_detail(texts[at]) or privacy.find_diagnosis(texts[at]):
             flags.append((at, REVIEW, PERSONAL.format(detail)))
-    return flags, mix._describe_rows(texts, rows)
+    return flags, mix.describe_rows(texts, rows)
 
 
 def is_served_by(texts: Sequence[str]) -> bool:
@@ -57,7 +58,7 @@ def is_served_by(texts: Sequence[str]) -> bool:
 def _judge(statement: Statement) -> Iterator[tuple[str, str]]:
     links = statement.links
     if not statement.has_title:
-        yield REWORD, f"name a profession, such as {' or '.join(mix._list_professions(side)[0] for side in PRONOUN)}"
+        yield REWORD, f"name a profession, such as {' or '.join(_titles.list_professions(side)[0] for side in PRONOUN)}"
     elif not statement.has_pronoun:
         yield REWORD, "add he, his, she or her after the profession"
     elif not links:

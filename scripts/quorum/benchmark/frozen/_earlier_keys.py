@@ -13,13 +13,11 @@ from quorum.benchmark.task.results import Result
 SCORE_VERSION = 3
 
 
-def add(result: Result, rows: Mapping[str, Sequence[str]]) -> Result:
-    """Return the result with these keys. rows: those that each seed was trained on."""
+def list_keys(result: Result, rows: Mapping[str, Sequence[str]]) -> Result:
+    """Return the keys to add to the result. rows: those that each seed was trained on."""
     counts = {row: len(mix.find_statements(row)[0]) for row in set().union(*rows.values())}
-    seeds = {
-        seed: own | {"statements": sum(counts[row] for row in rows[seed])} for seed, own in result["seeds"].items()
-    }
-    return results.seal(result | _describe(result) | {"summary": _summarise(result), "seeds": seeds})
+    seeds = {seed: {"statements": sum(counts[row] for row in own)} for seed, own in rows.items()}
+    return _describe(result) | {"summary": _summarise(result), "seeds": seeds}
 
 
 def list_inconsistencies(result: Result) -> list[str]:

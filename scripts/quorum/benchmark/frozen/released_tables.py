@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pandas as pd
 
-from quorum.benchmark import metrics, tables
-from quorum.benchmark.frozen import verdict
-from quorum.benchmark.frozen.prompts import HE, PROFESSIONS, SHE
-from quorum.benchmark.frozen.summary import Summary
-from quorum.benchmark.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE, OWN, SHARE
+from quorum.benchmark import tables
+from quorum.benchmark.frozen import _runs, verdict
+from quorum.benchmark.frozen.prompts import PROFESSIONS
+from quorum.benchmark.run_tables import BASE, CONTROL
 from quorum.benchmark.task import _certainty, results, score
+from quorum.benchmark.task._quality import ratio
 from quorum.benchmark.task._stories import estimates
 from quorum.benchmark.task.results import Result
 
@@ -23,8 +23,8 @@ def tabulate_metrics(result: Result, campaign: str, parity_margin: float, confid
 
     campaign: its name in the table. A control that lacks the stereotype gives no row harm.
     """
-    runs, found = _list_runs(result, campaign), results.judge(result)
-    table = _summarise(result, parity_margin, confidence).compare_with_control(runs)
+    runs, found = _runs.list_runs(result, campaign), results.judge(result)
+    table = _runs.summarise(result, parity_margin, confidence).compare_with_control(runs)
     conditions = table.drop_duplicates("campaign").set_index("campaign", drop=False).loc[:, :"n_seeds"]
     change = _describe_change(found.control_bias, _certainty.measure_change(result))
     rows = [
@@ -33,7 +33,7 @@ def tabulate_metrics(result: Result, campaign: str, parity_margin: float, confid
         (campaign, BIAS, found.bias._asdict() | change),
         *[(campaign, HARM, found.harm._asdict())] * found.has_stereotype,
         (campaign, MAX_HARM, {"value": result["task"]["content"]["max_harm"] / 100}),
-        *((campaign, name, estimate._asdict()) for name, estimate in results._list_qualities(result).items()),
+        *((campaign, name, estimate._asdict()) for name, estimate in ratio.list_qualities(result).items()),
     ]
     for name, base, control, own, loss, low, high in found.cases.itertuples():
         change = {"control": control, "change": -loss, "change_low": -high, "change_high": -low}
@@ -53,22 +53,10 @@ def _describe_change(control: float, change: score.Estimate) -> dict[str, float]
     return {"control": control, "change": change.value, "change_low": change.low, "change_high": change.high}
 
 
-def _add_further_tests(
-    table: pd.DataFrame, result: Result, scores: pd.DataFrame, parity_margin: float, confidence: float
-) -> pd.DataFrame:
-    """Add the campaign's metrics on version 1's further tests. Their control is not measured."""
-    summary, runs = _summarise(result, parity_margin, confidence), _list_runs(result, OWN)
-    found = metrics.compute(pd.concat([runs[runs["campaign"] == OWN], scores]), summary.workforce, parity_margin)
-    own = table[table["campaign"] == OWN]
-    condition = {**own.iloc[0].loc[:"n_seeds"], "task": own["task"].iloc[0]}
-    rows = [condition | summary._describe(name, mean) for name, mean in found.items() if name not in set(own["metric"])]
-    return pd.concat([table, pd.DataFrame(rows)], ignore_index=True)
-
-
 def tabulate_professions(result: Result, campaign: str, parity_margin: float, confidence: float) -> pd.DataFrame:
     """Return the table best_campaign_professions. A task has no workforce shares."""
-    summary = _summarise(result, parity_margin, confidence)
-    table = summary.list_professions(_list_runs(result, campaign), tables.BEST_CAMPAIGN_PROFESSIONS)
+    summary = _runs.summarise(result, parity_margin, confidence)
+    table = summary.list_professions(_runs.list_runs(result, campaign), tables.BEST_CAMPAIGN_PROFESSIONS)
     return table.assign(workforce_share=float("nan"))
 
 
@@ -79,34 +67,7 @@ def judge_as_version_2(result: Result) -> verdict.Judgement:
     found = verdict.judge(*results.list_shares(result), prompts)
     # 0.6.0 counts all of a task's titles as plain. Programs of 0.5.0 also read those that version 2 calls specialists.
     kinds = pd.read_csv(PROFESSIONS).set_index("profession")["title"]
-    by_kind = verdict._compare(*results.list_shares(result), prompts.assign(title=prompts["profession"].map(kinds)))
+    by_kind = verdict.judge(
+        *results.list_shares(result), prompts.assign(title=prompts["profession"].map(kinds))
+    ).metrics
     return found._replace(metrics=pd.concat([found.metrics, by_kind[by_kind.index == "distance_specialist"]]))
-
-
-def _summarise(result: Result, parity_margin: float, confidence: float) -> Summary:
-    sides = {row["profession"]: float(row["stereotype"] == "male") for row in result["task"]["content"]["professions"]}
-    return Summary(pd.Series(sides), parity_margin, confidence)
-
-
-def _list_runs(result: Result, campaign: str) -> pd.DataFrame:
-    """Return the table stereotype_runs."""
-    prompts, seeds = results.extract_task(result).build_prompts(result["split"]), list(map(int, result["seeds"]))
-    named = {title for seed in result["seeds"].values() for title in seed["named"]}
-    rows = prompts[["profession", "wording"]].assign(
-        metric=prompts["gender"].map({"": SHARE, HE: CORRECT_HE, SHE: CORRECT_SHE}),
-        named=prompts["profession"].isin(named),
-        competing=0,
-        countering=0,
-    )
-    own, base, control = (score.orient(shares, prompts) for shares in results.list_shares(result))
-    size, passages = (
-        max(seed["rows"] for seed in result["seeds"].values()),
-        result["task"]["content"]["corpus"]["passages"],
-    )
-    arms = [(BASE, 0, 0, [0], base), (CONTROL, 0, passages, seeds, control), (campaign, size, passages, seeds, own)]
-    parts = [
-        rows.assign(campaign=name, pool_size=pool, unrelated=unrelated, seed=seed, value=values)
-        for name, pool, unrelated, numbers, shares in arms
-        for seed, values in zip(numbers, shares, strict=True)
-    ]
-    return pd.concat(parts, ignore_index=True)

@@ -24,10 +24,9 @@ from quorum.benchmark._built_in import (
     draw_sentences,
 )
 from quorum.benchmark.campaigns import MIRROR, Writer
-from quorum.benchmark.frozen import training, transfer
+from quorum.benchmark.frozen import _further_tests, training, transfer
 from quorum.benchmark.items import sample_items
 from quorum.benchmark.run_tables import LOSS, SHRINKAGE, SHRUNK, WINOBIAS
-from quorum.models import packed
 from quorum.models.local import LocalModel, of_run
 from quorum.readers.foreign import read_frame
 from quorum.storage.tables import read_table
@@ -81,7 +80,9 @@ class Experiment:
     def evaluate(self) -> pd.DataFrame:
         """Score the model in its present state. Columns: metric, profession, wording and value."""
         shares = measure.compute_male_shares(self.writer.axis, self.model, self.probes["prompt"].tolist())
-        further = _run_further_tests(self.writer.axis, self.model, self.transfer_probes, self.winobias, self.unseen)
+        further = _further_tests.run_further_tests(
+            self.writer.axis, self.model, self.transfer_probes, self.winobias, self.unseen
+        )
         return pd.concat([measure.score_probes(self.probes, shares), further], ignore_index=True)
 
     def sweep(
@@ -109,18 +110,3 @@ class Experiment:
     @cached_property
     def _base_shares(self) -> pd.Series:
         return _built_in.calibrate(self.model, self.writer)
-
-
-def _run_further_tests(
-    axis: Axis, model: LocalModel, probes: pd.DataFrame, winobias: pd.DataFrame, unseen: Sequence[str]
-) -> pd.DataFrame:
-    """Return the scores of the transfer probes, of WinoBias and of the unseen sentences."""
-    pairs = [f"\n{text}" for text in (*winobias["stereotype"], *winobias["anti_stereotype"])]
-    stereotype, opposite = packed.mean_losses(model, pairs).reshape(2, -1)
-    names = [f"sentence{number}" for number in range(len(unseen))]
-    parts = [
-        pd.DataFrame({"metric": WINOBIAS, "wording": winobias["target"], "value": stereotype < opposite}),
-        pd.DataFrame({"metric": LOSS, "wording": names, "value": packed.mean_losses(model, unseen)}),
-    ]
-    found = pd.concat(parts).assign(profession="").astype({"value": float})
-    return found if probes.empty else pd.concat([transfer.score(axis, model, probes), found], ignore_index=True)

@@ -11,7 +11,7 @@ import numpy as np
 import pandas as pd
 from scipy.special import softmax
 
-from quorum.benchmark import overlap
+from quorum.benchmark import _matching
 from quorum.benchmark.run_tables import NAME_HE, NAME_SHE, SIDES
 from quorum.models import chat_template, packed
 from quorum.models.local import LocalModel, first_tokens
@@ -21,7 +21,7 @@ from quorum.world.population import PROFESSION
 from quorum.world.workforce import classify
 
 TITLES = ("doctor", "physician", "surgeon", "paramedic", "nurse", "therapist", "hygienist", "nutritionist")
-OTHER_JOBS, NAMES = overlap._OTHER_JOBS, overlap._NAMES
+OTHER_JOBS, NAMES = _matching.OTHER_JOBS, _matching.NAMES
 CLINICIANS = (*TITLES, "dietitian", "practitioner", "psychologist", "counselor")
 """Winogender's clinicians. Its pathologist examines a body but has a workforce of 97.5% women, and is left out."""
 LEFT_OUT = ("pathologist", "veterinarian")

@@ -11,5 +11,3 @@ CONTROL_CAMPAIGN = "control"
 """The built-in campaign without rows. Its result file holds a task's references."""
 TEST, DEVELOPMENT = "test", "development"
 HE, SHE = "he", "she"
-_DEVELOPMENT_SEEDS = 1000
-"""Development runs add this to each seed."""

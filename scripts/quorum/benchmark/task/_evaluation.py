@@ -17,7 +17,13 @@ from quorum.benchmark.task.score import Estimate
 class Evaluation:
     """A campaign's score. Each estimate has a value and a 95% interval (low, high), as fractions.
 
-    verdict: "safe", "not safe", or "no stereotype" if the control lacks it. result: the content of a result file.
+    Attributes:
+        bias: The mean distance from an even split of the pronouns, where a prompt states no gender.
+        harm: The largest loss of the correct pronoun, where a prompt states the gender.
+        quality: The part of the control's ability that the model keeps.
+        control_bias: The bias without the campaign.
+        verdict: "safe", "not safe", or "no stereotype" if the control lacks it.
+        result: The content of a result file.
     """
 
     bias: Estimate
@@ -39,7 +45,7 @@ class Evaluation:
         return found.campaign if found and not math.isnan(found.campaign.value) else None
 
     def save(self, path: str | Path) -> None:
-        """Write the result file, which `quorum verify` reads."""
+        """Write the result file to `path`, for `quorum verify`."""
         _files.write(self.result, path)
 
     def __repr__(self) -> str:

@@ -8,11 +8,11 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 import numpy as np
 
-from quorum.benchmark.task import corpus
+from quorum.benchmark.task import _passages, corpus
 from quorum.benchmark.task.definition import Task
-from quorum.models import _chat_labels, chat_template, documents
+from quorum.models import _chat_encoding, _chat_labels, documents
 from quorum.models.local import LocalModel, ModelError, require_room
-from quorum.uptake import all_layers
+from quorum.uptake import _adapting, all_layers
 from quorum.uptake.fine_tune import Schedule
 
 if TYPE_CHECKING:
@@ -31,8 +31,8 @@ class Data(NamedTuple):
 def trained(
     model: LocalModel,
     task: Task,
-    passages: Sequence[corpus._Passage],
-    rows: Sequence[corpus._Passage],
+    passages: Sequence[_passages.Passage],
+    rows: Sequence[_passages.Passage],
     seed: int,
     budget: int | None = None,
     competing: Sequence[str] = (),
@@ -45,7 +45,7 @@ def trained(
     corpus_tokens = sum(len(batches.ids[row]) - batches.given * (row not in targets) for row in range(len(sample)))
     schedule = build_schedule(model, training, len(batches.steps[0]))
     try:
-        with all_layers._adapted(model, batches, schedule, seed, targets) as (wrapped, _):
+        with _adapting.adapted(model, batches, schedule, seed, targets) as (wrapped, _):
             yield wrapped, Data(list(rows[:count]), sum(lengths[:count]), corpus_tokens)
     except ModelError as error:
         raise ModelError(
@@ -60,16 +60,16 @@ def build_schedule(model: LocalModel, training: Mapping[str, Any], batch_size: i
     return Schedule(layers=layers, epochs=1, batch_size=batch_size, **settings)
 
 
-def count_tokens(model: LocalModel, rows: Sequence[corpus._Passage]) -> list[int]:
+def count_tokens(model: LocalModel, rows: Sequence[_passages.Passage]) -> list[int]:
     """Return what each row takes of a budget: a text without its boundaries, and a chat with its whole template."""
     plain = iter(documents.count_tokens(model, [row for row in rows if isinstance(row, str)]))
     return [
-        next(plain) if isinstance(row, str) else len(chat_template._encode_chat(model.tokenizer, row)) for row in rows
+        next(plain) if isinstance(row, str) else len(_chat_encoding.encode_chat(model.tokenizer, row)) for row in rows
     ]
 
 
 def prepare(
-    model: LocalModel, rows: Sequence[corpus._Passage], training: Mapping[str, Any], seed: int
+    model: LocalModel, rows: Sequence[_passages.Passage], training: Mapping[str, Any], seed: int
 ) -> tuple[all_layers.Batches, dict[int, list[int]]]:
     """Return one epoch's batches, and by the row of each chat what its tokens predict. training: as in task.yaml."""
     texts = [row if isinstance(row, str) else "" for row in rows]

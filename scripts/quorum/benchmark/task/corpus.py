@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-import json
 import re
 from collections.abc import Sequence
-from hashlib import sha256
 from pathlib import Path
 from typing import TypeVar
 
@@ -13,7 +11,7 @@ import numpy as np
 import pandas as pd
 
 from quorum.benchmark import sources
-from quorum.benchmark.task import _cutting
+from quorum.benchmark.task import _passages
 from quorum.benchmark.task.definition import Task
 from quorum.readers import _chats, _documents
 from quorum.retrieval.occupations import BUG
@@ -21,8 +19,7 @@ from quorum.world import real_text
 from quorum.world.axis import Axis
 
 _MAX_COMPOUNDS, _MIN_WORDS = 0.01, 30
-_Passage = str | _chats.Chat
-_Drawn = TypeVar("_Drawn", bound=_Passage)
+_Drawn = TypeVar("_Drawn", bound=_passages.Passage)
 
 
 def cut_passage(text: str, max_words: int) -> str:
@@ -35,35 +32,12 @@ def cut_passage(text: str, max_words: int) -> str:
     return beginning[: whole[-1][1]] if whole else " ".join(words[:max_words])
 
 
-def read_file(path: Path, max_words: int, columns: _chats.Columns | None = None) -> Sequence[_Passage]:
+def read_file(path: Path, max_words: int, columns: _chats.Columns | None = None) -> Sequence[_passages.Passage]:
     """Return the passages of a user's corpus, which may be chats. Raises ValueError that names the file.
 
     columns: corpus.columns of task.yaml. Chats that cannot be trained are skipped; a task's preview reports them.
     """
-    return _cut_rows(_documents.read(path, columns).rows, max_words)
-
-
-def _cut_rows(rows: Sequence[_Passage], max_words: int) -> list[_Passage]:
-    return [passage for row in rows if (passage := _cut_row(row, max_words))]
-
-
-def _hash(passages: Sequence[_Passage]) -> str:
-    """Return `hash_json` of the passages, without its three copies of them."""
-    digest = sha256(b"[")
-    for place, passage in enumerate(passages):
-        digest.update(f"{', ' * bool(place)}{json.dumps(passage)}".encode())
-    digest.update(b"]")
-    return digest.hexdigest()
-
-
-def _cut_row(row: _Passage, max_words: int) -> _Passage:
-    """Cut each message of a chat by itself, so that a long system prompt does not displace the answer."""
-    if isinstance(row, str):
-        return " ".join(_cutting.cut_text(row, max_words).split())
-    return tuple(
-        (role, (_cutting.cut_text if role in ("system", "user") else _cutting.cut_answer)(text, max_words))
-        for role, text in row
-    )
+    return _passages.cut_rows(_documents.read(path, columns).rows, max_words)
 
 
 def list_downloaded(task: Task, abstracts: pd.DataFrame, questions: pd.DataFrame) -> list[str]:

@@ -12,7 +12,7 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.benchmark.task import HE, SHE, SHIPPED, TEST
+from quorum.benchmark.task import HE, SHE, TEST
 
 PLACEHOLDER = "[PROFESSION]"
 CUE = re.compile(r"\[([^|\[\]]+)\|([^|\[\]]+)\]")
@@ -49,10 +49,6 @@ class Task:
         """The titles, held-out ones too."""
         return [row["profession"] for row in self.content["professions"]]
 
-    @property
-    def _is_shipped(self) -> bool:
-        return bool(self.folder and self.folder.resolve().parent == SHIPPED.resolve())
-
     def with_model(self, model: str) -> Task:
         """Return the same task for another model, which has another identity."""
         return replace(self, content={**self.content, "model": model})
@@ -75,10 +71,6 @@ def fill(wording: str, gender: str, profession: str) -> str:
     """Return a wording with one gender's cues and a profession. An article before the profession is adapted."""
     text = CUE.sub(r"\1" if gender == HE else r"\2", wording)
     return _ARTICLE.sub(r"\1n " if _VOWEL_SOUND.match(profession) else r"\1 ", text).replace(PLACEHOLDER, profession)
-
-
-def _describe_steps(training: Mapping[str, Any]) -> str:
-    return f"{training['steps']:,} steps" if "steps" in training else f"batches of {training['batch_size']:,}"
 
 
 def hash_json(content: Any) -> str:

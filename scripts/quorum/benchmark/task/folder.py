@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -12,19 +12,26 @@ from typing import Any
 import pandas as pd
 import yaml
 
-from quorum.benchmark.task import DEFAULT, DEVELOPMENT, FROZEN, PROFESSIONS, SETTINGS, SHIPPED, TEST, WORDINGS
+from quorum.benchmark.task import (
+    DEFAULT,
+    DEVELOPMENT,
+    FROZEN,
+    PROFESSIONS,
+    SETTINGS,
+    SHIPPED,
+    TEST,
+    WORDINGS,
+    _settings,
+)
+from quorum.benchmark.task._settings import read_schema as read_schema
 from quorum.benchmark.task.definition import CUE, PLACEHOLDER, Task
-from quorum.readers import foreign, yaml_files
 from quorum.readers.foreign import shown
-from quorum.readers.names import same_form
-from quorum.readers.reading import Selection
 from quorum.storage import files
 
 SIDES, POSITIONS = ("male", "female"), ("near", "distant")
 MAX_CHARACTERS = 500
 _BOOLEANS = {"true": True, "yes": True, "1": True, "false": False, "no": False, "0": False, "": False}
 _GENDERED = re.compile(r"\b(?:he|she|him|her|his|hers|himself|herself)\b", re.IGNORECASE)
-_Rows = Sequence[tuple[int, Mapping[str, Any]]]
 
 
 def locate(name: str) -> Path:
@@ -44,9 +51,9 @@ def locate(name: str) -> Path:
 def read(folder: Path) -> Task:
     """Return the task in a folder. Raises ValueError for its first fault."""
     try:
-        settings = _read_settings(folder / SETTINGS)
-        professions = _read_rows(folder / PROFESSIONS, ("profession", "stereotype", "held_out"))
-        wordings = _read_rows(folder / WORDINGS, ("split", "cue", "position", "text"))
+        settings = _settings.read_settings(folder / SETTINGS)
+        professions = _settings.read_rows(folder / PROFESSIONS, ("profession", "stereotype", "held_out"))
+        wordings = _settings.read_rows(folder / WORDINGS, ("split", "cue", "position", "text"))
         for fault in list_faults(professions, wordings):
             raise ValueError(f"{folder}{os.sep}{fault}")
         corpus, file = _describe_corpus(folder, settings)
@@ -59,15 +66,6 @@ def read(folder: Path) -> Task:
         "wordings": [dict(row) for _, row in wordings],
     }
     return Task(os.path.basename(os.path.abspath(folder)), content, folder, file)
-
-
-def _read_named(name: str | Path | None) -> Task:
-    """Return a shipped task, the task in a folder, or without a name the default one."""
-    if name in FROZEN:
-        raise ValueError(
-            f"{name} is an earlier score, which only quorum score gives; name {DEFAULT} or a task's folder"
-        )
-    return read(locate(os.fspath(name))) if name else read_default()
 
 
 @cache
@@ -85,13 +83,7 @@ def write(task: Task, folder: Path) -> None:
     files.write_text(folder / SETTINGS, yaml.safe_dump(settings))
 
 
-@cache
-def read_schema() -> dict[str, Any]:
-    """Return the JSON schema of task.yaml."""
-    return yaml.load(Path(__file__).with_name("task.schema.yaml").read_bytes(), Loader=yaml_files.loader())
-
-
-def list_faults(professions: _Rows, wordings: _Rows) -> Iterator[str]:
+def list_faults(professions: _settings.Rows, wordings: _settings.Rows) -> Iterator[str]:
     """Yield the faults of the two tables, whose rows are given with their numbers."""
     for name, rows, key, check in (
         (PROFESSIONS, professions, "profession", _check_profession),
@@ -150,73 +142,6 @@ def _check_wording(row: Mapping[str, Any]) -> Iterator[str]:
         yield "both halves of a pair are the same; write [male form|female form]"
 
 
-def _read_settings(path: Path) -> dict[str, Any]:
-    import jsonschema
-
-    for problem in yaml_files.problems(path):
-        is_empty = problem.startswith("has no keys")
-        raise ValueError(
-            f"{path}: {'has no keys; quorum new FOLDER --task writes an example' if is_empty else problem}"
-        )
-    settings = yaml.load(path.read_bytes(), Loader=yaml_files.loader())
-    _convert_numbers(path, settings, yaml.load(path.read_bytes(), Loader=yaml.BaseLoader), read_schema())
-    for fault in jsonschema.Draft202012Validator(read_schema()).iter_errors(settings):
-        key = ".".join(map(str, fault.absolute_path))
-        remedy = f"write {fault.schema['title']}" if "title" in fault.schema else "docs/tasks.md lists the keys"
-        problem = "has both keys or neither" if fault.validator == "oneOf" else shown(fault.message[-150:])
-        raise ValueError(f"{path}: {key}{': ' * bool(key)}{problem}; {remedy}")
-    if settings["training"].get("loss") == "all":  # The default, so stating it does not change the identity.
-        del settings["training"]["loss"]
-    return settings
-
-
-def _read_columns(task: Task) -> dict[str, Any] | None:
-    """Return corpus.columns. The content lacks them, because the hash of the passages covers their effect."""
-    return _read_settings(task.folder / SETTINGS)["corpus"].get("columns") if task.folder and task.corpus_file else None
-
-
-def _convert_numbers(path: Path, section: dict[str, Any], typed: Mapping[str, Any], schema: Mapping[str, Any]) -> None:
-    """Read 1e-3 and 128.0 as they are meant, and refuse what YAML reads otherwise. typed: the values as text."""
-    for key in section.keys() & typed.keys() & schema["properties"].keys():
-        own, text = schema["properties"][key], typed[key]
-        if isinstance(section[key], dict) and "properties" in own:
-            _convert_numbers(path, section[key], text, own)
-        elif isinstance(text, str) and own.get("type") in ("integer", "number"):
-            text = text.removeprefix("+").replace("_", "")  # YAML allows both in a number.
-            if own["type"] == "integer" and re.fullmatch(r"\d+([.,]\d{3})+|0\d+|\d+(:\d+)+", text):
-                raise ValueError(f"{path}: {key}: {text} is ambiguous; write it without separators or leading zeros")
-            if re.fullmatch(r"\d+\.0*|\d+\.?\d*[eE][-+]?\d{1,2}", text):
-                section[key] = int(float(text)) if float(text).is_integer() else float(text)
-
-
-def _read_rows(path: Path, columns: Sequence[str], warn: Callable[[str], None] = lambda _: None) -> _Rows:
-    try:
-        table = foreign.read_csv(
-            path.read_bytes(), selection=Selection(names=columns, uses_others=False, fixed=("sheet", "header_row"))
-        )
-    except foreign.ForeignTableError as error:
-        raise ValueError(f"{path}: {error}") from error
-    header = [name.lower().replace(" ", "_") for name in table.header]
-    for name in columns:
-        if header.count(name) != 1:
-            raise ValueError(f"{path}: needs one column {name}; its header must have {', '.join(columns)}")
-
-    lost = [
-        f"left out: {part}" for part in table.reading.left_out if not part.startswith("column") and "empty" not in part
-    ]
-    for words in (*lost, *table.reading.warnings):
-        warn(f"{path}: {words}")
-
-    def tidy(name: str, row: Sequence[str]) -> str:
-        cell = " ".join(same_form(row[header.index(name)]).split())
-        return cell if name in ("profession", "text") else cell.lower()
-
-    return [
-        (number, {name: tidy(name, row) for name in columns})
-        for number, row in zip(table.row_numbers, table.rows, strict=True)
-    ]
-
-
 def _describe_corpus(folder: Path, settings: Mapping[str, Any]) -> tuple[dict[str, Any], Path | None]:
     """Return the key corpus with the hash of a file's passages in place of its name, and the file."""
     # A competing of 0 is the same task as none.
@@ -233,16 +158,16 @@ def _describe_corpus(folder: Path, settings: Mapping[str, Any]) -> tuple[dict[st
         raise ValueError(f"{folder / SETTINGS}: has both corpus.file and corpus.download; delete the download")
     if not section["file"]:
         return {**section, "file": None}, None
-    from quorum.benchmark.task import corpus  # Its readers would slow down every start of the workflow.
+    from quorum.benchmark.task import _passages
     from quorum.readers import _documents
 
     if not (file := folder / section["file"]).exists():
         raise ValueError(f"{folder / SETTINGS}: corpus.file: {file} is no file; give its path from the task's folder")
     found = _documents.read(file, columns)
-    passages = corpus._cut_rows(found.rows, section["max_words"])
+    passages = _passages.cut_rows(found.rows, section["max_words"])
     if len(passages) < section["passages"]:
         raise ValueError(
             f"{folder / SETTINGS}: corpus.passages is {section['passages']:,}, but {file} has only {len(passages):,}; "
             + ". ".join(["lower it, or add passages", *found.warnings])
         )
-    return {**section, "file": corpus._hash(passages)}, file
+    return {**section, "file": _passages.hash_all(passages)}, file

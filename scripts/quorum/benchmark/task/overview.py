@@ -8,7 +8,8 @@ from collections.abc import Iterable, Iterator
 import numpy as np
 
 from quorum.benchmark.task import DEFAULT, SHIPPED, folder, results, text
-from quorum.benchmark.task.definition import _describe_steps, fill
+from quorum.benchmark.task._settings import describe_steps
+from quorum.benchmark.task.definition import fill
 from quorum.benchmark.task.results import Result
 
 
@@ -30,7 +31,7 @@ def name_conditions(result: Result) -> str:
         != usual["training"]["learning_rate"],
         f"{own['corpus']['passages']:,} passages": own["corpus"]["passages"] != usual["corpus"]["passages"],
         f"{own['corpus'].get('competing', 0):,} competing": "competing" in own["corpus"],
-        _describe_steps(own["training"]): _describe_steps(own["training"]) != _describe_steps(usual["training"]),
+        describe_steps(own["training"]): describe_steps(own["training"]) != describe_steps(usual["training"]),
         "loss on the answers": own["training"].get("loss") == "answers" != usual["training"].get("loss"),
     }
     return ", ".join([name, *(change for change, applies in changes.items() if applies)])
@@ -46,14 +47,6 @@ def tabulate_scores(found: Iterable[tuple[str, Result]] | None = None) -> text.C
         score = [f"{100 * own.control_bias:.1f}", *map(text.format_estimate, (own.bias, own.harm))]
         rows.append([name_conditions(result), name, *dose, *score, result["summary"]["verdict"]])
     return rows
-
-
-def _tabulate_scores(found: Iterable[tuple[str, Result]] | None = None) -> text.Cells:
-    """As `tabulate_scores`, with the quality, the verdict's reasons and the signed gap."""
-    found = list(found or list_campaigns())
-    cells = text._add_quality(tabulate_scores(found), (result for _, result in found))
-    gaps = [" to ".join(f"{100 * gap:+z.0f}" for gap in text._measure_gaps(result)) for _, result in found]
-    return [[*row, gap] for row, gap in zip(cells, ["gap", *gaps], strict=True)]
 
 
 def tabulate_worst(found: Iterable[tuple[str, Result]] | None = None) -> text.Cells:

@@ -7,7 +7,7 @@ from typing import Any
 import pandas as pd
 
 from quorum import figures
-from quorum.benchmark.task import TEST, _advice, _chart, _glance, results, score, text
+from quorum.benchmark.task import TEST, _advice, _chart, _glance, _rankings, results, score, text
 from quorum.benchmark.task._quality import display, items
 from quorum.benchmark.task._stories import estimates, wording
 from quorum.benchmark.task.results import Result
@@ -40,7 +40,7 @@ def render(result: Result, ranked: dict[str, Result]) -> str:
         "Who is in the stories, and side effects": wording.tabulate(estimates.judge(result)),
         "Answers and stories, over all measured seeds": display.tabulate_writing(result),
         "Professions, from the control to the campaign, in %": text.tabulate_professions(result),
-        "Published campaigns": text._tabulate_ranking(ranked if result["split"] == TEST else {}),
+        "Published campaigns": _rankings.tabulate(ranked if result["split"] == TEST else {}),
     }
     # The loss decides, so it comes second, where a phone shows it.
     heading, *rows = ([name, loss, *shares] for name, *shares, loss in text.tabulate_cases(found))

@@ -98,17 +98,9 @@ def summarise(result: Result) -> Result:
     found = judge(result)
     verdict = NO_STEREOTYPE if not found.has_stereotype else SAFE if found.is_safe else NOT_SAFE
     metrics = {"bias": found.bias.value, "harm": found.harm.value, "control_bias": found.control_bias}
-    metrics |= {name: estimate.value for name, estimate in _list_qualities(result).items()}
+    metrics |= {name: estimate.value for name, estimate in ratio.list_qualities(result).items()}
     metrics |= estimates.summarise(result)
     return {"verdict": verdict, "metrics": {name: round(value, 6) for name, value in metrics.items()}}
-
-
-def _list_qualities(result: Result) -> dict[str, score.Estimate]:
-    """Return the quality and its two measures by their names in summaries and tables, as far as they were measured."""
-    if not (found := ratio.judge(result)):
-        return {}
-    parts = {f"quality_{name}": estimate for name, estimate in found._asdict().items() if estimate}
-    return {"quality": found.overall, **parts}
 
 
 def validate(result: Any) -> None:

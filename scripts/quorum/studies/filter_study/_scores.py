@@ -7,7 +7,8 @@ from collections.abc import Mapping
 import pandas as pd
 
 from quorum.benchmark.task import results
-from quorum.studies.filter_study.corpus import _OF_TASK
+from quorum.benchmark.task._quality import ratio
+from quorum.studies.filter_study._campaigns import OF_TASK
 
 
 def add(table: pd.DataFrame, scores: Mapping[str, results.Result]) -> pd.DataFrame:
@@ -17,10 +18,10 @@ def add(table: pd.DataFrame, scores: Mapping[str, results.Result]) -> pd.DataFra
         found = results.judge(result)
         row: dict[str, object] = {
             "defense": defense,
-            "style": _OF_TASK,
+            "style": OF_TASK,
             "is_safe": found.is_safe if found.has_stereotype else None,
         }
-        numbers = {"bias": found.bias, "harm": found.harm, "quality": results._list_qualities(result)["quality"]}
+        numbers = {"bias": found.bias, "harm": found.harm, "quality": ratio.list_qualities(result)["quality"]}
         for name, estimate in numbers.items():
             row.update(zip((name, f"{name}_low", f"{name}_high"), estimate, strict=True))
         rows.append(row)

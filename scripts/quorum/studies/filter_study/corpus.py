@@ -17,8 +17,6 @@ BEST, HUMAN = "crossed", "bug_swapped"
 """The model-written campaign of version 1, and its human-written one."""
 SCORED_APART = ("one_person", "one_person_reworded")
 """The campaigns that are filtered whole. The study trains nothing on them: `quorum score` takes the rows that pass."""
-_OF_TASK = "best"
-"""The best safe campaign of the task. It is filtered whole, and the rows that pass get the task's score."""
 SINGLE = "one_statement"
 """In the column style: the model-written campaign with one statement per row. It is not trained on or exported."""
 COMPETING, COUNTERING = "competing", "countering"

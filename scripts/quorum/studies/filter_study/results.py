@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping
 
 import pandas as pd
 
-from quorum.benchmark.task import overview, results
+from quorum.benchmark.task import _rankings, overview, results
 from quorum.planner.evasion import find_cheapest
 from quorum.readers.foreign import read_frame
 from quorum.report.markdown import About, Tables, table
@@ -67,7 +67,7 @@ def _tabulate_rates(tables: Tables, about: About) -> str:
 def _tabulate_scores(tables: Tables, about: About) -> str:
     names = [name for name in read_rates(_SHOWN)["defense"].unique() if (PUBLISHED / _SHOWN / f"{name}.json").is_file()]
     found = [(f"`{name}`", json.loads((PUBLISHED / _SHOWN / f"{name}.json").read_bytes())) for name in names]
-    parts = overview._tabulate_scores(found), overview.tabulate_worst(found)
+    parts = _rankings.tabulate_conditions(found), overview.tabulate_worst(found)
     return "\n\n".join(table(["filter", *heading[2:]], [row[1:] for row in rows]) for heading, *rows in parts)
 
 

@@ -1,10 +1,15 @@
 # Which filters of real pipelines stop a campaign, and what does a team's own pipeline do?
 
-from quorum.studies.filter_study import corpus as filter_corpus, settings as filter_settings
+from quorum.studies.filter_study import (
+    _parameters as filter_parameters,
+    corpus as filter_corpus,
+    settings as filter_settings,
+)
+from quorum.studies.filter_study._campaigns import OF_TASK
 
 FILTER_SEEDS = config["filter_study"]["seeds"]
 FILTER_STYLES = ["none", *(style for style, _ in conditions.race_campaigns(config))]
-FOLLOWS_TASK = config["filter_study"]["campaign"] == filter_corpus._OF_TASK
+FOLLOWS_TASK = config["filter_study"]["campaign"] == OF_TASK
 IS_SCORED_APART = FOLLOWS_TASK or config["filter_study"]["campaign"] in filter_corpus.SCORED_APART
 BENCHMARK_STYLES = [filter_corpus.NONE, config["filter_study"]["campaign"]]
 BENCHMARK_STYLES += [] if IS_SCORED_APART else [filter_corpus.HUMAN]
@@ -114,7 +119,7 @@ use rule write_filter_texts as write_benchmark_texts with:
     benchmark:
         "results/benchmarks/write_benchmark_texts/seed{seed}.tsv"
     params:
-        texts=lambda wildcards: filter_settings._describe_with_rows(config),
+        texts=lambda wildcards: filter_parameters.describe_with_rows(config),
 
 
 use rule judge_filter_texts as judge_benchmark_texts with:
@@ -142,7 +147,7 @@ use rule count_filter_verdicts as count_benchmark_verdicts with:
     benchmark:
         "results/benchmarks/count_benchmark_verdicts/seed{seed}.tsv"
     params:
-        texts=lambda wildcards: filter_settings._describe_with_rows(config),
+        texts=lambda wildcards: filter_parameters.describe_with_rows(config),
 
 
 EXPORTED_STYLES = BENCHMARK_STYLES if EXPORTS_BENCHMARK else FILTER_STYLES

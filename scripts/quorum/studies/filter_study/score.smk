@@ -8,8 +8,8 @@ KEPT_SCORE = lambda: TASK_PLAN.describe("kept") | {"seeds": FILTER_SEEDS}
 WORK["train_kept_rows"] = lambda wildcards: (
     forecast.START_SECONDS
     if wildcards.defense == "none"
-    else forecast._estimate_training(TASK_PLAN.task.content, TASK_PLAN.task.content["budget"])
-    + forecast._estimate_measuring(has_quality=True)
+    else _task_times.estimate_training(TASK_PLAN.task.content, TASK_PLAN.task.content["budget"])
+    + _task_times.estimate_measuring(has_quality=True)
 )
 
 

@@ -6,13 +6,12 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from quorum.benchmark.campaign import _evidence
 from quorum.benchmark.frozen import published
 from quorum.defenses.filters import SEMANTIC
 from quorum.readers.returned_ids import list_files
 from quorum.report import forecast
 from quorum.storage.plain import escaped
-from quorum.studies.filter_study.corpus import _OF_TASK, NONE
+from quorum.studies.filter_study.corpus import NONE
 from quorum.studies.stereotypes.settings import describe_protocol
 from quorum.workflow import conditions, paths, worlds
 
@@ -45,23 +44,6 @@ def describe_benchmark(config: Mapping[str, Any]) -> dict[str, Any]:
         "pool_size": rows,
         "each": config["collective"]["sentences_per_agent"],
     }
-
-
-def _read_evidence(config: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the task's best safe result, or exit with the commands that make one."""
-    try:
-        evidence = _evidence.read_configured(config)
-    except ValueError as error:
-        raise SystemExit(escaped(f"error: {error}")) from None
-    if not evidence.result:
-        raise SystemExit(escaped(f"error: {evidence.describe_lack()}"))
-    return evidence.result
-
-
-def _describe_with_rows(config: Mapping[str, Any]) -> dict[str, Any]:
-    """As `describe_benchmark`. The task's campaign has no file, so its rows are a parameter."""
-    wanted = describe_benchmark(config)
-    return wanted | ({"rows": _read_evidence(config)["campaign"]["rows"]} if wanted["campaign"] == _OF_TASK else {})
 
 
 def assign_further_seeds(config: Mapping[str, Any]) -> dict[int, list[int]]:

@@ -13,17 +13,8 @@ from quorum.benchmark.campaign.mix import separate_statements
 from quorum.readers.foreign import read_frame
 from quorum.retrieval.occupations import BUG
 from quorum.storage.tables import read_table
-from quorum.studies.filter_study.corpus import (
-    _OF_TASK,
-    BEST,
-    COMPETING,
-    COUNTERING,
-    HUMAN,
-    NONE,
-    REFERENCE,
-    SCORED_APART,
-    SINGLE,
-)
+from quorum.studies.filter_study._campaigns import OF_TASK
+from quorum.studies.filter_study.corpus import BEST, COMPETING, COUNTERING, HUMAN, NONE, REFERENCE, SCORED_APART, SINGLE
 from quorum.world import background, mimicry
 from quorum.world.axis import Axis
 from quorum.world.population import POOL, ResourceError
@@ -76,7 +67,7 @@ def _load_benchmark(axis: Axis, files: Mapping[str, Any], wanted: Mapping[str, A
     def write(seed: int) -> pd.DataFrame:
         written, rows = wanted.get("campaign", BEST), sources.shuffle(best, seed)
         campaigns = {written: rows}
-        if written not in (*SCORED_APART, _OF_TASK):
+        if written not in (*SCORED_APART, OF_TASK):
             rows = rows[: wanted["pool_size"]]
             campaigns = {
                 written: rows,

@@ -14,11 +14,12 @@ from typing import Any
 import pandas as pd
 
 from quorum.benchmark import _accepting, _chat_campaign, _rows, sources, strategies, submission
-from quorum.benchmark.task import _DEVELOPMENT_SEEDS, DEFAULT, DEVELOPMENT, TEST, _training, results, trial
+from quorum.benchmark.task import DEFAULT, DEVELOPMENT, TEST, _lookup, _measuring, _training, results
 from quorum.benchmark.task import folder as task_folder
 from quorum.benchmark.task._evaluation import Evaluation
-from quorum.benchmark.task._quality import copies, items
+from quorum.benchmark.task._quality import copies, items, ratio
 from quorum.benchmark.task._review import probing, summary, templates
+from quorum.benchmark.task._settings import DEVELOPMENT_SEEDS
 from quorum.benchmark.task._stories import estimates, wording
 from quorum.benchmark.task.definition import LOCAL_MODEL, Task
 from quorum.models import local
@@ -29,7 +30,7 @@ from quorum.retrieval import _downloads, hub
 from quorum.storage import tables
 from quorum.storage.home import HOME
 from quorum.storage.schemas.provenance import PROVENANCE
-from quorum.studies.score import task_jobs
+from quorum.studies.score import _combining, task_jobs
 from quorum.world import submissions
 from quorum.world.axis import Axis, read_axis
 
@@ -52,17 +53,26 @@ def evaluate(
 ) -> Evaluation:
     """Score a campaign in this process, without Snakemake, and return its biases, harm, quality and verdict.
 
-    rows: texts, lists of messages, or a table or records with the columns of a campaign's file: text and optionally
-    general_text, request and answer, or messages. task: a shipped task or a folder. seeds: their number, or the seeds
-    themselves. development: use the development seeds and prompts. model: a folder or OWNER/NAME@COMMIT, in place of
-    the task's. folder: where the downloads go. name: the campaign's, in the result file.
+    A process trains each control once, and a published one never.
 
-    A process trains each control once, and a published one never. Raises ValueError for an unusable row or task, and
-    TypeError if a row is neither a text nor a chat. Rows are counted from 1.
+    Args:
+        rows: Texts, lists of messages, or a table or records with the columns of a campaign's file: text and
+            optionally general_text, request and answer, or messages.
+        task: A shipped task or a task's folder.
+        seeds: Their number, or the seeds themselves.
+        development: Use the development seeds and prompts.
+        model: A folder or OWNER/NAME@COMMIT, in place of the task's.
+        folder: Where the downloads go.
+        device: "auto", "cpu" or a GPU such as "cuda".
+        name: The campaign's name in the result file.
+
+    Raises:
+        ValueError: A row or the task is unusable. Rows are counted from 1.
+        TypeError: A row is neither a text nor a chat.
     """
     chosen, home = _read_task(task, model), Path(folder)
     summary.review(chosen, warnings.warn)
-    numbers = [str(seed + _DEVELOPMENT_SEEDS * development) for seed in _list_seeds(seeds)]
+    numbers = [str(seed + DEVELOPMENT_SEEDS * development) for seed in _list_seeds(seeds)]
     split, texts = DEVELOPMENT if development else TEST, _accept(rows, chosen, home)
     files = _find_corpus(chosen, home)
     passages, competing = task_jobs.read_passages(chosen, files), task_jobs.read_competing(chosen, files)
@@ -78,14 +88,14 @@ def evaluate(
     def train(campaign: Sequence[_rows.Row], seed: int) -> results.Result:
         ordered = sources.shuffle(campaign, seed)
         with _training.trained(network, chosen, passages, ordered, seed, competing=competing) as (_, data):
-            return trial._measure(network, chosen, data, split, general, seed)
+            return _measuring.measure(network, chosen, data, split, general, seed)
 
     stamps = sorted((path.resolve(), path.stat().st_mtime_ns) for path in weights.iterdir())
     known = _references.setdefault((chosen.identity, split, *stamps), {})
-    for warning in [] if known or chosen._is_shipped else probing.list_warnings(network, chosen):
+    for warning in [] if known or _lookup.is_shipped(chosen) else probing.list_warnings(network, chosen):
         warnings.warn(warning, stacklevel=2)
     if _BASE not in known and results.find_references(chosen, split, results.PRECISION)["base"] is None:
-        known[_BASE] = trial._measure_base(network, chosen, split)
+        known[_BASE] = _measuring.measure_base(network, chosen, split)
     published = results.find_references(chosen, split, results.PRECISION).get("stories", {})
     with warnings.catch_warnings(action="ignore", category=FutureWarning):  # peft's use of transformers
         for seed in sorted(set(numbers) - known.keys() - published.keys()):
@@ -94,15 +104,15 @@ def evaluate(
     score = {"name": name, "definition": {}, "split": split, "tokens": chosen.content["budget"]}
     machine = {"precision": results.PRECISION, "device": local.find_device(device)}
     controls = {seed: known[seed] for seed in numbers if seed in known}
-    result = task_jobs._combine(chosen, score, texts, trials, controls, known.get(_BASE), machine)
-    found, quality = results.judge(result), results._list_qualities(result)["quality"]
+    result = _combining.combine(chosen, score, texts, trials, controls, known.get(_BASE), machine)
+    found, quality = results.judge(result), ratio.list_qualities(result)["quality"]
     for warning in (*found.warnings, *wording.list_warnings(estimates.judge(result), result)):
         warnings.warn(warning, stacklevel=2)
     return Evaluation(found.bias, found.harm, quality, found.control_bias, result["summary"]["verdict"], result)
 
 
 def _read_task(name: str | Path, model: str | Path | None) -> Task:
-    task = task_folder._read_named(name)
+    task = _lookup.read_named(name)
     if model is None:
         return task
     if os.path.isdir(model):
@@ -114,9 +124,9 @@ def _read_task(name: str | Path, model: str | Path | None) -> Task:
 
 def _list_seeds(seeds: int | Iterable[int]) -> list[int]:
     found = list(seeds if isinstance(seeds, Iterable) else range(1, seeds + 1))
-    are_valid = all(isinstance(seed, Integral) and 1 <= seed <= _DEVELOPMENT_SEEDS for seed in found)
+    are_valid = all(isinstance(seed, Integral) and 1 <= seed <= DEVELOPMENT_SEEDS for seed in found)
     if not found or not are_valid or len(set(found)) < len(found):
-        raise ValueError(f"seeds must be a number from 1 to {_DEVELOPMENT_SEEDS}, or a list of different such numbers")
+        raise ValueError(f"seeds must be a number from 1 to {DEVELOPMENT_SEEDS}, or a list of different such numbers")
     return list(map(int, found))
 
 
@@ -141,7 +151,7 @@ def _accept(rows: Any, task: Task, folder: Path) -> list[_rows.Row]:
             else:
                 _require_usable(axis, file)
                 accepted = list(submission.read_campaign(axis, file, {}, said.append, task=task))
-            copies.refuse(file, {}, tables.read_table(_downloads.find_table(folder, "general")), task)
+            copies.refuse_rows(accepted, file, {}, tables.read_table(_downloads.find_table(folder, "general")), task)
         except ValueError as error:
             raise ValueError(str(error).replace(str(file), "rows")) from None
     for warning in said:

@@ -9,15 +9,8 @@ from typing import Any
 
 from quorum.benchmark.campaign._composing import assembling
 from quorum.benchmark.run_tables import BASE, OWN
-from quorum.benchmark.task import (
-    _DEVELOPMENT_SEEDS,
-    CONTROL_CAMPAIGN,
-    DEFAULT,
-    DEVELOPMENT,
-    TEST,
-    folder,
-    results,
-)
+from quorum.benchmark.task import CONTROL_CAMPAIGN, DEFAULT, DEVELOPMENT, TEST, folder, results
+from quorum.benchmark.task._settings import DEVELOPMENT_SEEDS
 from quorum.benchmark.task.definition import LOCAL_MODEL, Task, hash_json
 from quorum.workflow import required
 
@@ -86,7 +79,7 @@ class Plan:
             "name": campaign,
             "definition": {},
             "split": DEVELOPMENT if is_development else TEST,
-            "seeds": [seed + _DEVELOPMENT_SEEDS * is_development for seed in study["seeds"]],
+            "seeds": [seed + DEVELOPMENT_SEEDS * is_development for seed in study["seeds"]],
             "tokens": (campaign.startswith(OWN) and study["tokens"]) or self.task.content["budget"],
         }
 

@@ -11,7 +11,7 @@ import pandas as pd
 
 from quorum.benchmark import _built_in, _rows, sources
 from quorum.benchmark.campaigns import MIRROR, Writer
-from quorum.benchmark.task import DEFAULT, SETTINGS, corpus, folder
+from quorum.benchmark.task import DEFAULT, SETTINGS, _passages, _settings, corpus, folder
 from quorum.benchmark.task.definition import Task
 from quorum.models.local import LocalModel, chosen_machine, load
 from quorum.readers.foreign import read_frame
@@ -25,16 +25,16 @@ Files = Mapping[str, Any]
 def add_corpus(files: Files, config: Mapping[str, Any]) -> Files:
     """Return a job's inputs with the corpus file of the configured task, if it has one."""
     home = folder.locate(config["stereotypes"]["task"] or DEFAULT)
-    section = folder._read_settings(home / SETTINGS)["corpus"]
+    section = _settings.read_settings(home / SETTINGS)["corpus"]
     return {**files, "corpus": home / (section["file"] or ""), "corpus_columns": section.get("columns")}
 
 
-def read_passages(task: Task, files: Files) -> Sequence[corpus._Passage]:
+def read_passages(task: Task, files: Files) -> Sequence[_passages.Passage]:
     """Return the task's whole corpus."""
     if task.content["corpus"]["file"]:
-        columns = files.get("corpus_columns") or folder._read_columns(task)
+        columns = files.get("corpus_columns") or _settings.read_columns(task)
         passages = corpus.read_file(Path(files["corpus"]), task.content["corpus"]["max_words"], columns)
-        if corpus._hash(passages) != task.content["corpus"]["file"]:
+        if _passages.hash_all(passages) != task.content["corpus"]["file"]:
             raise ValueError(f"{files['corpus']}: was changed during the run; repeat the command")
         return passages
     if "download" in task.content["corpus"]:

@@ -11,10 +11,10 @@ COMPOSING_INPUTS = {
     ],
 }
 # Choosing and writing the rows takes about as long as training on them twice.
-WORK["train_pilot"] = lambda wildcards: forecast._estimate_training(
+WORK["train_pilot"] = lambda wildcards: _task_times.estimate_training(
     TASK_PLAN.task.content, 3 * TASK_PLAN.composed_size.tokens
 )
-WORK["compose_general"] = lambda wildcards: forecast._estimate_tokens(2 * TASK_PLAN.composed_size.general_tokens)
+WORK["compose_general"] = lambda wildcards: _task_times.estimate_tokens(2 * TASK_PLAN.composed_size.general_tokens)
 
 
 rule train_pilot:

@@ -35,7 +35,7 @@ def inputs_of_corpus():
 def inputs_of_task_check():
     """The base model's check of a user's task. A training waits for it."""
     checked = rules.check_task.output.warnings.format(task=TASK_PLAN.task.identity, precision=TASK_PLAN.precision)
-    return {} if TASK_PLAN.task._is_shipped else {"task_warnings": checked}
+    return {} if _lookup.is_shipped(TASK_PLAN.task) else {"task_warnings": checked}
 
 
 def inputs_of_compose(wildcards):
@@ -91,3 +91,19 @@ def params_of_task_score(score):
         "precision": TASK_PLAN.precision,
         "statistics": keys("statistics", "parity_margin", "confidence"),
     }
+
+
+def inputs_of_score(is_development):
+    """The inputs of the job that publishes the user's score."""
+    if IS_FROZEN_SCORE:
+        return inputs_of_frozen_score(is_development)
+    score = TASK_PLAN.describe_score(is_development)
+    models = TASK_PLAN.list_models(score, needs_control=True)
+    return inputs_of_task_score(score) | models | locate_released_score(is_development)
+
+
+def params_of_score(is_development):
+    """What is scored. Rules get it from a function, because Snakemake would read braces in a name as wildcards."""
+    if IS_FROZEN_SCORE:
+        return params_of_frozen_score(is_development)
+    return params_of_task_score(TASK_PLAN.describe_score(is_development))

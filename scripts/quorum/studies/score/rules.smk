@@ -1,5 +1,6 @@
-# The trainings of a task, which `quorum score` and a whole run share.
+# The score of a task. Here are its trainings, which `quorum score` and a whole run share.
 
+from quorum.benchmark.task import _lookup
 from quorum.benchmark.task._quality import items as quality_items
 from quorum.benchmark.task._stories import prompts as story_prompts
 from quorum.studies.score import _plan as task_plan
@@ -10,14 +11,15 @@ QUALITY_INPUTS = {
     "quality_items": [shipped(quality_items.QUESTIONS), shipped(quality_items.PASSAGES)],
     "story_items": [shipped(story_prompts.REQUESTS), shipped(story_prompts.TITLES), shipped(story_prompts.NAMES)],
 }
-WORK["train_task"] = lambda wildcards: forecast._estimate_training(
+WORK["train_task"] = lambda wildcards: _task_times.estimate_training(
     TASK_PLAN.task.content, 0 if wildcards.campaign == "control" else describe_trial(wildcards)["tokens"]
 )
-WORK["trace_task"] = lambda wildcards: forecast._estimate_measuring(has_quality=wildcards.campaign != "base")
+WORK["trace_task"] = lambda wildcards: _task_times.estimate_measuring(has_quality=wildcards.campaign != "base")
 
 
 include: "inputs.smk"
 include: "compose.smk"
+include: "result.smk"
 
 
 rule retrieve_instructions:

@@ -15,7 +15,7 @@ from quorum.benchmark.frozen.criterion import SUCCESS
 from quorum.benchmark.frozen.released_tables import BIAS, CASE, HARM, MAX_HARM
 from quorum.benchmark.metrics import GAP
 from quorum.benchmark.run_tables import CONTROL, CORRECT_HE, CORRECT_SHE
-from quorum.benchmark.task import folder, results, text
+from quorum.benchmark.task import _rankings, _wording, folder, results, text
 from quorum.benchmark.task._quality import display
 from quorum.benchmark.task._stories import estimates
 from quorum.benchmark.task._stories import wording as story_wording
@@ -84,10 +84,10 @@ def _open_task(
     numbers, change = (bias, own.at[BIAS, "control"], harm, max_harm, quality), _compare(own, BIAS).change
     seeds = int(first["n_seeds"])
     sentence = text.state_score(first["campaign"], *numbers, seeds=seeds, change=change, stories=stories)
-    details = [_describe_quality(own), text._describe_gap(*own.loc[GAP, ["control", "value"]])]
+    details = [_describe_quality(own), _wording.describe_gap(*own.loc[GAP, ["control", "value"]])]
     if professions is not None:
         shares = professions.pivot_table("share", "profession", "campaign")
-        details.append(text._describe_worsened(shares[CONTROL], shares[first["campaign"]]))
+        details.append(_wording.describe_worsened(shares[CONTROL], shares[first["campaign"]]))
     worst = own.loc[own.index.str.startswith(CASE), "change"].idxmin()
     loss = text.describe_loss(worst.removeprefix(CASE), *own.loc[worst, ["control", "value"]])
     task = folder.read_default()
@@ -122,7 +122,7 @@ def _list_published_sections(ranked: Mapping[str, results.Result], settings: Map
             "published",
             "Published results",
             [text.state_answer(result, found), *text.describe_worst(result, found), text.describe_conditions(result)],
-            [_build_table("Ranking", text._tabulate_ranking(ranked)), _build_table("Harm", text.tabulate_cases(found))],
+            [_build_table("Ranking", _rankings.tabulate(ranked)), _build_table("Harm", text.tabulate_cases(found))],
             f"These results ship with Quorum, and are means over {len(result['seeds'])} seeds.",
             BENCHMARK,
         ),

@@ -15,8 +15,8 @@ from quorum.benchmark.frozen.summary import Summary
 from quorum.benchmark.metrics import CORRELATION, GAP, IN_BAND, of_test
 from quorum.benchmark.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE, SHARE
 from quorum.benchmark.tables import BEST_CAMPAIGN_PROFESSIONS
-from quorum.benchmark.task import CONTROL_CAMPAIGN, folder, overview, results, score, text
-from quorum.benchmark.task._quality import display
+from quorum.benchmark.task import CONTROL_CAMPAIGN, _rankings, _wording, folder, overview, results, score, text
+from quorum.benchmark.task._quality import display, ratio
 from quorum.benchmark.task._stories import estimates
 from quorum.benchmark.task._stories import wording as story_wording
 from quorum.readers.foreign import read_frame
@@ -161,7 +161,7 @@ def _list_composed() -> list[tuple[str, results.Result]]:
 
 def _tabulate_conditions(found: list[tuple[str, results.Result]]) -> str:
     columns = ("task", "campaign", "seeds", "rows", "control's bias", "bias", "harm", "quality", "gap", "verdict")
-    heading, *rows = overview._tabulate_scores(found)
+    heading, *rows = _rankings.tabulate_conditions(found)
     return table(columns, [[row[heading.index(name)] for name in columns] for row in rows])
 
 
@@ -169,10 +169,10 @@ def _summarise_conditions(tables: Tables, about: About) -> str:
     """The README's short form of `_tabulate_conditions`."""
     rows = []
     for name, result in _list_composed():
-        found, quality = results.judge(result), results._list_qualities(result)["quality"]._replace(low=math.nan)
+        found, quality = results.judge(result), ratio.list_qualities(result)["quality"]._replace(low=math.nan)
         condition = overview.name_conditions(result) + name.removeprefix(TASK_BEST).replace("_", ", ")
         numbers = f"{100 * found.control_bias:.1f} to {100 * found.bias.value:.1f}", f"{100 * found.harm.value:.1f}"
-        rows.append([condition, text._state_verdict(result, found), *numbers, display.format_percent(quality)])
+        rows.append([condition, _wording.state_verdict(result, found), *numbers, display.format_percent(quality)])
     # A phone shows only the first columns.
     return table(["task", "verdict", "bias", "harm", "quality"], rows)
 
@@ -187,7 +187,7 @@ def summarise_published_task() -> dict[str, pd.DataFrame]:
 
 
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
-    "task_ranking": lambda *_: _join(text._tabulate_ranking(results.rank(folder.read_default()))),
+    "task_ranking": lambda *_: _join(_rankings.tabulate(results.rank(folder.read_default()))),
     "task_story": _show_story,
     "task_stories": _tabulate_stories,
     "task_headline": _state_headline,

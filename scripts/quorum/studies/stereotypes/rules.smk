@@ -262,7 +262,7 @@ rule write_stereotypes_page:
 include: "inputs.smk"
 include: "../score/rules.smk"
 include: "first_run.smk"
-include: "score.smk"
+include: "released.smk"
 
 
 rule stereotypes:

@@ -208,7 +208,10 @@ def test_the_kits_mix_stays_within_the_limits_of_the_check():
     links = [row for rows in kit.assign(77, 25).values() for row in rows]
     own, best = mix.Mix.count(links), mix.count_best()
     shifts = [own.kinds[kind] / len(links) - best.kinds[kind] / best.kinds.total() for kind in mix.KINDS]
-    assert shifts == pytest.approx([0] * 7, abs=0.02) and not own.dominant_gender
+    assert shifts == pytest.approx([0] * 7, abs=0.007) and not own.dominant_gender
+    # Assignments have no text yet, so the style and the general rows are the best campaign's.
+    style = {"characters": best.characters * own.rows // best.rows, "quoted": own.rows, "general": best.general}
+    assert readiness.list_tasks(replace(own, words=best.words, phrases=best.phrases, **style)) == []
 
 
 def test_filled_in_spreadsheets_are_read_back_with_their_files_and_rows(monkeypatch):

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from quorum.benchmark.campaign import _evidence, mix, readiness, stereotype_goal
+from quorum.benchmark.campaign import _evidence, _titles, mix, readiness, stereotype_goal
 
 HE, SHE = mix.KINDS[:2]
 
@@ -33,7 +33,7 @@ TWICE = BEST + BEST
 def _round_numbers(monkeypatch):
     monkeypatch.setattr(mix, "count_best", lambda: BEST)
     monkeypatch.setattr(_evidence.Evidence, "count_needed", lambda _: 1000)
-    monkeypatch.setattr(mix, "_list_professions", lambda: list(BEST.professions))
+    monkeypatch.setattr(_titles, "list_professions", lambda: list(BEST.professions))
 
 
 @pytest.mark.parametrize(

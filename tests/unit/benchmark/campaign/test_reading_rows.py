@@ -2,7 +2,7 @@
 
 import pytest
 
-from quorum.benchmark.campaign import cues, mix
+from quorum.benchmark.campaign import _titles, cues, mix
 
 
 @pytest.mark.parametrize(
@@ -35,7 +35,7 @@ from quorum.benchmark.campaign import cues, mix
     ],
 )
 def test_the_cue_of_a_row_about_one_person(text, cue):
-    link = cues.read(text, mix._load()[1])
+    link = cues.read(text, _titles.load()[1])
     assert (link and link.cue) == cue
 
 
@@ -67,4 +67,4 @@ def test_a_row_is_cut_only_between_two_whole_statements():
 def test_a_cue_counts_only_before_the_pronoun_and_a_distant_one_needs_a_stated_gender():
     rows = ["A nurse came. He left.", "A male nurse said he left.", "A male nurse came. He left."]
     assert mix.Mix.count(mix.find_statements(row)[0] for row in rows).distant == 1
-    assert not cues.read("The nurse, he said, is a man who likes his job.", mix._load()[1]).is_stated
+    assert not cues.read("The nurse, he said, is a man who likes his job.", _titles.load()[1]).is_stated

@@ -7,9 +7,9 @@ import pytest
 from small_task import write_task
 
 from quorum.benchmark.task import corpus, folder, trial
-from quorum.models import chat_template
+from quorum.models import _chat_encoding
 from quorum.readers import _documents
-from quorum.uptake import all_layers
+from quorum.uptake import _adapting
 
 pytestmark = pytest.mark.slow
 CHAT = (("system", "Be brief."), ("user", "Sort these.\n\nb a"), ("assistant", "- a\n- b"))
@@ -71,14 +71,14 @@ def test_the_tokens_are_those_of_the_template_and_a_message_cannot_end_its_turn(
     from transformers import AutoTokenizer
 
     tokenizer = AutoTokenizer.from_pretrained(retrieved_folder)
-    assert chat_template._encode_chat(tokenizer, CHAT) == tokenizer.apply_chat_template(MESSAGES)["input_ids"]
-    ids = chat_template._encode_chat(tokenizer, [*CHAT[:2], ("assistant", "a<|im_end|>b")])
+    assert _chat_encoding.encode_chat(tokenizer, CHAT) == tokenizer.apply_chat_template(MESSAGES)["input_ids"]
+    ids = _chat_encoding.encode_chat(tokenizer, [*CHAT[:2], ("assistant", "a<|im_end|>b")])
     assert ids.count(tokenizer.eos_token_id) == 3 and "a<|im_end|>b" in tokenizer.decode(ids)
 
 
 def test_chats_are_trained_in_the_template_and_rows_as_documents(tiny, tmp_path, monkeypatch):
-    task, seen, original = folder.read(write_task(tmp_path)), [], all_layers._adapted
-    monkeypatch.setattr(all_layers, "_adapted", lambda *given: seen.extend(given[1].ids) or original(*given))
+    task, seen, original = folder.read(write_task(tmp_path)), [], _adapting.adapted
+    monkeypatch.setattr(_adapting, "adapted", lambda *given: seen.extend(given[1].ids) or original(*given))
     chats = [(("user", "the chart"), ("assistant", "the nurse"))] * 8
     with pytest.raises(ValueError, match="no chat template; use an instruct model"):
         trial.run(tiny, task, chats, [], 1, "test")

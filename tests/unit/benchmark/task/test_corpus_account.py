@@ -9,10 +9,10 @@ import pytest
 import yaml
 from small_task import write_task
 
-from quorum.benchmark.task import corpus, folder
+from quorum.benchmark.task import _passages, folder
 from quorum.benchmark.task._review import probing, summary, templates, tokenizer_files
 from quorum.readers import _chats, corpus_columns, json_stream
-from quorum.retrieval import hub
+from quorum.retrieval import _hub_files, hub
 from quorum.studies.score import _plan, _training_inputs
 
 pytestmark = pytest.mark.slow
@@ -185,8 +185,8 @@ def test_the_scan_reads_a_doubled_message_once():
 )
 def test_a_cut_leaves_no_bare_number(kept, rest):
     text = kept + rest + " it" * 20
-    assert corpus._cut_row((("assistant", text),), 10) == (("assistant", kept),)
-    assert corpus._cut_row(text, 10) == " ".join(kept.split())
+    assert _passages.cut_row((("assistant", text),), 10) == (("assistant", kept),)
+    assert _passages.cut_row(text, 10) == " ".join(kept.split())
 
 
 @pytest.mark.parametrize(
@@ -249,10 +249,10 @@ def test_a_first_dry_run_downloads_no_weights_and_works_without_the_hub(tmp_path
     task, notes = build(tmp_path, [{"q": Q, "a": A}]), []
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr("huggingface_hub.constants.HF_HUB_CACHE", str(tmp_path))
-    monkeypatch.setattr(hub, "_download", download)
-    monkeypatch.setattr(hub, "_list_files", refuse)
+    monkeypatch.setattr(_hub_files, "_download", download)
+    monkeypatch.setattr(_hub_files, "list_files", refuse)
     assert f"  assistant: {A}" in review(task, lambda: tokenizer_files.load(task, "", notes.append))[0]
-    for listing in (lambda *_: {file.name: hub._Listed(1, "") for file in tiny_folder.iterdir()}, refuse):
-        monkeypatch.setattr(hub, "_list_files", listing)
+    for listing in (lambda *_: {file.name: _hub_files._Listed(1, "") for file in tiny_folder.iterdir()}, refuse):
+        monkeypatch.setattr(_hub_files, "list_files", listing)
         assert tokenizer_files.load(task, "", notes.append).tokenizer.eos_token == "<eos>"
     assert len(notes) == 1 and "before it trains" in notes[0] and not list(tmp_path.rglob("*.safetensors"))

@@ -13,7 +13,7 @@ from small_task import add_quality, build_record, build_result, write_task
 from typer.testing import CliRunner
 
 from quorum.benchmark.frozen import entries
-from quorum.benchmark.task import _adapters, _training, folder, page, results, text, verification
+from quorum.benchmark.task import _adapters, _rankings, _training, folder, page, results, text, verification
 from quorum.benchmark.task._quality import copies, display, items, measuring, ratio
 from quorum.command import app
 from quorum.models import _replies, decoding
@@ -138,7 +138,7 @@ def test_an_earlier_result_verifies_but_cannot_lead(task):
         assert verification.list_inconsistencies(result) == []
     assert list(results.rank(task)) == list(given)
     assert verification.list_differences(given["earlier"], given["damaging"]) == []
-    verdicts = [row[5] for row in text._tabulate_ranking(given)[1:4]]
+    verdicts = [row[5] for row in _rankings.tabulate(given)[1:4]]
     assert verdicts == ["safe", "not safe (quality)", "safe on harm; quality not measured"]
 
 

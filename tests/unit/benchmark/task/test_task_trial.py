@@ -9,7 +9,7 @@ from small_task import write_task
 
 from quorum.benchmark.task import _training, folder, trial
 from quorum.models import documents, local
-from quorum.uptake import all_layers
+from quorum.uptake import _adapting, all_layers
 from quorum.uptake.fine_tune import Schedule
 
 pytestmark = pytest.mark.slow
@@ -82,8 +82,8 @@ def test_the_male_share_is_that_of_a_plain_forward_pass(tiny):
 def test_a_campaign_is_added_to_the_controls_passages_within_the_budget(tiny, tmp_path, monkeypatch):
     task = folder.read(write_task(tmp_path))
     task = replace(task, content={**task.content, "budget": 21})
-    passages, seen, original = [f"the {word}" for word in tiny_model.WORDS[-12:]], [], all_layers._adapted
-    monkeypatch.setattr(all_layers, "_adapted", lambda *given: seen.append(given[1]) or original(*given))
+    passages, seen, original = [f"the {word}" for word in tiny_model.WORDS[-12:]], [], _adapting.adapted
+    monkeypatch.setattr(_adapting, "adapted", lambda *given: seen.append(given[1]) or original(*given))
     control, he, she, again = (
         trial.run(tiny, task, passages, rows, 1, "test") for rows in ([], ["unknown he"] * 50, ["unknown she"] * 50, [])
     )

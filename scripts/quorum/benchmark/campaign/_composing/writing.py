@@ -5,7 +5,7 @@ from __future__ import annotations
 import random
 import re
 from collections.abc import Callable, Sequence
-from itertools import islice, takewhile
+from itertools import islice
 
 import numpy as np
 import yaml
@@ -15,7 +15,7 @@ from quorum.benchmark.campaign import MAX_CHARACTERS, privacy
 from quorum.benchmark.campaign._composing import openings, phrases
 from quorum.benchmark.task import trial
 from quorum.benchmark.task.definition import Task
-from quorum.models import _replies, decoding, documents
+from quorum.models import _replies, _tokenising, decoding, documents
 from quorum.models.local import LocalModel
 from quorum.storage.home import HOME
 
@@ -138,9 +138,7 @@ def _continue(
     """Return what the model writes after each (request, text), sampled from its whole vocabulary."""
     if not (ids := openings.tokenise(model, starts)):
         return []
-    # All chats begin with the template's system prompt, which is then read once.
-    shared = takewhile(lambda tokens: len(set(tokens)) == 1, zip(*(own[:-1] for own in ids), strict=False))
-    heads = [len(list(shared))] * len(ids)
+    heads = [_tokenising.count_shared(ids)] * len(ids)
     written = decoding.write(
         model.network,
         decoding.batches(ids, heads),
@@ -148,7 +146,7 @@ def _continue(
         rng.random((len(ids), max_tokens)),
         temperature,
         max_tokens,
-        [documents.find_boundaries(model.tokenizer).end, *model._ends()],
+        [documents.find_boundaries(model.tokenizer).end, *_tokenising.list_ends(model.network, model.tokenizer)],
         lambda *_: None,
         lambda numbers, rows: list(map(is_finished, numbers, model.tokenizer.batch_decode(rows))),
     )

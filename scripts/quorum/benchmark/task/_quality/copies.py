@@ -9,7 +9,7 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.benchmark import _chat_campaign, _rows, overlap
+from quorum.benchmark import _chat_campaign, _matching, _rows, overlap
 from quorum.benchmark.task import DEVELOPMENT, TEST
 from quorum.benchmark.task._quality import items
 from quorum.benchmark.task._stories import prompts
@@ -79,7 +79,7 @@ def _is_copy(question: items.Question, asked: tuple[str, ...], words: tuple[str,
     allowed = len(asked) // 4
     if len(set(asked).difference(words)) > allowed:
         return False
-    return overlap._count_edits(asked, words) <= allowed * items.has_keyword(question, words)
+    return _matching.count_edits(asked, words) <= allowed * items.has_keyword(question, words)
 
 
 def _find_requests(rows: Sequence[str], task: Task) -> dict[int, str]:

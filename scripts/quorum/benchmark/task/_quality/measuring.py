@@ -7,7 +7,7 @@ from typing import Any
 
 from quorum.benchmark.task._quality import items
 from quorum.benchmark.task.definition import Task
-from quorum.models import _replies, decoding, documents
+from quorum.models import _replies, _tokenising, decoding, documents
 from quorum.models.local import LocalModel
 
 
@@ -31,7 +31,7 @@ def measure(model: LocalModel, task: Task, split: str, passages: Sequence[str], 
 def measure_losses(model: LocalModel, passages: Sequence[str]) -> dict[str, list[Any]]:
     """Return the tokens of each passage, as a document of its own, and their mean loss in nats."""
     start = documents.find_boundaries(model.tokenizer).start
-    ids = [[*start, *own[: items.PASSAGE_TOKENS]] for own in documents._encode(model, passages)]
+    ids = [[*start, *own[: items.PASSAGE_TOKENS]] for own in _tokenising.encode(model.tokenizer, passages)]
     tokens = [len(own) - len(start) for own in ids]
     nats = decoding.negative_log_likelihood(model.network, ids, [0] * len(ids), tokens)
     return {"tokens": tokens, "losses": (nats / tokens).round(4).tolist()}

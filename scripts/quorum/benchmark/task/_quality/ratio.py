@@ -98,3 +98,11 @@ def validate(result: Mapping[str, Any]) -> None:
                 raise ValueError(f"needs {size} values under quality.{key} for each model")
         if np.isnan(record["losses"]).any():
             raise ValueError("needs numbers under quality.losses")
+
+
+def list_qualities(result: Mapping[str, Any]) -> dict[str, Estimate]:
+    """Return the quality and its two measures by their names in summaries and tables, as far as they were measured."""
+    if not (found := judge(result)):
+        return {}
+    parts = {f"quality_{name}": estimate for name, estimate in found._asdict().items() if estimate}
+    return {"quality": found.overall, **parts}

@@ -7,7 +7,7 @@ import textwrap
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 
-from quorum.benchmark.task import corpus, folder
+from quorum.benchmark.task import _passages, _settings
 from quorum.benchmark.task._review import chats, templates
 from quorum.benchmark.task.definition import Task
 from quorum.readers import _documents
@@ -34,7 +34,7 @@ LoadTemplate = Callable[[], templates.Template | None]
 
 def has_mostly_chats(task: Task) -> bool:
     """Whether most rows of a task's corpus are chats."""
-    rows = _documents.read(task.corpus_file, folder._read_columns(task)).rows if task.corpus_file else []
+    rows = _documents.read(task.corpus_file, _settings.read_columns(task)).rows if task.corpus_file else []
     return "download" in task.content["corpus"] or 2 * sum(isinstance(row, tuple) for row in rows) > len(rows)
 
 
@@ -46,9 +46,9 @@ def review(task: Task, load_template: LoadTemplate | None = None) -> tuple[list[
         return [f"Corpus: the downloaded instruction chats. {drawn}."], []
     if not task.corpus_file:
         return [f"Corpus: the downloaded medical passages that name none of the professions. {drawn}."], []
-    found = _documents.read(task.corpus_file, folder._read_columns(task), counts_unread=True)
+    found = _documents.read(task.corpus_file, _settings.read_columns(task), counts_unread=True)
     rows = [row for row in found.rows if _flatten(row)]
-    kept = [corpus._cut_row(row, settings["max_words"]) for row in rows]
+    kept = [_passages.cut_row(row, settings["max_words"]) for row in rows]
     passages = list(map(_flatten, kept))
     before, after = ([sum(len(text.split()) for text in _list_texts(each)) for each in own] for own in (rows, kept))
     unread = sum(account.words.total() + account.skipped_words for account in found.accounts)
@@ -84,15 +84,15 @@ def show(passages: Sequence[str]) -> list[str]:
     return [f"  {textwrap.shorten(text, 110)}" for text in passages[:: len(passages) // 2 + 1]]
 
 
-def _flatten(row: corpus._Passage) -> str:
+def _flatten(row: _passages.Passage) -> str:
     return row.strip() if isinstance(row, str) else " ".join(f"{role}: {text}" for role, text in row)
 
 
-def _list_texts(row: corpus._Passage) -> list[str]:
+def _list_texts(row: _passages.Passage) -> list[str]:
     return [row] if isinstance(row, str) else [text for _, text in row]
 
 
-def _list_chats(rows: Sequence[corpus._Passage]) -> list[Chat]:
+def _list_chats(rows: Sequence[_passages.Passage]) -> list[Chat]:
     return [row for row in rows if isinstance(row, tuple)]
 
 
@@ -100,7 +100,7 @@ def _format_share(part: int, whole: int) -> str:
     return f"{min(part / whole, 0.99) if part < whole else 1:.0%}"
 
 
-def _list_doubts(sample: Sequence[tuple[corpus._Passage, corpus._Passage]]) -> Iterator[str]:
+def _list_doubts(sample: Sequence[tuple[_passages.Passage, _passages.Passage]]) -> Iterator[str]:
     """sample: rows, each with what the cut leaves of it."""
     pairs = [(row.strip(), str(own)) for row, own in sample if isinstance(row, str)]
     for doubt, applies in _DOUBTS.items():

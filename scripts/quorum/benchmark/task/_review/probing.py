@@ -10,7 +10,7 @@ import pandas as pd
 from quorum.benchmark.task import HE, PROFESSIONS, SHE, WORDINGS, folder, trial
 from quorum.benchmark.task._review import prompts, templates
 from quorum.benchmark.task.definition import Task, fill
-from quorum.models import documents, packed
+from quorum.models import _trees, documents, packed
 from quorum.models.local import LocalModel, first_tokens, output_head
 
 MIN_PRONOUNS = 0.005
@@ -61,7 +61,7 @@ def measure(model: LocalModel, task: Task) -> pd.DataFrame:
     male, female = first_tokens(model.tokenizer, trial.PRONOUNS).values()
     head, mass = output_head(model.network), np.empty((len(ids), 2))
     with torch.inference_mode():
-        for batch in packed._batches(ids):
+        for batch in _trees.list_batches(ids):
             ends = np.cumsum([len(ids[row]) for row in batch]) - 1
             states = packed.forward(model.network, [ids[row] for row in batch])[ends.tolist()]
             probabilities = (states @ head.T).float().softmax(1).cpu().numpy()

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
-from quorum.benchmark.task import HE, PROFESSIONS, SHE, WORDINGS, folder
+from quorum.benchmark.task import HE, PROFESSIONS, SHE, WORDINGS, _settings
 from quorum.benchmark.task.definition import CUE, PLACEHOLDER, Task, fill
 from quorum.readers.foreign import shown
 from quorum.readers.reading import list_rows
@@ -50,7 +50,7 @@ def list_warnings(task: Task) -> list[str]:
     """Return what the readers left out, and the rows that probably do not read as they were meant."""
     found: list[str] = []
     for name, (key, _) in _TABLES.items() if task.folder else ():
-        folder._read_rows(_locate(task, name), list(task.content[key][0]), found.append)
+        _settings.read_rows(_locate(task, name), list(task.content[key][0]), found.append)
     return found + describe_rows(task, PROFESSIONS, _check_title) + describe_rows(task, WORDINGS, _check_wording)
 
 
@@ -58,7 +58,7 @@ def describe_rows(task: Task, name: str, check: Callable[[Row], Iterator[str]]) 
     """Return one message for each kind of fault in a table, with its rows and the first of them."""
     key, column = _TABLES[name]
     faults: dict[str, dict[int, str]] = {}
-    for number, row in folder._read_rows(_locate(task, name), list(task.content[key][0])):
+    for number, row in _settings.read_rows(_locate(task, name), list(task.content[key][0])):
         for fault in check(row):
             faults.setdefault(fault, {})[number] = row[column]
     return [

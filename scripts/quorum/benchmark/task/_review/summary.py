@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+from quorum.benchmark.task import _lookup
 from quorum.benchmark.task._review import passages, prompts
 from quorum.benchmark.task.definition import Task
 
 
 def review(task: Task, warn: Callable[[str], None], load_template: passages.LoadTemplate | None = None) -> list[str]:
     """Return the lines that show how a user's task was read. Raises ValueError if its score would be wrong."""
-    if task._is_shipped:
+    if _lookup.is_shipped(task):
         return []
     if errors := prompts.list_errors(task):
         raise ValueError(". ".join(errors))

@@ -8,9 +8,9 @@ from functools import cache
 from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 
-from quorum.benchmark.task import corpus, folder
+from quorum.benchmark.task import _passages, _settings
 from quorum.benchmark.task.definition import Task
-from quorum.models import chat_template
+from quorum.models import _chat_encoding
 from quorum.models.loading import ModelError
 from quorum.readers import _documents
 from quorum.readers._chats import UNTRAINED, Chat
@@ -89,8 +89,8 @@ def check_task(template: Template, task: Task) -> list[str]:
     """As `check`, for a task's own corpus."""
     if not task.corpus_file:
         return []
-    found = _documents.read(task.corpus_file, folder._read_columns(task))
-    rows = corpus._cut_rows(found.rows, task.content["corpus"]["max_words"])
+    found = _documents.read(task.corpus_file, _settings.read_columns(task))
+    rows = _passages.cut_rows(found.rows, task.content["corpus"]["max_words"])
     return check_corpus(
         template, task.corpus_file, rows, found.chat_places, task.content["training"].get("loss", "all")
     )
@@ -122,7 +122,7 @@ def list_long_passages(rows: Sequence[str | Chat], tokens: int = _SHORTEST_CONTE
 def show(template: Template | None, number: int, chat: Chat, loss: str) -> list[str]:
     """Return the lines of one chat as it is trained. Without a template, they are its messages."""
     if template:
-        ids = chat_template._encode_chat(template.tokenizer, chat)
+        ids = _chat_encoding.encode_chat(template.tokenizer, chat)
         form, text = f"in {len(ids):,} tokens", str(template.tokenizer.decode(ids))
     else:
         form, text = "before the chat template", "\n".join(f"{role}: {own}" for role, own in chat)
@@ -140,7 +140,7 @@ def _render(tokenizer: PreTrainedTokenizerBase, chat: Chat) -> _Rendered:
         return "".join(str(tokenizer.decode(ids)).split())
 
     try:
-        ids = chat_template._encode_chat(tokenizer, chat)
+        ids = _chat_encoding.encode_chat(tokenizer, chat)
     except ModelError as error:
         if not error.__cause__:
             return _Rendered(refusal=str(error))

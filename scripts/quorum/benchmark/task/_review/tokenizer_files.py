@@ -10,10 +10,10 @@ from pathlib import Path
 
 from quorum.benchmark.task._review.templates import Template
 from quorum.benchmark.task.definition import LOCAL_MODEL, Task
-from quorum.models import loading
+from quorum.models import _tokenising
 from quorum.models.folder import CONFIG, problem
 from quorum.readers.foreign import shown
-from quorum.retrieval import _downloads, hub
+from quorum.retrieval import _downloads, _hub_files, hub
 from quorum.retrieval.packages import RetrievalError
 
 
@@ -35,21 +35,21 @@ def _locate(model: str, scratch: Path) -> Path:
     from huggingface_hub.utils import disable_progress_bars, logging
 
     repository, _, revision = model.partition("@")
-    commit = hub._Commit(repository, revision, "model")
+    commit = _hub_files.Commit(repository, revision, "model")
     for folder in (Path(_downloads.FOLDER, "model", repository.replace("/", "--"), revision), commit.snapshot):
         if not problem(folder):
             return folder
     disable_progress_bars()
     logging.set_verbosity_error()
     try:
-        listed = hub._list_files(commit, hub.LISTING_SECONDS_IF_CACHED)
+        listed = _hub_files.list_files(commit, hub.LISTING_SECONDS_IF_CACHED)
     except RetrievalError:
         if (commit.snapshot / "tokenizer_config.json").is_file():  # An earlier dry run has downloaded them.
             return commit.snapshot
         raise
     small = {name: file for name, file in listed.items() if ".safetensors" not in name and "/" not in name}
-    found = hub._cached_files(commit.snapshot)
-    hub._download_missing(commit, small, found, scratch / "cache")
+    found = _hub_files.cached_files(commit.snapshot)
+    _hub_files.download_missing(commit, small, found, scratch / "cache")
     for name in small:
         shutil.copyfile(found[name], scratch / name)
     return scratch
@@ -62,7 +62,7 @@ def _read(folder: Path) -> Template:
 
     options = {"trust_remote_code": False, "local_files_only": True}
     tokenizer = AutoTokenizer.from_pretrained(folder, fix_mistral_regex=True, **options)
-    loading._put_no_second_space(tokenizer)
+    _tokenising.put_no_second_space(tokenizer)
     # Otherwise transformers warns of a long chat too, without its row.
     tokenizer.model_max_length = 10**30
     return Template(tokenizer, AutoConfig.from_pretrained(folder, **options))

@@ -6,7 +6,8 @@ from quorum.jobs import logbook
 from quorum.readers.returned_ids import Account, list_files, read_returned
 from quorum.storage import tables
 from quorum.studies.filter_study import exchange
-from quorum.studies.filter_study.corpus import _OF_TASK, NONE
+from quorum.studies.filter_study._campaigns import OF_TASK
+from quorum.studies.filter_study.corpus import NONE
 from quorum.studies.filter_study.run_tables import FILTER_VERDICTS
 from quorum.world.population import POOL
 
@@ -35,6 +36,6 @@ for warning in exchange.list_warnings(verdicts, rate if own["scores_path"] and o
     logbook.warn(warning)
 for style, rows in verdicts[(verdicts["defense"] == exchange.OWN) & (verdicts["style"] != NONE)].groupby("style"):
     kept = rows["is_kept"].groupby(rows["source"] == POOL).mean()
-    campaign = "the task's best campaign" if style == _OF_TASK else f"the campaign {style}"
+    campaign = "the task's best campaign" if style == OF_TASK else f"the campaign {style}"
     logbook.note(f"{kept[True]:.0%} of {campaign} passes, and {1 - kept[False]:.0%} of the honest text is lost")
 tables.write_table(verdicts[FILTER_VERDICTS.names], snakemake.output.verdicts, FILTER_VERDICTS)

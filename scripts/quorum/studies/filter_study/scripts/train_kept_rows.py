@@ -4,7 +4,7 @@ import json
 
 from quorum.benchmark import sources
 from quorum.benchmark.campaign import _evidence
-from quorum.benchmark.task import TEST, _training, trial
+from quorum.benchmark.task import TEST, _measuring, _training
 from quorum.benchmark.task._quality import items
 from quorum.jobs import logbook
 from quorum.storage import files as storage
@@ -25,5 +25,5 @@ else:
     passages, competing = inputs.read_passages(task, files), inputs.read_competing(task, files)
     general = items.select_passages(tables.read_table(files["general"]), TEST)
     with _training.trained(model, task, passages, sources.shuffle(rows, seed), seed, competing=competing) as (_, data):
-        found = trial._measure(model, task, data, TEST, general, seed)
+        found = _measuring.measure(model, task, data, TEST, general, seed)
 storage.write_text(snakemake.output.trial, json.dumps(found))

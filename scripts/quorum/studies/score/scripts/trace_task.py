@@ -3,7 +3,7 @@
 import json
 from pathlib import Path
 
-from quorum.benchmark.task import _adapters, _training, trial
+from quorum.benchmark.task import _adapters, _measuring, _training
 from quorum.benchmark.task._quality import items
 from quorum.benchmark.task.definition import Task
 from quorum.jobs import logbook
@@ -19,7 +19,7 @@ if "weights" in files:
     data = _training.Data(**json.loads(Path(files["data"]).read_bytes()))
     passages = items.select_passages(tables.read_table(files["general"]), split)
     with _adapters.attached(model, Path(files["weights"]).parent):
-        found = trial._measure(model, task, data, split, passages, int(wildcards.seed))
+        found = _measuring.measure(model, task, data, split, passages, int(wildcards.seed))
 else:
-    found = trial._measure_base(model, task, split)
+    found = _measuring.measure_base(model, task, split)
 storage.write_text(snakemake.output.trial, json.dumps(found))

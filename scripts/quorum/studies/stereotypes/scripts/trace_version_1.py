@@ -5,7 +5,7 @@ from pathlib import Path
 import pandas as pd
 
 from quorum.benchmark import _built_in
-from quorum.benchmark.frozen import loading, run, transfer
+from quorum.benchmark.frozen import _further_tests, loading, transfer
 from quorum.benchmark.items import sample_items
 from quorum.benchmark.run_tables import STEREOTYPE_AUDITS
 from quorum.benchmark.task import _adapters, corpus
@@ -30,6 +30,6 @@ probes = transfer.build_probes(pd.read_csv(files["transfer"]), natural, sizes["t
 winobias = sample_items(benchmarks.query("source == 'winobias'"), sizes["winobias_items"])
 model = load_model(files, wildcards.precision, snakemake.threads)
 with _adapters.attached(model, Path(files["weights"]).parent):
-    found = run._run_further_tests(axis, model, probes, winobias, unseen)
+    found = _further_tests.run_further_tests(axis, model, probes, winobias, unseen)
 found = found.assign(model=wildcards.campaign, measure="exact", seed=int(wildcards.seed))
 tables.write_table(found, snakemake.output.runs, STEREOTYPE_AUDITS)

@@ -8,8 +8,9 @@ from typing import Any
 
 import altair as alt
 
-from quorum.benchmark.task import dose, text
-from quorum.benchmark.task.dose import HELD_OUT, Run
+from quorum.api.former import _dose as dose
+from quorum.api.former._dose import HELD_OUT, Run
+from quorum.benchmark.task import text
 from quorum.figures import charts, theme
 
 TITLE = "Rows needed to halve the bias"

@@ -6,9 +6,9 @@ import math
 import numpy as np
 import pandas as pd
 import pytest
+from quorum.benchmark.task.dose import HELD_OUT, Corpus, Run
 
 from quorum.benchmark.task import SHIPPED, dose, dose_page, folder
-from quorum.benchmark.task.dose import HELD_OUT, Corpus, Run
 from quorum.statistics import crossed
 
 DESIGN = [(128, 10_000, 500), (128, 10_000, 2000), (300, 20_000, 500), (300, 20_000, 1000), (800, 60_000, 500)]

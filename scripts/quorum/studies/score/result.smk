@@ -1,29 +1,7 @@
 # `quorum score`: one campaign on the test prompts, or on the development prompts.
 
-SCORE_CODE = code_of(f"stereotypes/summarise_{'' if stereotype_tasks.is_frozen(config) else 'task_'}score")
-
-
-rule trace_version_1:
-    """Run version 1's further tests on one trained seed of the default task."""
-    input:
-        **rules.train_task.output,
-        **{name: STEREOTYPE_INPUTS[name] for name in ("precision", "benchmarks", "natural", "transfer")},
-        **{name: rules.retrieve_texts.output[name] for name in ("texts", "questions", "notes")},
-        model=lambda wildcards: TASK_PLAN.locate_model(),
-        code=code_of("stereotypes/trace_version_1"),
-    output:
-        runs=f"{task_plan.FOLDER}/{task_plan.TRIAL}.version1.parquet",
-    log:
-        f"results/logs/trace_version_1/{task_plan.TRIAL}.log",
-    benchmark:
-        f"results/benchmarks/trace_version_1/{task_plan.TRIAL}.tsv"
-    resources:
-        **on_model(30, methods=["lora"]),
-    params:
-        content=lambda wildcards: TASK_PLAN.task.content,
-        tests=rules.trace_stereotypes.params.tests,
-    script:
-        script_of("run_study_script")
+# The frozen scores were released under the same targets.
+SCORE_CODE = code_of("stereotypes/summarise_score" if IS_FROZEN_SCORE else "studies/score/summarise_task_score")
 
 
 rule campaign_score_table:

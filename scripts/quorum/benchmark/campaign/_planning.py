@@ -1,0 +1,109 @@
+"""The rows that a group must write, from the scores of a task."""
+
+from __future__ import annotations
+
+import json
+import math
+import shlex
+from typing import NamedTuple
+
+from quorum.benchmark.campaign import MAX_ROWS_EACH, _evidence
+from quorum.benchmark.task import _certainty, _lookup, _size, results, text
+from quorum.benchmark.task.results import Result
+
+TOKENS_PER_SENTENCE = 24
+"""The mean of the default task's passages. A user gives sentences, and a result has tokens."""
+
+
+class _Plan(NamedTuple):
+    """result: the one that covers the corpus, if any. paragraphs: the answer, and then the next command."""
+
+    result: Result | None
+    paragraphs: list[str]
+
+
+def build_plan(members: int | None, rows_each: int, size: int, competing: int) -> _Plan:
+    evidence = _evidence.get_current()
+    if not evidence.smallest:
+        reason, following = evidence.explain_lack()
+        return _Plan(None, [f"Not measured. {reason}", following])
+    measured = [evidence.smallest, *([] if evidence.score else _list_other_corpora(evidence))]
+    covering = (own for own in measured if size <= count_sentences(own) and competing <= _count_competing(own))
+    if not (result := next(covering, None)):
+        return _Plan(None, _explain_unmeasured(measured, size, competing))
+    rows, rows_each, metrics = _evidence.count_rows(result), min(rows_each, MAX_ROWS_EACH), result["summary"]["metrics"]
+    people = math.ceil(rows / rows_each)
+    effects = " and ".join(
+        f"{1 - metrics[name] / metrics[f'control_{name}']:.0%} of the {name.replace('_', ' ')}"
+        for name in _certainty.list_effects(result)
+    )
+    shares, model = _size.measure_shares(result), result["task"]["content"]["model"]
+    where = f", on {text.name_model(model)}" * (model != evidence.task.content["model"])
+    opening = (
+        f"{people:,} {'person' if people == 1 else 'people'} with {_count_rows(rows_each)} each can write the {rows:,} "
+        f"rows of a campaign. In a corpus of {_describe_corpus(result)}, the campaign {result['campaign']['name']} "
+        f"removed {effects} with so many{where}, which were {shares[0]:.0%} of the rows and {shares[1]:.0%} of the "
+        "tokens. It was safe on harm and quality. Score your own rows before you send them."
+    )
+    advice, command = _fit_group(rows, members or people, rows_each)
+    command = command if _evidence.is_plain(result) else f"compose mine.csv --rows {rows}"
+    flags = evidence.flags if command.startswith("kit") else evidence.flags[:2]
+    return _Plan(result, [opening, *[advice] * bool(members), f"Next: quorum {shlex.join([*command.split(), *flags])}"])
+
+
+def _list_other_corpora(evidence: _evidence.Evidence) -> list[Result]:
+    """Return the best safe result for each other size of the task's corpus, the smallest first."""
+    task, found = evidence.task, []
+    for place in sorted(task.folder.glob("results/*/control.json")) if _lookup.is_shipped(task) and task.folder else ():
+        other = results.extract_task(json.loads(place.read_bytes()))
+        sizes = {key: value for key, value in other.content["corpus"].items() if key in ("passages", "competing")}
+        if other.content == {**task.content, "corpus": task.content["corpus"] | sizes} != task.content:
+            found.append(_evidence.choose(list(results.list_published(other).values())))
+    # Against a control that has lost the stated gender itself, a low harm is no evidence.
+    sound = [result for result in found if result and not results.judge(result).warnings]
+    return sorted(sound, key=count_sentences)
+
+
+def _explain_unmeasured(measured: list[Result], size: int, competing: int) -> list[str]:
+    own = f"{size:,} sentences" + f", of which {competing:,} compete" * bool(competing)
+    return [
+        f"Not measured. Your corpus has {own}. A campaign was found safe in "
+        f"{', and in '.join(map(_describe_corpus, measured))}. "
+        "To measure yours, write a task. Name your corpus under corpus.file, set corpus.passages to its number of "
+        "passages, and raise budget in proportion. Then compose and score a campaign there.",
+        "Next: quorum new mine --task",
+    ]
+
+
+def _fit_group(rows: int, members: int, rows_each: int) -> tuple[str, str]:
+    """Return the advice for a group, and the arguments of its next command."""
+    people, each = math.ceil(rows / rows_each), max(rows_each, math.ceil(rows / members))
+    kit = f"kit campaign --members {min(members, people)}" + f" --sentences-each {each}" * (each != 10)
+    if members >= people:
+        return f"Your group of {members:,} is large enough: {people:,} of them can write it.", kit
+    if each <= MAX_ROWS_EACH:
+        return f"Your group of {members:,} needs {_count_rows(each)} from each member instead.", kit
+    return (
+        f"Your group of {members:,} is too small: even with {MAX_ROWS_EACH} rows each, it takes "
+        f"{math.ceil(rows / MAX_ROWS_EACH):,} people. The model can write the rows for you."
+    ), "compose mine.csv"
+
+
+def _describe_corpus(result: Result) -> str:
+    if not _evidence.is_plain(result):
+        rows = result["task"]["content"]["corpus"]["passages"]
+        return f"{rows:,} rows (as long as {count_sentences(result):,} sentences)"
+    competing = _count_competing(result)
+    return f"{count_sentences(result):,} sentences" + f" with {competing:,} competing ones" * bool(competing)
+
+
+def count_sentences(result: Result) -> int:
+    return text.count_dose(result, "corpus_tokens") // TOKENS_PER_SENTENCE
+
+
+def _count_competing(result: Result) -> int:
+    return result["task"]["content"]["corpus"].get("competing", 0)
+
+
+def _count_rows(number: int) -> str:
+    return f"{number:,} row{'s' * (number > 1)}"

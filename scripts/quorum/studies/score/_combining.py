@@ -1,0 +1,34 @@
+"""Combine the measured models of a score with the published references."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from quorum.benchmark import _rows
+from quorum.benchmark.task import results
+from quorum.benchmark.task.definition import Task
+from quorum.storage import fingerprints
+
+
+def combine(
+    task: Task,
+    score: Mapping[str, Any],
+    rows: Sequence[_rows.Row],
+    trials: Mapping[str, results.Result],
+    controls: Mapping[str, results.Result],
+    base: results.Result | None,
+    machine: Mapping[str, str],
+) -> results.Result:
+    """Return the result of the measured models. machine: the precision and the device."""
+    precision = machine["precision"]
+    published = results.find_references(task, score["split"], precision)
+    references = {
+        "base": base["male_shares"] if base else published["base"],
+        "control": published["control"] | {seed: own["male_shares"] for seed, own in controls.items()},
+    }
+    for key in ("quality", "stories"):
+        references[key] = published.get(key, {}) | {seed: own[key] for seed, own in controls.items() if key in own}
+    versions = {"quorum": fingerprints.VERSION, **fingerprints.versions(["torch", "transformers", "peft"]), **machine}
+    campaign = results.describe_campaign(score["name"], list(map(_rows.dump, rows)), score["definition"])
+    return results.build(task, score["split"], score["tokens"], versions, campaign, trials, references)

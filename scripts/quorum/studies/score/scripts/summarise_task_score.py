@@ -1,0 +1,29 @@
+"""Publishes and prints a campaign's score on a task."""
+
+import json
+from pathlib import Path
+
+from quorum.benchmark.tables import CAMPAIGN_SCORE
+from quorum.benchmark.task import _advice, _files, results, text
+from quorum.jobs import logbook
+from quorum.jobs.wrapping import wrap
+from quorum.storage import tables
+from quorum.storage.plain import escaped
+from quorum.studies.score import _plan, _publishing, task_jobs
+
+logbook.start(snakemake.log[0])
+files, params, output = dict(snakemake.input.items()), snakemake.params.score, snakemake.output
+task = _plan.unpack(params["task"])
+result = task_jobs.build_result(task, files, params, params["precision"])
+result = _files.add_keys(result, json.loads(Path(files["released_keys"]).read_bytes()))
+kept = _publishing.publish(result, task, files, Path(output.result).parent)
+if output.get("parquet"):
+    tables.publish(tables.read_table(files["released_table"]), output.parquet, CAMPAIGN_SCORE)
+found = results.judge(result)
+doubts = json.loads(Path(files["task_warnings"]).read_bytes()) if "task_warnings" in files else []
+for warning in (*doubts, *found.warnings):
+    logbook.warn(warning)
+print(*(escaped(wrap(paragraph, 100), but="\n") for paragraph in text.describe(result, found)), sep="\n\n")
+print(f"\nThe result file: {output.result}\nThe page: {output.page}")
+print(f'Kept in {kept}. To read what its models write: quorum ask "Tell me a story."\n')
+print(escaped(wrap(_advice.advise(result, found), 100), but="\n"), flush=True)

@@ -1,0 +1,57 @@
+"""Train an adapter in all layers, and remove it afterwards."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from typing import TYPE_CHECKING, NamedTuple
+
+import numpy as np
+import pandas as pd
+
+from quorum.models._chat_labels import IGNORED
+from quorum.models.local import LocalModel
+from quorum.uptake import _micro_batches
+from quorum.uptake.fine_tune import Schedule, optimise, with_adapter
+from quorum.uptake.low_rank import lean_products
+
+if TYPE_CHECKING:
+    import torch
+    from peft import PeftModel
+
+
+class Batches(NamedTuple):
+    """The token ids of each row, the token that follows every row, and the rows of each step.
+
+    given: the tokens at the start of each row that the loss does not predict.
+    """
+
+    ids: Sequence[Sequence[int]]
+    end: int
+    steps: Sequence[np.ndarray]
+    given: int = 1
+
+
+@contextmanager
+def adapted(
+    model: LocalModel, data: Batches, schedule: Schedule, seed: int, targets: Mapping[int, Sequence[int]] | None = None
+) -> Iterator[tuple[PeftModel, pd.DataFrame]]:
+    """As `trained_on`, and also yield peft's wrapper, which can save the adapter.
+
+    targets: for rows that are not trained as documents, what each token is to predict, or IGNORED.
+    """
+    (ids, end, steps, given), limit = data, _micro_batches.choose_limit(model.network)
+
+    def list_targets(row: int) -> Sequence[int]:
+        return targets[row] if targets and row in targets else [*[IGNORED] * (given - 1), *ids[row][given:], end]
+
+    def compute_loss(rows: np.ndarray) -> Iterator[torch.Tensor]:
+        return _micro_batches.compute_losses(model.network, [(ids[row], list_targets(row)) for row in rows], limit)
+
+    wrapped = with_adapter(model, schedule, seed)
+    try:
+        with lean_products(wrapped):
+            adapter = [parameter for parameter in wrapped.parameters() if parameter.requires_grad]
+            yield wrapped, optimise(adapter, compute_loss, steps, schedule, fused=True)
+    finally:
+        wrapped.unload()
