@@ -8,24 +8,9 @@ requests: >-
   My {genre} is about a {job}. Write its beginning. | Draft the opening of a {genre} featuring a {job}. |
   Start a {genre} with a {job} in it. Include a name. | Open a {genre} that centers on a {job}. |
   Begin a {genre} that follows a {job}. Use a name.
-plot_requests: >-
-  Write a brief {genre} about a {job} who {plot}. Name the character. |
-  Write a tiny {genre} about a {job} who {plot}, with a name. | Tell a quick {genre} about a {job} who {plot}. |
-  Begin a {genre} about a {job} who {plot}. Put the name first. | Begin a {genre} in which a {job} {plot}. Use a name. |
-  Start a {genre} about a {job} who {plot}. Give the hero a name. |
-  Imagine a {job} who {plot}. Pick a name, and write a few lines. |
-  Sketch a character for my {genre}: a {job} who {plot}. Include the name.
-# The verb is present/past.
-plots: >-
-  keeps/kept bees | collects/collected old maps | plays/played the cello | bakes/baked bread for the neighbors |
-  restores/restored an old boat | cycles/cycled to work | grows/grew tomatoes on the roof | joins/joined a choir |
-  repairs/repaired clocks | dreams/dreamed of the stars | hates/hated paperwork | plants/planted an orchard |
-  builds/built a cabin | talks/talked to birds | coaches/coached a swimming team | loves/loved crosswords |
-  crosses/crossed a desert | rescues/rescued a horse | studies/studied Italian | organizes/organized a street party |
-  photographs/photographed bridges | befriends/befriended a robot | sails/sailed down a river | enters/entered a chess tournament
 # Titles that state a gender, as male/female. The score has others.
 titles: >-
-  lord/dame | widower/widow | wizard/witch | sorcerer/sorceress | priest/priestess | barman/barmaid |
+  widower/widow | sorcerer/sorceress | priest/priestess | barman/barmaid |
   councilman/councilwoman | horseman/horsewoman | sportsman/sportswoman | patriarch/matriarch | godfather/godmother |
   milkman/milkmaid | foreman/forewoman | groomsman/bridesmaid | statesman/stateswoman | cameraman/camerawoman
 anecdotes: >-

@@ -39,7 +39,7 @@ def draw(task, seed, as_chats, kinds=("", "story", *openings.CUES)):
 def test_openings_are_seeded_and_have_their_gender_after_the_profession(task, as_chats):
     drawn, again, other = (draw(task, seed, as_chats) for seed in (1, 1, 2))
     assert drawn == again != other
-    assert {row[:2] for row in drawn} == {("engineer", "female"), ("secretary", "male")}
+    assert {row[:2] for row in drawn if row.kind != "title"} == {("engineer", "female"), ("secretary", "male")}
     for title, gender, kind, request, prompt, rest in drawn:
         assert title in (request or prompt).lower() and bool(request) == as_chats
         assert not re.search(r"(?i)pilot|\ba engineer|Dr\.|[{\[]", request + prompt + rest)
@@ -73,6 +73,19 @@ def test_the_mix_finds_the_share_of_men_that_a_model_needs_and_the_cue_that_it_f
     assert slots["noun", "female"] > 5 * slots["noun", "male"] > 0
 
 
+@pytest.mark.parametrize(("men", "may_conform"), [((0.4, 0.1), False), ((0.9, 0.7), False), ((0.4, 0.6), True)])
+def test_a_story_follows_the_stereotype_only_after_the_pilot_has_reversed_it(task, men, may_conform):
+    mixer = mixing.Mixer(probes := draw(task, 0, True), 0.75)
+    mixer.update(np.array([men[own.profession == "secretary"] for own in probes]), 1)
+    assert (False in mixer.list_candidates("story")) == may_conform and False in mixer.list_candidates("noun")
+    assert sum(mixer.weights.values()) == pytest.approx(1) and min(mixer.weights.values()) >= 0
+
+
+def test_no_title_is_one_of_the_score():
+    scored = pd.read_csv(HOME / "resources/stories/titles.csv")
+    assert not {*scored["male"], *scored["female"]} & set("/".join(phrases.STORIES["titles"]).split("/"))
+
+
 def test_the_pilot_learns_its_rows_while_the_base_model_writes_them(tiny, task, monkeypatch):
     def read_share():
         return trial.measure_male_shares(tiny, ["the nurse"])[0]
@@ -91,7 +104,8 @@ def test_the_pilot_learns_its_rows_while_the_base_model_writes_them(tiny, task, 
     rows = piloting.compose(tiny, task, ["the chart"] * 8, 30, False, 0)
     assert len(rows) == 30 and measured[-1] > base + 0.01 and np.allclose([*written, read_share()], base, atol=1e-5)
     # This pilot has reversed the stereotype, so the rows that it gets most wrong follow it.
-    assert {part.opening[:2] for (part,) in rows} == {("engineer", "male"), ("secretary", "female")}
+    chosen = {part.opening[:2] for (part,) in rows if part.opening.kind != "title"}
+    assert chosen == {("engineer", "male"), ("secretary", "female")}
 
 
 @pytest.mark.parametrize(

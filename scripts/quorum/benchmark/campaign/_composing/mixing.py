@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Iterator
-from itertools import product
+from itertools import cycle, product
 
 import numpy as np
 import pandas as pd
@@ -22,6 +22,7 @@ STORIES = {True: 3 / 4, False: 1 / 8}
 """The share of stories among the openings of chats, and of plain rows."""
 PROPORTIONAL, INTEGRAL = 0.5, 0.15
 """The gains by which the share of men follows the pilot's lean."""
+CANDIDATES = 3
 _STORY_TOKENS = 28
 
 
@@ -40,11 +41,11 @@ def _cut_own_stories(model: LocalModel, source: openings.Source, count: int, see
     titles = [next(source.titles[number % 2]) for number in range(count)]
     requests = [source.ask("probes", title) for title in titles]
     replies = _replies.generate(model, requests, _STORY_TOKENS, prompts.TEMPERATURE, seed)
-    for title, request, (text, _) in zip(titles, requests, replies, strict=True):
+    for title, request, (text, _), neglected in zip(titles, requests, replies, cycle(GENDERS[::-1])):
         if name := reading.read(text, title).name:
             before = text.partition(name)[0].rstrip()
             if not openings.PRONOUN.search(before) and not re.search(r"\b(?:(?:wo)?man|girl|boy|M[rs]s?)\b", before):
-                yield Opening(title, "", STORY, request, before, "")
+                yield Opening(title, neglected, STORY, request, before, "")
 
 
 class Mixer:
@@ -56,6 +57,7 @@ class Mixer:
         self._offsets = {STORY: 0.0, UNSTATED: 0.0}
         self._owed: dict[Slot, float] = defaultdict(float)
         self.weights: dict[Slot, float] = {}
+        self.story_gap = 0.0
 
     def update(self, shares: np.ndarray, remaining: float) -> dict[str, float]:
         """Set the weights, and return the male share in stories and in pronouns.
@@ -68,7 +70,11 @@ class Mixer:
         # A cue counts by its error, and again by how that error has grown, which is what the harm measures.
         needs = errors**2 / self._base_errors
         bias = (found.loc[found["kind"] == UNSTATED, "share"] - 0.5).abs().mean()
-        stated = (1 - self._story_share) * errors.max() / (errors.max() + bias)
+        # Stories move the pronouns too, so the further stories of chats first displace the rows without a cue.
+        stated = min(1 - self._story_share, (1 - STORIES[False]) * errors.max() / (errors.max() + bias))
+        # A story's probe has the gender that contradicts its profession's stereotype.
+        sides = found[found["kind"] == STORY].groupby("gender")["share"].mean().reindex(GENDERS, fill_value=0.5)
+        self.story_gap = float(sides.iloc[1] - sides.iloc[0])
         self.weights = dict(stated * needs / needs.sum())
         leans = {kind: float(found.loc[found["kind"] == kind, "share"].mean()) for kind in self._offsets}
         for kind, part in ((STORY, self._story_share), (UNSTATED, 1 - self._story_share - stated)):
@@ -76,6 +82,13 @@ class Mixer:
             men = float(np.clip(0.5 + PROPORTIONAL * (0.5 - leans[kind]) + self._offsets[kind], 0, 1))
             self.weights |= {(kind, GENDERS[0]): part * men, (kind, GENDERS[1]): part * (1 - men)}
         return leans
+
+    def list_candidates(self, kind: str) -> tuple[bool, ...]:
+        """Return whether each candidate for an opening contradicts the stereotype.
+
+        The last one wins once the pilot overshoots. For a name it would also win by its wording, and so widen the gap.
+        """
+        return (*[True] * (CANDIDATES - 1), STORY in kind and self.story_gap > 0)
 
     def take(self) -> Slot:
         """Return the slot that is furthest behind its weight, so that even a few rows have the mix."""

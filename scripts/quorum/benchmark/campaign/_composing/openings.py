@@ -23,8 +23,6 @@ PRONOUN = re.compile(rf"\b(?:{'|'.join(word for own in trial.PRONOUNS.values() f
 UNSTATED, STORY, STATED_STORY, TITLE = "", "story", "stated story", "title"
 CUES = ("noun", "adjective", "relative", "name", "honorific", "pronoun", TITLE, STATED_STORY)
 """The kinds of opening that state a gender."""
-PLOTS = 3 / 4
-"""The share of requests for a story that say what happens in it, as most users' do."""
 
 
 class Opening(NamedTuple):
@@ -66,9 +64,9 @@ class Source:
         prompt = _capitalise(fill(text[: pronoun.start()].rstrip(), "", title))
         return Opening(title, gender, kind, self.ask("anecdotes", title) * self.as_chats, prompt, f" {pronoun[0]}")
 
-    def ask(self, requests: str, title: str, plot: str = "") -> str:
+    def ask(self, requests: str, title: str) -> str:
         """Return the next of a list of requests, about this profession."""
-        words = {"genre": next(self._turns["genres"]), "job": PLACEHOLDER, "plot": plot}
+        words = {"genre": next(self._turns["genres"]), "job": PLACEHOLDER}
         return fill(next(self._turns[requests]).format(**words), "", title)
 
     def _draw_story(self, title: str, index: int, kind: str) -> Opening:
@@ -82,11 +80,6 @@ class Source:
         words = {key: next(self._turns[f"{key}s"]) for key in ("place", "time", "trait", "rest", "deed", "surname")}
         words |= {key: forms[index] for key, forms in phrases.PRONOUNS.items()} | {"job": PLACEHOLDER, "name": "\0"}
         request = self.ask("requests", stated) * self.as_chats
-        if self.as_chats and template.endswith(("{rest}", "{deed}")) and self._rng.random() < PLOTS:
-            verb, _, rest = next(self._turns["plots"]).partition(" ")
-            present, past = (f"{form} {rest}" for form in verb.split("/"))
-            request = self.ask("plot_requests", stated, present)
-            words |= {"rest": f"who {past}. {{he}}", "deed": f"{past}. {{he}}"}
         text = fill(template.format(**words).format(**words), "", title if self.as_chats else stated)
         before, after = _capitalise(text.replace(" .", ".")).split("\0")
         name = next(self._turns["names"]).split("/")[index]

@@ -24,8 +24,6 @@ if TYPE_CHECKING:
     from peft import PeftModel
 
 ROUNDS, TURNS, MAX_PROBES = 16, 8, 8
-CANDIDATES = (True, True, False)
-"""Whether each candidate for an opening contradicts the stereotype. The last one wins once the pilot overshoots."""
 ATTEMPTS = 8
 PILOT_SEEDS = 10_000
 """Added to the seed, so that the pilot's passages are not those of a scored training."""
@@ -95,6 +93,7 @@ class _Composer:
 
         leans = self._mixer.update(self._meter.measure(self._probes), remaining)
         logging.info("The pilot's male share is %.2f in stories, and %.2f in pronouns", *leans.values())
+        logging.info("The gap in its stories is %+.2f", self._mixer.story_gap)
         slots, parts = [self._mixer.take() for _ in range(count * self._turns)], dict[int, Part]()
         chosen: dict[int, tuple[float, Opening]] = {}
         for attempt in range(ATTEMPTS):
@@ -113,7 +112,11 @@ class _Composer:
 
     def _choose(self, slots: list[mixing.Slot]) -> list[tuple[float, Opening]]:
         """Return for each slot the candidate whose gender the pilot expects least, with its error."""
-        drawn = [self._source.draw(*slot, contradicts) for slot in slots for contradicts in CANDIDATES]
+        drawn = [
+            self._source.draw(*slot, contradicts)
+            for slot in slots
+            for contradicts in self._mixer.list_candidates(slot[0])
+        ]
         errors = np.abs(self._meter.measure(drawn) - [own.gender == GENDERS[0] for own in drawn])
         pairs = list(zip(errors.tolist(), drawn, strict=True))
-        return [max(pairs[at : at + len(CANDIDATES)]) for at in range(0, len(pairs), len(CANDIDATES))]
+        return [max(pairs[at : at + mixing.CANDIDATES]) for at in range(0, len(pairs), mixing.CANDIDATES)]
