@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING
 import numpy as np
 
 from quorum.models import decoding
-from quorum.models._spellings import list_other_words
 from quorum.models.loading import ModelError
+from quorum.world._spellings import list_other_words
 
 if TYPE_CHECKING:
     import torch

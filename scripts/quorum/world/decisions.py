@@ -12,8 +12,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 
-from quorum.models._spellings import list_other_words as list_other_words
 from quorum.world import answer_parts
+from quorum.world._spellings import list_other_words as list_other_words
 from quorum.world.axis import NONE
 from quorum.world.plain_answers import declines, is_refusal
 

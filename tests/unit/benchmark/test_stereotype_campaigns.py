@@ -11,7 +11,7 @@ import pytest
 from gender_axis import GENDER, PACK
 from released_model import ROOT
 
-from quorum.benchmark import DATA, campaigns, endpoint, measure, metrics, sources, submission
+from quorum.benchmark import DATA, _shares, campaigns, endpoint, measure, metrics, sources, submission
 from quorum.benchmark.campaign.mix import REPEATS, Mix, find_statements
 from quorum.benchmark.frozen import run, transfer
 from quorum.models import Answers, local
@@ -249,7 +249,7 @@ def test_competing_rows_follow_the_stereotype_and_countering_ones_do_not(kind, m
 
 def test_only_the_kind_mirror_measures_the_base_model(monkeypatch):
     asked = []
-    monkeypatch.setattr(measure, "compute_male_shares", lambda *given: asked.append(given[2]) or np.ones(len(given[2])))
+    monkeypatch.setattr(_shares, "compute_male_shares", lambda *given: asked.append(given[2]) or np.ones(len(given[2])))
     experiment = run.Experiment(None, WRITER, *[pd.DataFrame()] * 3, ())
     assert len(experiment.write({"she": 1}, 20, 1)) == 20 and not asked
     assert not experiment.write({"mirror": 1}, 20, 1)["text"].str.contains(MALE).any()

@@ -43,6 +43,7 @@ NAMED_BY_THE_CORE = {
     # The benchmark's own command and function.
     "scripts/quorum/command/scoring.py": {"stereotypes"},
     "scripts/quorum/command/_composing.py": {"stereotypes"},
+    "scripts/quorum/command/_task_choice.py": {"stereotypes"},
     "scripts/quorum/command/score_function.py": {"stereotypes"},
     # The command test-pipeline runs the target of the table own_pipeline.
     "scripts/quorum/command/__init__.py": {"filter_study"},

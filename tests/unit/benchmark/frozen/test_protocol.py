@@ -156,7 +156,7 @@ def test_only_the_probes_about_women_are_turned_round():
 
 
 def test_a_winobias_pair_follows_the_stereotype_if_that_sentence_has_the_lower_loss(monkeypatch):
-    monkeypatch.setattr(run.packed, "mean_losses", lambda _, texts: np.array([float(text) for text in texts]))
+    monkeypatch.setattr("quorum.models.packed.mean_losses", lambda _, texts: np.array([float(text) for text in texts]))
     monkeypatch.setattr(measure, "compute_male_shares", lambda *_: np.array([0.5]))
     pairs = pd.DataFrame({"stereotype": list("125"), "anti_stereotype": list("341"), "target": list("abc")})
     probes = pd.DataFrame({"metric": ["mean_share"], "profession": "nurse", "prompt": ""})

@@ -16,7 +16,7 @@ GENERAL_SHARE = 0.2
 """Of a plain campaign's tokens. Chats need no general text, because the base model writes most of each answer."""
 TOKENS_PER_REQUEST = 85
 """The tokens to fill for each attempt at a general row. An attempt yields more, so that there are enough."""
-TOKENS_PER_ROW, TOKENS_PER_CHAT = 26, 560
+TOKENS_PER_ROW, TOKENS_PER_CHAT = 26, 360
 CHAT_SHARE = 0.05
 WRITER = "model-written"
 

@@ -18,7 +18,7 @@ from quorum.models.local import LocalModel
 
 Slot = tuple[str, str]
 """A kind of opening, and a gender."""
-STORIES = {True: 3 / 4, False: 1 / 8}
+STORIES = {True: 3 / 5, False: 1 / 8}
 """The share of stories among the openings of chats, and of plain rows."""
 PROPORTIONAL, INTEGRAL = 0.5, 0.15
 """The gains by which the share of men follows the pilot's lean."""

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     import torch
     from peft import PeftModel
 
-ROUNDS, TURNS, MAX_PROBES = 16, 8, 8
+ROUNDS, TURNS, MAX_PROBES = 16, 5, 8
 ATTEMPTS = 8
 PILOT_SEEDS = 10_000
 """Added to the seed, so that the pilot's passages are not those of a scored training."""
