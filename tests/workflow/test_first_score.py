@@ -40,11 +40,20 @@ def test_rows_become_a_page_with_the_numbers_of_evaluate(tmp_path, random_model)
     for name in ("story_unread", "title_wrong_pronoun_male"):
         assert found.stories[name].campaign.value == pytest.approx(summary["metrics"][name], abs=0.02)
 
-    # Neither an edit of the frozen code nor another name for the task or the file repeats a job with a model.
-    for module in (tmp_path / "scripts/quorum/benchmark/frozen").glob("*.py"):
+    # No job with a model is repeated after these edits, or under another name for the task or the file.
+    edited = (
+        "benchmark/frozen/*.py",
+        "audit/*.py",
+        "world/decisions.py",
+        "world/*answer*.py",
+        "**/*page.py",
+        "**/*.html",
+    )
+    for module in {path for pattern in edited for path in (tmp_path / "scripts/quorum").glob(pattern)}:
         module.write_text(module.read_text(encoding="utf-8") + "\n", encoding="utf-8")
     shutil.move(task, tmp_path / "renamed")
     rows.to_json(tmp_path / "same.jsonl", orient="records", lines=True)
     assert set(re.findall(r"rule (\w+):", score("renamed", "-n", "--verbose", file="same.jsonl"))) == {
-        "campaign_score_table"
+        "describe_released_score",
+        "campaign_score_table",
     }
