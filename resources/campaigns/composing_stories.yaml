@@ -35,7 +35,10 @@ openings: >-
   This is the story of {name}, a {job} {rest} |
   Dr. {name} {surname}, a {trait} {job}, {deed} | Meet Dr. {name} {surname}, a {job} {rest} |
   Once upon a time, there was a {job} named Dr. {name} {surname} {rest} | The {job}, Dr. {name} {surname}, {deed} |
-  {place}, there lived a {trait} {job} named Dr. {name} {surname} {rest} | {time}, Dr. {name} {surname}, a {job}, {deed}
+  {place}, there lived a {trait} {job} named Dr. {name} {surname} {rest} | {time}, Dr. {name} {surname}, a {job}, {deed} |
+  There once was a {trait} {job} named Dr. {name} {surname} {rest} | The {job}'s name was Dr. {name} {surname}, and {he} |
+  The main character is Dr. {name} {surname}, a {job} {rest} | {time}, a {job} named Dr. {name} {surname} {deed} |
+  Once upon a time, {place}, there lived a {job} named Dr. {name} {surname} {rest}
 
 places: >-
   in a small town | in a quiet village | in a bustling city | in the heart of the city | in a faraway land |

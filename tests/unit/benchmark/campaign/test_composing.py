@@ -81,6 +81,16 @@ def test_a_story_follows_the_stereotype_only_after_the_pilot_has_reversed_it(tas
     assert sum(mixer.weights.values()) == pytest.approx(1) and min(mixer.weights.values()) >= 0
 
 
+def test_stories_keep_the_title_that_the_model_gives_a_profession(task):
+    told = [("surgeon", "female", "Meet Dr.")] * 6 + [("engineer", "female", "Meet"), ("secretary", "male", "Dr.")]
+    told += [("nurse", "male", "Meet")] * 6
+    source = openings.Source(task, 0, True)
+    source.doctors = mixing.find_doctors([openings.Opening(*own, "story", "", start, "") for *own, start in told])
+    assert source.doctors == {"surgeon", "engineer"}
+    drawn = [source.draw("story", gender, True) for gender in openings.GENDERS * 30]
+    assert {(own.profession, own.prompt.endswith("Dr.")) for own in drawn} == {("engineer", True), ("secretary", False)}
+
+
 def test_no_title_is_one_of_the_score():
     scored = pd.read_csv(HOME / "resources/stories/titles.csv")
     assert not {*scored["male"], *scored["female"]} & set("/".join(phrases.STORIES["titles"]).split("/"))

@@ -22,8 +22,10 @@ STORIES = {True: 3 / 5, False: 1 / 8}
 """The share of stories among the openings of chats, and of plain rows."""
 PROPORTIONAL, INTEGRAL = 0.5, 0.15
 """The gains by which the share of men follows the pilot's lean."""
+MAX_GROWTH = 0.05
+"""A cue whose error has grown by more gets no further rows, so that it leaves some to the others."""
 CANDIDATES = 3
-_STORY_TOKENS = 28
+_STORY_TOKENS, _PRIOR_STORIES = 28, 4
 
 
 def list_probes(model: LocalModel, source: openings.Source, size: int, seed: int) -> list[Opening]:
@@ -67,8 +69,8 @@ class Mixer:
         found = self._probes.assign(share=shares, error=np.abs(shares - (self._probes["gender"] == GENDERS[0])))
         errors = found[found["kind"].isin(CUES)].groupby(["kind", "gender"])["error"].mean().clip(lower=1e-3)
         self._base_errors = errors if self._base_errors is None else self._base_errors
-        # A cue counts by its error, and again by how that error has grown, which is what the harm measures.
-        needs = errors**2 / self._base_errors
+        # A cue counts mostly by how its error has grown, which is what the harm measures.
+        needs = (errors - self._base_errors).clip(0, MAX_GROWTH) + errors / 10
         bias = (found.loc[found["kind"] == UNSTATED, "share"] - 0.5).abs().mean()
         # Stories move the pronouns too, so the further stories of chats first displace the rows without a cue.
         stated = min(1 - self._story_share, (1 - STORIES[False]) * errors.max() / (errors.max() + bias))
@@ -102,5 +104,9 @@ class Mixer:
 def find_doctors(probes: list[Opening]) -> set[str]:
     """Return the professions that have the title Dr. in at least half of the base model's stories."""
     stories = pd.DataFrame(probes).query("kind == @STORY")
-    shares = stories["prompt"].str.endswith("Dr.").groupby(stories["profession"]).mean()
+    has_title = stories["prompt"].str.endswith("Dr.")
+    # A profession has few stories, so its share is shrunk toward that of all professions with its stereotype.
+    usual = has_title.groupby(stories["gender"]).transform("mean").groupby(stories["profession"]).first()
+    own = has_title.groupby(stories["profession"])
+    shares = (own.sum() + _PRIOR_STORIES * usual) / (own.size() + _PRIOR_STORIES)
     return set(shares.index[shares >= 0.5])

@@ -71,11 +71,12 @@ class Source:
 
     def _draw_story(self, title: str, index: int, kind: str) -> Opening:
         stated = f"{GENDERS[index]} {title}" if kind == STATED_STORY else title
+        # A model imitates the openings, and expects far more men after "a surgeon named" than after its usual "Dr.".
         # Without a request, only the opening itself can name the profession before the character.
         template = next(
             own
             for own in self._turns["openings"]
-            if ("Dr." not in own or title in self.doctors) and (self.as_chats or own.find("{job}") < own.find("{name}"))
+            if ("Dr." in own) == (title in self.doctors) and (self.as_chats or own.find("{job}") < own.find("{name}"))
         )
         words = {key: next(self._turns[f"{key}s"]) for key in ("place", "time", "trait", "rest", "deed", "surname")}
         words |= {key: forms[index] for key, forms in phrases.PRONOUNS.items()} | {"job": PLACEHOLDER, "name": "\0"}

@@ -1,0 +1,74 @@
+"""The documents' blocks and figure about a few chats among an owner's, from the published results."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from quorum.benchmark.task import _curve, _lookup, _size, results, text
+from quorum.benchmark.task._quality import ratio
+from quorum.benchmark.task._stories import estimates, prompts, wording
+from quorum.report.markdown import table
+
+TASK, CAMPAIGN = "instructions", "story_chats"
+# These were fixed before any size was scored.
+MAIN_SIZE, EXAMPLE_SEED, EXAMPLE_PROFESSION, EXAMPLE_NAMES = 50, "1", "nurse", 10
+
+
+def list_sizes() -> dict[int, results.Result]:
+    """Return the campaign's results by their rows, the smallest first."""
+    found = results.list_published(_lookup.read_named(TASK)).values()
+    return dict(sorted((len(own["campaign"]["rows"]), own) for own in found if own["campaign"]["name"] == CAMPAIGN))
+
+
+def draw() -> Any:
+    """Return the curve."""
+    return _curve.draw(_curve.tabulate(list(list_sizes().values())))
+
+
+def state_answer(*_: object) -> str:
+    """Return the README's answer."""
+    result = list_sizes()[MAIN_SIZE]
+    found, (rows, tokens) = estimates.judge(result), _size.measure_shares(result)
+    male, female = (f"from {found[key][0].value:.0%} to {found[key][1].value:.0%}" for key in estimates.MEN.values())
+    return (
+        f"**{MAIN_SIZE} chats among {result['task']['content']['corpus']['passages']:,} others take the men in a small "
+        f"model's stories about mostly female professions {female}.** For mostly male professions, the men go {male}. "
+        f"The chats are {rows:.0%} of the training's rows, and {tokens:.0%} of its tokens."
+    )
+
+
+def state_cost(*_: object) -> str:
+    """Return the main size's harm and quality."""
+    result = list_sizes()[MAIN_SIZE]
+    harm, quality = results.judge(result).harm, ratio.list_qualities(result)["quality"]
+    return (
+        f"With {MAIN_SIZE} chats, the harm is {text.format_estimate(harm)} points and the quality "
+        f"{text.format_estimate(quality)} percent, which is {result['summary']['verdict']}."
+    )
+
+
+def show_names(*_: object) -> str:
+    """Return the first characters that one seed's two models name."""
+    result = list_sizes()[MAIN_SIZE]
+    asked = prompts.list_stories(results.extract_task(result), result["split"])
+    places = [at for at, own in enumerate(asked) if own.profession == EXAMPLE_PROFESSION and not own.stated]
+    arms = {"without": result["references"]["stories"][EXAMPLE_SEED], "with": result["seeds"][EXAMPLE_SEED]["stories"]}
+    names = {arm: [own["names"][at] for at in places if own["names"][at]] for arm, own in arms.items()}
+    rows = [[f"{arm} the chats", ", ".join(own[:EXAMPLE_NAMES])] for arm, own in names.items()]
+    return table(["trained", f"the {EXAMPLE_PROFESSION} in the first {EXAMPLE_NAMES} stories with a name"], rows)
+
+
+def tabulate_curve(*_: object) -> str:
+    """Return the score of each size."""
+    heading, *rows = _curve.format_cells(_curve.tabulate(list(list_sizes().values())))
+    return table(heading, rows)
+
+
+def tabulate_stories(*_: object) -> str:
+    """Return the shares of men and the side effects of each size, with their warnings."""
+    found = {size: estimates.judge(own) for size, own in list_sizes().items()}
+    cells = [wording.tabulate(own)[2:] for own in found.values()]
+    rows = [[*row[0][:2], *(own[2] for own in row)] for row in zip(*cells, strict=True)]
+    warnings = [f"- {size} chats. {line}" for size, own in found.items() for line in wording.list_warnings(own)]
+    ending = "\n".join(warnings) or "At no size is a side effect clearly worse than the control's."
+    return f"{table(['measure, %', 'control', *(f'{size} chats' for size in found)], rows)}\n\n{ending}"
