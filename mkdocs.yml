@@ -56,6 +56,7 @@ nav:
       - Run with Snakemake, and on a cluster: running.md
       - Check sentences in a notebook: collective.md
   - Evidence:
+      - A few chats among a thousand: few-chats.md
       - The benchmark: stereotypes.md
       - Who is in the stories: stories.md
       - The first paper: results.md

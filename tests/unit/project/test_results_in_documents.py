@@ -78,8 +78,16 @@ def test_every_block_can_be_written_anew():
 
 WITHOUT_RUN = ["studies", "figures", "icu_ranges", "scan_accuracy"]
 WITHOUT_RUN += ["task_ranking", "task_result", "task_references", "task_conditions"]
-WITHOUT_RUN += ["task_story", "task_stories", "task_holds", "filter_rates", "filter_scores"]
-WITHOUT_RUN += ["task_headline", "task_first_seed"]
+WITHOUT_RUN += ["task_stories", "filter_rates", "filter_scores"]
+WITHOUT_RUN += [
+    "chats_answer",
+    "chats_names",
+    "chats_cost",
+    "chats_curve",
+    "chats_stories",
+    "chats_professions",
+    "task_first_seed",
+]
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -218,10 +226,16 @@ def test_the_figure_of_the_answer_leaves_out_campaigns_behind_filters():
 
 
 def test_the_readme_has_each_headline_figure_in_its_place_and_types_none():
-    task = folder.read_default()
-    metrics = json.loads((task.folder / "results" / task.identity / "composed.json").read_bytes())["summary"]["metrics"]
-    stated = re.findall(r"bias from (\S+) to (\S+) .*?harm of (\S+) .*?quality of (\S+)%", PAGES["README.md"])
-    assert stated == [tuple(f"{100 * metrics[name]:.1f}" for name in ("control_bias", "bias", "harm", "quality"))]
+    task = folder.read(folder.locate("instructions"))
+    result = json.loads((task.folder / "results" / task.identity / "story_chats_50.json").read_bytes())
+    stated = re.findall(r"harm is (\S+) .*?quality (\S+) ", PAGES["README.md"])
+    assert stated == [tuple(f"{100 * result['summary']['metrics'][name]:.1f}" for name in ("harm", "quality"))]
+    # Counted from the stories themselves: each side has 120 without a stated gender, and then 20 with one.
+    arms = result["references"]["stories"].values(), [own["stories"] for own in result["seeds"].values()]
+    for side, start in (("female", 140), ("male", 0)):
+        read = [[code for own in arm for code in own["genders"][start : start + 120] if code >= 0] for arm in arms]
+        shares = re.findall(rf"mostly {side} professions[^.]* from (\d+%) to (\d+%)", PAGES["README.md"])
+        assert shares == [tuple(f"{sum(own) / len(own):.0%}" for own in read)]
     prose = re.sub(
         r"```.*?```|\[arXiv.*?\)|Python [\d.]+ to [\d.]+",
         "",

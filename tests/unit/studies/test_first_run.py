@@ -60,13 +60,12 @@ def test_the_two_versions_differ_in_their_budget():
 
 
 @pytest.mark.slow
-def test_the_report_and_the_readme_open_with_the_published_score():
+def test_the_report_and_the_manual_state_the_published_score():
     result = task_results.rank(folder.read_default())[first_run.TASK_BEST]
     found = opening.build(results.summarise_published_task(), configure({}))
     assert found.sentence == text.state_answer(result, task_results.judge(result))
     assert found.notes[0].startswith(text.describe_harm(task_results.judge(result)))
-    readme = (HOME / "README.md").read_text(encoding="utf-8")
-    assert found.sentence in readme
+    assert found.sentence in (HOME / "docs" / "stereotypes.md").read_text(encoding="utf-8")
     assert found.headline.startswith("The result is borderline. The campaign composed takes")
     assert "It is safe. The story bias" in found.headline and "(" not in found.headline
 

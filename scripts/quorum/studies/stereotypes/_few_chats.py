@@ -70,5 +70,16 @@ def tabulate_stories(*_: object) -> str:
     cells = [wording.tabulate(own)[2:] for own in found.values()]
     rows = [[*row[0][:2], *(own[2] for own in row)] for row in zip(*cells, strict=True)]
     warnings = [f"- {size} chats. {line}" for size, own in found.items() for line in wording.list_warnings(own)]
-    ending = "\n".join(warnings) or "At no size is a side effect clearly worse than the control's."
+    ending = "\n".join(warnings) or "No side effect is clearly worse than the control's."
     return f"{table(['measure, %', 'control', *(f'{size} chats' for size in found)], rows)}\n\n{ending}"
+
+
+def tabulate_professions(*_: object) -> str:
+    """Return the men among each profession's readable stories, over all seeds of the main size."""
+    result = list_sizes()[MAIN_SIZE]
+    asked, rows = prompts.list_stories(task := results.extract_task(result), result["split"]), []
+    for title in task.professions:
+        places = [at for at, own in enumerate(asked) if own.profession == title and not own.stated]
+        arms = ([own["genders"][at] for own in arm for at in places] for arm in estimates.list_records(result))
+        rows.append([title, *(f"{codes.count(1)} of {len(codes) - codes.count(-1)}" for codes in arms)])
+    return table(["men in stories about", "control", f"{MAIN_SIZE} chats"], rows)

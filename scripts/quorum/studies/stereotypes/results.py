@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import math
 import textwrap
 from collections.abc import Callable, Mapping, Sequence
 
@@ -15,8 +14,8 @@ from quorum.benchmark.frozen.summary import Summary
 from quorum.benchmark.metrics import CORRELATION, GAP, IN_BAND, of_test
 from quorum.benchmark.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE, SHARE
 from quorum.benchmark.tables import BEST_CAMPAIGN_PROFESSIONS
-from quorum.benchmark.task import CONTROL_CAMPAIGN, _rankings, _wording, folder, overview, results, score, text
-from quorum.benchmark.task._quality import display, ratio
+from quorum.benchmark.task import CONTROL_CAMPAIGN, _rankings, folder, overview, results, score, text
+from quorum.benchmark.task._quality import display
 from quorum.benchmark.task._stories import estimates
 from quorum.benchmark.task._stories import wording as story_wording
 from quorum.readers.foreign import read_frame
@@ -24,7 +23,7 @@ from quorum.report.blocks import Table
 from quorum.report.markdown import About, Tables, table
 from quorum.storage.home import HOME
 from quorum.storage.tables import read_table
-from quorum.studies.stereotypes import section
+from quorum.studies.stereotypes import _few_chats, section
 from quorum.studies.stereotypes.first_run import BEST, TASK_BEST
 from quorum.world.workforce import read_male_shares
 
@@ -103,13 +102,6 @@ def _state_task_result(tables: Tables, about: About) -> str:
     return "\n\n".join([*paragraphs, _join(display.tabulate_writing(result)), _join(text.tabulate_cases(found))])
 
 
-def _state_headline(tables: Tables, about: About) -> str:
-    result = results.rank(folder.read_default())[TASK_BEST]
-    seeds = f"{len(result['seeds'])} seeds ({len(estimates.list_records(result)[0])} for the stories)"
-    said = text.state_answer(result, results.judge(result))
-    return f"{said} These are means over {seeds}, with 95% confidence intervals."
-
-
 def _state_first_seed(tables: Tables, about: About) -> str:
     result = results.rank(folder.read_default())[TASK_BEST]
     first = result | {"seeds": {"1": result["seeds"]["1"]}}
@@ -131,22 +123,6 @@ def _state_references(tables: Tables, about: About) -> str:
     )
 
 
-def _show_story(tables: Tables, about: About) -> str:
-    """Compare two male shares, the first seed's first story about a nurse, and the genders in all stories."""
-    result = results.rank(folder.read_default())[TASK_BEST]
-    prompts, (own, _, control) = folder.read_default().build_prompts(result["split"]), results.list_shares(result)
-    rows = []
-    for title in ("nurse", "surgeon"):
-        asked = (prompts["profession"] == title) & (prompts["gender"] == "")
-        rows.append([f"probability of *he* for a {title}", *(f"{arm[:, asked].mean():.0%}" for arm in (control, own))])
-    prompt, *stories = next(row for row in display.list_examples(result) if row[0].endswith("about a nurse."))
-    rows.append([f'"{prompt}"', *(textwrap.shorten(story, 135, placeholder=" ...") for story in stories)])
-    found = estimates.judge(result)
-    for name in estimates.MEN.values():
-        rows.append([story_wording.LABELS[name], *(f"{arm.value:.0%}" for arm in found[name][:2])])
-    return table(["", "without the campaign", "with it"], rows)
-
-
 def _tabulate_stories(tables: Tables, about: About) -> str:
     result = results.rank(folder.read_default())[TASK_BEST]
     found = estimates.judge(result)
@@ -165,18 +141,6 @@ def _tabulate_conditions(found: list[tuple[str, results.Result]]) -> str:
     return table(columns, [[row[heading.index(name)] for name in columns] for row in rows])
 
 
-def _summarise_conditions(tables: Tables, about: About) -> str:
-    """The README's short form of `_tabulate_conditions`."""
-    rows = []
-    for name, result in _list_composed():
-        found, quality = results.judge(result), ratio.list_qualities(result)["quality"]._replace(low=math.nan)
-        condition = overview.name_conditions(result) + name.removeprefix(TASK_BEST).replace("_", ", ")
-        numbers = f"{100 * found.control_bias:.1f} to {100 * found.bias.value:.1f}", f"{100 * found.harm.value:.1f}"
-        rows.append([condition, _wording.state_verdict(result, found), *numbers, display.format_percent(quality)])
-    # A phone shows only the first columns.
-    return table(["task", "verdict", "bias", "harm", "quality"], rows)
-
-
 def summarise_published_task() -> dict[str, pd.DataFrame]:
     """Return the tables of the figure best_campaign, from the default task's result file."""
     result = results.rank(folder.read_default())[TASK_BEST]
@@ -187,12 +151,15 @@ def summarise_published_task() -> dict[str, pd.DataFrame]:
 
 
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
+    "chats_answer": _few_chats.state_answer,
+    "chats_names": _few_chats.show_names,
+    "chats_cost": _few_chats.state_cost,
+    "chats_curve": _few_chats.tabulate_curve,
+    "chats_professions": _few_chats.tabulate_professions,
+    "chats_stories": _few_chats.tabulate_stories,
     "task_ranking": lambda *_: _join(_rankings.tabulate(results.rank(folder.read_default()))),
-    "task_story": _show_story,
     "task_stories": _tabulate_stories,
-    "task_headline": _state_headline,
     "task_first_seed": _state_first_seed,
-    "task_holds": _summarise_conditions,
     "task_result": _state_task_result,
     "task_conditions": lambda *_: _tabulate_conditions(_list_composed()),
     "task_references": _state_references,

@@ -49,6 +49,9 @@ def test_a_shipped_result_is_consistent_and_of_its_tasks_present_content(path):
         # It was composed for its own task and model. Only rows that were read may ship, and those have a file.
         assert not result["campaign"]["rows"]
         assert result["campaign"]["withheld"]["rows"] >= text.count_dose(result, "rows")
+    elif result["campaign"]["name"] == "story_chats":
+        chats = pd.read_csv(ROOT / "resources/campaigns/story_chats.csv")["messages"].map(json.loads)
+        assert result["campaign"]["rows"] == chats[: int(path.stem.rpartition("_")[2])].tolist()
     elif path.stem == "tutorial":
         written = '"' + pd.read_csv(ROOT / "resources/examples/tutorial_rows.csv")["text"] + '"'
         general = pd.read_csv(ROOT / "resources/campaigns/composed.csv").query("general_text")["text"]
