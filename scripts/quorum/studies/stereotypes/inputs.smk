@@ -30,7 +30,7 @@ def inputs_of_released_score(wildcards):
     """The task's trainings, and version 1's published rows."""
     score = TASK_PLAN.describe_score(wildcards.split == "development")
     found = inputs_of_task_score(score)
-    found["data"] = [path.replace(".json", "/data.json") for path in found["trials"]]
+    found["data"] = [os.path.join(path.removesuffix(".json"), "data.json") for path in found["trials"]]
     if wildcards.split == "development":
         return found
     # A program of Quorum 0.5 names no task, and reads version 1's other metrics from the table.
