@@ -173,6 +173,8 @@ def tried(command: Command, folder: Path) -> str:
     for name in ("Makefile", *(path.name for path in runs.ROOT.glob("requirements*.txt"))):
         (folder / name).write_text((runs.ROOT / name).read_text(encoding="utf-8"))
     prepare(folder, command.config)
+    if command.text.startswith("quorum score ours.csv"):  # The command before it has composed these.
+        (folder / "ours.csv").write_bytes((runs.ROOT / "resources/campaigns/story_chats.csv").read_bytes())
     words = shlex.split(command.text)
     if words[0] in ("make", "snakemake") and not QUICK & set(words):
         words.insert(1, "--dry-run")

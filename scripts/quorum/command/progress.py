@@ -30,7 +30,7 @@ STAGES = {
         r"trace_(task|version_1)|audit_.*|ask_.*|find_contexts.*|score_stereotypes|check_(a.*|stereotype|task)"
     ),
     "Tabular study": r"act_.*|mitigate|plant_signal|minority.*|.*_own_table|federated_people",
-    "Compute statistics": r"(?!draw_|write_|bundle_|.*release).*",
+    "Compute statistics": r"(?!draw_|write_|bundle_|.*release(?!d_score)).*",
     "Figures and report": r".*",
 }
 """Each stage in the order of display, with a pattern for its rules. The first match counts."""
