@@ -22,6 +22,7 @@ setup(
             "benchmark/task/*.yaml",
             "former/*.csv",
             "py.typed",
+            "__init__.pyi",
             "storage/*.csv",
             "studies/*/*.csv",
             "studies/*/*.rst",

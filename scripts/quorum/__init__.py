@@ -8,7 +8,7 @@ import sys
 from importlib import import_module
 from importlib.util import find_spec
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from quorum.former.modules import MovedModules, _ChangedModules
 
@@ -20,28 +20,20 @@ __path__.append(str(Path(__file__).parent / "api" / "former"))
 sys.meta_path.insert(0, _ChangedModules())
 sys.meta_path.append(MovedModules())
 
-if TYPE_CHECKING:
-    # Relative, because `workflow.sources` makes each absolute import here an input of every job.
-    from .api import judge, plan, read_run
-    from .benchmark.task._evaluation import Evaluation
-    from .command._composing import compose
-    from .command.score_function import score
-    from .studies.score._evaluating import evaluate
-else:
 
-    def __getattr__(name: str) -> Any:
-        # Only when they are asked for: every job of a run imports this module.
-        if name in __all__:
-            homes = {
-                "score": "quorum.command.score_function",
-                "compose": "quorum.command._composing",
-                "evaluate": "quorum.studies.score._evaluating",
-                "Evaluation": "quorum.benchmark.task._evaluation",
-            }
-            return getattr(import_module(homes.get(name, "quorum.api")), name)
-        if name.startswith("_") or find_spec(f"{__name__}.{name}") is None:
-            raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-        return import_module(f"{__name__}.{name}")
+def __getattr__(name: str) -> Any:
+    # Only when they are asked for: every job of a run imports this module.
+    if name in __all__:
+        homes = {
+            "score": "quorum.command.score_function",
+            "compose": "quorum.command._composing",
+            "evaluate": "quorum.studies.score._evaluating",
+            "Evaluation": "quorum.benchmark.task._evaluation",
+        }
+        return getattr(import_module(homes.get(name, "quorum.api")), name)
+    if name.startswith("_") or find_spec(f"{__name__}.{name}") is None:
+        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+    return import_module(f"{__name__}.{name}")
 
 
 def __dir__() -> list[str]:

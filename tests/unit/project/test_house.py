@@ -63,7 +63,7 @@ def test_every_import_is_a_direct_dependency():
     for path in {*ROOT.glob("scripts/**/*.py")} - {*ROOT.glob("scripts/manual/*.py")}:
         for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
             names = [alias.name for alias in node.names] if isinstance(node, ast.Import) else []
-            names += [node.module] if isinstance(node, ast.ImportFrom) and not node.level else []
+            names += [node.module] if isinstance(node, ast.ImportFrom) and node.module else []
             for module in {name.split(".")[0] for name in names} - sys.stdlib_module_names - {"quorum"}:
                 assert canonicalize_name(known.get(module, module)) in direct, f"{path}: {module}"
 
