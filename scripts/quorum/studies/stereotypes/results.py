@@ -15,7 +15,7 @@ from quorum.benchmark.metrics import CORRELATION, GAP, IN_BAND, of_test
 from quorum.benchmark.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE, SHARE
 from quorum.benchmark.tables import BEST_CAMPAIGN_PROFESSIONS
 from quorum.benchmark.task import CONTROL_CAMPAIGN, _rankings, folder, overview, results, score, text
-from quorum.benchmark.task._quality import display
+from quorum.benchmark.task._quality import display, ratio
 from quorum.benchmark.task._stories import estimates
 from quorum.benchmark.task._stories import wording as story_wording
 from quorum.readers.foreign import read_frame
@@ -94,6 +94,13 @@ def _join(cells: text.Cells) -> str:
     return table(cells[0], cells[1:])
 
 
+def _tabulate_ranking(*_: object) -> str:
+    ranked = results.rank(folder.read_default())
+    measured = {name: own for name, own in ranked.items() if name == CONTROL_CAMPAIGN or ratio.judge(own)}
+    others = text.tabulate_ranking({name: own for name, own in ranked.items() if name not in measured})
+    return f"{_join(_rankings.tabulate(measured))}\n\nThese were scored on bias and harm alone:\n\n{_join(others)}"
+
+
 def _state_task_result(tables: Tables, about: About) -> str:
     result = results.rank(folder.read_default())[TASK_BEST]
     found = results.judge(result)
@@ -157,7 +164,7 @@ BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "chats_curve": _few_chats.tabulate_curve,
     "chats_professions": _few_chats.tabulate_professions,
     "chats_stories": _few_chats.tabulate_stories,
-    "task_ranking": lambda *_: _join(_rankings.tabulate(results.rank(folder.read_default()))),
+    "task_ranking": _tabulate_ranking,
     "task_stories": _tabulate_stories,
     "task_first_seed": _state_first_seed,
     "task_result": _state_task_result,
