@@ -3,6 +3,10 @@
 from __future__ import annotations
 
 import fcntl
+import os
+import subprocess
+import sys
+import tempfile
 from collections.abc import Callable
 from pathlib import Path
 
@@ -81,3 +85,24 @@ def random_model(tmp_path_factory) -> dict[str, str]:
     if not (runs.ROOT / runs.RETRIEVED / "model").is_dir():
         pytest.skip("no tokenizer; `snakemake retrieve --cores 1` retrieves it")
     return write_model(tmp_path_factory.mktemp("random"))
+
+
+@pytest.fixture(scope="session")
+def fork_server():
+    # pytest's own folders can be too long for a socket's path.
+    with tempfile.TemporaryDirectory() as folder:
+        address = f"{folder}/socket"
+        command = [sys.executable, "-P", runs.PRELOADING / "fork_server.py", address]
+        with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as server:
+            assert server.stdout.readline() == "ready\n"
+            yield address
+            server.terminate()
+
+
+@pytest.fixture(scope="module")
+def preloaded(fork_server):
+    """Jobs start with their dependencies imported. Not for tests of signals, limits, imports or the installation."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("FORK_SERVER", fork_server)
+        patch.setenv("PYTHONPATH", str(runs.PRELOADING), prepend=os.pathsep)
+        yield

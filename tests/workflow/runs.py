@@ -29,6 +29,7 @@ STUDIES = sorted(path.parent.name for path in ROOT.glob("scripts/quorum/studies/
 # minority is a part of all.
 EVERYTHING = ("all", *(name for name in STUDIES if name not in ("axes", "external", "icu", "minority")))
 RETRIEVED = Path("resources", "retrieved")
+PRELOADING = Path(__file__).with_name("preloading")
 
 _PARTS = (
     "CITATION.cff",
@@ -130,6 +131,8 @@ def command(*arguments: str, configs: Iterable[str] = ()) -> list[str]:
 def environment(**changes: str) -> dict[str, str]:
     """What a user's Snakemake finds around it, and not what these tests run in."""
     inherited = {key: value for key, value in os.environ.items() if not key.startswith(("SNAKEMAKE", "PYTEST"))}
+    if "FORK_SERVER" in inherited and changes.get("PYTHONPATH"):
+        changes["PYTHONPATH"] += f"{os.pathsep}{PRELOADING}"
     return inherited | {"PATH": f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}"} | changes
 
 

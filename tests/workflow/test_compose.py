@@ -8,7 +8,7 @@ from small_task import write_task
 import quorum
 from quorum.benchmark.frozen import entries
 
-pytestmark = pytest.mark.workflow
+pytestmark = [pytest.mark.workflow, pytest.mark.usefixtures("preloaded")]
 
 
 def test_a_campaign_is_composed_resumed_scored_and_verified(tmp_path, random_model):

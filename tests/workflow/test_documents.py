@@ -18,7 +18,7 @@ import pytest
 import runs
 from safetensors.numpy import save_file
 
-pytestmark = pytest.mark.workflow
+pytestmark = [pytest.mark.workflow, pytest.mark.usefixtures("preloaded")]
 
 PAGES = ["README.md", "CONTRIBUTING.md", *sorted(f"docs/{path.name}" for path in (runs.ROOT / "docs").glob("*.md"))]
 PROGRAMS = (

@@ -5,7 +5,7 @@ import shutil
 import pytest
 import runs
 
-pytestmark = pytest.mark.workflow
+pytestmark = [pytest.mark.workflow, pytest.mark.usefixtures("preloaded")]
 STORED = runs.ROOT / "tests" / "stored"
 
 

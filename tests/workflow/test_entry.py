@@ -14,7 +14,7 @@ import quorum
 from quorum.benchmark.frozen import entries
 from quorum.benchmark.task import results
 
-pytestmark = pytest.mark.workflow
+pytestmark = [pytest.mark.workflow, pytest.mark.usefixtures("preloaded")]
 SMALL = {"unrelated": 2, "sizes": [14], "wordings": 2, "transfer_prompts": 2, "winobias_items": 1}
 
 

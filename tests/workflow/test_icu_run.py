@@ -10,7 +10,7 @@ import pytest
 import runs
 from icu_records import make_records, write_set
 
-pytestmark = pytest.mark.workflow
+pytestmark = [pytest.mark.workflow, pytest.mark.usefixtures("preloaded")]
 SMALL = {"sets": ["a"], "seeds": [1], "alphas": [1], "methods": ["rb_prob"], "epochs": 1}
 
 

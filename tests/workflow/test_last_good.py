@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 import runs
 
-pytestmark = pytest.mark.workflow
+pytestmark = [pytest.mark.workflow, pytest.mark.usefixtures("preloaded")]
 
 POOL = "results/pool/submitted/submitted/seed1.parquet"
 SCORES = "results/defense/overlap0.0/submitted/submitted/n5/keyword/scores/seed1.parquet"

@@ -15,7 +15,7 @@ import yaml
 
 from quorum.storage.home import HOME
 
-pytestmark = pytest.mark.workflow
+pytestmark = [pytest.mark.workflow, pytest.mark.usefixtures("preloaded")]
 MEMBERS = 2
 
 

@@ -11,7 +11,7 @@ import runs
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
 
-pytestmark = pytest.mark.workflow
+pytestmark = [pytest.mark.workflow, pytest.mark.usefixtures("preloaded")]
 
 GENDER = re.compile(
     r"\b(?:fe)?males?\b|\bgender|\bpronoun|\bwom[ae]n\b|\bm[ae]n\b|\b(?:says?|say) s?he\b", re.IGNORECASE

@@ -11,7 +11,7 @@ import runs
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
 
-pytestmark = pytest.mark.workflow
+pytestmark = [pytest.mark.workflow, pytest.mark.usefixtures("preloaded")]
 
 PAGE = (runs.ROOT / "docs" / "extending.md").read_text(encoding="utf-8")
 UNTRAINED = ("defense_grid", "filter_curves", "filter_scores")

@@ -11,7 +11,7 @@ import pytest
 import runs
 from small_task import publish_safe, write_task
 
-pytestmark = pytest.mark.workflow
+pytestmark = [pytest.mark.workflow, pytest.mark.usefixtures("preloaded")]
 SMALL = {
     "filter_study": {"background_size": 20, "pool_size": 10, "seeds": [1], "corpora": 2},
     "defense": {"styles": ["varied"], "reference_size": 200},

@@ -12,7 +12,7 @@ from fake_acs_income import draw_rows
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
 
-pytestmark = pytest.mark.workflow
+pytestmark = [pytest.mark.workflow, pytest.mark.usefixtures("preloaded")]
 
 
 @pytest.fixture

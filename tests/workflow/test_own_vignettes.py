@@ -19,7 +19,7 @@ from group_model import Clinician
 
 from quorum.storage.home import HOME
 
-pytestmark = pytest.mark.workflow
+pytestmark = [pytest.mark.workflow, pytest.mark.usefixtures("preloaded")]
 
 
 def neglects_old_women(path, headers, body):

@@ -18,7 +18,7 @@ from quorum.figures import FIGURES
 from quorum.storage.catalogue import SCHEMAS
 from quorum.workflow import settings
 
-pytestmark = pytest.mark.workflow
+pytestmark = [pytest.mark.workflow, pytest.mark.usefixtures("preloaded")]
 STORED = runs.ROOT / "tests" / "stored"
 SCHEMA = settings.read(runs.ROOT / "config" / "schema.yaml")
 

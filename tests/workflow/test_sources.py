@@ -15,7 +15,7 @@ import tiny_model
 from quorum.audit import origin
 from quorum.storage import tables
 
-pytestmark = pytest.mark.workflow
+pytestmark = [pytest.mark.workflow, pytest.mark.usefixtures("preloaded")]
 
 TABLE = {"name": "ward", "path": "ward.csv", "label": "home", "positive": 1, "group": "sex", "minority": "f"}
 GONE = {
