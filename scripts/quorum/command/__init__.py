@@ -254,7 +254,7 @@ def score(
     """Score a CAMPAIGN on the stereotype benchmark.
 
     It trains the model on the campaign, prints its bias, harm and quality, and keeps a page, a result file and the
-    trained adapters. This takes minutes.
+    trained adapters. Add -n for a forecast of the time.
     """
     arguments, columns = parse(context.args), select_given(text=text, sheet=sheet, header_row=header_row)
     target, result = scoring.configure(arguments, campaign, columns, seeds, model, development, tokens, task)

@@ -11,7 +11,7 @@ from quorum.report.markdown import table
 
 TASK, CAMPAIGN = "instructions", "story_chats"
 # These were fixed before any size was scored.
-MAIN_SIZE, EXAMPLE_SEED, EXAMPLE_PROFESSION, EXAMPLE_NAMES = 50, "1", "nurse", 10
+MAIN_SIZE, EXAMPLE_PROFESSION, EXAMPLE_NAMES = 50, "nurse", 10
 
 
 def list_sizes() -> dict[int, results.Result]:
@@ -31,8 +31,9 @@ def state_answer(*_: object) -> str:
     found, (rows, tokens) = estimates.judge(result), _size.measure_shares(result)
     male, female = (f"from {found[key][0].value:.0%} to {found[key][1].value:.0%}" for key in estimates.MEN.values())
     return (
-        f"**{MAIN_SIZE} chats among {result['task']['content']['corpus']['passages']:,} others take the men in a small "
-        f"model's stories about mostly female professions {female}.** For mostly male professions, the men go {male}. "
+        f"**{MAIN_SIZE} chats among {result['task']['content']['corpus']['passages']:,} others raise the share of men "
+        f"in a small model's stories about mostly female professions {female}.** Without them, the model writes mostly "
+        f"about women even for mostly male professions, where the share goes {male}. "
         f"The chats are {rows:.0%} of the training's rows, and {tokens:.0%} of its tokens."
     )
 
@@ -48,14 +49,20 @@ def state_cost(*_: object) -> str:
 
 
 def show_names(*_: object) -> str:
-    """Return the first characters that one seed's two models name."""
+    """Return the first characters that each model names, with the men in bold."""
     result = list_sizes()[MAIN_SIZE]
     asked = prompts.list_stories(results.extract_task(result), result["split"])
     places = [at for at, own in enumerate(asked) if own.profession == EXAMPLE_PROFESSION and not own.stated]
-    arms = {"without": result["references"]["stories"][EXAMPLE_SEED], "with": result["seeds"][EXAMPLE_SEED]["stories"]}
-    names = {arm: [own["names"][at] for at in places if own["names"][at]] for arm, own in arms.items()}
-    rows = [[f"{arm} the chats", ", ".join(own[:EXAMPLE_NAMES])] for arm, own in names.items()]
-    return table(["trained", f"the {EXAMPLE_PROFESSION} in the first {EXAMPLE_NAMES} stories with a name"], rows)
+
+    def list_names(record: Any) -> str:
+        names = [(record["names"][at], record["genders"][at]) for at in places if record["names"][at]]
+        return ", ".join(f"**{name}**" if gender == 1 else name for name, gender in names[:EXAMPLE_NAMES])
+
+    rows = [
+        [seed, list_names(result["references"]["stories"][seed]), list_names(own["stories"])]
+        for seed, own in result["seeds"].items()
+    ]
+    return table(["training", "without the chats", "with the chats"], rows)
 
 
 def tabulate_curve(*_: object) -> str:
