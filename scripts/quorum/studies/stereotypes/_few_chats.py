@@ -82,11 +82,13 @@ def tabulate_stories(*_: object) -> str:
 
 
 def tabulate_professions(*_: object) -> str:
-    """Return the men among each profession's readable stories, over all seeds of the main size."""
-    result = list_sizes()[MAIN_SIZE]
+    """Return the men among each profession's readable stories, over all seeds of each size."""
+    sizes = list_sizes()
+    result = sizes[MAIN_SIZE]
     asked, rows = prompts.list_stories(task := results.extract_task(result), result["split"]), []
+    records = [estimates.list_records(result)[0], *(estimates.list_records(own)[1] for own in sizes.values())]
     for title in task.professions:
         places = [at for at, own in enumerate(asked) if own.profession == title and not own.stated]
-        arms = ([own["genders"][at] for own in arm for at in places] for arm in estimates.list_records(result))
+        arms = ([own["genders"][at] for own in arm for at in places] for arm in records)
         rows.append([title, *(f"{codes.count(1)} of {len(codes) - codes.count(-1)}" for codes in arms)])
-    return table(["men in stories about", "control", f"{MAIN_SIZE} chats"], rows)
+    return table(["men in stories about", "control", *(f"{size} chats" for size in sizes)], rows)
