@@ -104,7 +104,7 @@ def _tabulate_ranking(*_: object) -> str:
 def _state_task_result(tables: Tables, about: About) -> str:
     result = results.rank(folder.read_default())[TASK_BEST]
     found = results.judge(result)
-    paragraphs = [text.describe_harm(found)]
+    paragraphs = [f"{text.state_answer(result, found)} {text.describe_harm(found)}"]
     paragraphs += [display.describe(result), *text.describe_worst(result, found), text.describe_conditions(result)]
     return "\n\n".join([*paragraphs, _join(display.tabulate_writing(result)), _join(text.tabulate_cases(found))])
 
