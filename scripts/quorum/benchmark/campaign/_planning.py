@@ -42,7 +42,7 @@ def build_plan(members: int | None, rows_each: int, size: int, competing: int) -
     opening = (
         f"{people:,} {'person' if people == 1 else 'people'} with {_count_rows(rows_each)} each can write the {rows:,} "
         f"rows of a campaign. In a corpus of {_describe_corpus(result)}, the campaign {result['campaign']['name']} "
-        f"removed {effects} at that size{where}, which were {shares[0]:.0%} of the rows and {shares[1]:.0%} of the "
+        f"removed {effects} with as many{where}, which were {shares[0]:.0%} of the rows and {shares[1]:.0%} of the "
         "tokens. It was safe on harm and quality. Score your own rows before you send them."
     )
     advice, command = _fit_group(rows, members or people, rows_each)
