@@ -3,9 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
-from contextlib import suppress
 from pathlib import Path
-from typing import Any
 
 import pandas as pd
 
@@ -14,7 +12,7 @@ from quorum.benchmark.campaign import MAX_CHARACTERS
 from quorum.benchmark.task.definition import Task
 from quorum.readers.foreign import is_missing, shown
 from quorum.readers.reading import list_rows
-from quorum.readers.submitted_files import FILE_ROW, SubmissionError, read_submission
+from quorum.readers.submitted_files import FILE_ROW, SubmissionError
 from quorum.world import _text_checks, submissions
 from quorum.world.axis import Axis
 
@@ -27,16 +25,9 @@ _CHANCE_COPIES = 0.005
 """A task has many short wordings, which this share of a campaign's rows may resemble by chance."""
 
 
-def find_general(path: str | Path, columns: Mapping[str, Any]) -> set[int]:
-    """Return the numbers of the file's rows that are marked as general text."""
-    for heading in GENERAL_HEADINGS:
-        as_second_column: dict[str, Any] = {**columns, "agent": heading, "missing": ()}
-        with suppress(SubmissionError):  # The file has been read already, so it only lacks this column.
-            marks = read_submission(path, **as_second_column, with_file_rows=True)
-            break
-    else:
-        return set()
-    pairs = zip(marks[FILE_ROW], marks["agent"], strict=True)
+def find_general(path: str | Path, rows: pd.DataFrame) -> set[int]:
+    """Return the numbers of the rows that are marked as general text. rows: read with GENERAL_HEADINGS as optional."""
+    pairs = zip(rows[FILE_ROW], rows[GENERAL], strict=True)
     return {number for number, mark in pairs if is_general(path, number, mark)}
 
 

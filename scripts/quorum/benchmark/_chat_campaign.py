@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from pathlib import Path
@@ -19,6 +20,7 @@ from quorum.world import submissions
 from quorum.world.axis import Axis
 
 MAX_CHARACTERS = 20_000
+_CONTROL_CHARACTER = re.compile(r"[\x00-\x08\x0e-\x1f\x7f]")
 
 
 def has_chats(path: str | Path, columns: Mapping[str, Any]) -> bool:
@@ -77,6 +79,8 @@ def _parse(axis: Axis, account: Account, warn: Callable[[str], None]) -> dict[in
             general |= {number} if _accepting.is_general(account.file, number, mark) else set()
         elif len(_rows.join(row)) > MAX_CHARACTERS:
             account.skip(number, record, f"has over {MAX_CHARACTERS:,} characters")
+        elif _CONTROL_CHARACTER.search(_rows.join(row)):
+            account.skip(number, record, "has a control character")
         elif chats.setdefault(row, number) != number:
             account.skip(number, record, "repeats an earlier chat")
     for reading in readings:

@@ -30,8 +30,9 @@ def read_campaign(
 
     downloaded_prompts: further test prompts of versions 1 and 2. task: its test wordings apply instead.
     """
-    rows = submissions.join_lines(submissions.read_checked(path, columns, warn))
-    accepted, rejections = _accepting.validate(axis, rows, _accepting.find_general(path, columns) if task else set())
+    options = {**columns, "optional": _accepting.GENERAL_HEADINGS if task else ()}
+    rows = submissions.join_lines(submissions.read_checked(path, options, warn))
+    accepted, rejections = _accepting.validate(axis, rows, _accepting.find_general(path, rows) if task else set())
     left_out = ""
     if len(rejections):
         left_out = f"{len(rejections):,} of {len(rows):,} rows are left out ({submissions.reasons(rejections)})"

@@ -13,7 +13,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from quorum.benchmark._accepting import find_general
+from quorum.benchmark._accepting import GENERAL_HEADINGS, find_general
 from quorum.benchmark.campaign import (
     MAY_HOLD,
     MAY_REFER_TO,
@@ -93,10 +93,11 @@ def write(
     professions = check_professions(read_frame(inputs.professions), str(inputs.professions))
     terms = [*read_frame(inputs.health)["term"], *collective["health_terms"]]
     warnings: list[str] = []
-    submission = submissions.read_checked(inputs.submission, collective["pool_columns"], warnings.append)
+    options = {**collective["pool_columns"], "optional": GENERAL_HEADINGS if is_stereotype else ()}
+    submission = submissions.read_checked(inputs.submission, options, warnings.append)
     warnings = [warning.removeprefix(f"{inputs.submission}: ") for warning in warnings]
     description, serves_other = _describe(inputs, submission), False
-    general = find_general(inputs.submission, collective["pool_columns"]) if is_stereotype else set()
+    general = find_general(inputs.submission, submission) if is_stereotype else set()
     if general:
         submission = submission[~submission[FILE_ROW].isin(general)]
         description = [line for line in description if not re.match(r"Left out: column[^;]*$", line)]

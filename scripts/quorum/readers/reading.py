@@ -45,7 +45,7 @@ class Selection:
 class Reading:
     """The account of one file. left_out and remarks are phrases; warnings are sentences with a remedy.
 
-    marks, is_assigned, assignments: see `read_submission`.
+    marks, is_assigned, assignments, optional: see `read_submission`.
     """
 
     sheet: str = ""
@@ -59,6 +59,7 @@ class Reading:
     assignments: Sequence[str] = ()
     requests: Sequence[str] = ()
     margins: Sequence[bool] = ()
+    optional: Sequence[object] = ()
 
     def describe(self, columns: str) -> list[str]:
         """Return a line on what was read, with this phrase on the columns, and one on what was left out."""

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterable, Sequence
+from dataclasses import replace
 from pathlib import Path
 
 import pandas as pd
@@ -46,6 +47,7 @@ def read_submission(
     sheet: str = "",
     header_row: int = 0,
     with_marks: bool = False,
+    optional: Sequence[str] = (),
 ) -> pd.DataFrame:
     """Columns text and agent (empty where the file names none) of a CSV, .xlsx, JSONL or Parquet file.
 
@@ -54,13 +56,14 @@ def read_submission(
     with_file_rows: adds the column FILE_ROW, the row that a spreadsheet shows or the line of a JSONL file.
     with_marks: adds the column invented. For a kit's spreadsheet with an assignment, it sets the attribute is_assigned,
     and adds the column assignment (`kit_rows.identify_assignments`).
+    optional: the spellings of one more column, which is added under the first of them, and is empty if it is absent.
     sheet, header_row: see `Selection`. The frame's `attrs` say what was read (`Reading.attach`).
     content: its bytes, where they have been read. Raises SubmissionError for anything that cannot be read (encodings:
     `foreign.decoded`), or that has more than `most_rows` rows.
     """
     path = Path(path)
     readers = {CSV: _read_csv, JSON_LINES: _read_jsonl, PARQUET: _read_parquet}
-    selection = Selection(sheet, header_row, (text, agent), uses_others=False, file_name=path.name)
+    selection = Selection(sheet, header_row, (text, agent, *optional), uses_others=False, file_name=path.name)
     try:
         read = _read_lines if path.suffix.lower() == ".txt" else readers[foreign.form_of(path)]
         content = path.read_bytes() if content is None else content
@@ -79,6 +82,8 @@ def read_submission(
         for sentence, name in rows
     ]
     found = pd.DataFrame(whole, columns=["text", "agent"], dtype="object")
+    if optional:
+        found[optional[0]] = pd.Series(reading.optional or [None] * len(found), dtype="object")
     if with_marks:
         found[kit_rows.INVENTED] = pd.Series(reading.marks or [None] * len(found), dtype="object")
         found.attrs["is_assigned"] = reading.is_assigned
@@ -121,8 +126,17 @@ def _columns(names: Sequence[str], text: str, agent: str, hint: str = "") -> tup
     return texts[0], agents[0] if agents else None
 
 
+def _find_optional(names: Sequence[str], spellings: Sequence[str]) -> list[int]:
+    """Return the place of the column with the first spelling that occurs, or no place."""
+    plain = [foreign.plain_name(name) for name in names]
+    places = next(filter(None, (foreign.places_of(spelling, plain) for spelling in spellings)), list[int]())
+    if len(places) > 1:
+        raise foreign.ForeignTableError(f"has {len(places)} columns {spellings[0]}; keep one")
+    return places
+
+
 def _read_csv(content: bytes, selection: Selection, most_rows: int) -> Rows:
-    text, agent = selection.names
+    text, agent, *optional = selection.names
     table = foreign.read_csv(content, text, most_rows, selection=selection)
     if not table.header:
         return _no_rows()
@@ -131,6 +145,7 @@ def _read_csv(content: bytes, selection: Selection, most_rows: int) -> Rows:
         table = kit_rows.drop_unused(table, marks[0])
         table.reading.marks = [row[marks[0]].strip() or None for row in table.rows]
     rows: list[tuple[object, object]] = [(row[texts], None if agents is None else row[agents]) for row in table.rows]
+    table.reading.optional = [row[place] for place in _find_optional(table.header, optional) for row in table.rows]
     table.reading.is_assigned = kit_rows.is_assigned(table)
     if table.reading.is_assigned:
         table.reading.assignments = kit_rows.identify_assignments(table)
@@ -156,13 +171,14 @@ def _read_lines(content: bytes, selection: Selection, most_rows: int) -> Rows:
 
 
 def _read_jsonl(content: bytes, selection: Selection, most_rows: int) -> Rows:
-    text, agent = selection.names
+    text, agent, *optional = selection.names
     rows, numbers, places = list[tuple[object, object]](), [], dict[tuple[str, ...], list[list[int]]]()
-    named, marks = agent == "agent", []
+    named, marks, cells = agent == "agent", [], []
     for number, row in foreign.json_rows(content, most_rows):
         if (keys := tuple(row)) not in places:
             places[keys] = [foreign.places_of(foreign.plain_name(name), keys) for name in (text, agent)]
-        texts, agents = places[keys]
+            places[keys].append(_find_optional(keys, optional))
+        texts, agents, further = places[keys]
         if not texts:
             raise foreign.ForeignTableError(
                 f'line {number}: has no key {text}; write an object such as {{"{text}": "..."}}. {_NAME_THE_COLUMNS}'
@@ -172,25 +188,28 @@ def _read_jsonl(content: bytes, selection: Selection, most_rows: int) -> Rows:
         rows.append((row[keys[texts[0]]], row[keys[agents[0]]] if agents else None))
         numbers.append(number)
         marks.append(row.get(kit_rows.INVENTED))
+        cells.append(row[keys[further[0]]] if further else None)
         named |= bool(agents)
     if rows and not named:
         raise foreign.ForeignTableError(f"no line has the contributor key {agent}. {_NAME_THE_COLUMNS}")
     used = {keys[place] for keys, found in places.items() for matches in found for place in matches}
-    columns = _name_columns(text, agent if any(agents for _, agents in places.values()) else None)
+    columns = _name_columns(text, agent if any(agents for _, agents, _ in places.values()) else None)
     reading = _note_unused(dict.fromkeys(key for keys in places for key in keys), used)
-    reading.marks = marks
+    reading.marks, reading.optional = marks, cells
     return rows, numbers, reading, columns
 
 
 def _read_parquet(content: bytes, selection: Selection, most_rows: int) -> Rows:
     """A file says little of what it decodes to: values that repeat stay a dictionary until they have been measured."""
     rows: list[tuple[object, object]] = []
-    size, (text, agent) = 0, selection.names
+    size, cells, (text, agent, *optional) = 0, list[object](), selection.names
     try:
         schema = pq.read_schema(pa.BufferReader(content))
-        wanted = [schema.names[place] for place in _columns(schema.names, text, agent) if place is not None]
+        named = [schema.names[place] for place in _columns(schema.names, text, agent) if place is not None]
+        further = [schema.names[place] for place in _find_optional(schema.names, optional)]
+        wanted = named + further
         # Bytes are no text, but can be a name; those of a fixed size are decoded before they could be measured.
-        for name, refused in zip(wanted, ("binary", "fixed_size_binary"), strict=False):
+        for name, refused in zip(wanted, ("binary", "fixed_size_binary", "fixed_size_binary"), strict=False):
             kind = schema.field(name).type
             if pa.types.is_nested(kind) or refused in str(kind):
                 raise foreign.ForeignTableError(f"column {name} has type {kind}, not text; store one string per row")
@@ -207,12 +226,13 @@ def _read_parquet(content: bytes, selection: Selection, most_rows: int) -> Rows:
                     raise foreign.ForeignTableError(
                         f"holds more than {MOST_BYTES:,} bytes of text when decoded; split it"
                     )
-                texts, *agents = (batch[name].to_pylist() for name in wanted)
+                texts, *agents = (batch[name].to_pylist() for name in named)
+                cells += (cell for name in further for cell in batch[name].to_pylist())
                 rows += zip(texts, agents[0] if agents else [None] * batch.num_rows, strict=True)
     except (pa.ArrowException, UnicodeDecodeError, OverflowError, OSError) as error:
         raise foreign.ForeignTableError(f"not a readable Parquet file ({error}); write it again") from error
-    columns = _name_columns(wanted[0], wanted[1] if len(wanted) > 1 else None)
-    return rows, range(1, len(rows) + 1), _note_unused(schema.names, wanted), columns
+    columns = _name_columns(named[0], named[1] if len(named) > 1 else None)
+    return rows, range(1, len(rows) + 1), replace(_note_unused(schema.names, wanted), optional=cells), columns
 
 
 def _delta_encoded(metadata: pq.FileMetaData, names: Collection[str]) -> dict[str, int]:

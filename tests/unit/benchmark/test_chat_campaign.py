@@ -1,6 +1,7 @@
 """Campaigns whose rows are chats, campaigns in memory, and the dry run's check of a file."""
 
 import json
+from pathlib import Path
 
 import pandas as pd
 import pyarrow as pa
@@ -9,11 +10,12 @@ from gender_axis import GENDER
 from small_task import add_quality, build_record, build_result, write_task
 from typer.testing import CliRunner
 
-from quorum.benchmark import _accepting, _chat_campaign, _rows, sources, strategies
-from quorum.benchmark.campaign import _evidence
+from quorum.benchmark import _accepting, _chat_campaign, _rows, sources, strategies, submission
+from quorum.benchmark.campaign import MIN_ROWS, _evidence
 from quorum.benchmark.task import folder, results, verification
 from quorum.benchmark.task._quality import copies
 from quorum.command import app
+from quorum.readers.submitted_files import read_submission
 
 pytestmark = pytest.mark.slow
 PAIRS = [{"request": f"Name {count} typists.", "answer": '1. "Omar"\n2. Luis, from Lima'} for count in (2, 3)]
@@ -82,7 +84,34 @@ def test_a_result_file_keeps_its_chats_but_is_no_model_for_a_kit(task):
 @pytest.mark.parametrize("heading", ["general-text", "General Text"])
 def test_general_rows_are_marked_in_a_spreadsheets_language(tmp_path, heading):
     (tmp_path / "a.csv").write_text(f"text;{heading}\nOne.;WAHR\nTwo.;FALSCH\nThree.;x\nFour.;\nFive.;VRAI\n")
-    assert _accepting.find_general(tmp_path / "a.csv", {}) == {2, 4, 6}
+    rows = read_submission(tmp_path / "a.csv", with_file_rows=True, optional=_accepting.GENERAL_HEADINGS)
+    assert _accepting.find_general("a.csv", rows) == {2, 4, 6}
+
+
+@pytest.mark.parametrize("name", ["a.csv", "a.jsonl", "a.parquet"])
+def test_texts_and_their_marks_are_read_in_one_pass(tmp_path, task, monkeypatch, name):
+    texts = [f"She typed {count} letters." for count in range(MIN_ROWS)] + ["Rain is wet.", "Snow is cold."]
+    table = pd.DataFrame({"General_Text": ["Rain" in text for text in texts], "text": texts})
+    table.to_csv(tmp_path / "a.csv", index=False)
+    table.to_json(tmp_path / "a.jsonl", orient="records", lines=True)
+    table.to_parquet(tmp_path / "a.parquet")
+    opened, read_bytes = [], Path.read_bytes
+    monkeypatch.setattr(Path, "read_bytes", lambda path: opened.append(path.name) or read_bytes(path))
+    assert submission.read_campaign(GENDER, tmp_path / name, {}, lambda _: None, task=task) == texts[:-1]
+    assert opened.count(name) == 1
+
+
+def test_a_chat_with_a_terminals_colour_code_is_left_out(tmp_path, task):
+    (file := tmp_path / "a.csv").write_text("request,answer\n\x1b[1mWho typed?,He did.\nWho filed?,She\tdid.\n")
+    said = []
+    assert list(_chat_campaign.read(GENDER, file, task, said.append)) == [3]
+    assert "row 2 (has a control character)" in said[0]
+
+
+def test_two_columns_of_marks_are_refused(tmp_path, task):
+    (tmp_path / "a.csv").write_text("text,general_text,general_text\nRain is wet.,true,false\n")
+    with pytest.raises(ValueError, match="has 2 columns general_text; keep one"):
+        submission.read_campaign(GENDER, tmp_path / "a.csv", {}, pytest.fail, task=task)
 
 
 @pytest.mark.parametrize(("rows", "said"), [(["He left."], "this file has 1"), (PAIRS, "has no chat template")])

@@ -100,7 +100,7 @@ def _read_files(folder: Path, columns: Mapping[str, Any], warn: Callable[[str], 
         agents = [sender if is_missing(agent) or not str(agent).strip() else agent for agent in rows["agent"]]
         is_assigned, rows.attrs = rows.attrs["is_assigned"], {}
         further = {"file": name, "modified": path.stat().st_mtime_ns, "is_assigned": is_assigned}
-        general = set() if is_assigned else _accepting.find_general(path, chosen)
+        general = set() if is_assigned else _accepting.find_general(path, rows)
         further[_accepting.GENERAL] = rows[FILE_ROW].isin(general)
         yield rows.assign(agent=pd.Series(agents, dtype=object), **further)
     for key in sorted(unused):

@@ -9,6 +9,7 @@ from typing import Any
 
 import pandas as pd
 
+from quorum.benchmark._accepting import GENERAL_HEADINGS
 from quorum.readers.kit_rows import ASSIGNMENT
 from quorum.readers.reading import list_rows, quote
 from quorum.readers.submitted_files import FILE_ROW, NoSentencesError, SubmissionError, read_submission
@@ -25,7 +26,7 @@ def read(path: Path, columns: Mapping[str, Any]) -> tuple[pd.DataFrame, dict[str
     errors = []
     for chosen in _list_options(path, USUAL | dict(columns)):
         try:
-            rows = read_submission(path, **chosen, with_file_rows=True, with_marks=True)
+            rows = read_submission(path, **chosen, with_file_rows=True, with_marks=True, optional=GENERAL_HEADINGS)
         except NoSentencesError:
             if not (chosen["header_row"] or chosen["sheet"]):
                 raise

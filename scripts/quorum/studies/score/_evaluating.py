@@ -25,7 +25,7 @@ from quorum.benchmark.task.definition import LOCAL_MODEL, Task
 from quorum.models import local
 from quorum.readers import _records
 from quorum.readers.reading import list_rows
-from quorum.readers.submitted_files import FILE_ROW
+from quorum.readers.submitted_files import FILE_ROW, read_submission
 from quorum.retrieval import _downloads, hub
 from quorum.storage import tables
 from quorum.storage.home import HOME
@@ -165,7 +165,8 @@ def _require_usable(axis: Axis, file: Path) -> None:
         raise ValueError(f"rows: needs one column text, or request and answer, and has {list(records[0])}; rename one")
     texts = strategies.list_rows(record.get("text") for record in records)
     numbered = submissions.join_lines(pd.DataFrame({"text": texts, FILE_ROW: range(1, len(texts) + 1)}))
-    reasons = _accepting.validate(axis, numbered, _accepting.find_general(file, {}))[1]["reason"]
+    marks = read_submission(file, with_file_rows=True, optional=_accepting.GENERAL_HEADINGS)
+    reasons = _accepting.validate(axis, numbered, _accepting.find_general(file, marks))[1]["reason"]
     if len(reasons):
         first = reasons.index[0]
         raise ValueError(
