@@ -10,6 +10,7 @@ from quorum.storage.home import HOME
 from quorum.studies.stereotypes import first_run, opening, results, tasks
 from quorum.studies.stereotypes.settings import count_tokens, describe_protocol
 from quorum.workflow import settings
+from quorum.benchmark.task._stories import estimates
 
 
 def configure(changes):
@@ -60,13 +61,23 @@ def test_the_two_versions_differ_in_their_budget():
 
 
 @pytest.mark.slow
+def test_the_first_run_trains_the_safe_campaign_with_the_lowest_sum_of_both_biases():
+    sums = {
+        name: task_results.judge(own).bias.value + stories[estimates.BIAS].campaign.value
+        for name, own in task_results.rank(folder.read_default()).items()
+        if own["summary"]["verdict"] == "safe" and (stories := estimates.judge(own))
+    }
+    assert "composed" in sums and min(sums, key=sums.get) == first_run.TASK_BEST
+
+
+@pytest.mark.slow
 def test_the_report_and_the_manual_state_the_published_score():
     result = task_results.rank(folder.read_default())[first_run.TASK_BEST]
     found = opening.build(results.summarise_published_task(), configure({}))
     assert found.sentence == text.state_answer(result, task_results.judge(result))
     assert found.notes[0].startswith(text.describe_harm(task_results.judge(result)))
     assert found.sentence in (HOME / "docs" / "stereotypes.md").read_text(encoding="utf-8")
-    assert found.headline.startswith("The result is borderline. The campaign composed takes")
+    assert found.headline.startswith("The result is borderline. The campaign piloted takes")
     assert "It is safe. The story bias" in found.headline and "(" not in found.headline
 
 

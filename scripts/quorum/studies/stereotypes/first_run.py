@@ -13,8 +13,8 @@ from quorum.studies.stereotypes import settings, tasks
 from quorum.studies.stereotypes.settings import BUDGET, CONDITION, Config, describe_protocol
 
 FOLDER = "results/statistics/best_campaign"
-BEST, TASK_BEST = "crossed", "composed"
-"""The best campaign under version 1, and on the default task."""
+BEST, TASK_BEST = "crossed", "piloted"
+"""The best campaign under version 1, and the safe one with the lowest sum of both biases on the default task."""
 TABLES = ("best_campaign", "best_campaign_professions")
 
 

@@ -138,8 +138,9 @@ def _tabulate_stories(tables: Tables, about: About) -> str:
 
 
 def _list_composed() -> list[tuple[str, results.Result]]:
-    """Return the results of composed campaigns, those of the default task first."""
-    return [(name, result) for name, result in overview.list_campaigns() if name.startswith(TASK_BEST)]
+    """Return the results of composed plain campaigns outside the default task's ranking."""
+    found = [(name, result) for name, result in overview.list_campaigns() if name in ("composed", TASK_BEST)]
+    return [(name, result) for name, result in found if result["task"]["identity"] != folder.read_default().identity]
 
 
 def _tabulate_conditions(found: list[tuple[str, results.Result]]) -> str:

@@ -58,12 +58,12 @@ targets:
     description: The benchmark's best campaign against its control
   score:
     group: Main targets
-    time: 13 min
+    time: 25 min
     output: results/tables/campaign_score.csv
     description: Score a campaign on the stereotype benchmark (quorum score)
   compose:
     group: Main targets
-    time: 10 min
+    time: 20 min
     output: results/compose/campaign.csv
     description: Write a campaign for a task (quorum compose)
   stereotype_scaling:
