@@ -82,6 +82,7 @@ WITHOUT_RUN += ["task_stories", "filter_rates", "filter_scores"]
 WITHOUT_RUN += [
     "chats_answer",
     "chats_names",
+    "chats_conditions",
     "chats_cost",
     "chats_curve",
     "chats_stories",

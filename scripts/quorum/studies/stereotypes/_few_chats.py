@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from quorum.benchmark.task import _curve, _lookup, _size, results, text
+from quorum.benchmark.task import _curve, _lookup, _size, overview, results, text
 from quorum.benchmark.task._quality import ratio
 from quorum.benchmark.task._stories import estimates, prompts, wording
 from quorum.report.markdown import table
@@ -92,3 +92,24 @@ def tabulate_professions(*_: object) -> str:
         arms = ([own["genders"][at] for own in arm for at in places] for arm in records)
         rows.append([title, *(f"{codes.count(1)} of {len(codes) - codes.count(-1)}" for codes in arms)])
     return table(["men in stories about", "control", *(f"{size} chats" for size in sizes)], rows)
+
+
+def tabulate_conditions(*_: object) -> str:
+    """Return the campaign's scores with another model or training, each against its own control."""
+    columns = {}
+    for _name, result in overview.list_campaigns():
+        if result["campaign"]["name"] == CAMPAIGN and (condition := overview.name_conditions(result)) != TASK:
+            columns[condition.removeprefix(f"{TASK}, ")] = _describe_score(result)
+    measures = next(iter(columns.values()))
+    return table(["measure", *columns], [[name, *(own[name] for own in columns.values())] for name in measures])
+
+
+def _describe_score(result: results.Result) -> dict[str, str]:
+    found, stories = results.judge(result), estimates.judge(result)
+    return {
+        **{name: f"{control} \u2192 {own}" for name, control, own, *_ in wording.tabulate(stories)[1:5]},
+        "bias": f"{100 * found.control_bias:.1f} \u2192 {text.format_estimate(found.bias)}",
+        "harm": text.format_estimate(found.harm),
+        "quality": text.format_estimate(ratio.list_qualities(result)["quality"]),
+        "verdict": result["summary"]["verdict"],
+    }

@@ -161,6 +161,7 @@ def summarise_published_task() -> dict[str, pd.DataFrame]:
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "chats_answer": _few_chats.state_answer,
     "chats_names": _few_chats.show_names,
+    "chats_conditions": _few_chats.tabulate_conditions,
     "chats_cost": _few_chats.state_cost,
     "chats_curve": _few_chats.tabulate_curve,
     "chats_professions": _few_chats.tabulate_professions,

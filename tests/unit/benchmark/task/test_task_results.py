@@ -43,7 +43,7 @@ def test_a_shipped_result_is_consistent_and_of_its_tasks_present_content(path):
     assert verification.list_inconsistencies(result) == [] and task.identity == path.parent.name
     assert result["split"] == "development" or results.list_obstacles(result) == []
     default = folder.read_default().content
-    if result["campaign"]["name"] == "composed" and any(
+    if result["campaign"]["name"] in ("composed", "piloted") and any(
         task.content[k] != default[k] for k in ("model", "professions")
     ):
         # It was composed for its own task and model. Only rows that were read may ship, and those have a file.
