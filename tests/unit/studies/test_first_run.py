@@ -6,11 +6,11 @@ import pytest
 from quorum.benchmark.frozen import published
 from quorum.benchmark.task import folder, text
 from quorum.benchmark.task import results as task_results
+from quorum.benchmark.task._stories import estimates
 from quorum.storage.home import HOME
 from quorum.studies.stereotypes import first_run, opening, results, tasks
 from quorum.studies.stereotypes.settings import count_tokens, describe_protocol
 from quorum.workflow import settings
-from quorum.benchmark.task._stories import estimates
 
 
 def configure(changes):
