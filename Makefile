@@ -97,7 +97,7 @@ test-interruptions: $(TESTS_READY) ### interrupt runs at 20 random moments by ea
 	$(WITH_VENV) $(RUN) tests/workflow/interruptions.py --moments 20 --signals SIGKILL --alone
 
 bench: $(TESTS_READY) ### measure the ratios of docs/performance.md, on a quiet machine; BENCH=--quick for a tenth of the size
-	$(SNAKEMAKE) --cores $(CORES) retrieve
+	$(WITH_VENV) $(RUN) -m snakemake retrieve --cores $(CORES) --configfile config/gpt2.yaml
 	$(WITH_VENV) $(RUN) -m pytest tests/benchmarks $(BENCH)
 
 docs: $(TESTS_READY) ### build the site of the documents in results/site, with no warning
