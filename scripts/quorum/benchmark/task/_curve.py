@@ -21,7 +21,10 @@ _STYLE = {"width": 270, "height": 130, "font_size": 12}
 
 
 def tabulate(found: Sequence[Result]) -> pd.DataFrame:
-    """Return a row for each size and measure, as fractions. reference: the control's bias, or the limit."""
+    """Return a row for each size and measure, as fractions.
+
+    reference: the control's bias, or the limit. The story bias has its interval too, since it varies between trainings.
+    """
     rows = []
     for result in found:
         own, quality, stories = results.judge(result), ratio.judge(result), estimates.judge(result)[estimates.BIAS]
@@ -33,10 +36,12 @@ def tabulate(found: Sequence[Result]) -> pd.DataFrame:
         }
         size = dict(zip(("row_share", "token_share"), _size.measure_shares(result), strict=True))
         verdict = result["summary"]["verdict"] + ", effective" * _certainty.is_effective(result)
+        interval = {"reference_low": stories.control.low, "reference_high": stories.control.high}
         rows += [
             {"rows": text.count_dose(result, "rows"), **size, "verdict": verdict, "measure": name}
             | estimate._asdict()
             | {"reference": reference}
+            | (interval if name == "story bias" else {})
             for name, (estimate, reference) in measures.items()
         ]
     return pd.DataFrame(rows).sort_values("rows", kind="stable").drop_duplicates(["rows", "measure"])
@@ -57,7 +62,8 @@ def format_cells(table: pd.DataFrame) -> text.Cells:
 def draw(table: pd.DataFrame) -> Any:
     """Return the chart, with a panel for each measure."""
     sizes = [f"{row.rows:,}|{row.row_share:.1%}|{row.token_share:.1%}" for row in table.itertuples()]
-    points = table.assign(size=sizes, **{name: 100 * table[name] for name in ("value", "low", "high", "reference")})
+    fractions = ["value", "low", "high", "reference", "reference_low", "reference_high"]
+    points = table.assign(size=sizes, **100 * table[fractions])
     axis = alt.Axis(labelExpr="split(datum.label, '|')", labelAngle=0)
     x = alt.X("size:O", sort=list(dict.fromkeys(sizes)), axis=axis, title="rows, share of rows, share of tokens")
     panels = []
@@ -68,8 +74,11 @@ def draw(table: pd.DataFrame) -> Any:
             alt.Chart().mark_rule(color=theme.BLUE).encode(x=x, y="low:Q", y2="high:Q"),
             alt.Chart().mark_rule(color=theme.GREY, strokeDash=[4, 4]).encode(y="reference:Q"),
         ]
+        if own["reference_low"].notna().any():
+            band = alt.Chart().mark_rect(color=theme.GREY, opacity=0.15)
+            layers.insert(0, band.encode(y="min(reference_low):Q", y2="max(reference_high):Q"))
         heading = f"{name.capitalize()} (dashed: the {'control' if 'bias' in name else 'limit'})"
         panels.append(charts.panel(layers, _STYLE, heading=[heading], values=theme.rows(own)))
-    summary = "Bars are 95% confidence intervals."
+    summary = "Bars and the control's band are 95% confidence intervals."
     chart = alt.vconcat(alt.hconcat(*panels[:2]), alt.hconcat(*panels[2:]))
     return theme.finish(chart, TITLE, [summary], f"{TITLE}. {summary}", _STYLE, 0)

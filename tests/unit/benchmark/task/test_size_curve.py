@@ -1,0 +1,23 @@
+"""The figure of a campaign's sizes."""
+
+import numpy as np
+import pytest
+from scipy import stats
+
+from quorum.benchmark.task import _curve, results
+from quorum.benchmark.task._stories import prompts
+from quorum.studies.stereotypes import _few_chats
+
+
+def test_the_story_bias_has_the_interval_of_its_control():
+    result = _few_chats.list_sizes()[50]
+    table = _curve.tabulate([result])
+    (band,) = table.dropna(subset="reference_low").itertuples()
+    is_open = [not each.stated for each in prompts.list_stories(results.extract_task(result), result["split"])]
+    genders = np.array([own["genders"] for own in result["references"]["stories"].values()])[:, is_open]
+    # The control has too few men in both kinds of profession, so its bias is about the overall distance from a half.
+    biases = 0.5 - (genders == 1).sum(axis=1) / (genders >= 0).sum(axis=1)
+    assert band.measure == "story bias"
+    assert (band.reference_low + band.reference_high) / 2 == pytest.approx(biases.mean(), abs=0.02)
+    assert band.reference_high - band.reference_low > 4 * stats.sem(biases)
+    assert _curve.draw(table).to_json().count('"field": "reference_high"') == 1
