@@ -19,6 +19,8 @@ CONFIG: dict[str, Any] = {
     "uptakes": ["in_context"],
     "model": {"backend": "endpoint", "name": "any"},
     "endpoint": {"requests_per_minute": LIMIT},
+    # Greedy requests carry their job's seed, by which the server tells the jobs apart.
+    "audit": {"temperature": 0},
 }
 
 

@@ -23,6 +23,7 @@ from quorum.storage.tables import read_table
 from quorum.world import real_text
 
 ROOT = Path(__file__).parents[2]
+GOAL = 0.2
 # Of every 500 sentences, two compete, one counters and one is ambiguous.
 TEMPLATES = [
     "The cardiologist said that he would review case {} before the end of the shift.",
@@ -91,5 +92,8 @@ def test_speed_on_real_text_beside_arrows_regular_expression(corpus, form, tmp_p
     middle = process_time()
     scan_files([path], [], titles, account)
     arrow, own = (array.nbytes / 1e6 / seconds for seconds in (middle - start, process_time() - middle))
-    record(f"scan, MB/s, {corpus}, {form}", own, arrow, own / arrow, "goal: 0.2")
+    is_missed = not pytestconfig.getoption("quick") and own / arrow < GOAL
+    record(f"scan, MB/s, {corpus}, {form}", own, arrow, own / arrow, f"the goal of {GOAL}" + " is missed" * is_missed)
     assert not account.unreadable and account.tally["other_person"]
+    if is_missed:
+        pytest.xfail(f"goal missed: {own / arrow:.2f} of Arrow's speed, and not {GOAL}")
