@@ -106,12 +106,12 @@ def test_the_speed_of_a_sweep(pytestconfig, record, learner):
     alphas, flips, seeds = ([0.1, AT_ALPHA], FLIPS[::2], RUNS[:2]) if quick else (ALPHAS, FLIPS, RUNS)
     jobs = [(cohort, learner, seed, alphas, flips) for seed in seeds]
 
-    def ours():
-        # Started anew, since a process that is forked after a parallel region of OpenMP may hang in its first one.
-        with get_context("spawn").Pool(CORES) as pool:
-            return pool.map(one_run, jobs, chunksize=1)
-
-    found, here = timed(ours)
+    # Started anew, since a process that is forked after a parallel region of OpenMP may hang in its first one.
+    with get_context("spawn").Pool(CORES) as pool:
+        # Neither side's time includes starting Python or its imports.
+        pool.map(one_run, [(cohort, learner, 0, [AT_ALPHA], flips[:1])] * CORES, chunksize=1)
+        plain_loop(cohort, learner, [(0, method, AT_ALPHA, 1) for method in METHODS])
+        found, here = timed(lambda: pool.map(one_run, jobs, chunksize=1))
     runs = pd.concat([frame for frame, _ in found], ignore_index=True)
     labels = [text for _, part in found for text in part]
     chosen = np.arange(len(runs))
