@@ -106,7 +106,7 @@ def test_the_speed_of_a_sweep(pytestconfig, record, learner):
     alphas, flips, seeds = ([0.1, AT_ALPHA], FLIPS[::2], RUNS[:2]) if quick else (ALPHAS, FLIPS, RUNS)
     jobs = [(cohort, learner, seed, alphas, flips) for seed in seeds]
 
-    # Started anew, since a process that is forked after a parallel region of OpenMP may hang in its first one.
+    # Spawned, because a process that is forked after an OpenMP parallel region can hang.
     with get_context("spawn").Pool(CORES) as pool:
         # Neither side's time includes starting Python or its imports.
         pool.map(one_run, [(cohort, learner, 0, [AT_ALPHA], flips[:1])] * CORES, chunksize=1)
