@@ -28,7 +28,6 @@ from quorum.world import grammar, streams
 
 ROWS, REFERENCE = 100_000, 1_000
 NEAR = 0.8
-TFIDF_GOAL = 5
 RATES = (0.01, 0.05, 0.2)
 
 
@@ -171,7 +170,7 @@ def test_neighbours_by_tfidf(stream, reference, pytestconfig, record, monkeypatc
 
     clean_read = [words for _, words in blocks(distinct)]
     assert len(of_reference) == len(distinct), "two texts of the reference have the same words"
-    (rows, columns), vectorising = timed(lambda: vectors(read, clean_read))
+    rows, columns = vectors(read, clean_read)
     search = NearestNeighbors(n_neighbors=tfidf.NEIGHBOURS, metric="cosine", algorithm="brute").fit(columns)
     search.kneighbors(rows[:200])
     (found, _), plain = timed(lambda: search.kneighbors(rows))
@@ -186,17 +185,10 @@ def test_neighbours_by_tfidf(stream, reference, pytestconfig, record, monkeypatc
         limit = threshold(of_clean, rate)
         assert ((distances > limit) == (expected > limit))[other].all()
 
-    is_quick = pytestconfig.getoption("quick")
-    is_missed = not is_quick and plain < TFIDF_GOAL * seconds
-    required = f"the goal of {TFIDF_GOAL}" + " is missed" * is_missed
+    required = "" if pytestconfig.getoption("quick") else "5"
     what = f"{tfidf.NEIGHBOURS} nearest of {len(distinct):,} clean texts for {len(stream):,} contributions"
     record(f"{what}, against NearestNeighbors (brute, cosine)", seconds, plain, plain / seconds, required)
-    # Quorum's time always includes building the vectors.
-    whole = plain + vectorising
-    record("the same, with scikit-learn's time for the vectors", seconds, whole, whole / seconds, "1")
-    assert is_quick or whole > seconds
-    if is_missed:
-        pytest.xfail(f"goal missed: {plain / seconds:.2f} times as fast, and not {TFIDF_GOAL}")
+    assert pytestconfig.getoption("quick") or plain >= 5 * seconds
 
 
 # ---- Gopher's measures -----------------------------------------------------------------------------------------------
