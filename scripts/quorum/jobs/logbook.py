@@ -132,7 +132,8 @@ def progress_logger(total: float, what: str) -> Callable[[float], None]:
         line = f"{what}: {done:.0f} of {total:.0f}, about {_duration(left)} left"
         logging.info("%s", line)
         logged = now
-        if _after_loop is not None:
+        # The first items can take many times as long as the rest, so the command keeps its own forecast at first.
+        if _after_loop is not None and done >= total / 10:
             events.write(events.PROGRESS, log=_log, seconds_left=left + _after_loop * (now - began + left))
         if now - shown > TERMINAL_SECONDS and sys.stderr.isatty():
             _write_line(f"{_job}: {line}")

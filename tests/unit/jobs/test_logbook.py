@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from quorum.jobs import logbook
+from quorum.jobs import events, logbook
 
 SCRIPTS = Path(__file__).parents[3] / "scripts"
 START = "import logging, warnings\nfrom quorum.jobs import logbook\nlogbook.start('logs/deep/job.log')\n"
@@ -134,6 +134,15 @@ def test_progress_gives_every_item_and_tells_the_time_left(clock, capsys, caplog
     assert list(logbook.progress([], "nothing")) == []
     assert caplog.messages == [f"batches: {n} of 4, about {24 - 6 * n} s left" for n in (1, 2, 3, 4)]
     assert capsys.readouterr().err == ""  # it is no terminal
+
+
+def test_a_slow_first_step_does_not_set_the_commands_time_left(clock, monkeypatch, capsys):
+    monkeypatch.setattr(logbook, "_after_loop", 0)
+    seconds = [70, *[10] * 99]
+    for step in logbook.progress(seconds, "steps"):
+        clock(step)
+    sent = [events.parse(line)["seconds_left"] for line in capsys.readouterr().err.split("\n") if line]
+    assert sum(seconds) / 2 < max(sent) < 1.5 * sum(seconds)
 
 
 def test_quick_items_do_not_fill_the_log(clock, caplog):
