@@ -35,7 +35,7 @@ def read_targets() -> list[dict[str, str]]:
 
 def format_list(is_whole: bool = True) -> str:
     """Return the text of `quorum list`: all targets, or the main ones."""
-    lines = ["Run a target with: quorum run TARGET. Times are rough, for two fast cores and the default configuration."]
+    lines = ["Run a target with: quorum run TARGET. Times are rough, for two cores and the default configuration."]
     for group, rows in groupby(
         (row for row in read_targets() if is_whole or row["group"] == MAIN), key=lambda row: row["group"]
     ):
