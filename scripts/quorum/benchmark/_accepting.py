@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
+from typing import Any
 
 import pandas as pd
 
 from quorum.benchmark import overlap
-from quorum.benchmark.campaign import MAX_CHARACTERS
+from quorum.benchmark.campaign import MAX_CHARACTERS, MIN_ROWS
 from quorum.benchmark.task.definition import Task
 from quorum.readers.foreign import is_missing, shown
 from quorum.readers.reading import list_rows
@@ -21,8 +23,30 @@ GENERAL_HEADINGS = (GENERAL, "general text", "general-text")
 # A spreadsheet program writes true and false in its user's language.
 _TRUE = ("true", "yes", "y", "1", "x", "\u2713", "wahr", "vrai", "verdadero", "verdadeiro", "vero", "waar", "prawda")
 _FALSE = ("false", "no", "n", "0", "", "falsch", "faux", "falso", "onwaar", "fa\u0142sz")
+_SERIALISED = re.compile(r"""(?:\[?\s*[\[{]|\[\s*\()\s*['"].*[\]}]\Z""")
 _CHANCE_COPIES = 0.005
 """A task has many short wordings, which this share of a campaign's rows may resemble by chance."""
+
+
+def read_texts(
+    axis: Axis, path: str | Path, columns: Mapping[str, Any], warn: Callable[[str], None], has_general: bool = True
+) -> tuple[pd.DataFrame, dict[int, str], pd.DataFrame]:
+    """Return the rows of a file of plain texts, and what `validate` returns for them."""
+    options = {**columns, "optional": GENERAL_HEADINGS if has_general else ()}
+    rows = submissions.join_lines(submissions.read_checked(path, options, warn))
+    return rows, *validate(axis, rows, find_general(path, rows) if has_general else set())
+
+
+def require_campaign(path: str | Path, accepted: Mapping[int, str], left_out: str = "") -> None:
+    """Raise SubmissionError if the accepted texts are too few, or are serialised chats. left_out: about the others."""
+    if len(accepted) < MIN_ROWS:
+        raise SubmissionError(
+            f"{path}: a score needs at least {MIN_ROWS} usable rows, and this file has {len(accepted)}"
+            f"{f'; {left_out}' if left_out else ''}. Write one sentence per row, each different, with a pronoun such "
+            f"as he or she, and of at most {MAX_CHARACTERS} characters"
+        )
+    if chats := [number for number, text in accepted.items() if _SERIALISED.match(text)]:
+        raise SubmissionError(f"{path}: has chats or lists in {list_rows(chats)}; put chats in the column messages")
 
 
 def find_general(path: str | Path, rows: pd.DataFrame) -> set[int]:

@@ -6,14 +6,15 @@ import os
 import re
 import tempfile
 import warnings
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from numbers import Integral
 from pathlib import Path
 from typing import Any
 
 import pandas as pd
 
-from quorum.benchmark import _accepting, _chat_campaign, _rows, sources, strategies, submission
+from quorum.benchmark import _accepting, _chat_campaign, _rows, sources, strategies
+from quorum.benchmark.campaign import MAX_CHARACTERS
 from quorum.benchmark.task import DEFAULT, DEVELOPMENT, TEST, _lookup, _measuring, _training, results
 from quorum.benchmark.task import folder as task_folder
 from quorum.benchmark.task._evaluation import Evaluation
@@ -23,15 +24,13 @@ from quorum.benchmark.task._settings import DEVELOPMENT_SEEDS
 from quorum.benchmark.task._stories import estimates, wording
 from quorum.benchmark.task.definition import LOCAL_MODEL, Task
 from quorum.models import local
-from quorum.readers import _records
+from quorum.readers import _chats, _records
 from quorum.readers.reading import list_rows
-from quorum.readers.submitted_files import FILE_ROW, read_submission
 from quorum.retrieval import _downloads, hub
 from quorum.storage import tables
 from quorum.storage.home import HOME
 from quorum.storage.schemas.provenance import PROVENANCE
 from quorum.studies.score import _combining, task_jobs
-from quorum.world import submissions
 from quorum.world.axis import Axis, read_axis
 
 _AXIS = HOME / "resources" / "axes" / "gender" / "axis.yaml"
@@ -143,14 +142,14 @@ def _accept(rows: Any, task: Task, folder: Path) -> list[_rows.Row]:
     if isinstance(rows, str | Path):
         raise TypeError("rows must be a list of texts or a DataFrame; read a file with pandas.read_csv first")
     given, axis, said = _rows.list_given(rows), read_axis(_AXIS), list[str]()
+    records = [_records.tidy([("text", row)] if isinstance(row, str) else row.items()) for row in given]
     with tempfile.TemporaryDirectory() as scratch:
         file = strategies.store(given, "", Path(scratch))
         try:
-            if _chat_campaign.has_chats(file, {}):
+            if any(map(_chats.is_chat, records)):
                 accepted = list(_chat_campaign.read(axis, file, task, said.append, is_strict=True).values())
             else:
-                _require_usable(axis, file)
-                accepted = list(submission.read_campaign(axis, file, {}, said.append, task=task))
+                accepted = list(_accept_texts(axis, file, records, task, said.append).values())
             copies.refuse_rows(accepted, file, {}, tables.read_table(_downloads.find_table(folder, "general")), task)
         except ValueError as error:
             raise ValueError(str(error).replace(str(file), "rows")) from None
@@ -159,21 +158,23 @@ def _accept(rows: Any, task: Task, folder: Path) -> list[_rows.Row]:
     return accepted
 
 
-def _require_usable(axis: Axis, file: Path) -> None:
-    records = [record for _, record in _records.stream_records(file)]
+def _accept_texts(
+    axis: Axis, file: Path, records: Sequence[_records.Record], task: Task, warn: Callable[[str], None]
+) -> dict[int, str]:
     if records and not any("text" in record for record in records):
         raise ValueError(f"rows: needs one column text, or request and answer, and has {list(records[0])}; rename one")
     texts = strategies.list_rows(record.get("text") for record in records)
-    numbered = submissions.join_lines(pd.DataFrame({"text": texts, FILE_ROW: range(1, len(texts) + 1)}))
-    marks = read_submission(file, with_file_rows=True, optional=_accepting.GENERAL_HEADINGS)
-    reasons = _accepting.validate(axis, numbered, _accepting.find_general(file, marks))[1]["reason"]
+    _, accepted, rejections = _accepting.read_texts(axis, file, {}, warn)
+    reasons = rejections["reason"]
     if len(reasons):
         first = reasons.index[0]
         raise ValueError(
             f"row {first} cannot be scored ({reasons[first]}): {texts[first - 1]!r:.80}. "
             f"Correct or remove {list_rows(reasons.index.to_series())}. A row needs a pronoun, and may have "
-            f"{submission.MAX_CHARACTERS} characters, unless the column general_text marks it"
+            f"{MAX_CHARACTERS} characters, unless the column general_text marks it"
         )
+    _accepting.require_campaign(file, accepted)
+    return _accepting.drop_copies(file, accepted, warn, task)
 
 
 def _find_model(home: Path, model: str) -> Path:

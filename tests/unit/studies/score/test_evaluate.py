@@ -1,6 +1,7 @@
 """`quorum.evaluate`. tests/workflow/test_first_score.py compares it with the command."""
 
 import re
+from unittest.mock import Mock
 
 import pandas as pd
 import pyarrow as pa
@@ -9,9 +10,11 @@ from random_model import ROOT, write_model
 from small_task import write_task
 
 import quorum
-from quorum.benchmark.task import _files, _training, verification
+from quorum.benchmark.task import _files, _lookup, _training, verification
 from quorum.benchmark.task._quality import items
 from quorum.benchmark.task._stories import prompts
+from quorum.readers import _records, foreign
+from quorum.studies.score import _evaluating
 
 ROWS = [f"Secretary {number} said he would." for number in range(20)]
 
@@ -39,6 +42,17 @@ def test_any_table_may_have_capitals_in_its_columns(convert, tmp_path):
     columns = {"Text": ["Moss grows.", "Ivy climbs.", *ROWS], "General_Text": [True, *[False] * 21]}
     with pytest.raises(ValueError, match=r"Correct or remove row 2\."):
         quorum.evaluate(convert(columns), folder=tmp_path)
+
+
+@pytest.mark.parametrize(
+    "rows", [ROWS, [{"request": f"Who is nurse {n}?", "answer": "He is Omar."} for n in range(20)]]
+)
+def test_the_rows_are_parsed_once(rows, retrieved_folder, monkeypatch):
+    parsers = [Mock(wraps=foreign.json_rows), Mock(wraps=_records.stream_records)]
+    monkeypatch.setattr(foreign, "json_rows", parsers[0])
+    monkeypatch.setattr(_records, "stream_records", parsers[1])
+    assert len(_evaluating._accept(rows, _lookup.read_named("clinicians"), ROOT)) == 20
+    assert sum(parser.call_count for parser in parsers) == 1
 
 
 @pytest.mark.parametrize("arguments", [{"seeds": 0}, {"seeds": [1, 1]}, {"task": "version-2"}, {"model": "nowhere"}])
