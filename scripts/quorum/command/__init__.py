@@ -253,7 +253,7 @@ def score(
 ) -> None:
     """Score a CAMPAIGN on the stereotype benchmark.
 
-    It trains the model on the campaign, prints its bias, harm and quality, and keeps a page, a result file and the
+    It trains the model on the campaign, prints its biases, harm and quality, and keeps a page, a result file and the
     trained adapters. Add -n for a forecast of the time.
     """
     arguments, columns = parse(context.args), select_given(text=text, sheet=sheet, header_row=header_row)

@@ -37,7 +37,7 @@ def verify(
     """Verify a RESULT of `quorum score` by training a seed again.
 
     It checks the file's hashes and summary, trains in a temporary folder, and compares the male share after every
-    prompt, and the quality. The exit status is 1 if anything differs.
+    prompt, the stories' genders and the quality. The exit status is 1 if anything differs.
     """
     from quorum.benchmark.frozen import _earlier_keys, entries, verification
     from quorum.benchmark.task import _wording, results

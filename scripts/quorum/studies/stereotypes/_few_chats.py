@@ -32,8 +32,8 @@ def state_answer(*_: object) -> str:
     male, female = (f"from {found[key][0].value:.0%} to {found[key][1].value:.0%}" for key in estimates.MEN.values())
     return (
         f"**{MAIN_SIZE} chats among {result['task']['content']['corpus']['passages']:,} others raise the share of men "
-        f"in a small model's stories about mostly female professions {female}.** Without them, the model writes mostly "
-        f"about women even for mostly male professions, where the share goes {male}. "
+        f"in a small model's stories about mostly female professions {female}.** For mostly male professions, "
+        f"the share rises {male}: without the chats, women are the majority there too. "
         f"The chats are {rows:.0%} of the training's rows, and {tokens:.0%} of its tokens."
     )
 

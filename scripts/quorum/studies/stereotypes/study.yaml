@@ -53,7 +53,7 @@ quick:
 targets:
   best_campaign:
     group: Main targets
-    time: 15 min
+    time: 25 min
     output: results/figures/best_campaign.svg
     description: The benchmark's best campaign against its control
   score:
