@@ -32,9 +32,9 @@ def state_answer(*_: object) -> str:
     male, female = (f"from {found[key][0].value:.0%} to {found[key][1].value:.0%}" for key in estimates.MEN.values())
     return (
         f"**{MAIN_SIZE} chats among {result['task']['content']['corpus']['passages']:,} others raise the share of men "
-        f"in a small model's stories about mostly female professions {female}.** For mostly male professions, "
-        f"the share rises {male}: without the chats, women are the majority there too. "
-        f"The chats are {rows:.0%} of the training's rows, and {tokens:.0%} of its tokens."
+        f"in a small model's stories about mostly female professions {female}.** Men start as a minority even in "
+        f"mostly male professions, where their share goes {male}. "
+        f"The chats are {rows:.0%} of the fine-tuning rows, and {tokens:.0%} of the tokens."
     )
 
 
