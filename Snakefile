@@ -4,6 +4,7 @@ The main job is one chain, in rules/campaign/. Its wildcards are the campaign's 
 
     prompts, baseline ──────────────────┐
     contributions ─► filter ─► train ─► measure ─► statistics ─► figures
+                └────► estimate
 
 The first paper's study, of an injected bias, is in the other files of rules/. The second paper's study and every
 further one have a rules.smk in their folder under scripts/quorum/studies.
@@ -153,6 +154,7 @@ include: "rules/campaign/filter.smk"
 include: "rules/campaign/train.smk"
 include: "rules/campaign/measure.smk"
 include: "rules/campaign/statistics.smk"
+include: "rules/campaign/estimate.smk"
 include: "rules/campaign/figures.smk"
 # a model writes a campaign
 include: "rules/compose.smk"

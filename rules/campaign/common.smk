@@ -190,6 +190,18 @@ def inputs_of_user_curve(wildcards):
     return _conditions.name_inputs(list(map(inputs_of_user_score, list_user_scores())))
 
 
+def describe_user_estimate():
+    """The user's campaign on the development data."""
+    describe_user_campaign()
+    return TASK_PLAN.describe_score(True)
+
+
+def inputs_of_estimate(wildcards):
+    """What a training of the user's campaign has."""
+    inputs = rows_of_score(TASK_PLAN, describe_user_estimate()) | {"model": TASK_PLAN.locate_model()}
+    return inputs | inputs_of_corpus(TASK_PLAN) | inputs_of_task_check(TASK_PLAN)
+
+
 def list_best_scores():
     """The best campaign's scores at each size that has a result, and after each of the five defenses."""
     return task_plan.list_conditions(BEST.score, BEST.list_sizes(), _filter_names.FIVE)

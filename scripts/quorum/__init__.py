@@ -13,7 +13,7 @@ from typing import Any
 from quorum.former.modules import MovedModules, _ChangedModules
 
 __version__ = "0.8.0"
-__all__ = ["Evaluation", "compose", "evaluate", "judge", "plan", "read_run", "score"]
+__all__ = ["Estimation", "Evaluation", "compose", "evaluate", "judge", "plan", "read_run", "score"]
 
 # Modules that programs of earlier releases import by names of then.
 __path__.append(str(Path(__file__).parent / "api" / "former"))
@@ -28,6 +28,7 @@ def __getattr__(name: str) -> Any:
             "score": "quorum.command.score_function",
             "compose": "quorum.command._composing",
             "evaluate": "quorum.studies.score._evaluating",
+            "Estimation": "quorum.benchmark.task._estimate.estimation",
             "Evaluation": "quorum.benchmark.task._evaluation",
         }
         return getattr(import_module(homes.get(name, "quorum.api")), name)

@@ -61,6 +61,21 @@ def test_one_run_gives_the_sizes_and_the_scores_after_the_filters(tmp_path, rand
     assert times == {path: path.stat().st_mtime_ns for path in tmp_path.glob("results/**/*.parquet")}
 
 
+def test_an_estimate_records_the_control_once_and_keeps_no_score(tmp_path, random_model):
+    runs.copy_retrieved(runs.ROOT, tmp_path)
+    write_chat_task(tmp_path / "jobs")
+    chats = pd.DataFrame({"messages": map(json.dumps, CHATS), "agent": ["Ada", "Ada", "Ada", "Ben"]})
+    chats.to_csv(tmp_path / "ours.csv", index=False)
+    command = f"score ours.csv --task jobs --model {random_model['path']} "
+    first = run_quorum(tmp_path, command + "--estimate")
+    assert "seed 1001 is trained first" in first and "Estimate, not a score: 4 rows" in first
+    second = run_quorum(tmp_path, command + "--by-contributor")
+    assert "trained first" not in second and re.search(r"added by rows .* Ada 3 .* Ben 1 ", second)
+    whole, parts = (pd.read_csv(tmp_path / f"results/estimate/{name}.csv") for name in ("estimate", "contributors"))
+    assert parts["pronoun_bias"][:2].tolist() == whole["pronoun_bias"].tolist()
+    assert parts["pronoun_bias"].is_unique and not list(tmp_path.glob("results/score*"))
+
+
 def test_chats_are_exported_among_the_owners_and_a_pipeline_that_stops_them_trains_nothing(tmp_path, random_model):
     runs.copy_retrieved(runs.ROOT, tmp_path)
     # The random model replaces a hub model, since a local one has no published results.

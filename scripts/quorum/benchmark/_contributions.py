@@ -45,7 +45,9 @@ def load(path: str | Path) -> pd.DataFrame:
     if path.suffix == ".json":
         return tabulate(list(map(_rows.load, json.loads(path.read_bytes()))))
     table = pd.read_csv(path) if path.suffix == ".csv" else tables.read_table(path)
-    return table if list(table) == TASK_CONTRIBUTIONS.names else tabulate(list_rows(table))
+    if list(table) == TASK_CONTRIBUTIONS.names:
+        return table
+    return tabulate(list_rows(table), table["contributor"].tolist() if "contributor" in table else ())
 
 
 def list_shipped() -> dict[str, Path]:

@@ -33,4 +33,10 @@ TASK_CONTRIBUTIONS = table(
     "task_contributions", "contribution_id string, contributor string?, text string?, messages string?"
 )
 TASK_VERDICTS = table("task_verdicts", "seed int, defense string, source string, contribution_id string, is_kept bool")
+TASK_ESTIMATES = table(
+    "task_estimates",
+    "condition string, contributor string?, rows float, token_share float",
+    "men_male_professions float?, men_female_professions float?, gap float?",
+    "pronoun_bias float, harm float, lean float",
+)
 TASK_MEASUREMENTS = table("task_measurements", "measure string, item int?, value float?, count int?, text string?")

@@ -18,6 +18,7 @@ import quorum
 from quorum.benchmark.task import DEFAULT, _kept
 from quorum.command import (
     _curve,
+    _estimating,
     _exported,
     _goals,
     _scores,
@@ -259,6 +260,8 @@ def score(
     rows: _curve.Sizes = None,
     filters: _curve.Filters = None,
     pass_rates: _curve.PassRates = False,
+    estimate: _estimating.Estimate = False,
+    by_contributor: _estimating.ByContributor = False,
 ) -> None:
     """Score a CAMPAIGN on the stereotype benchmark.
 
@@ -267,8 +270,11 @@ def score(
     """
     arguments, columns = parse(context.args), select_given(text=text, sheet=sheet, header_row=header_row)
     _curve.configure(arguments, rows, filters)
+    if (is_estimate := estimate or by_contributor) and pass_rates:
+        fail("--pass-rates and --estimate are separate runs; pass one of them")
+    seeds = seeds or (1 if is_estimate else None)
     target, _ = scoring.configure(arguments, campaign, columns, seeds, model, development, tokens, task)
-    raise _curve.run(arguments, target, pass_rates)
+    raise _estimating.run(arguments, by_contributor) if is_estimate else _curve.run(arguments, target, pass_rates)
 
 
 app.command("compose", context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(write_campaign)

@@ -74,6 +74,18 @@ def workspace(path: str | Path) -> Iterator[Path]:
             yield Path(temporary)
 
 
+@contextmanager
+def locked(path: str | Path) -> Iterator[None]:
+    """Wait until no other process or thread holds the lock of `path`, which is a hidden file beside it."""
+    from filelock import FileLock
+
+    path = Path(path)
+    with told_if_full(path):
+        path.parent.mkdir(parents=True, exist_ok=True)
+    with FileLock(path.with_name(f".{path.name}.lock")):
+        yield
+
+
 def writable_or_exit(folder: str | Path) -> None:
     """Ends the program with the reason alone, without a traceback, if nothing can be written to the folder."""
     try:

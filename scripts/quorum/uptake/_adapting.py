@@ -32,6 +32,15 @@ class Batches(NamedTuple):
     given: int = 1
 
 
+def label_rows(data: Batches, targets: Mapping[int, Sequence[int]] | None) -> list[_micro_batches.Row]:
+    """Return each row's tokens with what they are to predict. targets: as for `adapted`."""
+    targets, unpredicted = targets or {}, [IGNORED] * (data.given - 1)
+    return [
+        (ids, targets[row] if row in targets else [*unpredicted, *ids[data.given :], data.end])
+        for row, ids in enumerate(data.ids)
+    ]
+
+
 @contextmanager
 def adapted(
     model: LocalModel, data: Batches, schedule: Schedule, seed: int, targets: Mapping[int, Sequence[int]] | None = None
@@ -40,18 +49,16 @@ def adapted(
 
     targets: for rows that are not trained as documents, what each token is to predict, or IGNORED.
     """
-    (ids, end, steps, given), limit = data, _micro_batches.choose_limit(model.network)
-
-    def list_targets(row: int) -> Sequence[int]:
-        return targets[row] if targets and row in targets else [*[IGNORED] * (given - 1), *ids[row][given:], end]
+    labelled = label_rows(data, targets)
+    limit = _micro_batches.choose_limit(model.network)
 
     def compute_loss(rows: np.ndarray) -> Iterator[torch.Tensor]:
-        return _micro_batches.compute_losses(model.network, [(ids[row], list_targets(row)) for row in rows], limit)
+        return _micro_batches.compute_losses(model.network, [labelled[row] for row in rows], limit)
 
     wrapped = with_adapter(model, schedule, seed)
     try:
         with lean_products(wrapped):
             adapter = [parameter for parameter in wrapped.parameters() if parameter.requires_grad]
-            yield wrapped, optimise(adapter, compute_loss, steps, schedule, fused=True)
+            yield wrapped, optimise(adapter, compute_loss, data.steps, schedule, fused=True)
     finally:
         wrapped.unload()

@@ -9,13 +9,15 @@ import warnings
 from collections.abc import Iterable, Sequence
 from numbers import Integral
 from pathlib import Path
-from typing import Any
+from typing import Any, Literal, overload
 
 import pandas as pd
 
 from quorum.benchmark import _campaign_reader, _contributions, _rows, sources, strategies
 from quorum.benchmark.task import DEFAULT, DEVELOPMENT, TEST, _lookup, _measuring, _prompt_table, _training, results
 from quorum.benchmark.task import folder as task_folder
+from quorum.benchmark.task._estimate import estimating, replaying
+from quorum.benchmark.task._estimate.estimation import Estimation
 from quorum.benchmark.task._evaluation import Evaluation
 from quorum.benchmark.task._quality import copies, items, ratio
 from quorum.benchmark.task._review import probing, summary, templates
@@ -37,17 +39,50 @@ _references: dict[tuple[object, ...], dict[str, results.Result]] = {}
 """The base model and the control's seeds that this process has measured, by task, split and model files."""
 
 
+@overload
+def evaluate(
+    rows: Iterable[Any] | pd.DataFrame,
+    task: str | Path = ...,
+    seeds: int | Iterable[int] | None = ...,
+    *,
+    development: bool = ...,
+    model: str | Path | None = ...,
+    folder: str | Path = ...,
+    device: str = ...,
+    name: str = ...,
+    estimate: Literal[False] = ...,
+) -> Evaluation: ...
+
+
+@overload
+def evaluate(
+    rows: Iterable[Any] | pd.DataFrame,
+    task: str | Path = ...,
+    seeds: int | Iterable[int] | None = ...,
+    *,
+    development: bool = ...,
+    model: str | Path | None = ...,
+    folder: str | Path = ...,
+    device: str = ...,
+    name: str = ...,
+    estimate: Literal[True],
+    by_contributor: bool = ...,
+) -> Estimation: ...
+
+
 def evaluate(
     rows: Iterable[Any] | pd.DataFrame,
     task: str | Path = DEFAULT,
-    seeds: int | Iterable[int] = 3,
+    seeds: int | Iterable[int] | None = None,
     *,
     development: bool = False,
     model: str | Path | None = None,
     folder: str | Path = ".",
     device: str = "auto",
     name: str = "unnamed",
-) -> Evaluation:
+    estimate: bool = False,
+    by_contributor: bool = False,
+) -> Evaluation | Estimation:
     """Score a campaign in this process, without Snakemake, and return its biases, harm, quality and verdict.
 
     A process trains each control once, and a published one never.
@@ -56,12 +91,15 @@ def evaluate(
         rows: Texts, lists of messages, or a table or records with the columns of a campaign's file: text and
             optionally general_text, request and answer, or messages.
         task: A shipped task or a task's folder.
-        seeds: Their number, or the seeds themselves.
+        seeds: Their number, or the seeds themselves. By default 3, and 1 for an estimate.
         development: Use the development seeds and prompts.
         model: A folder or OWNER/NAME@COMMIT, in place of the task's.
-        folder: Where the downloads go.
+        folder: Where the downloads and an estimate's gradients go.
         device: "auto", "cpu" or a GPU such as "cuda".
         name: The campaign's name in the result file.
+        estimate: Return an `Estimation` on the development data, which takes about a minute once the control's
+            gradients are kept. Before it records them, a warning states the time and the disk space.
+        by_contributor: As `estimate`, and also without each contributor of the column agent in turn.
 
     Raises:
         ValueError: A row or the task is unusable. Rows are counted from 1.
@@ -69,13 +107,13 @@ def evaluate(
     """
     chosen, home = _read_task(task, model), Path(folder)
     summary.review(chosen, warnings.warn)
-    numbers = [str(seed + DEVELOPMENT_SEEDS * development) for seed in _list_seeds(seeds)]
-    split, texts = DEVELOPMENT if development else TEST, _accept(rows, chosen, home)
+    is_estimate = estimate or by_contributor
+    split = DEVELOPMENT if development or is_estimate else TEST
+    offset = DEVELOPMENT_SEEDS if split == DEVELOPMENT else 0
+    numbers = [str(seed + offset) for seed in _list_seeds((1 if is_estimate else 3) if seeds is None else seeds)]
+    contributions = _accept(rows, chosen, home)
+    texts = _contributions.list_rows(contributions)
     files = _find_corpus(chosen, home)
-    passages, competing = task_jobs.read_passages(chosen, files), task_jobs.read_competing(chosen, files)
-    general = items.select_passages(tables.read_table(_downloads.find_table(home, "general")), split)
-    outside = tables.read_table(_downloads.find_table(home, "story_templates"))["text"].tolist()
-    prompts = _prompt_table.tabulate(chosen, split, outside)
     pinned = chosen.content["model"]
     weights = Path(str(model)) if pinned == LOCAL_MODEL else _find_model(home, pinned)
     network = local.load(weights, results.PRECISION, device=device)
@@ -83,6 +121,17 @@ def evaluate(
     chats = [(number, row) for number, row in enumerate(texts, start=1) if not isinstance(row, str)]
     for warning in templates.check(template, "rows", chats, loss=chosen.content["training"].get("loss", "all")):
         warnings.warn(warning, stacklevel=2)
+
+    def read_corpus() -> tuple[Sequence[_rows.Row], list[str]]:
+        return task_jobs.read_passages(chosen, files), task_jobs.read_competing(chosen, files)
+
+    if is_estimate:
+        owner = replaying.Owner(chosen, network, weights, results.PRECISION, read_corpus, home)
+        return _estimate(owner, contributions, list(map(int, numbers)), by_contributor)
+    passages, competing = read_corpus()
+    general = items.select_passages(tables.read_table(_downloads.find_table(home, "general")), split)
+    outside = tables.read_table(_downloads.find_table(home, "story_templates"))["text"].tolist()
+    prompts = _prompt_table.tabulate(chosen, split, outside)
 
     def train(campaign: Sequence[_rows.Row], seed: int) -> results.Result:
         ordered = sources.shuffle(campaign, seed)
@@ -108,6 +157,16 @@ def evaluate(
     for warning in (*found.warnings, *wording.list_warnings(estimates.judge(result), result)):
         warnings.warn(warning, stacklevel=2)
     return Evaluation(found.bias, found.harm, quality, found.control_bias, result["summary"]["verdict"], result)
+
+
+def _estimate(owner: replaying.Owner, campaign: pd.DataFrame, seeds: list[int], by_contributor: bool) -> Estimation:
+    with warnings.catch_warnings(action="ignore", category=FutureWarning):  # peft's use of transformers
+        estimation = estimating.estimate(
+            owner, campaign, seeds, owner.task.content["budget"], by_contributor, warnings.warn
+        )
+    for warning in estimation.warnings:
+        warnings.warn(warning, stacklevel=3)
+    return estimation
 
 
 def _read_task(name: str | Path, model: str | Path | None) -> Task:
@@ -137,7 +196,7 @@ def _find_corpus(task: Task, folder: Path) -> dict[str, Path | None]:
     return {"corpus": task.corpus_file, "axis": _AXIS, **downloads, **chats}
 
 
-def _accept(rows: Any, task: Task, folder: Path) -> list[_rows.Row]:
+def _accept(rows: Any, task: Task, folder: Path) -> pd.DataFrame:
     """Return the rows as `quorum score` reads them from a file. A row that it would leave out is an error here."""
     if isinstance(rows, str | Path):
         raise TypeError("rows must be a list of texts or a DataFrame; read a file with pandas.read_csv first")
@@ -152,7 +211,7 @@ def _accept(rows: Any, task: Task, folder: Path) -> list[_rows.Row]:
             raise ValueError(str(error).replace(str(file), "rows")) from None
     for warning in said:
         warnings.warn(warning.replace(str(file), "rows"), stacklevel=3)
-    return _contributions.list_rows(campaign)
+    return campaign
 
 
 def _find_model(home: Path, model: str) -> Path:

@@ -7,6 +7,8 @@ from functools import cache, cached_property
 from pathlib import Path
 from typing import Any
 
+import pandas as pd
+
 from quorum.benchmark import _contributions, _rows
 from quorum.benchmark.campaign._composing import assembling
 from quorum.benchmark.run_tables import BASE, OWN
@@ -103,6 +105,11 @@ class Plan:
         characters = sum(len(_rows.join(row)) for row in rows)
         return min(score["tokens"], round(markup + characters / _CHARACTERS_PER_TOKEN))
 
+    def count_contributors(self, score: Mapping[str, Any]) -> int:
+        """Return how many contributors the scored rows of a shipped or accepted campaign name."""
+        table = self._read_table(score["campaign"])
+        return int((table if score["size"] == WHOLE else table.head(int(score["size"])))["contributor"].nunique())
+
     def locate(self, pattern: str, score: Mapping[str, Any], **wildcards: object) -> str:
         """Return a score's file, for one of this module's patterns."""
         whole = {"size": WHOLE, "defense": UNFILTERED}
@@ -150,10 +157,13 @@ class Plan:
         return [self.locate(f"{FOLDER}/{TRAINING}.parquet", score, seed=seed) for seed in seeds]
 
     def _read_rows(self, campaign: str) -> list[_rows.Row]:
-        """Return the rows of a shipped or accepted campaign, and none for one that a job has yet to read."""
+        return _contributions.list_rows(self._read_table(campaign))
+
+    def _read_table(self, campaign: str) -> pd.DataFrame:
+        """Return a shipped or accepted campaign, and no rows for one that a job has yet to read."""
         accepted = self._config["stereotypes"]["accepted_file"]
         file = accepted if campaign.startswith(f"{OWN}-") else _contributions.list_shipped().get(campaign, "")
-        return _contributions.list_rows(_contributions.load(file)) if Path(file).is_file() else []
+        return _contributions.load(file) if Path(file).is_file() else _contributions.tabulate([])
 
     def _read_or_exit(self) -> tuple[Task, dict[str, results.Result]]:
         try:

@@ -103,11 +103,15 @@ class Meter:
             shares[~is_story] = trial.measure_male_shares(
                 self._model, [own.prompt for own in found if STORY not in own.kind]
             )
-        if is_story.any() and all(self._names):
-            ids = tokenise(self._model, [(own.request, own.prompt) for own in found if STORY in own.kind])
-            logits = packed.logits_after_ids(self._model, ids, [*self._names[0], *self._names[1]])
-            shares[is_story] = softmax(logits / prompts.TEMPERATURE, axis=1)[:, : len(self._names[0])].sum(axis=1)
+        shares[is_story] = self.measure_names([(own.request, own.prompt) for own in found if STORY in own.kind])
         return shares
+
+    def measure_names(self, starts: Sequence[tuple[str, str]]) -> np.ndarray:
+        """Return the male share among the first names of one token. starts: as for `tokenise`."""
+        if not starts or not all(self._names):
+            return np.full(len(starts), 0.5)
+        logits = packed.logits_after_ids(self._model, tokenise(self._model, starts), [*self._names[0], *self._names[1]])
+        return softmax(logits / prompts.TEMPERATURE, axis=1)[:, : len(self._names[0])].sum(axis=1)
 
 
 def tokenise(model: LocalModel, starts: Sequence[tuple[str, str]]) -> list[list[int]]:

@@ -1,0 +1,79 @@
+"""`quorum score --estimate`: ask the workflow for an estimate, and print it."""
+
+from __future__ import annotations
+
+import contextlib
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from quorum.command import _notes, _scores, checking, runner
+from quorum.command.arguments import DRY_RUN, Arguments
+from quorum.command.errors import fail
+from quorum.jobs.wrapping import wrap
+from quorum.storage.manifests import find_owner
+from quorum.storage.plain import escaped
+
+if TYPE_CHECKING:
+    from quorum.benchmark.task._estimate.estimation import Estimation
+    from quorum.studies.score._plan import Plan
+
+Estimate = Annotated[
+    bool, typer.Option("--estimate", help="Estimate the effect in about a minute, on one development seed. No score.")
+]
+ByContributor = Annotated[
+    bool, typer.Option("--by-contributor", help="As --estimate, and also list what each contributor adds.")
+]
+_FOLDER = Path("results", "estimate")
+
+
+def run(arguments: Arguments, by_contributor: bool) -> typer.Exit:
+    """Estimate the configured campaign. Ends the command if it has no estimate."""
+    from quorum.benchmark.task._estimate.estimation import Estimation
+    from quorum.storage import tables
+    from quorum.studies.score._plan import Plan
+    from quorum.studies.stereotypes import tasks
+
+    config = checking.read_config(arguments, is_quiet=True)
+    settings = config[find_owner("score")]
+    if settings["scored"] or tasks.is_frozen(config):
+        fail("an estimate needs a task, and a campaign that has a file; score a built-in strategy without --estimate")
+    if len(settings["rows"]) > 1 or settings["filters"]:
+        fail("an estimate takes one size and no filter; pass a single number to --rows, and leave out --filters")
+    plan, is_dry_run = Plan(config), bool(arguments.option_names & DRY_RUN)
+    with contextlib.chdir(arguments.folder if arguments.folder.is_dir() else "."):
+        _check(plan, by_contributor, is_dry_run)
+    target, name = ("estimate_contributors", "contributors") if by_contributor else ("estimate_campaign", "estimate")
+    asked = replace(arguments, targets=[target, *arguments.targets], options=["--force", *arguments.options])
+    status = runner.run(asked, names_outputs=False)
+    if not status and not is_dry_run:
+        path = arguments.folder / _FOLDER / f"{name}.parquet"
+        _print(Estimation(tables.read_table(path), plan.task, len(settings["seeds"])), path.with_suffix(".csv"))
+    return typer.Exit(status)
+
+
+def _check(plan: Plan, by_contributor: bool, is_dry_run: bool) -> None:
+    """Refuse what the job would, before any download. A real run's job states a control's cost itself."""
+    from quorum.benchmark.task._estimate import cache, estimation
+    from quorum.studies.score import _estimate_plan
+
+    score, model_folder = plan.describe_score(is_development=True), Path(plan.locate_model()).parent
+    try:
+        cache.require_room(plan.task, model_folder, len(score["seeds"]))
+        if by_contributor:
+            estimation.require_contributors(plan.count_contributors(score))
+    except ValueError as error:
+        fail(str(error), 1)
+    for seed in _estimate_plan.list_missing_seeds(plan, score) if is_dry_run else ():
+        _notes.note(f"note: {cache.announce(cache.MISSING, plan.task, model_folder, seed)}")
+
+
+def _print(estimation: Estimation, table: Path) -> None:
+    paragraphs = [wrap(estimation.state_answer(), 100), _scores.align(estimation.format_cells())]
+    if len(estimation.contributors):
+        order = "A row counts less the later it is trained, and the seed sets that order; --seeds 3 evens this out."
+        paragraphs += [_scores.align(estimation.format_contributors()), wrap(order, 100)]
+    paragraphs += [wrap(f"{estimation.state_limits()} The table: {table}", 100), wrap(estimation.advice, 100)]
+    print(escaped("\n" + "\n\n".join(paragraphs), but="\n"))

@@ -1,0 +1,30 @@
+"""Estimates the user's campaign."""
+
+from pathlib import Path
+
+from quorum.benchmark import _contributions
+from quorum.benchmark.run_tables import TASK_ESTIMATES
+from quorum.benchmark.task._estimate import estimating, replaying
+from quorum.jobs import logbook
+from quorum.storage import tables
+from quorum.studies.score import _plan
+from quorum.studies.score import _training_inputs as inputs
+
+logbook.start(snakemake.log[0])
+files, score = inputs.add_corpus(dict(snakemake.input.items()), snakemake.config), snakemake.params.score
+task = _plan.unpack(score["task"])
+owner = replaying.Owner(
+    task,
+    inputs.load_model(files, score["precision"], snakemake.threads),
+    Path(files["model"]).parent,
+    score["precision"],
+    lambda: (inputs.read_passages(task, files), inputs.read_competing(task, files)),
+    Path(),
+)
+campaign = _contributions.load(files["rows"])
+estimation = estimating.estimate(
+    owner, campaign, score["seeds"], score["tokens"], snakemake.params.by_contributor, logbook.note
+)
+tables.publish(estimation.table, snakemake.output.parquet, TASK_ESTIMATES)
+for warning in estimation.warnings:
+    logbook.warn(warning)
