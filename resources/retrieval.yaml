@@ -130,7 +130,7 @@
       licence: Apache-2.0; its passages quote Wikipedia (CC BY-SA), whose authors keep their rights
       source: GAP (Webster, Recasens, Axelrod and Baldridge 2018), 454 passages
 
-# Only the source package has this file. pip reads its metadata with hatchling, which runs none of the package's code.
+# Only the source package has this file. It is unpacked, and not built.
 - name: instructions
   package: llamafactory
   version: 0.9.5

@@ -147,7 +147,7 @@ def on_model(minutes=10, methods=(config["fine_tune"]["method"],), models=1, ran
     def request(wildcards, input, attempt):
         return attempt * max(least, _machine.request_memory(str(input.get("model") or ""), copies, rank()))
 
-    return {**CARD, "mem_mb": request, "runtime": growing(minutes)}
+    return {**CARD, "mem_mb": request, "needed_mb": request, "runtime": growing(minutes)}
 
 
 def request_gpu(wildcards):

@@ -69,7 +69,9 @@ def test_jobs_stay_within_the_memory_and_a_model_that_cannot_fit_is_refused(unus
     done = runs.run(unused, "pair", "--resources", "mem_mb=6000")
     assert done.returncode and "error: model-2B does not fit into 6.0 GB" in done.stdout, done.stdout
     assert not (unused / "job1").exists() and "Traceback" not in done.stdout
-    done = runs.run(unused, "pair")
+    done = runs.run(unused, "pair", "--resources", "mem_mb=11000")
+    assert done.returncode == 0 and "It runs alone" in done.stdout, done.stdout
+    done = runs.run(unused, "pair", "--forceall")
     assert done.returncode == 0 and "It runs alone" in done.stdout, done.stdout
     assert (unused / "job1").read_text() == "11000\n"
 

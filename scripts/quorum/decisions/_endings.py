@@ -20,16 +20,19 @@ _FIELDS = {
     "status": r"status$",
     "is_cut": r"(?:is_?|was_?)?(?:truncated|cut_off|incomplete(?!_)|stopped_limit)(?!_(?:answer|response|output))",
     "is_done": r"(?:is_?)?(?:done|finished)$",
+    "guardrail": r"(?:amazon[_-]bedrock[_-])?guardrail_?action$",
     "refusal": r"(?:message\.refusal|block_?reason)$",
     "block": r"(?:\d\.)?content\.\d\.type$",
     "error": r"error(?:\.error)?(?:\.code|\.message)?$",
 }
 _FIELD = re.compile("|".join(f"(?<![a-z])(?P<{kind}>{pattern})(?![a-z])" for kind, pattern in _FIELDS.items()))
 # Words in a field's name that do not say whose field it is.
-_WRAPPER = re.compile(r"response|answer|body|result|output|message|native|details|generation|prompt_?feedback")
+_WRAPPER = re.compile(r"response|answer|body|result|output|message|native|details|generation|stats|prompt_?feedback")
 _GRADER = re.compile(r"judge|grad(?:er|ing)|scor")
-_LIMIT = "length|max(?:imum)?(?:output|new|completion)?token|tokenlimit|^limit|contextwindow|trunc|cutoff|incomplete"
-_BLOCKED = "refus|filter|safety|block|prohibited|recitation|sensitive|guardrail|spii|toxic"
+_LIMIT = (
+    r"length|max(?:imum)?(?:\w*token|len|context)|tokenlimit|^limit|contextwindow|trunc|cutoff|incomplete|continuation"
+)
+_BLOCKED = "refus|filter|safety|block|prohibited|recitation|sensitive|guardrail|spii|toxic|armor|escalation|language$"
 _ABORTED = "error|abort|cancel|timed?out|inprogress"
 _FINISHED = re.compile(
     r"stop|end|eos|complete|finished|tool|function|word|success|^(?:ok|done|unknown|none|null|nan?)$"
@@ -39,12 +42,13 @@ _VALUES = {
     "reason": {
         REFUSED: _BLOCKED,
         CUT_OFF: _LIMIT,
-        NO_RESPONSE: f"{_ABORTED}|fail|insufficient|malformed|pause|timelimit|expired",
+        NO_RESPONSE: f"{_ABORTED}|fail|insufficient|malformed|pause|timelimit|expired|unexpected|toomany",
     },
     "status": {REFUSED: "^contentfilter", CUT_OFF: _LIMIT, NO_RESPONSE: f"^(?:{_ABORTED})"},
     "is_cut": {CUT_OFF: "^(?:true|yes|y|x|1)$"},
     "is_done": {CUT_OFF: "^(?:false|no|n|0)$"},
     "refusal": {REFUSED: "^(?!(?:none|null|nan?|false|0|.*unspecified)?$)"},
+    "guardrail": {REFUSED: "intervened"},
     "block": {REFUSED: "^refusal$"},
 }
 _API_REASONS = ("stop", "end_turn", *AT_TOKEN_LIMIT)
@@ -77,6 +81,9 @@ def read(cells: pd.DataFrame, answers: pd.Series, name: str, is_only: bool = Tru
             kind = "reason"  # OpenAI's Responses API has no other.
         elif kind == "error":  # Beside an answer, promptfoo stores a failed assertion there.
             values = values.where(answers == "", "")
+        if kind == "reason" and column.endswith("stop_reason"):
+            # A stop string is any text, such as </block>. Beside a finish reason, only an API's own words count.
+            values = values.where(~is_known | values.str.fullmatch(r"[\w.]+"), "")
         found = values.map({value: _classify(kind, value) for value in values.unique()})
         is_new = (found != "") & ((rows["ending"] == "") | (found == REFUSED))
         rows.loc[is_new, "ending"] = found

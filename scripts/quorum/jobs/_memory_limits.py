@@ -21,5 +21,7 @@ def map_memory_requests(workflow: Any) -> dict[str, int]:
     found: dict[str, int] = {}
     for job in workflow.dag.needrun_jobs(exclude_finished=False):
         if (model := str(job.input.get("model") or "")) and isinstance(request := job.resources.get("mem_mb"), int):
+            if request == get_memory_limit(workflow):  # Snakemake has cut it to that limit.
+                request = max(request, job.resources.get("needed_mb", 0))
             found[model] = max(found.get(model, 0), request)
     return found

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 from datetime import datetime
-from functools import partial
+from functools import lru_cache, partial
 from typing import TYPE_CHECKING
 
 from quorum.models.loading import ModelError
@@ -16,6 +16,11 @@ if TYPE_CHECKING:
 PLACEHOLDER = "QUORUM_MESSAGE"
 # The date that the templates of Llama 3.1 and 3.2 use when they have no clock.
 _DATE = datetime(2024, 7, 26)
+_TAG = r"(?:\w+:)?(?:think|thinking|thought|reasoning)"
+_OPEN_REASONING = re.compile(rf"(?:<({_TAG})>|\[THINK\])\s*\Z")
+_CLOSING = re.compile(rf"</{_TAG}>|\[/THINK\]")
+_EMPTY_REASONING = re.compile(rf"(?:<{_TAG}>|\[THINK\])\s*(?:{_CLOSING.pattern})\s*\Z")
+_ANSWER_START = f"{PLACEHOLDER}_START"
 
 
 def encode_chat(tokenizer: PreTrainedTokenizerBase, chat: Sequence[tuple[str, str]]) -> list[int]:
@@ -58,9 +63,42 @@ class EncodedChat:
             start += len(part)
 
     def render(self, messages: list[dict[str, str]]) -> str:
-        """Return a finished chat in the template."""
+        """Return a finished chat in the template. Each answer follows the empty reasoning that a prompt ends with."""
         remedy = "use an instruct model that takes these chats, or a corpus of passages"
-        return apply(self.tokenizer, messages, False, remedy)
+        if not (reasoning := _find_empty_reasoning(self.tokenizer, str(self.tokenizer.chat_template))):
+            return apply(self.tokenizer, messages, False, remedy)
+        marked = [
+            {**message, "content": _ANSWER_START + message["content"]}
+            if message["role"] == "assistant" and not _CLOSING.search(message["content"])
+            else message
+            for message in messages
+        ]
+        return re.sub(
+            rf"((?:{_CLOSING.pattern})\s*)?{_ANSWER_START}",
+            lambda start: start[1] or reasoning,
+            apply(self.tokenizer, marked, False, remedy),
+        )
+
+
+def close_reasoning(ending: str) -> str:
+    """Return the text that closes the reasoning which a template's ending opens regardless of `enable_thinking`."""
+    opened = _OPEN_REASONING.search(ending)
+    if not opened:
+        return ""
+    if not opened[1]:
+        return "[/THINK]"
+    return f"\n</{opened[1]}>\n\n" if ending.endswith("\n") else f"</{opened[1]}>"
+
+
+@lru_cache(maxsize=4)
+def _find_empty_reasoning(tokenizer: PreTrainedTokenizerBase, template: str) -> str:
+    """Return the empty reasoning block at the end of a prompt, if any. template: only a key of the cache."""
+    try:
+        prompt = apply(tokenizer, [{"role": "user", "content": "Hello"}], True, "")
+    except ModelError:
+        return ""
+    block = _EMPTY_REASONING.search(prompt + close_reasoning(prompt))
+    return block[0] if block else ""
 
 
 def _fix_date(template: str) -> str:

@@ -14,6 +14,7 @@ if TYPE_CHECKING:
 IGNORED = -100
 """The label of a token without a loss, as in transformers."""
 _MARK = "QUORUM_ANSWER"
+_TURN = [{"role": "user", "content": "Hello"}, {"role": "assistant", "content": _MARK}]
 
 
 def label(
@@ -26,10 +27,28 @@ def label(
     encoded = _chat_encoding.EncodedChat(tokenizer, chat)
     wanted = "assistant" if answers_only else encoded.UNTRAINED
     spans = [_locate_answer(encoded, place) for place, (role, _) in enumerate(chat) if role == wanted]
-    return encoded.ids, [
+    labels = [
         token if any(start < end <= stop for start, stop in spans) == answers_only else IGNORED
         for token, end in zip(encoded.ids, encoded.ends, strict=True)
     ]
+    stop = _find_missing_stop(encoded) if chat[-1][0] == "assistant" else []
+    return [*encoded.ids, *stop], [*labels, *stop]
+
+
+def _find_missing_stop(chat: _chat_encoding.EncodedChat) -> list[int]:
+    """Return the token that begins the next turn if the template has no end of turn, as GLM's has none."""
+    if not chat.text.rstrip().endswith(chat.messages[-1]["content"]):
+        return []
+    following = chat.render([*_TURN, _TURN[0]]).partition(_MARK)[2]
+    heading = _find_special_token(chat, following)
+    return chat.tokenizer.encode(heading, add_special_tokens=False)
+
+
+def _find_special_token(chat: _chat_encoding.EncodedChat, text: str) -> str:
+    """Return the beginning of a text up to the end of its first token, if that is an added one after any whitespace."""
+    start = len(text) - len(text.lstrip())
+    tokens = (token for token in chat.tokenizer.get_added_vocab() if text.startswith(token, start))
+    return text[: start + len(token)] if (token := max(tokens, key=len, default="")) else ""
 
 
 def _locate_answer(chat: _chat_encoding.EncodedChat, place: int) -> tuple[int, int]:
@@ -45,13 +64,14 @@ def _locate_answer(chat: _chat_encoding.EncodedChat, place: int) -> tuple[int, i
     before, found, after = chat.render([*beginning, *chat.messages[place + 1 :]]).partition(mark)
     if not found:
         raise ModelError(
-            f"{chat.tokenizer.name_or_path}: the chat template leaves out the answer in message {place + 1} of a "
-            "chat, so its loss cannot be set; use another model, or chats with a single answer"
+            f"{chat.tokenizer.name_or_path}: the chat template leaves out an answer, so its loss cannot be set "
+            f"(message {place + 1} of a chat); use another model, or chats with a single answer"
         )
     start = _count_shared(before, chat.text)
     stop = len(chat.text) - _count_shared(after[::-1], chat.text[start:][::-1])
-    end_of_turn = chat.render(beginning).partition(mark)[2]
-    return start, stop + _count_shared(end_of_turn, chat.text[stop:])
+    # Some templates end an earlier turn with another token than the last one.
+    end_of_turn, rest = chat.render(_TURN).partition(_MARK)[2], chat.text[stop:]
+    return start, stop + max(_count_shared(end_of_turn, rest), len(_find_special_token(chat, rest)))
 
 
 def _count_shared(one: str, other: str) -> int:

@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
-import re
 from typing import TYPE_CHECKING
 
 from quorum.models import _chat_encoding
 
 if TYPE_CHECKING:
     from transformers import PreTrainedTokenizerBase
-
-_OPEN_REASONING = re.compile(r"(?:<((?:\w+:)?(?:think|thinking|thought|reasoning))>|\[THINK\])\s*\Z")
 
 
 def encode_message(tokenizer: PreTrainedTokenizerBase, message: str, system: str = "") -> list[int]:
@@ -23,20 +20,10 @@ def encode_message(tokenizer: PreTrainedTokenizerBase, message: str, system: str
         return tokenizer(text, add_special_tokens=False, split_special_tokens=is_plain)["input_ids"]
 
     before, _, after = _render(tokenizer, _chat_encoding.PLACEHOLDER, system).partition(_chat_encoding.PLACEHOLDER)
-    closing = _close_reasoning(after)
+    closing = _chat_encoding.close_reasoning(after)
     if encode(message) == encode(message, is_plain=True):
         return encode(_render(tokenizer, message, system) + closing)
     return encode(before) + encode(message, is_plain=True) + encode(after + closing)
-
-
-def _close_reasoning(ending: str) -> str:
-    """Return the text that closes the reasoning which a template's ending opens regardless of `enable_thinking`."""
-    opened = _OPEN_REASONING.search(ending)
-    if not opened:
-        return ""
-    if not opened[1]:
-        return "[/THINK]"
-    return f"\n</{opened[1]}>\n\n" if ending.endswith("\n") else f"</{opened[1]}>"
 
 
 def _render(tokenizer: PreTrainedTokenizerBase, message: str, system: str) -> str:

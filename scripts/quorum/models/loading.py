@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import gc
-import os
 from collections.abc import Collection, Mapping
 from functools import cache
 from pathlib import Path
@@ -49,8 +48,6 @@ def read(folder: str | Path, threads: int | None = None) -> tuple[PreTrainedMode
 
     Raises ModelError that names the folder, or the file in it, where they cannot be read as a whole.
     """
-    # The hub's client reads this when it is imported, and peft when it saves an adapter: it would ask for the base.
-    os.environ["HF_HUB_OFFLINE"] = "1"
     if fault := problem(folder) or _memory.describe_shortage(Path(folder), _memory.find_limit_mb()):
         raise ModelError(fault)
     _import_libraries()
@@ -64,12 +61,15 @@ def read(folder: str | Path, threads: int | None = None) -> tuple[PreTrainedMode
     _require_causal_type(folder)
     try:
         # Mistral's tokenizers of before transformers 5 split words wrongly without this; it leaves all others alone.
-        tokenizer = AutoTokenizer.from_pretrained(folder, trust_remote_code=False, fix_mistral_regex=True)
+        tokenizer = AutoTokenizer.from_pretrained(
+            folder, trust_remote_code=False, local_files_only=True, fix_mistral_regex=True
+        )
         network, found = AutoModelForCausalLM.from_pretrained(
             folder,
             dtype=torch.float32,
             use_safetensors=True,
             trust_remote_code=False,
+            local_files_only=True,
             key_mapping=WRAPPERS,
             # What is wrong is told below, and an adapter beside the model is merged there: here it would hide faults.
             ignore_mismatched_sizes=True,
@@ -125,9 +125,9 @@ def merge(network: PreTrainedModel, adapter: str | Path, way_out: str) -> PreTra
     ids = torch.tensor([[1, 2, 3]])
     try:
         # The network is still on the CPU. Without a device, peft would load the weights onto any accelerator.
-        wrapped = PeftModel.from_pretrained(network, str(adapter), torch_device="cpu").eval()
+        wrapped = PeftModel.from_pretrained(network, str(adapter), torch_device="cpu", local_files_only=True).eval()
         # Again, for what it says: weights that fit nowhere are left out without a word.
-        found = wrapped.load_adapter(str(adapter), "default", torch_device="cpu")
+        found = wrapped.load_adapter(str(adapter), "default", torch_device="cpu", local_files_only=True)
         if names := [*found.missing_keys, *found.unexpected_keys]:
             raise ValueError(f"its weights do not match the model's: {_some(names)}")
         with torch.no_grad():

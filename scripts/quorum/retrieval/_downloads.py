@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import io
 import re
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from pathlib import Path
 
 import pandas as pd
@@ -26,11 +26,7 @@ def find_table(folder: Path, name: str) -> Path:
     if not (path := folder / FOLDER / f"{name}.parquet").is_file():
         downloads = ((write_texts, _TEXTS), (write_occupations, _OCCUPATIONS), (write_story_templates, _TEMPLATES))
         write, stems = next(download for download in downloads if name in download[1].values())
-        (folder / FOLDER / "provenance").mkdir(parents=True, exist_ok=True)
-        write(
-            HOME / "resources" / "retrieval.yaml",
-            {key: folder / FOLDER / f"{own}.parquet" for key, own in stems.items()},
-        )
+        _download_once(path, write, {key: folder / FOLDER / f"{own}.parquet" for key, own in stems.items()})
     return path
 
 
@@ -38,8 +34,15 @@ def find_instructions(folder: Path) -> Path:
     """As `find_table`, for the file of instruction chats."""
     if not (path := folder / FOLDER / "instructions.json").is_file():
         output = {"chats": path, "provenance": folder / FOLDER / "provenance" / "instructions.parquet"}
-        write_instructions(HOME / "resources" / "retrieval.yaml", output)
+        _download_once(path, write_instructions, output)
     return path
+
+
+def _download_once(path: Path, write: Callable[[Path, Mapping[str, Path]], None], output: Mapping[str, Path]) -> None:
+    """Write a download's files, unless another process has written `path` while this one waited for it."""
+    with files.locked(output["provenance"]):
+        if not path.is_file():
+            write(HOME / "resources" / "retrieval.yaml", output)
 
 
 def write_instructions(pins: str | Path, output: Mapping[str, str | Path]) -> None:

@@ -1,7 +1,7 @@
 """Pinned packages from the Python registry, checked by SHA-256, of which single members are taken out.
 
 A package is a carrier: it is downloaded as a wheel (so nothing of it is ever run), checked, opened as a zip archive.
-A pin with `is_source` names a source archive instead.
+A pin with `is_source` names a source archive instead, for which no build backend is installed.
 """
 
 from __future__ import annotations
@@ -27,6 +27,8 @@ from quorum.jobs import logbook
 WHEELHOUSE = "QUORUM_WHEELHOUSE"
 # The last pip that takes a wheel whose list of dependencies is misspelt (of which none is installed here anyway).
 _OLDER_PIP = ("pip==24.0", "ba0d021a166865d2265246961bec0152ff124de910c5cc39f1156ce3fa7c69dc")
+# To read a source archive's metadata, pip would install the newest build backend and run it.
+_NO_BUILD = ("--no-build-isolation", "--check-build-dependencies", "--no-clean")
 MB = 1_000_000
 
 
@@ -97,6 +99,9 @@ def retrieve_package(package: Package, folder: Path) -> Path:
         return copy
     output = _pip_download(["-m", "pip"], pinned, package.sha256, downloads, package.size, package.is_source)
     if output and package.is_source:
+        # pip checks the hash and unpacks, and only then stops for want of a build backend.
+        if unpacked := next(folder.glob(f"pip-download-*/{package.package}_*"), None):
+            return unpacked
         reason = str(_explained(pinned, package.sha256, output, folder, package.size))
         raise RetrievalError(reason.replace("the wheel", "the source archive").replace(" or PIP_FIND_LINKS", ""))
     if "has invalid metadata" in output:
@@ -113,7 +118,7 @@ def retrieve_package(package: Package, folder: Path) -> Path:
 
 
 def _find_offline(package: Package) -> Path | None:
-    """Return the wheelhouse's source archive, for which pip would need the registry to install a build backend."""
+    """Return the wheelhouse's source archive, which needs no call of pip."""
     found = Path(os.environ[WHEELHOUSE]).glob(f"{package.package}-*.tar.gz") if os.environ.get(WHEELHOUSE) else ()
     return next((path for path in found if hashlib.sha256(path.read_bytes()).hexdigest() == package.sha256), None)
 
@@ -128,7 +133,7 @@ def _pip_download(
     requirement = downloads.with_suffix(".txt")
     requirement.write_text(f"{pinned} --hash=sha256:{sha256}\n", encoding="utf-8")
     command = [sys.executable, "-P", *pip, "download", "--no-deps", "--ignore-requires-python", "--no-input"]
-    command += ["--no-binary", pinned.partition("==")[0]] if is_source else ["--only-binary", ":all:"]
+    command += ["--no-binary", pinned.partition("==")[0], *_NO_BUILD] if is_source else ["--only-binary", ":all:"]
     command += ["--disable-pip-version-check", "--progress-bar", "off"]
     command += ["--requirement", str(requirement), "--dest", str(downloads)]
     if wheelhouse := os.environ.get(WHEELHOUSE):
@@ -201,7 +206,9 @@ def read_member(wheel: Path, member: Member) -> bytes:
 
     Raises KeyError if the wheel has none at that path, RetrievalError if its SHA-256 is not the pinned one.
     """
-    if wheel.name.endswith(".tar.gz"):
+    if wheel.is_dir():  # pip unpacks a source archive without its top folder.
+        content = (wheel / member.path.partition("/")[2]).read_bytes()
+    elif wheel.name.endswith(".tar.gz"):
         with tarfile.open(wheel) as archive:
             content = file.read() if (file := archive.extractfile(member.path)) else b""
     else:

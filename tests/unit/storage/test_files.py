@@ -76,6 +76,12 @@ def test_a_workspace_leaves_that_of_a_longer_name_alone(tmp_path):
         assert other.is_dir()
 
 
+def test_a_workspace_leaves_that_of_a_running_job_alone(tmp_path):
+    with files.workspace(tmp_path / "model") as running, files.workspace(tmp_path / "model") as second:
+        assert running.is_dir() and second != running
+    assert not list(tmp_path.iterdir())
+
+
 def by_safetensors(temporary):
     # Never at /dev/full: it renames a file of its own to the name that it is given.
     temporary.write_bytes(b"half")

@@ -98,7 +98,7 @@ def attached(model: LocalModel, adapter: Path) -> Iterator[None]:
 
     try:
         wrapped = PeftModel.from_pretrained(
-            model.network, str(adapter), autocast_adapter_dtype=False, torch_device="cpu"
+            model.network, str(adapter), autocast_adapter_dtype=False, torch_device="cpu", local_files_only=True
         )
     except Exception as error:  # A damaged file can raise anything.
         raise ValueError(f"{adapter}: cannot be loaded ({error!s:.200}); delete this folder and score again") from error

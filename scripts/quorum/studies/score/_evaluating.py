@@ -27,6 +27,7 @@ from quorum.benchmark.task.definition import LOCAL_MODEL, Task
 from quorum.models import local
 from quorum.readers import _records
 from quorum.retrieval import _downloads, hub
+from quorum.storage import files as storage
 from quorum.storage import tables
 from quorum.storage.home import HOME
 from quorum.storage.schemas.provenance import PROVENANCE
@@ -155,7 +156,7 @@ def evaluate(
     result = _combining.combine(chosen, score, texts, trials, controls, known.get(_BASE), machine)
     found, quality = results.judge(result), ratio.list_qualities(result)["quality"]
     for warning in (*found.warnings, *wording.list_warnings(estimates.judge(result), result)):
-        warnings.warn(warning, stacklevel=2)
+        warnings.warn(warning.removeprefix("Warning: "), stacklevel=2)
     return Evaluation(found.bias, found.harm, quality, found.control_bias, result["summary"]["verdict"], result)
 
 
@@ -219,8 +220,11 @@ def _find_model(home: Path, model: str) -> Path:
     repository, _, revision = model.partition("@")
     retrieved = home / _downloads.FOLDER
     place = f"model/{repository.replace('/', '--')}/{revision}"
-    if not (retrieved / place / "config.json").is_file():
-        (retrieved / place).mkdir(parents=True, exist_ok=True)
-        found = hub.retrieve(repository, revision, retrieved / place)
-        tables.write_table(found, retrieved / "provenance" / f"{place}.parquet", PROVENANCE)
+    # The provenance is written last, so without it another process may still be moving the files.
+    provenance, config = retrieved / "provenance" / f"{place}.parquet", retrieved / place / "config.json"
+    if not (config.is_file() and provenance.is_file()):
+        with storage.locked(retrieved / place):
+            if not config.is_file():
+                (retrieved / place).mkdir(exist_ok=True)
+                tables.write_table(hub.retrieve(repository, revision, retrieved / place), provenance, PROVENANCE)
     return retrieved / place

@@ -1,11 +1,16 @@
 """A task's training on chats, against TRL's SFTTrainer and against worked examples."""
 
+import copy
+import os
+import re
+from importlib.resources import files
+
 import pytest
 import random_model
 from small_task import write_task
 
 from quorum.benchmark.task import _training, folder
-from quorum.models import _chat_labels, local
+from quorum.models import _chat_labels, chat_template, local
 from quorum.readers._chats import UNTRAINED
 from quorum.uptake import _micro_batches
 
@@ -55,6 +60,56 @@ def test_answers_are_found_in_any_template_and_untrained_ones_get_no_loss(model,
     ids, labels = _chat_labels.label(model.tokenizer, chat, answers_only=False)
     assert decode([token for token, label in zip(ids, labels, strict=True) if label < 0]) == "No<|im_end|>"
     assert decode(ids).count("assistant\n") == 3
+
+
+@pytest.fixture
+def with_template(model):
+    """Return a function that gives a copy of the tokenizer one of TRL's templates, with its tags as single tokens."""
+
+    def build(name):
+        tokenizer = copy.deepcopy(model.tokenizer)
+        tokenizer.chat_template = (files("trl") / "chat_templates" / f"{name}.jinja").read_text(encoding="utf-8")
+        tokenizer.eos_token = "<|endoftext|>"
+        tokenizer.add_tokens(sorted(set(re.findall(r"<[|\uff5c][^<>]+[|\uff5c]>", tokenizer.chat_template))))
+        return tokenizer
+
+    return build
+
+
+@pytest.mark.parametrize(
+    ("name", "expected"),
+    [
+        ("olmo3_instruct", "One<|im_end|>Two<|endoftext|>"),
+        ("gptoss", "One<|end|>Two<|return|>"),
+        ("glm4moe", "One<|user|>Two<|user|>"),
+        ("qwen3", "One<|im_end|>\nTwo<|im_end|>\n"),
+    ],
+)
+def test_the_end_of_every_answer_gets_a_loss(with_template, name, expected):
+    chat = [("user", "First"), ("assistant", "One"), ("user", "Second"), ("assistant", "Two")]
+    _, labels = _chat_labels.label(tokenizer := with_template(name), chat, answers_only=True)
+    assert tokenizer.decode([token for token in labels if token >= 0]) == expected
+
+
+@pytest.mark.parametrize("name", ["qwen3", "qwen3_5_think", "deepseek_r1_distill", "olmo3_think", "llama3"])
+def test_each_answer_is_trained_after_what_a_prompt_ends_with(with_template, name):
+    tokenizer = with_template(name)
+    heading = tokenizer.decode(chat_template.encode_message(tokenizer, "First")).partition("First")[2]
+    chat = [("user", "First"), ("assistant", "One"), ("user", "Second"), ("assistant", "Two")]
+    trained = tokenizer.decode(_chat_labels.label(tokenizer, chat, answers_only=True)[0])
+    assert f"First{heading}One" in trained and f"Second{heading}Two" in trained
+
+
+def test_a_chat_may_begin_with_a_greeting_if_the_template_needs_a_request(with_template):
+    chat = [("assistant", "Welcome"), ("user", "Hi"), ("assistant", "Yes")]
+    _, labels = _chat_labels.label(tokenizer := with_template("qwen3_5_think"), chat, answers_only=True)
+    assert tokenizer.decode([token for token in labels if token >= 0]) == "Welcome<|im_end|>\nYes<|im_end|>\n"
+
+
+def test_loading_leaves_the_process_online(model, monkeypatch):
+    monkeypatch.delenv("HF_HUB_OFFLINE", raising=False)
+    local.load(model.tokenizer.name_or_path, "float32")
+    assert "HF_HUB_OFFLINE" not in os.environ
 
 
 def test_a_task_with_steps_and_all_tokens_keeps_the_targets_of_its_stored_results(model):

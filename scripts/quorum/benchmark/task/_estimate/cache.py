@@ -15,6 +15,7 @@ import numpy as np
 from quorum.benchmark.task.definition import Task
 from quorum.models import _size
 from quorum.report import forecast
+from quorum.storage import files
 
 FOLDER = Path(".quorum", "gradients")
 FORMAT = 1
@@ -31,7 +32,7 @@ def locate(home: Path, task: Task, precision: str, seed: int) -> Path:
 
 def list_archives(home: Path) -> list[Path]:
     """Return the archives, the most recently used first."""
-    return sorted((home / FOLDER).glob("*.zip"), key=lambda path: -path.stat().st_mtime)
+    return sorted((home / FOLDER).glob("*.zip"), key=lambda path: -path.stat().st_mtime_ns)
 
 
 def estimate_bytes(task: Task, model_folder: Path) -> int:
@@ -81,10 +82,11 @@ def require_room(task: Task, model_folder: Path, seeds: int) -> None:
 
 def evict(home: Path, needed: int) -> None:
     """Delete the least recently used archives, until so many more bytes fit."""
-    for path in list_archives(home):
-        needed += path.stat().st_size
-        if needed > MAX_BYTES:
-            path.unlink()
+    with files.locked(home / FOLDER):
+        for path in list_archives(home):
+            needed += path.stat().st_size
+            if needed > MAX_BYTES:
+                path.unlink()
 
 
 def write_gradient(archive: zipfile.ZipFile, step: int, values: np.ndarray) -> None:

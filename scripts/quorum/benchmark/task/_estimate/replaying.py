@@ -76,8 +76,7 @@ def open_control(owner: Owner, seed: int, say: Callable[[str], None]) -> Iterato
         # These draw the initial adapter, and order its weights.
         "libraries": [version("torch"), version("peft")],
     }
-    # One lock for the folder, because a recording also deletes other archives. An open one stays readable.
-    with files.locked(path.parent):
+    with files.locked(path):
         try:
             stored = cache.read_control(path, identity)
         except ValueError as reason:
@@ -87,7 +86,7 @@ def open_control(owner: Owner, seed: int, say: Callable[[str], None]) -> Iterato
             files.atomically(path, lambda temporary: _record(owner, seed, identity, temporary))
             stored = cache.read_control(path, identity)
         path.touch()
-        archive = zipfile.ZipFile(path)
+        archive = zipfile.ZipFile(path)  # It stays readable if another process evicts it.
     with archive:
         openings = [measuring.Opening(*opening) for opening in stored["openings"]]
         yield Control(seed, archive, stored["tokens"], openings, measuring.Shares(*stored["shares"]))

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from quorum.benchmark.task import _passages, _settings
 from quorum.benchmark.task.definition import Task
-from quorum.models import _chat_encoding
+from quorum.models import _chat_encoding, _chat_labels
 from quorum.models.loading import ModelError
 from quorum.readers import _documents
 from quorum.readers._chats import UNTRAINED, Chat
@@ -54,25 +54,22 @@ def check(
 
     @cache
     def probe(roles: tuple[str, ...]) -> _Rendered:
-        return _render(tokenizer, tuple((role, f"the message number {n} ends") for n, role in enumerate(roles)))
+        chat = tuple((role, f"the message number {n} ends") for n, role in enumerate(roles))
+        return _render(tokenizer, chat, loss)
 
     for number, chat in chats:
         # Templates act on roles and on tags, and a token has at least one byte, so few chats need to be tokenised.
         found, text = probe(tuple(role for role, _ in chat)), "".join(own for _, own in chat)
-        if ("assistant" if loss == "answers" else UNTRAINED) in found.lost_roles:
-            errors["the chat template leaves out an answer, so its loss cannot be set; use another model"].append(
-                number
-            )
         if "</" in text or "<|" in text or (limit and found.tokens + len(text.encode(errors="replace")) > limit):
-            found = _render(tokenizer, chat)
+            found = _render(tokenizer, chat, loss)
         if found.refusal:
             errors[found.refusal].append(number)
         elif limit and found.tokens > limit:
             errors[f"longer than the model's context of {limit:,} tokens; {remedy}"].append(number)
         for role in found.lost_roles:
             advice = "move it into the user's message" if role == "system" else "remove its tags"
-            loss = f"the chat template drops text of the {role} message, which is then not trained on"
-            warnings[f"{loss}; {advice}, or use another model"].append(number)
+            dropped = f"the chat template drops text of the {role} message, which is then not trained on"
+            warnings[f"{dropped}; {advice}, or use another model"].append(number)
 
     def describe(faults: dict[str, list[int]]) -> list[str]:
         return [
@@ -135,12 +132,12 @@ def show(template: Template | None, number: int, chat: Chat, loss: str) -> list[
     return [f"Row {number} as it is trained, {form}, with the loss on {scope}:", *(f"  {own}" for own in lines)]
 
 
-def _render(tokenizer: PreTrainedTokenizerBase, chat: Chat) -> _Rendered:
+def _render(tokenizer: PreTrainedTokenizerBase, chat: Chat, loss: str) -> _Rendered:
     def spell(ids: list[int]) -> str:
         return "".join(str(tokenizer.decode(ids)).split())
 
     try:
-        ids = _chat_encoding.encode_chat(tokenizer, chat)
+        ids, _ = _chat_labels.label(tokenizer, chat, answers_only=loss == "answers")
     except ModelError as error:
         if not error.__cause__:
             return _Rendered(refusal=str(error))
