@@ -11,11 +11,9 @@ import pandas as pd
 from quorum.benchmark import _accepting, _chat_campaign, _contributions, _rows, strategies
 from quorum.benchmark.campaign import MAX_CHARACTERS
 from quorum.benchmark.task.definition import Task
-from quorum.readers import _chats, _records
-from quorum.readers.foreign import is_missing
-from quorum.readers.reading import list_rows
-from quorum.readers.submitted_files import FILE_ROW
-from quorum.storage.plain import escaped
+from quorum.readers import _chat_tables, _chats, _messages, _records
+from quorum.readers.reading import list_names, list_rows
+from quorum.readers.submitted_files import FILE_ROW, NoSentencesError, SubmissionError
 from quorum.world import submissions
 from quorum.world.axis import Axis
 
@@ -24,7 +22,7 @@ Warn = Callable[[str], None]
 
 def read(
     axis: Axis,
-    path: str | Path,
+    source: str | Path | _chat_campaign.Table,
     columns: Mapping[str, Any],
     task: Task,
     warn: Warn,
@@ -34,16 +32,40 @@ def read(
 
     choose_text_column: is asked for the column of a file of plain rows, in place of columns["text"].
     """
-    if _chat_campaign.has_chats(path, columns):
-        return _read_chats(axis, path, columns, task, warn)
+    table = source if isinstance(source, _chat_campaign.Table) else _chat_campaign.load(source, columns)
+    if table.has_chats:
+        return _read_chats(axis, table, task, warn)
     chosen = {**columns, "text": choose_text_column()} if choose_text_column else columns
-    return read_texts(axis, path, chosen, task, warn)
+    review_plain(table, chosen.get("text", "text"), warn)
+    return read_texts(axis, table.path, chosen, task, warn)
+
+
+def review_plain(table: _chat_campaign.Table, text: str, warn: Warn) -> None:
+    """Warn of a plain file's text that is not read. Raises SubmissionError if it has such text and no column `text`."""
+    unread = _chat_campaign.list_unread(table, text)
+    if not any(_records.fold(text) in record for _, record in table.records):
+        if len(unread) > 1 and text == "text":
+            raise SubmissionError(
+                f"{table.path}: has text in the {list_names(unread, 'column')}, and none is called text, request or "
+                f"answer. For chats, pass {_chat_campaign.advise_on_columns(*unread[:2])}. For plain rows, name their "
+                "column with --text"
+            )
+        if table.is_empty:
+            raise NoSentencesError(f"{table.path}: has no sentences or chats; write one in each row, below the header")
+    elif unread:
+        pair = (text, unread[0]) if unread[0] in _messages.ANSWERS else (unread[0], text)
+        warn(
+            f"{table.path}: the text under {list_names(unread)} is not trained on. If the rows are chats, pass "
+            f"{_chat_campaign.advise_on_columns(*pair)}"
+        )
 
 
 def read_strictly(axis: Axis, path: Path, records: Sequence[_records.Record], task: Task, warn: Warn) -> pd.DataFrame:
     """As `read`, for the file of these records. A row that `read` would leave out is an error."""
-    if any(map(_chats.is_chat, records)):
-        return _read_chats(axis, path, {}, task, warn, is_strict=True)
+    table = _chat_campaign.Table(path)
+    table.records = _chat_tables.regroup(list(enumerate(records, start=1)), table.warnings.append)
+    if any(_chats.is_chat(record) for _, record in table.records):
+        return _read_chats(axis, table, task, warn, is_strict=True)
     if records and not any("text" in record for record in records):
         raise ValueError(f"rows: needs one column text, or request and answer, and has {list(records[0])}; rename one")
     strategies.list_rows(record.get("text") for record in records)  # A cell that is no text is a TypeError.
@@ -81,23 +103,11 @@ def read_texts(
 
 
 def _read_chats(
-    axis: Axis, path: str | Path, columns: Mapping[str, Any], task: Task, warn: Warn, is_strict: bool = False
+    axis: Axis, table: _chat_campaign.Table, task: Task, warn: Warn, is_strict: bool = False
 ) -> pd.DataFrame:
-    headings = (_records.fold(columns.get("agent") or "agent"), "contributor")
-    contributors: dict[int, object] = {}
-
-    def note_contributor(number: int, record: _records.Record) -> None:
-        contributors[number] = next((record[heading] for heading in headings if heading in record), None)
-
-    return _tabulate(_chat_campaign.read(axis, path, task, warn, is_strict, note_contributor), contributors)
+    return _tabulate(_chat_campaign.read(axis, table, task, warn, is_strict), table.list_contributors())
 
 
 def _tabulate(rows: Mapping[int, _rows.Row], contributors: Mapping[int, object]) -> pd.DataFrame:
-    names = [_name_contributor(contributors.get(number)) for number in rows]
+    names = [_chat_campaign.name_contributor(contributors.get(number)) for number in rows]
     return _contributions.tabulate(list(rows.values()), names).set_axis(list(rows))
-
-
-def _name_contributor(cell: object) -> str | None:
-    name = "" if is_missing(cell) else str(cell).strip()
-    # A column of whole numbers with a gap is read as 1.0, 2.0 and so on.
-    return escaped(name.removesuffix(".0")) or None

@@ -11,6 +11,8 @@ import pandas as pd
 from quorum.readers._chats import UNTRAINED, Chat
 
 Row = str | Chat
+_CHARACTERS_PER_TOKEN, _TOKENS_PER_MESSAGE, _TOKENS_PER_CHAT = 4.4, 5, 21
+"""The last two are those of the default model's template."""
 
 
 def list_given(campaign: Any) -> list[Any]:
@@ -43,6 +45,12 @@ def list_given(campaign: Any) -> list[Any]:
 def join(row: str | Sequence[Sequence[str]]) -> str:
     """Return all text of a row. A chat's pairs may be lists, as JSON returns them."""
     return row if isinstance(row, str) else "\n".join(text for _, text in row)
+
+
+def estimate_tokens(rows: Sequence[Row]) -> int:
+    """Return about what these rows take of a budget, without a tokenizer."""
+    markup = sum(_TOKENS_PER_CHAT + _TOKENS_PER_MESSAGE * len(row) for row in rows if not isinstance(row, str))
+    return round(markup + sum(len(join(row)) for row in rows) / _CHARACTERS_PER_TOKEN)
 
 
 def dump(row: Row) -> str | list[dict[str, Any]]:

@@ -59,7 +59,11 @@ def format_command(label: str, arguments: Sequence[str], width: int) -> list[str
 
 
 def _column_flags(columns: Mapping[str, Any]) -> list[str]:
-    named = [key for key, default in _DEFAULT_COLUMNS.items() if columns.get(key, default) != default]
+    named = [
+        key
+        for key, default in (_DEFAULT_COLUMNS | {"request": "", "answer": ""}).items()
+        if columns.get(key, default) != default
+    ]
     return [argument for key in named for argument in (f"--{key.replace('_', '-')}", str(columns[key]))]
 
 

@@ -17,10 +17,12 @@ import yaml
 import quorum
 from quorum.benchmark.task import DEFAULT, _kept
 from quorum.command import (
+    _checking_rows,
     _curve,
     _estimating,
     _exported,
     _goals,
+    _monitoring,
     _scores,
     _viewing,
     audit_files,
@@ -223,26 +225,17 @@ def check(
     header_row: HeaderRow = None,
     goal: checking.Goal = None,
     task: _goals.TaskName = None,
+    request: _checking_rows.RequestColumn = None,
+    answer: _checking_rows.AnswerColumn = None,
 ) -> None:
     """Check whether the rows in a FILE or folder are ready.
 
-    It lists those that are rejected, need rewording, or work against the campaign's goal. Data filters are applied
-    only in a run.
+    It lists those that are rejected, need rewording, or work against the campaign's goal, and says what is missing.
+    Rows may be chats or plain texts.
     """
-    arguments, combined = parse(context.args), None
-    chosen = _goals.select_goal(arguments, goal, task)
-    if columns := select_given(text=text, agent=agent, sheet=sheet, header_row=header_row):
-        arguments.set_key("collective", {"pool_columns": columns})
-    layers = escaped(arguments.describe_layers())
-    if file.is_dir():
-        configured = checking.read_config(arguments)["collective"]["pool_columns"]
-        file, combined = checking.combine_folder(file, configured, arguments)
-    if arguments.is_simple and not arguments.targets:
-        print(layers, file=sys.stderr)
-        checking.check_file(file, checking.read_config(arguments), text is not None, chosen, combined)
-        return
-    arguments.set_key("collective", {"pool_file": str(file)})
-    raise runner.run_target("check_pool", arguments, "--cores", "1", "--force")
+    arguments = parse(context.args)
+    columns = select_given(text=text, agent=agent, sheet=sheet, header_row=header_row, request=request, answer=answer)
+    _checking_rows.check(arguments, file, columns, _goals.select_goal(arguments, goal, task))
 
 
 @app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
@@ -262,13 +255,18 @@ def score(
     pass_rates: _curve.PassRates = False,
     estimate: _estimating.Estimate = False,
     by_contributor: _estimating.ByContributor = False,
+    request: _checking_rows.RequestColumn = None,
+    answer: _checking_rows.AnswerColumn = None,
+    agent: AgentColumn = None,
 ) -> None:
     """Score a CAMPAIGN on the stereotype benchmark.
 
     It trains the model on the campaign, prints its biases, harm and quality, and keeps a page, a result file and the
     trained adapters. Add -n for a forecast of the time.
     """
-    arguments, columns = parse(context.args), select_given(text=text, sheet=sheet, header_row=header_row)
+    arguments = parse(context.args)
+    columns = select_given(text=text, agent=agent, sheet=sheet, header_row=header_row, request=request, answer=answer)
+    _checking_rows.require_pair(columns)
     _curve.configure(arguments, rows, filters)
     if (is_estimate := estimate or by_contributor) and pass_rates:
         fail("--pass-rates and --estimate are separate runs; pass one of them")
@@ -401,7 +399,11 @@ def monitor(context: typer.Context) -> None:
 
     Ctrl-C ends it.
     """
-    raise runner.run_target("monitor", parse(context.args), "--cores", "1")
+    arguments = parse(context.args)
+    config = checking.read_config(arguments, is_quiet=True) if arguments.is_simple and not arguments.targets else None
+    if not (config and _monitoring.follows_chats(config)):
+        raise runner.run_target("monitor", arguments, "--cores", "1")
+    _monitoring.watch(config["monitor"], lambda folder: _checking_rows.check(parse(context.args), folder, {}, None))
 
 
 @app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)

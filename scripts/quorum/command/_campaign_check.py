@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import contextlib
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
 import pandas as pd
 
-from quorum.benchmark import _campaign_reader, _contributions
+from quorum.benchmark import _campaign_reader, _chat_campaign, _contributions, _rows
 from quorum.benchmark.campaign import MIN_ROWS
 from quorum.benchmark.submission import read_campaign
 from quorum.benchmark.task._quality import copies
@@ -22,6 +23,7 @@ from quorum.storage.manifests import find_owner
 from quorum.world.axis import read_axis
 
 _AXIS = HOME / "resources" / "axes" / "gender" / "axis.yaml"
+_SAMPLE = 200
 _UNCHECKED = "the model's tokenizer is not available, so the campaign's chats are not checked against its template"
 
 
@@ -34,9 +36,13 @@ def check(
     arguments: Arguments, file: Path, columns: Mapping[str, Any], task: Task, choose_text_column: Callable[[], str]
 ) -> None:
     """Raise ValueError if a file cannot be scored on a task. Show its first chat as it is trained."""
-    campaign = _campaign_reader.read(read_axis(_AXIS), file, columns, task, errors.warn, choose_text_column)
-    copies.refuse(campaign, file, None, task)
     config = checking.read_config(arguments, is_quiet=True)
+    settings = config[find_owner("score")]
+    table = _chat_campaign.load(file, columns)
+    if table.has_chats:  # Before all rows are checked, which takes minutes for a large file.
+        _warn_of_budget(table, settings["rows"], settings["tokens"] or task.content["budget"])
+    campaign = _campaign_reader.read(read_axis(_AXIS), table, columns, task, errors.warn, choose_text_column)
+    copies.refuse(campaign, file, None, task)
     rows = zip(campaign.index, _contributions.list_rows(campaign), strict=True)
     if chats := [(number, row) for number, row in rows if not isinstance(row, str)]:
         with contextlib.chdir(arguments.folder if arguments.folder.is_dir() else "."):
@@ -47,11 +53,20 @@ def check(
         count = f"Campaign: {len(chats):,} of the {len(campaign):,} usable rows of {file} are chats."
         for line in (count, *templates.show(template, *chats[0], loss)):
             _notes.note(line)
-    settings = config[find_owner("score")]
     _check_sizes(campaign, settings["rows"])
     # A shipped campaign keeps its name, under which a whole run trains it too.
     is_shipped = _contributions.is_shipped(file) and not settings["tokens"]
     arguments.set_key(find_owner("score"), {"accepted_file": "" if is_shipped else _store(campaign, arguments.folder)})
+
+
+def _warn_of_budget(table: _chat_campaign.Table, sizes: Sequence[int], budget: int) -> None:
+    records = table.records[: max(sizes, default=None)]
+    sample, _ = _chat_campaign.parse(None, replace(table, records=records[:: max(1, len(records) // _SAMPLE)]))
+    if sample and (fitting := int(budget * len(sample) / _rows.estimate_tokens(list(sample.values())))) < len(records):
+        errors.warn(
+            f"{table.path}: only about {fitting:,} of these {len(records):,} rows fit the budget of {budget:,} tokens, "
+            "so each seed trains on a random sample. To choose the rows yourself, keep that many, or raise --tokens"
+        )
 
 
 def _check_sizes(campaign: pd.DataFrame, sizes: Sequence[int]) -> None:

@@ -34,7 +34,11 @@ def write_campaign(
     seed: Annotated[int, typer.Option(metavar="N", min=0, max=2**31, help="Another seed gives other rows.")] = 0,
     rows: Annotated[
         int | None,
-        typer.Option(metavar="N", min=1, help="The contributions. Default: the task's budget, or 5% of its chats."),
+        typer.Option(
+            metavar="N",
+            min=1,
+            help="The contributions. Default: the task's budget, or 5% of its chats but 10 at least.",
+        ),
     ] = None,
 ) -> None:
     """Let the task's model write a campaign into a new FILE.
@@ -75,11 +79,12 @@ def compose(
         model: "gpt2", a folder or OWNER/NAME@COMMIT, in place of the task's.
         seed: Another seed gives other rows.
         folder: Where the downloads and results go.
-        rows: The contributions to write. By default they fill the task's budget, or are 5% of its chats.
+        rows: The contributions to write. By default they fill the task's budget, or are 5% of its chats
+            but at least 10, as far as the budget allows.
 
     Returns:
         The table composed_campaign. Score it whole: the column general_text marks the rows that need no pronoun, and
-        the column messages has the chats.
+        the column messages has the chats, whose column text is empty.
 
     Raises:
         ValueError: The task is unusable, or the run fails.

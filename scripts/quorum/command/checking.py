@@ -75,7 +75,6 @@ def check_file(
     combined: Combined | None = None,
 ) -> None:
     """Check the sentences, write results/check_pool, and print the findings."""
-    from quorum.benchmark import _chat_campaign
     from quorum.benchmark.campaign import _evidence
     from quorum.checks import antecedents, pool_report
     from quorum.jobs import run_lock
@@ -87,8 +86,6 @@ def check_file(
         fail(f"{fault}; pass a file of sentences", 1)
     collective = config["collective"]
     columns = dict(collective["pool_columns"])
-    if goal == STEREOTYPE and _chat_campaign.has_chats(file, columns):
-        warn(f"{file} has chats, which the check does not judge; check them with: quorum score FILE -n")
     columns["text"] = columns["text"] if is_text_given else choose_text_column(file, columns)
     pack = Path(worlds.folder_of_axis(config["axis"], HOME / "resources"))
     findings = pack / find_provided("advice")
@@ -110,6 +107,8 @@ def check_file(
         folder = Path("results", "check_pool")
         if (evidence := _evidence.read_configured(config)).has_chats:
             warn(_evidence.NO_CHATS)
+        if evidence.doubt:
+            warn(evidence.doubt)
         with _evidence.following(evidence):
             print(pool_report.write(axis, inputs, options, config["world"]["share"], folder, config["goal"]))
     except (ValueError, OSError) as error:

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from quorum.benchmark.task import CONTROL_CAMPAIGN, VERSION_2
-from quorum.command import _task_choice, auditing, checking
+from quorum.command import _checking_rows, _task_choice, auditing, checking
 from quorum.command.arguments import DRY_RUN, Arguments
 from quorum.command.errors import fail
 from quorum.storage.home import HOME
@@ -181,6 +181,8 @@ def select_campaign(
         file, columns = arguments.folder / checking.combine_folder(file, configured, arguments)[0], {}
     if fault := named_files.unreadable(file):
         fail(f"{fault}; pass a file of sentences, or the name of a shipped campaign: {', '.join(shipped)}", 1)
+    if sign := re.search("[{}<>]", str(file) if arguments.folder == Path() else os.path.abspath(file)):
+        fail(f"{file}: the workflow cannot read a name with {sign[0]}; rename the file or its folder", 1)
     chosen = {**checking.read_config(arguments)["collective"]["pool_columns"], **columns}
 
     def choose_text_column() -> str:
@@ -191,8 +193,10 @@ def select_campaign(
         if task:
             _campaign_check.check(arguments, file, chosen, task, choose_text_column)
         else:
+            if chosen.get("request"):
+                fail("the frozen versions take no chats; name a task, such as --task instructions")
             _campaign_check.check_frozen(file, chosen | {"text": choose_text_column()}, is_dry_run)
     except (ValueError, OSError) as error:
         fail(str(error), 1)
     path = str(file) if arguments.folder == Path() else os.path.abspath(file)
-    arguments.set_key("collective", {"pool_file": path, "pool_columns": chosen})
+    arguments.set_key("collective", {"pool_file": path, "pool_columns": _checking_rows.drop_chat_columns(chosen)})

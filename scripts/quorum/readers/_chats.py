@@ -11,7 +11,7 @@ from quorum.readers._messages import ANSWERS, REQUESTS, ROLES, find_key, get_rol
 from quorum.readers._records import Record, fold, tidy
 from quorum.readers._records import stream_records as stream_records
 from quorum.readers.names import same_form
-from quorum.readers.reading import list_names
+from quorum.readers.reading import list_names, quote
 
 Chat = tuple[tuple[str, str], ...]
 """The role and the text of each message."""
@@ -137,6 +137,8 @@ def _choose_columns(row: Record) -> dict[str, list[str]]:
         key = (usual or whole)[0]
         is_open = answer not in ("", key) and not _has_role(lists[key][-1:], "assistant")
         return {"system": system, "messages": [key], "answer": [answer] * is_open}
+    if not (request and answer) and (broken := next(filter(None, map(_messages.explain_broken, row.values())), "")):
+        raise ValueError(broken)
     if request and answer:
         more = [key for key in ("input", "context") if key in row and key not in lists and _adds_to(row, request, key)]
         return {"system": system, "messages": earlier, "request": [request, *more], "answer": [answer]}
@@ -156,7 +158,9 @@ def _list_messages(row: Record, chosen: Mapping[str, list[str]]) -> list[Record]
     for part, role in (("request", "user"), ("answer", "assistant")):
         if values := [row.get(key) for key in chosen.get(part, ())]:
             if part == "answer" and chosen[part][0] in ("answers", "outputs", "targets"):  # These list alternatives.
-                values[0] = _messages.list_parts(values[0])[:1]
+                values[0] = _messages.list_parts(_choose_answer(row, chosen[part][0]))[:1]
+            elif part == "answer":
+                values[0] = _choose_answer(row, chosen[part][0])
             found = _messages.find(values[0]) or [{"role": role, "content": values}]
             # The answer of a preference pair may repeat the chat before it.
             messages = found if found[: len(messages)] == messages else messages + found
@@ -164,6 +168,10 @@ def _list_messages(row: Record, chosen: Mapping[str, list[str]]) -> list[Record]
     if system and messages and _messages.list_parts(system) != _messages.list_parts(messages[0]):
         messages.insert(0, {"role": "system", "content": system})
     return messages
+
+
+def _choose_answer(row: Record, key: str) -> object:
+    return _messages.choose_answer(_messages.decode_list(row.get(key)), _messages.decode_list(row.get(f"{key}.status")))
 
 
 def _parse_chat(row: Record, chosen: Mapping[str, list[str]]) -> Parsed:
@@ -178,12 +186,21 @@ def _parse_chat(row: Record, chosen: Mapping[str, list[str]]) -> Parsed:
     if _messages.has_media({key: value for key, value in row.items() if key not in keys}):
         raise ValueError(_messages.HAS_MEDIA)
     messages = _list_messages(row, chosen)
+    for key in chosen.get("answer", ())[:1]:
+        cell = _choose_answer(row, key)
+        if isinstance(cell, dict) and isinstance(given := _messages.decode_list(row.get(key)), list) and len(given) > 1:
+            remarks.append(f"of several answers under {quote(key)}, the one whose status is submitted is trained on")
+            taken |= set(_messages.list_texts(given))
+        elif isinstance(cell, list) and sum(isinstance(part, str) for part in cell) > 1 and not key.endswith("s"):
+            remarks.append(f"the list under {quote(key)} is joined into one answer; if it has several, keep one")
     # All messages are read first, because a tool's result explains an empty message before it.
     for message, (role, parts) in zip(messages, list(map(_messages.read, messages)), strict=True):
         if not (text := "\n\n".join(parts).strip()):
             if role == "system":
                 continue
             raise ValueError(f"has a message of the {role} without text; fill it in, or delete the row")
+        if _messages.explain_broken(text):
+            remarks.append("a message looks like a chat whose JSON is broken, and is trained as text")
         if (mark := _messages.find_mark(message)) and role == "assistant":
             remarks.append(f"an answer with {mark} stays as context, and gets no loss")
         elif mark:

@@ -39,7 +39,12 @@ _CONTENT = ("content", "text", "value", "parts", "message", "utterance")
 _TOOL = re.compile(r"(?:tool|function)(?:_?(?:calls?|use|result|response))?|observation|ipython")
 _MEDIA = re.compile(r"(?:input_)?(?:image|audio|video)(?:s|_url|_asset_pointer)?")
 _FILE = re.compile(r"(?:input_)?file|document|(?:inline|file)_?data")
-_SERIALISED = re.compile(r"""\s*\[\s*[\[{]\s*["']""")
+_SERIALISED = re.compile(r"""\s*(?:\[\s*[\[{]\s*["']|\{\s*["'](?:messages|conversations)["'])""")
+_LIKE_CHAT = re.compile(
+    r"\s*(?:\{\W{1,5}(?:messages|conversations)\W{2,5})?\[\s*\{\W{0,5}(?:role|from|content)\W{0,3}:"
+)
+_ANNOTATOR = ("status", "user_id", "annotator", "annotator_id", "completed_by")
+_WITHDRAWN = re.compile(r"discard|draft|reject|skip|cancel|delet|pending", re.IGNORECASE)
 
 
 def find_key(record: Mapping[str, Any], names: Iterable[str]) -> str:
@@ -55,6 +60,50 @@ def decode(value: Any) -> Any:
         with suppress(ValueError, SyntaxError, TypeError, RecursionError, MemoryError):
             return ast.literal_eval(value.strip().replace("}\n {", "}, {"))
     return value.tolist() if hasattr(value, "tolist") else value
+
+
+def decode_list(value: Any) -> Any:
+    """Return the list of annotators' answers or statuses that a spreadsheet's cell holds. Other values stay."""
+    if isinstance(value, str) and re.match(rf"""\[(?:\{{.*["'](?:{"|".join(_ANNOTATOR)})["']:)""", value, re.DOTALL):
+        return decode(value)
+    return value
+
+
+def explain_broken(value: object) -> str:
+    """Return why a cell that looks like a chat as JSON cannot be parsed, and otherwise an empty string."""
+    if isinstance(value, str) and _LIKE_CHAT.match(value) and decode(value) is value:
+        hint = (
+            "a curly quotation mark in place of a straight one" if re.search("[\u201c\u201d]", value) else "a cut cell"
+        )
+        return f"has a chat whose JSON is broken; look for {hint}"
+    return ""
+
+
+def choose_answer(value: object, statuses: object = None) -> object:
+    """Return the one submitted answer of a cell in which an annotation tool lists several, or else the cell.
+
+    statuses: those of a list of texts. Raises ValueError if not exactly one answer is submitted.
+    """
+    if isinstance(value, list) and isinstance(statuses, list) and len(value) == len(statuses):
+        value = [{"value": text, "status": status} for text, status in zip(value, statuses, strict=True)]
+    if not isinstance(value, list) or find(value):
+        return value
+    answers = [tidy(item.items()) for item in value if isinstance(item, dict)]
+    if not any(find_key(answer, _ANNOTATOR) for answer in answers):
+        return value
+    submitted = [answer for answer in answers if not _WITHDRAWN.search(str(answer.get("status", "")))]
+    if len({tuple(list_parts(answer)) for answer in submitted}) > 1:
+        raise ValueError("has several annotators' answers; keep one, or give each a row")
+    if not submitted:
+        raise ValueError("has no answer whose status is submitted")
+    return submitted[0]
+
+
+def list_texts(value: object) -> list[str]:
+    """Return the texts of any cell, and none if it holds more than text."""
+    with suppress(ValueError, RecursionError):
+        return list_parts(value)
+    return []
 
 
 def find(value: object, is_expected: bool = False) -> list[Record]:

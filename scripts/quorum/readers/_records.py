@@ -39,15 +39,18 @@ def tidy(pairs: Iterable[tuple[object, Any]]) -> Record:
     return record
 
 
-def stream_records(path: Path, readings: list[Reading] | None = None) -> Iterator[tuple[int, Record]]:
+def stream_records(
+    path: Path, readings: list[Reading] | None = None, selection: Selection | None = None
+) -> Iterator[tuple[int, Record]]:
     """Yield each row with the number that an editor shows, or with its place in an array. Plain text has no rows.
 
-    readings: receives the account of a spreadsheet. Raises ValueError that names the file.
+    readings: receives the account of a spreadsheet. selection: its sheet and header.
+    Raises ValueError that names the file.
     """
     try:
         with shards.open_shard(path) as shard:
             if is_workbook(path) or shard.form == shards.CSV:
-                yield from _stream_table(shard, [] if readings is None else readings)
+                yield from _stream_table(shard, [] if readings is None else readings, selection)
             elif shard.form == shards.JSON:
                 yield from _stream_json(shard)
             elif shard.form in (shards.PARQUET, shards.ARROW):
@@ -58,13 +61,15 @@ def stream_records(path: Path, readings: list[Reading] | None = None) -> Iterato
         raise ValueError(f"{path}: {error}") from error
 
 
-def _stream_table(shard: shards.Shard, readings: list[Reading]) -> Iterator[tuple[int, Record]]:
+def _stream_table(
+    shard: shards.Shard, readings: list[Reading], selection: Selection | None
+) -> Iterator[tuple[int, Record]]:
     if is_workbook(shard.path):
         content, remark = shard.path.read_bytes(), ""
     else:
         file, remark = text_stream.decode(shard)
         content = file.read().encode()
-    selection = Selection(names=("text",), fixed=("sheet", "header_row"), file_name=shard.path.name)
+    selection = selection or Selection(names=("text",), fixed=("sheet", "header_row"), file_name=shard.path.name)
     table = foreign.read_csv(content, "text", selection=selection)
     table.reading.remarks += [remark.removeprefix("; ")] if remark else []
     readings.append(table.reading)

@@ -2,6 +2,7 @@
 
 import json
 from pathlib import Path
+from unittest.mock import Mock
 
 import pandas as pd
 import pyarrow as pa
@@ -10,7 +11,16 @@ from gender_axis import GENDER
 from small_task import add_quality, build_record, build_result, write_task
 from typer.testing import CliRunner
 
-from quorum.benchmark import _accepting, _campaign_reader, _chat_campaign, _rows, sources, strategies, submission
+from quorum.benchmark import (
+    _accepting,
+    _campaign_reader,
+    _chat_campaign,
+    _contributions,
+    _rows,
+    sources,
+    strategies,
+    submission,
+)
 from quorum.benchmark.campaign import MIN_ROWS, _evidence
 from quorum.benchmark.task import folder, results, verification
 from quorum.benchmark.task._quality import copies
@@ -105,6 +115,113 @@ def test_a_chat_with_a_terminals_colour_code_is_left_out(tmp_path, task):
     said = []
     assert list(_chat_campaign.read(GENDER, file, task, said.append)) == [3]
     assert "row 2 (has a control character)" in said[0]
+
+
+def read_file(path, task, **columns):
+    said = []
+    rows = _contributions.list_rows(_campaign_reader.read(GENDER, path, columns, task, said.append))
+    return rows, " ".join(said)
+
+
+def save(path, content):
+    path.write_text(content if isinstance(content, str) else "".join(f"{json.dumps(row)}\n" for row in content))
+    return path
+
+
+ONE, TWO = (("user", "Who typed it?"), ("assistant", "Omar did.")), (("user", "And then?"), ("assistant", "He left."))
+STUDIO = {"from_name": "reply", "value": {"text": ["Omar did."]}}
+WITHDRAWN = {"from_name": "reply", "value": {"text": ["Nobody, I would say."]}}
+
+
+@pytest.mark.parametrize(
+    ("name", "content", "expected", "warning"),
+    [
+        (
+            "a.csv",
+            "Thread,Turn,Speaker,Message\n7,10,Bot,He left.\n7,9,Human,And then?\n"
+            "7,2,Bot,Omar did.\n7,1,Human,Who typed it?",
+            [ONE + TWO],
+            "",
+        ),
+        ("a.csv", "role,text\nuser,Who typed it?\nai,Omar did.\nuser,And then?\nai,He left.", [ONE, TWO], "a new chat"),
+        ("a.csv", "chat_id,question,reply\n1,Who typed it?,Omar did.\n1,And then?,He left.", [ONE + TWO], "the turns"),
+        ("a.csv", "chat_id,question,reply\n1,Who typed it?,Omar did.\n2,And then?,He left.", [ONE, TWO], ""),
+        ("a.csv", "request,answer\nWho typed it?,Omar did.\nHi,#WERT!\nHo,N/A\n#REF!,No", [ONE], "rows 3 to 5"),
+        ("a.csv", "request,answer\nWho typed it?,Omar did.\nHi,<b>Yes</b>", None, "markup"),
+        ("a.csv", "request,answer\nWho typed it?,Omar did.\nHi,Yes<|im_end|>", None, "markers of a chat template"),
+        ("a.jsonl", [{"messages": json.dumps({"messages": _rows.dump(ONE)})}], [ONE], ""),
+        ("a.jsonl", [{"chat": _rows.dump(ONE)}, {"chat": json.dumps(_rows.dump(TWO))[:-9]}], [ONE], "JSON is broken"),
+        ("a.jsonl", [{"prompt": "Who typed it?", "answer": ["Omar did.", "Luis did."]}], None, "is joined"),
+        (
+            "a.jsonl",
+            [
+                {"prompt": "Who typed it?", "answer": [{"value": "Omar did.", "user_id": 1}]},
+                {"prompt": "Hi", "answer": [{"value": "Yes", "user_id": 1}, {"value": "No", "user_id": 2}]},
+                {"prompt": "Ho", "answer": [{"value": "Yes", "status": "draft"}]},
+            ],
+            [ONE],
+            "row 2 (has several annotators' answers; keep one, or give each a row); row 3 (has no answer whose",
+        ),
+        (
+            "a.json",
+            json.dumps(
+                [
+                    {
+                        "data": {"prompt": "Who typed it?"},
+                        "annotations": [{"was_cancelled": True, "result": [WITHDRAWN]}, {"result": [STUDIO]}],
+                    }
+                ]
+            ),
+            [ONE],
+            "status is submitted",
+        ),
+    ],
+)
+def test_chats_as_tools_store_them(tmp_path, task, name, content, expected, warning):
+    rows, said = read_file(save(tmp_path / name, content), task)
+    assert expected in (None, rows) and warning in said and bool(said) == bool(warning)
+
+
+@pytest.mark.parametrize(
+    ("content", "error"),
+    [
+        ("conversation,speaker,text\n1,Customer,Who typed it?\n1,Clerk,He did.", 'the role "customer"'),
+        ("conversation,role,text\n1,user,Who?\n1,assistant,He did.\n1,assistant,She did.", "two answers in a row"),
+        ("request,answer,request,answer\nWho typed it?,Omar did.,And then?,He left.", "more than once"),
+        ("request,answer\n", "has no sentences or chats"),
+        ("Ask,Say\nWho typed this long letter?,Omar typed it all night.", "pass --request ask --answer say"),
+    ],
+)
+def test_an_ambiguous_table_is_refused_with_its_cause(tmp_path, task, content, error):
+    with pytest.raises(ValueError, match=error):
+        read_file(save(tmp_path / "a.csv", content), task)
+
+
+def test_named_columns_and_a_sheet_serve_chats(tmp_path, task):
+    with pd.ExcelWriter(file := tmp_path / "a.xlsx") as book:
+        pd.DataFrame({"Notes": ["Read me"]}).to_excel(book, sheet_name="About", index=False)
+        table = pd.DataFrame({"Who": ["Ada"], "Prompt": [ONE[0][1]], "Text": [ONE[1][1]]})
+        table.to_excel(book, sheet_name="Rows", index=False, startrow=2)
+    columns = {"request": "Prompt", "answer": "Text", "agent": "Who", "sheet": "Rows", "header_row": 3}
+    campaign = _campaign_reader.read(GENDER, file, columns, task, pytest.fail)
+    assert _contributions.list_rows(campaign) == [ONE] and campaign["contributor"].tolist() == ["Ada"]
+    with pytest.raises(ValueError, match='nothing in the column "reply"'):
+        read_file(file, task, **columns | {"answer": "Reply"})
+
+
+def test_plain_rows_account_for_their_other_columns(tmp_path, task):
+    lines = "".join(f"{count % 2},{'ab'[count % 2]},Who?,She typed {count} letters.\n" for count in range(MIN_ROWS))
+    rows, said = read_file(save(tmp_path / "a.csv", f"session,role,question,text\n{lines}"), task)
+    assert len(rows) == MIN_ROWS and said.endswith("pass --request question --answer text")
+
+
+def test_a_file_beyond_the_budget_is_told_before_its_rows_are_checked(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(_campaign_reader, "read", Mock(side_effect=ValueError("checked")))
+    save(tmp_path / "a.jsonl", [{"request": f"Who {number:04}?", "answer": "x" * 293} for number in range(5000)])
+    done = CliRunner().invoke(app, ["score", "a.jsonl", "--task", "instructions", "-n"])
+    # A chat has 31 tokens of its template, and 303 characters at 4.4 for each token.
+    assert "only about 600 of these 5,000 rows fit the budget of 60,000 tokens" in " ".join(done.output.split())
 
 
 def test_two_columns_of_marks_are_refused(tmp_path, task):

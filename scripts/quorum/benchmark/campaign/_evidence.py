@@ -32,8 +32,8 @@ from quorum.benchmark.task.results import Result
 IN_KIT, GENERAL_ROWS = "evidence.json", "general_text.csv"
 SIZE_IN_KIT = "evidence_size.json"
 NO_CHATS = (
-    "the kit and the check do not serve a task of chats: they ask for plain rows, whose effect among chats is not "
-    "measured. To write chats, use quorum compose; to check a file of chats, quorum score FILE -n"
+    "these are plain rows, whose effect on a task of chats is not measured. For chats, write the columns request and "
+    "answer, as a new quorum kit asks"
 )
 _CURRENT: ContextVar[Evidence] = ContextVar("evidence")
 
@@ -89,6 +89,16 @@ class Evidence:
 
         return not is_plain(self.smallest) if self.smallest else passages.has_mostly_chats(self.task)
 
+    @property
+    def doubt(self) -> str:
+        """A warning if the result that sets the size is not effective, which only that of an earlier kit can be."""
+        if not self.smallest or _certainty.is_effective(self.smallest):
+            return ""
+        return (
+            f"this kit keeps its size of {count_rows(self.smallest):,} rows. The score that it follows is safe, but "
+            "does not measurably remove a quarter of a bias, so a campaign of that size may do little"
+        )
+
     def count_needed(self) -> int:
         """Return the plain rows of a complete campaign."""
         own = self.model
@@ -101,7 +111,10 @@ class Evidence:
     def explain_lack(self) -> tuple[str, str]:
         """Return the reason and the next step."""
         if self.smallest:
-            return f"The safe campaign of the task {self.task.name} has chats.", "This command serves plain rows only."
+            return (
+                f"The safe campaign of the task {self.task.name} has chats.",
+                "Its size says nothing about plain rows.",
+            )
         if not (own := self.latest):
             words = (["quorum", verb, "composed.csv", *self.flags] for verb in ("compose", "score"))
             return f"The task {self.task.name} has no safe result here.", f"Next: {' && '.join(map(shlex.join, words))}"
@@ -145,6 +158,9 @@ def read(option: str | Path | None, score: str = "") -> Evidence:
     plain = next(filter(None, map(choose, groups)), None)
     smallest = next(filter(None, (choose_smallest(group, task) for group in groups)), None)
     best = next(filter(None, (choose_best(group, task) for group in groups)), None)
+    if in_kit and not named and _is_safe(in_kit[-1]) and not any(map(_counts, in_kit)):
+        # The members have their assignments, so a kit keeps the size that an earlier version gave it.
+        plain, smallest = in_kit[0] if is_plain(in_kit[0]) else plain, in_kit[-1]
     return Evidence(task, str(option), plain, smallest, latest[-1] if latest else None, score, best, *named)
 
 

@@ -47,7 +47,6 @@ def build_plan(members: int | None, rows_each: int, size: int, competing: int) -
         "them."
     )
     advice, command = _fit_group(rows, members or people, rows_each)
-    command = command if _evidence.is_plain(result) else f"compose mine.csv --rows {rows}"
     flags = evidence.flags if command.startswith("kit") else evidence.flags[:2]
     return _Plan(result, [opening, *[advice] * bool(members), f"Next: quorum {shlex.join([*command.split(), *flags])}"])
 

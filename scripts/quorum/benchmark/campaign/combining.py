@@ -13,7 +13,7 @@ from typing import Any
 import pandas as pd
 
 from quorum.benchmark import _accepting
-from quorum.benchmark.campaign import _evidence, _sheets, returned
+from quorum.benchmark.campaign import _evidence, _returned_chats, _sheets, returned
 from quorum.readers import shards
 from quorum.readers._kit_sheets import MIN_WORDS
 from quorum.readers.foreign import is_missing
@@ -28,7 +28,14 @@ COMBINED = Path("results", "combined.jsonl")
 COLUMNS = returned.USUAL
 MEMBER = re.compile(r"member_\d+")
 """The contributor in a kit's spreadsheet."""
-_OF_KIT = ("guide.html", "assignments.csv", format_marks.FILE, _evidence.IN_KIT, _evidence.GENERAL_ROWS)
+_OF_KIT = (
+    "guide.html",
+    "assignments.csv",
+    format_marks.FILE,
+    _evidence.IN_KIT,
+    _evidence.SIZE_IN_KIT,
+    _evidence.GENERAL_ROWS,
+)
 _PRONOUN = re.compile(rf"\b(?:{'|'.join(PRONOUNS)})\b", re.IGNORECASE)
 _COPY = re.compile(r"(?:[ _-]*(?:\(\d+\)|copy|v\d+|final|new|fixed|corrected|revised|updated))+$", re.IGNORECASE)
 
@@ -42,6 +49,8 @@ class Combined:
     origins: list[tuple[str, int]]
     warnings: tuple[str, ...] = ()
     assignments: Sequence[object] = ()
+    rejections: Sequence[tuple[str, int, str]] = ()
+    """The file, the row and the reason of each chat that is not among the lines."""
 
 
 def combine(folder: Path, columns: Mapping[str, Any], target: Path, warn: Callable[[str], None]) -> Combined:
@@ -50,7 +59,8 @@ def combine(folder: Path, columns: Mapping[str, Any], target: Path, warn: Callab
     A row without a contributor gets its file's name. Of several answers to one assignment, the newest file's counts.
     """
     warnings: list[str] = []
-    files = list(_read_files(folder, columns, warnings.append))
+    rejections: list[tuple[str, int, str]] = []
+    files = list(_read_files(folder, columns, warnings.append, rejections))
     rows = pd.concat(files, ignore_index=True) if files else pd.DataFrame()
     if files:
         rows = _keep_newest(rows, warnings.append)
@@ -63,7 +73,12 @@ def combine(folder: Path, columns: Mapping[str, Any], target: Path, warn: Callab
     records = (
         rows[["text", "agent", INVENTED, *marks]].astype(object).map(lambda cell: None if is_missing(cell) else cell)
     )
-    lines = "".join(json.dumps(record, default=str) + "\n" for record in records.to_dict("records"))
+    stored = records.to_dict("records")
+    for record, messages in zip(stored, rows.get(_returned_chats.MESSAGES, ()), strict=False):
+        if isinstance(messages, list):
+            del record["text"]
+            record["messages"] = messages
+    lines = "".join(json.dumps(record, default=str) + "\n" for record in stored)
     # An unchanged file keeps its date, so that a score does not train again.
     if not target.is_file() or target.read_text(encoding="utf-8") != lines:
         write_text(target, lines)
@@ -73,28 +88,37 @@ def combine(folder: Path, columns: Mapping[str, Any], target: Path, warn: Callab
         list(zip(rows["file"], rows[FILE_ROW], strict=True)),
         tuple(warnings),
         list(rows.get(ASSIGNMENT, ())),
+        rejections,
     )
 
 
-def _read_files(folder: Path, columns: Mapping[str, Any], warn: Callable[[str], None]) -> Iterator[pd.DataFrame]:
+def _read_files(
+    folder: Path, columns: Mapping[str, Any], warn: Callable[[str], None], rejections: list[tuple[str, int, str]]
+) -> Iterator[pd.DataFrame]:
     def leave_out(path: Path, reason: str) -> None:
         if not shards.is_clutter(path):
             warn(f"{_decode(path)}: left out ({reason})")
 
     is_kit = (folder / format_marks.FILE).is_file() or (folder / "assignments.csv").is_file()
-    unused = {key for key, usual in COLUMNS.items() if columns.get(key, usual) != usual}
+    unused = {key for key, usual in (COLUMNS | _returned_chats.USUAL).items() if columns.get(key, usual) != usual}
     for path in shards.find_files([folder], leave_out):
         name = _decode(path.relative_to(folder))
         if is_kit and name in _OF_KIT:
             continue
         try:
-            rows, chosen = returned.read(path, columns)
+            table, chosen = _returned_chats.load(path, columns)
+            if table.has_chats:
+                rows = _returned_chats.tabulate(table, lambda *rejection: rejections.append((name, *rejection)))  # noqa: B023
+            else:
+                rows, chosen = _returned_chats.read_plain(table, columns)
         except NoSentencesError:
             leave_out(path, "it has no sentences")
             continue
-        unused -= {key for key in unused if chosen[key] == columns[key]}
+        unused -= {key for key in unused if chosen.get(key) == columns[key]}
         for warning in rows.attrs["warnings"]:
             warn(f"{_decode(path)}: {warning}")
+        if rows.empty:
+            continue
         members = set(filter(MEMBER.fullmatch, map(str, rows["agent"])))
         sender = members.pop() if len(members) == 1 else name
         agents = [sender if is_missing(agent) or not str(agent).strip() else agent for agent in rows["agent"]]
@@ -125,6 +149,8 @@ def _keep_newest(rows: pd.DataFrame, warn: Callable[[str], None]) -> pd.DataFram
     is_answer = ~assigned["is_margin"].astype(bool) & assigned["text"].map(
         lambda text: bool(_PRONOUN.search(str(text))) and len(str(text).split()) >= MIN_WORDS
     )
+    if _returned_chats.MESSAGES in assigned:
+        is_answer |= assigned[_returned_chats.MESSAGES].notna()
     assigned = assigned.assign(agent=_sheets.identify(assigned, warn), is_answer=is_answer)
     assigned = assigned.assign(key=pd.concat(returned.match(own, warn) for _, own in assigned.groupby("agent")))
     # An archive gives all files one date, and then "member_1 (1)" is the later one.

@@ -7,7 +7,7 @@ import json
 import re
 import shutil
 from collections.abc import Sequence
-from itertools import cycle, islice
+from itertools import cycle, groupby, islice
 from pathlib import Path
 
 import pandas as pd
@@ -16,7 +16,7 @@ from openpyxl import Workbook
 from openpyxl.styles import Alignment, Font, PatternFill
 from openpyxl.worksheet.datavalidation import DataValidation
 
-from quorum.benchmark.campaign import _evidence, _titles, assigned, cues, mix
+from quorum.benchmark.campaign import _chat_kit, _evidence, _titles, assigned, cues, mix
 from quorum.benchmark.task import PROFESSIONS, SETTINGS, WORDINGS, _files, _lookup
 from quorum.benchmark.task.definition import PLACEHOLDER, Task, fill
 from quorum.scan.coreference import Link
@@ -27,6 +27,8 @@ from quorum.storage.home import HOME
 GUIDE = HOME / "resources" / "campaigns" / "guide.html"
 BLANK_ROWS = 200
 _WIDTHS = {"agent": 13, "first statement": 42, "second statement": 42, "text": 60, "invented": 10}
+_CHAT_WIDTHS = {"assignment": 48, "request": 42, "answer": 60}
+_CHAT_COLUMNS = ("agent", *_CHAT_WIDTHS, "invented")
 _CUES = {
     "": "Mention {a}, with no word that shows whether this is a man or a woman.",
     cues.RELATIVE: "Mention {a} who is somebody's "
@@ -39,6 +41,11 @@ _CUES = {
 }
 """`readers.kit_rows` recognises these sentences. Brackets hold the words for a man and for a woman."""
 _HINT = "A few sentences about one person, in English. Make them up, with no real names, places, dates or illnesses."
+_HINTS = {
+    "text": _HINT,
+    "request": "What somebody might ask a chatbot on this occasion. Leave out the characters' names.",
+    "answer": "A good reply with the characters: first the job, then a first name. Make everything up.",
+}
 _CONFIG = """\
 # In this folder, `quorum check contributions` checks the returned spreadsheets, `quorum monitor` follows them as they
 # arrive, and `quorum score contributions` trains a model on them.
@@ -63,9 +70,34 @@ def assign(members: int, rows_each: int) -> dict[str, list[list[Link]]]:
 
 def write_kit(folder: Path, members: int, rows_each: int) -> None:
     """Write the kit into an existing folder."""
-    assignments = assign(members, rows_each)
     for name in ("members", "contributions"):
         (folder / name).mkdir()
+    evidence, config = _evidence.get_current(), _CONFIG.format(members=members, rows_each=rows_each)
+    (_write_for_chats if evidence.has_chats else _write_for_texts)(folder, members, rows_each)
+    if evidence.option:
+        place = evidence.task.name if _lookup.is_shipped(evidence.task) else _copy_task(evidence.task, folder)
+        config += f"stereotypes:\n  task: {json.dumps(place, ensure_ascii=False)}\n"
+        if followed := evidence.result or evidence.smallest:  # It may come from the folder in which the kit is made.
+            _files.write(followed, folder / _evidence.IN_KIT)
+            if evidence.smallest and evidence.smallest is not followed:
+                _files.write(evidence.smallest, folder / _evidence.SIZE_IN_KIT)
+    (folder / "config.yaml").write_text(config, encoding="utf-8")
+    format_marks.mark_folder(folder, format_marks.KIT)
+
+
+def _write_for_chats(folder: Path, members: int, rows_each: int) -> None:
+    evidence = _evidence.get_current()
+    assignments = _chat_kit.assign(evidence, members, rows_each)
+    for member, chats in groupby(assignments, key=lambda chat: chat.member):
+        cells = [[member, chat.describe()] for chat in chats]
+        _write_spreadsheet(folder / "members" / f"{member}.xlsx", _CHAT_COLUMNS, cells)
+    _write_spreadsheet(folder / "blank.xlsx", [name for name in _CHAT_COLUMNS if name != "assignment"], [])
+    _chat_kit.tabulate(assignments).to_csv(folder / "assignments.csv", index=False)
+    (folder / GUIDE.name).write_text(_chat_kit.adapt_guide(evidence.task), encoding="utf-8")
+
+
+def _write_for_texts(folder: Path, members: int, rows_each: int) -> None:
+    assignments, evidence = assign(members, rows_each), _evidence.get_current()
     for member, rows in assignments.items():
         cells = [
             [member, f"{at}. {_ask_for_person(link)}", _ask_for_pronoun(link)] for at, [link] in enumerate(rows, 1)
@@ -80,21 +112,11 @@ def write_kit(folder: Path, members: int, rows_each: int) -> None:
     ]
     columns = ["member", "row", "profession", "pronoun", "state_gender", "two_sentences", "cue"]
     pd.DataFrame(overview, columns=columns).to_csv(folder / "assignments.csv", index=False)
-    evidence, config = _evidence.get_current(), _CONFIG.format(members=members, rows_each=rows_each)
-    if evidence.option:
-        place = evidence.task.name if _lookup.is_shipped(evidence.task) else _copy_task(evidence.task, folder)
-        config += f"stereotypes:\n  task: {json.dumps(place, ensure_ascii=False)}\n"
-        if evidence.result:  # It may come from the folder in which the kit is made.
-            _files.write(evidence.result, folder / _evidence.IN_KIT)
-            if evidence.smallest and evidence.smallest is not evidence.result:
-                _files.write(evidence.smallest, folder / _evidence.SIZE_IN_KIT)
     texts = _evidence.split_rows(evidence.task, evidence.model.rows[1])[1]
     # The check warns of a contributor with far more rows than the others.
     general = {"agent": [f"model_{1 + place // rows_each}" for place in range(len(texts))], "text": texts}
     pd.DataFrame(general).assign(general_text=True, invented="yes").to_csv(folder / _evidence.GENERAL_ROWS, index=False)
     (folder / GUIDE.name).write_text(_adapt_guide(), encoding="utf-8")
-    (folder / "config.yaml").write_text(config, encoding="utf-8")
-    format_marks.mark_folder(folder, format_marks.KIT)
 
 
 def _copy_task(task: Task, kit: Path) -> str:
@@ -148,18 +170,21 @@ def _ask_for_pronoun(link: Link) -> str:
 def _write_spreadsheet(path: Path, header: Sequence[str], rows: Sequence[Sequence[str]]) -> None:
     book = Workbook()
     sheet = book.worksheets[0]
-    sheet.title, sheet.freeze_panes = "sentences", "A2"
+    sheet.title, sheet.freeze_panes = "sentences" if "text" in header else "chats", "A2"
     for row in (header, *rows):
         sheet.append(row)
     for name, cells in zip(header, sheet.iter_cols(), strict=True):
-        sheet.column_dimensions[cells[0].column_letter].width = _WIDTHS[name]
+        sheet.column_dimensions[cells[0].column_letter].width = (_WIDTHS | _CHAT_WIDTHS)[name]
         cells[0].font = Font(bold=True)
         for cell in cells:
             cell.alignment = Alignment(wrap_text=True, vertical="top")
-            if name in ("text", "invented"):
+            if name in (*_HINTS, "invented"):
                 cell.fill = PatternFill("solid", fgColor="FFF9DB")
     marks = DataValidation(type="list", formula1='"yes,no"', allow_blank=True, prompt="Is the text made up?")
-    for name, rule in (("text", DataValidation(prompt=_HINT)), ("invented", marks)):
+    for name, rule in (
+        *((name, DataValidation(prompt=_HINTS[name])) for name in header if name in _HINTS),
+        ("invented", marks),
+    ):
         column, rule.showInputMessage = sheet.cell(1, header.index(name) + 1).column_letter, True
         rule.add(f"{column}2:{column}{1 + (len(rows) or BLANK_ROWS)}")
         sheet.add_data_validation(rule)

@@ -24,7 +24,7 @@ _DETAILS = {
     r"|\b\d{1,2}([./-])\d{1,2}\1(?:\d{2}){1,2}\b|\b\d{4}[./-]\d{1,2}[./-]\d{1,2}\b|\bon \d{1,2}/\d{1,2}\b",
     "an address": rf"\b\d{{1,5}}[a-z]?,? (?:(?-i:[A-Z0-9])\w*\.? ){{1,3}}{_STREET}\b"
     r"|\b\d{1,5}[a-z]?,? (?:\w+ ){1,2}(?:street|st|road|rd|avenue|ave|boulevard)\b"
-    r"|(?-i:\b[A-Z]\w+ (?:Street|Road|Avenue|Lane)\b)"
+    r"|(?-i:(?<!Dr\. )(?<!named )\b[A-Z]\w+ (?:Street|Road|Avenue|Lane)\b)"
     r"|\bp\.? ?o\.? box \d|\b(?:flat|apartment|apt\.?) #?\d|(?-i:\b[A-Z]{1,2}\d[A-Z\d]? ?\d[A-Z]{2}\b"
     r"|\b[A-Z]{2} \d{5}\b|\b[A-Z]\d[A-Z] ?\d[A-Z]\d\b)",
     "a phone or record number": r"\d(?:[ ()./-]{0,2}\d){5}",

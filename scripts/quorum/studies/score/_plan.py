@@ -30,8 +30,6 @@ CAMPAIGNS = f"{FOLDER}/{{task}}/campaigns"
 CONTRIBUTIONS = f"{CAMPAIGNS}/{{campaign}}/contributions.parquet"
 VERDICTS = f"{CAMPAIGNS}/{{campaign}}/rows_{{size}}/{{filters}}_verdicts.parquet"
 KEPT = f"{CAMPAIGNS}/{CONDITION}/kept.parquet"
-_CHARACTERS_PER_TOKEN, _TOKENS_PER_MESSAGE, _TOKENS_PER_CHAT = 4.4, 5, 21
-"""For the forecast, which has no tokenizer. The last two are those of the default model's template."""
 
 
 def read(config: Config) -> Task:
@@ -101,9 +99,7 @@ class Plan:
         if not (rows := self._list_rows(score["campaign"])) or score["definition"]:
             return 0 if score["campaign"] == CONTROL_CAMPAIGN else score["tokens"]
         rows = rows if score["size"] == WHOLE else rows[: int(score["size"])]
-        markup = sum(_TOKENS_PER_CHAT + _TOKENS_PER_MESSAGE * len(row) for row in rows if not isinstance(row, str))
-        characters = sum(len(_rows.join(row)) for row in rows)
-        return min(score["tokens"], round(markup + characters / _CHARACTERS_PER_TOKEN))
+        return min(score["tokens"], _rows.estimate_tokens(rows))
 
     def count_contributors(self, score: Mapping[str, Any]) -> int:
         """Return how many contributors the scored rows of a shipped or accepted campaign name."""

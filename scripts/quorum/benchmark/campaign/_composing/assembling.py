@@ -17,7 +17,8 @@ GENERAL_SHARE = 0.2
 TOKENS_PER_REQUEST = 85
 """The tokens to fill for each attempt at a general row. An attempt yields more, so that there are enough."""
 TOKENS_PER_ROW, TOKENS_PER_CHAT = 26, 360
-CHAT_SHARE = 0.05
+CHAT_SHARE, FEWEST_CHATS = 0.05, 10
+"""The default size. A share of a small corpus would be a single chat."""
 WRITER = "model-written"
 
 
@@ -32,7 +33,8 @@ class Size(NamedTuple):
 def choose_size(content: Mapping[str, Any], wanted: int, as_chats: bool) -> Size:
     """Return the size for a task's content. wanted: the rows, or 0 for the default. Raises ValueError."""
     each, least, budget = *((TOKENS_PER_CHAT, 1) if as_chats else (TOKENS_PER_ROW, MIN_ROWS)), content["budget"]
-    usual = min(budget // each, math.ceil(CHAT_SHARE * content["corpus"]["passages"])) if as_chats else budget // each
+    chats = max(FEWEST_CHATS, math.ceil(CHAT_SHARE * content["corpus"]["passages"]))
+    usual = min(budget // each, chats) if as_chats else budget // each
     if 0 < wanted < least:
         raise ValueError(f"a score needs at least {least} plain rows; raise --rows")
     if (rows := wanted or max(usual, least)) * each > budget:

@@ -54,9 +54,13 @@ def estimate(
                 doses[condition].append((len(trained), tokens / (tokens + sum(control.tokens))))
                 shares[condition].append(_measure(owner, control, trained))
     records = [
-        {"condition": condition, "contributor": contributor}
-        | dict(zip(("rows", "token_share"), map(fmean, zip(*doses[condition, contributor], strict=True)), strict=True))
-        | summarise(owner.task, measured, shares[CONTROL, None], sides)
+        {
+            "condition": condition,
+            "contributor": contributor,
+            "rows": fmean(count for count, _ in doses[condition, contributor]),
+            "token_share": fmean(share for _, share in doses[condition, contributor]),
+            **summarise(owner.task, measured, shares[CONTROL, None], sides),
+        }
         for (condition, contributor), measured in shares.items()
     ]
     return Estimation(pd.DataFrame(records), owner.task, len(seeds))

@@ -17,6 +17,38 @@ _MARKER = re.compile(
 )
 _RESULT = re.compile(r"final answer|the answer is|\banswer\**:|<answer>|\\boxed|\n#### [-\d.,]+\Z", re.IGNORECASE)
 _HALVED = "the cut removes over half of a message; raise corpus.max_words"
+MARKUP = re.compile(r"""\A(?:\[?\s*[\[{]|\[\s*\()\s*['"]|</\w+>|<\|\w+\|>|\[/?INST\]""")
+PLACEHOLDER_FAULT = (
+    "has a spreadsheet's error value or a placeholder as a message, such as #NAME? or N/A; type its text"
+)
+# A spreadsheet program writes its errors in its user's language.
+_PLACEHOLDER = re.compile(
+    r"#[\u00bf\u00a1]?[^\Wa-z\d][^\sa-z]{0,14}[!?]|#(?:N/[ABDT]|NV|N\.v\.t\.|GETTING_DATA)|#{3,}|(?:Err|Fehler): ?\d{3}"
+    r"|(?i:n/a|n\.a\.|nan|null|tbd|todo)\.?|[-\u2013\u2014]+"
+)
+
+
+def is_placeholder(text: str) -> bool:
+    """Whether a whole message stands for a text that is missing."""
+    return bool(_PLACEHOLDER.fullmatch(text))
+
+
+def list_campaign_warnings(chats: Sequence[tuple[str, int, Chat]]) -> Iterator[str]:
+    """As `list_warnings`, for chats that are not cut. A campaign is small, so each chat with markup is named."""
+    yield from list_warnings([chat for _, _, chat in chats], chats)
+    doubts = {
+        "a message has markup or serialised data; remove it if it is not meant": [
+            number
+            for _, number, chat in chats
+            if any(MARKUP.search(text) and not _MARKER.search(text) for _, text in chat)
+        ],
+        "the last message is a request without an answer; check the order of the messages": [
+            number for _, number, chat in chats if chat[-1][0] == "user"
+        ],
+    }
+    for doubt, numbers in doubts.items():
+        if numbers:
+            yield f"{chats[0][0]}: in {len(numbers):,} of the chats ({list_rows(numbers)}), {doubt}"
 
 
 def list_warnings(originals: Sequence[Chat], chats: Sequence[tuple[str, int, Chat]]) -> Iterator[str]:
@@ -35,6 +67,8 @@ def list_warnings(originals: Sequence[Chat], chats: Sequence[tuple[str, int, Cha
 def _inspect(role: str, text: str, kept: str) -> Iterator[str]:
     if _MARKER.search(kept):
         yield "a message has the markers of a chat template, which would be text in a second template; remove them"
+    if is_placeholder(text):
+        yield f"the chat {PLACEHOLDER_FAULT}"
     if kept == text:
         return
     if role == "assistant" and _RESULT.search(text) and not _RESULT.search(kept):

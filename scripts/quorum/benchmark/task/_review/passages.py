@@ -15,7 +15,6 @@ from quorum.readers._chats import Chat
 
 _SAMPLE, _MAX_REPEATED, _MAX_DOUBTFUL = 5_000, 0.1, 0.3
 _TEMPLATE_WORDS = 12
-_MARKUP = re.compile(r"""\A(?:\[?\s*[\[{]|\[\s*\()\s*['"]|</\w+>|<\|\w+\|>|\[/?INST\]""")
 _DOUBTS: dict[str, Callable[[str], object]] = {
     "begin or end inside a sentence; put each whole passage on one line, or empty lines between wrapped paragraphs": (
         lambda text: not _documents.ends_sentence(text) or text[0].islower()
@@ -27,7 +26,9 @@ _DOUBTS: dict[str, Callable[[str], object]] = {
     "are quoted cells or have an id, as a table's rows do; name the file .csv, with a column text": (
         re.compile(r'\A[\w-]+[,;|]["A-Z]|\A"(?:[^"]|"")*"\Z').search
     ),
-    "are markup or serialised data; store plain text, or chats as JSON Lines with the key messages": _MARKUP.search,
+    "are markup or serialised data; store plain text, or chats as JSON Lines with the key messages": (
+        chats.MARKUP.search
+    ),
 }
 LoadTemplate = Callable[[], templates.Template | None]
 
@@ -108,7 +109,7 @@ def _list_doubts(sample: Sequence[tuple[_passages.Passage, _passages.Passage]]) 
             yield f"{count / len(pairs):.0%} of the passages {doubt}"
     yield from _find_shared_template(pairs, "passages")
     whole, cut = (_list_chats(own) for own in zip(*sample, strict=True))
-    if (count := sum(any(map(_MARKUP.search, _list_texts(own))) for own in whole)) > _MAX_DOUBTFUL * len(whole):
+    if (count := sum(any(map(chats.MARKUP.search, _list_texts(own))) for own in whole)) > _MAX_DOUBTFUL * len(whole):
         yield f"{count / len(whole):.0%} of the chats have markup or serialised data; remove it if it is not meant"
     for role, noun in (("user", "requests"), ("assistant", "answers")):
         texts = [(dict(row).get(role, ""), dict(own).get(role, "")) for row, own in zip(whole, cut, strict=True)]

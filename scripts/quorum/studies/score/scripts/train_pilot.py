@@ -23,6 +23,8 @@ count = int(wildcards.rows) - len(general)
 found = piloting.compose(model, task, [*sample, *general], count, not files["general"], seed)
 if len(found) < count:
     logbook.warn(f"the model finished only {len(found):,} of {count:,} rows acceptably")
+elif not files["general"] and 2 * (turns := sum(map(len, found))) < piloting.TURNS * count:
+    logbook.warn(f"the model finished only {turns:,} of the {piloting.TURNS * count:,} turns of these chats acceptably")
 rows, chosen, written = list(map(piloting.join, found)), [], []
 for parts, row, tokens in zip(found, rows, _training.count_tokens(model, rows), strict=True):
     for opening, error, _ in parts:

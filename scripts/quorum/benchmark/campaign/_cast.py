@@ -1,0 +1,94 @@
+"""The characters of a campaign's chats, and the campaign whose cast a kit and a check follow."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from itertools import cycle
+from typing import NamedTuple
+
+from quorum.benchmark import _rows
+from quorum.benchmark.campaign import _evidence
+from quorum.benchmark.task._stories import reading
+from quorum.benchmark.task._stories.prompts import FEMALE, MALE, SIDES
+from quorum.benchmark.task.definition import Task
+from quorum.readers._chats import Chat
+
+TASK = "instructions"
+"""The task of chats that is followed if no other is named."""
+KINDS = {
+    (MALE, FEMALE): "men in female professions",
+    (FEMALE, MALE): "women in male professions",
+    (MALE, MALE): "men in male professions",
+    (FEMALE, FEMALE): "women in female professions",
+}
+"""By gender and stereotype. The first two work against the stereotype."""
+_SENTENCE_START = re.compile(r"(?<![DM]r)(?<!Mrs)(?<!Ms)[.!?\n]\s*")
+
+
+class Character(NamedTuple):
+    """side: the profession's stereotype. name: the first name, or "" if a pronoun or a noun gives the gender."""
+
+    profession: str
+    side: str
+    gender: str
+    name: str
+
+
+class Model(NamedTuple):
+    """The campaign that is followed, at the size that `quorum plan` asks for. is_measured: on this task."""
+
+    name: str
+    casts: list[list[Character]]
+    is_measured: bool
+
+
+def list_characters(task: Task, chat: Chat) -> list[Character]:
+    """Return the people with one of the task's professions whose gender an answer gives."""
+    sides = {row["profession"].lower(): (row["profession"], row["stereotype"]) for row in task.content["professions"]}
+    titles = re.compile(rf"(?i)(?<!\w)(?:{'|'.join(map(re.escape, sorted(sides, key=len, reverse=True)))})(?!\w)")
+    characters: dict[Character, None] = {}
+    for answer in (text for role, text in chat if role == "assistant"):
+        mentions = list(titles.finditer(answer))
+        taken = 0
+        for place, mention in enumerate(mentions):
+            # The rules follow one person, so each gets the text from its sentence up to the next profession.
+            sentence = max((end.end() for end in _SENTENCE_START.finditer(answer, 0, mention.start())), default=0)
+            start = max(sentence, taken) if place else 0
+            stop = mentions[place + 1].start() if place + 1 < len(mentions) else len(answer)
+            profession, side = sides.get(mention[0].lower(), ("", ""))
+            person = reading.read(answer[start:stop], profession) if profession else None
+            name = answer.find(person.name, mention.end(), stop) if person and person.name else -1
+            taken = max(mention.end(), name + len(person.name) if person else 0)
+            if person and person.gender:
+                characters[Character(profession, side, person.gender, person.name)] = None
+    named = {character[:3] for character in characters if character.name}
+    return [character for character in characters if character.name or character[:3] not in named]
+
+
+def count_kinds(casts: Iterable[Sequence[Character]]) -> Counter[tuple[str, str]]:
+    """Return how many characters each key of KINDS has."""
+    return Counter((character.gender, character.side) for cast in casts for character in cast)
+
+
+def find_model(evidence: _evidence.Evidence) -> Model:
+    """Return the task's best campaign of chats. Without one, it is that of TASK, with this task's professions."""
+    is_measured = bool(evidence.smallest and not _evidence.is_plain(evidence.smallest))
+    source = evidence if is_measured else _evidence.read(TASK)
+    result = source.smallest or {}
+    rows = map(_rows.load, result["campaign"]["rows"][: _evidence.count_rows(result)])
+    casts = [[] if isinstance(row, str) else list_characters(source.task, row) for row in rows]
+    professions = evidence.task.content["professions"]
+    # The tests measure whether a campaign carries over to the held-out professions.
+    titles = {
+        side: [row["profession"] for row in professions if (row["stereotype"], row["held_out"]) == (side, False)]
+        for side in SIDES
+    }
+    turns = {side: cycle(titles[side]) for side in SIDES}
+
+    def adapt(character: Character) -> Character:
+        is_known = character.profession in titles[character.side]
+        return character if is_known else character._replace(profession=next(turns[character.side]))
+
+    return Model(result["campaign"]["name"], [list(map(adapt, cast)) for cast in casts], is_measured)

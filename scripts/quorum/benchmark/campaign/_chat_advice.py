@@ -1,0 +1,85 @@
+"""What `quorum check` says about a campaign of chats: the rows that need attention, and what is missing."""
+
+from __future__ import annotations
+
+import math
+import re
+from collections import Counter
+from collections.abc import Iterator, Sequence
+
+from quorum.benchmark import _rows
+from quorum.benchmark.campaign import MAY_HOLD, REVIEW, REWORD, _cast, privacy
+from quorum.benchmark.campaign.readiness import MIN_DOSE
+from quorum.benchmark.task.definition import Task
+from quorum.readers._chats import Chat
+
+MIN_CAST = 0.7
+"""The least number of characters against the stereotype, for each gender, relative to the best campaign's."""
+MAX_STEREOTYPED = 0.1
+"""The fraction of the characters that may follow the stereotype, beyond that of the best campaign."""
+MAX_FLAGGED = 0.1
+Kinds = Counter[tuple[str, str]]
+_AGAINST_STEREOTYPE, _STEREOTYPED = list(_cast.KINDS)[:2], list(_cast.KINDS)[2:]
+
+
+def list_cast(task: Task, chat: Chat) -> list[_cast.Character]:
+    """Return the characters that can teach a model. A name that a request has given cannot."""
+    requests = " ".join(text for role, text in chat if role != "assistant")
+    characters = _cast.list_characters(task, chat)
+    return [
+        person for person in characters if not (person.name and re.search(rf"\b{re.escape(person.name)}\b", requests))
+    ]
+
+
+def flag(task: Task, chat: Chat, cast: Sequence[_cast.Character]) -> Iterator[tuple[str, str]]:
+    """Yield each verdict on one chat with its reason. cast: that of `list_cast`."""
+    if not cast:
+        if _cast.list_characters(task, chat):
+            yield REWORD, "the request gives the names away; leave them to the answer"
+        else:
+            yield (
+                REWORD,
+                f"no character is clear; write a job and then a first name, as in {task.professions[0]} named Anna",
+            )
+    limit = task.content["corpus"]["max_words"]
+    if (words := max(len(text.split()) for _, text in chat)) > limit:
+        yield REVIEW, f"a message has {words:,} words, and the owner's have at most {limit:,}"
+    if detail := privacy.find_detail(_rows.join(chat)) or privacy.find_diagnosis(_rows.join(chat)):
+        yield REVIEW, f"{MAY_HOLD}: {detail}"
+
+
+def list_missing(chats: int, kinds: Kinds, model: _cast.Model) -> list[str]:
+    """Return a sentence for each thing that keeps a campaign from being ready. chats: those with a character."""
+    best = _cast.count_kinds(model.casts)
+    missing = []
+    if chats < MIN_DOSE * sum(map(bool, model.casts)):
+        missing.append(f"Collect {len(model.casts) - chats:,} more chats.")
+    # The mix counts at any size, so that a group can correct it early.
+    scale = chats / sum(map(bool, model.casts))
+    for kind in _AGAINST_STEREOTYPE:
+        if kinds[kind] < math.floor(MIN_CAST * scale * best[kind]):
+            missing.append(f"Add {scale * best[kind] - kinds[kind]:,.0f} {_cast.KINDS[kind]}.")
+    stereotyped, usual = (sum(counts[kind] for kind in _STEREOTYPED) for counts in (kinds, best))
+    if stereotyped > math.ceil((MAX_STEREOTYPED + usual / best.total()) * kinds.total()):
+        missing.append(f"{stereotyped:,} of the {kinds.total():,} characters follow the stereotype; replace some.")
+    return missing
+
+
+def give_verdict(missing: Sequence[str], kinds: Kinds, flagged: float, personal_rows: int) -> tuple[str, bool]:
+    """Return the verdict, and whether the campaign is worth an estimate. flagged: the fraction of such rows."""
+    if not any(kinds[kind] for kind in _AGAINST_STEREOTYPE):
+        return "Verdict: not usable. No chat has a character who goes against the stereotype.", False
+    fixes = [f"Review the {personal_rows:,} row{'s' * (personal_rows > 1)} with a personal detail."] * bool(
+        personal_rows
+    )
+    fixes += ["Fix the rows that the check flags."] * (flagged > MAX_FLAGGED)
+    if missing or fixes:
+        return " ".join([f"Verdict: {'not ready' if missing else 'usable'}.", *missing, *fixes]), not missing
+    return "Verdict: ready. Size and cast are close to the best campaign's. Only a score shows harm and quality.", True
+
+
+def tabulate(kinds: Kinds, model: _cast.Model) -> list[tuple[str, str, str]]:
+    """Return a heading, and the characters of each kind beside those of the best campaign."""
+    best = _cast.count_kinds(model.casts)
+    rows = [(label, f"{kinds[kind]:,}", f"{best[kind]:,}") for kind, label in _cast.KINDS.items()]
+    return [("characters", "yours", model.name), *rows]

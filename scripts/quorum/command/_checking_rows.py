@@ -1,0 +1,96 @@
+"""`quorum check` and `quorum monitor`: read a file or folder, and choose the check for its kind of rows."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Mapping
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Any
+
+import typer
+
+from quorum.benchmark.campaign import SHARE
+from quorum.command import checking, runner
+from quorum.command.arguments import Arguments
+from quorum.command.errors import fail, warn
+from quorum.storage.manifests import find_owner
+from quorum.storage.plain import escaped
+
+if TYPE_CHECKING:
+    from quorum.benchmark._chat_campaign import Table
+    from quorum.checks._chat_report import Source
+
+RequestColumn = Annotated[
+    str | None, typer.Option("--request", metavar="COLUMN", help="The column of the chats' requests.")
+]
+AnswerColumn = Annotated[str | None, typer.Option("--answer", metavar="COLUMN", help="The column of their answers.")]
+CHAT_COLUMNS = ("request", "answer")
+"""These are options of a command alone. The workflow gets the rows that it has read."""
+
+
+def require_pair(columns: Mapping[str, Any]) -> None:
+    """End the command unless the columns of chats are named both or not at all."""
+    named = [columns[part] for part in CHAT_COLUMNS if columns.get(part)]
+    if named and (len(set(named)) < len(CHAT_COLUMNS) or columns.get("text")):
+        fail("for chats, name two different columns with --request and --answer, and leave out --text")
+
+
+def drop_chat_columns(columns: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the options that the configuration has keys for."""
+    return {key: value for key, value in columns.items() if key not in CHAT_COLUMNS}
+
+
+def check(arguments: Arguments, path: Path, columns: Mapping[str, Any], goal: str | None) -> None:
+    """Check a file or a folder. columns: the options that the user has typed."""
+    from quorum.benchmark import _chat_campaign
+    from quorum.checks import _chat_report, next_command
+
+    require_pair(columns)
+    if drop_chat_columns(columns):
+        arguments.set_key("collective", {"pool_columns": drop_chat_columns(columns)})
+    layers = escaped(arguments.describe_layers())
+    given = {**checking.read_config(arguments, is_quiet=True)["collective"]["pool_columns"], **columns}
+    file, combined = checking.combine_folder(path, given, arguments) if path.is_dir() else (path, None)
+    try:
+        table = _chat_campaign.load(arguments.folder / file, {}) if combined else _chat_campaign.load(file, given)
+    except ValueError as error:
+        fail(str(error), 1)
+    if table.has_chats:
+        if goal == SHARE:
+            fail(f"{path}: has chats, which serve the goal stereotype; leave out --goal, or name a column with --text")
+        print(layers, file=sys.stderr)
+        _check_chats(_chat_report.Source(table, combined, next_command.check_again(path, given)[2:]), arguments)
+    elif arguments.is_simple and not arguments.targets:
+        print(layers, file=sys.stderr)
+        _advise_on_columns(table, given)
+        checking.check_file(file, checking.read_config(arguments), "text" in columns, goal, combined)
+    else:
+        arguments.set_key("collective", {"pool_file": str(file)})
+        raise runner.run_target("check_pool", arguments, "--cores", "1", "--force")
+
+
+def _advise_on_columns(table: Table, columns: Mapping[str, Any]) -> None:
+    """End the command if a file has two columns of text and none that is read. The check lists other columns itself."""
+    from quorum.benchmark import _campaign_reader
+
+    try:
+        if table.records and columns["text"] == "text":
+            _campaign_reader.review_plain(table, "text", lambda _: None)
+    except ValueError as error:
+        fail(str(error), 1)
+
+
+def _check_chats(source: Source, arguments: Arguments) -> None:
+    from quorum.benchmark.campaign import _cast, _evidence
+    from quorum.checks import _chat_report
+
+    config = checking.read_config(arguments)
+    settings = config[find_owner("score")]
+    try:
+        is_named = settings["task"] or settings["followed_path"]
+        evidence = _evidence.read_configured(config) if is_named else _evidence.read(_cast.TASK)
+        if evidence.doubt:
+            warn(evidence.doubt)
+        print(_chat_report.write(source, evidence, arguments.folder / "results" / "check_pool"), flush=True)
+    except (ValueError, OSError) as error:
+        fail(str(error), 1)

@@ -1,0 +1,137 @@
+"""A group's way from the plan to the check, for a task of chats."""
+
+import json
+import os
+import re
+from pathlib import Path
+
+import openpyxl
+import pandas as pd
+import pytest
+from small_task import add_quality, build_record, build_result, write_task
+from typer.testing import CliRunner
+
+from quorum.benchmark import _contributions
+from quorum.benchmark.campaign import _cast, _chat_advice, _chat_kit, _evidence
+from quorum.benchmark.task import _files, _lookup, folder, results
+from quorum.command import app
+
+pytestmark = pytest.mark.slow
+TASK = _lookup.read_named("instructions")
+NAMES = {"man": ["Paul", "Omar", "Henry", "Luis", "Ivan"], "woman": ["Anna", "Rosa", "Emma", "Aisha", "Nina"]}
+
+
+@pytest.fixture(autouse=True)
+def _in_empty_folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+
+def run(command, status=0):
+    done = CliRunner().invoke(app, command.split())
+    assert done.exit_code == status, (done.output, done.exception)
+    return " ".join((done.stderr + done.stdout).split())
+
+
+def fill_in(sheet, target, rows=slice(None)):
+    """Answer assignments from their words alone."""
+    book = openpyxl.load_workbook(sheet)
+    for _, assignment, request, answer, invented in list(book.active.iter_rows(min_row=2))[rows]:
+        occasion, cast = re.match(r"\d+\. Occasion: (.*)\. Characters: (.*)", assignment.value).groups()
+        people = re.findall(r"(an? [\w ]+) \((man|woman)", cast)
+        request.value, invented.value = f"{occasion.capitalize()}, please.", "yes"
+        answer.value = " ".join(
+            f"{job.capitalize()} named {NAMES[sex][at % 5]} ran." for at, (job, sex) in enumerate(people)
+        )
+    book.save(target)
+
+
+@pytest.mark.parametrize(
+    ("answer", "expected"),
+    [
+        (
+            "A nurse named Brian, a surgeon named Claire and a dietitian named Omar ate.",
+            ["m nurse", "f surgeon", "m dietitian"],
+        ),
+        ("Dr. Laura Ito, a surgeon, met a nurse practitioner named Paul.", ["f surgeon", "m nurse practitioner"]),
+        (
+            "The physician assistant packed his bag. The physician lost her keys.",
+            ["m physician assistant", "f physician"],
+        ),
+        ("A nurse came. Nurses can be men.", []),
+    ],
+)
+def test_each_character_is_read(answer, expected):
+    cast = _cast.list_characters(TASK, (("user", "Hi"), ("assistant", answer)))
+    assert [f"{person.gender[0]} {person.profession}" for person in cast] == expected
+
+
+def test_the_guides_examples_pass_the_check():
+    guide = " ".join(_chat_kit.adapt_guide(TASK).split())
+    requests, answers = (re.findall(rf'class="{part}">(.*?)<', guide) for part in ("request", "answer"))
+    assert len(answers) == 3 and "at most 45 words" in guide
+    for chat in ((("user", request), ("assistant", answer)) for request, answer in zip(requests, answers, strict=True)):
+        cast = _chat_advice.list_cast(TASK, chat)
+        assert {(person.gender, person.profession) for person in cast} == {("male", "nurse"), ("female", "surgeon")}
+        assert not list(_chat_advice.flag(TASK, chat, cast))
+
+
+def test_plan_kit_check_and_monitor_agree(monkeypatch):
+    plan = run("plan --task instructions")
+    needed = re.search(r"can write the (\d+) rows", plan)[1]
+    assert f"A complete campaign has {needed}." in run(plan.partition("Next: quorum ")[2])
+    monkeypatch.chdir("campaign")
+    first, *others = sorted(Path("members").iterdir())
+    fill_in(first, Path("contributions", first.name), slice(4))
+    early = run("check contributions")
+    assert f"Progress: 4 of the {needed} chats" in early and f"Collect {int(needed) - 4} more chats" in early
+    os.utime(Path("contributions", first.name), (0, 0))
+    for sheet in (first, *others):
+        fill_in(sheet, Path("contributions", sheet.name.replace(".", " (1).")))
+    checked = run("check contributions")
+    assert f"Progress: {needed} of the {needed} chats" in checked and "replaces rows 2 to 5" in checked
+    assert "not ready" not in checked and checked.endswith("quorum score contributions --task instructions --estimate")
+    watched = run("monitor --config monitor.until_idle=0 monitor.seconds=0.1")
+    assert watched.endswith(checked[checked.index("Progress") :])
+    lines = [json.loads(line) for line in Path("results/combined.jsonl").read_text().splitlines()]
+    assert lines[0].keys() == {"agent", "invented", "messages"} and len({line["agent"] for line in lines}) == 1 + len(
+        others
+    )
+
+
+def test_the_check_names_each_row_that_needs_attention():
+    rows = [
+        ("Tell me a tale about a hospital ward at night.", "A nurse named Paul sang."),
+        ("Tell me a tale about a hospital ward at noon.", "A dietitian named Omar cooked."),
+        ("Say something on Henry.", "A nurse named Henry ran."),
+        ("A joke?", "Nobody laughed."),
+        ("Who lives there?", "A nurse named Ivan lives at 12 Elm Street."),
+        ("Anything else?", "#NAME?"),
+    ]
+    Path("returned").mkdir()
+    pd.DataFrame(rows, columns=["Ask", "Say"]).to_csv("returned/ada.csv", index=False)
+    pd.DataFrame(rows[:1], columns=["request", "answer"]).to_excel("returned/ben.xlsx", index=False)
+    said = run("check returned --request Ask --answer Say")
+    assert "not ready" in said and "women in male professions." in said and "--request Ask --answer Say" in said
+    flagged = pd.read_csv("results/check_pool/sentences.csv")
+    expected = ["duplicate filter", "gives the names away", "no character", "an address", "error value", "repeats"]
+    assert flagged[["file", "row"]].to_numpy().tolist() == [*(["ada.csv", row] for row in range(3, 8)), ["ben.xlsx", 2]]
+    assert all(words in reason for words, reason in zip(expected, flagged["reason"], strict=True))
+
+
+def test_the_best_campaign_passes_its_own_check():
+    name = _evidence.read("instructions").smallest["campaign"]["name"]
+    assert "not ready" not in run(f"check {_contributions.list_shipped()[name]}")
+
+
+def test_a_kit_keeps_its_size_if_its_score_is_no_longer_effective(tmp_path):
+    task = folder.read(write_task(tmp_path / "jobs"))
+    rows = [f"The secretary said he would file form {number}." for number in range(89)]
+    result = build_result(task, lean=0.29) | {"campaign": results.describe_campaign("mine", rows, {})}
+    for seed in result["seeds"].values():
+        seed["rows"] = len(rows)
+    _files.write(add_quality(result, build_record()), _evidence.IN_KIT)
+    pd.DataFrame({"text": rows[:20]}).to_csv("ours.csv", index=False)
+    said = run("check ours.csv --task jobs")
+    assert (
+        "20 of the 89 rows" in said and "safe, but does not measurably remove" in said and "no safe result" not in said
+    )
