@@ -52,6 +52,8 @@ def review_plain(table: _chat_campaign.Table, text: str, warn: Warn) -> None:
             )
         if table.is_empty:
             raise NoSentencesError(f"{table.path}: has no sentences or chats; write one in each row, below the header")
+    elif not unread and _records.fold(text) in (_chat_campaign.REQUEST, _chat_campaign.ANSWER):
+        warn(f"{table.path}: its rows are read as plain text, since a chat needs both a request and an answer")
     elif unread:
         pair = (text, unread[0]) if unread[0] in _messages.ANSWERS else (unread[0], text)
         warn(

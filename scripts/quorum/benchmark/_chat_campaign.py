@@ -78,10 +78,12 @@ def load(path: str | Path, columns: Mapping[str, Any]) -> Table:
         selection = Selection(
             columns.get("sheet") or "", columns.get("header_row") or 0, [heading], file_name=table.path.name
         )
+        records: _chat_tables.Numbered = []
         try:
-            records = list(_records.stream_records(table.path, attempt := list[Reading](), selection))
+            records.extend(_records.stream_records(table.path, attempt := list[Reading](), selection))
         except (ValueError, OSError) as error:
-            if named or (heading != text and getattr(error.__cause__, "likely_sheets", None)):
+            is_on_other_sheet = heading != text and getattr(error.__cause__, "likely_sheets", None)
+            if named or is_on_other_sheet or (text == "text" and any(_chats.is_chat(row) for _, row in records)):
                 raise SubmissionError(str(error)) from error.__cause__
             continue
         is_found = any(heading in record or _chats.is_chat(record) or _is_of_kit(record) for _, record in records)

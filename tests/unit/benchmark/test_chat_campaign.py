@@ -197,6 +197,11 @@ def test_an_ambiguous_table_is_refused_with_its_cause(tmp_path, task, content, e
         read_file(save(tmp_path / "a.csv", content), task)
 
 
+def test_a_broken_line_among_chats_is_named(tmp_path, task):
+    with pytest.raises(ValueError, match="line 2"):
+        read_file(save(tmp_path / "a.jsonl", json.dumps(PAIRS[0]) + '\n{"request": "Hi",}\n'), task)
+
+
 def test_named_columns_and_a_sheet_serve_chats(tmp_path, task):
     with pd.ExcelWriter(file := tmp_path / "a.xlsx") as book:
         pd.DataFrame({"Notes": ["Read me"]}).to_excel(book, sheet_name="About", index=False)

@@ -20,7 +20,7 @@ USUAL = {_chat_campaign.REQUEST: "", _chat_campaign.ANSWER: ""}
 
 def load(path: Path, columns: Mapping[str, Any]) -> tuple[_chat_campaign.Table, dict[str, Any]]:
     """Return a file's records, and the options that read them. As in `returned.read`, those apply that fit the file."""
-    plain = _chat_campaign.Table(path)
+    errors = []
     for dropped in ((), ("agent",), tuple(USUAL), ("agent", *USUAL), ("sheet", "header_row", "text"), tuple(columns)):
         chosen = {key: value for key, value in columns.items() if key not in dropped}
         if dropped and all(columns.get(key) in (None, (returned.USUAL | USUAL).get(key)) for key in dropped):
@@ -30,10 +30,14 @@ def load(path: Path, columns: Mapping[str, Any]) -> tuple[_chat_campaign.Table, 
         except SubmissionError as error:
             if len(sheets := getattr(error.__cause__, "likely_sheets", [])) == 1 and not columns.get("sheet"):
                 return load(path, {**columns, "sheet": sheets[0]})
+            errors.append(error)
             continue
         if table.has_chats or table.records or table.is_empty:
             return table, chosen
-    return plain, {}
+    # Without a named column, only a file that has chats is refused.
+    if errors and not any(columns.get(key) for key in USUAL):
+        raise errors[0]
+    return _chat_campaign.Table(path), {}
 
 
 def read_plain(table: _chat_campaign.Table, columns: Mapping[str, Any]) -> tuple[pd.DataFrame, dict[str, Any]]:

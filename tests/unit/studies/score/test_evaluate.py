@@ -52,7 +52,7 @@ def test_the_rows_are_parsed_once(rows, retrieved_folder, monkeypatch):
     monkeypatch.setattr(foreign, "json_rows", parsers[0])
     monkeypatch.setattr(_records, "stream_records", parsers[1])
     assert len(_evaluating._accept(rows, _lookup.read_named("clinicians"), ROOT)) == 20
-    assert sum(parser.call_count for parser in parsers) == 1
+    assert sum(parser.call_count for parser in parsers) == (1 if rows is ROWS else 0)  # Chats stay in memory.
 
 
 @pytest.mark.parametrize("arguments", [{"seeds": 0}, {"seeds": [1, 1]}, {"task": "version-2"}, {"model": "nowhere"}])
