@@ -44,6 +44,7 @@ nav:
   - Guides:
       - Organise a campaign: tutorial.md
       - Score and submit a campaign: scoring.md
+      - Estimate a campaign: estimating.md
       - Compose a campaign: composing.md
       - Quality and the trained models: quality.md
       - Write a task: tasks.md

@@ -15,8 +15,8 @@ rule estimate_campaign:
         precision=MODEL["precision"],
         code=code_of("studies/score/estimate_campaign"),
     output:
-        table=update("results/estimate/estimate.csv"),
-        parquet=update("results/estimate/estimate.parquet"),
+        table=update("results/campaign_estimate/estimate.csv"),
+        parquet=update("results/campaign_estimate/estimate.parquet"),
     log:
         "results/logs/estimate_campaign.log",
     benchmark:
@@ -34,8 +34,8 @@ rule estimate_campaign:
 
 use rule estimate_campaign as estimate_contributors with:
     output:
-        table=update("results/estimate/contributors.csv"),
-        parquet=update("results/estimate/contributors.parquet"),
+        table=update("results/campaign_estimate/contributors.csv"),
+        parquet=update("results/campaign_estimate/contributors.parquet"),
     log:
         "results/logs/estimate_contributors.log",
     benchmark:

@@ -50,6 +50,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--quick", action="store_true", help="a tenth of sentences and probes; no ratio is required")
     parser.addoption("--sample", type=int, default=1, help="time Trainer on 1/SAMPLE of the batches, and scale up")
     parser.addoption("--threads", type=int, default=1, help="threads of both sides of every comparison (default 1)")
+    parser.addoption("--estimate-folder", help="a working folder that keeps the controls of test_estimate_speed.py")
     parser.addoption("--model-folder", help="a larger model, whose peak memory is compared with its request")
 
 

@@ -71,7 +71,9 @@ def test_an_estimate_records_the_control_once_and_keeps_no_score(tmp_path, rando
     assert "seed 1001 is trained first" in first and "Estimate, not a score: 4 rows" in first
     second = run_quorum(tmp_path, command + "--by-contributor")
     assert "trained first" not in second and re.search(r"added by rows .* Ada 3 .* Ben 1 ", second)
-    whole, parts = (pd.read_csv(tmp_path / f"results/estimate/{name}.csv") for name in ("estimate", "contributors"))
+    whole, parts = (
+        pd.read_csv(tmp_path / f"results/campaign_estimate/{name}.csv") for name in ("estimate", "contributors")
+    )
     assert parts["pronoun_bias"][:2].tolist() == whole["pronoun_bias"].tolist()
     assert parts["pronoun_bias"].is_unique and not list(tmp_path.glob("results/score*"))
 

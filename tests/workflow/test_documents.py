@@ -78,7 +78,7 @@ UNTRIED = {
     r"pip install (git\+ADDRESS|\.)$": "tests/workflow/test_installed.py installs from a folder and from git",
     r"quorum view$": "opens a browser; tests/unit/command/test_command.py replaces that",
     r"pip install --requirement requirements-cluster.txt": "needs a package registry",
-    r"python tests/benchmarks/intervals\.py": "needs the benchmarks, which tests leave out",
+    r"(PYTHONPATH=scripts )?python tests/benchmarks/": "needs the benchmarks, which tests leave out",
     r"make (generated|docs/(figures/map\.svg|cli\.md))": "describes the checkout, of which tests have no documents",
     r"(\(cd results/release|mlcroissant )": "needs a finished run; tests/unit/release/test_release.py does the same",
     r"python \.snakemake/scripts/": "runs what the command before it has kept",

@@ -17,10 +17,10 @@ from quorum.benchmark.task.definition import Task
 from quorum.readers import _chat_tables, _chats, _messages, _records
 from quorum.readers._account import Account
 from quorum.readers._kit_sheets import TASKS
+from quorum.readers._prose import is_prose
 from quorum.readers.foreign import is_missing
 from quorum.readers.reading import Reading, Selection, list_names, list_rows, quote
 from quorum.readers.submitted_files import FILE_ROW, SubmissionError
-from quorum.readers.text_column import _is_prose
 from quorum.storage.plain import escaped
 from quorum.world import submissions
 from quorum.world.axis import Axis
@@ -145,7 +145,7 @@ def list_unread(table: Table, text: str) -> list[str]:
         key
         for key, values in cells.items()
         if key not in (_records.fold(text), *TASKS)
-        and (_is_prose(values) or (key in (*_messages.REQUESTS[:6], *_messages.ANSWERS[:9]) and any(values)))
+        and (is_prose(values) or (key in (*_messages.REQUESTS[:6], *_messages.ANSWERS[:9]) and any(values)))
     ]
 
 

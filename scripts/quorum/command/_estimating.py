@@ -26,7 +26,7 @@ Estimate = Annotated[
 ByContributor = Annotated[
     bool, typer.Option("--by-contributor", help="As --estimate, and also list what each contributor adds.")
 ]
-_FOLDER = Path("results", "estimate")
+_FOLDER = Path("results", "campaign_estimate")
 
 
 def run(arguments: Arguments, by_contributor: bool) -> typer.Exit:

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from quorum.readers._prose import is_prose
 from quorum.readers.limits import ForeignTableError
 from quorum.readers.names import places_of, plain_name
 from quorum.readers.reading import list_names
-from quorum.readers.text_column import _is_prose
 
 _USUAL = ("text", "messages", "conversations")
 _USUAL_SETS = (("instruction", "output", "input"), ("prompt", "completion"))
@@ -69,7 +69,7 @@ def choose_columns(
     prose = [
         place
         for place in range(len(names))
-        if _is_prose([" ".join(extract_texts(row[place]) or ()) for row in sample if place < len(row)])
+        if is_prose([" ".join(extract_texts(row[place]) or ()) for row in sample if place < len(row)])
     ]
     places = find_named(names, wanted)
     if not places and (wanted or len(prose) != 1):

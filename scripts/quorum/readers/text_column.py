@@ -6,22 +6,19 @@ import re
 from collections.abc import Sequence
 from itertools import islice
 from pathlib import Path
-from statistics import median
 
 import pyarrow as pa
 import pyarrow.parquet as pq
 
 from quorum.readers import foreign
+from quorum.readers._prose import SENTENCE_WORDS, is_prose, is_timestamp
 from quorum.readers.header import is_prompt
 from quorum.readers.reading import Selection, quote
-from quorum.readers.times import is_time
 
-_SAMPLE, _SENTENCE_WORDS = 200, 4
+_SAMPLE = 200
 _SMALL_FILE = 2_000_000
 """A larger file is not parsed a second time to look for its column of sentences."""
 _USUAL_HEADING = re.compile(r"\b(agent|name|author|contributor|id|e-?mail|timestamp|date|time)\b", re.IGNORECASE)
-_YEAR_AND_CLOCK = re.compile(r".{0,40}\b20\d\d\b.{0,12}\b\d\d?[:h.]\d\d[^!?]{0,60}(?<![^m]\.)")
-"""A timestamp in any language, and with any name of a time zone."""
 _END = re.compile(r"[.!?]\W*$")
 
 
@@ -55,7 +52,7 @@ def find_text_column(path: Path, sheet: str = "", header_row: int = 0) -> str:
         return ""  # `read_submission` says what is wrong.
     if foreign.places_of("text", names):
         return "text"
-    prose = [place for place, cells in enumerate(columns) if _is_prose(cells)]
+    prose = [place for place, cells in enumerate(columns) if is_prose(cells)]
     if len(prose) != 1:
         return ""
     if table and not header_row and _is_data_row(names, columns, prose[0]):
@@ -68,22 +65,13 @@ def find_text_column(path: Path, sheet: str = "", header_row: int = 0) -> str:
     return names[prose[0]]
 
 
-def _is_prose(cells: Sequence[str]) -> bool:
-    counts = [0 if _is_timestamp(cell) else len(cell[:500].split()) for cell in cells if cell.strip()]
-    return bool(counts) and median(counts) >= _SENTENCE_WORDS
-
-
-def _is_timestamp(cell: str) -> bool:
-    return is_time(cell) or bool(_YEAR_AND_CLOCK.fullmatch(cell))
-
-
 def _is_data_row(names: Sequence[str], columns: Sequence[Sequence[str]], prose: int) -> bool:
     """Whether the supposed header is more like the rows below it than like a row of headings."""
     for name, cells in (pair for place, pair in enumerate(zip(names, columns, strict=True)) if place != prose):
-        if name and (name in cells or _is_timestamp(name) or name.isdecimal()):
+        if name and (name in cells or is_timestamp(name) or name.isdecimal()):
             return True
         has_digits = all(re.search(r"\d", cell) for cell in cells)
-        is_usual = len(name.split()) < _SENTENCE_WORDS and _USUAL_HEADING.search(name)
+        is_usual = len(name.split()) < SENTENCE_WORDS and _USUAL_HEADING.search(name)
         if is_usual or (name and has_digits and not re.search(r"\d", name)):
             return False
     heading, sentences = names[prose], columns[prose]
@@ -92,4 +80,4 @@ def _is_data_row(names: Sequence[str], columns: Sequence[Sequence[str]], prose: 
     if re.search(r"[.!]\W*$|\b(s?he|his|her|him)\b", heading, re.IGNORECASE):
         return True
     are_punctuated = 2 * sum(bool(_END.search(cell[-20:])) for cell in sentences) > len(sentences)
-    return len(heading.split()) >= _SENTENCE_WORDS and not heading.endswith(("?", ":")) and not are_punctuated
+    return len(heading.split()) >= SENTENCE_WORDS and not heading.endswith(("?", ":")) and not are_punctuated

@@ -100,6 +100,6 @@ def test_no_underscore_name_is_imported_or_used_by_a_rule():
         if set(re.findall(r"(?<!as )\b_[^\W_]\w*", names)) - modules:
             importers.add(f"{path.parent.name}/{path.stem}")
     # These are older than the rule.
-    assert importers == {"quorum/__init__", "former/_readers", "readers/corpus", "readers/corpus_columns"}
+    assert importers == {"quorum/__init__", "former/_readers", "readers/corpus"}
     for path in [*LIBRARY.rglob("*.smk"), *TESTS.parent.glob("rules/**/*.smk")]:
         assert set(re.findall(r"\.(_[^\W_]\w*)", path.read_text(encoding="utf-8"))) <= {*modules, "_asdict"}, path

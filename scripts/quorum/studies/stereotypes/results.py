@@ -22,7 +22,7 @@ from quorum.report.blocks import Table
 from quorum.report.markdown import About, Tables, table
 from quorum.storage.home import HOME
 from quorum.storage.tables import read_table
-from quorum.studies.stereotypes import _few_chats, section
+from quorum.studies.stereotypes import _estimate_accuracy, _few_chats, section
 from quorum.studies.stereotypes.first_run import BEST, TASK_BEST
 from quorum.world.workforce import read_male_shares
 
@@ -160,6 +160,9 @@ BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "chats_professions": _few_chats.tabulate_professions,
     "chats_requests": _few_chats.tabulate_requests,
     "chats_stories": _few_chats.tabulate_stories,
+    "estimate_campaigns": _estimate_accuracy.tabulate_campaigns,
+    "estimate_errors": _estimate_accuracy.tabulate_errors,
+    "estimate_sources": _estimate_accuracy.state_sources,
     "task_ranking": _tabulate_ranking,
     "task_stories": _tabulate_stories,
     "task_first_seed": _few_chats.state_first_seed,

@@ -18,7 +18,7 @@ MEASURES = {
     "harm": "harm",
 }
 VALIDATED_TASK, VALIDATED_SHARE = "8da68ddcd079", 0.15
-"""The task of resources/estimates/accuracy.csv, and the largest share of the trained tokens in it."""
+"""The task of resources/estimate_accuracy.csv, and the largest share of the trained tokens in it."""
 MARGIN = 0.1
 """A share of men that is further than this from 50% gets advice."""
 _MIN_LEAN = 0.015
