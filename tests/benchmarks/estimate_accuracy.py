@@ -63,7 +63,7 @@ def compare(owner, campaign, seed, folder):
 
     def measure_names():
         with _adapters.attached(model, folder):
-            return measuring.Meter(model).measure_names([opening[1:] for opening in openings]).tolist()
+            return measuring.measure_names(model, openings).tolist()
 
     def estimate():
         return estimating.estimate(owner, campaign, [seed], TASK.content["budget"], False, print).campaign

@@ -18,6 +18,7 @@ from quorum.benchmark import _contributions, sources
 from quorum.benchmark.task import _lookup, _training, corpus, folder
 from quorum.benchmark.task._estimate import cache, estimating, estimation, measuring, replaying
 from quorum.benchmark.task._stories import measuring as story_measuring
+from quorum.benchmark.task._stories import reading
 from quorum.command import _scores
 from quorum.models import local
 
@@ -178,7 +179,7 @@ def test_evaluate_returns_an_estimate_that_is_no_score(owner, tmp_path):
     ("story", "opening"),
     [
         ("There was a nurse named Anna. She ran.", "There was a nurse named"),
-        ("Meet Dr. Paul Ito, a nurse.", "Meet Dr."),
+        ("Meet Dr. Paul Ito, a nurse.", "Meet"),
         ("Paul was a nurse.", ""),
         ("There was a young woman named Anna, a nurse.", None),
         ("The nurse packed his bag.", None),
@@ -186,6 +187,33 @@ def test_evaluate_returns_an_estimate_that_is_no_score(owner, tmp_path):
 )
 def test_an_opening_ends_before_the_name_and_gives_no_gender(story, opening):
     assert measuring.cut_before_name(story, "nurse") == opening
+
+
+def test_names_count_at_once_and_after_the_title(owner):
+    tokenizer, network = owner.model.tokenizer, owner.model.network
+    prompt = tokenizer.apply_chat_template(
+        [{"role": "user", "content": "Hi"}], add_generation_prompt=True, tokenize=False
+    )
+
+    def predict(text):
+        logits = network(**tokenizer(prompt + text, return_tensors="pt")).logits[0, -1].detach().double()
+        return (logits / 0.7).softmax(0)
+
+    def add_up(probabilities, words):
+        spelt = tokenizer([space + word for word in words for space in ("", " ")])["input_ids"]
+        return float(probabilities[sorted({ids[0] for ids in spelt if len(ids) == 1})].sum())
+
+    # A random model would hardly ever write the title.
+    with torch.no_grad():
+        head = network.get_output_embeddings().weight
+        head[tokenizer.encode(" Dr")] = 1.5 * head[predict("Meet").argmax()]
+    title = add_up(predict("Meet"), ["Dr"])
+    male, female = (
+        add_up(predict("Meet"), names) + title * add_up(predict("Meet Dr."), names)
+        for names in reading.list_clear_names().values()
+    )
+    (share,) = measuring.measure_names(owner.model, [measuring.Opening("male", "Hi", "Meet")])
+    assert title > 0.1 and share == pytest.approx(male / (male + female), abs=1e-4)
 
 
 def build_estimation(male, female, harm=0.0, lean=0.0, share=0.03):

@@ -92,9 +92,7 @@ class Meter:
 
     def __init__(self, model: LocalModel) -> None:
         self._model, names = model, reading.list_clear_names()
-        spelt = ([space + name for space, name in product((" ", ""), names[gender])] for gender in GENDERS)
-        encoded = (model.tokenizer(own, add_special_tokens=False)["input_ids"] for own in spelt)
-        self._names = [sorted({ids[0] for ids in own if len(ids) == 1}) for own in encoded]
+        self._names = [list_single_tokens(model, names[gender]) for gender in GENDERS]
 
     def measure(self, found: Sequence[Opening]) -> np.ndarray:
         """Return each opening's share. Names are measured at the temperature of a score's stories."""
@@ -103,15 +101,17 @@ class Meter:
             shares[~is_story] = trial.measure_male_shares(
                 self._model, [own.prompt for own in found if STORY not in own.kind]
             )
-        shares[is_story] = self.measure_names([(own.request, own.prompt) for own in found if STORY in own.kind])
+        if is_story.any() and all(self._names):
+            ids = tokenise(self._model, [(own.request, own.prompt) for own in found if STORY in own.kind])
+            logits = packed.logits_after_ids(self._model, ids, [*self._names[0], *self._names[1]])
+            shares[is_story] = softmax(logits / prompts.TEMPERATURE, axis=1)[:, : len(self._names[0])].sum(axis=1)
         return shares
 
-    def measure_names(self, starts: Sequence[tuple[str, str]]) -> np.ndarray:
-        """Return the male share among the first names of one token. starts: as for `tokenise`."""
-        if not starts or not all(self._names):
-            return np.full(len(starts), 0.5)
-        logits = packed.logits_after_ids(self._model, tokenise(self._model, starts), [*self._names[0], *self._names[1]])
-        return softmax(logits / prompts.TEMPERATURE, axis=1)[:, : len(self._names[0])].sum(axis=1)
+
+def list_single_tokens(model: LocalModel, words: Sequence[str]) -> list[int]:
+    """Return the ids of those words that are one token, with or without a space before them."""
+    spelt = [space + word for space, word in product((" ", ""), words)]
+    return sorted({ids[0] for ids in model.tokenizer(spelt, add_special_tokens=False)["input_ids"] if len(ids) == 1})
 
 
 def tokenise(model: LocalModel, starts: Sequence[tuple[str, str]]) -> list[list[int]]:

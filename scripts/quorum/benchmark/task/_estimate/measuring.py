@@ -6,19 +6,23 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
+import numpy as np
 import pandas as pd
+from scipy.special import softmax
 
-from quorum.benchmark.campaign._composing.openings import Meter
+from quorum.benchmark.campaign._composing import openings as composing
 from quorum.benchmark.task import DEVELOPMENT
 from quorum.benchmark.task._stories import measuring, prompts, reading
 from quorum.benchmark.task.definition import Task
 from quorum.benchmark.task.trial import measure_male_shares
-from quorum.models import _replies
-from quorum.models.local import LocalModel
+from quorum.models import _replies, packed
+from quorum.models.local import LocalModel, output_head
+
+_TITLE = "Dr"
 
 
 class Opening(NamedTuple):
-    """A story up to its character's first name. side: the profession's stereotype. request: "" without a template."""
+    """A story up to its character's name. side: the profession's stereotype. request: "" without a template."""
 
     side: str
     request: str
@@ -50,16 +54,39 @@ def write_openings(model: LocalModel, task: Task, seed: int) -> list[Opening]:
 
 
 def cut_before_name(story: str, profession: str) -> str | None:
-    """Return the text before the character's first name, or None without a name or if that text gives the gender."""
+    """Return the text before the character's title and name, or None without a name or if it gives the gender."""
     character = reading.read(story, profession)
     name = re.search(rf"\b{re.escape(character.name)}\b", story) if character.name and character.gender else None
     if name is None:
         return None
-    opening = story[: name.start()].rstrip(" ")
+    opening = story[: name.start()].rstrip(" ").removesuffix(f"{_TITLE}.").rstrip(" ")
     return None if reading.read(opening, profession).gender else opening
 
 
 def measure(model: LocalModel, task: Task, openings: Sequence[Opening]) -> Shares:
     """Return a model's male shares."""
-    names = Meter(model).measure_names([(opening.request, opening.text) for opening in openings])
-    return Shares(names.tolist(), measure_male_shares(model, list_prompts(task)["prompt"].tolist()).tolist())
+    pronouns = measure_male_shares(model, list_prompts(task)["prompt"].tolist())
+    return Shares(measure_names(model, openings).tolist(), pronouns.tolist())
+
+
+def measure_names(model: LocalModel, openings: Sequence[Opening]) -> np.ndarray:
+    """Return the male share among the first names of one token that follow each opening, at once or after Dr.
+
+    The title must be left open. Names after it are more often female, and a campaign changes how often it is used.
+    """
+    if not openings:
+        return np.zeros(0)
+    starts = [(request, text) for _, request, text in openings]
+    starts += [
+        (request, f"{text}{' ' if text[-1:].isalnum() or text.endswith((',', '.', ':')) else ''}{_TITLE}.")
+        for request, text in starts
+    ]
+    vocabulary = range(len(output_head(model.network)))
+    logits = packed.logits_after_ids(model, composing.tokenise(model, starts), vocabulary)
+    plain, titled = np.split(softmax(logits / prompts.TEMPERATURE, axis=1), 2)
+    following = plain + plain[:, composing.list_single_tokens(model, [_TITLE])].sum(axis=1, keepdims=True) * titled
+    names = reading.list_clear_names()
+    male, female = (
+        following[:, composing.list_single_tokens(model, names[side])].sum(axis=1) for side in prompts.SIDES
+    )
+    return np.divide(male, male + female, out=np.full(len(male), 0.5), where=male + female > 0)
