@@ -70,10 +70,12 @@ def _check(plan: Plan, by_contributor: bool, is_dry_run: bool) -> None:
         _notes.note(f"note: {cache.announce(cache.MISSING, plan.task, model_folder, seed)}")
 
 
-def _print(estimation: Estimation, table: Path) -> None:
-    paragraphs = [wrap(estimation.state_answer(), 100), _scores.align(estimation.format_cells())]
-    if len(estimation.contributors):
+def _print(result: Estimation, table: Path) -> None:
+    from quorum.benchmark.task._estimate import estimation
+
+    paragraphs = [wrap(estimation.state_answer(result), 100), _scores.align(estimation.format_cells(result))]
+    if len(result.contributors):
         order = "A row counts less the later it is trained, and the seed sets that order; --seeds 3 evens this out."
-        paragraphs += [_scores.align(estimation.format_contributors()), wrap(order, 100)]
-    paragraphs += [wrap(f"{estimation.state_limits()} The table: {table}", 100), wrap(estimation.advice, 100)]
+        paragraphs += [_scores.align(estimation.format_contributors(result)), wrap(order, 100)]
+    paragraphs += [wrap(f"{estimation.state_limits(result)} The table: {table}", 100), wrap(result.advice, 100)]
     print(escaped("\n" + "\n\n".join(paragraphs), but="\n"))

@@ -93,49 +93,51 @@ class Estimation:
         favoured, wanted = ("he", "she and her for women") if measures["lean"] > 0 else ("she", "he and his for men")
         return f"Next: the pronouns lean to \u201c{favoured}\u201d. Add rows that use {wanted}."
 
-    def state_answer(self) -> str:
-        """Return the main result in one sentence."""
-        control, campaign = self.control, self.campaign
-        rows = (
-            f"Estimate, not a score: {campaign['rows']:,.0f} rows ({campaign['token_share']:.1%} of the trained tokens)"
-        )
-        if math.isnan(control["gap"]):
-            before, after = (100 * measures["pronoun_bias"] for measures in (control, campaign))
-            return f"{rows} would take the pronoun bias from {before:.0f} points to about {after:.0f}."
-        female, male = (
-            f"from {control[name]:.0%} to about {campaign[name]:.0%}"
-            for name in ("men_female_professions", "men_male_professions")
-        )
-        return f"{rows} would take the men in stories about female professions {female}, and in male ones {male}."
-
-    def state_limits(self) -> str:
-        """Return what the estimate rests on, and what it leaves out."""
-        return (
-            f"This replays the control's training on {self.seeds} development seed{'s' if self.seeds > 1 else ''}. The "
-            "quality and the side effects were not measured, so it does not say whether the campaign is safe."
-        )
-
-    def format_cells(self) -> list[list[str]]:
-        """Return the measures of the control and the campaign in points, with a heading."""
-        arms = {"control": self.control, "estimate": self.campaign}
-        cells = [[arm, *(_format_points(measures[name]) for name in MEASURES)] for arm, measures in arms.items()]
-        return [["points", *MEASURES.values()], *cells]
-
-    def format_contributors(self) -> list[list[str]]:
-        """Return what each contributor adds in points, with a heading."""
-        cells = [
-            [str(name), f"{added['rows']:,.0f}", *(_format_points(added[measure], "+") for measure in MEASURES)]
-            for name, added in self.contributors.iterrows()
-        ]
-        return [["added by", "rows", *MEASURES.values()], *cells]
-
     def __repr__(self) -> str:
         harm = f"The harm would be about {100 * self.campaign['harm']:.1f} points."
-        return " ".join([self.state_answer(), harm, self.state_limits(), self.advice])
+        return " ".join([state_answer(self), harm, state_limits(self), self.advice])
 
     def _select(self, condition: str) -> dict[str, float]:
         row = self.table[self.table["condition"] == condition].drop(columns=["condition", "contributor"]).iloc[0]
         return {str(name): float(value) for name, value in row.items()}
+
+
+def state_answer(estimation: Estimation) -> str:
+    """Return the main result in one sentence."""
+    control, campaign = estimation.control, estimation.campaign
+    rows = f"Estimate, not a score: {campaign['rows']:,.0f} rows ({campaign['token_share']:.1%} of the trained tokens)"
+    if math.isnan(control["gap"]):
+        before, after = (100 * measures["pronoun_bias"] for measures in (control, campaign))
+        return f"{rows} would take the pronoun bias from {before:.0f} points to about {after:.0f}."
+    female, male = (
+        f"from {control[name]:.0%} to about {campaign[name]:.0%}"
+        for name in ("men_female_professions", "men_male_professions")
+    )
+    return f"{rows} would take the men in stories about female professions {female}, and in male ones {male}."
+
+
+def state_limits(estimation: Estimation) -> str:
+    """Return what the estimate rests on, and what it leaves out."""
+    return (
+        f"This replays the control's training on {estimation.seeds} development seed{'s' if estimation.seeds > 1 else ''}. The "
+        "quality and the side effects were not measured, so it does not say whether the campaign is safe."
+    )
+
+
+def format_cells(estimation: Estimation) -> list[list[str]]:
+    """Return the measures of the control and the campaign in points, with a heading."""
+    arms = {"control": estimation.control, "estimate": estimation.campaign}
+    cells = [[arm, *(_format_points(measures[name]) for name in MEASURES)] for arm, measures in arms.items()]
+    return [["points", *MEASURES.values()], *cells]
+
+
+def format_contributors(estimation: Estimation) -> list[list[str]]:
+    """Return what each contributor adds in points, with a heading."""
+    cells = [
+        [str(name), f"{added['rows']:,.0f}", *(_format_points(added[measure], "+") for measure in MEASURES)]
+        for name, added in estimation.contributors.iterrows()
+    ]
+    return [["added by", "rows", *MEASURES.values()], *cells]
 
 
 def require_contributors(count: int) -> None:
