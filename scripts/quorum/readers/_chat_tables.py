@@ -17,7 +17,7 @@ Numbered = list[tuple[int, Record]]
 FAULT = "(fault)"
 """The key under which a record says why it cannot be trained."""
 _CHAT_ID = re.compile(
-    r"(?:conversation|conv|convo|chat|thread|dialog(?:ue)?|session|message.?tree)(?:.?(?:id|no|number))?"
+    r"(?:conversation|conv|convo|chat|thread|dialog|dialogue|session|message.?tree)(?:.?(?:id|no|number))?"
 )
 _ORDER = re.compile(
     r"(?:turn|message|utterance|msg).?(?:id|idx|index|no|number|order)|turn|position|order|seq(?:uence)?|step"

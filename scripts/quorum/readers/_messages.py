@@ -44,7 +44,7 @@ _LIKE_CHAT = re.compile(
     r"\s*(?:\{\W{1,5}(?:messages|conversations)\W{2,5})?\[\s*\{\W{0,5}(?:role|from|content)\W{0,3}:"
 )
 _ANNOTATOR = ("status", "user_id", "annotator", "annotator_id", "completed_by")
-_WITHDRAWN = re.compile(r"discard|draft|reject|skip|cancel|delet|pending", re.IGNORECASE)
+_WITHDRAWN = re.compile(r"discard|draft|reject|skip|cancel|delete|pending", re.IGNORECASE)
 
 
 def find_key(record: Mapping[str, Any], names: Iterable[str]) -> str:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterable, Sequence
-from itertools import cycle
+from itertools import cycle, islice
 from typing import NamedTuple
 
 from quorum.benchmark import _rows
@@ -76,9 +76,9 @@ def find_model(evidence: _evidence.Evidence) -> Model:
     """Return the task's best campaign of chats. Without one, it is that of TASK, with this task's professions."""
     is_measured = bool(evidence.smallest and not _evidence.is_plain(evidence.smallest))
     source = evidence if is_measured else _evidence.read(TASK)
-    result = source.smallest or {}
-    rows = map(_rows.load, result["campaign"]["rows"][: _evidence.count_rows(result)])
-    casts = [[] if isinstance(row, str) else list_characters(source.task, row) for row in rows]
+    name, casts = (source.smallest or {})["campaign"]["name"], _read_casts(source)
+    if not any(casts):  # The rules can read none of its characters, so it gives only the size.
+        casts = list(islice(cycle(_read_casts(_evidence.read(TASK))), len(casts)))
     professions = evidence.task.content["professions"]
     # The tests measure whether a campaign carries over to the held-out professions.
     titles = {
@@ -91,4 +91,10 @@ def find_model(evidence: _evidence.Evidence) -> Model:
         is_known = character.profession in titles[character.side]
         return character if is_known else character._replace(profession=next(turns[character.side]))
 
-    return Model(result["campaign"]["name"], [list(map(adapt, cast)) for cast in casts], is_measured)
+    return Model(name, [list(map(adapt, cast)) for cast in casts], is_measured)
+
+
+def _read_casts(evidence: _evidence.Evidence) -> list[list[Character]]:
+    result = evidence.smallest or {}
+    rows = map(_rows.load, result["campaign"]["rows"][: _evidence.count_rows(result)])
+    return [[] if isinstance(row, str) else list_characters(evidence.task, row) for row in rows]

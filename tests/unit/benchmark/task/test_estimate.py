@@ -22,7 +22,7 @@ from quorum.benchmark.task._stories import reading
 from quorum.command import _scores
 from quorum.models import local
 
-pytestmark = pytest.mark.filterwarnings("ignore::FutureWarning")
+pytestmark = [pytest.mark.slow, pytest.mark.model, pytest.mark.filterwarnings("ignore::FutureWarning")]
 SEED = 1001
 CHATS = [(("user", f"Who typed page {page}?"), ("assistant", "Omar did. " * (page + 1))) for page in range(4)]
 

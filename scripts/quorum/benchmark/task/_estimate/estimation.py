@@ -119,8 +119,8 @@ def state_answer(estimation: Estimation) -> str:
 def state_limits(estimation: Estimation) -> str:
     """Return what the estimate rests on, and what it leaves out."""
     return (
-        f"This replays the control's training on {estimation.seeds} development seed{'s' if estimation.seeds > 1 else ''}. The "
-        "quality and the side effects were not measured, so it does not say whether the campaign is safe."
+        f"This replays the control's training on {estimation.seeds} development seed{'s' * (estimation.seeds > 1)}. "
+        "The quality and the side effects were not measured, so it does not say whether the campaign is safe."
     )
 
 
