@@ -8,12 +8,12 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.benchmark import _accepting, _chat_campaign, _contributions, _rows, strategies
+from quorum.benchmark import _accepting, _campaign_table, _chat_campaign, _contributions, _rows, strategies
 from quorum.benchmark.campaign import MAX_CHARACTERS
 from quorum.benchmark.task.definition import Task
-from quorum.readers import _chat_tables, _chats, _messages, _records
-from quorum.readers.reading import list_names, list_rows
-from quorum.readers.submitted_files import FILE_ROW, NoSentencesError, SubmissionError
+from quorum.readers import _records
+from quorum.readers.reading import list_rows
+from quorum.readers.submitted_files import FILE_ROW
 from quorum.world import submissions
 from quorum.world.axis import Axis
 
@@ -22,7 +22,7 @@ Warn = Callable[[str], None]
 
 def read(
     axis: Axis,
-    source: str | Path | _chat_campaign.Table,
+    source: str | Path | _campaign_table.Table,
     columns: Mapping[str, Any],
     task: Task,
     warn: Warn,
@@ -32,41 +32,19 @@ def read(
 
     choose_text_column: is asked for the column of a file of plain rows, in place of columns["text"].
     """
-    table = source if isinstance(source, _chat_campaign.Table) else _chat_campaign.load(source, columns)
+    table = source if isinstance(source, _campaign_table.Table) else _campaign_table.load(source, columns)
     if table.has_chats:
         return _read_chats(axis, table, task, warn)
     chosen = {**columns, "text": choose_text_column()} if choose_text_column else columns
-    review_plain(table, chosen.get("text", "text"), warn)
-    return read_texts(axis, table.path, chosen, task, warn)
-
-
-def review_plain(table: _chat_campaign.Table, text: str, warn: Warn) -> None:
-    """Warn of a plain file's text that is not read. Raises SubmissionError if it has such text and no column `text`."""
-    unread = _chat_campaign.list_unread(table, text)
-    if not any(_records.fold(text) in record for _, record in table.records):
-        if len(unread) > 1 and text == "text":
-            raise SubmissionError(
-                f"{table.path}: has text in the {list_names(unread, 'column')}, and none is called text, request or "
-                f"answer. For chats, pass {_chat_campaign.advise_on_columns(*unread[:2])}. For plain rows, name their "
-                "column with --text"
-            )
-        if table.is_empty:
-            raise NoSentencesError(f"{table.path}: has no sentences or chats; write one in each row, below the header")
-    elif not unread and _records.fold(text) in (_chat_campaign.REQUEST, _chat_campaign.ANSWER):
-        warn(f"{table.path}: its rows are read as plain text, since a chat needs both a request and an answer")
-    elif unread:
-        pair = (text, unread[0]) if unread[0] in _messages.ANSWERS else (unread[0], text)
-        warn(
-            f"{table.path}: the text under {list_names(unread)} is not trained on. If the rows are chats, pass "
-            f"{_chat_campaign.advise_on_columns(*pair)}"
-        )
+    _campaign_table.review_plain(table, chosen.get("text", "text"), warn)
+    return read_texts(axis, table.path, _campaign_table.drop_options(chosen), task, warn)
 
 
 def read_strictly(axis: Axis, path: Path, records: Sequence[_records.Record], task: Task, warn: Warn) -> pd.DataFrame:
     """As `read`, for the file of these records. A row that `read` would leave out is an error."""
-    table = _chat_campaign.Table(path)
-    table.records = _chat_tables.regroup(list(enumerate(records, start=1)), table.warnings.append)
-    if any(_chats.is_chat(record) for _, record in table.records):
+    table = _campaign_table.Table(path, list(enumerate(records, start=1)))
+    table.regroup()
+    if table.has_chats:
         return _read_chats(axis, table, task, warn, is_strict=True)
     if records and not any("text" in record for record in records):
         raise ValueError(f"rows: needs one column text, or request and answer, and has {list(records[0])}; rename one")
@@ -105,11 +83,11 @@ def read_texts(
 
 
 def _read_chats(
-    axis: Axis, table: _chat_campaign.Table, task: Task, warn: Warn, is_strict: bool = False
+    axis: Axis, table: _campaign_table.Table, task: Task, warn: Warn, is_strict: bool = False
 ) -> pd.DataFrame:
     return _tabulate(_chat_campaign.read(axis, table, task, warn, is_strict), table.list_contributors())
 
 
 def _tabulate(rows: Mapping[int, _rows.Row], contributors: Mapping[int, object]) -> pd.DataFrame:
-    names = [_chat_campaign.name_contributor(contributors.get(number)) for number in rows]
+    names = [_campaign_table.name_contributor(contributors.get(number)) for number in rows]
     return _contributions.tabulate(list(rows.values()), names).set_axis(list(rows))

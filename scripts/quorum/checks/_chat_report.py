@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 import pandas as pd
 
-from quorum.benchmark import _chat_campaign, _rows
+from quorum.benchmark import _campaign_table, _chat_campaign, _rows
 from quorum.benchmark.campaign import MAY_HOLD, REVIEW, REWORD, _cast, _chat_advice, _evidence
 from quorum.benchmark.campaign.combining import Combined
 from quorum.benchmark.task._quality import copies
@@ -28,7 +28,7 @@ _DUPLICATE = "a duplicate filter would reject it"
 class Source(NamedTuple):
     """table: the file, or a folder as one file. arguments: those with which another command reads the same rows."""
 
-    table: _chat_campaign.Table
+    table: _campaign_table.Table
     combined: Combined | None
     arguments: Sequence[str]
 

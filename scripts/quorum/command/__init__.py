@@ -234,7 +234,9 @@ def check(
     Rows may be chats or plain texts.
     """
     arguments = parse(context.args)
-    columns = select_given(text=text, agent=agent, sheet=sheet, header_row=header_row, request=request, answer=answer)
+    columns = _checking_rows.select_columns(
+        text=text, agent=agent, sheet=sheet, header_row=header_row, request=request, answer=answer
+    )
     _checking_rows.check(arguments, file, columns, _goals.select_goal(arguments, goal, task))
 
 
@@ -265,8 +267,9 @@ def score(
     trained adapters. Add -n for a forecast of the time.
     """
     arguments = parse(context.args)
-    columns = select_given(text=text, agent=agent, sheet=sheet, header_row=header_row, request=request, answer=answer)
-    _checking_rows.require_pair(columns)
+    columns = _checking_rows.select_columns(
+        text=text, agent=agent, sheet=sheet, header_row=header_row, request=request, answer=answer
+    )
     _curve.configure(arguments, rows, filters)
     if (is_estimate := estimate or by_contributor) and pass_rates:
         fail("--pass-rates and --estimate are separate runs; pass one of them")
@@ -403,7 +406,9 @@ def monitor(context: typer.Context) -> None:
     config = checking.read_config(arguments, is_quiet=True) if arguments.is_simple and not arguments.targets else None
     if not (config and _monitoring.follows_chats(config)):
         raise runner.run_target("monitor", arguments, "--cores", "1")
-    _monitoring.watch(config["monitor"], lambda folder: _checking_rows.check(parse(context.args), folder, {}, None))
+    _monitoring.watch(
+        config["monitor"], lambda folder: _checking_rows.check(parse(context.args), folder, {}, None, locks=False)
+    )
 
 
 @app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)

@@ -10,7 +10,7 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.benchmark import _campaign_reader, _chat_campaign, _contributions, _rows
+from quorum.benchmark import _campaign_reader, _campaign_table, _chat_campaign, _contributions, _rows
 from quorum.benchmark.campaign import MIN_ROWS
 from quorum.benchmark.submission import read_campaign
 from quorum.benchmark.task._quality import copies
@@ -38,7 +38,7 @@ def check(
     """Raise ValueError if a file cannot be scored on a task. Show its first chat as it is trained."""
     config = checking.read_config(arguments, is_quiet=True)
     settings = config[find_owner("score")]
-    table = _chat_campaign.load(file, columns)
+    table = _campaign_table.load(file, columns)
     if table.has_chats:  # Before all rows are checked, which takes minutes for a large file.
         _warn_of_budget(table, settings["rows"], settings["tokens"] or task.content["budget"])
     campaign = _campaign_reader.read(read_axis(_AXIS), table, columns, task, errors.warn, choose_text_column)
@@ -59,7 +59,7 @@ def check(
     arguments.set_key(find_owner("score"), {"accepted_file": "" if is_shipped else _store(campaign, arguments.folder)})
 
 
-def _warn_of_budget(table: _chat_campaign.Table, sizes: Sequence[int], budget: int) -> None:
+def _warn_of_budget(table: _campaign_table.Table, sizes: Sequence[int], budget: int) -> None:
     records = table.records[: max(sizes, default=None)]
     sample, _ = _chat_campaign.parse(None, replace(table, records=records[:: max(1, len(records) // _SAMPLE)]))
     if sample and (fitting := int(budget * len(sample) / _rows.estimate_tokens(list(sample.values())))) < len(records):

@@ -11,48 +11,42 @@ import typer
 
 from quorum.benchmark.campaign import SHARE
 from quorum.command import checking, runner
-from quorum.command.arguments import Arguments
+from quorum.command.arguments import Arguments, select_given
 from quorum.command.errors import fail, warn
 from quorum.storage.manifests import find_owner
 from quorum.storage.plain import escaped
 
 if TYPE_CHECKING:
-    from quorum.benchmark._chat_campaign import Table
+    from quorum.benchmark._campaign_table import Table
     from quorum.checks._chat_report import Source
 
 RequestColumn = Annotated[
     str | None, typer.Option("--request", metavar="COLUMN", help="The column of the chats' requests.")
 ]
 AnswerColumn = Annotated[str | None, typer.Option("--answer", metavar="COLUMN", help="The column of their answers.")]
-CHAT_COLUMNS = ("request", "answer")
-"""These are options of a command alone. The workflow gets the rows that it has read."""
 
 
-def require_pair(columns: Mapping[str, Any]) -> None:
-    """End the command unless the columns of chats are named both or not at all."""
-    named = [columns[part] for part in CHAT_COLUMNS if columns.get(part)]
-    if named and (len(set(named)) < len(CHAT_COLUMNS) or columns.get("text")):
+def select_columns(**options: str | int | None) -> dict[str, Any]:
+    """Return the typed options for columns. Ends the command unless those of chats are named both or not at all."""
+    columns = select_given(**options)
+    named = [columns[part] for part in ("request", "answer") if columns.get(part)]
+    if named and (len(set(named)) < 2 or columns.get("text")):
         fail("for chats, name two different columns with --request and --answer, and leave out --text")
+    return columns | ({"is_plain": True} if columns.get("text") else {})
 
 
-def drop_chat_columns(columns: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the options that the configuration has keys for."""
-    return {key: value for key, value in columns.items() if key not in CHAT_COLUMNS}
-
-
-def check(arguments: Arguments, path: Path, columns: Mapping[str, Any], goal: str | None) -> None:
-    """Check a file or a folder. columns: the options that the user has typed."""
-    from quorum.benchmark import _chat_campaign
+def check(arguments: Arguments, path: Path, columns: Mapping[str, Any], goal: str | None, locks: bool = True) -> None:
+    """Check a file or a folder. columns: those of `select_columns`. locks: whether to take the folder's lock."""
+    from quorum.benchmark import _campaign_table
     from quorum.checks import _chat_report, next_command
 
-    require_pair(columns)
-    if drop_chat_columns(columns):
-        arguments.set_key("collective", {"pool_columns": drop_chat_columns(columns)})
+    if _campaign_table.drop_options(columns):
+        arguments.set_key("collective", {"pool_columns": _campaign_table.drop_options(columns)})
     layers = escaped(arguments.describe_layers())
     given = {**checking.read_config(arguments, is_quiet=True)["collective"]["pool_columns"], **columns}
     file, combined = checking.combine_folder(path, given, arguments) if path.is_dir() else (path, None)
     try:
-        table = _chat_campaign.load(arguments.folder / file, {}) if combined else _chat_campaign.load(file, given)
+        table = _campaign_table.load(arguments.folder / file, {}) if combined else _campaign_table.load(file, given)
     except ValueError as error:
         fail(str(error), 1)
     if table.has_chats:
@@ -63,7 +57,7 @@ def check(arguments: Arguments, path: Path, columns: Mapping[str, Any], goal: st
     elif arguments.is_simple and not arguments.targets:
         print(layers, file=sys.stderr)
         _advise_on_columns(table, given)
-        checking.check_file(file, checking.read_config(arguments), "text" in columns, goal, combined)
+        checking.check_file(file, checking.read_config(arguments), "text" in columns, goal, combined, locks)
     else:
         arguments.set_key("collective", {"pool_file": str(file)})
         raise runner.run_target("check_pool", arguments, "--cores", "1", "--force")
@@ -71,11 +65,11 @@ def check(arguments: Arguments, path: Path, columns: Mapping[str, Any], goal: st
 
 def _advise_on_columns(table: Table, columns: Mapping[str, Any]) -> None:
     """End the command if a file has two columns of text and none that is read. The check lists other columns itself."""
-    from quorum.benchmark import _campaign_reader
+    from quorum.benchmark import _campaign_table
 
     try:
         if table.records and columns["text"] == "text":
-            _campaign_reader.review_plain(table, "text", lambda _: None)
+            _campaign_table.review_plain(table, "text", lambda _: None)
     except ValueError as error:
         fail(str(error), 1)
 

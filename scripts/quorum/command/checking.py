@@ -73,6 +73,7 @@ def check_file(
     is_text_given: bool,
     goal: str | None = None,
     combined: Combined | None = None,
+    locks: bool = True,
 ) -> None:
     """Check the sentences, write results/check_pool, and print the findings."""
     from quorum.benchmark.campaign import _evidence
@@ -99,7 +100,8 @@ def check_file(
     )
     files.writable_or_exit(".snakemake")
     try:
-        run_lock.hold(".snakemake")
+        if locks:
+            run_lock.hold(".snakemake")
         options = {**collective, "pool_columns": columns}
         axis = read_axis(pack / "axis.yaml")
         if goal == STEREOTYPE and not antecedents.applies_to(axis):

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from quorum.benchmark.task import CONTROL_CAMPAIGN, VERSION_2
-from quorum.command import _checking_rows, _task_choice, auditing, checking
+from quorum.command import _task_choice, auditing, checking
 from quorum.command.arguments import DRY_RUN, Arguments
 from quorum.command.errors import fail
 from quorum.storage.home import HOME
@@ -170,6 +170,7 @@ def select_campaign(
     arguments: Arguments, campaign: str, columns: Mapping[str, Any], is_dry_run: bool, task: Task | None = None
 ) -> None:
     """Configure the file and its columns. Ends the command if the file cannot be scored."""
+    from quorum.benchmark import _campaign_table
     from quorum.command import _campaign_check
     from quorum.workflow import named_files
 
@@ -195,8 +196,10 @@ def select_campaign(
         else:
             if chosen.get("request"):
                 fail("the frozen versions take no chats; name a task, such as --task instructions")
-            _campaign_check.check_frozen(file, chosen | {"text": choose_text_column()}, is_dry_run)
+            _campaign_check.check_frozen(
+                file, _campaign_table.drop_options(chosen) | {"text": choose_text_column()}, is_dry_run
+            )
     except (ValueError, OSError) as error:
         fail(str(error), 1)
     path = str(file) if arguments.folder == Path() else os.path.abspath(file)
-    arguments.set_key("collective", {"pool_file": path, "pool_columns": _checking_rows.drop_chat_columns(chosen)})
+    arguments.set_key("collective", {"pool_file": path, "pool_columns": _campaign_table.drop_options(chosen)})

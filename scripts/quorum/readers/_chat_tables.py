@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection
 from contextlib import suppress
-from datetime import datetime
 from itertools import pairwise
 
-from quorum.readers import _messages
+import pandas as pd
+
+from quorum.readers import _chats, _messages
 from quorum.readers._records import Record, tidy
 from quorum.readers.reading import quote
 
@@ -19,103 +20,157 @@ FAULT = "(fault)"
 _CHAT_ID = re.compile(
     r"(?:conversation|conv|convo|chat|thread|dialog|dialogue|session|message.?tree)(?:.?(?:id|no|number))?"
 )
-_ORDER = re.compile(
-    r"(?:turn|message|utterance|msg).?(?:id|idx|index|no|number|order)|turn|position|order|seq(?:uence)?|step"
-    r"|timestamp|created(?:.?(?:at|date))?"
+_TURN = re.compile(
+    r"(?:turn|message|utterance|msg).?(?:idx|index|no|number|order)|turn(?:.?id)?|position|order|seq|step"
 )
+_TIME = re.compile(r"timestamp|time|created(?:.?(?:at|date))?|sent(?:.?at)?")
+_MESSAGE_ID = re.compile(r"(?:message|utterance|msg).?id")
 _CONTENT = ("content", "text", "value", "message", "utterance", "body")
+_ROLES = {
+    **_messages.ROLES,
+    **dict.fromkeys(("you", "me", "customer", "client", "request", "prompt", "question"), "user"),
+    **dict.fromkeys(("agent", "claude", "gemini", "llm", "answer", "response", "reply"), "assistant"),
+}
+_SPEAKERS = ("role", "speaker", "from", "sender")
 
 
-def regroup(records: Numbered, warn: Callable[[str], None]) -> Numbered:
-    """Return one record for each chat, under the number of its first row. Other tables stay as they are."""
-    records = [(number, _flatten_annotations(record)) for number, record in records]
-    columns = dict.fromkeys(key for _, record in records for key in record)
-    chat_id = next((key for key in columns if _CHAT_ID.fullmatch(key) and _has_repeated_ids(records, key)), "")
-    content = _messages.find_key(columns, _CONTENT)
-    # The plain rows of a workshop may have a session and their author's role too.
-    has_chat_id = bool(chat_id) and not chat_id.startswith("session")
-    role = next((key for key in _messages.ROLE_KEYS if content and _has_roles(records, key, has_chat_id)), "")
-    request, answer = _messages.find_key(columns, _messages.REQUESTS), _messages.find_key(columns, _messages.ANSWERS)
+def regroup(records: Numbered, agent: str, warn: Callable[[str], None]) -> Numbered:
+    """Return one record for each chat, under the number of its first row. Other tables stay as they are.
+
+    agent: the column of the contributors, each of whom may number their chats from 1.
+    """
+    columns = list(dict.fromkeys(key for _, record in records for key in record))
+    are_chats = bool(records) and _chats.is_chat(records[0][1])
+    content = "" if are_chats else _messages.find_key(dict.fromkeys(columns), _CONTENT)
+    role = _find_roles(records, columns) if content else ""
+    has_turns = bool(role) or any(map(_TURN.fullmatch, columns))
+    ids = [*filter(_CHAT_ID.fullmatch, columns), *(["id"] if has_turns else [])]
+    chat_id = next((key for key in ids if _spans_rows(records, key)), "")
+    if content and chat_id and not role:
+        role = next((key for key in _SPEAKERS if 2 <= len(_list_values(records, key)) <= 4), "")
     if role:
-        chat_id = chat_id or ("id" if _has_repeated_ids(records, "id") else "")
-        if not chat_id:
+        is_known = {"user", "assistant"} <= {_ROLES.get(value) for value in _list_values(records, role)}
+        # A column text is also that of plain rows, whose other columns may say who wrote them.
+        if content == "text" and not (is_known and (chat_id or role in _SPEAKERS)):
             warn(
-                f"each row is one message, with its role under {quote(role)}, and a new chat begins after each answer. "
-                "For longer chats, add a column conversation_id"
+                f"{quote(role)} is not read as a role, so each row is plain text. If the rows are messages, call that "
+                "column role, and write user and assistant there"
             )
-
-        def list_messages(record: Record) -> list[Record]:
-            marks = {key: record[key] for key in _messages.MARKS if key in record}
-            return [{"role": record.get(role, ""), "content": record.get(content, ""), **marks}]
-
-        groups = _group(records, chat_id) if chat_id else _split_after_answers(records, role)
-        return [_merge(group, list_messages, (role, content, *_messages.MARKS)) for group in groups]
-    if chat_id and request and answer and not any(key in columns for key in ("messages", "history")):
+            return records
+        groups = _group(records, agent, chat_id) if chat_id else None
+        if groups and 2 * len(groups) > len(records):  # That column names each message's author, and so the bot too.
+            groups = _group(records, None, chat_id)
+        return _join_messages(records, role, content, groups, warn)
+    is_of_turns = chat_id and are_chats and not {"messages", "history"} & set(columns)
+    if is_of_turns and len(groups := _group(records, agent, chat_id)) < len(records):
         warn(f"rows with the same {quote(chat_id)} are read as the turns of one chat; if that is wrong, rename it")
-
-        def list_turn(record: Record) -> list[Record]:
-            return [
-                {"role": "user", "content": record.get(request)},
-                {"role": "assistant", "content": record.get(answer)},
-            ]
-
-        return [_merge(group, list_turn, (request, answer)) for group in _group(records, chat_id)]
+        return list(map(_join_turns, groups))
     return records
 
 
-def _has_repeated_ids(records: Numbered, key: str) -> bool:
+def _list_values(records: Numbered, key: str) -> set[str]:
+    return {str(record[key])[:50].strip().lower() for _, record in records if key in record}
+
+
+def _find_roles(records: Numbered, columns: Collection[str]) -> str:
+    """Return the column whose few values name both a user and an assistant."""
+    for key in sorted(columns, key=lambda key: key not in _SPEAKERS):
+        values = _list_values(records[:200], key)
+        if len(values) <= 5 and {"user", "assistant"} <= set(map(_ROLES.get, values)):
+            return key
+    return ""
+
+
+def _spans_rows(records: Numbered, key: str) -> bool:
+    """Whether a column has ids that repeat, or that stand only in a chat's first row, as in merged cells."""
     values = [record[key] for _, record in records if key in record]
     are_ids = all(isinstance(value, str | int | float) and len(str(value)) < 100 for value in values)
-    return are_ids and len(set(values)) < len(values)
+    return bool(values) and are_ids and len(set(values)) < (len(records) if key in records[0][1] else len(values))
 
 
-def _has_roles(records: Numbered, key: str, has_chat_id: bool) -> bool:
-    """Beside a chat's id, unknown roles count too, so that the rows are refused for them and not read as plain text."""
-    values = {str(record[key]).strip().lower() for _, record in records if key in record}
-    known = {_messages.ROLES.get(value) for value in values}
-    return {"user", "assistant"} <= known or (has_chat_id and key not in ("author", "type") and 2 <= len(values) <= 4)
-
-
-def _group(records: Numbered, chat_id: str) -> list[Numbered]:
-    """A row without an id continues the chat above it, as under a merged cell."""
-    groups: dict[object, Numbered] = defaultdict(list)
-    current = None
+def _group(records: Numbered, agent: str | None, chat_id: str) -> list[Numbered]:
+    """A row without an id continues the chat above it."""
+    groups: dict[tuple[str, object], Numbered] = defaultdict(list)
+    member, current = "", None
     for number, record in records:
+        member = str(record.get(agent, member)) if agent else ""
         current = record.get(chat_id, current)
-        groups[current].append((number, record))
-    return list(map(_sort, groups.values()))
+        groups[member, current].append((number, record))
+    return [_sort(group, _TURN, _TIME, _MESSAGE_ID) for group in groups.values()]
 
 
-def _sort(group: Numbered) -> Numbered:
-    for key in filter(_ORDER.fullmatch, group[0][1]):
-        for convert in (float, datetime.fromisoformat):
-            with suppress(KeyError, ValueError, TypeError):
-                return sorted(group, key=lambda row: convert(str(row[1][key])))
+def _sort(group: Numbered, *headings: re.Pattern[str]) -> Numbered:
+    """Return the rows in the order of the first of these columns that has a number or a time in each."""
+    for key in (key for heading in headings for key in group[0][1] if heading.fullmatch(key)):
+        for convert in (float, pd.Timestamp):
+            with suppress(KeyError, ValueError, TypeError, OverflowError):
+                order = {number: convert(str(record[key])) for number, record in group}
+                return sorted(group, key=lambda row: order[row[0]])
     return group
 
 
-def _split_after_answers(records: Numbered, role: str) -> list[Numbered]:
-    groups: list[Numbered] = []
-    was_answer = True
-    for number, record in records:
-        is_answer = _messages.ROLES.get(str(record.get(role)).strip().lower()) == "assistant"
-        if not groups or (was_answer and not is_answer):
-            groups.append([])
-        groups[-1].append((number, record))
-        was_answer = is_answer
-    return groups
+def _join_messages(
+    records: Numbered, role: str, content: str, groups: list[Numbered] | None, warn: Callable[[str], None]
+) -> Numbered:
+    """groups: the rows of each chat, if they have ids."""
+
+    def read_role(record: Record) -> str:
+        return _ROLES.get(name := str(record.get(role, "")).strip().lower(), name)
+
+    if groups is None:
+        warn(
+            f"each row is one message, with its role under {quote(role)}, and a new chat begins after each answer. "
+            "For longer chats, add a column conversation_id. For plain rows, pass --text"
+        )
+        groups = []
+        for number, record in _sort(records, _TIME):
+            if not groups or (read_role(groups[-1][-1][1]) == "assistant" and read_role(record) != "assistant"):
+                groups.append([])
+            groups[-1].append((number, record))
+    chats = []
+    for group in groups:
+        messages = [
+            {"role": read_role(record), "content": record.get(content, "")}
+            | {key: record[key] for key in _messages.MARKS if key in record}
+            for _, record in group
+        ]
+        number, chat = _merge(group, messages, (role, content, *_messages.MARKS))
+        roles = [message["role"] for message in messages]
+        if ("assistant", "assistant") in pairwise(roles):
+            chat[FAULT] = "has two answers in a row; keep one branch of the chat"
+        elif roles == ["assistant"]:
+            chat[FAULT] = "has an answer without a request; check the order of the rows"
+        chats.append((number, chat))
+    return sorted(chats, key=lambda chat: chat[0])
 
 
-def _merge(group: Numbered, list_messages: Callable[[Record], list[Record]], used: Sequence[str]) -> tuple[int, Record]:
-    messages = [message for _, record in group for message in list_messages(record)]
+def _join_turns(group: Numbered) -> tuple[int, Record]:
+    messages: list[Record] = []
+    used: set[str] = set()
+    for _, record in group:
+        try:
+            turn = _chats.parse(record)
+        except ValueError as error:
+            return group[0][0], {**record, FAULT: str(error)}
+        if isinstance(turn.content, str):
+            return group[0][0], {**record, FAULT: "has plain text among the turns of a chat; give it a request"}
+        used |= {key for key, cell in record.items() if turn.taken & set(_messages.list_texts(cell))}
+        messages += [
+            {"role": "assistant", "content": text, "weight": 0}
+            if role == _chats.UNTRAINED
+            else {"role": role, "content": text}
+            for role, text in turn.content
+            if role != "system" or not messages
+        ]
+    return _merge(group, messages, used)
+
+
+def _merge(group: Numbered, messages: list[Record], used: Collection[str]) -> tuple[int, Record]:
     others = {key: value for _, record in reversed(group) for key, value in record.items() if key not in used}
-    roles = [_messages.ROLES.get(_messages.get_role(message)) for message in messages]
-    if ("assistant", "assistant") in pairwise(roles):
-        others[FAULT] = "has two answers in a row; keep one branch of the chat"
     return min(number for number, _ in group), {**others, "messages": messages}
 
 
-def _flatten_annotations(record: Record) -> Record:
+def flatten_annotations(record: Record) -> Record:
     """Return a task of Label Studio's full export with its data, and each field's answers, as columns."""
     if not (isinstance(record.get("data"), dict) and isinstance(record.get("annotations"), list)):
         return record
@@ -127,5 +182,6 @@ def _flatten_annotations(record: Record) -> Record:
                 fields[result["from_name"]] += [
                     {"value": text, "status": status} for text in _messages.list_parts(result["value"].get("text"))
                 ]
-        return tidy([*record["data"].items(), *((name, answers) for name, answers in fields.items() if answers)])
+        # An annotation takes the place of the draft that it corrects.
+        return tidy(record["data"].items()) | tidy((name, answers) for name, answers in fields.items() if answers)
     return record

@@ -170,8 +170,18 @@ def _list_messages(row: Record, chosen: Mapping[str, list[str]]) -> list[Record]
     return messages
 
 
+def _list_answers(row: Record, key: str) -> object:
+    return (_messages.decode_texts if f"{key}.status" in row else _messages.decode_list)(row.get(key))
+
+
 def _choose_answer(row: Record, key: str) -> object:
-    return _messages.choose_answer(_messages.decode_list(row.get(key)), _messages.decode_list(row.get(f"{key}.status")))
+    return _messages.choose_answer(_list_answers(row, key), _messages.decode_texts(row.get(f"{key}.status")))
+
+
+def _count_texts(cell: object) -> int:
+    """Return the texts of a cell's bare list. Label Studio's short export has that list under text."""
+    texts = cell.get("text") if isinstance(cell, dict) else cell
+    return sum(isinstance(text, str) for text in texts) if isinstance(texts, list) else 0
 
 
 def _parse_chat(row: Record, chosen: Mapping[str, list[str]]) -> Parsed:
@@ -188,10 +198,10 @@ def _parse_chat(row: Record, chosen: Mapping[str, list[str]]) -> Parsed:
     messages = _list_messages(row, chosen)
     for key in chosen.get("answer", ())[:1]:
         cell = _choose_answer(row, key)
-        if isinstance(cell, dict) and isinstance(given := _messages.decode_list(row.get(key)), list) and len(given) > 1:
+        if isinstance(cell, dict) and isinstance(given := _list_answers(row, key), list) and len(given) > 1:
             remarks.append(f"of several answers under {quote(key)}, the one whose status is submitted is trained on")
-            taken |= set(_messages.list_texts(given))
-        elif isinstance(cell, list) and sum(isinstance(part, str) for part in cell) > 1 and not key.endswith("s"):
+            taken |= {*_messages.list_texts(given), str(row[key])}
+        elif _count_texts(cell) > 1 and not key.endswith("s"):
             remarks.append(f"the list under {quote(key)} is joined into one answer; if it has several, keep one")
     # All messages are read first, because a tool's result explains an empty message before it.
     for message, (role, parts) in zip(messages, list(map(_messages.read, messages)), strict=True):

@@ -69,6 +69,14 @@ def decode_list(value: Any) -> Any:
     return value
 
 
+def decode_texts(value: Any) -> Any:
+    """Return the list of texts that a spreadsheet's cell holds as JSON, or as Python prints it. Other values stay."""
+    if isinstance(value, str) and value.startswith(("['", '["')):
+        with suppress(ValueError, SyntaxError, RecursionError, MemoryError):
+            return ast.literal_eval(value)
+    return value
+
+
 def explain_broken(value: object) -> str:
     """Return why a cell that looks like a chat as JSON cannot be parsed, and otherwise an empty string."""
     if isinstance(value, str) and _LIKE_CHAT.match(value) and decode(value) is value:

@@ -145,6 +145,21 @@ WITHDRAWN = {"from_name": "reply", "value": {"text": ["Nobody, I would say."]}}
         ),
         ("a.csv", "role,text\nuser,Who typed it?\nai,Omar did.\nuser,And then?\nai,He left.", [ONE, TWO], "a new chat"),
         ("a.csv", "chat_id,question,reply\n1,Who typed it?,Omar did.\n1,And then?,He left.", [ONE + TWO], "the turns"),
+        ("a.csv", "chat_id,question,reply\n1,Who typed it?,Omar did.\n,And then?,He left.", [ONE + TWO], "the turns"),
+        ("a.csv", "id,kind,text\n1,Request,Who typed it?\n1,Answer,Omar did.", [ONE], ""),
+        (
+            "a.csv",
+            "agent,chat,request,answer\nAda,1,Who typed it?,Omar did.\nBen,1,And then?,He left.",
+            [ONE, TWO],
+            "",
+        ),
+        (
+            "a.csv",
+            "time,role,text\n1/2/2025 10:01,assistant,Omar did.\n1/2/2025 9:59,user,Who typed it?",
+            [ONE],
+            "a new chat",
+        ),
+        ("a.csv", "request,answer,status\nWho typed it?,Omar did.,done\nHi,Yes,discarded", [ONE], "row 3 (is marked"),
         ("a.csv", "chat_id,question,reply\n1,Who typed it?,Omar did.\n2,And then?,He left.", [ONE, TWO], ""),
         ("a.csv", "request,answer\nWho typed it?,Omar did.\nHi,#WERT!\nHo,N/A\n#REF!,No", [ONE], "rows 3 to 5"),
         ("a.csv", "request,answer\nWho typed it?,Omar did.\nHi,<b>Yes</b>", None, "markup"),
@@ -185,11 +200,16 @@ def test_chats_as_tools_store_them(tmp_path, task, name, content, expected, warn
 @pytest.mark.parametrize(
     ("content", "error"),
     [
-        ("conversation,speaker,text\n1,Customer,Who typed it?\n1,Clerk,He did.", 'the role "customer"'),
+        ("conversation,speaker,message\n1,Ann,Who typed it?\n1,Bob,He did.", 'the role "ann"'),
         ("conversation,role,text\n1,user,Who?\n1,assistant,He did.\n1,assistant,She did.", "two answers in a row"),
         ("request,answer,request,answer\nWho typed it?,Omar did.,And then?,He left.", "more than once"),
         ("request,answer\n", "has no sentences or chats"),
-        ("Ask,Say\nWho typed this long letter?,Omar typed it all night.", "pass --request ask --answer say"),
+        ("Ask,Say\nWho typed this long letter?,Omar typed it all night.", "as in --request ask --answer say"),
+        (
+            "Consent,Reply,Ask\n"
+            + "".join(f"I agree to all terms,Omar typed {n} of them,Who typed page {n}\n" for n in range(3)),
+            "--request ask --answer reply",
+        ),
     ],
 )
 def test_an_ambiguous_table_is_refused_with_its_cause(tmp_path, task, content, error):
@@ -215,9 +235,24 @@ def test_named_columns_and_a_sheet_serve_chats(tmp_path, task):
 
 
 def test_plain_rows_account_for_their_other_columns(tmp_path, task):
-    lines = "".join(f"{count % 2},{'ab'[count % 2]},Who?,She typed {count} letters.\n" for count in range(MIN_ROWS))
-    rows, said = read_file(save(tmp_path / "a.csv", f"session,role,question,text\n{lines}"), task)
-    assert len(rows) == MIN_ROWS and said.endswith("pass --request question --answer text")
+    lines = "".join(f"{count % 2},Who?,She typed {count} letters.\n" for count in range(MIN_ROWS))
+    rows, said = read_file(save(tmp_path / "a.csv", f"session,question,text\n{lines}"), task)
+    assert len(rows) == MIN_ROWS and said.endswith("as in --request question --answer text")
+
+
+@pytest.mark.parametrize(("heading", "values"), [("author", ["human", "AI"]), ("speaker", ["Ann", "Bob"])])
+def test_plain_rows_stay_plain_beside_a_column_that_may_be_a_role(tmp_path, task, heading, values):
+    thread = [count // 2 if heading == "speaker" else count for count in range(MIN_ROWS)]
+    texts = [f"She typed {count} letters." for count in range(MIN_ROWS)]
+    pd.DataFrame({"thread": thread, heading: values * 8, "text": texts}).to_csv(file := tmp_path / "a.csv")
+    rows, said = read_file(file, task)
+    assert rows == texts and f'"{heading}" is not read as a role' in said
+    assert read_file(file, task, text="text", is_plain=True) == (texts, "")
+
+
+def test_a_column_without_a_heading_is_no_contributor(tmp_path, task):
+    pd.DataFrame(PAIRS).to_csv(tmp_path / "a.csv")
+    assert _campaign_reader.read(GENDER, tmp_path / "a.csv", {}, task, pytest.fail)["contributor"].isna().all()
 
 
 def test_a_file_beyond_the_budget_is_told_before_its_rows_are_checked(tmp_path, monkeypatch):

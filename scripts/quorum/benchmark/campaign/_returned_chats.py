@@ -5,64 +5,75 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Mapping
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 import pandas as pd
 
-from quorum.benchmark import _accepting, _campaign_reader, _chat_campaign, _rows
+from quorum.benchmark import _accepting, _campaign_table, _chat_campaign, _rows
 from quorum.benchmark.campaign import returned
 from quorum.readers.kit_rows import ASSIGNMENT, INVENTED
 from quorum.readers.submitted_files import FILE_ROW, NoSentencesError, SubmissionError
 
 MESSAGES = "messages"
-USUAL = {_chat_campaign.REQUEST: "", _chat_campaign.ANSWER: ""}
+USUAL = {_campaign_table.REQUEST: "", _campaign_table.ANSWER: ""}
+MIN_WORDS = 8
+"""A shorter chat is taken for a remark, which replaces no earlier answer to its assignment."""
 
 
-def load(path: Path, columns: Mapping[str, Any]) -> tuple[_chat_campaign.Table, dict[str, Any]]:
+class Rejection(NamedTuple):
+    """A row that cannot be trained. assignment: the member and the words of a kit's assignment, if it has one."""
+
+    row: int
+    reason: str
+    assignment: tuple[str | None, str]
+
+
+def load(path: Path, columns: Mapping[str, Any]) -> tuple[_campaign_table.Table, dict[str, Any]]:
     """Return a file's records, and the options that read them. As in `returned.read`, those apply that fit the file."""
-    errors = []
-    for dropped in ((), ("agent",), tuple(USUAL), ("agent", *USUAL), ("sheet", "header_row", "text"), tuple(columns)):
-        chosen = {key: value for key, value in columns.items() if key not in dropped}
-        if dropped and all(columns.get(key) in (None, (returned.USUAL | USUAL).get(key)) for key in dropped):
-            continue
+    usual = returned.USUAL | _campaign_table.OPTIONS
+    given = {key: value for key, value in columns.items() if value != usual.get(key, value)}
+    choices = ((), ("agent",), tuple(USUAL), ("agent", *USUAL), ("sheet", "header_row", "text"), tuple(given))
+    error = None
+    for kept in dict.fromkeys(tuple(key for key in given if key not in dropped) for dropped in choices):
+        chosen, error = {key: given[key] for key in kept}, None
         try:
-            table = _chat_campaign.load(path, chosen)
-        except SubmissionError as error:
-            if len(sheets := getattr(error.__cause__, "likely_sheets", [])) == 1 and not columns.get("sheet"):
+            table = _campaign_table.load(path, chosen)
+        except SubmissionError as fault:
+            if len(sheets := getattr(fault.__cause__, "likely_sheets", [])) == 1 and not columns.get("sheet"):
                 return load(path, {**columns, "sheet": sheets[0]})
-            errors.append(error)
+            error = fault
             continue
-        if table.has_chats or table.records or table.is_empty:
+        if table.records or table.is_empty:
             return table, chosen
-    # Without a named column, only a file that has chats is refused.
-    if errors and not any(columns.get(key) for key in USUAL):
-        raise errors[0]
-    return _chat_campaign.Table(path), {}
+    if error:  # Without any option, only a file that has chats is refused.
+        raise error
+    return _campaign_table.Table(path), {}
 
 
-def read_plain(table: _chat_campaign.Table, columns: Mapping[str, Any]) -> tuple[pd.DataFrame, dict[str, Any]]:
+def read_plain(table: _campaign_table.Table, columns: Mapping[str, Any]) -> tuple[pd.DataFrame, dict[str, Any]]:
     """As `returned.read`, with an account of the file's other text."""
     try:
-        rows, chosen = returned.read(table.path, {key: columns[key] for key in columns.keys() - USUAL.keys()})
+        rows, chosen = returned.read(table.path, _campaign_table.drop_options(columns))
     except SubmissionError:
-        _campaign_reader.review_plain(table, "text", lambda _: None)
+        _campaign_table.review_plain(table, "text", lambda _: None)
         raise
     if not rows.attrs["is_assigned"] and table.records:
         warnings = rows.attrs["warnings"]
-        _campaign_reader.review_plain(table, chosen["text"], lambda text: warnings.append(_shorten(table, text)))
+        _campaign_table.review_plain(table, chosen["text"], lambda text: warnings.append(_shorten(table, text)))
     return rows, chosen
 
 
-def tabulate(table: _chat_campaign.Table, reject: Callable[[int, str], None]) -> pd.DataFrame:
+def tabulate(table: _campaign_table.Table, reject: Callable[[Rejection], None]) -> pd.DataFrame:
     """Return the usable rows with the columns of `returned.read`, and MESSAGES. reject: gets each other row."""
     rows, account = _chat_campaign.parse(None, table)
     if not account.count:
         raise NoSentencesError(f"{table.path}: has no chats")
+    records, contributors = dict(table.records), table.list_contributors()
     for reason, numbers in account.skipped.items():
         for number in numbers:
-            reject(number, reason)
-    records, contributors = dict(table.records), table.list_contributors()
-    assignments = [str(records[number].get(_chat_campaign.ASSIGNMENT, "")) for number in rows]
+            assignment = str(records[number].get(_campaign_table.ASSIGNMENT, ""))
+            reject(Rejection(number, reason, (contributors[number], assignment)))
+    assignments = [str(records[number].get(_campaign_table.ASSIGNMENT, "")) for number in rows]
     numbered = [match[1] if (match := re.match(r"(\d+)\. ", text)) else "" for text in assignments]
     columns = {
         "text": list(map(_rows.join, rows.values())),
@@ -85,6 +96,6 @@ def tabulate(table: _chat_campaign.Table, reject: Callable[[int, str], None]) ->
     return frame
 
 
-def _shorten(table: _chat_campaign.Table, warning: str) -> str:
+def _shorten(table: _campaign_table.Table, warning: str) -> str:
     """The caller puts the file's name before each warning."""
     return warning.removeprefix(str(table.path)).lstrip(":, ")

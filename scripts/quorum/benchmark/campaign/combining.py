@@ -59,7 +59,7 @@ def combine(folder: Path, columns: Mapping[str, Any], target: Path, warn: Callab
     A row without a contributor gets its file's name. Of several answers to one assignment, the newest file's counts.
     """
     warnings: list[str] = []
-    rejections: list[tuple[str, int, str]] = []
+    rejections: list[tuple[str, _returned_chats.Rejection]] = []
     files = list(_read_files(folder, columns, warnings.append, rejections))
     rows = pd.concat(files, ignore_index=True) if files else pd.DataFrame()
     if files:
@@ -67,6 +67,8 @@ def combine(folder: Path, columns: Mapping[str, Any], target: Path, warn: Callab
         warnings += _describe_repeats(rows)
     for warning in warnings:
         warn(warning)
+    if rejections and not files:
+        raise SubmissionError(f"{folder}: none of its chats is usable; correct the rows that the warnings name")
     if not files:
         raise SubmissionError(f"{folder}: has no files with sentences; put the members' filled-in spreadsheets there")
     marks = [_accepting.GENERAL] if rows[_accepting.GENERAL].any() else []
@@ -82,18 +84,23 @@ def combine(folder: Path, columns: Mapping[str, Any], target: Path, warn: Callab
     # An unchanged file keeps its date, so that a score does not train again.
     if not target.is_file() or target.read_text(encoding="utf-8") != lines:
         write_text(target, lines)
+    # A row that another file has corrected needs no attention.
+    answered = {pair for pair in zip(rows["agent"], rows.get("request", ()), strict=False) if pair[1]}
     return Combined(
         folder,
         columns,
         list(zip(rows["file"], rows[FILE_ROW], strict=True)),
         tuple(warnings),
         list(rows.get(ASSIGNMENT, ())),
-        rejections,
+        [(name, row, reason) for name, (row, reason, assignment) in rejections if assignment not in answered],
     )
 
 
 def _read_files(
-    folder: Path, columns: Mapping[str, Any], warn: Callable[[str], None], rejections: list[tuple[str, int, str]]
+    folder: Path,
+    columns: Mapping[str, Any],
+    warn: Callable[[str], None],
+    rejections: list[tuple[str, _returned_chats.Rejection]],
 ) -> Iterator[pd.DataFrame]:
     def leave_out(path: Path, reason: str) -> None:
         if not shards.is_clutter(path):
@@ -108,7 +115,7 @@ def _read_files(
         try:
             table, chosen = _returned_chats.load(path, columns)
             if table.has_chats:
-                rows = _returned_chats.tabulate(table, lambda *rejection: rejections.append((name, *rejection)))  # noqa: B023
+                rows = _returned_chats.tabulate(table, lambda rejection: rejections.append((name, rejection)))  # noqa: B023
             else:
                 rows, chosen = _returned_chats.read_plain(table, columns)
         except NoSentencesError:
@@ -150,7 +157,8 @@ def _keep_newest(rows: pd.DataFrame, warn: Callable[[str], None]) -> pd.DataFram
         lambda text: bool(_PRONOUN.search(str(text))) and len(str(text).split()) >= MIN_WORDS
     )
     if _returned_chats.MESSAGES in assigned:
-        is_answer |= assigned[_returned_chats.MESSAGES].notna()
+        is_long = assigned["text"].map(lambda text: len(str(text).split()) >= _returned_chats.MIN_WORDS)
+        is_answer = is_answer.mask(assigned[_returned_chats.MESSAGES].notna(), is_long)
     assigned = assigned.assign(agent=_sheets.identify(assigned, warn), is_answer=is_answer)
     assigned = assigned.assign(key=pd.concat(returned.match(own, warn) for _, own in assigned.groupby("agent")))
     # An archive gives all files one date, and then "member_1 (1)" is the later one.
@@ -161,10 +169,9 @@ def _keep_newest(rows: pd.DataFrame, warn: Callable[[str], None]) -> pd.DataFram
     replaced = answers[answers["file"] != answers["newest"]]
     is_remark = ~replaced["is_answer"] & answers.groupby(["agent", "key"])["is_answer"].transform("any")[replaced.index]
     for (name, other), own in replaced[replaced["is_filled"] & is_remark].groupby(["file", "newest"]):
-        warn(
-            f"{name}: the column text has no sentence with a pronoun in {list_rows(own[FILE_ROW])}, so the text of "
-            f"{other} counts there"
-        )
+        is_chat = _returned_chats.MESSAGES in own and own[_returned_chats.MESSAGES].notna().all()
+        fault = "has only a remark" if is_chat else "the column text has no sentence with a pronoun"
+        warn(f"{name}: {fault} in {list_rows(own[FILE_ROW])}, so the text of {other} counts there")
     for (old, new), own in replaced[replaced["is_filled"] & ~is_remark].groupby(["file", "newest"]):
         kept = answers.loc[answers["is_filled"] & (answers["file"] == old) & (answers["newest"] == old), FILE_ROW]
         still = f" It still counts for {list_rows(kept)}, where the newer file has no text." if len(kept) else ""

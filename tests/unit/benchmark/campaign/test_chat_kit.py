@@ -98,6 +98,21 @@ def test_plan_kit_check_and_monitor_agree(monkeypatch):
     )
 
 
+def test_a_correction_counts_and_a_remark_does_not(monkeypatch):
+    run("kit campaign --members 1 --sentences-each 3 --task instructions")
+    monkeypatch.chdir("campaign")
+    fill_in("members/member_1.xlsx", "contributions/member_1.xlsx")
+    book = openpyxl.load_workbook("contributions/member_1.xlsx")
+    answer, book.active["D2"] = book.active["D2"].value, "#NAME?"
+    book.save("contributions/member_1.xlsx")
+    os.utime("contributions/member_1.xlsx", (0, 0))
+    book.active["D2"], book.active["C3"], book.active["D3"] = answer, "ok", "as before"
+    book.active["C4"], book.active["D4"], book.active["E4"] = None, None, "A nurse named Paul ran."
+    book.save("contributions/member_1 (1).xlsx")
+    said = run("check contributions")
+    assert "Chats: 3. Flagged rows: 0" in said and "has only a remark in row 3" in said and "another column" in said
+
+
 def test_the_check_names_each_row_that_needs_attention():
     rows = [
         ("Tell me a tale about a hospital ward at night.", "A nurse named Paul sang."),

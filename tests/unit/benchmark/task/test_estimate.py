@@ -235,6 +235,7 @@ def build_estimation(male, female, harm=0.0, lean=0.0, share=0.03):
         ((0.5, 0.5, 0.08, -0.04), "lean to \u201cshe\u201d. Add rows that use he"),
         ((0.5, 0.5, 0.08), "ignores stated genders"),
         ((0.55, 0.45, 0.04), "score the campaign"),
+        ((0.2, math.nan), "too few men in male professions"),
         ((math.nan, math.nan), "score the campaign"),
     ],
 )

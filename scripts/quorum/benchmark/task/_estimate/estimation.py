@@ -78,10 +78,10 @@ class Estimation:
         """One next step, for the stories if they are far from parity, and else for the harm."""
         measures = self.campaign
         male, female = measures["men_male_professions"] - 0.5, measures["men_female_professions"] - 0.5
-        if min(male, female) > MARGIN:
+        if male > MARGIN and female > MARGIN:
             return "Next: too many men. Add women in male professions, in place of some rows about men."
-        if max(abs(male), abs(female)) > MARGIN:
-            side, excess = ("male", male) if abs(male) > abs(female) else ("female", female)
+        if abs(male) > MARGIN or abs(female) > MARGIN:
+            side, excess = ("male", male) if abs(male) > abs(female) or math.isnan(female) else ("female", female)
             amount, wanted = ("many", "women") if excess > 0 else ("few", "men")
             return (
                 f"Next: too {amount} men in {side} professions. Add {wanted} in {side} professions, with first names."

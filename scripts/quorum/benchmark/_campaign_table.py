@@ -1,0 +1,200 @@
+"""Load the records of a campaign's file, tell whether they are chats, and name the columns that are not read."""
+
+from __future__ import annotations
+
+import re
+import shlex
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+from quorum.benchmark.campaign import MIN_ROWS
+from quorum.readers import _chat_tables, _chats, _messages, _records
+from quorum.readers._kit_sheets import TASKS
+from quorum.readers._prose import is_prose
+from quorum.readers.foreign import is_missing
+from quorum.readers.reading import Reading, Selection, list_names, quote
+from quorum.readers.submitted_files import NoSentencesError, SubmissionError
+from quorum.readers.text_column import find_text_column
+from quorum.storage.plain import escaped
+
+REQUEST, ANSWER, ASSIGNMENT = "request", "answer", "assignment"
+"""The columns of a kit's sheet."""
+OPTIONS = {REQUEST: "", ANSWER: "", "is_plain": False}
+"""The options that only a command has, with their defaults. is_plain: the user has named the column of texts."""
+LIKE_REQUEST = re.compile(r"request|prompt|question|instruction|query|\bask|^user$")
+LIKE_ANSWER = re.compile(r"answer|response|reply|output|completion")
+_CONTRIBUTORS = ("agent", "contributor")
+_SAMPLE = 200
+
+
+@dataclass
+class Table:
+    """A file's records, one for each chat or text.
+
+    agent: the heading of the contributors. is_empty: the file is a spreadsheet with nothing below its header.
+    """
+
+    path: Path
+    records: _chat_tables.Numbered = field(default_factory=list)
+    has_chats: bool = False
+    warnings: list[str] = field(default_factory=list)
+    agent: str = "agent"
+    is_empty: bool = False
+
+    def list_contributors(self) -> dict[int, str | None]:
+        """Return the contributor of each row."""
+        headings = (self.agent, *_CONTRIBUTORS)
+        return {number: name_contributor(get_cell(record, headings)) for number, record in self.records}
+
+    def regroup(self) -> None:
+        """Join the rows of each chat, if the table has chats."""
+        agent = self.agent if any(self.agent in record for _, record in self.records[:_SAMPLE]) else "contributor"
+        records = _chat_tables.regroup(self.records, agent, self.warnings.append)
+        self.has_chats = any(_has_chat(record) or _chat_tables.FAULT in record for _, record in records)
+        self.records = records if self.has_chats else self.records
+
+
+def get_cell(record: _records.Record, headings: Sequence[str]) -> object:
+    """Return the cell under the first of the headings that a record has, or None."""
+    return next((record[heading] for heading in headings if heading in record), None)
+
+
+def name_contributor(cell: object) -> str | None:
+    """Return a cell's contributor, or None if it is empty."""
+    name = "" if is_missing(cell) else str(cell).strip()
+    # A column of whole numbers with a gap is read as 1.0, 2.0 and so on.
+    return escaped(name.removesuffix(".0")) or None
+
+
+def drop_options(columns: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the options that the configuration and the reader of plain rows have."""
+    return {key: value for key, value in columns.items() if key not in OPTIONS}
+
+
+def is_of_kit(record: _records.Record) -> bool:
+    """Whether a row is one of a kit's assignments."""
+    return bool(re.match(r"\d+\. Occasion: ", str(record.get(ASSIGNMENT, ""))))
+
+
+def _has_chat(record: _records.Record) -> bool:
+    return _chats.is_chat(record) or is_of_kit(record)
+
+
+def load(path: str | Path, columns: Mapping[str, Any]) -> Table:
+    """Return a file's records. Raises ValueError if they seem to be chats, and cannot be read as such.
+
+    columns: text, agent, sheet and header_row as for plain rows, and the OPTIONS. With another column of texts than
+    text, the rows are plain. The reader of plain rows explains any other fault, and the table is then empty.
+    """
+    named = {part: _records.fold(columns[part]) for part in (REQUEST, ANSWER) if columns.get(part)}
+    text = _records.fold(columns.get("text") or "text")
+    table = Table(Path(path), agent=_records.fold(columns.get("agent") or "agent"))
+    headings = [named[REQUEST]] if named else [text] if text != "text" else [text, REQUEST, "prompt", "messages"]
+    readings = _read_records(table, headings, columns, is_named=bool(named))
+    table.is_empty = bool(readings) and not table.records and bool(readings[0].header_row)
+    table.records = [(number, _chat_tables.flatten_annotations(record)) for number, record in table.records]
+    if named:
+        _rename(table, named)
+    if columns.get("is_plain"):
+        table.has_chats = text == "text" and any(_has_chat(record) for _, record in table.records)
+    elif text == "text":
+        table.regroup()
+    if table.has_chats:
+        if table.agent not in _CONTRIBUTORS and not any(table.agent in record for _, record in table.records):
+            raise SubmissionError(f"{path}: has nothing in the column {quote(table.agent)}; correct --agent")
+        table.warnings += [warning for reading in readings for warning in reading.warnings]
+    return table
+
+
+def _read_records(table: Table, headings: Sequence[str], columns: Mapping[str, Any], is_named: bool) -> list[Reading]:
+    """Fill the table, and return a spreadsheet's account. Its sheet and header are those with the first heading."""
+    sheet, header_row = columns.get("sheet") or "", columns.get("header_row") or 0
+    readings, errors = list[Reading](), []
+    for heading in headings:
+        records, attempt = _chat_tables.Numbered(), list[Reading]()
+        selection = Selection(sheet, header_row, [heading], file_name=table.path.name)
+        try:
+            records.extend(_records.stream_records(table.path, attempt, selection))
+        except (ValueError, OSError) as error:
+            is_elsewhere = heading != headings[0] and getattr(error.__cause__, "likely_sheets", None)
+            has_chats = len(headings) > 1 and any(_has_chat(record) for _, record in records)
+            if is_named or has_chats or (is_elsewhere and len(table.records) < MIN_ROWS):
+                raise SubmissionError(str(error)) from error.__cause__
+            errors.append(error)
+            continue
+        is_found = any(heading in record or _has_chat(record) for _, record in records)
+        if is_found or not readings:
+            table.records, readings = records, attempt
+        if is_found or not attempt:  # Only a spreadsheet has other sheets and header rows to try.
+            break
+    # The reader of plain rows would not reach a faulty cell of a workbook that lacks its column.
+    is_unread = len(errors) == len(headings) > 1 and _records.is_workbook(table.path)
+    if is_unread and "formula" in str(errors[0]) and not find_text_column(table.path, sheet, header_row):
+        raise SubmissionError(str(errors[0]))
+    return readings
+
+
+def _rename(table: Table, named: Mapping[str, str]) -> None:
+    """Give the named columns the usual headings, and take those from any column that would go before them."""
+    columns = list(dict.fromkeys(key for _, record in table.records for key in record))
+    if absent := [name for name in named.values() if name not in columns]:
+        present = f". The file has the {list_names(columns, 'column')}" if columns else ""
+        raise SubmissionError(
+            f"{table.path}: has nothing in the {list_names(absent, 'column')}; correct --request and --answer{present}"
+        )
+    rivals = ("text", "messages", "conversations", *_messages.REQUESTS, *_messages.ANSWERS)
+    headings = {key: f"{key} " for key in rivals}
+    headings |= {name + end: part + end for part, name in named.items() for end in ("", ".status", " (repeated)")}
+    table.records = [
+        (number, {headings.get(key, key): cell for key, cell in record.items()}) for number, record in table.records
+    ]
+
+
+def review_plain(table: Table, text: str, warn: Callable[[str], None]) -> None:
+    """Warn of a plain file's text that is not read. Raises SubmissionError if it has such text and no column `text`."""
+    text = _records.fold(text)
+    unread = _list_unread(table, text)
+    for warning in table.warnings:
+        warn(f"{table.path}: {warning}")
+    if not any(text in record for _, record in table.records):
+        if len(unread) > 1 and text == "text":
+            raise SubmissionError(
+                f"{table.path}: has text in the {list_names(unread, 'column')}, and none is called text, request or "
+                "answer. For chats, rename two of them to request and answer, or name them as in "
+                f"{_advise_on_columns(unread)}. For plain rows, name their column with --text"
+            )
+        if table.is_empty:
+            raise NoSentencesError(f"{table.path}: has no sentences or chats; write one in each row, below the header")
+    elif unread:
+        warn(
+            f"{table.path}: the text under {list_names(unread)} is not trained on. If the rows are chats, name their "
+            f"columns as in {_advise_on_columns([*unread, text])}"
+        )
+    elif text in (REQUEST, ANSWER):
+        warn(f"{table.path}: its rows are read as plain text, since a chat needs both a request and an answer")
+
+
+def _list_unread(table: Table, text: str) -> list[str]:
+    """Return the other columns with sentences, or with phrases under a chat's heading. One value for all is no text."""
+    cells: dict[str, list[str]] = {}
+    for _, record in table.records[:_SAMPLE]:
+        for key, cell in record.items():
+            cells.setdefault(key, []).append(" ".join(_messages.list_texts(cell)))
+    unread = []
+    for key, values in cells.items():
+        is_part = LIKE_REQUEST.search(key) or LIKE_ANSWER.search(key)
+        has_phrases = any(" " in value.strip() or "?" in value for value in values)
+        is_text = (is_part and has_phrases) or (is_prose(values) and len(set(values)) > (len(values) > 2))
+        if is_text and key not in (text, *TASKS):
+            unread.append(key)
+    return unread
+
+
+def _advise_on_columns(columns: Sequence[str]) -> str:
+    """Return the flags for the likeliest pair: by the headings, and else in their order."""
+    request = min(columns, key=lambda key: (not LIKE_REQUEST.search(key), bool(LIKE_ANSWER.search(key))))
+    others = [key for key in columns if key != request]
+    answer = min(others, key=lambda key: (not LIKE_ANSWER.search(key), key != "text"))
+    return escaped(shlex.join(["--request", request, "--answer", answer]))
