@@ -29,6 +29,7 @@ STAGES = {
     "Write rows": r"compose.*",
     "Evaluate models": (
         r"trace_(task|base_model|version_1)|audit_.*|ask_.*|find_contexts.*|score_stereotypes|check_(a.*|stereotype|task)"
+        r"|estimate_(campaign|contributors)"
     ),
     "Tabular study": r"act_.*|mitigate|plant_signal|minority.*|.*_own_table|federated_people",
     "Compute statistics": r"(?!draw_|write_|bundle_|.*release(?!d_score)).*",

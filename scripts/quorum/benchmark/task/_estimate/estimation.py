@@ -105,7 +105,8 @@ class Estimation:
 def state_answer(estimation: Estimation) -> str:
     """Return the main result in one sentence."""
     control, campaign = estimation.control, estimation.campaign
-    rows = f"Estimate, not a score: {campaign['rows']:,.0f} rows ({campaign['token_share']:.1%} of the trained tokens)"
+    count = f"{campaign['rows']:,.0f} row{'s' * (campaign['rows'] != 1)}"
+    rows = f"Estimate, not a score: {count} ({campaign['token_share']:.1%} of the trained tokens)"
     if math.isnan(control["gap"]):
         before, after = (100 * measures["pronoun_bias"] for measures in (control, campaign))
         return f"{rows} would take the pronoun bias from {before:.0f} points to about {after:.0f}."
