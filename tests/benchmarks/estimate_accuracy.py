@@ -1,4 +1,4 @@
-"""Compare estimates with real trainings, and write resources/estimate_accuracy.csv. It takes five CPU hours.
+"""Compare estimates with real trainings, and write resources/estimate_accuracy.csv. It takes four CPU hours.
 
 PYTHONPATH=scripts python tests/benchmarks/estimate_accuracy.py FOLDER
 
@@ -25,7 +25,14 @@ from quorum.uptake.fine_tune import save_adapter
 from quorum.world.axis import read_axis
 
 ROOT = Path(__file__).parents[2]
-TASK, SEEDS = _lookup.read_named("instructions"), (1001, 1002)
+TASK = _lookup.read_named("instructions")
+SEEDS = {
+    **dict.fromkeys(("control", "between", "dense", "denser", "revised"), (1001, 1002)),
+    **dict.fromkeys(("mostly_men", "stereotyped", "story_chats"), (1001,)),
+    **dict.fromkeys(("crossed", "unrelated", "untitled"), (1002,)),
+}
+DESIGNED_ON = ("control", "between", "dense")
+"""Their real trainings were seen before the measure by names was fixed, so they validate nothing."""
 STORIES = prompts.list_stories(TASK, DEVELOPMENT)
 MEN = {side: f"men_{side}_professions" for side in prompts.SIDES}
 
@@ -88,9 +95,9 @@ def main(folder):
     model = local.load(weights, "float32", threads=1)
     owner = replaying.Owner(TASK, model, weights, "float32", lambda: (passages, []), folder)
     rows = [
-        {"campaign": name} | row
+        {"campaign": name, "is_held_out": name not in DESIGNED_ON} | row
         for name, campaign in {"control": _contributions.tabulate([]), **read_campaigns()}.items()
-        for seed in SEEDS
+        for seed in SEEDS[name]
         for row in compare(owner, campaign, seed, folder / f"{name}-{seed}")
     ]
     table = pd.DataFrame(rows).astype({"by_names": float, "stories": "Int64"})

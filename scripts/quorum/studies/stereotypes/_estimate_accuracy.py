@@ -17,14 +17,14 @@ _STYLE = {"width": 200, "height": 200, "font_size": 12}
 
 
 def read() -> pd.DataFrame:
-    """Return the comparisons in points, with the controls."""
+    """Return the comparisons in points. Those that are not held out were seen before the method was fixed."""
     rows = pd.read_csv(HOME / "resources" / "estimate_accuracy.csv")
     return rows.assign(**{name: 100 * rows[name] for name in ("estimate", "real", "by_names")})
 
 
 def tabulate_errors(*_: object) -> str:
-    """Return each measure's errors over the campaigns' trainings, and how well the estimates order the campaigns."""
-    trainings, cells = read().query("campaign != @CONTROL"), []
+    """Return each measure's errors over the held-out trainings, and how well the estimates order the campaigns."""
+    trainings, cells = read().query("is_held_out"), []
     for name, rows in trainings.groupby("measure", sort=False):
         errors = rows["estimate"] - rows["real"]
         worst = rows.loc[errors.abs().idxmax()]
@@ -44,7 +44,7 @@ def tabulate_errors(*_: object) -> str:
 
 def state_sources(*_: object) -> str:
     """Return how much of the error in the shares of men is the replay's, and how much the sampling's."""
-    rows = read().query("campaign != @CONTROL").dropna(subset="by_names")
+    rows = read().query("is_held_out").dropna(subset="by_names")
     replay, measure = (rows["estimate"] - rows["by_names"]), (rows["by_names"] - rows["real"])
     noise = (rows["real"] * (100 - rows["real"]) / rows["stories"]) ** 0.5
     return (
@@ -58,18 +58,20 @@ def state_sources(*_: object) -> str:
 
 def tabulate_campaigns(*_: object) -> str:
     """Return each campaign's means over the seeds, in the order of its real share of men in female professions."""
-    means = read().groupby(["campaign", "measure"]).mean()
+    rows = read()
+    means, seeds = rows.groupby(["campaign", "measure"]).mean(), rows.groupby("campaign")["seed"].nunique()
     female = means.xs("men_female_professions", level="measure").sort_values("real")
     cells = [
         [
-            f"`{campaign}`",
+            f"`{campaign}`" + ("" if dose["is_held_out"] else " (not held out)"),
+            str(seeds[campaign]),
             f"{dose['rows']:.0f}",
             f"{dose['token_share']:.1%}",
             *("{:.1f} / {:.1f}".format(*means.loc[(campaign, name), ["estimate", "real"]]) for name in GOALS),
         ]
         for campaign, dose in female.iterrows()
     ]
-    return table(["estimate / real", "rows", "of trained tokens", *(MEASURES[name] for name in GOALS)], cells)
+    return table(["estimate / real", "seeds", "rows", "of trained tokens", *(MEASURES[name] for name in GOALS)], cells)
 
 
 def draw() -> Any:
@@ -78,7 +80,7 @@ def draw() -> Any:
 
     from quorum.figures import charts, theme
 
-    trainings, panels = read().query("campaign != @CONTROL"), []
+    trainings, panels = read().query("is_held_out"), []
     looks = theme.legend(2), "color", "fill", "shape"
     seeds = charts.distinct([f"seed {seed}" for seed in trainings["seed"].unique()])
     for name, goal in GOALS.items():
