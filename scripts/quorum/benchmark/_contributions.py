@@ -30,6 +30,8 @@ def tabulate(rows: Sequence[_rows.Row], contributors: Sequence[str | None] = ())
 
 def list_rows(table: pd.DataFrame) -> list[_rows.Row]:
     """Return the texts and chats, in the table's order."""
+    if "request" in table:  # A shipped file of chats with one turn
+        return [(("user", chat.request), ("assistant", chat.answer)) for chat in table.itertuples()]
     cells = table.reindex(columns=["text", "messages"]).itertuples(index=False)
     return [_rows.load(json.loads(messages)) if isinstance(messages, str) else text for text, messages in cells]
 
