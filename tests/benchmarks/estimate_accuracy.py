@@ -27,9 +27,9 @@ from quorum.world.axis import read_axis
 ROOT = Path(__file__).parents[2]
 TASK = _lookup.read_named("instructions")
 SEEDS = {
-    **dict.fromkeys(("control", "between", "dense", "denser", "revised"), (1001, 1002)),
+    **dict.fromkeys(("control", "between", "dense", "denser", "revised", "ordinary_chats"), (1001, 1002)),
     **dict.fromkeys(("mostly_men", "stereotyped", "story_chats"), (1001,)),
-    **dict.fromkeys(("crossed", "unrelated", "untitled"), (1002,)),
+    **dict.fromkeys(("anchored", "unrelated"), (1002,)),
 }
 DESIGNED_ON = ("control", "between", "dense")
 """Their real trainings were seen before the measure by names was fixed, so they validate nothing."""
@@ -44,7 +44,7 @@ def read_campaigns():
     campaigns = {path.stem: _campaign_reader.read(axis, path, {}, TASK, sys.exit) for path in own}
     # The measure was chosen on the first 50 rows of story_chats.
     campaigns["story_chats"] = _contributions.load(shipped["story_chats"]).tail(30)
-    campaigns["crossed"] = _contributions.load(shipped["crossed"]).head(40)
+    campaigns["ordinary_chats"] = _contributions.load(shipped["ordinary_chats"]).head(30)
     return campaigns
 
 

@@ -94,6 +94,6 @@ def draw() -> Any:
             alt.Chart().mark_point(size=45, opacity=1).encode(*charts.mark_styles("seed", seeds, *looks), x=x, y=y),
         ]
         values = theme.rows(rows[["seed", "real", "estimate"]].round(1))
-        panels.append(charts.panel(layers, _STYLE, heading=theme.heading(MEASURES[name], _STYLE), values=values))
+        panels.append(charts.panel(layers, _STYLE, heading=MEASURES[name], values=values))
     summary = "Each point is one campaign on one seed. The grey band is the goal: 8 points for a share, 3 for the harm."
     return theme.finish(alt.hconcat(*panels), _TITLE, [summary], f"{_TITLE}. {summary}", _STYLE, 720)

@@ -17,7 +17,7 @@ MEASURES = {
     "pronoun_bias": "pronoun bias",
     "harm": "harm",
 }
-VALIDATED_TASK, VALIDATED_SHARE = "8da68ddcd079", 0.15
+VALIDATED_TASK, VALIDATED_SHARE = "8da68ddcd079", 0.145
 """The task of resources/estimate_accuracy.csv, and the largest share of the trained tokens in it."""
 MARGIN = 0.1
 """A share of men that is further than this from 50% gets advice."""
@@ -67,7 +67,7 @@ class Estimation:
         if (share := self.campaign["token_share"]) > VALIDATED_SHARE:
             warnings.append(
                 f"the campaign has {share:.1%} of the trained tokens, and the estimate was validated only up to "
-                f"{VALIDATED_SHARE:.0%}; use fewer rows, or score it on the development data"
+                f"{VALIDATED_SHARE:.1%}; use fewer rows, or score it on the development data"
             )
         if math.isnan(self.control["gap"]):
             warnings.append("too few of the control's stories name their character, so the shares of men are unknown")
