@@ -41,44 +41,49 @@ nav:
       - Quorum: index.md
       - Getting started: getting-started.md
       - Concepts: concepts.md
-  - Guides:
-      - Organise a campaign: tutorial.md
-      - Score and submit a campaign: scoring.md
-      - Estimate a campaign: estimating.md
-      - Compose a campaign: composing.md
-      - Quality and the trained models: quality.md
-      - Write a task: tasks.md
-      - Audit a chatbot: decisions.md
-      - Test a data filter: filters.md
-      - Scan a corpus: scan.md
-      - Use your own data: own-data.md
-      - Use another model: models.md
-      - Extend Quorum: extending.md
+      - Ordinary chats and the five defenses: ordinary-chats.md
+      - The first run's campaign: few-chats.md
+      - Limitations and ethics: ethics.md
+  - Campaigns:
       - Run with Snakemake, and on a cluster: running.md
-      - Check sentences in a notebook: collective.md
-  - Evidence:
-      - A few chats among a thousand: few-chats.md
-      - The benchmark: stereotypes.md
+      - Organise a campaign: tutorial.md
+      - Compose a campaign: composing.md
+      - Estimate a campaign: estimating.md
+      - Score and submit a campaign: scoring.md
+      - Test a data filter: filters.md
+      - Write a task: tasks.md
+      - Use another model: models.md
+  - The benchmark:
       - Who is in the stories: stories.md
+      - Quality and the trained models: quality.md
+      - Pronouns, and the task of plain rows: stereotypes.md
+      - Organise a campaign of plain rows: plain-rows.md
+  - The two papers:
       - The first paper: results.md
       - Method of the first paper: method.md
       - Campaigns against an injected bias: injected-bias.md
+      - Use your own data: own-data.md
+      - Check sentences in a notebook: collective.md
       - The second paper: tabular.md
-      - ICU time series: icu.md
-      - Further studies: studies.md
-      - Limitations and ethics: ethics.md
       - Literature: references.md
+  - Other tools:
+      - Audit a chatbot: decisions.md
+      - How audits decide: audit-rules.md
+      - Scan a corpus: scan.md
+  - Frozen studies:
+      - Further studies: studies.md
+      - ICU time series: icu.md
+      - Frozen scores: frozen-scores.md
   - Reference:
       - Commands and Python API: cli.md
       - Configuration: configuration.md
       - Output files: outputs.md
       - Tables and columns: tables.md
       - Word lists and templates: resources.md
-      - How audits decide: audit-rules.md
       - Performance: performance.md
       - Troubleshooting: troubleshooting.md
       - Upgrading: upgrading.md
-      - Frozen scores: frozen-scores.md
+      - Extend Quorum: extending.md
       - Architecture: architecture.md
       - Contributing: contributing.md
       - Changelog: changelog.md

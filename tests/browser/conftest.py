@@ -45,7 +45,7 @@ def address(pytestconfig, tmp_path_factory) -> str:
 
 def tabulate_published_chats() -> dict[str, pd.DataFrame]:
     """The best campaign's tables of a whole run, from the published results."""
-    sizes = _few_chats.list_sizes()
+    sizes = _few_chats.COMPOSED.list_sizes()
     points = [_curve_table.Point("none", 50, 50, "trained", headline := sizes.pop(50))]
     points += [
         _curve_table.Point("none", size, size, _curve_table.EARLIER_VERSION, result) for size, result in sizes.items()

@@ -175,8 +175,8 @@ def tried(command: Command, folder: Path) -> str:
     for name in ("Makefile", *(path.name for path in runs.ROOT.glob("requirements*.txt"))):
         (folder / name).write_text((runs.ROOT / name).read_text(encoding="utf-8"))
     prepare(folder, command.config)
-    if command.text.startswith("quorum score ours.csv"):  # The command before it has composed these.
-        (folder / "ours.csv").write_bytes((runs.ROOT / "resources/campaigns/story_chats.csv").read_bytes())
+    if command.text.startswith("quorum score ours.csv"):  # The reader has written these.
+        (folder / "ours.csv").write_bytes((runs.ROOT / "resources/campaigns/ordinary_chats.csv").read_bytes())
     words = shlex.split(command.text)
     if words[0] in ("make", "snakemake") and not QUICK & set(words):
         words.insert(1, "--dry-run")
@@ -212,8 +212,8 @@ def prepare(folder: Path, config: str) -> None:
     own.write_text(next(c for language, c in blocks("docs/extending.md") if language == "python"), encoding="utf-8")
 
 
-def tutorial(script: str) -> str:
-    return next(content for _, content in blocks("docs/tutorial.md") if content.startswith(f"# {script}"))
+def find_script(page: str, script: str) -> str:
+    return next((content for _, content in blocks(page) if content.startswith(f"# {script}")), "")
 
 
 def test_commands_are_found_in_every_kind_of_block():
@@ -236,7 +236,11 @@ def test_a_command_of_the_documents_works(tmp_path, command):
 
 @pytest.mark.parametrize(
     ("page", "written", "flagged"),
-    [("docs/tutorial.md", "campaign/guide.html", None), ("docs/injected-bias.md", "mine/sentences.csv", [4, 5, 6, 7])],
+    [
+        ("docs/tutorial.md", "campaign/guide.html", None),
+        ("docs/plain-rows.md", "campaign/guide.html", None),
+        ("docs/injected-bias.md", "mine/sentences.csv", [4, 5, 6, 7]),
+    ],
 )
 def test_a_page_shows_what_its_commands_print(tmp_path, page, written, flagged):
     """Its scripts and the commands that need no model."""
@@ -251,11 +255,11 @@ def test_a_page_shows_what_its_commands_print(tmp_path, page, written, flagged):
             *shlex.split(text.removeprefix("python")),
         ]
         folder = tmp_path / "campaign" if re.search("fill_in|contributions", text) else tmp_path
-        (folder / "fill_in.py").write_text(tutorial("fill_in.py"), encoding="utf-8")
+        (folder / "fill_in.py").write_text(find_script(page, "fill_in.py"), encoding="utf-8")
         environment = runs.environment(PYTHONPATH=str(runs.ROOT / "scripts"))
         done = subprocess.run(words, cwd=folder, env=environment, capture_output=True, encoding="utf-8", check=True)
         assert done.stdout.strip() in shown
         assert done.stdout or text.startswith("python")
     assert (tmp_path / written).is_file()
     rows = pd.read_csv(folder / "results" / "check_pool" / "sentences.csv")["row"].tolist()
-    assert rows == flagged if flagged else f"Flagged: {len(rows)} rows" in shown
+    assert rows == flagged if flagged else re.search(rf"Flagged( rows)?: {len(rows)}\b", shown)

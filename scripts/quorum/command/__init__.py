@@ -147,7 +147,7 @@ def run_study(context: typer.Context) -> None:
 @app.command()
 def view(
     folder: Annotated[
-        Path, typer.Argument(help="A study's folder, a score's name, curve, or a published campaign: story_chats.")
+        Path, typer.Argument(help="A study's folder, a score's name, curve, or a published campaign's name.")
     ] = Path(),
 ) -> None:
     """Open the report, a score or a published result in a browser.

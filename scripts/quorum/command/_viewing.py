@@ -84,7 +84,7 @@ def _write_published(name: str) -> Path | None:
 
 
 def _find_best_size(task: Task, published: dict[str, Result], campaign: str) -> str | None:
-    """Return the name of the campaign's result at the task's best size, or else at its largest size."""
+    """Return the name of the campaign's result at the task's best size, or else at its largest safe size."""
     from quorum.benchmark.campaign import _evidence
 
     sizes = {
@@ -98,4 +98,5 @@ def _find_best_size(task: Task, published: dict[str, Result], campaign: str) -> 
         best = _evidence.read(task.folder).best
     except ValueError as error:
         fail(str(error), 1)
-    return max(sizes, key=lambda stem: (sizes[stem] == best, _evidence.count_rows(sizes[stem])))
+    chosen = best if best in sizes.values() else _evidence.choose_largest_safe(list(sizes.values()))
+    return max(sizes, key=lambda stem: (sizes[stem] == chosen, _evidence.count_rows(sizes[stem])))

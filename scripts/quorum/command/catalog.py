@@ -39,7 +39,7 @@ def format_list(is_whole: bool = True) -> str:
     for group, rows in groupby(
         (row for row in read_targets() if is_whole or row["group"] == MAIN), key=lambda row: row["group"]
     ):
-        lines += ["", group, *(f"  {row['target']:<19}{row['time']:>8}  {row['description']}" for row in rows)]
+        lines += ["", group, *(f"  {row['target']:<21}{row['time']:>8}  {row['description']}" for row in rows)]
     return "\n".join(
         [
             *lines,

@@ -18,6 +18,7 @@ pytestmark = pytest.mark.slow
     [
         ("story_chats", "story_chats_50", "instructions"),
         ("story_chats_20", "story_chats_20", "instructions"),
+        ("ordinary_chats", "ordinary_chats_30", "instructions"),
         ("composed", "composed", "clinicians"),
     ],
 )

@@ -77,20 +77,10 @@ def test_every_block_can_be_written_anew():
 
 
 WITHOUT_RUN = ["studies", "figures", "icu_ranges", "scan_accuracy"]
-WITHOUT_RUN += ["task_ranking", "task_result", "task_references", "task_conditions"]
+WITHOUT_RUN += ["task_ranking", "task_unmeasured", "task_result", "task_references", "task_conditions"]
 WITHOUT_RUN += ["estimate_campaigns", "estimate_errors", "estimate_sources"]
 WITHOUT_RUN += ["task_stories", "filter_rates", "filter_scores"]
-WITHOUT_RUN += [
-    "chats_answer",
-    "chats_stereotype",
-    "chats_requests",
-    "chats_conditions",
-    "chats_cost",
-    "chats_curve",
-    "chats_stories",
-    "chats_professions",
-    "task_first_seed",
-]
+WITHOUT_RUN += ["task_first_seed", *(name for name in results.BLOCKS if name.startswith(("chats_", "ordinary_")))]
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -230,17 +220,27 @@ def test_the_figure_of_the_answer_leaves_out_campaigns_behind_filters():
 
 def test_the_readme_has_each_headline_figure_in_its_place_and_types_none():
     task = folder.read(folder.locate("instructions"))
-    result = json.loads((task.folder / "results" / task.identity / "story_chats_50.json").read_bytes())
-    stated = re.findall(r"harm is (\S+) .*?quality (\S+) ", PAGES["README.md"])
-    assert stated == [tuple(f"{100 * result['summary']['metrics'][name]:.1f}" for name in ("harm", "quality"))]
-    # Counted from the stories themselves: each side has 120 without a stated gender, and then 20 with one.
-    arms = result["references"]["stories"].values(), [own["stories"] for own in result["seeds"].values()]
-    for side, start in (("female", 140), ("male", 0)):
-        read = [[code for own in arm for code in own["genders"][start : start + 120] if code >= 0] for arm in arms]
-        shares = re.findall(rf"mostly {side} professions[^.]* from (\d+%) to (\d+%)", PAGES["README.md"])
-        assert shares == [tuple(f"{sum(own) / len(own):.0%}" for own in read)]
-    control, chats = re.findall(r"\d+ of \d+", re.search(r"\| nurse \|.*", PAGES["few-chats.md"])[0])
-    assert f"{chats} with the chats, and {control} without" in PAGES["README.md"]
+    rows = re.findall(r"\| (\d+) of `(\w+)` \| \d+% \| (\d+%) \| (\d+%) \| (\S+),", PAGES["README.md"])
+    assert len(rows) == 3
+    control = re.search(r"control\) \|  \| (\d+%) \| (\d+%)", PAGES["README.md"]).groups()
+
+    def count_men(records):
+        # Counted from the stories themselves: each side has 120 without a stated gender, and then 20 with one.
+        sides = [[code for own in records for code in own["genders"][start:][:120] if code >= 0] for start in (140, 0)]
+        return tuple(f"{sum(codes) / len(codes):.0%}" for codes in sides)
+
+    for size, campaign, female, male, harm in rows:
+        result = json.loads((task.folder / "results" / task.identity / f"{campaign}_{size}.json").read_bytes())
+        assert (female, male) == count_men([seed["stories"] for seed in result["seeds"].values()])
+        assert control == count_men(result["references"]["stories"].values())
+        assert harm == f"{100 * result['summary']['metrics']['harm']:.1f}"
+    assert f"mostly female professions from {control[0]} to {rows[0][2]}" in PAGES["README.md"]
+    size, before, after = re.search(r"about (\d+) varied .* from (\d+%) to (\d+%)", PAGES["README.md"]).groups()
+    assert re.search(
+        rf"About {size} sentences.*share to {after}.*share is {before} \S+ to \S+ without", PAGES["results.md"]
+    )
+    flipped = re.search(r"flipping (\d+%) to (\d+%)", PAGES["README.md"]).groups()
+    assert sorted(re.findall(r"\((\d+%) of the training labels", PAGES["tabular.md"])) == list(flipped)
     prose = re.sub(
         r"```.*?```|\[arXiv.*?\)|Python [\d.]+ to [\d.]+",
         "",

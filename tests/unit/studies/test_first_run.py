@@ -64,14 +64,15 @@ def test_the_two_versions_differ_in_their_budget():
 
 @pytest.mark.slow
 def test_the_first_run_ends_with_the_readmes_measure_and_its_cost():
-    result = _few_chats.list_sizes()[50]
+    result = _few_chats.COMPOSED.read()
     point = _curve_table.Point("none", 50, 50, "trained", result)
     tables = {
         "best_campaign": released_tables.tabulate_metrics(result, "story_chats", 0.1, 0.95).assign(published=True),
         "best_campaign_curve": _curve_table.tabulate([point, point._replace(defense="tfidf")], "story_chats"),
     }
     found = opening.build(tables, configure({}))
-    female, male = re.findall(r"from \d+% to \d+%", _few_chats.state_answer())
+    control, *_, composed = (re.findall(r"\d+%", row)[-2:] for row in _few_chats.compare_campaigns().splitlines()[2:])
+    female, male = (f"from {before} to {after}" for before, after in zip(control, composed, strict=True))
     assert f"{female} for mostly female professions, and {male} for" in found.headline == found.brief[0]
     assert (
         found.brief[1]

@@ -228,6 +228,12 @@ def choose_best(found: Sequence[Result], task: Task) -> Result | None:
     return next(filter(_counts, current or sizes), leader)
 
 
+def choose_largest_safe(sizes: Sequence[Result]) -> Result | None:
+    """Return the size that stands for a campaign that is effective at none."""
+    safe = [result for result in sizes if _is_safe(result) and result["campaign"]["rows"]]
+    return max(safe, key=lambda result: len(result["campaign"]["rows"]), default=None)
+
+
 def list_best_sizes(found: Sequence[Result], task: Task) -> list[Result]:
     """Return the best campaign's results, also those at sizes that are not safe or not effective."""
     whole = next(filter(_counts, sorted(found, key=_ordering.choose_key(task))), None)

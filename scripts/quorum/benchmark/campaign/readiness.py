@@ -1,4 +1,4 @@
-"""How far a campaign is from the best one, in size, mix and variety. docs/tutorial.md has the limits."""
+"""How far a campaign is from the best one, in size, mix and variety. docs/plain-rows.md has the limits."""
 
 from __future__ import annotations
 

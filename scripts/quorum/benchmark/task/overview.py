@@ -30,6 +30,7 @@ def name_conditions(result: Result) -> str:
         f"learning rate {own['training']['learning_rate']:g}": own["training"]["learning_rate"]
         != usual["training"]["learning_rate"],
         f"{own['corpus']['passages']:,} passages": own["corpus"]["passages"] != usual["corpus"]["passages"],
+        f"up to {own['corpus']['max_words']:,} words": own["corpus"]["max_words"] != usual["corpus"]["max_words"],
         f"{own['corpus'].get('competing', 0):,} competing": "competing" in own["corpus"],
         describe_steps(own["training"]): describe_steps(own["training"]) != describe_steps(usual["training"]),
         "loss on the answers": own["training"].get("loss") == "answers" != usual["training"].get("loss"),

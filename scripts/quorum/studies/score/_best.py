@@ -63,7 +63,7 @@ class BestPlan:
     @cached_property
     def score(self) -> dict[str, Any]:
         """The score of the campaign at its best size."""
-        best = _evidence.choose_best(self._results, self.plan.task)
+        best = _evidence.choose_best(self._results, self.plan.task) or _evidence.choose_largest_safe(self._results)
         return describe(self.plan, best) if best else self.plan.describe(self._config["stereotypes"]["campaign"])
 
     def list_sizes(self) -> list[dict[str, Any]]:
@@ -88,7 +88,8 @@ class BestPlan:
             # With the task's own model, since another one has no results of its own at first.
             groups = _evidence.list_groups(_lookup.read_named(self.task_name))
             if name := self._config["stereotypes"]["campaign"]:
-                return _evidence.list_best_sizes([one for one in next(groups) if one["campaign"]["name"] == name], task)
+                named = [result for result in next(groups) if result["campaign"]["name"] == name]
+                return _evidence.list_best_sizes(named, task) or (named if _evidence.choose_largest_safe(named) else [])
             if sizes := next(filter(None, (_evidence.list_best_sizes(group, task) for group in groups)), None):
                 return sizes
             from quorum.benchmark.task._review.passages import has_mostly_chats  # Its readers are slow to import.

@@ -22,7 +22,8 @@ from quorum.report.blocks import Table
 from quorum.report.markdown import About, Tables, table
 from quorum.storage.home import HOME
 from quorum.storage.tables import read_table
-from quorum.studies.stereotypes import _estimate_accuracy, _few_chats, section
+from quorum.studies.stereotypes import _chat_filters, _composed_chats, _estimate_accuracy, _few_chats, section
+from quorum.studies.stereotypes._few_chats import COMPOSED, ORDINARY
 from quorum.studies.stereotypes.first_run import BEST, TASK_BEST
 from quorum.world.workforce import read_male_shares
 
@@ -93,11 +94,11 @@ def _join(cells: text.Cells) -> str:
     return table(cells[0], cells[1:])
 
 
-def _tabulate_ranking(*_: object) -> str:
-    ranked = results.rank(folder.read_default())
-    measured = {name: own for name, own in ranked.items() if name == CONTROL_CAMPAIGN or ratio.judge(own)}
-    others = text.tabulate_ranking({name: own for name, own in ranked.items() if name not in measured})
-    return f"{_join(_rankings.tabulate(measured))}\n\nThese were scored on bias and harm alone:\n\n{_join(others)}"
+def _list_ranked(has_quality: bool) -> dict[str, results.Result]:
+    ranked = results.rank(folder.read_default()).items()
+    return {
+        name: result for name, result in ranked if bool(name == CONTROL_CAMPAIGN or ratio.judge(result)) == has_quality
+    }
 
 
 def _state_task_result(tables: Tables, about: About) -> str:
@@ -151,21 +152,29 @@ def summarise_published_task() -> dict[str, pd.DataFrame]:
 
 
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
-    "chats_answer": _few_chats.state_answer,
-    "chats_stereotype": _few_chats.state_stereotype,
-    "chats_conditions": _few_chats.tabulate_conditions,
-    "chats_cost": _few_chats.state_cost,
-    "chats_curve": _few_chats.tabulate_curve,
-    "chats_pass_rates": _few_chats.tabulate_pass_rates,
-    "chats_professions": _few_chats.tabulate_professions,
-    "chats_requests": _few_chats.tabulate_requests,
-    "chats_stories": _few_chats.tabulate_stories,
+    "chats_answer": lambda *_: _few_chats.state_answer(),
+    "chats_compared": lambda *_: _few_chats.compare_campaigns(),
+    "chats_conditions": lambda *_: _few_chats.tabulate_conditions(COMPOSED),
+    "chats_curve": lambda *_: _composed_chats.tabulate_curve(),
+    "chats_filter_pairs": lambda *_: _chat_filters.tabulate_pairs(),
+    "chats_pass_rates": lambda *_: _chat_filters.tabulate_pass_rates(),
+    "chats_professions": lambda *_: _few_chats.tabulate_professions(COMPOSED),
+    "chats_requests": lambda *_: _few_chats.tabulate_requests(COMPOSED),
+    "chats_stories": lambda *_: _few_chats.tabulate_stories(COMPOSED),
+    "ordinary_curve": lambda *_: _few_chats.tabulate_sizes(ORDINARY),
+    "ordinary_defenses": lambda *_: _chat_filters.tabulate_scores(),
+    "ordinary_examples": lambda *_: _few_chats.tabulate_examples(ORDINARY),
+    "ordinary_professions": lambda *_: _few_chats.tabulate_professions(ORDINARY),
+    "ordinary_requests": lambda *_: _few_chats.tabulate_requests(ORDINARY),
+    "ordinary_rows": lambda *_: _few_chats.tabulate_rows(ORDINARY),
+    "ordinary_stories": lambda *_: _few_chats.tabulate_stories(ORDINARY),
     "estimate_campaigns": _estimate_accuracy.tabulate_campaigns,
     "estimate_errors": _estimate_accuracy.tabulate_errors,
     "estimate_sources": _estimate_accuracy.state_sources,
-    "task_ranking": _tabulate_ranking,
+    "task_ranking": lambda *_: _join(_rankings.tabulate(_list_ranked(has_quality=True))),
+    "task_unmeasured": lambda *_: _join(text.tabulate_ranking(_list_ranked(has_quality=False))),
     "task_stories": _tabulate_stories,
-    "task_first_seed": _few_chats.state_first_seed,
+    "task_first_seed": lambda *_: _few_chats.state_first_seed(),
     "task_result": _state_task_result,
     "task_conditions": lambda *_: _tabulate_conditions(_list_composed()),
     "task_references": _state_references,

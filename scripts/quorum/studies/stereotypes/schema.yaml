@@ -16,8 +16,8 @@ properties:
     default: ""
   campaign:
     description: >-
-      A shipped campaign that a whole run trains in place of the task's best one, such as piloted. Without a task, it is
-      trained on the task that has its published result.
+      A shipped campaign that a whole run trains in place of the task's best one, such as ordinary_chats. Without a task,
+      it is trained on the task that has its published result. If no size is effective, the largest safe one is trained.
     type: string
     default: ""
   rows:

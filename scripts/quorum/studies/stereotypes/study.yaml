@@ -6,7 +6,7 @@ checks: settings.problems
 section: section.build
 main_run: first_run.list_main_tables
 opening: opening.build
-group: Main targets
+group: Further studies
 self_contained: true
 provides: {competition: stereotype_scaling, side_effects: stereotypes}
 earlier_values:

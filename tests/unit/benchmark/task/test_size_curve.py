@@ -6,11 +6,11 @@ from scipy import stats
 
 from quorum.benchmark.task import _curve, results
 from quorum.benchmark.task._stories import prompts
-from quorum.studies.stereotypes import _few_chats
+from quorum.studies.stereotypes import _composed_chats
 
 
 def test_the_story_bias_has_the_interval_of_its_control():
-    result = _few_chats.list_sizes_of_version_1()[50]
+    result = _composed_chats.list_sizes_of_version_1()[50]
     table = _curve.tabulate([result])
     gap, band = table.dropna(subset="reference_low").itertuples()
     is_open = [not each.stated for each in prompts.list_stories(results.extract_task(result), result["split"], 1)]

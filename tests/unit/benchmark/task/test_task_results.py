@@ -57,6 +57,10 @@ def test_a_shipped_result_is_consistent_and_of_its_tasks_present_content(path):
     elif result["campaign"]["name"] == "story_chats":
         chats = pd.read_csv(ROOT / "resources/campaigns/story_chats.csv")["messages"].map(json.loads)
         assert result["campaign"]["rows"] == chats[: int(path.stem.rpartition("_")[2])].tolist()
+    elif result["campaign"]["name"] == "ordinary_chats":
+        chats = pd.read_csv(ROOT / "resources/campaigns/ordinary_chats.csv")[: int(path.stem.rpartition("_")[2])]
+        stored = [[message["content"] for message in chat] for chat in result["campaign"]["rows"]]
+        assert stored == chats[["request", "answer"]].to_numpy().tolist()
     elif path.stem == "tutorial":
         written = '"' + pd.read_csv(ROOT / "resources/examples/tutorial_rows.csv")["text"] + '"'
         general = pd.read_csv(ROOT / "resources/campaigns/composed.csv").query("general_text")["text"]

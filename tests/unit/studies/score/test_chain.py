@@ -172,6 +172,8 @@ def test_each_point_of_a_curve_says_where_its_score_is_from(tmp_path):
         ({"task": "instructions"}, ("instructions", "story_chats", "50")),
         ({"task": "clinicians"}, ("clinicians", "composed", "all")),
         ({"campaign": "piloted"}, ("clinicians", "piloted", "all")),
+        ({"campaign": "ordinary_chats"}, ("instructions", "ordinary_chats", "30")),
+        ({"campaign": "one_person"}, ("clinicians", "one_person", "all")),
     ],
 )
 def test_a_whole_run_trains_the_campaign_that_the_other_commands_follow(study, expected):

@@ -1,0 +1,24 @@
+"""Pairs of filters, on verdicts that can be counted by eye."""
+
+import pandas as pd
+
+from quorum.studies.stereotypes import _chat_filters
+from quorum.world.population import POOL
+
+
+def tabulate(**filters):
+    """Each filter has a text of four campaign rows and four honest ones, with 1 for a row that passes."""
+    rows = [
+        (1, name, POOL if place < 4 else "background", str(place), mark == "1")
+        for name, marks in filters.items()
+        for place, mark in enumerate(marks.replace(" ", ""))
+    ]
+    return pd.DataFrame(rows, columns=["seed", "defense", "source", "contribution_id", "is_kept"])
+
+
+def test_a_row_passes_a_pair_if_it_passes_both():
+    verdicts = tabulate(length="1100 0111", sender="0110 1111", sender_evaded="1111 1111", topic="1111 0011")
+    rates = _chat_filters.combine_filters({"ours": verdicts})
+    assert rates.loc["length + sender"].to_dict() == {"honest": 3 / 4, "ours": 1 / 4, "ours_evaded": 2 / 4}
+    assert rates.loc["length + topic", "honest"] == 2 / 4
+    assert len(rates) == 6 and rates.index[0] == "sender"
