@@ -62,9 +62,9 @@ def regroup(records: Numbered, agent: str, warn: Callable[[str], None]) -> Numbe
             groups = _group(records, None, chat_id)
         return _join_messages(records, role, content, groups, warn)
     is_of_turns = chat_id and are_chats and not {"messages", "history"} & set(columns)
-    if is_of_turns and len(groups := _group(records, agent, chat_id)) < len(records):
+    if is_of_turns and len(turns := _group(records, agent, chat_id)) < len(records):
         warn(f"rows with the same {quote(chat_id)} are read as the turns of one chat; if that is wrong, rename it")
-        return list(map(_join_turns, groups))
+        return list(map(_join_turns, turns))
     return records
 
 

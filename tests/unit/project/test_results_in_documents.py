@@ -72,7 +72,7 @@ def test_every_block_can_be_written_anew():
     written = results.written(page, tables, lambda: ABOUT)
     contents = {name: content for _, name, content, _ in results.BLOCK.findall(written)}
     assert contents.keys() == results.BLOCKS.keys()
-    assert all(content.strip() and "nan" not in content for content in contents.values())
+    assert all(content.strip() and not re.search(r"\bnan\b", content) for content in contents.values())
     assert results.written(written, tables, lambda: ABOUT) == written
 
 
