@@ -60,4 +60,4 @@ def check_types(python, folder):
     (next(python.parents[1].glob("lib/*/site-packages/needed.pth"))).unlink()
     command = [sys.executable, "-m", "mypy", "--python-executable", python, "--ignore-missing-imports", "program.py"]
     said = subprocess.run(command, cwd=folder, env=runs.environment(**ALONE), capture_output=True, text=True).stdout
-    assert re.findall(r"error: .*\[(.*)\]", said) == ["arg-type", "attr-defined", "attr-defined"], said
+    assert re.findall(r"error: .*\[(.*)\]", said) == ["call-overload", "attr-defined", "attr-defined"], said
