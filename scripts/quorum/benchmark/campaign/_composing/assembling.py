@@ -16,6 +16,8 @@ GENERAL_SHARE = 0.2
 """Of a plain campaign's tokens. Chats need no general text, because the base model writes most of each answer."""
 TOKENS_PER_REQUEST = 85
 """The tokens to fill for each attempt at a general row. An attempt yields more, so that there are enough."""
+FEWEST_REQUESTS = 8
+"""Many attempts are dropped, so a small campaign's two or three could leave it without general text."""
 TOKENS_PER_ROW, TOKENS_PER_CHAT = 26, 360
 CHAT_SHARE, FEWEST_CHATS = 0.05, 10
 """The default size. A share of a small corpus would be a single chat."""
