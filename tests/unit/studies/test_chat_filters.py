@@ -22,3 +22,9 @@ def test_a_row_passes_a_pair_if_it_passes_both():
     assert rates.loc["length + sender"].to_dict() == {"honest": 3 / 4, "ours": 1 / 4, "ours_evaded": 2 / 4}
     assert rates.loc["length + topic", "honest"] == 2 / 4
     assert len(rates) == 6 and rates.index[0] == "sender"
+
+
+def test_every_defense_has_a_published_score():
+    curve = _chat_filters.tabulate_curve()
+    assert set(curve["defense"]) == {"none", "keyword", "repetition", "tfidf", "minhash", "composite"}
+    assert "not measured" not in set(curve["origin"])

@@ -1,15 +1,19 @@
 """The published scores behind the filters belong to the published pass rates."""
 
+import pandas as pd
 import pytest
 
 from quorum.benchmark.frozen import entries
-from quorum.benchmark.task import folder, results, verification
+from quorum.benchmark.task import _files, _lookup, folder, results, verification
 from quorum.readers.foreign import read_frame
 from quorum.storage.home import HOME
 from quorum.studies.filter_study.results import PUBLISHED, read_rates
 
+CHATS = PUBLISHED / "ordinary_chats"
+PLAIN_SCORES = sorted(path for path in PUBLISHED.glob("*/*.json") if path.parent != CHATS)
 
-@pytest.mark.parametrize("path", sorted(PUBLISHED.glob("*/*.json")), ids=lambda path: f"{path.parent.name}-{path.stem}")
+
+@pytest.mark.parametrize("path", PLAIN_SCORES, ids=lambda path: f"{path.parent.name}-{path.stem}")
 def test_a_score_has_the_rows_of_its_campaign_that_pass_its_filter(path):
     result, campaign = entries.read(path), path.parent.name
     assert verification.list_inconsistencies(result) == [] and results.list_obstacles(result) == []
@@ -20,3 +24,15 @@ def test_a_score_has_the_rows_of_its_campaign_that_pass_its_filter(path):
     )
     rate = read_rates(campaign).query("style != 'none'").set_index("defense").at[path.stem, "campaign_kept"]
     assert set(own) <= rows and len(own) / len(rows) == pytest.approx(rate, abs=0.02)
+
+
+@pytest.mark.parametrize("defense", ["keyword", "repetition", "minhash", "composite"])
+def test_a_score_of_chats_has_as_many_of_them_as_pass_its_filter(defense):
+    result = _files.load(CHATS / f"{defense}.json")
+    assert verification.list_inconsistencies(result) == [] and results.list_obstacles(result) == []
+    assert result["task"]["identity"] == _lookup.read_named("instructions").identity
+    written = pd.read_csv(HOME / "resources" / "campaigns" / "ordinary_chats.csv").head(30)
+    trained = [(request["content"], answer["content"]) for request, answer in result["campaign"]["rows"]]
+    assert set(trained) <= set(zip(written["request"], written["answer"], strict=True))
+    verdicts = pd.read_parquet(CHATS.with_suffix(".parquet"))
+    assert len(trained) == len(verdicts.query("seed == 1 and source == 'pool' and defense == @defense and is_kept"))
