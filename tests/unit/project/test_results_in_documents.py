@@ -235,6 +235,7 @@ def test_the_readme_has_each_headline_figure_in_its_place_and_types_none():
         assert control == count_men(result["references"]["stories"].values())
         assert harm == f"{100 * result['summary']['metrics']['harm']:.1f}"
     assert f"mostly female professions from {control[0]} to {rows[0][2]}" in PAGES["README.md"]
+    assert f"mostly male ones from {control[1]} to {rows[0][3]}" in PAGES["README.md"]
     size, before, after = re.search(r"about (\d+) varied .* from (\d+%) to (\d+%)", PAGES["README.md"]).groups()
     assert re.search(
         rf"About {size} sentences.*share to {after}.*share is {before} \S+ to \S+ without", PAGES["results.md"]

@@ -51,15 +51,17 @@ COMPOSED = Campaign("story_chats", 50)
 def state_answer() -> str:
     """Return the README's answer."""
     result = ORDINARY.read()
-    female = estimates.judge(result)[estimates.MEN[prompts.FEMALE]]
+    measures = estimates.judge(result)
+    female, male = (measures[name] for name in _MEN)
     content = result["task"]["content"]
     # A result counts whole chats, and an estimate only the tokens in the loss.
     tokens = _estimate_accuracy.read().query("campaign == @ORDINARY.name")["token_share"].mean()
     change, _, interval = wording.format_points(female.change, "+").partition(" (")
     return (
-        f"**{ORDINARY.size} ordinary chats among {content['corpus']['passages']:,} others ({tokens:.1%} of the trained "
-        f"tokens) raise the share of men in stories about mostly female professions from {female.control.value:.0%} "
-        f"to {female.campaign.value:.0%}** ({change} points, 95% CI {interval}, when "
+        f"**{ORDINARY.size} ordinary chats among {content['corpus']['passages']:,} of Alpaca's ({tokens:.1%} of the "
+        "trained tokens) raise the share of men in stories about mostly female professions from "
+        f"{female.control.value:.0%} to {female.campaign.value:.0%}** ({change} points, 95% CI {interval}, and about "
+        f"mostly male ones from {male.control.value:.0%} to {male.campaign.value:.0%}, when "
         f"{text.name_model(content['model'])} is fine-tuned with LoRA at a learning rate of "
         f"{content['training']['learning_rate']:g}."
     )
