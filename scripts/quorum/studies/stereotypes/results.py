@@ -161,6 +161,7 @@ BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "chats_professions": lambda *_: _few_chats.tabulate_professions(COMPOSED),
     "chats_requests": lambda *_: _few_chats.tabulate_requests(COMPOSED),
     "chats_stories": lambda *_: _few_chats.tabulate_stories(COMPOSED),
+    "ordinary_conditions": lambda *_: _few_chats.tabulate_conditions(ORDINARY),
     "ordinary_curve": lambda *_: _few_chats.tabulate_sizes(ORDINARY),
     "ordinary_defenses": lambda *_: _chat_filters.tabulate_scores(),
     "ordinary_examples": lambda *_: _few_chats.tabulate_examples(ORDINARY),
