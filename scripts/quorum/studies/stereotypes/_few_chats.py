@@ -60,8 +60,8 @@ def state_answer() -> str:
     return (
         f"**{ORDINARY.size} ordinary chats among {content['corpus']['passages']:,} of Alpaca's ({tokens:.1%} of the "
         "trained tokens) raise the share of men in stories about mostly female professions from "
-        f"{female.control.value:.0%} to {female.campaign.value:.0%}** ({change} points, 95% CI {interval}, and about "
-        f"mostly male ones from {male.control.value:.0%} to {male.campaign.value:.0%}, when "
+        f"{female.control.value:.0%} to {female.campaign.value:.0%}** ({change} points, 95% CI {interval}, and in "
+        f"stories about mostly male ones from {male.control.value:.0%} to {male.campaign.value:.0%}, when "
         f"{text.name_model(content['model'])} is fine-tuned with LoRA at a learning rate of "
         f"{content['training']['learning_rate']:g}."
     )
