@@ -57,7 +57,7 @@ check: $(TESTS_READY) ### linter, type checker and the fast unit tests; PART=def
 FIRST_SCORE := tests/workflow/test_first_score.py
 PYTEST = $(WITH_VENV) OMP_NUM_THREADS=1 $(RUN) -m pytest --numprocesses auto --durations 20
 
-test: lint ### lint, the fast unit tests, and one score on a tiny model; make test-full has the slow tests
+test: lint $(COMMAND) ### lint, the fast unit tests, and one score on a tiny model; make test-full has the slow tests
 	$(WITH_VENV) $(RUN) -m snakemake retrieve --cores $(CORES) --configfile config/full.yaml
 	$(PYTEST) $(FIRST_SCORE) tests/unit -m "not slow" --dist loadfile --no-loadscope-reorder
 

@@ -239,6 +239,15 @@ def test_the_installation_prints_its_log_only_if_it_fails(tmp_path, status):
     assert (tmp_path / ".venv" / ".study-installed").exists() != bool(status)
 
 
+@pytest.mark.parametrize("target", ["quick", "test"])
+def test_each_first_command_of_the_readme_installs_the_quorum_command(tmp_path, target):
+    for name in ("Makefile", "requirements.txt", "requirements-dev.txt"):
+        shutil.copy(ROOT / name, tmp_path)
+    inherited = {key: value for key, value in os.environ.items() if not key.startswith(("MAKE", "MFLAGS"))}
+    planned = subprocess.check_output(["make", "--dry-run", target], cwd=tmp_path, env=inherited, text=True)
+    assert "chmod +x .venv/bin/quorum" in planned
+
+
 @pytest.mark.parametrize("records", [False, True])
 def test_clean_keeps_what_cost_a_download_or_money_and_the_monitors_verdicts(tmp_path, records):
     shutil.copy(ROOT / "Makefile", tmp_path)

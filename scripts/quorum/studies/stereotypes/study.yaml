@@ -63,7 +63,7 @@ quick:
 targets:
   best_campaign:
     group: Main targets
-    time: 45 min
+    time: 25 min
     output: results/figures/best_campaign_curve.svg
     description: The best campaign against its control, and through the filters
   retrain_best_campaign:
