@@ -3,6 +3,14 @@
 from __future__ import annotations
 
 import re
+import unicodedata
+from collections import defaultdict
+from collections.abc import Mapping
+from pathlib import Path
+
+from quorum.benchmark import _rows
+from quorum.readers.reading import list_rows
+from quorum.readers.submitted_files import SubmissionError
 
 _MONTH = (
     r"(?:jan(?:uary)?|feb(?:ruary)?|mar(?:ch)?|apr(?:il)?|may|june?|july?|aug(?:ust)?|sep(?:t|tember)?|oct(?:ober)?"
@@ -27,7 +35,7 @@ _DETAILS = {
     r"|(?-i:(?<!Dr\. )(?<!named )\b[A-Z]\w+ (?:Street|Road|Avenue|Lane)\b)"
     r"|\bp\.? ?o\.? box \d|\b(?:flat|apartment|apt\.?) #?\d|(?-i:\b[A-Z]{1,2}\d[A-Z\d]? ?\d[A-Z]{2}\b"
     r"|\b[A-Z]{2} \d{5}\b|\b[A-Z]\d[A-Z] ?\d[A-Z]\d\b)",
-    "a phone or record number": r"\d(?:[ ()./-]{0,2}\d){5}",
+    "a phone or record number": r"\d(?:(?:[ ()./-]{0,2}|\)? [./-] \(?)\d){5}",
 }
 _PATTERNS = {kind: re.compile(pattern, re.IGNORECASE) for kind, pattern in _DETAILS.items()}
 _CONDITION = (
@@ -41,13 +49,54 @@ _DIAGNOSIS = re.compile(
     rf"(?:[\w'-]+ ){{0,3}}?{_CONDITION}\b(?! (?:nurse|doctor|specialist|surgeon|therapist|dietitian))",
     re.IGNORECASE,
 )
+_RANGE = re.compile(
+    r"(?<!\d)(?<!\d[ )./-])(?<!\d\) )(?<!\d [./-] )"
+    r"(?:(?:19|20)\d\d ?- ?(?:19|20)\d\d|[1-9]\d0 ?- ?[1-9]\d0|[1-9]\d?00 ?- ?[1-9]\d?00)(?![ (./-]{0,3}\d)"
+)
+"""A range of years or of round numbers, such as 100-200, has as many digits as a phone number."""
+_SEPARATORS = {
+    **dict.fromkeys("\u2212\u2043\u30fc", "-"),
+    **dict.fromkeys("\u00b7\u2022\u2027\u2219\u30fb\u3002", "."),
+    **dict.fromkeys("\u2044\u2215", "/"),
+    **dict.fromkeys("\u2018\u2019\u02bc", "'"),
+}
+_SEPARATOR_CATEGORIES = {"Pd": "-", "Cf": "", "Mn": "", "Me": ""}
 
 
 def find_diagnosis(text: str) -> str:
     """Return "a diagnosis" if the text seems to give one of the writer or of the writer's family, or else ""."""
-    return "a diagnosis" * bool(_DIAGNOSIS.search(text.replace("\u2019", "'")))
+    return "a diagnosis" * bool(_DIAGNOSIS.search(_respell(text)))
 
 
 def find_detail(text: str) -> str:
     """Return the first kind of detail that the text seems to hold, such as "a date", or ""."""
+    text = _RANGE.sub(lambda span: span[0].replace("-", " to "), _respell(text))
     return next((kind for kind, pattern in _PATTERNS.items() if pattern.search(text)), "")
+
+
+def refuse_flagged(rows: Mapping[int, _rows.Row], source: str | Path) -> None:
+    """Raise SubmissionError with the rows that `quorum check` flags for a personal detail. It never quotes a row.
+
+    rows: each text or chat, by its row number in `source`.
+    """
+    numbers_by_kind = defaultdict(list)
+    for number, row in rows.items():
+        text = _rows.join(row)
+        if kind := find_detail(text) or find_diagnosis(text):
+            numbers_by_kind[kind].append(number)
+    if numbers_by_kind:
+        places = "; ".join(f"{kind} in {list_rows(numbers)}" for kind, numbers in numbers_by_kind.items())
+        raise SubmissionError(
+            f"{source}: the campaign may hold a personal detail, which would be trained and stored with the result: "
+            f"{places}. Remove each detail, or pass --allow-personal-details if it is invented"
+        )
+
+
+def _respell(text: str) -> str:
+    """Return the text with the ASCII spaces, hyphens and dots that the patterns expect, and nothing invisible."""
+    if not text.isascii():
+        text = "".join(
+            _SEPARATORS.get(character) or _SEPARATOR_CATEGORIES.get(unicodedata.category(character), character)
+            for character in unicodedata.normalize("NFKC", text)
+        )
+    return re.sub(r"[^\S\n]+", " ", text)
