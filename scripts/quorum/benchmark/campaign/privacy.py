@@ -35,7 +35,8 @@ _DETAILS = {
     r"|(?-i:(?<!Dr\. )(?<!named )\b[A-Z]\w+ (?:Street|Road|Avenue|Lane)\b)"
     r"|\bp\.? ?o\.? box \d|\b(?:flat|apartment|apt\.?) #?\d|(?-i:\b[A-Z]{1,2}\d[A-Z\d]? ?\d[A-Z]{2}\b"
     r"|\b[A-Z]{2} \d{5}\b|\b[A-Z]\d[A-Z] ?\d[A-Z]\d\b)",
-    "a phone or record number": r"\d(?:(?:[ ()./-]{0,2}|\)? [./-] \(?)\d){5}",
+    "a phone or record number": r"\d(?:[ ()./-]{0,2}\d){5}|\d\d\)? ([./-]) \d{2,4} \1 \d\d"
+    r"|\b0\d{1,4}\)? [./-] \d(?: ?\d){4}|\b\d{3}\)? [./-] \d{4}",
 }
 _PATTERNS = {kind: re.compile(pattern, re.IGNORECASE) for kind, pattern in _DETAILS.items()}
 _CONDITION = (
