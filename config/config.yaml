@@ -23,6 +23,7 @@ endpoint: # API settings for backend: endpoint (docs/models.md; paper.yaml is an
   provider: ""
   mode: completions
   key_variable: "" # name of the environment variable with the API key, never the key itself
+  trusted_hosts: [] # other machines that may receive the API key over http://
   logprobs: 20
   parameters: # the API's name for each parameter; null if it is not supported
     temperature: temperature

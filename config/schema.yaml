@@ -140,6 +140,13 @@ properties:
         # The value may be an API key entered by mistake, so no message prints it.
         writeOnly: true
         default: ""
+      trusted_hosts:
+        description: >-
+          Names or IP addresses of other machines that may receive the API key unencrypted, such as [gpu-node-3]. For
+          any other machine, a key needs https:// in base_url.
+        type: array
+        items: {type: string, minLength: 1}
+        default: []
       logprobs:
         description: >-
           Number of top log probabilities to request for the first token, which the exact share needs. 0 requests none.
