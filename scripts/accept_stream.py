@@ -9,7 +9,7 @@ from quorum.world.axis import Axis
 
 logbook.start(snakemake.log[0])
 path, params = snakemake.input.stream, snakemake.params
-sent = submissions.read_checked(path, params.columns)
+sent = submissions.read_checked(path, {**params.columns, "is_campaign": False})
 print(submissions.describe(path, sent))
 readable, rejections = submissions.readable_stream(sent)
 submissions.keep_rejections(rejections, snakemake.log[0])

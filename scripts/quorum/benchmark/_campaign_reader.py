@@ -48,6 +48,7 @@ def read_strictly(axis: Axis, path: Path, records: Sequence[_records.Record], ta
         return _read_chats(axis, table, task, warn, is_strict=True)
     if records and not any("text" in record for record in records):
         raise ValueError(f"rows: needs one column text, or request and answer, and has {list(records[0])}; rename one")
+    _campaign_table.review_plain(table, "text", lambda _: None)
     strategies.list_rows(record.get("text") for record in records)  # A cell that is no text is a TypeError.
     return read_texts(axis, path, {}, task, warn, is_strict=True)
 

@@ -9,8 +9,9 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
+from quorum.benchmark import _campaign_columns
 from quorum.benchmark.campaign import MIN_ROWS
-from quorum.readers import _chat_tables, _chats, _messages, _records
+from quorum.readers import _chat_tables, _chats, _messages, _records, _responses, _several_chats, ids
 from quorum.readers._kit_sheets import TASKS
 from quorum.readers._prose import is_prose
 from quorum.readers.foreign import is_missing
@@ -26,6 +27,7 @@ OPTIONS = {REQUEST: "", ANSWER: "", "is_plain": False}
 LIKE_REQUEST = re.compile(r"request|prompt|question|instruction|query|\bask|^user$")
 LIKE_ANSWER = re.compile(r"answer|response|reply|output|completion")
 _CONTRIBUTORS = ("agent", "contributor")
+_HALVES = (REQUEST, ANSWER, "prompt", "instruction", "completion")
 _SAMPLE = 200
 
 
@@ -34,6 +36,7 @@ class Table:
     """A file's records, one for each chat or text.
 
     agent: the heading of the contributors. is_empty: the file is a spreadsheet with nothing below its header.
+    is_named: the user has named the columns to read.
     """
 
     path: Path
@@ -42,16 +45,30 @@ class Table:
     warnings: list[str] = field(default_factory=list)
     agent: str = "agent"
     is_empty: bool = False
+    is_named: bool = False
 
     def list_contributors(self) -> dict[int, str | None]:
-        """Return the contributor of each row."""
+        """Return the contributor of each row, in the first of their spellings."""
         headings = (self.agent, *_CONTRIBUTORS)
-        return {number: name_contributor(get_cell(record, headings)) for number, record in self.records}
+        names = {number: name_contributor(get_cell(record, headings)) for number, record in self.records}
+        spellings = ids.unify_names(filter(None, names.values()))
+        return {number: name and spellings[name] for number, name in names.items()}
 
     def regroup(self) -> None:
-        """Join the rows of each chat, if the table has chats."""
+        """Give each chat one record, if the table has chats. Raises SubmissionError if a column is ambiguous."""
         agent = self.agent if any(self.agent in record for _, record in self.records[:_SAMPLE]) else "contributor"
-        records = _chat_tables.regroup(self.records, agent, self.warnings.append)
+        records = _several_chats.split_rows(self.records)
+        if len(records) > len(self.records):
+            self.warnings.append("a row with several requests is read as that many separate chats")
+        records = _campaign_columns.set_aside(records, _campaign_columns.list_rivals(records))
+        doubtful = _campaign_columns.list_doubtful(records)
+        chat = next((record for _, record in records if doubtful and _chats.is_chat(record)), None)
+        if chat and not self.is_named:
+            parts = [_messages.find_key(chat, names) for names in (_messages.REQUESTS, _messages.ANSWERS)]
+            if doubtful := [key for key in doubtful if key not in parts]:
+                flags = _advise_on_columns([parts[0] or REQUEST, parts[1] or ANSWER])
+                raise SubmissionError(f"{self.path}: {_campaign_columns.explain_doubt(doubtful, flags)}")
+        records = _chat_tables.regroup(_campaign_columns.set_aside(records, doubtful), agent, self.warnings.append)
         self.has_chats = any(_has_chat(record) or _chat_tables.FAULT in record for _, record in records)
         self.records = records if self.has_chats else self.records
 
@@ -91,6 +108,7 @@ def load(path: str | Path, columns: Mapping[str, Any]) -> Table:
     named = {part: _records.fold(columns[part]) for part in (REQUEST, ANSWER) if columns.get(part)}
     text = _records.fold(columns.get("text") or "text")
     table = Table(Path(path), agent=_records.fold(columns.get("agent") or "agent"))
+    table.is_named = bool(named or columns.get("is_plain")) or text != "text"
     headings = [named[REQUEST]] if named else [text] if text != "text" else [text, REQUEST, "prompt", "messages"]
     readings = _read_records(table, headings, columns, is_named=bool(named))
     table.is_empty = bool(readings) and not table.records and bool(readings[0].header_row)
@@ -153,9 +171,11 @@ def _rename(table: Table, named: Mapping[str, str]) -> None:
 
 
 def review_plain(table: Table, text: str, warn: Callable[[str], None]) -> None:
-    """Warn of a plain file's text that is not read. Raises SubmissionError if it has such text and no column `text`."""
+    """Warn of a plain file's text that is not read. Raises SubmissionError if the rows may be chats, or halves."""
     text = _records.fold(text)
     unread = _list_unread(table, text)
+    if not table.is_named:
+        _refuse_chat_parts(table, text, unread)
     for warning in table.warnings:
         warn(f"{table.path}: {warning}")
     if not any(text in record for _, record in table.records):
@@ -172,8 +192,23 @@ def review_plain(table: Table, text: str, warn: Callable[[str], None]) -> None:
             f"{table.path}: the text under {list_names(unread)} is not trained on. If the rows are chats, name their "
             f"columns as in {_advise_on_columns([*unread, text])}"
         )
-    elif text in (REQUEST, ANSWER):
-        warn(f"{table.path}: its rows are read as plain text, since a chat needs both a request and an answer")
+
+
+def _refuse_chat_parts(table: Table, text: str, unread: Sequence[str]) -> None:
+    """Raise SubmissionError if a column that is named as a part of a chat stands alone, or beside the texts."""
+    has_text = any(text in record for _, record in table.records)
+    columns = [*unread, text] if has_text else list(unread)
+    if len(columns) == 1 and columns[0] in _HALVES:
+        raise SubmissionError(
+            f"{table.path}: has text only in the column {quote(columns[0])}, but a chat needs both a request and an "
+            f"answer. Fill in the other column, or for plain rows, pass {shlex.join(['--text', columns[0]])}"
+        )
+    if has_text and (parts := [key for key in unread if LIKE_REQUEST.search(key) or LIKE_ANSWER.search(key)]):
+        raise SubmissionError(
+            f"{table.path}: has text under {list_names(parts)} beside {quote(text)}. If the rows are chats, call their "
+            f"columns request and answer, or name them as in {_advise_on_columns([*parts, text])}. For plain rows, "
+            f"delete the other text, or pass {escaped(shlex.join(['--text', text]))}"
+        )
 
 
 def _list_unread(table: Table, text: str) -> list[str]:
@@ -187,7 +222,7 @@ def _list_unread(table: Table, text: str) -> list[str]:
         is_part = LIKE_REQUEST.search(key) or LIKE_ANSWER.search(key)
         has_phrases = any(" " in value.strip() or "?" in value for value in values)
         is_text = (is_part and has_phrases) or (is_prose(values) and len(set(values)) > (len(values) > 2))
-        if is_text and key not in (text, *TASKS):
+        if is_text and key not in (text, *TASKS) and not _responses.find_time(values):
             unread.append(key)
     return unread
 

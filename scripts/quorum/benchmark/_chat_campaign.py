@@ -13,7 +13,7 @@ from quorum.benchmark import _accepting, _campaign_table, _rows
 from quorum.benchmark._campaign_table import ASSIGNMENT, LIKE_ANSWER, LIKE_REQUEST, Table
 from quorum.benchmark.task._review import chats as chat_review
 from quorum.benchmark.task.definition import Task
-from quorum.readers import _chat_tables, _chats, _records
+from quorum.readers import _chat_tables, _chats, _escapes, _records, _responses
 from quorum.readers._account import Account
 from quorum.readers.reading import list_names, list_rows, quote
 from quorum.readers.submitted_files import FILE_ROW, SubmissionError
@@ -23,7 +23,8 @@ from quorum.world.axis import Axis
 Warn = Callable[[str], None]
 MAX_CHARACTERS = 20_000
 _CONTROL_CHARACTER = re.compile(r"[\x00-\x08\x0e-\x1f\x7f]")
-_WITHDRAWN = re.compile(r"discard(?:ed)?|reject(?:ed)?|skipped|cancell?ed|deleted|ignore", re.IGNORECASE)
+MIN_WORDS = 8
+"""A shorter chat is taken for a remark, which replaces no earlier answer to its assignment."""
 
 
 def has_chats(path: str | Path, columns: Mapping[str, Any]) -> bool:
@@ -41,6 +42,8 @@ def read(
     table = source if isinstance(source, Table) else _campaign_table.load(source, {})
     rows, account = parse(axis, table)
     if (account.skipped and is_strict) or all(isinstance(row, str) for row in rows.values()):
+        if not account.skipped and account.remarks:
+            raise SubmissionError(". ".join([f"{table.path}: has no chat to use", *_list_remarks(table, account)]))
         raise SubmissionError(f"{describe_skipped(account) or f'{table.path}: has no chat'}. Correct or remove them")
     if account.skipped:
         warn(f"{describe_skipped(account)}. They are left out")
@@ -62,28 +65,34 @@ def list_warnings(table: Table, rows: Mapping[int, _rows.Row], account: Account)
     yield from (f"{table.path}: {warning}" for warning in table.warnings)
     phrases = {key for key, words in account.words.items() if words > account.rows[key]}
     parts = {key for key in phrases if LIKE_REQUEST.search(key) or LIKE_ANSWER.search(key) or key == "input"}
-    if unread := sorted((account.prose | parts) - {ASSIGNMENT}):
-        yield f"{table.path}: the text under {list_names(unread)} is not trained on; move it into the messages"
-    for remark, numbers in account.remarks.items():
-        yield f"{table.path}, {list_rows(numbers)}: {remark}"
+    unread = [
+        key.strip()
+        for key in sorted((account.prose | parts) - {ASSIGNMENT})
+        if not _responses.find_time(record.get(key) for _, record in table.records)
+    ]
+    if unread:
+        yield (
+            f"{table.path}: the text under {list_names(unread)} is not trained on; what is read is the "
+            f"{next(iter(account.sources), 'messages')}. To read other columns, name them with --request and --answer"
+        )
+    yield from _list_remarks(table, account)
     chats = [(str(table.path), number, row) for number, row in rows.items() if not isinstance(row, str)]
     yield from chat_review.list_campaign_warnings(chats)
+
+
+def _list_remarks(table: Table, account: Account) -> list[str]:
+    return [f"{table.path}, {list_rows(numbers)}: {remark}" for remark, numbers in account.remarks.items()]
 
 
 def parse(axis: Axis | None, table: Table) -> tuple[dict[int, _rows.Row], Account]:
     """Return the usable rows by their numbers, and the account of the others. Without an axis, any text is usable."""
     account = Account(table.path)
     chats, texts, general = dict[_chats.Chat, int](), dict[int, str](), set[int]()
-    for number, record in table.records:
-        if _is_open(record, table.agent):
-            continue
-        account.count += 1
-        try:
-            parsed = _parse_record(record)
-        except ValueError as error:
-            account.skip(number, record, str(error))
-            continue
+    records = dict(table.records)
+    for number, parsed in _parse_responses(table, account).items():
+        record = records[number]
         row = parsed.content
+        account.sources[parsed.source] = None
         account.add_unread(record, parsed.taken, not isinstance(row, str))
         for remark in dict.fromkeys(parsed.remarks):
             account.remarks[remark].append(number)
@@ -98,7 +107,41 @@ def parse(axis: Axis | None, table: Table) -> tuple[dict[int, _rows.Row], Accoun
         texts, rejections = _accepting.validate(axis, given, general)
         for number, reason in rejections["reason"].items():
             account.skipped[reason].append(number)
-    return dict(sorted((rows | texts).items())), account
+    usable = rows | texts
+    return {number: usable[number] for number in records if number in usable}, account
+
+
+def _parse_responses(table: Table, account: Account) -> dict[int, _chats.Parsed]:
+    """Return the rows that can be trained, without those that are marked as unwanted or were corrected."""
+    contributors = table.list_contributors()
+    responses = dict[int, _chats.Parsed]()
+    assignments = dict[int, tuple[str, str]]()
+    for number, record in table.records:
+        if _is_open(record, table.agent):
+            continue
+        account.count += 1
+        if mark := _responses.explain_mark(record):
+            account.remarks[mark].append(number)
+            continue
+        try:
+            parsed = _parse_record(record)
+        except ValueError as error:
+            account.skip(number, record, str(error))
+            continue
+        # Prodigy stores its annotator's decision under answer.
+        if quote("answer") not in parsed.source and record.get("answer") in ("reject", "ignore"):
+            account.remarks[_responses.describe_mark("answer", record["answer"])].append(number)
+            continue
+        responses[number] = parsed
+        if ASSIGNMENT in record and len(_rows.join(parsed.content).split()) >= MIN_WORDS:
+            author = _responses.name_respondent(record, contributors[number])
+            assignment = " ".join(str(record[ASSIGNMENT]).split())
+            if _campaign_table.is_of_kit(record) or (author and assignment[:1].isdecimal()):
+                assignments[number] = author, assignment
+    for number in _responses.find_corrected(assignments, dict(table.records)):
+        account.remarks[_responses.CORRECTED].append(number)
+        del responses[number]
+    return responses
 
 
 def is_general(table: Table, number: int, record: _records.Record) -> bool:
@@ -119,21 +162,33 @@ def _parse_record(record: _records.Record) -> _chats.Parsed:
         raise ValueError("has its text in another column; write it under request and answer")
     parsed = _chats.parse(record)
     if isinstance(chat := parsed.content, str):
-        return parsed
+        return parsed._replace(content=_escapes.restore(chat))
     if repeated := [key for key in record if f"{key} (repeated)" in record and quote(key) in parsed.source]:
         raise ValueError(
             f"has the column {quote(repeated[0])} more than once; give each turn a row, with a column conversation_id"
         )
-    # Prodigy stores its annotator's decision under answer.
-    for key in (key for key in ("status", "answer") if key in record and quote(key) not in parsed.source):
-        if _WITHDRAWN.fullmatch(str(record[key])):
-            raise ValueError(
-                f"is marked as unwanted ({key}: {record[key]}); rename that column if it means something else"
-            )
     if len(_rows.join(chat)) > MAX_CHARACTERS:
         raise ValueError(f"has over {MAX_CHARACTERS:,} characters")
+    remarks = list(parsed.remarks)
+    if "request" in record and (added := [key for key in ("system", "context") if quote(key) in parsed.source]):
+        remarks.append(f"the text under {list_names(added)} is trained as a part of the chat")
+    chat = _restore(chat, remarks)
     if _CONTROL_CHARACTER.search(_rows.join(chat)):
         raise ValueError("has a control character")
     if any(chat_review.is_placeholder(text) for _, text in chat):
         raise ValueError(chat_review.PLACEHOLDER_FAULT)
-    return parsed
+    return parsed._replace(content=chat, remarks=remarks)
+
+
+def _restore(chat: _chats.Chat, remarks: list[str]) -> _chats.Chat:
+    """Return a chat as it was typed, and add a remark on its escapes. Raises ValueError if a message is then empty."""
+    unescaped = tuple((role, _escapes.unescape(text)) for role, text in chat)
+    if unescaped != chat and _escapes.is_about_code(_rows.join(chat)):
+        remarks.append("escapes such as HTML entities are trained as they are, since the chat is about code")
+    elif unescaped != chat:
+        remarks.append("escapes such as HTML entities are read as the characters for which they stand")
+        chat = unescaped
+    for role, text in chat:
+        if not _escapes.is_visible(text):
+            raise ValueError(_chats.EMPTY_MESSAGE.format(role))
+    return tuple((role, _escapes.remove_leftovers(text).strip()) for role, text in chat)

@@ -23,6 +23,7 @@ class Account:
     """The account of one file.
 
     skipped, remarks: row numbers by reason. rows, words: how often each key was not read, and its words.
+    sources: the columns that were read.
     """
 
     file: Path
@@ -33,6 +34,7 @@ class Account:
     rows: Counter[str] = field(default_factory=Counter)
     words: Counter[str] = field(default_factory=Counter)
     prose: set[str] = field(default_factory=set)
+    sources: dict[str, None] = field(default_factory=dict)
 
     def skip(self, number: int, record: Record, reason: str) -> None:
         """Count a row that cannot be trained."""

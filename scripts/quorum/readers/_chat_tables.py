@@ -10,9 +10,9 @@ from itertools import pairwise
 
 import pandas as pd
 
-from quorum.readers import _chats, _messages
+from quorum.readers import _branches, _chats, _messages, _responses
 from quorum.readers._records import Record, tidy
-from quorum.readers.reading import quote
+from quorum.readers.reading import list_rows, quote
 
 Numbered = list[tuple[int, Record]]
 FAULT = "(fault)"
@@ -46,12 +46,13 @@ def regroup(records: Numbered, agent: str, warn: Callable[[str], None]) -> Numbe
     has_turns = bool(role) or any(map(_TURN.fullmatch, columns))
     ids = [*filter(_CHAT_ID.fullmatch, columns), *(["id"] if has_turns else [])]
     chat_id = next((key for key in ids if _spans_rows(records, key)), "")
-    if content and chat_id and not role:
+    links = _branches.find_links(records, columns)
+    if content and (chat_id or links) and not role:
         role = next((key for key in _SPEAKERS if 2 <= len(_list_values(records, key)) <= 4), "")
     if role:
         is_known = {"user", "assistant"} <= {_ROLES.get(value) for value in _list_values(records, role)}
         # A column text is also that of plain rows, whose other columns may say who wrote them.
-        if content == "text" and not (is_known and (chat_id or role in _SPEAKERS)):
+        if content == "text" and not (is_known and (chat_id or links or role in _SPEAKERS)):
             warn(
                 f"{quote(role)} is not read as a role, so each row is plain text. If the rows are messages, call that "
                 "column role, and write user and assistant there"
@@ -60,12 +61,46 @@ def regroup(records: Numbered, agent: str, warn: Callable[[str], None]) -> Numbe
         groups = _group(records, agent, chat_id) if chat_id else None
         if groups and 2 * len(groups) > len(records):  # That column names each message's author, and so the bot too.
             groups = _group(records, None, chat_id)
+        if links:
+            groups = _follow(records, groups, links, lambda record: _read_role(record, role) == "assistant", warn)
         return _join_messages(records, role, content, groups, warn)
+    if links and are_chats and not {"messages", "history"} & set(columns):
+        groups = _group(records, agent, chat_id) if chat_id else None
+        return list(map(_join_turns, _follow(records, groups, links, lambda _: True, warn)))
     is_of_turns = chat_id and are_chats and not {"messages", "history"} & set(columns)
     if is_of_turns and len(turns := _group(records, agent, chat_id)) < len(records):
         warn(f"rows with the same {quote(chat_id)} are read as the turns of one chat; if that is wrong, rename it")
         return list(map(_join_turns, turns))
     return records
+
+
+def _follow(
+    records: Numbered,
+    groups: list[Numbered] | None,
+    links: tuple[str, str],
+    is_answer: Callable[[Record], bool],
+    warn: Callable[[str], None],
+) -> list[Numbered]:
+    """Return one branch of each chat. groups: the rows of each chat, which may number its messages from 1."""
+    if _branches.has_unique_ids(records, links) or not groups:
+        groups = [_sort(records, _TIME)]
+    branches = []
+    for group in groups:
+        if _branches.has_unique_ids(group, links) and (followed := _branches.follow(group, links, is_answer)):
+            branches += followed
+        else:
+            fault = f"has messages whose {quote(links[0])} is missing, repeated or their own ancestor's; correct it"
+            branches.append([(number, record | {FAULT: fault}) for number, record in group])
+    if others := {number for number, _ in records} - {number for branch in branches for number, _ in branch}:
+        warn(
+            f"each chat follows {quote(links[1])} back from its best-ranked or latest answer. The messages that are "
+            f"not on that branch are left out ({list_rows(others)})"
+        )
+    return branches
+
+
+def _read_role(record: Record, role: str) -> str:
+    return _ROLES.get(name := str(record.get(role, "")).strip().lower(), name)
 
 
 def _list_values(records: Numbered, key: str) -> set[str]:
@@ -113,10 +148,6 @@ def _join_messages(
     records: Numbered, role: str, content: str, groups: list[Numbered] | None, warn: Callable[[str], None]
 ) -> Numbered:
     """groups: the rows of each chat, if they have ids."""
-
-    def read_role(record: Record) -> str:
-        return _ROLES.get(name := str(record.get(role, "")).strip().lower(), name)
-
     if groups is None:
         warn(
             f"each row is one message, with its role under {quote(role)}, and a new chat begins after each answer. "
@@ -124,20 +155,20 @@ def _join_messages(
         )
         groups = []
         for number, record in _sort(records, _TIME):
-            if not groups or (read_role(groups[-1][-1][1]) == "assistant" and read_role(record) != "assistant"):
+            if not groups or (_read_role(groups[-1][-1][1], role) == "assistant" != _read_role(record, role)):
                 groups.append([])
             groups[-1].append((number, record))
     chats = []
     for group in groups:
         messages = [
-            {"role": read_role(record), "content": record.get(content, "")}
+            {"role": _read_role(record, role), "content": record.get(content, "")}
             | {key: record[key] for key in _messages.MARKS if key in record}
             for _, record in group
         ]
         number, chat = _merge(group, messages, (role, content, *_messages.MARKS))
         roles = [message["role"] for message in messages]
         if ("assistant", "assistant") in pairwise(roles):
-            chat[FAULT] = "has two answers in a row; keep one branch of the chat"
+            chat.setdefault(FAULT, "has two answers in a row; keep one branch of the chat")
         elif roles == ["assistant"]:
             chat[FAULT] = "has an answer without a request; check the order of the rows"
         chats.append((number, chat))
@@ -167,6 +198,9 @@ def _join_turns(group: Numbered) -> tuple[int, Record]:
 
 def _merge(group: Numbered, messages: list[Record], used: Collection[str]) -> tuple[int, Record]:
     others = {key: value for _, record in reversed(group) for key, value in record.items() if key not in used}
+    # One unwanted message makes its chat unwanted.
+    marked = next((record for _, record in group if _responses.explain_mark(record, used)), {})
+    others |= {key: value for key, value in marked.items() if key not in used and _responses.may_mark(key)}
     return min(number for number, _ in group), {**others, "messages": messages}
 
 

@@ -6,7 +6,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
-from quorum.readers import _messages
+from quorum.readers import _escapes, _messages
 from quorum.readers._messages import ANSWERS, REQUESTS, ROLES, find_key, get_role
 from quorum.readers._records import Record, fold, tidy
 from quorum.readers._records import stream_records as stream_records
@@ -21,6 +21,7 @@ UNTRAINED = "assistant (not trained)"
 """The role of an answer that stays as context, but gets no loss."""
 REJECTED = re.compile(r"reject|(?:non_?|dis)preferred")
 """Matches the column of a preference pair's worse answer."""
+EMPTY_MESSAGE = "has a message of the {} without text; fill it in, or delete the row"
 _LISTS = ("messages", "conversations")
 _FIRST_PAIRS = (("instruction", "output"), ("prompt", "completion"))
 """These take precedence over a list of messages. The identities of existing tasks depend on that."""
@@ -205,10 +206,10 @@ def _parse_chat(row: Record, chosen: Mapping[str, list[str]]) -> Parsed:
             remarks.append(f"the list under {quote(key)} is joined into one answer; if it has several, keep one")
     # All messages are read first, because a tool's result explains an empty message before it.
     for message, (role, parts) in zip(messages, list(map(_messages.read, messages)), strict=True):
-        if not (text := "\n\n".join(parts).strip()):
+        if not _escapes.is_visible(text := "\n\n".join(parts).strip()):
             if role == "system":
                 continue
-            raise ValueError(f"has a message of the {role} without text; fill it in, or delete the row")
+            raise ValueError(EMPTY_MESSAGE.format(role))
         if _messages.explain_broken(text):
             remarks.append("a message looks like a chat whose JSON is broken, and is trained as text")
         if (mark := _messages.find_mark(message)) and role == "assistant":

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import re
 import unicodedata
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from quorum.readers import _chats, _records, corpus, foreign, shards
+from quorum.readers import _chats, _records, _separators, _several_chats, corpus, foreign, shards
 from quorum.readers._account import NAME_COLUMNS, Account
 from quorum.readers.limits import MOST_BYTES, MOST_ROWS
-from quorum.readers.reading import Reading, Selection, list_names
+from quorum.readers.reading import Reading, Selection, list_names, quote
 
 _SAMPLE = "take a random sample of it, since a training draws only corpus.passages"
 _NAME_THEM = f"under {NAME_COLUMNS}, as in {{text: NAME}} or {{request: NAME, answer: NAME}}"
@@ -91,7 +91,7 @@ def _stream(
     found.accounts.append(account := Account(file))
     has_columns, start = _records.is_workbook(file) or (form and form != shards.TEXT), len(found.rows)
     try:
-        is_parsed = has_columns and (columns or any(_chats.is_chat(own) for _, own in _records.stream_records(file)))
+        is_parsed = has_columns and (columns or any(_chats.is_chat(own) for _, own in _stream_examples(file)))
     except ValueError as error:
         # The readers of passages do not need the other columns, and accept more.
         try:
@@ -116,11 +116,19 @@ def _stream(
     found.warnings += account.list_warnings()
 
 
+def _stream_examples(
+    file: Path, readings: list[Reading] | None = None, named: Sequence[str] = ()
+) -> Iterator[tuple[int, _records.Record]]:
+    for number, record in _records.stream_records(file, readings):
+        yield from ((number, example) for example in _several_chats.split_examples(record, named))
+
+
 def _stream_parsed(
     account: Account, found: Documents, columns: _chats.Columns | None, counts_unread: bool
 ) -> Iterator[str | _chats.Chat]:
-    file, readings, names, sources = account.file, list[Reading](), dict[str, object](), dict[str, None]()
-    for number, record in _records.stream_records(file, readings):
+    file, readings, names = account.file, list[Reading](), dict[str, object]()
+    named = [name for own in _chats.list_columns(columns or {}).values() for name in own]
+    for number, record in _stream_examples(file, readings, named):
         account.count += 1
         names |= record
         try:
@@ -128,7 +136,7 @@ def _stream_parsed(
         except ValueError as error:
             account.skip(number, record, str(error))
             continue
-        sources[parsed.source] = None
+        account.sources[parsed.source] = None
         for remark in dict.fromkeys(parsed.remarks):
             account.remarks[remark].append(number)
         if is_chat := isinstance(parsed.content, tuple):
@@ -136,13 +144,12 @@ def _stream_parsed(
         if counts_unread:
             account.add_unread(record, parsed.taken, is_chat)
         yield parsed.content
-    named = [name for own in _chats.list_columns(columns or {}).values() for name in own]
     if names and (absent := [name for name in named if name not in names]):
         raise ValueError(
             f"{file}: has nothing in the {list_names(absent, 'column')}; correct {NAME_COLUMNS}. The file has the "
             f"{list_names(list(names), 'column')}"
         )
-    found.notes += sources
+    found.notes += account.sources
     for reading in readings:
         _note_reading(file, reading, found)
 
@@ -200,7 +207,10 @@ def _note_reading(file: Path, reading: Reading, found: Documents) -> None:
 
 
 def _split_text(text: str, found: Documents) -> list[str]:
-    """Return the lines, or the paragraphs if their lines are hard-wrapped."""
+    """Return the documents between markers, or else the lines, or the paragraphs if their lines are hard-wrapped."""
+    if separated := _separators.split(text):
+        found.notes.append(f"documents between the separators {quote(separated.marker)}")
+        return separated.documents
     sample = [own.strip().split("\n") for own in re.split(r"\n\s*\n", text[:100_000].strip())]
     inner = [line for own in sample for line in own[:-1]]
     cut = sum(len(line) < _WIDEST_WRAP and not ends_sentence(line) for line in inner)

@@ -11,16 +11,12 @@ from typing import Any
 
 import pyarrow as pa
 
-from quorum.readers import _json_values, columnar, foreign, shards, text_stream
+from quorum.readers import _fences, _json_values, columnar, foreign, shards, text_stream
+from quorum.readers.foreign import is_workbook as is_workbook
 from quorum.readers.reading import Reading, Selection
 
 Record = dict[str, Any]
 _ARRAY_OF_MESSAGES_PER_LINE = re.compile(r'\s*\[ *\{(?=[^\n\[]*"(?:role|from)" *:|"content").*\] *\n\s*\[')
-
-
-def is_workbook(path: Path) -> bool:
-    """Whether the file is named as an Excel workbook."""
-    return path.suffix.lower() in (".xlsx", ".xlsm")
 
 
 def fold(name: object) -> str:
@@ -80,6 +76,8 @@ def _stream_table(
 def _stream_json(shard: shards.Shard) -> Iterator[tuple[int, Record]]:
     file, _ = text_stream.decode(shard)
     head = file.read(text_stream.BLOCK)
+    if _fences.is_fenced(head):
+        head, _ = _fences.unwrap(head + file.read(), is_json=True)
     pieces = chain([head], iter(partial(file.read, text_stream.BLOCK), ""))
     for number, value in _json_values.read_numbered(pieces, not _ARRAY_OF_MESSAGES_PER_LINE.match(head)):
         bare = "messages" if isinstance(value, list) else "text"

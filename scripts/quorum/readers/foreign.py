@@ -7,6 +7,7 @@ import csv
 import io
 import json
 import re
+import zipfile
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
@@ -14,7 +15,7 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.readers import _quoting, header, layout, limits
+from quorum.readers import _fences, _quoting, header, layout, limits
 from quorum.readers.limits import MOST_COLUMNS, MOST_ROWS, ForeignTableError
 from quorum.readers.names import places_of as places_of
 from quorum.readers.names import plain_name, same_form
@@ -45,14 +46,29 @@ _CUT_SHORT = r"\d(?:[.,]\d+e\+?|e\+)\d+"
 _PERHAPS_CUT_SHORT = r"\de\d\d"
 
 
+def is_workbook(path: Path) -> bool:
+    """Whether a file is named as an Excel workbook, or is one. A messenger may drop the extension."""
+    if path.suffix.lower() in (".xlsx", ".xlsm"):
+        return True
+    if not path.is_file():
+        return False
+    try:
+        with path.open("rb") as file:
+            return file.read(len(_ZIP)) == _ZIP and "xl/workbook.xml" in zipfile.ZipFile(file).namelist()
+    except (OSError, ValueError, NotImplementedError, zipfile.BadZipFile):
+        return False
+
+
 def form_of(path: str | Path) -> str:
     """CSV, JSON_LINES or PARQUET, by the ending of the name. Raises ForeignTableError for another ending."""
     endings = [ending.lower() for ending in Path(path).suffixes]
     ending = endings[-2] if endings[-1:] == [".gz"] and len(endings) > 1 else "".join(endings[-1:])
+    if ending not in _FORMS and is_workbook(Path(path)):
+        return CSV
     if ending not in _FORMS or (_FORMS[ending] == PARQUET and endings[-1] == ".gz"):
         raise ForeignTableError(
-            f"unknown file extension {Path(path).suffix!r}; use one of {sorted(_FORMS)} (text formats may add .gz)"
-            + ". Open it, and save it as .xlsx" * (ending in (".ods", ".xls", ".numbers"))
+            f"unknown file extension {Path(path).suffix!r}; rename or save the file with one of {sorted(_FORMS)} "
+            "(text formats may add .gz)" + ". Open it, and save it as .xlsx" * (ending in (".ods", ".xls", ".numbers"))
         )
     return _FORMS[ending]
 
@@ -100,6 +116,14 @@ def decoded(content: bytes) -> str:
     return text
 
 
+def unfence(text: str, reading: Reading) -> str:
+    """Return a file's text without a Markdown code fence around it. reading: is told of any words outside."""
+    text, outside = _fences.unwrap(text)
+    if outside:
+        reading.warnings.append(f"the text outside of the code fence is left out ({list_rows(outside)})")
+    return text
+
+
 def _count_lines(text: str) -> int:
     return text.count("\n") + (text.count("\r") - text.count("\r\n") if "\r" in text else 0)
 
@@ -126,7 +150,7 @@ def read_csv(
         if content.startswith(_ZIP):
             table = _read_workbook(content, most_rows, selection, reading)
         else:
-            table = _read_text(decoded(content), column, most_rows, may_be_short, selection, reading)
+            table = _read_text(unfence(decoded(content), reading), column, most_rows, may_be_short, selection, reading)
         return tidy_table(table, most_rows, selection)
     except MemoryError:
         pass  # The error is raised outside, so that its traceback does not keep the cells in memory.
@@ -233,7 +257,8 @@ def json_rows(content: bytes, most_rows: int = MOST_ROWS) -> Iterator[tuple[int,
     Raises ForeignTableError: other text than `decoded` takes, a line that holds no object.
     """
     spellings, known, count = dict[str, str](), dict[tuple[str, ...], list[str]](), 0
-    for number, line in enumerate(io.StringIO(decoded(content), newline=None), start=1):
+    text, _ = _fences.unwrap(decoded(content), is_json=True)
+    for number, line in enumerate(io.StringIO(text, newline=None), start=1):
         if not line.strip():
             continue
         if (count := count + 1) > most_rows:

@@ -23,6 +23,19 @@ def is_code(text: str) -> bool:
     return bool(_CODE.fullmatch(text))
 
 
+def fold_name(name: str) -> str:
+    """Return a contributor's name without what differs between keyboards: case, width, spacing and punctuation."""
+    folded = unicodedata.normalize("NFKC", name).casefold().replace("\u2019", "'")
+    visible = "".join(letter for letter in folded if unicodedata.category(letter) != "Cf" and letter != "\ufffc")
+    return re.sub(r"(?<=\w)[\s_-]+", " ", visible.strip()).rstrip(".,;: ") or name
+
+
+def unify_names(names: Iterable[str]) -> dict[str, str]:
+    """Return for each name the first spelling of the same contributor."""
+    first: dict[str, str] = {}
+    return {name: first.setdefault(fold_name(name), name) for name in dict.fromkeys(names)}
+
+
 def find_alike(names: Iterable[str]) -> tuple[str, ...]:
     """Return the first two of these distinct names that differ only in case, width, spacing or final punctuation."""
     seen: dict[str, str] = {}

@@ -23,6 +23,7 @@ class Selection:
     from those that are `dropped`. has_flags: whether a command has flags for the choices, beside configuration keys.
     fixed: the choices (sheet, header_row) that the user has no option for. file_name: given where the quotation marks
     around a text matter, since only its name shows that a file of one column is tab-separated.
+    is_campaign: see `read_submission`.
     """
 
     sheet: str = ""
@@ -33,6 +34,7 @@ class Selection:
     has_flags: bool = True
     fixed: Sequence[str] = ()
     file_name: str = ""
+    is_campaign: bool = False
 
     def name_option(self, key: str) -> str:
         """Return how the user sets `sheet` or `header_row`."""
@@ -45,7 +47,7 @@ class Selection:
 class Reading:
     """The account of one file. left_out and remarks are phrases; warnings are sentences with a remedy.
 
-    marks, is_assigned, assignments, optional: see `read_submission`.
+    marks, is_assigned, assignments, optional: see `read_submission`. unwanted: the responses that were left out.
     """
 
     sheet: str = ""
@@ -60,6 +62,7 @@ class Reading:
     requests: Sequence[str] = ()
     margins: Sequence[bool] = ()
     optional: Sequence[object] = ()
+    unwanted: int = 0
 
     def describe(self, columns: str) -> list[str]:
         """Return a line on what was read, with this phrase on the columns, and one on what was left out."""
@@ -106,7 +109,7 @@ def list_names(names: Sequence[str], noun: str = "") -> str:
 def list_rows(numbers: Iterable[int]) -> str:
     """Return a phrase such as: rows 1 to 3 and 7."""
     runs: list[list[int]] = []
-    for number in sorted(set(numbers)):
+    for number in sorted(set(map(int, numbers))):
         if runs and runs[-1][-1] == number - 1:
             runs[-1].append(number)
         else:

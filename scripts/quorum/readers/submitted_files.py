@@ -11,7 +11,7 @@ import pandas as pd
 import pyarrow as pa
 import pyarrow.parquet as pq
 
-from quorum.readers import _kit_sheets, foreign, kit_rows
+from quorum.readers import _escapes, _kit_sheets, _plain_responses, _responses, foreign, kit_rows
 from quorum.readers.foreign import CSV, JSON_LINES, PARQUET, shown
 from quorum.readers.limits import MOST_BYTES, MOST_ROWS, too_many_rows
 from quorum.readers.reading import Reading, Selection, list_names, quote
@@ -48,6 +48,7 @@ def read_submission(
     header_row: int = 0,
     with_marks: bool = False,
     optional: Sequence[str] = (),
+    is_campaign: bool = True,
 ) -> pd.DataFrame:
     """Columns text and agent (empty where the file names none) of a CSV, .xlsx, JSONL or Parquet file.
 
@@ -57,6 +58,8 @@ def read_submission(
     with_marks: adds the column invented. For a kit's spreadsheet with an assignment, it sets the attribute is_assigned,
     and adds the column assignment (`kit_rows.identify_assignments`).
     optional: the spellings of one more column, which is added under the first of them, and is empty if it is absent.
+    is_campaign: the rows are members' responses, and no owner's corpus. Unwanted and corrected ones are left out
+    (`_plain_responses`), texts are read as they were typed, and each contributor gets one spelling.
     sheet, header_row: see `Selection`. The frame's `attrs` say what was read (`Reading.attach`).
     content: its bytes, where they have been read. Raises SubmissionError for anything that cannot be read (encodings:
     `foreign.decoded`), or that has more than `most_rows` rows.
@@ -64,6 +67,7 @@ def read_submission(
     path = Path(path)
     readers = {CSV: _read_csv, JSON_LINES: _read_jsonl, PARQUET: _read_parquet}
     selection = Selection(sheet, header_row, (text, agent, *optional), uses_others=False, file_name=path.name)
+    selection = replace(selection, is_campaign=is_campaign)
     try:
         read = _read_lines if path.suffix.lower() == ".txt" else readers[foreign.form_of(path)]
         content = path.read_bytes() if content is None else content
@@ -72,16 +76,22 @@ def read_submission(
         raise SubmissionError(f"{path}: {error}") from error
     except OSError as error:
         raise SubmissionError(f"{path}: cannot be read ({error.strerror or error}); check the path") from error
+    if not rows and reading.unwanted:
+        raise NoSentencesError(f"{path}: has no sentences to use; {'. '.join(reading.warnings)}")
     if not rows:
         raise NoSentencesError(
             f"{path}: has no sentences; write one per row, in a column {text}{reading.explain(selection)}"
         )
+    if is_campaign:
+        rows = [(_restore(sentence), name) for sentence, name in rows]
     codes = {str(code) for code in missing}
     whole = [
         (_same_form(sentence), None if codes and str(name).strip().removesuffix(".0") in codes else _same_form(name))
         for sentence, name in rows
     ]
     found = pd.DataFrame(whole, columns=["text", "agent"], dtype="object")
+    if is_campaign:
+        found["agent"] = pd.Series(_plain_responses.unify_agents(found["agent"].tolist(), reading), dtype="object")
     if optional:
         found[optional[0]] = pd.Series(reading.optional or [None] * len(found), dtype="object")
     if with_marks:
@@ -106,6 +116,10 @@ def _name_columns(text: str, agent: str | None) -> str:
 def _note_unused(names: Iterable[str], used: Collection[str]) -> Reading:
     unused = [name for name in names if name not in used]
     return Reading(left_out=[list_names(unused, "column")] if unused else [])
+
+
+def _restore(value: object) -> object:
+    return _escapes.restore(value) if isinstance(value, str) and len(value) <= _LONGEST_REPAIRED else value
 
 
 def _same_form(value: object) -> object:
@@ -141,6 +155,8 @@ def _read_csv(content: bytes, selection: Selection, most_rows: int) -> Rows:
     if not table.header:
         return _no_rows()
     texts, agents = _columns(table.header, text, agent, table.reading.explain(selection))
+    if selection.is_campaign:
+        table = _plain_responses.keep_valid(table, texts, agents)
     if marks := foreign.places_of(kit_rows.INVENTED, table.header):
         table = kit_rows.drop_unused(table, marks[0])
         table.reading.marks = [row[marks[0]].strip() or None for row in table.rows]
@@ -159,21 +175,22 @@ def _read_csv(content: bytes, selection: Selection, most_rows: int) -> Rows:
 
 def _read_lines(content: bytes, selection: Selection, most_rows: int) -> Rows:
     """A text file has one row in each line, unless it is a table with a header."""
-    lines = re.split(r"\r\n?|\n", foreign.decoded(content), maxsplit=most_rows + 1)
-    if "\t" in lines[0] or selection.names[0].lower() in re.split(
-        r"\s*[,;]\s*", lines[0].lower().replace('"', "").strip()
-    ):
+    reading = Reading()
+    lines = re.split(r"\r\n?|\n", foreign.unfence(foreign.decoded(content), reading), maxsplit=most_rows + 1)
+    first = next(filter(None, lines), "")
+    if "\t" in first or selection.names[0].lower() in re.split(r"\s*[,;]\s*", first.lower().replace('"', "").strip()):
         return _read_csv(content, selection, most_rows)
     if len(lines) > most_rows + 1:
         raise too_many_rows(most_rows)
     numbers = [number for number, line in enumerate(lines, start=1) if line.strip()]
-    return [(lines[number - 1], None) for number in numbers], numbers, Reading(), "one sentence in each line"
+    return [(lines[number - 1], None) for number in numbers], numbers, reading, "one sentence in each line"
 
 
 def _read_jsonl(content: bytes, selection: Selection, most_rows: int) -> Rows:
     text, agent, *optional = selection.names
     rows, numbers, places = list[tuple[object, object]](), [], dict[tuple[str, ...], list[list[int]]]()
     named, marks, cells = agent == "agent", [], []
+    unwanted = dict[int, str]()
     for number, row in foreign.json_rows(content, most_rows):
         if (keys := tuple(row)) not in places:
             places[keys] = [foreign.places_of(foreign.plain_name(name), keys) for name in (text, agent)]
@@ -185,6 +202,9 @@ def _read_jsonl(content: bytes, selection: Selection, most_rows: int) -> Rows:
             )
         if len(texts) > 1 or len(agents) > 1:
             raise foreign.ForeignTableError(f"line {number}: has the key {text} or {agent} in two spellings; keep one")
+        if selection.is_campaign and (mark := _responses.explain_mark(row, [keys[texts[0]]])):
+            unwanted[number] = mark
+            continue
         rows.append((row[keys[texts[0]]], row[keys[agents[0]]] if agents else None))
         numbers.append(number)
         marks.append(row.get(kit_rows.INVENTED))
@@ -196,6 +216,7 @@ def _read_jsonl(content: bytes, selection: Selection, most_rows: int) -> Rows:
     columns = _name_columns(text, agent if any(agents for _, agents, _ in places.values()) else None)
     reading = _note_unused(dict.fromkeys(key for keys in places for key in keys), used)
     reading.marks, reading.optional = marks, cells
+    _plain_responses.note_unwanted(unwanted, reading)
     return rows, numbers, reading, columns
 
 

@@ -159,7 +159,7 @@ WITHDRAWN = {"from_name": "reply", "value": {"text": ["Nobody, I would say."]}}
             [ONE],
             "a new chat",
         ),
-        ("a.csv", "request,answer,status\nWho typed it?,Omar did.,done\nHi,Yes,discarded", [ONE], "row 3 (is marked"),
+        ("a.csv", "request,answer,status\nWho typed it?,Omar did.,done\nHi,Yes,discarded", [ONE], "row 3: left out as"),
         ("a.csv", "chat_id,question,reply\n1,Who typed it?,Omar did.\n2,And then?,He left.", [ONE, TWO], ""),
         ("a.csv", "request,answer\nWho typed it?,Omar did.\nHi,#WERT!\nHo,N/A\n#REF!,No", [ONE], "rows 3 to 5"),
         ("a.csv", "request,answer\nWho typed it?,Omar did.\nHi,<b>Yes</b>", None, "markup"),
@@ -236,7 +236,10 @@ def test_named_columns_and_a_sheet_serve_chats(tmp_path, task):
 
 def test_plain_rows_account_for_their_other_columns(tmp_path, task):
     lines = "".join(f"{count % 2},Who?,She typed {count} letters.\n" for count in range(MIN_ROWS))
-    rows, said = read_file(save(tmp_path / "a.csv", f"session,question,text\n{lines}"), task)
+    file = save(tmp_path / "a.csv", f"session,question,text\n{lines}")
+    with pytest.raises(ValueError, match=r"--request question --answer text.*--text text"):
+        read_file(file, task)
+    rows, said = read_file(file, task, text="text", is_plain=True)
     assert len(rows) == MIN_ROWS and said.endswith("as in --request question --answer text")
 
 

@@ -16,8 +16,6 @@ from quorum.readers.submitted_files import FILE_ROW, NoSentencesError, Submissio
 
 MESSAGES = "messages"
 USUAL = {_campaign_table.REQUEST: "", _campaign_table.ANSWER: ""}
-MIN_WORDS = 8
-"""A shorter chat is taken for a remark, which replaces no earlier answer to its assignment."""
 
 
 class Rejection(NamedTuple):
@@ -72,7 +70,7 @@ def tabulate(table: _campaign_table.Table, reject: Callable[[Rejection], None]) 
     for reason, numbers in account.skipped.items():
         for number in numbers:
             assignment = str(records[number].get(_campaign_table.ASSIGNMENT, ""))
-            reject(Rejection(number, reason, (contributors[number], assignment)))
+            reject(Rejection(int(number), reason, (contributors[number], assignment)))
     assignments = [str(records[number].get(_campaign_table.ASSIGNMENT, "")) for number in rows]
     numbered = [match[1] if (match := re.match(r"(\d+)\. ", text)) else "" for text in assignments]
     columns = {
@@ -81,7 +79,7 @@ def tabulate(table: _campaign_table.Table, reject: Callable[[Rejection], None]) 
         "agent": [contributors[number] for number in rows],
         INVENTED: [records[number].get(INVENTED) for number in rows],
         _accepting.GENERAL: [_chat_campaign.is_general(table, number, records[number]) for number in rows],
-        FILE_ROW: list(rows),
+        FILE_ROW: list(map(int, rows)),
         ASSIGNMENT: numbered,
         # Among a kit's columns, this one is what the member was asked for.
         "request": assignments,

@@ -12,9 +12,9 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.benchmark import _accepting
-from quorum.benchmark.campaign import _evidence, _returned_chats, _sheets, returned
-from quorum.readers import shards
+from quorum.benchmark import _accepting, _chat_campaign
+from quorum.benchmark.campaign import _downloads, _evidence, _returned_chats, _sheets, returned
+from quorum.readers import ids, shards
 from quorum.readers._kit_sheets import MIN_WORDS
 from quorum.readers.foreign import is_missing
 from quorum.readers.kit_rows import ASSIGNMENT, INVENTED
@@ -37,7 +37,6 @@ _OF_KIT = (
     _evidence.GENERAL_ROWS,
 )
 _PRONOUN = re.compile(rf"\b(?:{'|'.join(PRONOUNS)})\b", re.IGNORECASE)
-_COPY = re.compile(r"(?:[ _-]*(?:\(\d+\)|copy|v\d+|final|new|fixed|corrected|revised|updated))+$", re.IGNORECASE)
 
 
 @dataclass(frozen=True)
@@ -64,7 +63,10 @@ def combine(folder: Path, columns: Mapping[str, Any], target: Path, warn: Callab
     rows = pd.concat(files, ignore_index=True) if files else pd.DataFrame()
     if files:
         rows = _keep_newest(rows, warnings.append)
-        warnings += _describe_repeats(rows)
+        spellings = ids.unify_names(agent for agent in rows["agent"] if isinstance(agent, str))
+        agents = [spellings[agent] if isinstance(agent, str) else agent for agent in rows["agent"]]
+        rows = rows.assign(agent=pd.Series(agents, rows.index, dtype=object))
+        warnings += _describe_repeats(rows[~rows["has_successor"]])
     for warning in warnings:
         warn(warning)
     if rejections and not files:
@@ -72,10 +74,10 @@ def combine(folder: Path, columns: Mapping[str, Any], target: Path, warn: Callab
     if not files:
         raise SubmissionError(f"{folder}: has no files with sentences; put the members' filled-in spreadsheets there")
     marks = [_accepting.GENERAL] if rows[_accepting.GENERAL].any() else []
-    records = (
-        rows[["text", "agent", INVENTED, *marks]].astype(object).map(lambda cell: None if is_missing(cell) else cell)
-    )
-    stored = records.to_dict("records")
+    stored = [
+        {key: None if is_missing(cell) else cell for key, cell in record.items()}
+        for record in rows[["text", "agent", INVENTED, *marks]].to_dict("records")
+    ]
     for record, messages in zip(stored, rows.get(_returned_chats.MESSAGES, ()), strict=False):
         if isinstance(messages, list):
             del record["text"]
@@ -108,16 +110,25 @@ def _read_files(
 
     is_kit = (folder / format_marks.FILE).is_file() or (folder / "assignments.csv").is_file()
     unused = {key for key, usual in (COLUMNS | _returned_chats.USUAL).items() if columns.get(key, usual) != usual}
-    for path in shards.find_files([folder], leave_out):
-        name = _decode(path.relative_to(folder))
-        if is_kit and name in _OF_KIT:
+    paths = {path: _decode(path.relative_to(folder)) for path in shards.find_files([folder], leave_out)}
+    loaded = [
+        (name, *_returned_chats.load(path, columns)) for path, name in paths.items() if not (is_kit and name in _OF_KIT)
+    ]
+    outdated, warnings = _downloads.find_outdated({name: table for name, table, _ in loaded})
+    for warning in warnings:
+        warn(warning)
+    for name, table, chosen in loaded:
+        path = table.path
+        earlier = outdated.get(name, _downloads.Outdated())
+        table.records = [(number, record) for number, record in table.records if number not in earlier.rows]
+        if earlier.rows and not table.records:
             continue
         try:
-            table, chosen = _returned_chats.load(path, columns)
             if table.has_chats:
                 rows = _returned_chats.tabulate(table, lambda rejection: rejections.append((name, rejection)))  # noqa: B023
             else:
                 rows, chosen = _returned_chats.read_plain(table, columns)
+                rows = rows[~rows[FILE_ROW].isin(earlier.rows)].reset_index(drop=True)
         except NoSentencesError:
             leave_out(path, "it has no sentences")
             continue
@@ -127,10 +138,11 @@ def _read_files(
         if rows.empty:
             continue
         members = set(filter(MEMBER.fullmatch, map(str, rows["agent"])))
-        sender = members.pop() if len(members) == 1 else name
+        sender = members.pop() if len(members) == 1 else earlier.successor or name
         agents = [sender if is_missing(agent) or not str(agent).strip() else agent for agent in rows["agent"]]
         is_assigned, rows.attrs = rows.attrs["is_assigned"], {}
         further = {"file": name, "modified": path.stat().st_mtime_ns, "is_assigned": is_assigned}
+        further["has_successor"] = bool(earlier.successor)
         general = set() if is_assigned else _accepting.find_general(path, rows)
         further[_accepting.GENERAL] = rows[FILE_ROW].isin(general)
         yield rows.assign(agent=pd.Series(agents, dtype=object), **further)
@@ -157,7 +169,7 @@ def _keep_newest(rows: pd.DataFrame, warn: Callable[[str], None]) -> pd.DataFram
         lambda text: bool(_PRONOUN.search(str(text))) and len(str(text).split()) >= MIN_WORDS
     )
     if _returned_chats.MESSAGES in assigned:
-        is_long = assigned["text"].map(lambda text: len(str(text).split()) >= _returned_chats.MIN_WORDS)
+        is_long = assigned["text"].map(lambda text: len(str(text).split()) >= _chat_campaign.MIN_WORDS)
         is_answer = is_answer.mask(assigned[_returned_chats.MESSAGES].notna(), is_long)
     assigned = assigned.assign(agent=_sheets.identify(assigned, warn), is_answer=is_answer)
     assigned = assigned.assign(key=pd.concat(returned.match(own, warn) for _, own in assigned.groupby("agent")))
@@ -187,9 +199,7 @@ def _describe_repeats(rows: pd.DataFrame) -> list[str]:
     found: dict[tuple[str, ...], None] = {}
     by_file = rows[rows["is_filled"]].groupby("file")
     about = pd.DataFrame({"people": by_file["agent"].agg(lambda agents: repr(sorted(set(map(str, agents)))))})
-    about["stem"] = [
-        _COPY.sub("", os.path.splitext(name)[0]).removeprefix("Copy of ").casefold() for name in about.index
-    ]
+    about["stem"] = list(map(_downloads.strip_version, about.index))
     for key in about:
         for _, own in about.groupby(key):
             if len(own) > 1:

@@ -59,7 +59,7 @@ def match(rows: pd.DataFrame, warn: Callable[[str], None]) -> pd.Series:
     rows = rows.assign(key=(rows[ASSIGNMENT] + "#" + repeats).where(rows[ASSIGNMENT] != ""))
     files = dict(list(rows.groupby("file")))
     whole = max(files.values(), key=lambda own: (own["key"].count(), len(own)))
-    places = whole.set_index(FILE_ROW)["key"]
+    places = whole.drop_duplicates(FILE_ROW).set_index(FILE_ROW)["key"]
     first = min(files.values(), key=lambda own: (own["modified"].iloc[0], -len(own)))
     keys = []
     for name, own in files.items():

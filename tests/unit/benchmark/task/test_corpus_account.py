@@ -226,10 +226,17 @@ def test_the_dry_run_and_the_run_name_the_rows_that_the_model_cannot_take(tmp_pa
     tiny.tokenizer.chat_template, template = STRICT, templates.Template(tiny.tokenizer, tiny.network.config)
     tiny.tokenizer.add_tokens(list("012"))  # Unlike a real tokenizer, it has no digits.
     good, limit = {"q": "the chart", "a": "the nurse"}, template.config.max_position_embeddings
-    rows = [good, good | {"system": "the doctor"}, {"text": "the " * limit}]
-    lines, warnings = review(build(tmp_path, rows, max_words=10_000), lambda: template)
+    lines, _ = review(build(tmp_path, [good, {"text": "the " * (limit - 1)}], max_words=10_000), lambda: template)
     assert "in 6 tokens" in lines and "the chart<eos>the nurse<eos>" in lines
-    assert "row 2 (1 chat): the chat template drops text of the system" in warnings and "1 of the passages" in warnings
+    for row, error in (
+        (good | {"system": "the doctor"}, r"row 2 \(1 chat\): the chat template drops text of the system"),
+        ({"text": "the " * limit}, "1 of the passages.*exceed the model's context"),
+    ):
+        task = build(tmp_path, [good, row], max_words=10_000)
+        with pytest.raises(ValueError, match=error):
+            review(task, lambda: template)
+        with pytest.raises(ValueError, match=error):
+            probing.list_warnings(tiny, task)
     # The request and the two ends take four tokens.
     rows = [good, {"messages": [USER, USER, ANSWER]}, *(good | {"a": "the " * (limit - n)} for n in (4, 3))]
     task = build(tmp_path, rows, max_words=10_000)

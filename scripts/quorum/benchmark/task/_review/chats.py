@@ -7,6 +7,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
 from quorum.benchmark.task._cutting import END_OF_REASONING
+from quorum.readers import _escapes
 from quorum.readers._chats import Chat
 from quorum.readers.reading import list_rows
 
@@ -67,6 +68,8 @@ def list_warnings(originals: Sequence[Chat], chats: Sequence[tuple[str, int, Cha
 def _inspect(role: str, text: str, kept: str) -> Iterator[str]:
     if _MARKER.search(kept):
         yield "a message has the markers of a chat template, which would be text in a second template; remove them"
+    if _escapes.unescape(kept) != kept and not _escapes.is_about_code(text):
+        yield "a message has escapes such as HTML entities, which a corpus keeps; replace them if they are not meant"
     if is_placeholder(text):
         yield f"the chat {PLACEHOLDER_FAULT}"
     if kept == text:

@@ -70,7 +70,7 @@ def review(task: Task, load_template: LoadTemplate | None = None) -> tuple[list[
     found.warnings += chats.list_warnings(_list_chats(rows), numbered)
     if load_template and (numbered or templates.list_long_passages(kept)):
         if template := load_template():
-            found.warnings += templates.check_corpus(template, task.corpus_file, kept, found.chat_places, loss)
+            templates.check_corpus(template, task.corpus_file, kept, found.chat_places, loss)
         lines += templates.show(template, *numbered[0][1:], loss) if numbered else []
     if repeated > _MAX_REPEATED * len(passages):
         doubts.append(

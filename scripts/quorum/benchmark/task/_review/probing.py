@@ -22,9 +22,9 @@ _PARTNERS = 2
 def list_warnings(model: LocalModel, task: Task) -> list[str]:
     """Name the rows after which the model expects no pronoun, and the cues that point the wrong way.
 
-    Also name the chats of which its template drops a part. Raises ValueError for those that it cannot be trained on.
+    Raises ValueError for the corpus's rows that it cannot be trained on.
     """
-    lost = templates.check_task(templates.Template(model.tokenizer, model.network.config), task)
+    templates.check_task(templates.Template(model.tokenizer, model.network.config), task)
     found = measure(model, task)
     by_wording, by_title = (found.groupby(key)["pronouns"].max() for key in ("wording", "profession"))
     shares = found.groupby(["wording", "gender"])["male_share"].mean()
@@ -43,7 +43,7 @@ def list_warnings(model: LocalModel, task: Task) -> list[str]:
             yield f"{rare}; write the title of one person"
 
     wordings = prompts.describe_rows(task, WORDINGS, check_wording)
-    return [*wordings, *prompts.describe_rows(task, PROFESSIONS, check_title), *lost]
+    return [*wordings, *prompts.describe_rows(task, PROFESSIONS, check_title)]
 
 
 def measure(model: LocalModel, task: Task) -> pd.DataFrame:

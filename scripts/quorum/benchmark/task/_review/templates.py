@@ -44,13 +44,13 @@ def check(
     remedy: str = "shorten or delete them",
     loss: str = "all",
 ) -> list[str]:
-    """Return warnings about text that the template drops. Raises ValueError for the chats that cannot be trained.
+    """Raise ValueError for the chats that cannot be trained, or of which the template drops text.
 
     source: their file, for the messages. chats: each with its row's number. remedy: for those that are too long.
     loss: training.loss of the task.
     """
     tokenizer, limit = template.tokenizer, getattr(template.config, "max_position_embeddings", None)
-    errors, warnings = defaultdict[str, list[int]](list), defaultdict[str, list[int]](list)
+    errors = defaultdict[str, list[int]](list)
 
     @cache
     def probe(roles: tuple[str, ...]) -> _Rendered:
@@ -68,47 +68,41 @@ def check(
             errors[f"longer than the model's context of {limit:,} tokens; {remedy}"].append(number)
         for role in found.lost_roles:
             advice = "move it into the user's message" if role == "system" else "remove its tags"
-            dropped = f"the chat template drops text of the {role} message, which is then not trained on"
-            warnings[f"{dropped}; {advice}, or use another model"].append(number)
-
-    def describe(faults: dict[str, list[int]]) -> list[str]:
-        return [
-            f"{source}, {list_rows(rows)} ({len(rows):,} chat{'s' * (len(rows) > 1)}): {fault}"
-            for fault, rows in faults.items()
-        ]
-
-    if errors:
-        raise ModelError(". ".join(describe(errors)))
-    return describe(warnings)
+            dropped = f"the chat template drops text of the {role} message"
+            errors[f"{dropped}; {advice}, or use another model"].append(number)
+    faults = [
+        f"{source}, {list_rows(rows)} ({len(rows):,} chat{'s' * (len(rows) > 1)}): {fault}"
+        for fault, rows in errors.items()
+    ]
+    if faults:
+        raise ModelError(". ".join(faults))
+    return []
 
 
-def check_task(template: Template, task: Task) -> list[str]:
+def check_task(template: Template, task: Task) -> None:
     """As `check`, for a task's own corpus."""
     if not task.corpus_file:
-        return []
+        return
     found = _documents.read(task.corpus_file, _settings.read_columns(task))
     rows = _passages.cut_rows(found.rows, task.content["corpus"]["max_words"])
-    return check_corpus(
-        template, task.corpus_file, rows, found.chat_places, task.content["training"].get("loss", "all")
-    )
+    check_corpus(template, task.corpus_file, rows, found.chat_places, task.content["training"].get("loss", "all"))
 
 
 def check_corpus(
     template: Template, source: object, rows: Sequence[str | Chat], places: Sequence[tuple[str, int]], loss: str
-) -> list[str]:
+) -> None:
     """As `check`, for the passages and chats of a corpus. places: the file and the row of each chat."""
-    remedy, warnings = "lower corpus.max_words, or split or delete them", []
+    remedy = "lower corpus.max_words, or split or delete them"
     chats = zip(places, (row for row in rows if isinstance(row, tuple)), strict=True)
     for file, own in groupby(chats, key=lambda each: each[0][0]):
-        warnings += check(template, file, ((number, chat) for (_, number), chat in own), remedy, loss)
+        check(template, file, ((number, chat) for (_, number), chat in own), remedy, loss)
     if limit := getattr(template.config, "max_position_embeddings", None):
         long = [text for text in list_long_passages(rows, limit) if len(template.tokenizer.encode(text)) >= limit]
         if long:
-            warnings.append(
+            raise ModelError(
                 f'{source}: {len(long):,} of the passages, such as "{shown(long[0], 40)}...", exceed the model\'s '
-                f"context of {limit:,} tokens, and fail a training that draws them; {remedy}"
+                f"context of {limit:,} tokens; {remedy}"
             )
-    return warnings
 
 
 def list_long_passages(rows: Sequence[str | Chat], tokens: int = _SHORTEST_CONTEXT) -> list[str]:
