@@ -86,20 +86,24 @@ def _split_columns(record: Record) -> list[Record]:
     pairs = defaultdict[int, Record](dict)
     shared: Record = {}
     for key, cell in record.items():
-        name, number = _read_heading(key)
+        name, number = read_heading(key)
         if name in (*REQUESTS, *ANSWERS, "assignment") and len(name) > 1:  # Q2 and A2 are a survey's own numbers.
             pairs[number][name] = cell
         else:
             shared[key] = cell
-    # Numbered answers to one request are alternatives, and no chats of their own.
-    if not any(number >= 0 and find_key(pair, REQUESTS) for number, pair in pairs.items()) or "text" in record:
+    numbered = {name for number, pair in pairs.items() if number >= 0 for name in pair}
+    if not numbered or "text" in record:
         return [record]
-    if not any(find_key(pair, REQUESTS) and find_key(pair, ANSWERS) for pair in pairs.values()):
+    whole = {number for number, pair in pairs.items() if find_key(pair, REQUESTS) and find_key(pair, ANSWERS)}
+    # Numbered answers to one request are alternatives, and numbered contexts are its parts.
+    if not whole or (whole == {-1} and not numbered & pairs[-1].keys() & set(REQUESTS)):
         return [record]
-    return [shared | pairs[number] for number in sorted(pairs)]
+    if -1 not in whole and not numbered & pairs[-1].keys():
+        shared |= pairs.pop(-1)
+    return [shared | pairs[number] for number in sorted(pairs) if pairs[number]]
 
 
-def _read_heading(key: str) -> tuple[str, int]:
+def read_heading(key: str) -> tuple[str, int]:
     """Return a heading without its number, and that number or -1."""
     if match := _NUMBERED.fullmatch(key[:40]):
         return match[1], int(match[2])

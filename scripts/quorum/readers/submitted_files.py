@@ -223,6 +223,7 @@ def _read_jsonl(content: bytes, selection: Selection, most_rows: int) -> Rows:
 def _read_parquet(content: bytes, selection: Selection, most_rows: int) -> Rows:
     """A file says little of what it decodes to: values that repeat stay a dictionary until they have been measured."""
     rows: list[tuple[object, object]] = []
+    marks: list[str] = []
     size, cells, (text, agent, *optional) = 0, list[object](), selection.names
     try:
         schema = pq.read_schema(pa.BufferReader(content))
@@ -234,6 +235,9 @@ def _read_parquet(content: bytes, selection: Selection, most_rows: int) -> Rows:
             kind = schema.field(name).type
             if pa.types.is_nested(kind) or refused in str(kind):
                 raise foreign.ForeignTableError(f"column {name} has type {kind}, not text; store one string per row")
+        flat = [field.name for field in schema if not (pa.types.is_nested(field.type) or "binary" in str(field.type))]
+        marking = [name for name in flat if selection.is_campaign and name not in wanted and _responses.may_mark(name)]
+        wanted += marking
         metadata = pq.read_metadata(pa.BufferReader(content))
         foreign.require_parquet_limits(metadata, most_rows)
         delta = _delta_encoded(metadata, wanted)
@@ -247,13 +251,20 @@ def _read_parquet(content: bytes, selection: Selection, most_rows: int) -> Rows:
                     raise foreign.ForeignTableError(
                         f"holds more than {MOST_BYTES:,} bytes of text when decoded; split it"
                     )
+                if marking:
+                    marks += map(_responses.explain_mark, batch.select(marking).to_pylist())
                 texts, *agents = (batch[name].to_pylist() for name in named)
                 cells += (cell for name in further for cell in batch[name].to_pylist())
                 rows += zip(texts, agents[0] if agents else [None] * batch.num_rows, strict=True)
     except (pa.ArrowException, UnicodeDecodeError, OverflowError, OSError) as error:
         raise foreign.ForeignTableError(f"not a readable Parquet file ({error}); write it again") from error
     columns = _name_columns(named[0], named[1] if len(named) > 1 else None)
-    return rows, range(1, len(rows) + 1), replace(_note_unused(schema.names, wanted), optional=cells), columns
+    unwanted = {number: mark for number, mark in enumerate(marks, start=1) if mark}
+    numbers = [number for number in range(1, len(rows) + 1) if number not in unwanted]
+    reading = _note_unused(schema.names, wanted)
+    reading.optional = [cells[number - 1] for number in numbers] if cells else []
+    _plain_responses.note_unwanted(unwanted, reading)
+    return [rows[number - 1] for number in numbers], numbers, reading, columns
 
 
 def _delta_encoded(metadata: pq.FileMetaData, names: Collection[str]) -> dict[str, int]:

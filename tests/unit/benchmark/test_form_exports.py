@@ -30,6 +30,8 @@ def pair(place, **cells):
 def save(path, rows):
     if path.suffix == ".jsonl":
         path.write_text("".join(f"{json.dumps(row)}\n" for row in rows))
+    elif path.suffix == ".parquet":
+        pd.DataFrame(rows).to_parquet(path)
     else:
         pd.DataFrame(rows, dtype=object).to_csv(path, index=False)
     return path
@@ -65,7 +67,7 @@ def task(tmp_path):
     return folder.read(write_task(tmp_path / "jobs"))
 
 
-@pytest.mark.parametrize("name", ["a.csv", "a.jsonl"])
+@pytest.mark.parametrize("name", ["a.csv", "a.jsonl", "a.parquet"])
 @pytest.mark.parametrize(
     ("heading", "good", "bad"),
     [
@@ -287,6 +289,12 @@ def test_each_chat_of_a_response_counts(members, task, monkeypatch, headings):
     assert list_answers(combine(members)[0]) == sorted(ANSWERS[:3])
     monkeypatch.chdir(members.parent)
     assert "Chats: 3." in CliRunner().invoke(app, ["check", str(file)]).output
+
+
+def test_named_columns_may_be_numbered_and_other_numbered_columns_make_no_chat(tmp_path):
+    cells = dict(zip(["Ask", "Say", "Ask 2", "Say 2"], [text for chat in CHATS[:2] for _, text in chat], strict=True))
+    assert read(save(tmp_path / "a.csv", [cells]), request="Ask", answer="Say")[0] == CHATS[:2]
+    assert read(save(tmp_path / "a.csv", [pair(0, context1="home", answer2="No")])) == (CHATS[:1], "")
 
 
 @pytest.mark.slow

@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 import pandas as pd
 
+from quorum.readers import ids
 from quorum.readers.kit_rows import ASSIGNMENT
 
 _MEMBER = re.compile(r"member_\d+")
@@ -22,7 +23,7 @@ class _Sheet(NamedTuple):
 
 def identify(rows: pd.DataFrame, warn: Callable[[str], None]) -> pd.Series:
     """Return a key for each row of the assigned files. Copies of one sheet have the same key."""
-    agents = rows["agent"].astype(str).str.strip().str.casefold()
+    agents = rows["agent"].map(lambda agent: ids.fold_name(str(agent)).replace(" ", "_"))
     # A file with each assignment once is one sheet, even if dragging the cell has counted member_1 upwards.
     is_joined = (
         (rows.duplicated(["file", ASSIGNMENT]) | (rows[ASSIGNMENT] == "")).groupby(rows["file"]).transform("any")
