@@ -164,9 +164,11 @@ def _rename(table: Table, named: Mapping[str, str]) -> None:
         )
     rivals = ("text", "messages", "conversations", *_messages.REQUESTS, *_messages.ANSWERS)
     headings = {key: f"{key} " for key in rivals}
+    parts = {name: part for part, name in named.items()}
     for key in columns:
         stem, number = _several_chats.read_heading(key)
-        headings |= {key: f"{part} {number}" for part, name in named.items() if name == stem and number >= 0}
+        if number >= 0 and stem in parts:
+            headings[key] = f"{parts[stem]} {number}"
     headings |= {name + end: part + end for part, name in named.items() for end in ("", ".status", " (repeated)")}
     table.records = [
         (number, {headings.get(key, key): cell for key, cell in record.items()}) for number, record in table.records
