@@ -133,12 +133,13 @@ def _parse_responses(table: Table, account: Account) -> dict[int, _chats.Parsed]
             account.remarks[_responses.describe_mark("answer", record["answer"])].append(number)
             continue
         responses[number] = parsed
-        if ASSIGNMENT in record and len(_rows.join(parsed.content).split()) >= MIN_WORDS:
+        if ASSIGNMENT in record:
             author = _responses.name_respondent(record, contributors[number])
             assignment = " ".join(str(record[ASSIGNMENT]).split())
             if _campaign_table.is_of_kit(record) or (author and assignment[:1].isdecimal()):
                 assignments[number] = author, assignment
-    for number in _responses.find_corrected(assignments, dict(table.records)):
+    remarks = {number for number in assignments if len(_rows.join(responses[number].content).split()) < MIN_WORDS}
+    for number in _responses.find_corrected(assignments, dict(table.records), remarks):
         account.remarks[_responses.CORRECTED].append(number)
         del responses[number]
     return responses

@@ -13,7 +13,7 @@ import pandas as pd
 from quorum.readers import ids
 from quorum.storage.plain import escaped
 
-CORRECTED = "left out, because a newer row of the same contributor answers the same assignment"
+CORRECTED = "left out, because another row is that contributor's newest answer to the same assignment"
 _STATUS = re.compile(r"status|state$|validation|review|approval|moderation|^response type$|^distribution ?channel$")
 _UNWANTED = re.compile(
     r"(?:validation status )?(?:discard(?:ed)?|reject(?:ed)?|skipped|cancell?ed|deleted|ignored?|do not use"
@@ -94,10 +94,12 @@ def name_respondent(record: Mapping[str, Any], contributor: object) -> str:
     return ids.fold_name(str(contributor or next(cells, "")))
 
 
-def find_corrected(assignments: Mapping[int, Hashable], records: Mapping[int, Mapping[str, Any]]) -> list[int]:
+def find_corrected(
+    assignments: Mapping[int, Hashable], records: Mapping[int, Mapping[str, Any]], remarks: Collection[int] = ()
+) -> list[int]:
     """Return the rows that a newer one replaces. Without times, the lower row is the newer one.
 
-    assignments: for each row with a complete answer, its author and what it answers.
+    assignments: each row's author and what it answers. remarks: the rows that are too short to replace an answer.
     """
     answers = defaultdict[Hashable, list[int]](list)
     for number, assignment in assignments.items():
@@ -112,4 +114,5 @@ def find_corrected(assignments: Mapping[int, Hashable], records: Mapping[int, Ma
             if is_newest_first:
                 numbers.reverse()
             numbers.sort(key=time_of.__getitem__)
-    return [number for numbers in answers.values() for number in numbers[:-1]]
+    ranked = (sorted(numbers, key=lambda number: number not in remarks) for numbers in answers.values())
+    return [number for numbers in ranked for number in numbers[:-1]]

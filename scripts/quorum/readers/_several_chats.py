@@ -100,7 +100,12 @@ def _split_columns(record: Record) -> list[Record]:
         return [record]
     if -1 not in whole and not numbered & pairs[-1].keys():
         shared |= pairs.pop(-1)
-    return [shared | pairs[number] for number in sorted(pairs) if pairs[number]]
+    chats = [shared | pairs[number] for number in sorted(pairs) if pairs[number]]
+    if "assignment" in record and "assignment" not in numbered:
+        # The chats of one response do not correct each other.
+        for position, chat in enumerate(chats[1:], start=2):
+            chat["assignment"] = f"{record['assignment']} (chat {position})"
+    return chats
 
 
 def read_heading(key: str) -> tuple[str, int]:

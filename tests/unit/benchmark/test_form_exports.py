@@ -110,7 +110,14 @@ def test_the_newer_answer_to_a_members_assignment_counts(tmp_path, times, kept):
 @pytest.mark.parametrize("later", [{"request": "ok", "answer": "keep it"}, {"request": REQUESTS[1]}])
 def test_a_remark_or_half_a_chat_corrects_nothing(tmp_path, later):
     responses = [row | {"assignment": ASSIGNMENT} for row in (pair(0), later)]
-    assert CHATS[0] in read(save(tmp_path / "a.csv", responses))[0]
+    assert read(save(tmp_path / "a.csv", responses))[0] == CHATS[:1]
+
+
+@pytest.mark.parametrize("first", ["", " 1"])
+def test_a_response_with_two_chats_is_corrected_as_a_whole(tmp_path, first):
+    headings = ["assignment", f"request{first}", f"answer{first}", "request 2", "answer 2"]
+    cells = [[ASSIGNMENT, *(text for chat in CHATS[start : start + 2] for _, text in chat)] for start in (0, 2)]
+    assert read(save(tmp_path / "a.csv", [dict(zip(headings, row, strict=True)) for row in cells]))[0] == CHATS[2:4]
 
 
 def test_a_plain_assignment_is_corrected_within_its_sheet(tmp_path):
@@ -154,6 +161,13 @@ def test_members_files_with_the_same_counts_and_examples_all_count(members):
     for name, last in (("ida.csv", 2), ("max.csv", 3)):
         save(members / name, [pair(place, id=number) for number, place in enumerate((0, 1, last))])
     assert set(list_answers(combine(members)[0])) == set(ANSWERS[:4])
+
+
+def test_the_exports_of_two_forms_with_one_long_consent_all_count(members):
+    terms = "I agree that the collective may publish what I have written here, under an open licence."
+    for name, places in (("north.csv", (0, 1)), ("south.csv", (2, 3))):
+        save(members / name, [pair(place, terms=terms, sent="2025-05-01 10:00") for place in places])
+    assert list_answers(combine(members)[0]) == sorted(ANSWERS[:4])
 
 
 def message(key, parent, text, **cells):

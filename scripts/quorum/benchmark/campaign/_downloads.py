@@ -33,7 +33,7 @@ class Outdated:
 
 @dataclass
 class _State:
-    """One file. marks: what identifies each row's response in any file. texts: each row's author and longest cell."""
+    """One file. marks: what identifies each row's response in any file. texts: each row's author and phrases."""
 
     name: str
     modified: int
@@ -82,11 +82,18 @@ def _read_state(name: str, table: _campaign_table.Table) -> _State:
     for number, record in table.records:
         author = _responses.name_respondent(record, contributors[number])
         time = _responses.find_time(record.values())
-        state.texts[number] = author, " ".join(max(map(str, record.values()), key=len, default="").split())
+        state.texts[number] = author, _collect_phrases(record)
         state.marks[number] = {*_list_ids(record, time), *([(time, state.texts[number])] if time else [])}
         state.times.append(time)
         state.is_assigned = state.is_assigned or _campaign_table.is_of_kit(record) or TASKS[0] in record
     return state
+
+
+def _collect_phrases(record: Record) -> frozenset[str]:
+    """Return what a person wrote in a response, without the times and marks, which differ between exports."""
+    cells = {" ".join(str(cell).split()) for key, cell in record.items() if not _responses.may_mark(key)}
+    phrases = {cell for cell in cells if (" " in cell or not cell.isascii()) and not _responses.find_time([cell])}
+    return frozenset(phrases or cells)
 
 
 def _list_ids(record: Record, time: str) -> Iterator[Hashable]:
