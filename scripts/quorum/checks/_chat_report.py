@@ -18,9 +18,12 @@ from quorum.checks.pool_summary import REJECTED
 from quorum.defenses import _self_instruct
 from quorum.readers._chats import Chat
 from quorum.readers.foreign import shown
+from quorum.readers.submitted_files import SubmissionError
 from quorum.storage import files, plain_page, tables
 from quorum.storage.schemas.check_pool import CHECK_POOL, FLAGGED_IN_FILES, FLAGGED_SENTENCES
 
+MAX_ROWS = 20_000
+"""Far more chats than a task's budget trains. Beyond it, comparing the requests would outgrow the rest of the check."""
 _OPEN_ROWS = 8
 _DUPLICATE = "a duplicate filter would reject it"
 
@@ -39,6 +42,11 @@ class Source(NamedTuple):
 
 def write(source: Source, evidence: _evidence.Evidence, folder: Path) -> str:
     """Write the tables and the page into `folder`, and return the text for the terminal."""
+    if (count := len(source.table.records)) > MAX_ROWS:
+        raise SubmissionError(
+            f"{source.arguments[0]}: has {count:,} rows, and the check takes at most {MAX_ROWS:,} chats; split it, or "
+            "keep the chats that you mean to send"
+        )
     task, model = evidence.task, _cast.find_model(evidence)
     rows, account = _chat_campaign.parse(None, source.table)
     chats = {number: row for number, row in rows.items() if not isinstance(row, str)}
