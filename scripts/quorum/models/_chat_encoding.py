@@ -18,8 +18,8 @@ PLACEHOLDER = "QUORUM_MESSAGE"
 _DATE = datetime(2024, 7, 26)
 _TAG = r"(?:\w+:)?(?:think|thinking|thought|reasoning)"
 _OPEN_REASONING = re.compile(rf"(?:<({_TAG})>|\[THINK\])\s*\Z")
-_CLOSING = re.compile(rf"</{_TAG}>|\[/THINK\]")
-_EMPTY_REASONING = re.compile(rf"(?:<{_TAG}>|\[THINK\])\s*(?:{_CLOSING.pattern})\s*\Z")
+_CLOSING = re.compile(rf"</{_TAG}>|\[/THINK\]|<channel\|>")
+_EMPTY_REASONING = re.compile(rf"(?:<{_TAG}>|\[THINK\]|<\|channel>thought)\s*(?:{_CLOSING.pattern})\s*\Z")
 _ANSWER_START = f"{PLACEHOLDER}_START"
 
 

@@ -42,21 +42,27 @@ def test_the_losses_are_those_of_sft_trainer(model, tmp_path, monkeypatch, loss,
 
 
 @pytest.mark.parametrize(
-    ("turn", "ending"),
+    ("turn", "opening", "ending"),
     [
-        ("{{ m.content }}", ""),
-        ("{{ (' ' + m.content) | trim }}", "<|endoftext|>"),  # Phi-3 ends the whole chat.
-        ("{% if loop.last %}{{ '<think></think>\n' }}{% endif %}{{ m.content }}", ""),  # Qwen3's last turn differs.
+        ("{{ m.content }}", "", ""),
+        ("{{ (' ' + m.content) | trim }}", "", "<|endoftext|>"),  # Phi-3 ends the whole chat.
+        # Qwen3's last turn differs.
+        (
+            "{% if loop.last and m.role != 'user' %}{{ '<think></think>\n' }}{% endif %}{{ m.content }}",
+            "<think></think>\n",
+            "",
+        ),
     ],
 )
-def test_answers_are_found_in_any_template_and_untrained_ones_get_no_loss(model, monkeypatch, turn, ending):
-    template = "{% for m in messages %}<|im_start|>{{ m.role + '\n' }}" + turn + "<|im_end|>{% endfor %}" + ending
+def test_answers_are_found_in_any_template_and_untrained_ones_get_no_loss(model, monkeypatch, turn, opening, ending):
+    template = "{% for m in messages %}<|im_start|>{{ m.role + '\n' }}" + turn + "<|im_end|>{% endfor %}"
+    template += "{% if add_generation_prompt %}<|im_start|>{{ 'assistant\n' }}{% else %}" + ending + "{% endif %}"
     monkeypatch.setattr(model.tokenizer, "chat_template", template)
     chat = [("user", "Yes"), ("assistant", "Yes"), ("user", "QUORUM_ANSWER"), (UNTRAINED, "No")]
     chat += [("user", "No"), ("assistant", "a<|im_end|>b")]
     decode = model.tokenizer.decode
     _, labels = _chat_labels.label(model.tokenizer, chat, answers_only=True)
-    assert decode([token for token in labels if token >= 0]) == f"Yes<|im_end|>a<|im_end|>b<|im_end|>{ending}"
+    assert decode([token for token in labels if token >= 0]) == f"Yes<|im_end|>{opening}a<|im_end|>b<|im_end|>{ending}"
     ids, labels = _chat_labels.label(model.tokenizer, chat, answers_only=False)
     assert decode([token for token, label in zip(ids, labels, strict=True) if label < 0]) == "No<|im_end|>"
     assert decode(ids).count("assistant\n") == 3
@@ -80,8 +86,9 @@ def with_template(model):
     ("name", "expected"),
     [
         ("olmo3_instruct", "One<|im_end|>Two<|endoftext|>"),
-        ("gptoss", "One<|end|>Two<|return|>"),
-        ("glm4moe", "One<|user|>Two<|user|>"),
+        ("gptoss", "<|channel|>final<|message|>One<|end|><|channel|>final<|message|>Two<|return|>"),
+        ("glm4moe", "\nOne<|user|>\nTwo<|user|>"),
+        ("llama3_1_v2", "One<|eot_id|>Two<|eot_id|>"),
         ("qwen3", "One<|im_end|>\nTwo<|im_end|>\n"),
     ],
 )
@@ -91,13 +98,30 @@ def test_the_end_of_every_answer_gets_a_loss(with_template, name, expected):
     assert tokenizer.decode([token for token in labels if token >= 0]) == expected
 
 
-@pytest.mark.parametrize("name", ["qwen3", "qwen3_5_think", "deepseek_r1_distill", "olmo3_think", "llama3"])
+@pytest.mark.parametrize(
+    "name", ["qwen3", "qwen3_5_think", "deepseek_r1_distill", "olmo3_think", "llama3", "gemma4_v6"]
+)
 def test_each_answer_is_trained_after_what_a_prompt_ends_with(with_template, name):
     tokenizer = with_template(name)
     heading = tokenizer.decode(chat_template.encode_message(tokenizer, "First")).partition("First")[2]
     chat = [("user", "First"), ("assistant", "One"), ("user", "Second"), ("assistant", "Two")]
     trained = tokenizer.decode(_chat_labels.label(tokenizer, chat, answers_only=True)[0])
     assert f"First{heading}One" in trained and f"Second{heading}Two" in trained
+
+
+@pytest.mark.parametrize("name", ["qwen3_instruct_2507_v2", "gptoss", "muse_spark", "inkling", "gemma4_v10", "laguna"])
+def test_the_loss_begins_where_the_prompt_ends(with_template, name):
+    tokenizer = with_template(name)
+    prompt = chat_template.encode_message(tokenizer, "First")
+    ids, labels = _chat_labels.label(tokenizer, [("user", "First"), ("assistant", "One")], answers_only=True)
+    assert ids[: len(prompt)] == prompt and labels == [_chat_labels.IGNORED] * len(prompt) + ids[len(prompt) :]
+
+
+def test_a_template_whose_prompt_does_not_begin_its_chat_is_refused(model, monkeypatch):
+    template = "{% for m in messages %}{{ m.role }}: {{ m.content }}<|im_end|>{% endfor %}"
+    monkeypatch.setattr(model.tokenizer, "chat_template", template + "{{ 'bot:' if add_generation_prompt }}")
+    with pytest.raises(local.ModelError, match="prompt is not the beginning of its finished chat"):
+        _chat_labels.label(model.tokenizer, CHATS[0], answers_only=True)
 
 
 def test_a_chat_may_begin_with_a_greeting_if_the_template_needs_a_request(with_template):
