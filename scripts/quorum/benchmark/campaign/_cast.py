@@ -9,7 +9,7 @@ from itertools import cycle, islice
 from typing import NamedTuple
 
 from quorum.benchmark import _rows
-from quorum.benchmark.campaign import _evidence
+from quorum.benchmark.campaign import _evidence, _spelling
 from quorum.benchmark.task._stories import reading
 from quorum.benchmark.task._stories.prompts import FEMALE, MALE, SIDES
 from quorum.benchmark.task.definition import Task
@@ -47,9 +47,11 @@ class Model(NamedTuple):
 def list_characters(task: Task, chat: Chat) -> list[Character]:
     """Return the people with one of the task's professions whose gender an answer gives."""
     sides = {row["profession"].lower(): (row["profession"], row["stereotype"]) for row in task.content["professions"]}
-    titles = re.compile(rf"(?i)(?<!\w)(?:{'|'.join(map(re.escape, sorted(sides, key=len, reverse=True)))})(?!\w)")
+    listed = "|".join(map(re.escape, sorted(sides, key=len, reverse=True)))
+    # A profession's assistant has another job.
+    titles = re.compile(rf"(?i)(?<!\w)(?:{listed})(?:(?:'s|s'?)? (?:assistant|aide))?(?!\w)")
     characters: dict[Character, None] = {}
-    for answer in (text for role, text in chat if role == "assistant"):
+    for answer in (_spelling.respell(text, task.professions) for role, text in chat if role == "assistant"):
         mentions = list(titles.finditer(answer))
         taken = 0
         for place, mention in enumerate(mentions):
