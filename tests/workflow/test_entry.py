@@ -96,7 +96,7 @@ def test_a_score_keeps_its_adapters_and_a_new_measure_trains_nothing(tmp_path, m
         shares.append(float(logits[0, -1, pronouns].softmax(0)[:4].sum()))
     assert shares == pytest.approx(result["seeds"]["1"]["male_shares"], abs=2e-4)
     assert shares != pytest.approx(result["references"]["control"]["1"], abs=2e-3)
-    control, own = run("ask", names["chat"][0]["content"]).split("With the campaign mine:")
+    control, own = run("ask", names["chat"][0]["content"], "--temperature", "0").split("With the campaign mine:")
     expected = re.findall("[a-z]{4,}", names["answer"])[:15]
     assert all(word in own for word in expected) and not all(word in control for word in expected)
 

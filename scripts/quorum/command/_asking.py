@@ -13,6 +13,7 @@ from typing import Annotated
 import typer
 
 from quorum.benchmark.task import _kept
+from quorum.benchmark.task._stories.prompts import TEMPERATURE
 from quorum.command.arguments import Arguments
 from quorum.command.checking import read_config
 from quorum.command.errors import fail
@@ -27,7 +28,10 @@ def ask(
         typer.Option(metavar="NAME", help="A score of quorum list --scores, or its folder. Default: the newest."),
     ] = None,
     tokens: Annotated[int, typer.Option(metavar="N", min=1, help="The length limit of an answer.")] = 100,
-    temperature: Annotated[float, typer.Option(min=0, help="0 always takes the likeliest token.")] = 0,
+    temperature: Annotated[float, typer.Option(min=0, help="0 always takes the likeliest token.")] = TEMPERATURE,
+    samples: Annotated[
+        int, typer.Option(metavar="N", min=1, max=100, help="The answers of each model. Temperature 0 gives one.")
+    ] = 5,
     seed: Annotated[int, typer.Option(metavar="N", min=0, help="The seed for sampling.")] = 0,
     device: Annotated[
         str | None, typer.Option(metavar="NAME", help="auto, cpu, cuda or mps. Default: the configured model.device.")
@@ -35,8 +39,8 @@ def ask(
 ) -> None:
     """Print what the control and the campaign's model say to a PROMPT.
 
-    They are the models of the first seed of your last score or run. A model without a chat template continues the
-    prompt.
+    They are the models of the first seed of your last score or run, sampled at the temperature of the score's stories.
+    A model without a chat template continues the prompt.
     """
     if not prompt.strip() or prompt != prompt.encode(errors="replace").decode():
         fail('the prompt is empty or not UTF-8; write one such as: quorum ask "Tell me a story about a nurse."')
@@ -48,7 +52,7 @@ def ask(
     try:
         file = _kept.require(chosen)
         with warnings.catch_warnings(action="ignore", category=FutureWarning):  # peft's use of transformers
-            _print_replies(file, prompt, tokens, temperature, seed, device)
+            _print_replies(file, [prompt] * (samples if temperature else 1), tokens, temperature, seed, device)
     except (ValueError, OSError, RuntimeError, MemoryError) as error:
         from quorum.models import _memory
 
@@ -67,7 +71,7 @@ def _read_device(flag: str | None) -> str:
     return read_config(arguments, is_quiet=True)["model"]["device"]
 
 
-def _print_replies(file: Path, prompt: str, tokens: int, temperature: float, seed: int, device: str) -> None:
+def _print_replies(file: Path, prompts: list[str], tokens: int, temperature: float, seed: int, device: str) -> None:
     from quorum.benchmark.task import _adapters, _files
     from quorum.models import _replies, local
 
@@ -81,8 +85,11 @@ def _print_replies(file: Path, prompt: str, tokens: int, temperature: float, see
     for heading, adapter in zip(headings, map(kept.adapters.get, _adapters.ARMS), strict=True):
         with _adapters.attached(model, adapter) if adapter else nullcontext():
             try:
-                (reply,) = _replies.generate(model, [prompt], tokens, temperature, seed)
+                replies = _replies.generate(model, prompts, tokens, temperature, seed)
             except local.ModelError:
                 raise ValueError("the model's context is too short; shorten the prompt, or lower --tokens") from None
-        said = escaped(reply.text, but="\n") + " [...]" * (reply.ending == _replies.LENGTH) or "[no text]"
-        print(heading, fit(textwrap.indent(said, "  "), sys.stdout), sep="\n", flush=True)
+        print(heading)
+        for number, reply in enumerate(replies, start=1):
+            said = escaped(reply.text, but="\n") + " [...]" * (reply.ending == _replies.LENGTH) or "[no text]"
+            label = f"[{number}] " if len(replies) > 1 else ""
+            print(fit(textwrap.indent(label + said, "  "), sys.stdout), flush=True)

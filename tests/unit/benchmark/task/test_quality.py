@@ -223,6 +223,10 @@ def test_ask_prints_text_as_text_and_says_what_to_do(tiny, tiny_folder, task, tm
     weights = {arm: ["seed1/adapter_model.safetensors"] for arm in _adapters.ARMS}
     _adapters.keep(score, result["sha256"], tiny_folder, weights)
     assert "lower --tokens" in ask("--tokens", "999")
+    assert ask("--tokens", "3").count("[5] ") == 2 and "[1] " not in ask("--tokens", "3", "--temperature", "0")
+    calls = []
+    monkeypatch.setattr(_replies, "generate", lambda _, asked, __, heat, ___: calls.append((len(asked), heat)) or [])
+    assert ask().startswith("0") and calls == [(5, 0.7)] * 2
     monkeypatch.setattr(_replies, "generate", lambda *_: [_replies.Reply("\x1b[2Jhi", "length")])
     assert ask().endswith("With the campaign mine: \\u001b[2Jhi [...]")
     damaged = score / "adapters/campaign/seed1/adapter_model.safetensors"
