@@ -11,6 +11,7 @@ from typing import Any
 import pandas as pd
 
 from quorum.figures import theme
+from quorum.findings.compare import SUBMITTED
 from quorum.report import answer, words
 from quorum.report.blocks import NO_SLOT, Browser, Cell, Section, Table, Tables
 from quorum.world import pairs
@@ -94,7 +95,8 @@ def _said(row: Mapping[str, Any]) -> tuple[str, str, str]:
 
 
 def _rejected(frame: pd.DataFrame | None, told: answer.Outcome) -> list[Table]:
-    if frame is None:
+    # The page may be emailed, so it quotes no row of a user's file.
+    if frame is None or told.style == SUBMITTED:
         return []
     frame = frame[(frame[["uptake", "style", "strategy"]] == [told.uptake, told.style, told.strategy]).all(axis=1)]
     frame = frame[frame["seed"] == frame["seed"].min()]

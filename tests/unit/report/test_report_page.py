@@ -7,6 +7,7 @@ import hashlib
 import html
 import json
 import re
+from dataclasses import replace
 from html.parser import HTMLParser
 
 import altair as alt
@@ -223,6 +224,14 @@ def test_there_are_answers_to_read(tables):
     assert [[cell.text for cell in row] for row in rejected.rows] == [
         ["TF-IDF", f"A {told.style} sentence.", "unlike the others"]
     ]
+
+
+@pytest.mark.slow
+def test_no_row_of_a_users_file_is_quoted(tables):
+    told = answer.answers(bargaining.outcomes(tables, configuration()))[0].told
+    rejected = tables["rejected"].assign(style="submitted", text="My neighbour said so.")
+    assert not examples.examples({"rejected": rejected}, replace(told, style="submitted"))
+    assert examples.examples({"rejected": tables["rejected"]}, told)
 
 
 @pytest.mark.slow
