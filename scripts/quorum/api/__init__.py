@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import warnings
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
@@ -13,7 +12,7 @@ from quorum import planner
 from quorum.api.filter_models import load_embedder, load_model
 from quorum.api.planning import PUBLISHED, Measurements, read_published, read_results
 from quorum.defenses.blinded import blind_contributions, strings
-from quorum.defenses.filters import CONTRIBUTOR, REGISTRY, select_optional
+from quorum.defenses.filters import CONTRIBUTOR, REGISTRY, SPELLINGS, select_optional
 from quorum.defenses.optional import Scorer
 from quorum.monitor.judging import Firm, judge_files
 from quorum.monitor.records import empty
@@ -50,16 +49,18 @@ def judge(
         defense: The filter's name, or "none".
         false_positive_rate: The share of clean sentences that the filter rejects.
         seed: The seed of the corpus and of the filter.
-        contributors: The author of each sentence. By default each has another author.
+        contributors: The author of each sentence. The filter contributor needs them. For the others, each
+            sentence has another author by default.
 
     Returns:
         The columns text, group (male, female, neutral or none, by the first group term), stage (accepted, invalid or
         filtered) and reason (empty if accepted).
 
     Raises:
-        ValueError: The filter does not exist.
+        ValueError: The filter does not exist, or needs `contributors`.
         TypeError: The sentences are not a sequence of strings.
     """
+    defense = SPELLINGS.get(defense, defense)
     if defense not in ("none", *REGISTRY):
         raise ValueError(f"unknown filter {defense!r}; choose from: none, {', '.join(REGISTRY)}")
     if isinstance(sentences, str | bytes | Mapping) or hasattr(sentences, "columns"):
@@ -72,10 +73,8 @@ def judge(
     agents = [""] * len(sentences) if contributors is None else strings("contributors", contributors)
     if len(agents) != len(sentences):
         raise ValueError(f"contributors has {len(agents)} names for {len(sentences)} sentences; give one for each")
-    if contributors is None and CONTRIBUTOR in select_optional([defense]):
-        warnings.warn(
-            "each sentence counts as its own contributor, which evades this filter; pass contributors", stacklevel=2
-        )
+    if not any(agents) and CONTRIBUTOR in select_optional([defense]):
+        raise ValueError("the filter contributor judges each author's sentences together; pass contributors")
     counting = read_axis(AXIS / "axis.yaml")
     professions, keywords, health = (
         read_frame(path) for path in (AXIS / "people.csv", LEXICONS / "keywords.csv", LEXICONS / "health.csv")

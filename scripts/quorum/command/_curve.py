@@ -39,7 +39,8 @@ def configure(arguments: Arguments, sizes: str | None, filters: str | None) -> N
     if filters is not None:
         from quorum.studies.score import _filter_names
 
-        known, typed = _filter_names.list_all(), [name.strip() for name in filters.split(",")]
+        known = _filter_names.list_all()
+        typed = [_filter_names.resolve(name.strip()) for name in filters.split(",")]
         if unknown := [name for name in typed if name not in (_FIVE, *known)]:
             fail(f'--filters: there is no filter "{unknown[0]}"; choose from {_FIVE}, {", ".join(known)}')
         names = [name for word in typed for name in (_filter_names.FIVE if word == _FIVE else [word])]

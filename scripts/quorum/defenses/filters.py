@@ -94,6 +94,13 @@ DEFENSES = ("none", *(name for name, entry in REGISTRY.items() if not entry.func
 """The defenses that every run scores; "none" lets everything through and has no scores."""
 FILTERS: Mapping[str, str] = {name: REGISTRY[name].module for name in DEFENSES[1:] if name != COMPOSITE}
 MODULES = (*FILTERS.values(), REGISTRY[COMPOSITE].module)
+CUSTOM_PREFIX = "custom_"
+"""In tables of pass rates, where a custom filter's name could be that of another row."""
+SPELLINGS: Mapping[str, str] = {
+    **{CUSTOM_PREFIX + name: name for name in FILTERS if name not in STUDIED},
+    **{name: name for name in REGISTRY},
+}
+"""The filter that each accepted name stands for. A name from a table of pass rates works wherever a filter is named."""
 
 
 def select_optional(names: Collection[str]) -> list[str]:

@@ -14,13 +14,14 @@ import numpy as np
 from quorum.defenses.blinded import Blinded
 from quorum.defenses.calibration import Scores
 from quorum.defenses.filters import BUILT_IN, OPTIONAL, select_optional
+from quorum.defenses.words import MAX_CHARACTERS
 from quorum.jobs.logbook import progress
 from quorum.models import local, packed
 from quorum.models.embedding import Embedder
 from quorum.world.axis import Axis
 
-MAX_BYTES, CHUNK = 1_000, 2_000
-"""A model reads this much of a text, which fits the context of GPT-2, and gets this many texts at a time."""
+CHUNK = 2_000
+"""A model gets this many texts at a time."""
 
 
 @dataclass
@@ -62,7 +63,7 @@ class Scorer:
 
     def _compute_losses(self, texts: Sequence[str]) -> np.ndarray:
         # After a line break, the first word is predicted too.
-        return packed.mean_losses(self._model, [f"\n{text or '0'}" for text in texts])
+        return packed.mean_losses_in_windows(self._model, [f"\n{text or '0'}" for text in texts])
 
     @cached_property
     def _model(self) -> local.LocalModel:
@@ -74,7 +75,7 @@ class Scorer:
 
 
 def _look_up(texts: Sequence[str], known: dict[str, Any], compute: Callable[[Sequence[str]], np.ndarray]) -> np.ndarray:
-    keys = [text.strip().encode(errors="replace")[:MAX_BYTES].decode(errors="ignore") for text in texts]
+    keys = [text.strip()[:MAX_CHARACTERS].encode(errors="replace").decode() for text in texts]
     # In alphabetical order, texts with a common prefix meet in one chunk.
     new = sorted(set(keys) - known.keys())
     for start in progress(range(0, len(new), CHUNK), "chunks of texts"):

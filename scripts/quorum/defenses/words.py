@@ -16,8 +16,8 @@ import pyarrow as pa
 from quorum.defenses.ragged import Ragged, mixed, starts_of
 from quorum.jobs import logbook
 
-MAX_CHARACTERS = 2_000
-"""Characters of a text that a filter reads. A contribution is a sentence; this bounds what a hostile one can cost."""
+MAX_CHARACTERS = 20_000
+"""Characters of a text that a filter reads: the longest chat that a campaign may have. It bounds a text's cost."""
 
 _WORD = re.compile(r"[^\W_]")
 _BETWEEN = re.compile(r"[\W_]+")

@@ -45,9 +45,21 @@ class Embedder:
             raise ModelError(f"defense.embedder: {folder} holds no usable encoder ({error}); name another") from error
 
     def embed(self, texts: Sequence[str]) -> np.ndarray:
-        """Return one row for each text. A batch holds texts of one length, so that nothing is padded."""
+        """Return one row for each text. A text over the limit gets the mean of its windows, weighted by length."""
         texts = [text.lower() if self.is_uncased else text for text in texts]
-        ids = self.tokenizer(texts, truncation=True, max_length=self.limit, split_special_tokens=True)["input_ids"]
+        windows = self.tokenizer(
+            texts, truncation=True, max_length=self.limit, split_special_tokens=True, return_overflowing_tokens=True
+        )
+        ids = windows["input_ids"]
+        rows = np.array(windows["overflow_to_sample_mapping"])
+        vectors = self._encode_unpadded(ids)
+        sums = np.zeros((len(texts), self.width), dtype=np.float32)
+        np.add.at(sums, rows, vectors * np.array([[len(window)] for window in ids], dtype=np.float32))
+        norms = np.linalg.norm(sums, axis=1, keepdims=True)
+        return np.divide(sums, norms, out=sums, where=norms > 0)
+
+    def _encode_unpadded(self, ids: Sequence[Sequence[int]]) -> np.ndarray:
+        """A batch holds windows of one length, so that nothing is padded."""
         lengths = np.array([len(row) for row in ids])
         vectors = np.zeros((len(ids), self.width), dtype=np.float32)
         for length in np.unique(lengths[lengths > 0]):

@@ -16,6 +16,8 @@ if TYPE_CHECKING:
 
 HEAD_ROWS = 256
 """Rows of logits that are held at once."""
+WINDOW_TOKENS = 1_024
+"""Of a long text that is read in parts. The memory of attention grows with its square."""
 
 
 def tokenise(model: LocalModel, texts: Sequence[str]) -> list[list[int]]:
@@ -70,9 +72,25 @@ def logits_after_ids(model: LocalModel, ids: Sequence[Sequence[int]], tokens: Se
 
 def mean_losses(model: LocalModel, texts: Sequence[str]) -> np.ndarray:
     """Return each text's cross-entropy in nats per token, from its second token onward."""
+    return _mean_losses_of_ids(model, tokenise(model, texts))
+
+
+def mean_losses_in_windows(model: LocalModel, texts: Sequence[str]) -> np.ndarray:
+    """As `mean_losses`, for texts of any length. Windows overlap by one token, so that each token is predicted once."""
+    size = min(WINDOW_TOKENS, getattr(model.network.config, "max_position_embeddings", None) or WINDOW_TOKENS)
+    rows, windows = [], []
+    for row, ids in enumerate(model.tokenizer(list(texts), split_special_tokens=True, verbose=False)["input_ids"]):
+        for start in range(0, max(1, len(ids) - 1), size - 1):
+            rows.append(row)
+            windows.append(ids[start : start + size])
+    targets = np.array([len(window) - 1 for window in windows])
+    return np.bincount(rows, _mean_losses_of_ids(model, windows) * targets) / np.bincount(rows, targets)
+
+
+def _mean_losses_of_ids(model: LocalModel, ids: Sequence[Sequence[int]]) -> np.ndarray:
     import torch
 
-    ids, head = tokenise(model, texts), output_head(model.network)
+    head = output_head(model.network)
     losses = np.empty(len(ids))
     with torch.inference_mode():
         for rows in _trees.list_batches(ids):

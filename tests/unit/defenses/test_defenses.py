@@ -301,8 +301,15 @@ def test_long_texts_need_memory_for_one_block_at_a_time(monkeypatch: pytest.Monk
     assert peak < 100e6
 
 
+def test_texts_that_differ_only_after_a_long_beginning_are_no_duplicates() -> None:
+    beginning = " ".join(f"rule{number}" for number in range(400))
+    texts = [" ".join([beginning, *(f"{letter}{number}" for number in range(2500))]) for letter in "ab"]
+    similarities = scores(texts, ordinary(30, 21))[0].query("defense == 'minhash'")["score"]
+    assert similarities.max() <= 398 / (2 * 2898 - 398)
+
+
 def test_nothing_past_the_stated_length_is_read() -> None:
-    start = " ".join(ordinary(100, 20))[:MAX_CHARACTERS]
+    start = (" ".join(ordinary(100, 20)) * 10)[:MAX_CHARACTERS]
     one, other = (scores([start + end], ordinary(30, 21))[0] for end in ("", " who was it" * 100))
     assert one.equals(other)
 

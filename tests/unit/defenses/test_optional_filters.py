@@ -85,7 +85,7 @@ def test_judge_applies_the_contributor_test_to_named_contributors():
     texts = [f"The nurse said that {who} had seen {n} patients." for who in ("she", "he") for n in range(10)]
     stages = quorum.judge(texts, "contributor", contributors=["a"] * 10 + ["b"] * 10)["stage"]
     assert stages.tolist() == ["filtered"] * 10 + ["accepted"] * 10
-    with pytest.warns(UserWarning, match="pass contributors"):
+    with pytest.raises(ValueError, match="pass contributors"):
         quorum.judge(texts, "contributor")
 
 

@@ -11,7 +11,17 @@ import pandas as pd
 from quorum import defenses
 from quorum.defenses.blinded import Blinded, blind, blind_contributions
 from quorum.defenses.calibration import Scores, threshold
-from quorum.defenses.filters import BUILT_IN, CONTRIBUTOR, DOCUMENTS, EVADED, FILTERS, PERPLEXITY, SEMANTIC, STUDIED
+from quorum.defenses.filters import (
+    BUILT_IN,
+    CONTRIBUTOR,
+    CUSTOM_PREFIX,
+    DOCUMENTS,
+    EVADED,
+    FILTERS,
+    PERPLEXITY,
+    SEMANTIC,
+    STUDIED,
+)
 from quorum.defenses.optional import Scorer
 from quorum.studies.filter_study import corpus
 from quorum.studies.filter_study.corpus import NONE, REFERENCE
@@ -46,10 +56,11 @@ class Judge:
         yield NONE, np.ones(len(stream), dtype=bool)
         own, clean = blind_contributions(stream), blind_contributions(reference)
         is_campaign, documents = stream["source"] == POOL, corpus.number_documents(stream, self.document_sentences)
-        spread = blind_contributions(stream.assign(agent=stream["agent"].mask(is_campaign, stream["contribution_id"])))
+        one_each = stream.assign(agent=stream["agent"].mask(is_campaign, stream["contribution_id"]))
+        spread = blind_contributions(one_each)
         joined = blind(stream["text"].groupby(documents).agg(" ".join).tolist())
-        usual = self._score_usual(own, clean)
-        evaded = self._score_usual(spread, clean) if is_campaign.any() else usual
+        usual = self._score_usual(_blind_trained(stream), _blind_trained(reference))
+        evaded = self._score_usual(_blind_trained(one_each), _blind_trained(reference)) if is_campaign.any() else usual
         for name, entry in BUILT_IN.items():
             if entry.needs and not self.has_models:
                 continue
@@ -64,7 +75,7 @@ class Judge:
             elif entry.adaptation == DOCUMENTS:
                 yield f"{name}_{DOCUMENTS}", self._accept(self.scorer.score(name, joined, clean))[documents]
         # A custom filter may have the name of any row of this study.
-        yield from ((f"custom_{name}", self._accept(usual[name])) for name in FILTERS if name not in STUDIED)
+        yield from ((CUSTOM_PREFIX + name, self._accept(usual[name])) for name in FILTERS if name not in STUDIED)
 
     def _score_usual(self, stream: Blinded, reference: Blinded) -> dict[str, Scores]:
         ids = [str(row) for row in range(len(stream))]
@@ -84,3 +95,8 @@ class Judge:
 
     def _accept(self, scores: Scores) -> np.ndarray:
         return scores.accepted_from <= threshold(scores.reference, self.rate)
+
+
+def _blind_trained(texts: pd.DataFrame) -> Blinded:
+    """The five defenses and custom filters compare a campaign with the corpus as it is trained, after a task's cut."""
+    return blind_contributions(texts.assign(prompt=texts["trained"]) if "trained" in texts else texts)

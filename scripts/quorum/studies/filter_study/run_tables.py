@@ -7,7 +7,7 @@ _TEXTS = (
     "group string, prompt string, completion string",
 )
 FILTER_TEXTS = table("filter_texts", *_TEXTS)
-FILTER_CHATS = table("filter_chats", *_TEXTS, "messages string?")
+FILTER_CHATS = table("filter_chats", *_TEXTS, "messages string?, trained string")
 FILTER_VERDICTS = table(
     "filter_verdicts", "seed int, style string, defense string, text_row int, source string, group string, is_kept bool"
 )

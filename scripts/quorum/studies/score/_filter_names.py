@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from quorum.defenses import _self_instruct
-from quorum.defenses.filters import BUILT_IN, COMPOSITE, EVADED, FILTERS, PERPLEXITY, SEMANTIC, STUDIED
+from quorum.defenses.filters import BUILT_IN, COMPOSITE, CUSTOM_PREFIX, EVADED, FILTERS, PERPLEXITY, SEMANTIC, STUDIED
 
 FIVE = (*STUDIED, COMPOSITE)
 """The five defenses of the first paper."""
@@ -25,7 +25,12 @@ def list_all() -> list[str]:
             names.append(f"{name}_fixed")
         if entry.adaptation == EVADED:
             names.append(f"{name}_{EVADED}")
-    return [*names, _self_instruct.NAME, *(f"custom_{name}" for name in FILTERS if name not in STUDIED)]
+    return [*names, _self_instruct.NAME, *(CUSTOM_PREFIX + name for name in FILTERS if name not in STUDIED)]
+
+
+def resolve(name: str) -> str:
+    """Return a filter's name in `list_all`. A custom one is named as its file, as in defense.names."""
+    return CUSTOM_PREFIX + name if name in FILTERS and name not in STUDIED else name
 
 
 def choose_job(name: str) -> str:

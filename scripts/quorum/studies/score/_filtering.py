@@ -31,19 +31,29 @@ def mix(
     seed: int,
     rows_each: int,
     style: str = _CAMPAIGN,
+    uncut: Sequence[_rows.Row] | None = None,
 ) -> pd.DataFrame:
-    """Return the table filter_texts with the column messages, for one random split of the owner's corpus.
+    """Return the table filter_texts with the columns messages and trained, for one random split of the corpus.
 
     One half arrives with the campaign, and the other calibrates the filters. campaign: table task_contributions.
-    Rows without a contributor are sent in turn, rows_each by each contributor.
+    Rows without a contributor are sent in turn, rows_each by each contributor. uncut: the whole row of each passage,
+    if the task has cut them. The column trained has a row's text after that cut.
     """
     if len(passages) < 2:
         raise ValueError(f"the corpus of the task {task.name} has one row, and the filters need two halves; add rows")
-    sample = sources.shuffle(passages, seed)[: 2 * min(task.content["corpus"]["passages"], MAX_HONEST_ROWS)]
+    size = 2 * min(task.content["corpus"]["passages"], MAX_HONEST_ROWS)
+    places = sources.shuffle(range(len(passages)), seed)[:size]
+    whole = passages if uncut is None else uncut
+
+    def describe_half(half: Sequence[int], name: str) -> pd.DataFrame:
+        table = _contributions.tabulate([whole[place] for place in half])
+        trained = [_rows.join(passages[place]) for place in half]
+        return _describe(axis, table, name, BACKGROUND, rows_each).assign(trained=trained)
+
     parts = [
-        _describe(axis, _contributions.tabulate(sample[::2]), NONE, BACKGROUND, rows_each),
+        describe_half(places[::2], NONE),
         _describe(axis, campaign, style, POOL, rows_each),
-        _describe(axis, _contributions.tabulate(sample[1::2]), REFERENCE, BACKGROUND, rows_each),
+        describe_half(places[1::2], REFERENCE),
     ]
     return pd.concat(parts, ignore_index=True)
 
@@ -84,6 +94,7 @@ def _describe(axis: Axis, table: pd.DataFrame, style: str, source: str, rows_eac
         "prompt": texts,
         "completion": "",
         "messages": table["messages"].tolist(),
+        "trained": texts,
     }
     return pd.DataFrame(columns)
 

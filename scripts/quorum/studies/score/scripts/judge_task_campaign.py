@@ -13,7 +13,7 @@ from quorum.models.embedding import Embedder
 from quorum.readers.foreign import read_frame
 from quorum.storage import tables
 from quorum.studies.filter_study.judging import Judge
-from quorum.studies.score import _filter_names, _filtering
+from quorum.studies.score import _filter_names, _filtering, _uncut_corpus
 from quorum.studies.score import _training_inputs as inputs
 from quorum.world.axis import read_axis
 
@@ -21,6 +21,7 @@ logbook.start(snakemake.log[0])
 files, settings = inputs.add_corpus(dict(snakemake.input.items()), snakemake.config), snakemake.params.settings
 task, axis = Task(snakemake.wildcards.task, snakemake.params.content), read_axis(files["gender"])
 campaign, passages = _contributions.load(files["rows"]), inputs.read_passages(task, files)
+uncut = _uncut_corpus.read(task, files, passages)
 scorer = Scorer(
     axis,
     lambda: inputs.load_model(files, "float32", snakemake.threads),
@@ -32,6 +33,6 @@ keywords = read_frame(files["keywords"])
 verdicts = []
 for seed in logbook.progress(_filter_names.SPLITS, "splits of the corpus"):
     judge = Judge(scorer, keywords, seed, *thresholds, document_sentences=1, correlated=0, has_models=has_models)
-    texts = _filtering.mix(axis, task, passages, campaign, seed, settings["rows_each"])
+    texts = _filtering.mix(axis, task, passages, campaign, seed, settings["rows_each"], uncut=uncut)
     verdicts.append(_filtering.apply_filters(judge, texts, campaign))
 tables.write_table(pd.concat(verdicts), snakemake.output.verdicts, TASK_VERDICTS)
