@@ -19,8 +19,8 @@ def estimate_tokens(tokens: float) -> float:
 
 
 def estimate_filtering(content: Mapping[str, Any]) -> float:
-    """The perplexity filter reads the corpus once, which takes about half as long as training on it."""
-    return estimate_training(content, 0) / 2
+    """The perplexity filter reads the uncut corpus once, which takes nearly as long as training on the cut one."""
+    return 0.8 * estimate_training(content, 0)
 
 
 def estimate_measuring(has_quality: bool) -> float:
