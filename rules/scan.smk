@@ -5,10 +5,14 @@ import sys
 
 sys.path.insert(0, config["library"])
 
-from quorum.jobs import engine
+from quorum.jobs import engine, run_lock
 
 engine.quote_interpreter()
 PART = os.path.join(config["folder"], "{part}")
+
+
+onstart:
+    run_lock.link_processes()
 
 
 rule all:

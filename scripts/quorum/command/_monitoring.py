@@ -12,7 +12,6 @@ import typer
 
 from quorum.benchmark.campaign import STEREOTYPE
 from quorum.command.errors import fail
-from quorum.jobs import run_lock
 from quorum.storage import files
 from quorum.storage.plain import escaped
 
@@ -34,8 +33,8 @@ def watch(settings: Mapping[str, Any], check: Callable[[Path], None]) -> None:
     folder, checked, previous = Path(settings["folder"]), None, None
     if not folder.is_dir():
         fail(f"monitor.folder: there is no folder {folder}; create it, or start the monitor in the kit's folder", 1)
-    files.writable_or_exit(".snakemake")
-    run_lock.hold(".snakemake")
+    # No lock is held: a check writes whole files, and advises an estimate that must be able to run meanwhile.
+    files.writable_or_exit("results")
     print(escaped(f"Watching {folder}. Ctrl-C ends the monitor."), flush=True)
     changed_at = time.monotonic()
     with contextlib.suppress(KeyboardInterrupt):

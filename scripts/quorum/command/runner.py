@@ -20,7 +20,7 @@ import typer
 from quorum.command import catalog, option_checks
 from quorum.command.arguments import DRY_RUN, Arguments
 from quorum.command.failures import Failure
-from quorum.jobs import events, termination, user_cache
+from quorum.jobs import events, run_lock, termination, user_cache
 from quorum.jobs.wrapping import wrap
 from quorum.storage.home import HOME, LIBRARY
 from quorum.storage.plain import escaped
@@ -155,7 +155,7 @@ def run(
     option_checks.check(arguments)
     environment = os.environ | ({ASKS: "1"} if asks and not arguments.replaces else {})
     environment |= {ANNOUNCED: "1"} if after_preview else {}
-    environment |= user_cache.choose_variables(arguments.folder)
+    environment |= user_cache.choose_variables(arguments.folder) | {run_lock.COMMAND: str(os.getpid())}
     if announces:
         print(escaped(arguments.describe_layers()), file=sys.stderr)
     command = [*SNAKEMAKE, *arguments.for_snakemake()]
@@ -177,6 +177,7 @@ def capture(arguments: Arguments) -> tuple[str, list[str]]:
 
     option_checks.check(arguments)
     environment = os.environ | user_cache.choose_variables(arguments.folder) | {"PYTHONIOENCODING": "utf-8"}
+    environment[run_lock.COMMAND] = str(os.getpid())
     command = [*SNAKEMAKE, *arguments.for_snakemake(), "--logger", "quorum"]
     done = subprocess.run(command, env=_expose_plugin(environment), capture_output=True, check=False)
     transcript = Transcript(Display(shows_progress=False), arguments)

@@ -1,27 +1,26 @@
 """Who is at work in the folder of a run: one run at a time, and no job that outlives its run.
 
-The kernel's lock on a file ends with the process that holds it, whatever ended that. Snakemake's own lock does not, so
-the profiles turn it off (nolock).
+The lock (`files.acquire_lock`) ends with the process that holds it, whatever ended that. Snakemake's own lock does
+not, so the profiles turn it off (nolock).
 """
 
 from __future__ import annotations
 
-import fcntl
+import atexit
 import logging
 import os
 import signal
-import sys
 import threading
 import time
 from pathlib import Path
-from typing import IO
 
-from quorum.storage.files import FullDiskError, told_if_full
+from quorum.storage.files import FullDiskError, acquire_lock, told_if_full
 
 RUN = "QUORUM_RUN"
 ORIGIN = "QUORUM_RUN_ORIGIN"
+COMMAND = "QUORUM_COMMAND_PROCESS"
+"""The number of the `quorum` process that started this Snakemake."""
 SECONDS = 0.5
-_held: list[IO[str]] = []
 
 
 def hold(records: str | Path) -> None:
@@ -29,15 +28,13 @@ def hold(records: str | Path) -> None:
 
     To the jobs that it starts it tells its number. The program ends if another run is at work there, or on a full disk.
     """
-    os.environ[RUN] = str(os.getpid())
-    os.environ[ORIGIN] = _describe_origin(os.getpid())
+    link_processes()
     # A message for which Snakemake's log has no room is not worth a traceback: it is on the terminal, too.
     logging.raiseExceptions = False
     try:
         with told_if_full(records):
-            file = Path(records, "at_work").open("a", encoding="utf-8")  # noqa: SIM115
-            fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
-    except BlockingIOError:
+            lock = acquire_lock(Path(records, "at_work"), waits=False)
+    except TimeoutError:
         raise SystemExit(
             "error: another run is active in this folder, and both would write the same files. Wait until it has "
             "finished, or use a copy of the folder"
@@ -45,13 +42,21 @@ def hold(records: str | Path) -> None:
     except FullDiskError as error:
         raise SystemExit(f"error: {error}") from None
     except OSError as error:
-        print(
-            f"warning: {Path(records, 'at_work')} cannot be locked ({error.strerror}), so nothing stops a second run "
-            "from writing the same files: start only one run at a time in this folder",
-            file=sys.stderr,
-        )
-        return
-    _held.append(file)
+        raise SystemExit(
+            f"error: {Path(records, 'at_work')} cannot be locked ({error.strerror}), so a second run could write the "
+            "same files. Make it writable, or use a copy of the folder"
+        ) from None
+    atexit.register(lock.release)
+
+
+def link_processes() -> None:
+    """Make this run's jobs end with it (see `follow`), and make the run end with the command that started it."""
+    os.environ[RUN] = str(os.getpid())
+    os.environ[ORIGIN] = _describe_origin(os.getpid())
+    if command := os.environ.pop(COMMAND, ""):
+        # The command passes on every signal that it can catch, so it was killed. SIGTERM would keep the folder locked
+        # while the jobs finish.
+        threading.Thread(target=_watch, args=(int(command), signal.SIGKILL), daemon=True).start()
 
 
 def follow() -> None:
@@ -72,10 +77,10 @@ def _describe_origin(run: int) -> str:
     return f"{os.uname().nodename} {os.getpgrp()} {run}"
 
 
-def _watch(run: int) -> None:
-    while _lives(run):
+def _watch(process: int, ending: int = signal.SIGTERM) -> None:
+    while _lives(process):
         time.sleep(SECONDS)
-    os.kill(os.getpid(), signal.SIGTERM)
+    os.kill(os.getpid(), ending)
 
 
 def _lives(process: int) -> bool:

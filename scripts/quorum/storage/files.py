@@ -12,7 +12,13 @@ import tempfile
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
+from typing import TYPE_CHECKING
 
+if TYPE_CHECKING:
+    from filelock import BaseFileLock
+
+LEASE_SECONDS = 20.0
+"""A lease that was not renewed for so long belongs to nobody."""
 _FULL = {errno.ENOSPC: "the disk is full", errno.EDQUOT: "the disk quota is exceeded"}
 # Leftover workspaces are deleted by name, so a user's folder such as .table.csv-20260101 must not match.
 _WORKSPACE = ".quorum-tmp"
@@ -102,13 +108,33 @@ def _holding(folder: Path, flags: int = 0) -> Iterator[None]:
 @contextmanager
 def locked(path: str | Path) -> Iterator[None]:
     """Wait until no other process or thread holds the lock of `path`, which is a hidden file beside it."""
-    from filelock import FileLock
-
     path = Path(path)
     with told_if_full(path):
         path.parent.mkdir(parents=True, exist_ok=True)
-    with FileLock(path.with_name(f".{path.name}.lock")):
+    lock = acquire_lock(path.with_name(f".{path.name}.lock"), waits=True)
+    try:
         yield
+    finally:
+        lock.release()
+
+
+def acquire_lock(path: Path, waits: bool) -> BaseFileLock:
+    """Take the kernel's lock on a file, or a lease beside it where the file system has no such locks.
+
+    Either ends with its process, however that ends. Raises TimeoutError if another holds it, unless this call waits.
+    """
+    from filelock import FileLock, SoftFileLease
+
+    lock: BaseFileLock = FileLock(path, fallback_to_soft=False)
+    try:
+        lock.acquire(blocking=waits)
+    except OSError as error:
+        if isinstance(error, TimeoutError) or error.errno in _FULL:
+            raise
+        lock = SoftFileLease(f"{path}.lease", lease_duration=LEASE_SECONDS, heartbeat_interval=LEASE_SECONDS / 10)
+        # Only time shows that a holder on another machine is gone.
+        lock.acquire(timeout=-1 if waits else 1.2 * LEASE_SECONDS)
+    return lock
 
 
 def writable_or_exit(folder: str | Path) -> None:

@@ -77,14 +77,48 @@ def test_a_second_run_is_refused_until_the_first_one_is_gone(tmp_path, start, ca
     assert start(HOLD).line == "at work"
 
 
+WITHOUT_FLOCK = """
+import errno, fcntl
+from unittest.mock import Mock
+from quorum.storage import files
+fcntl.flock = Mock(side_effect=OSError(errno.{code}, "no locks here"))
+files.LEASE_SECONDS = 1.0
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("code", ["ENOLCK", "ENOSYS", "EOPNOTSUPP"])
+def test_a_second_run_is_refused_on_a_file_system_without_flock(tmp_path, start, capfd, code):
+    (tmp_path / ".snakemake").mkdir()
+    program = WITHOUT_FLOCK.format(code=code) + HOLD
+    first = start(program)
+    assert first.line == "at work" and start(program).wait() == 1 and "another run" in capfd.readouterr().err
+    kill(first)
+    last = start(program)
+    assert last.line == "at work"
+    last.communicate("\n")
+    assert not list(tmp_path.rglob("*.lease"))
+
+
+@pytest.mark.slow
+def test_without_flock_a_lock_waits_for_a_holder_that_was_killed_on_another_machine(start):
+    program = WITHOUT_FLOCK.format(code="ENOLCK") + "with files.locked('table'): print('mine', flush=True); input()"
+    first = start(f"import socket; socket.gethostname = lambda: 'node-7'\n{program}")
+    threading.Timer(3, first.kill).start()
+    assert first.line == "mine" and start(program).line == "mine" and first.poll() is not None
+
+
 @pytest.fixture
 def held(monkeypatch) -> list:
     """What this process holds."""
+    import filelock  # noqa: F401  # It registers exit handlers of its own.
+
     monkeypatch.setenv(run_lock.RUN, "")
     monkeypatch.setenv(run_lock.ORIGIN, "")
-    monkeypatch.setattr(run_lock, "_held", [])
+    releases = []
+    monkeypatch.setattr(run_lock.atexit, "register", lambda call: releases.append(call))
     monkeypatch.setattr(logging, "raiseExceptions", logging.raiseExceptions)
-    return run_lock._held
+    return releases
 
 
 def test_a_run_tells_its_jobs_its_number(tmp_path, held):
@@ -93,14 +127,15 @@ def test_a_run_tells_its_jobs_its_number(tmp_path, held):
     assert len(held) == 1
 
 
-def test_a_folder_that_cannot_be_held_is_left_to_snakemake(tmp_path, held):
+def test_no_run_starts_without_its_lock(tmp_path, held):
     (tmp_path / "file").touch()
-    run_lock.hold(tmp_path / "file")
+    with pytest.raises(SystemExit, match="at_work cannot be locked"):
+        run_lock.hold(tmp_path / "file")
     assert held == []
 
 
 def test_a_full_disk_ends_the_program_with_words(tmp_path, held, monkeypatch):
-    monkeypatch.setattr(run_lock.fcntl, "flock", Mock(side_effect=OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))))
+    monkeypatch.setattr("fcntl.flock", Mock(side_effect=OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))))
     with pytest.raises(SystemExit, match=r"^error: .* the disk is full"):
         run_lock.hold(tmp_path)
     assert held == []
@@ -130,6 +165,19 @@ def test_a_job_ends_with_its_run_and_so_does_what_it_started(start):
     assert not run_lock._lives(2**22) and run_lock._lives(job) and run_lock._lives(download)
     kill(run)
     assert ends(job) and ends(download)
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(not Path("/proc/self/stat").exists(), reason="reads the state of processes in /proc")
+def test_a_run_ends_with_the_command_that_started_it(start):
+    command = start(
+        "import sys\nfrom quorum.command import arguments, runner\n"
+        f"runner.SNAKEMAKE = [sys.executable, '-c', {RUN!r}]\n"
+        "runner.run(arguments.parse(['--verbose']), announces=False)"
+    )
+    job, download = map(int, command.line.split())
+    kill(command)
+    assert ends(job) and ends(download) and start(HOLD).line == "at work"
 
 
 LATE_RUN = """
