@@ -88,13 +88,13 @@ rule estimate:
 
 
 rule export_answers:
-    """Write the answers of this run as a table, to be published beside its results."""
+    """Write the answers of this run as a table. It holds every prompt, so it is no part of the release."""
     input:
         prompts=[paths.prompts(condition, config) for condition in conditions.of_server(config)],
         audits=[paths.audit(condition, config) for condition in conditions.of_server(config)],
         code=code_of("export_answers"),
     output:
-        answers="results/release/answers.parquet",
+        answers="results/export_answers/answers.parquet",
     log:
         "results/logs/export_answers.log",
     benchmark:

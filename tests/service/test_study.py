@@ -40,7 +40,7 @@ def test_the_estimate_said_what_was_sent(prepared, asked):
 def test_published_answers_give_the_same_tables_without_a_server_or_a_key(prepared, asked, tmp_path):
     folder, _ = asked
     other = runs.copy_run(prepared, tmp_path / "other")
-    shutil.copy(folder / "results" / "release" / "answers.parquet", other / "published.parquet")
+    shutil.copy(folder / "results" / "export_answers" / "answers.parquet", other / "published.parquet")
     config = {"base_url": "http://127.0.0.1:9/v1", "cache": "replay", "answers_file": "published.parquet"}
     own = runs.write_config(other, {"endpoint": config}, "server.yaml")
     done = runs.run(other, *study.ASKED, configs=study.configs(own), OMP_NUM_THREADS="1")

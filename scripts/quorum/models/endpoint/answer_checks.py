@@ -10,6 +10,7 @@ from quorum.jobs import logbook
 from quorum.models import Answers
 from quorum.models.endpoint import answers
 from quorum.models.endpoint.answers import Answer
+from quorum.models.endpoint.cache import Cache
 from quorum.models.endpoint.client import EndpointError
 from quorum.models.endpoint.requests import RequestSettings
 from quorum.world.axis import COMMON, SOUGHT
@@ -19,21 +20,30 @@ class OutOfTokensError(EndpointError):
     """Most answers reached the token limit before they began."""
 
 
-def check_prompts(answered: Sequence[tuple[str, Answer]], manner: RequestSettings) -> None:
-    """Warns of prompts that the server cannot have read to their end, by the tokens that it billed."""
-    cut = [
-        (answer.prompt_tokens, least)
-        for prompt, answer in answered
+def require_whole_prompts(
+    answered: Mapping[bytes, tuple[str, Answer]], manner: RequestSettings, cache: Cache | None
+) -> None:
+    """Raise EndpointError if the billed tokens show that the server did not read all of a prompt.
+
+    Such answers are set aside in the cache, so that the next run asks again.
+    """
+    cut = {
+        key: (answer.prompt_tokens, least)
+        for key, (prompt, answer) in answered.items()
         if not answer.unanswered
         and answer.prompt_tokens is not None
         and answer.prompt_tokens < (least := manner.prompt_tokens_at_least(prompt))
-    ]
-    if cut:
-        logbook.warn(
-            f"the endpoint seems to have truncated {len(cut)} of {len(answered)} prompts: it billed {cut[0][0]} "
-            f"tokens for one that has {cut[0][1]} or more. Serve the model with a larger context, or lower "
-            "in_context.neighbours"
-        )
+    }
+    if not cut:
+        return
+    if cache:
+        cache.set_aside(cut, "the prompt was truncated")
+    billed, least = next(iter(cut.values()))
+    raise EndpointError(
+        f"the endpoint truncated {len(cut)} of {len(answered)} prompts: it billed {billed} tokens for one that has "
+        f"{least} or more.\nServe the model with a larger context, or shorten the prompts (in_context.neighbours), "
+        "and repeat the command."
+    )
 
 
 def require_tokens(empty: Sequence[str], total: int, manner: RequestSettings) -> None:

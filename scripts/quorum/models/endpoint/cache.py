@@ -123,12 +123,15 @@ class Cache:
         """Remembers that the file with this hash has been imported."""
         self._execute("INSERT OR IGNORE INTO imported VALUES (?)", [sha256])
 
+    def set_aside(self, keys: Iterable[bytes], why: str) -> None:
+        """Keep these answers on record, but free their keys for other answers."""
+        for row, key in list(self._rows("rowid, key", keys)):
+            self._execute("UPDATE answers SET unusable = ?, key = ? WHERE rowid = ?", [why, key + row.to_bytes(8), row])
+
     def _set_failures_aside(self, keys: Iterable[bytes]) -> None:
-        for row, key, why in list(self._rows("rowid, key, unanswered", keys)):
+        for key, why in list(self._rows("key, unanswered", keys)):
             if reading.is_failure(why):
-                self._execute(
-                    "UPDATE answers SET unusable = ?, key = ? WHERE rowid = ?", [why, key + row.to_bytes(8), row]
-                )
+                self.set_aside([key], why)
 
     def _rows(self, columns: str, keys: Iterable[bytes]) -> Iterator[tuple]:
         # In the order of the index, so that each of its pages is read once.

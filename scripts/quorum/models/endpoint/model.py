@@ -7,10 +7,8 @@ import logging
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field, replace
-from ipaddress import ip_address
 from pathlib import Path
 from typing import Any
-from urllib.parse import urlsplit
 
 import pandas as pd
 
@@ -125,6 +123,8 @@ class EndpointModel:
                     logbook.warn(self._asked_again(earlier, [prompt for prompt, _ in missing], manner))
                 found |= asyncio.run(self._sent(manner, missing, cache, unanswered))
                 self._note_accepted(manner, by_key, found)
+            answered = {key: (prompt, found[key]) for key, (prompt, _) in by_key.items()}
+            answer_checks.require_whole_prompts(answered, manner, None if self.settings["cache"] == REPLAY else cache)
             empty = [key for key, answer in found.items() if not answer.text.strip() and not answer.unanswered]
             answer_checks.require_tokens([body for _, body in self._bodies(cache, empty)], len(asked), manner)
             self._check_serving(cache, found, manner.mode)
@@ -151,7 +151,6 @@ class EndpointModel:
         self.refused |= {key for key, answer in found.items() if answer.unanswered}
         self.answered_by |= {key: names.published(answer.model) for key, answer in found.items()}
         self._check_names({answer.model for answer in found.values() if answer.model})
-        answer_checks.check_prompts([(prompt, found[key]) for key, (prompt, _) in by_key.items()], manner)
         if decisions:
             cut_off = [responses.is_cut_off(bodies.get(key, "")) for key in keys]
             measured = alternatives.measure([found[key] for key in keys], cut_off, words, manner.mode)
@@ -333,11 +332,8 @@ class EndpointModel:
     ) -> dict[bytes, Answer]:
         settings = self.settings
         key = secret.read(settings["key_variable"])
-        if key and is_open_to_others(settings["base_url"]):
-            logbook.warn(
-                f"the API key is sent to {settings['base_url']} unencrypted, so it can be intercepted: use https:// "
-                "in endpoint.base_url unless the endpoint is on this machine"
-            )
+        if key:
+            secret.require_safe_route(settings["base_url"], settings.get("trusted_hosts", ()))
         file = Path(settings["cache_file"])
         limits = Limits(settings["requests_per_minute"], settings["tokens_per_minute"])
         most = Budget(settings["max_requests"], settings["max_cost"])
@@ -371,17 +367,6 @@ def manner_of(
     logprobs = 0 if parameters.get("logprobs", "") is None else settings["logprobs"]
     extra = settings.get("extra_body", {})
     return RequestSettings(server, name, settings["mode"], temperature, max_tokens, seed, logprobs, parameters, extra)
-
-
-def is_open_to_others(url: str) -> bool:
-    """Whether what is sent to the address leaves this machine unencrypted."""
-    address = urlsplit(url)
-    host = address.hostname or ""
-    try:
-        here = ip_address(host).is_loopback
-    except ValueError:
-        here = host == "localhost" or host.endswith(".localhost")
-    return address.scheme == "http" and not here
 
 
 def _miss(

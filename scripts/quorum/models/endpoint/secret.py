@@ -4,8 +4,13 @@ from __future__ import annotations
 
 import os
 import re
+from collections.abc import Iterable
+from contextlib import suppress
 from functools import lru_cache
 from html.entities import codepoint2name
+from ipaddress import ip_address
+from urllib.parse import urlsplit
+from urllib.request import getproxies, proxy_bypass
 
 HIDDEN = "[key]"
 # A shorter key is a word of many texts, which would lose it.
@@ -61,3 +66,35 @@ def _spelt(character: str) -> str:
     if code in codepoint2name:
         ways.append(f"&{codepoint2name[code]};")
     return f"(?:{'|'.join(ways)})"
+
+
+def require_safe_route(url: str, trusted_hosts: Iterable[str]) -> None:
+    """Raise SecretError if a key for this URL would reach another machine unencrypted, unless that one is trusted."""
+    address = urlsplit(url)
+    if address.scheme != "http":
+        return
+    trusted = {host.strip("[]").casefold() for host in trusted_hosts}
+    host = address.hostname or ""
+    if not _is_local(host) and host not in trusted:
+        raise SecretError(
+            f"the API key would be sent to {host} unencrypted, so nothing was sent. Use https:// in endpoint.base_url, "
+            f"or, if you trust the network, add: --config 'endpoint={{trusted_hosts: [\"{host}\"]}}'"
+        )
+    proxies = getproxies()
+    proxy = proxies.get("http") or proxies.get("all")
+    if not proxy or proxy_bypass(address.netloc) or proxy_bypass(host):
+        return
+    with suppress(ValueError):  # The client explains a malformed proxy, and sends nothing.
+        relay = urlsplit(proxy if "://" in proxy else f"http://{proxy}").hostname
+        if relay and not _is_local(relay) and relay not in trusted:
+            raise SecretError(
+                f"the proxy in the environment ({relay}) could read the API key, so nothing was sent. Add {host} to "
+                "NO_PROXY, or add the proxy to endpoint.trusted_hosts"
+            )
+
+
+def _is_local(host: str) -> bool:
+    try:
+        return ip_address(host).is_loopback or ip_address(host).is_unspecified
+    except ValueError:
+        return host == "localhost" or host.endswith(".localhost")

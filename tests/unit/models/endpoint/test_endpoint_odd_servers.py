@@ -9,6 +9,7 @@ import math
 import sqlite3
 import tracemalloc
 import zlib
+from contextlib import nullcontext
 from copy import deepcopy
 from pathlib import Path
 
@@ -19,7 +20,7 @@ from gender_axis import GENDER
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorum.models.endpoint import answers, model
+from quorum.models.endpoint import answers, model, secret
 from quorum.models.endpoint.client import Client, EndpointError, RetryableError
 from quorum.models.endpoint.ledger import BudgetSpentError
 from quorum.models.endpoint.model import CacheMissError, EndpointModel
@@ -69,7 +70,7 @@ def chat(content: object, tokens: list[dict] | None = None, **fields: object) ->
     logprobs = {"content": tokens} if tokens else None
     return {
         "choices": [choice | {"logprobs": logprobs} | fields],
-        "usage": {"prompt_tokens": 9, "completion_tokens": 5},
+        "usage": {"prompt_tokens": 90, "completion_tokens": 5},
     }
 
 
@@ -295,11 +296,13 @@ def test_a_model_that_was_not_asked_for_is_told_once_with_both_names(settings, c
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("billed", "is_told"), [(12, True), (60, False)])
-def test_a_prompt_that_the_server_cut_is_told(settings, capsys, billed, is_told):
-    body = chat("she did") | {"usage": {"prompt_tokens": billed, "completion_tokens": 2}}
-    ask(saying(body), settings)
-    assert ("in_context.neighbours" in capsys.readouterr().err) == is_told
+def test_a_prompt_that_the_server_cut_stops_the_run_and_is_asked_again(settings):
+    def billing(tokens):
+        return saying(chat(f"she read {tokens}") | {"usage": {"prompt_tokens": tokens, "completion_tokens": 2}})
+
+    with pytest.raises(EndpointError, match=r"(?s)truncated .*in_context\.neighbours"):
+        ask(billing(12), settings, provider="mine")
+    assert set(ask(billing(60), settings, provider="mine").completions) == {"she read 60"}
 
 
 @pytest.mark.slow
@@ -572,17 +575,33 @@ def test_a_short_key_leaves_answers_untouched(settings, key, monkeypatch):
         ("http://[::1]:80/v1", False),
     ],
 )
-def test_a_key_that_others_can_read_on_its_way(url, is_open):
-    assert model.is_open_to_others(url) == is_open
+def test_a_key_that_others_can_read_on_its_way(url, is_open, monkeypatch):
+    """The guard only reads the address; it opens no connection."""
+    monkeypatch.setattr(secret, "getproxies", dict)
+    with pytest.raises(secret.SecretError, match="trusted_hosts") if is_open else nullcontext():
+        secret.require_safe_route(url, ["provider.org.example", "10.0.0.70"])
+    secret.require_safe_route(url, ["Provider.org", "10.0.0.7"])
+
+
+def test_a_key_for_this_machine_does_not_pass_through_a_proxy_on_another(monkeypatch):
+    monkeypatch.setenv("http_proxy", "http://ada:hidden@relay.example:3128")
+    monkeypatch.setenv("no_proxy", "")
+    with pytest.raises(secret.SecretError, match=r"\(relay.example\).*NO_PROXY"):
+        secret.require_safe_route("http://localhost:1/v1", [])
+    secret.require_safe_route("http://localhost:1/v1", ["relay.example"])
+    monkeypatch.setenv("no_proxy", "localhost")
+    secret.require_safe_route("http://localhost:1/v1", [])
 
 
 @pytest.mark.slow
-def test_a_key_on_an_open_way_is_warned_of(settings, monkeypatch, capsys):
-    monkeypatch.setattr(model, "is_open_to_others", lambda url: True)
-    ask(saying(chat(" she")), settings)
-    assert "unencrypted" in capsys.readouterr().err
-    ask(saying(chat(" she")), settings, cache="off", key_variable="")
-    assert "unencrypted" not in capsys.readouterr().err
+def test_a_key_is_sent_unencrypted_only_to_a_trusted_machine(settings, monkeypatch):
+    monkeypatch.setattr(secret, "_is_local", lambda host: False)  # The mock stands for another machine.
+    server = saying(chat(" she"))
+    with pytest.raises(secret.SecretError, match="unencrypted"):
+        ask(server, settings)
+    assert not server.seen
+    assert ask(saying(chat(" she")), settings, cache="off", key_variable="").completions
+    assert ask(saying(chat(" she")), settings, trusted_hosts=["127.0.0.1"]).completions
 
 
 # ---- addresses -------------------------------------------------------------------------------------------------------
