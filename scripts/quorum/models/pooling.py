@@ -7,12 +7,11 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from quorum.jobs import logbook
-
 if TYPE_CHECKING:
     import torch
 
 Step = Callable[["torch.Tensor"], "torch.Tensor"]
+_SIGNS_OF_POOLING = ("1_Pooling", "sentence_bert_config.json", "config_sentence_transformers.json")
 
 
 def _weigh_by_position(states: torch.Tensor) -> torch.Tensor:
@@ -32,21 +31,20 @@ MODES: Mapping[str, tuple[str, Step]] = {
 
 
 def read_steps(folder: Path, device: str) -> list[Step]:
-    """Return the steps after the encoder: those of modules.json, or else pooling alone, by default the mean.
+    """Return the steps after the encoder: those of modules.json, or else pooling alone; for a plain encoder, the mean.
 
-    Raises ValueError for a step that is not supported.
+    Raises ValueError for a step that is not supported, or whose settings are missing.
     """
     import torch
 
     if not (folder / "modules.json").is_file():
-        return [_build_pooling(read_settings(folder / "1_Pooling" / "config.json"))]
+        is_plain_encoder = not any((folder / name).exists() for name in _SIGNS_OF_POOLING)
+        return [_build_pooling({}) if is_plain_encoder else _read_pooling(folder / "1_Pooling" / "config.json")]
     steps: list[Step] = []
     for module in read_settings(folder / "modules.json")[1:]:
         kind, file = module["type"].rpartition(".")[2], folder / Path(module["path"]).name / "config.json"
         if kind == "Pooling" and not steps:
-            if not file.is_file():
-                logbook.warn(f"defense.embedder: {file} is missing, so token states are averaged; download it again")
-            steps.append(_build_pooling(read_settings(file)))
+            steps.append(_read_pooling(file))
         elif kind == "Dense" and steps:
             steps.append(_build_dense(file, device))
         elif kind == "Normalize" and steps:
@@ -59,6 +57,15 @@ def read_steps(folder: Path, device: str) -> list[Step]:
 def read_settings(file: Path) -> Any:
     """Return the content of a JSON file, or no settings if it does not exist."""
     return json.loads(file.read_bytes()) if file.is_file() else {}
+
+
+def _read_pooling(file: Path) -> Step:
+    if not file.is_file():
+        raise ValueError(
+            f"{file} is missing, so the pooling is unknown; add that file, or delete a downloaded folder to fetch it "
+            "again"
+        )
+    return _build_pooling(read_settings(file))
 
 
 def _build_pooling(settings: Mapping[str, Any]) -> Step:

@@ -81,7 +81,7 @@ def _collect(commit: _hub_files.Commit, private_cache: Path) -> dict[str, Path]:
     except RetrievalError as error:
         if fault:
             raise _with_cache_fault(error, commit, fault) from error
-        _report_unverified(commit, cached, error)
+        _require_unedited(commit, cached, error)
         return cached
     changed = [name for name in cached if name in listed and _hub_files.differs(cached[name], listed[name].checksum)]
     found = {name: path for name, path in cached.items() if name in listed and name not in changed}
@@ -106,16 +106,19 @@ def _collect(commit: _hub_files.Commit, private_cache: Path) -> dict[str, Path]:
     return found
 
 
-def _report_unverified(commit: _hub_files.Commit, cached: Mapping[str, Path], error: RetrievalError) -> None:
-    """Log why the hub was not used, and warn of edited files: the cache names each blob after its checksum."""
+def _require_unedited(commit: _hub_files.Commit, cached: Mapping[str, Path], error: RetrievalError) -> None:
+    """Log why the hub was not used, and refuse edited files: the cache names each blob after its checksum."""
     logging.info("using %s without the hub: %s", commit.snapshot, error)
-    if changed := [
-        name for name, path in cached.items() if path.is_symlink() and _hub_files.differs(path, path.readlink().name)
-    ]:
-        logbook.warn(
-            f"{commit.key}.hub: {', '.join(changed)} in {commit.snapshot} has changed since it was downloaded. "
-            f"It is used as it is, because the hub cannot be reached. {commit.repair_advice(changed)}"
-        )
+    changed = [
+        name
+        for name, path in cached.items()
+        if name != CARD and path.is_symlink() and _hub_files.differs(path, path.readlink().name)
+    ]
+    if changed:
+        raise RetrievalError(
+            f"{commit.key}.hub: {', '.join(changed)} in {commit.snapshot} has changed since it was downloaded, and the "
+            f"hub cannot be reached for the original. {commit.repair_advice(changed)}"
+        ) from error
 
 
 def _with_cache_fault(error: RetrievalError, commit: _hub_files.Commit, fault: str) -> RetrievalError:

@@ -1,4 +1,4 @@
-"""Keep the rule retrieve_model out of the user's folders. Snakemake deletes a job's outputs before it runs the job."""
+"""Keep the rule retrieve_model out of the user's folders. A download would replace the files that it finds there."""
 
 from __future__ import annotations
 

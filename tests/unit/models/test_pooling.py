@@ -59,9 +59,13 @@ def test_t5_runs_its_encoder_and_a_dense_layer(tmp_path):
     assert_direction(tmp_path, np.tanh(DENSE @ states.mean(axis=0)))
 
 
-def test_a_download_without_its_pooling_folder_is_averaged(tmp_path):
-    states = write_encoder(tmp_path, {"Pooling": {}})
-    (tmp_path / "1_Pooling" / "config.json").unlink()
+def test_an_embedder_without_its_pooling_file_is_refused_and_a_plain_encoder_is_averaged(tmp_path):
+    states = write_encoder(tmp_path, {"Pooling": {"pooling_mode": "cls"}})
+    for name in ("1_Pooling/config.json", "modules.json"):
+        (tmp_path / name).unlink()
+        with pytest.raises(ModelError, match=r"defense\.embedder.*1_Pooling/config\.json is missing"):
+            Embedder(tmp_path)
+    (tmp_path / "1_Pooling").rmdir()
     assert_direction(tmp_path, states.mean(axis=0))
 
 

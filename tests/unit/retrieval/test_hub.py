@@ -208,15 +208,16 @@ def test_a_damaged_file_that_cannot_be_replaced_is_kept_and_named(server, tmp_pa
     assert cache_state() == before and not list(tmp_path.iterdir())
 
 
-def test_an_edit_is_reported_offline(shelf, tmp_path, monkeypatch, capsys):
+def test_an_edit_is_refused_offline(shelf, tmp_path, monkeypatch, capsys):
     shelf[NAME] = SHARDED
     snapshot = cache_files(SHARDED)
     monkeypatch.setattr(constants, "HF_HUB_OFFLINE", True)
     hub.retrieve(NAME, REVISION, tmp_path)
     assert not capsys.readouterr().err
     (snapshot / "config.json").write_bytes(b'{"mine": 1}')
-    hub.retrieve(NAME, REVISION, tmp_path)
-    assert f"config.json in {snapshot} has changed" in capsys.readouterr().err
+    with pytest.raises(RetrievalError, match=r"(?s)config\.json in .* has changed.*model\.path"):
+        hub.retrieve(NAME, REVISION, tmp_path)
+    assert files_of(tmp_path) == SHARDED
 
 
 def test_an_interrupted_download_is_not_taken_for_a_model(server, tmp_path):
