@@ -72,6 +72,9 @@ def scan_corpus(
         write_text(os.path.realpath(output), format_scan(scan))
     except OSError as error:
         fail(f"{output}: cannot be written ({error.strerror or error}); choose another file with --output", 1)
+    if scan.unreadable:
+        _print([f"{verb} {output}."], sys.stdout)
+        fail("the scan is partial; repair or remove the files and rows that the warnings name, and scan again", 1)
     command = f"  quorum plan --goal stereotype --scan {shlex.quote(str(output))} --members N"
     _print([f"{verb} {output}. Next, for a group of N people:", command], sys.stdout)
 

@@ -184,7 +184,7 @@ def test_what_is_unreadable_is_named_and_the_rest_is_counted(name, content, kept
     monkeypatch.setattr(text_stream, "LONGEST_ROW", 200)
     monkeypatch.setattr(text_stream, "BLOCK", 100)
     monkeypatch.setattr(corpus, "_SAMPLE_CHARACTERS", 100)
-    printed = run({name: content, "good.txt": ONE})
+    printed = run({name: content, "good.txt": ONE}, status=1)
     assert f"skipped {name}" in printed and message in printed and "partial" in printed
     scan = read_scan(OUTPUT)
     assert (scan.competing, scan.unreadable) == (kept + 1, 1)
@@ -298,7 +298,7 @@ def test_shards_are_scanned_in_jobs_and_only_changed_ones_again(monkeypatch):
     Path("my {corpus}").mkdir()
     for number in range(3):
         Path(f"my {{corpus}}/{number}.jsonl").write_text(LINE + "\n" + "broken" * (number == 2))
-    assert "2.jsonl, line 2: is not a JSON" in run({}, "my {corpus}", "--cores", "2")
+    assert "2.jsonl, line 2: is not a JSON" in run({}, "my {corpus}", "--cores", "2", status=1)
     assert (read_scan(OUTPUT).competing, read_scan(OUTPUT).unreadable) == (3, 1)
     finished = {path: path.stat().st_mtime_ns for path in OUTPUT.parent.rglob("*.counts.json")}
     Path("my {corpus}/2.jsonl").write_text(f"{LINE}\n{LINE}")
