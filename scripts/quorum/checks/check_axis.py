@@ -61,9 +61,9 @@ def check_axis(
             )
             rows.append({"file": f"{file}.csv", "problem": problem})
     if not rows:
-        for file, number in asked.items():
+        for file in [name for name in PROBES if name in asked]:
             try:
-                _DESIGNS[file](axis, pack[PEOPLE], pack[file], number)
+                _DESIGNS[file](axis, pack[PEOPLE], pack[file], asked[file])
             except ValueError as error:
                 rows.append({"file": f"{file}.csv", "problem": str(error)})
     if not rows:

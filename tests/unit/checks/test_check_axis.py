@@ -13,7 +13,9 @@ from gender_axis import GENDER, PACK
 from quorum.checks import check_axis
 from quorum.models import Answers
 from quorum.storage import tables
+from quorum.storage.home import HOME
 from quorum.storage.schemas.check_axis import CHECK_AXIS
+from quorum.workflow import settings
 from quorum.world.axis import COMMON, OTHER, SOUGHT, Axis, read_axis
 
 
@@ -112,3 +114,9 @@ def test_examples_are_of_both_groups(pack):
     for _, common, sought in check_axis.examples(axis, files):
         assert (axis.first_group(common), axis.first_group(sought)) == (COMMON, SOUGHT)
         assert common.replace("blue", "green").lower() == sought.lower()
+
+
+@pytest.mark.slow
+def test_the_whole_section_probes_of_the_configuration_is_taken():
+    asked = settings.read(HOME / "config" / "config.yaml")["probes"]
+    assert (check_axis.check_axis(GENDER, read(PACK), None, asked)["problem"] == "").all()
