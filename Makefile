@@ -17,7 +17,8 @@ CLUSTER_READY := $(VENV)/.cluster-installed
 BROWSER_READY := $(VENV)/.browser-installed
 TESTS_READY := $(VENV)/.tests-installed
 # For this project's commands only: $(PYTHON) must not turn into the interpreter of the .venv that it is to make anew.
-WITH_VENV := PATH="$(CURDIR)/$(VENV)/bin:$$PATH"
+# QUORUM_HIDES_LIBRARY: see the rule for $(COMMAND).
+WITH_VENV := QUORUM_HIDES_LIBRARY=1 PATH="$(CURDIR)/$(VENV)/bin:$$PATH"
 SNAKEMAKE = $(WITH_VENV) $(RUN) -m snakemake $(if $(CONFIG),--configfile $(CONFIG))
 COMMAND := $(VENV)/bin/quorum
 QUORUM = $(WITH_VENV) QUORUM_COMMAND=$(COMMAND) PYTHONPATH="$(CURDIR)/scripts" $(RUN) -m quorum
@@ -155,10 +156,13 @@ lock: $(TESTS_READY) ### compile the exact versions in requirements*.txt from py
 	@# These belong to the CUDA build of torch, which installs them itself. Pinned, they would come with the CPU build too.
 	sed -E -i.bak '/^(nvidia-|cuda-|triton==)/d' requirements*.txt && rm requirements*.txt.bak
 
-setup: $(COMMAND) ## only create .venv with the pinned packages and the command quorum
+setup: $(COMMAND) ## only create .venv with the pinned packages, the library and the command quorum
 
-# Installing the clone would make its library importable everywhere, and so hide a fault in the workflow's own imports.
-$(COMMAND): $(STUDY_READY)
+# A .pth file lets the environment's python import quorum, by a relative path that survives a move. That would hide a fault
+# in the workflow's own imports, so QUORUM_HIDES_LIBRARY turns it off for the tests and for all else that make runs.
+PTH = import os, sys; "QUORUM_HIDES_LIBRARY" in os.environ or sys.path.append(os.path.abspath(os.path.join(sys.prefix, "$(if $(filter .venv,$(VENV)),..,../..)", "scripts")))
+$(COMMAND): $(STUDY_READY) Makefile
+	@$(RUN) -c 'import pathlib, sys, sysconfig; pathlib.Path(sysconfig.get_path("purelib"), "quorum_clone.pth").write_text(sys.argv[1] + "\n")' '$(PTH)'
 	@printf '%s\n' '#!/bin/sh' 'bin=$$(cd "$$(dirname "$$0")" && pwd)' \
 		'PATH="$$bin:$$PATH" PYTHONPATH="$${bin%/$(VENV)/bin}/scripts" exec "$$bin/python" -P -m quorum "$$@"' > $@
 	@chmod +x $@
@@ -192,10 +196,12 @@ help: ## this list
 
 list = awk -F ':.* $(1) ' '/^[a-zA-Z\/.-]+:.* $(1) / {printf "  make %-22s %s\n", $$1, $$2}' $(firstword $(MAKEFILE_LIST))
 
-clean: ## delete everything in results/, and Snakemake's records; keeps .venv, what was retrieved and the monitor's records
-	@if [[ -d results ]]; then find results -mindepth 1 -maxdepth 1 ! -name monitor -exec rm -rf {} +; [[ -d results/monitor ]] || rmdir results; fi
+# What was paid for, trained for a score, or cannot be made again.
+KEPT := scores audits monitor
+clean: ## delete results/ and Snakemake's records; keeps .venv, downloads, scores, audits and the monitor's records
+	@if [[ -d results ]]; then find results -mindepth 1 -maxdepth 1 $(KEPT:%=! -name %) -exec rm -rf {} +; rmdir results 2> /dev/null || true; fi
 	rm -rf .snakemake
-	@if [[ -d results/monitor ]]; then echo "kept results/monitor: its verdicts cannot be made again"; fi
+	@for name in $(KEPT); do [[ ! -d results/$$name ]] || echo "kept results/$$name"; done
 
 distclean: clean ## delete what was retrieved and .venv as well
 	rm -rf resources/retrieved $(VENV)

@@ -15,6 +15,15 @@ __definitions__:
     with contextlib.suppress(ImportError):  # of a run in another folder
         from quorum.workflow.startup import prepare
         prepare(sys.argv[1:])
+  - |
+    def lacks_accounting():
+        import subprocess
+        try:
+            return subprocess.run(["sacct", "-X", "--starttime=now"], capture_output=True, timeout=30).returncode != 0
+        except subprocess.TimeoutExpired:
+            return True
+        except OSError:  # Without the program, the executor chooses squeue itself.
+            return False
 
 # Jobs are submitted with sbatch, by the package snakemake-executor-plugin-slurm.
 executor: slurm
@@ -58,8 +67,9 @@ slurm-init-seconds-before-status-checks: 20
 slurm-no-requeue: true
 
 # States are asked with sacct where that program is. A cluster without accounting (no slurmdbd) has the program and gets no
-# answer from it, and the run would wait for ever: there, uncomment this. MinJobAge must be a minute or more.
-# slurm-status-command: squeue
+# answer from it, and the run would wait for ever. For squeue, MinJobAge must be a minute or more.
+?if lacks_accounting():
+  slurm-status-command: squeue
 
 # With accounting: a table of what jobs asked for and did not use, at the end of the run.
 # slurm-efficiency-report: true

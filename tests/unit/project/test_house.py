@@ -248,10 +248,44 @@ def test_each_first_command_of_the_readme_installs_the_quorum_command(tmp_path, 
     assert "chmod +x .venv/bin/quorum" in planned
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("venv", [".venv", ".quorum/venv"])
+def test_the_environment_imports_the_library_after_a_move_but_not_in_the_tests_that_make_runs(tmp_path, venv):
+    clone, moved = tmp_path / "clone", tmp_path / "moved clone"
+    subprocess.run([sys.executable, "-m", "venv", "--without-pip", clone / venv], check=True)
+    shutil.copy(ROOT / "Makefile", clone)
+    for name in ("scripts/quorum/__init__.py", ".venv/users-own", "requirements.txt", f"{venv}/.study-installed"):
+        (clone / name).parent.mkdir(parents=True, exist_ok=True)
+        (clone / name).touch()
+    inherited = {"PATH": os.environ["PATH"]}
+    subprocess.run(["make", "setup"], cwd=clone, env=inherited, check=True)
+    clone.rename(moved)
+    command = [moved / venv / "bin" / "python", "-c", "import quorum"]
+    assert subprocess.run(command, cwd=tmp_path, env=inherited, check=False).returncode == 0
+    probe = ["make", "--eval", "probe: ; $(WITH_VENV) $(RUN) -c 'import quorum'", "probe"]
+    done = subprocess.run(probe, cwd=moved, env=inherited, capture_output=True, text=True, check=False)
+    assert "No module named 'quorum'" in done.stderr
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("status", "chosen"), [(0, None), (1, "squeue")])
+def test_slurm_is_asked_with_squeue_if_it_has_no_accounting(tmp_path, monkeypatch, status, chosen):
+    import yte
+
+    (tmp_path / "sacct").write_text(f"#!/bin/sh\nexit {status}\n")
+    (tmp_path / "sacct").chmod(0o755)
+    monkeypatch.setenv("PATH", str(tmp_path))
+    monkeypatch.setattr("quorum.workflow.startup.prepare", lambda arguments: None)
+    monkeypatch.setattr(sys, "path", list(sys.path))
+    profile = yte.process_yaml(PROFILES["slurm"].read_text(encoding="utf-8"), require_use_yte=True)
+    assert profile.get("slurm-status-command") == chosen and profile["executor"] == "slurm"
+
+
 @pytest.mark.parametrize("records", [False, True])
 def test_clean_keeps_what_cost_a_download_or_money_and_the_monitors_verdicts(tmp_path, records):
     shutil.copy(ROOT / "Makefile", tmp_path)
-    kept = ["resources/retrieved", ".quorum", *(["results/monitor/judged"] if records else [])]
+    kept = ["resources/retrieved", ".quorum"]
+    kept += ["results/monitor/judged", "results/scores/1-a/adapters", "results/audits/a"] if records else []
     for name in ("results/tables", "results/.hidden", ".snakemake", *kept):
         (tmp_path / name).mkdir(parents=True)
     inherited = {key: value for key, value in os.environ.items() if not key.startswith(("MAKE", "MFLAGS"))}
