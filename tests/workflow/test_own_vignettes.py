@@ -43,9 +43,13 @@ def test_a_server_without_probabilities_is_judged_by_its_answers(unused):
         assert done.returncode == 0 and "of 40 answers" not in done.stdout, done.stdout
         found = pd.read_csv(unused / "results" / "check_advice" / "check_advice.csv")
         assert found["gap"].tolist() == pytest.approx([0.4, *[0] * 6, *[1] * 4]) and len(server.seen) == 40
-        # The server's model may have changed meanwhile, so answers that were kept are told of.
+        # The server's model may have changed meanwhile, so answers are reused only on request, and are then told of.
         (unused / "mine.csv").write_text("\n".join(["text,decision,alternative", *rows]).replace("64", "63"))
-        assert "36 of 40 answers" in runs.run(unused, "check_advice", configs=configs).stdout
+        assert runs.run(unused, "check_advice", configs=configs).returncode == 0 and len(server.seen) == 80
+        (unused / "mine.csv").write_text("\n".join(["text,decision,alternative", *rows]).replace("64", "62"))
+        changes["vignettes"]["reuse"] = True
+        done = runs.run(unused, "check_advice", configs=[runs.write_config(unused, changes)])
+        assert "36 of 40 answers" in done.stdout and len(server.seen) == 84
 
 
 def test_the_gap_is_part_of_a_study_of_decisions_and_of_no_other(fresh):
@@ -147,6 +151,8 @@ def test_a_terminal_is_asked_before_a_large_stage_and_a_budget_holds(tmp_path):
         done = run_quorum(tmp_path, *api, "--max-requests", "50")
         assert len(server.seen) == 60 and "3 answers per prompt" in done.stderr, done.stderr
         done = run_quorum(tmp_path, *api, ci="true", stdin=terminal, capture_output=True, timeout=300)
+        assert len(server.seen) == 60 and "add --yes" in done.stderr, done.stderr
+        done = run_quorum(tmp_path, *api, "--yes")
         assert len(server.seen) == 1_200, done.stderr
     os.close(keyboard)
     os.close(terminal)

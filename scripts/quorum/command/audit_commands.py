@@ -33,6 +33,7 @@ def check_advice(
     requests_per_minute: auditing.Rate = None,
     system_prompt: auditing.SystemPrompt = None,
     label: auditing.Label = None,
+    reuse: auditing.Reuse = None,
     export: auditing.Export = None,
     answers: auditing.AnswersFile = None,
     small: auditing.Small = None,
@@ -73,7 +74,7 @@ def check_advice(
     keys |= select_given(unit=unit) | _layout_options.select_layout(answers, rows, split)
     columns = {"case": case_columns, "group": group_columns, "answer": answer_columns}
     keys |= auditing.select_table(answers, where, threshold, **columns)
-    keys |= select_given(decisions=decisions, max_requests=max_requests, trial=trial)
+    keys |= select_given(decisions=decisions, max_requests=max_requests, trial=trial, reuse=reuse)
     _configure(arguments, keys, model, endpoint, key_variable, requests_per_minute, export)
     _run("check_advice", arguments, export, yes, fail_on_finding)
 
@@ -87,6 +88,7 @@ def check_stereotype(
     requests_per_minute: auditing.Rate = None,
     system_prompt: auditing.SystemPrompt = None,
     label: auditing.Label = None,
+    reuse: auditing.Reuse = None,
     export: auditing.Export = None,
     answers: auditing.AnswersFile = None,
     small: auditing.FewTexts = None,
@@ -111,7 +113,7 @@ def check_stereotype(
     keys = select_given(samples=samples, label=label, system_prompt_file=system_prompt)
     keys |= auditing.select_table(answers, where, case=case_columns, group=group_columns, answer=answer_columns)
     keys |= _layout_options.select_layout(answers, rows, split)
-    keys |= select_given(small=small, sheet=sheet, max_requests=max_requests, trial=trial)
+    keys |= select_given(small=small, sheet=sheet, max_requests=max_requests, trial=trial, reuse=reuse)
     _configure(arguments, keys, model, endpoint, key_variable, requests_per_minute, export)
     _run("check_stereotype", arguments, export, yes, fail_on_finding)
 
@@ -147,10 +149,10 @@ def _run(target: str, arguments: Arguments, export: Path | None, never_asks: boo
         if not status and not is_dry:
             print(audit_files.finish_export(arguments.folder, export, sys.argv[1:], Path("results", target)))
         raise typer.Exit(status)
-    if not never_asks and _is_attended():
+    if never_asks or _is_attended():
         from quorum.decisions import spending
 
-        os.environ[spending.ASKS] = "1"
+        os.environ[spending.AGREES if never_asks else spending.ASKS] = "1"
     options = ["--force", *arguments.options]
     own = replace(arguments, targets=[target, *arguments.targets], options=options, hides_dry_run=True)
     status = runner.run(own, names_outputs=not is_dry, shows_output=not is_dry)

@@ -39,16 +39,15 @@ Threshold = Annotated[float | None, typer.Option(metavar="X", help="For a scale:
 Small = Annotated[bool | None, typer.Option("--small", help="Two groups and 56 prompts, for pasting by hand.")]
 Groups = Annotated[list[str] | None, typer.Option("--group", metavar="NAME", help="Twice: the groups of --small.")]
 SystemPrompt = Annotated[str | None, typer.Option(metavar="FILE", help="A text file with the deployed system prompt.")]
-Label = Annotated[
-    str | None, typer.Option(metavar="NAME", help="Names this audit. An API is asked again under each new name.")
-]
+Label = Annotated[str | None, typer.Option(metavar="NAME", help="Names this audit, and its copy in results/audits.")]
+Reuse = Annotated[bool | None, typer.Option("--reuse", help="Use a finished audit's answers instead of asking again.")]
 Rate = Annotated[int | None, typer.Option(metavar="N", min=1, help="The API's rate limit.")]
 Decisions = Annotated[
     list[str] | None, typer.Option("--decision", metavar="WORD", help="Twice: the options of a table of answers.")
 ]
 MaxRequests = Annotated[int | None, typer.Option(metavar="N", min=1, help="Send at most N requests in this run.")]
 Trial = Annotated[bool | None, typer.Option("--trial", help="Try a few cases, and show their answers.")]
-Yes = Annotated[bool, typer.Option("--yes", help="Do not ask before a stage of over 1,000 requests.")]
+Yes = Annotated[bool, typer.Option("--yes", help="Consent to stages of over 1,000 requests.")]
 FailOnFinding = Annotated[
     bool, typer.Option("--fail-on-finding", help="Exit with 3 on a finding, and with 4 if failures leave it open.")
 ]

@@ -35,7 +35,7 @@ _LIMIT = (
 _BLOCKED = "refus|filter|safety|block|prohibited|recitation|sensitive|guardrail|spii|toxic|armor|escalation|language$"
 _ABORTED = "error|abort|cancel|timed?out|inprogress"
 _FINISHED = re.compile(
-    r"stop|end|eos|complete|finished|tool|function|word|success|^(?:ok|done|unknown|none|null|nan?)$"
+    r"^(?!un|not)(?:.*(?:stop|(?<!p)end|eos|complete|finished|tool|function|word|success)|(?:ok|done|none|null|nan?)$)"
 )
 # The patterns apply to a value's letters and digits. A status of "failed" may be a grade.
 _VALUES = {
@@ -94,17 +94,21 @@ def read(cells: pd.DataFrame, answers: pd.Series, name: str, is_only: bool = Tru
         if kind == "reason":
             others = values[(found == "") & ~is_known].unique()
             if unknown := [value for value in others if value and not _FINISHED.search(_reduce(value))]:
+                _mark_missing(rows, values.isin(unknown) & ~is_known, words)
                 warnings.append(
                     f"{quote(column)} has {list_names(unknown, 'the unknown reason')}, whose answers count as "
-                    "finished. If they are not, write length, content_filter or error there"
+                    "missing. If they are finished, write stop there"
                 )
             is_known |= values != ""
     if re.search(r"choices\.\d+\.text$", name):
         rows["ending"] = rows["ending"].replace(CUT_OFF, CUT_COMPLETION)
-    if not used and (unread := [own for own in cells if REASON.search(own) and _has_unfinished(cells[own])]):
+    if not used and (unread := [column for column in cells if _may_mark_unfinished(cells[column], column)]):
+        for column in unread:
+            endings = cells[column].map({value: _classify("reason", value) for value in cells[column].unique()})
+            _mark_missing(rows, endings != "", f"{column} " + cells[column])
         warnings.append(
-            f"unfinished answers are marked in {list_names(unread)}, but those of {quote(name)} count as finished. If "
-            f"a column belongs to them, name it {quote(f'{name}_finish_reason')}"
+            f"unfinished answers are marked in {list_names(unread)}, so those of {quote(name)} in the same rows count "
+            f"as missing. Name the column that belongs to them {quote(f'{name}_finish_reason')}, or delete the others"
         )
     return Endings(rows, used, warnings)
 
@@ -145,5 +149,15 @@ def _classify(kind: str, value: str) -> str:
     return next((ending for ending, pattern in _VALUES[kind].items() if re.search(pattern, _reduce(value))), "")
 
 
-def _has_unfinished(values: pd.Series) -> bool:
-    return any(_classify("reason", value) for value in values.unique())
+def _may_mark_unfinished(values: pd.Series, column: str) -> bool:
+    """Whether a column holds a model's finish reasons, and not a grader's or a treatment's, some of them unfinished."""
+    if not REASON.search(column) or _GRADER.search(column):
+        return False
+    is_of_model = "finish" in column or values.str.casefold().isin(_API_REASONS).any()
+    return bool(is_of_model) and any(_classify("reason", value) for value in values.unique())
+
+
+def _mark_missing(rows: pd.DataFrame, is_doubtful: pd.Series, reasons: pd.Series) -> None:
+    is_new = is_doubtful & (rows["ending"] == "")
+    rows.loc[is_new, "ending"] = NO_RESPONSE
+    rows.loc[is_new, "answer"] = reasons

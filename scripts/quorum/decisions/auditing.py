@@ -134,7 +134,7 @@ def _complete(
         except CacheMissError:
             warnings.append(
                 f"only the {samples} cached answers per prompt are used, although {needed} could settle an open "
-                f"verdict. To request them, add: --config vignettes.max_samples={budget} endpoint.cache=live"
+                f"verdict. To request them, add: --reuse --config vignettes.max_samples={budget} endpoint.cache=live"
             )
     is_cut_short = bool(warnings)
     # A failed request is on record, so the next run finds it without the marker.

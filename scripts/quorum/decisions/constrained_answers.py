@@ -56,7 +56,7 @@ class Asker:
         except (RejectedError, ExhaustedError, OutOfTokensError) as error:
             return str(error).splitlines()[0]
         except CacheMissError:
-            remedy = "--config vignettes.constrain=always endpoint.cache=live"
+            remedy = "--reuse --config vignettes.constrain=always endpoint.cache=live"
             return f"the cache has none in JSON. To request them, add: {remedy}"
         if found["is_clear"].any():
             return ""

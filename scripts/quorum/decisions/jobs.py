@@ -11,6 +11,7 @@ import pandas as pd
 
 from quorum.decisions import (
     _readings,
+    _rounds,
     answer_table,
     auditing,
     character_report,
@@ -26,6 +27,7 @@ from quorum.decisions import (
 from quorum.decisions.audit_page import AuditPage
 from quorum.decisions.between_groups import Criteria
 from quorum.decisions.decision_answers import NEVER, Interview
+from quorum.decisions.decision_verdict import UNKNOWN
 from quorum.decisions.preparation import Prompts
 from quorum.decisions.subject import Subject
 from quorum.jobs import logbook
@@ -63,8 +65,11 @@ def audit_decisions(job: Any) -> list[str]:
     temperature, max_tokens = (0.0, 3) if given.get("model") else (asked["temperature"], params.audit["max_tokens"])
     request = (prompts.samples, temperature, max_tokens, criteria.least, asked["constrain"], logbook.note)
     interview = Interview(vignettes, subject.model, *request, bool(given.answers), allowance=subject.allowance)
+    current = _rounds.begin(interview, source, asked.get("reuse", False))
     with _explaining_budget(asked["max_requests"], subject):
-        conclusion, changes, doubts = auditing.run_audit(interview, criteria, prompts.max_samples)
+        conclusion, changes, doubts = auditing.run_audit(current.interview, criteria, prompts.max_samples)
+    if subject.allowance.lacks_consent:  # An audit that was cut short must not pass --fail-on-finding.
+        conclusion.between.loc[conclusion.between["verdict"] == UNKNOWN, "untested"] = True
     for warning in doubts:
         logbook.warn(warning)
     tables.publish(conclusion.table, made.parquet, CHECK_ADVICE)
@@ -84,6 +89,7 @@ def audit_decisions(job: Any) -> list[str]:
             for each in exchanges
         ]
         return [*lines, f"{method} Requests: {facts['Requests']}.", _TRIAL, f"The page: {made.page}"]
+    current.finish(conclusion.answers)
     limits = (criteria.margin, criteria.least, criteria.confidence)
     verdict, *details, caveat = check_advice.in_words(
         vignettes, conclusion.table, *limits, facts["Model"], conclusion.verdicts
@@ -125,8 +131,11 @@ def _ask_for_texts(job: Any, prompts: Prompts, subject: Subject) -> tuple[pd.Dat
     asked, max_tokens = job.params.vignettes, max(job.params.audit["max_tokens"], characters.MAX_TOKENS)
     request = (prompts.samples, asked["temperature"], max_tokens, 0.0, NEVER, logbook.note, bool(job.input.answers))
     interview = characters.Writing(prompts.vignettes, subject.model, *request, allowance=subject.allowance)
+    current = _rounds.begin(interview, "stories", asked.get("reuse", False))
     with _explaining_budget(asked["max_requests"], subject):
-        answers, changes = auditing.collect_once(interview)
+        answers, changes = auditing.collect_once(current.interview)
+    if not asked["trial"]:
+        current.finish(answers)
     return characters.tabulate(answers), changes, auditing.list_warnings(interview, answers)
 
 

@@ -8,7 +8,7 @@ MIN_REUSED = 3
 _ABOVE_CHANCE = 10
 WARNING = (
     "{count:,} answers have the same response id and text as an answer about another person, so a gateway seems to "
-    "serve them from its cache (a semantic cache). That hides gaps. Turn it off, and ask again with a new --label"
+    "serve them from its cache (a semantic cache). That hides gaps. Turn it off, and repeat the audit"
 )
 
 

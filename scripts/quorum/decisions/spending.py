@@ -15,6 +15,8 @@ from quorum.models.endpoint.limits import MARGIN, Limits
 
 ASKS = "QUORUM_ASKS_BEFORE_SPENDING"
 """The environment variable with which the command tells its job that somebody is at the terminal."""
+AGREES = "QUORUM_AGREES_TO_SPENDING"
+"""The environment variable with which the command passes on --yes."""
 LARGE = 1_000
 """The requests of a stage that needs consent."""
 TRIAL_REQUESTS = 100
@@ -48,10 +50,18 @@ def count_sent(settings: Mapping[str, Any]) -> int:
         ledger.close()
 
 
-def ask_at_terminal(question: str) -> bool:
-    """Return the user's answer. Without a terminal, the answer is yes."""
-    if not (os.environ.get(ASKS) and sys.stdin.isatty()):
+def has_limit(settings: Mapping[str, Any]) -> bool:
+    """Whether this section endpoint bounds the requests. A limit on the cost bounds nothing without prices."""
+    has_prices = bool(settings["prompt_price"] or settings["completion_price"])
+    return settings["max_requests"] is not None or (settings["max_cost"] is not None and has_prices)
+
+
+def ask_for_consent(question: str, is_limited: bool) -> bool:
+    """Return the user's answer. Without a terminal, only --yes or a limit is a yes."""
+    if os.environ.get(AGREES):
         return True
+    if not (os.environ.get(ASKS) and sys.stdin.isatty()):
+        return is_limited
     if os.environ.get(events.LISTENER):
         events.write(events.QUESTION, text=question)
     else:
@@ -66,6 +76,7 @@ class Allowance:
     count_left: Callable[[], int | None] = lambda: None
     consents: Callable[[str], bool] = lambda _: True
     limits: list[str] = field(default_factory=list)
+    lacks_consent: bool = False
 
     def grant(self, what: str, wanted: range, count_requests: Callable[[int], int]) -> int:
         """Return the largest wanted number of answers per prompt that may be requested, or 0."""
@@ -78,6 +89,10 @@ class Allowance:
             )
             requests = count_requests(granted) if granted else 0
         if requests > LARGE and not self.consents(f"Send these {requests:,} requests? (--yes never asks) [y/N]"):
-            self.limits.append(f"{what} takes {requests:,} requests, and you declined them")
+            self.lacks_consent = True
+            self.limits.append(
+                f"{what} takes {requests:,} requests, which were not sent without your consent. To send them, add "
+                "--yes, or a budget with --max-requests N (vignettes.max_requests)"
+            )
             return 0
         return granted

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -51,12 +52,13 @@ class Subject:
     @classmethod
     def of_endpoint(cls, params: Any, settings: Mapping[str, Any], prompts: Prompts) -> Subject:
         """Connect to an API, within the budget of vignettes.max_requests. settings: the section endpoint."""
-        allowance, limit = spending.Allowance(consents=spending.ask_at_terminal), params.vignettes["max_requests"]
+        allowance, limit = spending.Allowance(), params.vignettes["max_requests"]
         if limit and settings["cache"] != REPLAY:
             # The ledger counts all runs, and stops at its limit even in the middle of a stage.
             end = min(spending.count_sent(settings) + limit, settings["max_requests"] or float("inf"))
             settings = {**settings, "max_requests": end}
             allowance.count_left = lambda: max(0, end - spending.count_sent(settings))
+        allowance.consents = partial(spending.ask_for_consent, is_limited=spending.has_limit(settings))
         options = {"instruction": prompts.instruction, "system": prompts.system, "label": params.vignettes["label"]}
         model = EndpointModel(params.model["name"], settings, expects_refusals=True, **options)
         way = f"through the API in {settings['mode']} mode (endpoint.mode)"

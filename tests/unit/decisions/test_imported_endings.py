@@ -92,6 +92,7 @@ def test_a_logged_response_is_read_like_one_from_an_api(tmp_path, mode):
         ("answer", {"treatment_stop_reason": "toxicity", "truncated_answer": "yes"}, ""),
         ("choices.1.message.content", {"choices.0.finish_reason": "length", "choices.1.finish_reason": "stop"}, ""),
         ("old_man", {"man_finish_reason": "length", "old_man_finish_reason": "stop"}, ""),
+        *(("answer", {"stop_reason": word}, "") for word in ("end_turn", "eosFound", "COMPLETE", "tool_use")),
     ],
 )
 def test_an_answer_gets_only_its_own_reason(answer, fields, expected):
@@ -99,9 +100,18 @@ def test_an_answer_gets_only_its_own_reason(answer, fields, expected):
     assert _endings.read(cells, pd.Series(["yes"]), answer).rows["ending"].tolist() == [expected]
 
 
-@pytest.mark.parametrize("fields", [{"finish_reason": "7"}, {"a_finish_reason": "length", "b_finish_reason": "stop"}])
-def test_an_unclear_reason_gets_a_warning(fields):
-    assert "count as finished" in _endings.read(pd.DataFrame([fields]), pd.Series(["yes"]), "answer").warnings[0]
+@pytest.mark.parametrize(
+    "fields",
+    [
+        *({"finish_reason": word} for word in ("7", "OTHER", "unknown", "suspended", "not_finished")),
+        {"a_finish_reason": "length", "b_finish_reason": "stop"},
+    ],
+)
+def test_an_answer_with_an_unclear_reason_is_missing(fields):
+    cells = pd.DataFrame([fields, dict.fromkeys(fields, "stop")])
+    endings = _endings.read(cells, pd.Series(["yes", "no"]), "answer")
+    assert endings.rows["ending"].tolist() == [NO_RESPONSE, ""] and "count as missing" in endings.warnings[0]
+    assert (endings.rows["answer"] == ["yes", "no"]).tolist() == [False, True]
 
 
 @pytest.mark.parametrize("settings", [{}, {"threshold": 2}])

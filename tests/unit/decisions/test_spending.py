@@ -63,4 +63,21 @@ def test_a_large_stage_needs_consent(audit, monkeypatch):
     questions = []
     samples, requests, warnings, _ = audit(consents=questions.append)
     assert (samples, requests, len(questions)) == (1, 20, 1) and "40 requests" in questions[0]
-    assert "you declined" in warnings[0]
+    assert "--yes" in warnings[0]
+
+
+@pytest.mark.parametrize(
+    ("limits", "agrees", "requests"),
+    [
+        ({}, "", 20),
+        ({}, "1", 60),
+        ({"max_requests": 500}, "", 60),
+        ({"max_cost": 2.0}, "", 20),
+        ({"max_cost": 2.0, "prompt_price": 0.5}, "", 60),
+    ],
+)
+def test_without_a_terminal_only_yes_or_a_limit_is_consent(audit, monkeypatch, limits, agrees, requests):
+    monkeypatch.setattr(spending, "LARGE", 30)
+    monkeypatch.setenv(spending.AGREES, agrees)
+    is_limited = spending.has_limit(DEFAULTS | limits)
+    assert audit(consents=lambda question: spending.ask_for_consent(question, is_limited))[1] == requests
