@@ -1,9 +1,9 @@
-"""Show how a user's table was read, and warn about numbers that look like codes for missing values."""
+"""Show how a user's table was read, and refuse numbers that look like codes for missing values."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
 import numpy as np
@@ -12,6 +12,7 @@ import pandas as pd
 from quorum.readers import cells, foreign
 
 MAX_LINES = 30
+MAX_NAMED = 8
 MIN_OTHER_VALUES, MAX_CODES = 2, 3
 _NINES = re.compile(r"(?:9+[6-9]|88+|77+)(?:\.9+)?|9\.9+")
 
@@ -28,26 +29,40 @@ def blank_codes(column: pd.Series, codes: Iterable[object]) -> pd.Series:
     return column.mask(is_code)
 
 
-def warn_of_codes(numbers: pd.Series, name: str) -> None:
-    """Warn about isolated values that are typical codes: -1 or 0 among large numbers, or 999 far above the rest."""
+def refuse_codes(columns: Iterable[tuple[str, pd.Series]], measured: Collection[float] = ()) -> None:
+    """Raise ValueError for numbers that look like codes, unless they are declared as measured. columns: with names."""
+    suspects = [
+        (name, f"{value:.10g}", int((numbers == value).sum()))
+        for name, numbers in columns
+        for value in _find_codes(numbers)
+        if f"{value:.10g}" not in {f"{declared:.10g}" for declared in measured}
+    ]
+    if not suspects:
+        return
+    places = [f"{name}: {count} cells hold {code}" for name, code, count in suspects[:MAX_NAMED]]
+    more = f", and {len(suspects) - MAX_NAMED} more" if len(suspects) > MAX_NAMED else ""
+    codes = ", ".join(dict.fromkeys(code for _, code, _ in suspects))
+    raise ValueError(
+        f"{'; '.join(places)}{more}, unlike the other values there. In the table's entry, list each of these numbers "
+        f"as a code for a missing value, as in missing: [{codes}], or as a real value, as in measured: [{codes}]"
+    )
+
+
+def _find_codes(numbers: pd.Series) -> list[float]:
+    """Return isolated values that are typical codes: -1 or 0 among large numbers, or 999 far above the rest."""
     values = np.unique(numbers.dropna())
     is_nines = np.array([bool(_NINES.fullmatch(f"{value:.10g}")) for value in values[-MAX_CODES:]], dtype=bool)
     nines, negative = values[-MAX_CODES:][is_nines], values[values < 0]
     usual = np.setdiff1d(values[values > 0], nines)
     if len(usual) < MIN_OTHER_VALUES:
-        return
+        return []
     suspects = list(nines[nines >= 1.5 * usual[-1]])
     # Several negative values are codes only far from the others; near them they are part of the scale.
     is_far_from_zero = len(usual) >= 5 and usual[0] >= max(10, usual[-1] / 4)
     if len(negative) <= (MAX_CODES if is_far_from_zero else 1):
         suspects += [value for value in negative if value % 1 == 0 or _NINES.fullmatch(f"{-value:.10g}")]
     suspects += [0.0] if is_far_from_zero and 0 in values else []
-    for value in suspects:
-        cells.warn(
-            f"{name}: {int((numbers == value).sum())} cells hold {value:.10g}, unlike all its other values. They are "
-            f"read as measurements; if that is a code for a missing value, add missing: [{value:.10g}] to the table's "
-            "entry"
-        )
+    return suspects
 
 
 def describe_table(table: pd.DataFrame, people: pd.DataFrame, entry: Mapping[str, Any]) -> list[str]:

@@ -211,14 +211,14 @@ def test_an_unusual_id_is_reported_and_can_be_named_as_missing(tmp_path, caplog,
 
 @pytest.mark.slow
 @pytest.mark.parametrize("code", [-1, -99.9, 998, 0])
-def test_a_numeric_code_is_reported_and_can_be_named_as_missing(tmp_path, caplog, code):
+def test_a_numeric_code_must_be_declared_as_missing_or_as_measured(tmp_path, caplog, code):
     path = write_csv(tmp_path / "a.csv", with_cells("height", float(code), (0, 39)))
-    people_of(path)
-    assert f"column height: 2 cells hold {code}," in caplog.text
-    caplog.clear()
+    with pytest.raises(ValueError, match=f"column height: 2 cells hold {code},.*measured"):
+        people_of(path, measured=[5])
+    assert (people_of(path, measured=[code])["height"] == code).sum() == 2
     entry = ENTRY | {"missing": [code], "path": "a.csv"}
     assert people_of(path, **entry)["height"].mean() == 170 and "height" not in caplog.text
-    lines = understood.describe_table(own_tables.read_own(path), people_of(path), entry)
+    lines = understood.describe_table(own_tables.read_own(path), people_of(path, **entry), entry)
     assert lines[0] == "a.csv: 40 rows, 40 people, 6 columns" and lines[5].endswith("151.5 to 188.5, 2 missing")
 
 

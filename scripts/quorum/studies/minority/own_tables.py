@@ -13,7 +13,7 @@ from quorum.readers.own_tables import OwnTableError as OwnTableError
 from quorum.readers.own_tables import named_errors
 from quorum.readers.own_tables import read_own as read_own
 from quorum.readers.series_columns import read_numbers, read_times
-from quorum.readers.understood import blank_codes, warn_of_codes
+from quorum.readers.understood import blank_codes, refuse_codes
 from quorum.studies.minority.cohorts import as_population, one_hot
 from quorum.studies.minority.landmarks import history, no_values_counted
 from quorum.studies.minority.persons import COLUMNS, from_table
@@ -30,7 +30,8 @@ def own_population(table: pd.DataFrame, entry: Mapping[str, Any], series: pd.Dat
     """The people of the user's own table: a frame of table `population`, rows in the table's order.
 
     entry: label (column) and positive (its good value; all others are the bad one), group (column) and minority (its
-    value; all others are the majority); and if wanted drop (columns), missing (no-value codes), person (column whose
+    value; all others are the majority); and if wanted drop (columns), missing (no-value codes), measured (real
+    numbers that look like such codes), person (column whose
     values tell persons apart), path (for messages), and series: landmark (a number, or a date), and the names of the
     columns id, time, test and value where they have other ones. With a series each row of the table is one person,
     `person` names the column that holds the ids of the series, and the features of `history` are joined to it; ids
@@ -65,9 +66,14 @@ def own_population(table: pd.DataFrame, entry: Mapping[str, Any], series: pd.Dat
         good = _equals(table[label], entry["positive"], "positive", codes)
         features = [pd.DataFrame({group: minority})]
         features += [_coded(blank_codes(table[name], codes)) for name in table.columns if name not in {*used, *dropped}]
+    numbers = [(f"column {name}", column) for frame in features for name, column in frame.items()]
     if series is not None:
-        features.append(_joined(series, table, keys, entry, where))
+        long, at = _read_series(series, table, keys, entry, where)
+        source = entry["series"].get("path", "the series")
+        numbers += [(f"{source}, test {foreign.shown(test, 40)}", rows["value"]) for test, rows in long.groupby("test")]
+        features.append(_joined(long, at, keys, entry))
     with named_errors(where):
+        refuse_codes(numbers, entry.get("measured") or ())
         coded = pd.concat(features, axis=1).rename(columns={name: f"{name}_" for name in COLUMNS})
         twice = coded.columns[coded.columns.duplicated()]
         if len(twice):
@@ -171,7 +177,6 @@ def _coded(column: pd.Series) -> pd.DataFrame:
     numbers, others = cells.numbers(column)
     if others.empty:
         _warn_of_one_value(numbers, name)
-        warn_of_codes(numbers, f"column {name}")
         if len(numbers) > MAX_LEVELS and numbers.nunique() == len(numbers) == numbers.max() - numbers.min() + 1:
             cells.warn(f"column {name} looks like a row number; if it is an id, list it under person or drop")
         if cells.are_dates(numbers):
@@ -231,11 +236,8 @@ def _warn_of_copies(features: pd.DataFrame, label: pd.Series) -> None:
 # ---- the series ------------------------------------------------------------------------------------------------------
 
 
-def _joined(
-    series: pd.DataFrame, table: pd.DataFrame, keys: pd.Series, entry: Mapping[str, Any], where: str
-) -> pd.DataFrame:
+def _joined(long: pd.DataFrame, at: float, keys: pd.Series, entry: Mapping[str, Any]) -> pd.DataFrame:
     """The features of the series, one row for each row of the table, whose ids are the keys."""
-    long, at = _read_series(series, table, keys, entry, where)
     with named_errors(entry["series"].get("path", "the series")):
         features = history(long, at)
         if features.empty:
@@ -265,8 +267,6 @@ def _read_series(
         long = pd.DataFrame({"id": _ids(series[names["id"]], codes, "series"), "test": _tests(series[names["test"]])})
         long["time"], at = read_times(series[names["time"]], described["landmark"])
         long["value"] = read_numbers(blank_codes(series[names["value"]], codes))
-        for test, values in long.groupby("test")["value"]:
-            warn_of_codes(values, f"series, test {foreign.shown(test, 40)}")
         ours = long["id"].isin(keys)
         if not ours.any():
             raise ValueError(f"no {names['id']} matches a {entry['person']} in {where}; check both columns")

@@ -118,6 +118,13 @@ properties:
           type: array
           items: {type: [string, number]}
           default: []
+        measured:
+          description: >-
+            Numbers that look like codes for missing values, but are real, such as [0]. A likely code that is in neither
+            list is an error.
+          type: array
+          items: {type: number}
+          default: []
         drop:
           description: >-
             Columns to exclude from the features, such as names, dates and anything unknown at prediction time.

@@ -96,7 +96,7 @@ earlier_values:
   tree_cells: 1000000000000000 # There was no limit.
   tolerated: [0]
   own_tables[].relabel_toward: favourable
-empty_by_default: [on_request, acs_income_file, comparison_only, strictest_only]
+empty_by_default: [on_request, acs_income_file, comparison_only, strictest_only, "own_tables[].measured"]
 without_equivalent: [filtered_flips, structural]
 
 quick:

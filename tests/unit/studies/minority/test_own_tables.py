@@ -459,7 +459,8 @@ LONG = pd.DataFrame(
     }
 )
 WITH_SERIES = ENTRY | {
-    "series": {"path": "labs.csv", "id": "pid", "time": "hour", "test": "lab", "value": "result", "landmark": 24}
+    "series": {"path": "labs.csv", "id": "pid", "time": "hour", "test": "lab", "value": "result", "landmark": 24},
+    "measured": [99],
 }
 
 
