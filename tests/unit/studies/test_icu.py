@@ -146,6 +146,7 @@ def test_a_custom_table_keeps_each_persons_series_and_its_direction():
         {"id": list("aabcdd"), "time": [0, 23.9, 5, 6, 7, 24], "test": "hr", "value": [1, 2, 3, 4, 5, 99]}
     )
     entry = {"name": "ward", "label": "home", "positive": "yes", "group": "sex", "minority": "f", "person": "pid"}
+    entry["measured"] = [99]
     found = cohort.read_custom(table, series, entry | {"series": {"landmark": 24}, "relabel_toward": "unfavourable"})
     assert found.people["label"].tolist() == [0, 1, 0, 1] and found.description["event"] == "home is not yes"
     assert np.nansum(found.steps, axis=(1, 2)).tolist() == [5, 4, 3, 3] and found.steps[3, 47, 0] == 2
