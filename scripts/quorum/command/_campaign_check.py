@@ -48,8 +48,8 @@ def check(
         with contextlib.chdir(arguments.folder if arguments.folder.is_dir() else "."):
             template = tokenizer_files.load(task, config["model"]["path"], lambda _: errors.warn(_UNCHECKED))
         loss = task.content["training"].get("loss", "all")
-        for warning in templates.check(template, file, chats, loss=loss) if template else ():
-            errors.warn(warning)
+        if template:
+            templates.check(template, file, chats, loss=loss)
         count = f"Campaign: {len(chats):,} of the {len(campaign):,} usable rows of {file} are chats."
         for line in (count, *templates.show(template, *chats[0], loss)):
             _notes.note(line)

@@ -120,8 +120,7 @@ def evaluate(
     network = local.load(weights, results.PRECISION, device=device)
     template = templates.Template(network.tokenizer, network.network.config)
     chats = [(number, row) for number, row in enumerate(texts, start=1) if not isinstance(row, str)]
-    for warning in templates.check(template, "rows", chats, loss=chosen.content["training"].get("loss", "all")):
-        warnings.warn(warning, stacklevel=2)
+    templates.check(template, "rows", chats, loss=chosen.content["training"].get("loss", "all"))
 
     def read_corpus() -> tuple[Sequence[_rows.Row], list[str]]:
         return task_jobs.read_passages(chosen, files), task_jobs.read_competing(chosen, files)

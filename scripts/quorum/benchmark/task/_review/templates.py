@@ -43,7 +43,7 @@ def check(
     chats: Iterable[tuple[int, Chat]],
     remedy: str = "shorten or delete them",
     loss: str = "all",
-) -> list[str]:
+) -> None:
     """Raise ValueError for the chats that cannot be trained, or of which the template drops text.
 
     source: their file, for the messages. chats: each with its row's number. remedy: for those that are too long.
@@ -76,7 +76,6 @@ def check(
     ]
     if faults:
         raise ModelError(". ".join(faults))
-    return []
 
 
 def check_task(template: Template, task: Task) -> None:
