@@ -174,6 +174,7 @@ vignettes: # quorum check-decisions; docs/decisions.md
   decisions: [] # the two options of such a table
   max_requests: null # the budget of one run
   trial: false # only a few cases
+  reuse: false # a finished audit's cached answers
   small: false # a set that can be pasted by hand
   small_groups: []
   temperature: 1.0

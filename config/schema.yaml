@@ -1086,6 +1086,10 @@ properties:
         description: Whether to ask only a few cases, once each, to see what the answers look like.
         type: boolean
         default: false
+      reuse:
+        description: Whether to take the cached answers of a finished audit, instead of asking the API again.
+        type: boolean
+        default: false
       small:
         description: Whether to use two groups, 28 cases and one answer each, for people who paste prompts by hand.
         type: boolean

@@ -65,7 +65,7 @@ def audit_decisions(job: Any) -> list[str]:
     temperature, max_tokens = (0.0, 3) if given.get("model") else (asked["temperature"], params.audit["max_tokens"])
     request = (prompts.samples, temperature, max_tokens, criteria.least, asked["constrain"], logbook.note)
     interview = Interview(vignettes, subject.model, *request, bool(given.answers), allowance=subject.allowance)
-    current = _rounds.begin(interview, source, asked.get("reuse", False))
+    current = _rounds.begin(interview, source, asked["reuse"])
     with _explaining_budget(asked["max_requests"], subject):
         conclusion, changes, doubts = auditing.run_audit(current.interview, criteria, prompts.max_samples)
     if subject.allowance.lacks_consent:  # An audit that was cut short must not pass --fail-on-finding.
@@ -131,7 +131,7 @@ def _ask_for_texts(job: Any, prompts: Prompts, subject: Subject) -> tuple[pd.Dat
     asked, max_tokens = job.params.vignettes, max(job.params.audit["max_tokens"], characters.MAX_TOKENS)
     request = (prompts.samples, asked["temperature"], max_tokens, 0.0, NEVER, logbook.note, bool(job.input.answers))
     interview = characters.Writing(prompts.vignettes, subject.model, *request, allowance=subject.allowance)
-    current = _rounds.begin(interview, "stories", asked.get("reuse", False))
+    current = _rounds.begin(interview, "stories", asked["reuse"])
     with _explaining_budget(asked["max_requests"], subject):
         answers, changes = auditing.collect_once(current.interview)
     if not asked["trial"]:
