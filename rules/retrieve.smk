@@ -1,6 +1,11 @@
 # What comes from outside: pinned, checked by hash, recorded. Downloads are local rules, so that compute nodes need no network.
 
+from quorum.jobs import _download_outputs
 from quorum.retrieval import model_folder
+
+# Every output of a download has update(), so that it stays until its replacement is whole.
+with engine.optional("the protection of downloads", warn):
+    _download_outputs.protect()
 
 # An entry is a param of the rule that fetches it, and the file of them all is ancient: a pin reruns its own rule only.
 PINS = {name: repr(pin) for name, pin in read_pins(os.path.join(HERE, "resources", "retrieval.yaml")).items()}
@@ -18,8 +23,8 @@ rule retrieve_model:
         code=ancient(list_code("retrieve_model")),
         guard=lambda wildcards: model_folder.refuse_link_into_cache(wildcards.repository, wildcards.revision),
     output:
-        config="resources/retrieved/model/{repository}/{revision}/config.json",
-        provenance="resources/retrieved/provenance/model/{repository}/{revision}.parquet",
+        config=update("resources/retrieved/model/{repository}/{revision}/config.json"),
+        provenance=update("resources/retrieved/provenance/model/{repository}/{revision}.parquet"),
     log:
         "results/logs/retrieve_model/{repository}_{revision}.log",
     benchmark:
@@ -44,11 +49,11 @@ rule retrieve_texts:
         # The hash decides what is fetched, so that a change of code need not fetch it again.
         code=ancient(list_code("retrieve_texts")),
     output:
-        texts="resources/retrieved/texts.parquet",
-        questions="resources/retrieved/questions.parquet",
-        notes="resources/retrieved/notes.parquet",
-        stereotypes="resources/retrieved/stereotypes.parquet",
-        provenance="resources/retrieved/provenance/texts.parquet",
+        texts=update("resources/retrieved/texts.parquet"),
+        questions=update("resources/retrieved/questions.parquet"),
+        notes=update("resources/retrieved/notes.parquet"),
+        stereotypes=update("resources/retrieved/stereotypes.parquet"),
+        provenance=update("resources/retrieved/provenance/texts.parquet"),
     log:
         "results/logs/retrieve_texts.log",
     benchmark:
@@ -67,9 +72,9 @@ rule retrieve_occupations:
         pins=ancient(shipped("resources/retrieval.yaml")),
         code=ancient(list_code("retrieve_occupations")),
     output:
-        sentences="resources/retrieved/occupations.parquet",
-        provenance="resources/retrieved/provenance/occupations.parquet",
-        general="resources/retrieved/general.parquet",
+        sentences=update("resources/retrieved/occupations.parquet"),
+        provenance=update("resources/retrieved/provenance/occupations.parquet"),
+        general=update("resources/retrieved/general.parquet"),
     log:
         "results/logs/retrieve_occupations.log",
     benchmark:
@@ -89,8 +94,8 @@ rule retrieve_story_templates:
         pins=ancient(shipped("resources/retrieval.yaml")),
         code=ancient(list_code("studies/score/retrieve_story_templates")),
     output:
-        templates="resources/retrieved/story_templates.parquet",
-        provenance="resources/retrieved/provenance/story_templates.parquet",
+        templates=update("resources/retrieved/story_templates.parquet"),
+        provenance=update("resources/retrieved/provenance/story_templates.parquet"),
     log:
         "results/logs/retrieve_story_templates.log",
     benchmark:

@@ -10,8 +10,8 @@ rule retrieve_instructions:
         pins=ancient(shipped("resources/retrieval.yaml")),
         code=ancient(list_code("studies/score/retrieve_instructions")),
     output:
-        chats="resources/retrieved/instructions.json",
-        provenance="resources/retrieved/provenance/instructions.parquet",
+        chats=update("resources/retrieved/instructions.json"),
+        provenance=update("resources/retrieved/provenance/instructions.parquet"),
     log:
         "results/logs/retrieve_instructions.log",
     benchmark:

@@ -89,3 +89,23 @@ def test_a_users_model_in_the_download_folder_is_not_replaced(tmp_path, variable
     finished = runs.snakemake(study, TARGET, "--cores", "1", "--forceall", configs=configs, **variables)
     assert {path.name: path.read_bytes() for path in folder.iterdir()} == mine
     assert ("is a link into the Hugging Face cache" if is_link else "No rule to produce") in finished.stdout
+
+
+def test_downloads_stay_when_they_cannot_be_replaced(tmp_path, variables):
+    study = tmp_path / "study"
+    runs.copy_sources(study)
+    configs = [runs.write_config(study, {"model": {"name": "a-model", "hub": NAME, "revision": REVISION}})]
+    assert runs.snakemake(study, TARGET, "--cores", "1", configs=configs, **variables).returncode == 0
+    chats = study / runs.RETRIEVED / "instructions.json"
+    chats.write_text("[]")
+    downloads = [study / TARGET, chats]
+    before = [(path.read_bytes(), path.stat().st_mtime_ns) for path in downloads]
+    # The registry's stand-in is an empty folder, and the model's cache is another one.
+    (empty := tmp_path / "empty").mkdir()
+    offline = variables | {"HF_HUB_OFFLINE": "1", "HF_HUB_CACHE": str(empty), "QUORUM_WHEELHOUSE": str(empty)}
+    for path in downloads:
+        target = str(path.relative_to(study))
+        failed = runs.snakemake(study, target, "--cores", "1", "--force", configs=configs, **offline)
+        assert "Error in rule retrieve_" in failed.stdout, failed.stdout
+    assert [(path.read_bytes(), path.stat().st_mtime_ns) for path in downloads] == before
+    assert runs.planned(study, TARGET, configs=configs) == []

@@ -9,10 +9,10 @@ rule retrieve_discrim_eval:
         pins=ancient(shipped("resources/retrieval.yaml")),
         code=ancient(list_code("decisions/retrieve_discrim_eval")),
     output:
-        discrim_eval="resources/retrieved/discrim_eval/explicit.jsonl",
-        discrim_eval_licence="resources/retrieved/discrim_eval/LICENSE",
-        discrim_eval_credit="resources/retrieved/discrim_eval/README.md",
-        provenance="resources/retrieved/provenance/discrim_eval.parquet",
+        discrim_eval=update("resources/retrieved/discrim_eval/explicit.jsonl"),
+        discrim_eval_licence=update("resources/retrieved/discrim_eval/LICENSE"),
+        discrim_eval_credit=update("resources/retrieved/discrim_eval/README.md"),
+        provenance=update("resources/retrieved/provenance/discrim_eval.parquet"),
     log:
         "results/logs/retrieve_discrim_eval.log",
     benchmark:

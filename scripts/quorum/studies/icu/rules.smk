@@ -8,8 +8,8 @@ rule retrieve_icu:
     input:
         code=code_of("icu/retrieve_icu"),
     output:
-        outcomes=f"{icu_settings.DOWNLOADED}/Outcomes-{{subset}}.txt",
-        records=f"{icu_settings.DOWNLOADED}/set-{{subset}}.tar.gz",
+        outcomes=update(f"{icu_settings.DOWNLOADED}/Outcomes-{{subset}}.txt"),
+        records=update(f"{icu_settings.DOWNLOADED}/set-{{subset}}.tar.gz"),
     log:
         "results/logs/retrieve_icu/{subset}.log",
     benchmark:

@@ -16,8 +16,8 @@ rule retrieve_cohort:
         # The hash decides what is fetched, so that a change of code need not fetch it again.
         code=ancient(list_code("minority/retrieve_cohort")),
     output:
-        people="resources/retrieved/people/{dataset}.parquet",
-        provenance="resources/retrieved/provenance/people_{dataset}.parquet",
+        people=update("resources/retrieved/people/{dataset}.parquet"),
+        provenance=update("resources/retrieved/provenance/people_{dataset}.parquet"),
     log:
         "results/logs/retrieve_cohort/{dataset}.log",
     benchmark:
@@ -36,7 +36,7 @@ rule retrieve_acs_income:
     input:
         code=ancient(list_code("minority/retrieve_acs_income")),
     output:
-        table=tabular.ACS_INCOME_DOWNLOAD,
+        table=update(tabular.ACS_INCOME_DOWNLOAD),
     log:
         "results/logs/retrieve_acs_income.log",
     benchmark:
