@@ -60,6 +60,13 @@ def test_models_are_trained_behind_it_at_every_length_of_stream_it_is_tried(unus
     }
 
 
+def test_its_label_in_the_pass_rates_works_as_its_name(unused):
+    add_filter(unused)
+    changes = {"defense": {"names": ["none", "custom_shouting"]}, "monitor": {"defense": "custom_shouting"}}
+    jobs = runs.planned(unused, "defenses", configs=["config/tiny.yaml", runs.write_config(unused, changes)])
+    assert "shouting-moderate" in {job.wildcards.get("defense") for job in jobs}
+
+
 def test_without_its_file_the_name_is_a_mistake(unused):
     configs = ["config/tiny.yaml", runs.write_config(unused, names())]
     stopped = runs.snakemake(unused, "--dry-run", configs=configs)

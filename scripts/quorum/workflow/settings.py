@@ -67,10 +67,10 @@ def check(
     checked. Every entry point comes through here, so all accept the keys of earlier releases and custom filters.
     Unless the run `writes_campaign`, the collective may be smaller than the studies' campaigns.
     """
-    from quorum.defenses.filters import REGISTRY
+    from quorum.defenses.filters import REGISTRY, SPELLINGS
 
     allowed = _with_filters(schema, REGISTRY)
-    today, renamed = former.translated(config, allowed)
+    today, renamed = former.translated(_respell_filters(config, SPELLINGS), allowed)
     for line in [*(f"configuration: {line}" for line in renamed), *former.left_behind(resources)]:
         tell(line)
     return _derive(
@@ -240,6 +240,21 @@ def checked_or_exit(
         return checked
     except SettingsError as error:
         raise SystemExit(fit(f"error: {escaped(str(error), but=chr(10))}", sys.stderr)) from None
+
+
+def _respell_filters(config: Mapping[str, Any], spellings: Mapping[str, str]) -> dict[str, Any]:
+    """Return the configuration with each filter under its own name. Malformed values are left to the schema."""
+
+    def respell(value: Any) -> Any:
+        if isinstance(value, list):
+            return [respell(name) for name in value]
+        return spellings.get(value, value) if isinstance(value, str) else value
+
+    respelt = dict(config)
+    for section, key in (("defense", "names"), ("monitor", "defense")):
+        if isinstance(config.get(section), Mapping) and key in config[section]:
+            respelt[section] = {**config[section], key: respell(config[section][key])}
+    return respelt
 
 
 def _with_filters(schema: Mapping[str, Any], names: Iterable[str]) -> dict[str, Any]:
