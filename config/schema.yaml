@@ -1011,7 +1011,7 @@ properties:
       label:
         description: >-
           A name for this audit, such as before. It names the copy in results/audits, and the model of imported
-          answers. An API is asked again under each new label.
+          answers.
         type: string
         maxLength: 100
         default: ""
