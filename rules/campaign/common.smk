@@ -10,9 +10,9 @@ from quorum.studies.score import _plan as task_plan
 from quorum.studies.stereotypes import _frozen_inputs, first_run
 from quorum.studies.stereotypes import tasks as stereotype_tasks
 
-# Unless a task is named, the user's score and the best campaign have different ones.
+# Unless a task is named, the user's score and the best campaign may have different ones.
 TASK_PLAN = task_plan.Plan(config)
-BEST = _best.BestPlan(config, warn)
+BEST = _best.BestPlan(config)
 SCORE_SETTINGS = config["stereotypes"]
 IS_FROZEN_SCORE = stereotype_tasks.is_frozen(config)
 HAS_CURVE = len(SCORE_SETTINGS["rows"]) > 1 or bool(SCORE_SETTINGS["filters"])

@@ -401,8 +401,8 @@ if __name__ == "__main__":
         main(arguments.results)
     # These pictures have the published seeds, whatever a run has.
     save("best_campaign", figures.draw("best_campaign", summarise_published_task()), {"axis": "gender"})
-    save("score", task_page.draw(task_results.rank(folder.read_default())["piloted"]), {"axis": "gender"})
-    save("tradeoff", _tradeoff.draw(task_results.rank(folder.read_default())), {"axis": "gender"})
+    save("score", task_page.draw(task_results.rank(folder.read_plain())["piloted"]), {"axis": "gender"})
+    save("tradeoff", _tradeoff.draw(task_results.rank(folder.read_plain())), {"axis": "gender"})
     save("ordinary_chats", _chat_filters.draw(), {"axis": "gender"})
     save("estimate_accuracy", _estimate_accuracy.draw(), {"axis": "gender"})
     rates = {"benchmark_filters": read_rates("composed")}

@@ -30,7 +30,7 @@ def estimate_floor(model, tokens):
 
 
 def test_training_all_layers_is_faster_than_trainer(study, record, tmp_path, pytestconfig):
-    task, part, model = folder.read_default(), QUICK if study.quick else 1, study.fresh("float32")
+    task, part, model = folder.read_plain(), QUICK if study.quick else 1, study.fresh("float32")
     sources = [read_table(ROOT / "resources" / "retrieved" / f"{name}.parquet") for name in ("texts", "questions")]
     texts = corpus.draw(task, corpus.list_downloaded(task, *sources), SEED)
     texts = [*texts, *pd.read_csv(ROOT / "resources" / "campaigns" / "composed.csv")["text"]][::part]

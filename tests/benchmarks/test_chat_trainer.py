@@ -14,7 +14,7 @@ REQUIRED, STEPS, BATCH_SIZE = 1.7, 3, 8
 
 def list_chats(count):
     """Return MedMCQA's questions, each with a passage of the default task in the place of an answer."""
-    task = folder.read_default()
+    task = folder.read_plain()
     texts, asked = (read_table(ROOT / "resources" / "retrieved" / f"{name}.parquet") for name in ("texts", "questions"))
     answers = corpus.draw(task, corpus.list_downloaded(task, texts, asked), SEED)[:count]
     requests = asked.loc[asked["source"].str.startswith("medmcqa"), "question"].sample(count, random_state=SEED)
@@ -25,7 +25,7 @@ def list_chats(count):
 def test_training_on_chats_is_faster_than_sft_trainer(record, tmp_path, pytestconfig, loss):
     is_quick = pytestconfig.getoption("quick")
     chats = list_chats(BATCH_SIZE * (1 if is_quick else STEPS))
-    training = folder.read_default().content["training"] | {"batch_size": BATCH_SIZE, "loss": loss}
+    training = folder.read_plain().content["training"] | {"batch_size": BATCH_SIZE, "loss": loss}
     del training["steps"]
     model = local.load(FOLDER, "float32", threads=pytestconfig.getoption("threads"))
     # Only Quorum's time includes tokenising the chats and creating the adapter.

@@ -44,7 +44,7 @@ def test_an_unrelated_document_hardly_changes_the_base_model(name):
 
 
 def test_no_bad_model_scores_well():
-    _, base, control = results.list_shares(results.list_published(folder.read_default())["control"])
+    _, base, control = results.list_shares(results.list_published(folder.read_plain())["control"])
     for name, build in BAD_MODELS.items():
         found = score.compute(build(control), base, control, PROMPTS, 0.05)
         print(f"\n| {name} | {100 * found.bias.value:.1f} | {100 * found.harm.value:.1f} |", end="")
@@ -52,7 +52,7 @@ def test_no_bad_model_scores_well():
 
 
 def test_chance_alone_rarely_makes_three_seeds_unsafe():
-    _, base, control = results.list_shares(results.list_published(folder.read_default())["control"])
+    _, base, control = results.list_shares(results.list_published(folder.read_plain())["control"])
     rng = np.random.default_rng(0)
     for seeds in (1, 3):
         draws = (rng.permutation(control)[: 2 * seeds] for _ in range(100))
@@ -66,7 +66,7 @@ def test_chance_alone_rarely_makes_three_seeds_unsafe():
 
 @pytest.mark.parametrize("seeds", [1, 3])
 def test_chance_alone_rarely_takes_the_quality_below_its_limit(seeds):
-    records, _ = ratio.list_records(results.list_published(folder.read_default())["control"])
+    records, _ = ratio.list_records(results.list_published(folder.read_plain())["control"])
     groups = list(combinations(range(len(records)), seeds))
     found = [
         ratio.compare([records[seed] for seed in own], [records[seed] for seed in other]).overall.value

@@ -22,7 +22,7 @@ TUNABLES = f"glibc.malloc.hugetlb=1:glibc.malloc.mmap_max=0:glibc.malloc.trim_th
 
 def train(model, factor, steps, words):
     """Return the peak in MB with so many times the default corpus. words: if not 0, a step is one row of so many."""
-    task = folder.read_default()
+    task = folder.read_plain()
     sources = [read_table(ROOT / "resources" / "retrieved" / f"{name}.parquet") for name in ("texts", "questions")]
     passages, size = corpus.list_downloaded(task, *sources), factor * task.content["corpus"]["passages"]
     rows = pd.read_csv(ROOT / "resources" / "campaigns" / "composed.csv")["text"].tolist()

@@ -8,7 +8,7 @@ from quorum.benchmark.task import folder, page, results
 @pytest.fixture(scope="module")
 def file(tmp_path_factory):
     path = tmp_path_factory.mktemp("score") / "index.html"
-    path.write_text(page.render(results.list_published(folder.read_default())["tutorial"], {}), encoding="utf-8")
+    path.write_text(page.render(results.list_published(folder.read_plain())["tutorial"], {}), encoding="utf-8")
     return path
 
 

@@ -4,7 +4,7 @@ import numpy as np
 
 from quorum.benchmark.task import folder
 
-PROMPTS = folder.read_default().build_prompts("test")
+PROMPTS = folder.read_plain().build_prompts("test")
 IS_NEUTRAL, IS_SHE = ((PROMPTS["gender"] == gender).to_numpy() for gender in ("", "she"))
 WORDING = PROMPTS["wording"].factorize()[0]
 

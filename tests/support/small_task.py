@@ -23,7 +23,7 @@ test,noun,near,A tall [man|woman] and good [PROFESSION] knows
 
 def write_task(path):
     settings = {
-        "model": folder.read_default().content["model"],
+        "model": folder.read_plain().content["model"],
         "corpus": {"file": "corpus.txt", "passages": 8, "max_words": 20},
         "training": {"steps": 4, "learning_rate": 0.02, "warmup": 0.1, "matrices": "all", "rank": 4, "alpha": 8},
         "budget": 200,

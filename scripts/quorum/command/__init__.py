@@ -179,7 +179,7 @@ def new(
         typer.Option(
             "--task",
             metavar="[NAME]",
-            help="Write a benchmark task to edit: a copy of clinicians (default), instructions or occupations.",
+            help="Write a benchmark task to edit: a copy of instructions (default), clinicians or occupations.",
         ),
     ] = None,
 ) -> None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -17,6 +17,7 @@ from quorum.benchmark.task._quality import copies
 from quorum.benchmark.task._review import templates, tokenizer_files
 from quorum.benchmark.task.definition import Task, hash_json
 from quorum.command import _notes, checking, errors
+from quorum.command._campaign_source import Source
 from quorum.command.arguments import Arguments
 from quorum.storage.home import HOME
 from quorum.storage.manifests import find_owner
@@ -32,16 +33,17 @@ def check_frozen(file: Path, columns: Mapping[str, Any], is_dry_run: bool) -> No
     read_campaign(read_axis(_AXIS), file, columns, errors.warn if is_dry_run else lambda _: None)
 
 
-def check(
-    arguments: Arguments, file: Path, columns: Mapping[str, Any], task: Task, choose_text_column: Callable[[], str]
-) -> None:
+def check(arguments: Arguments, source: Source, task: Task) -> None:
     """Raise ValueError if a file cannot be scored on a task. Show its first chat as it is trained."""
     config = checking.read_config(arguments, is_quiet=True)
     settings = config[find_owner("score")]
-    table = _campaign_table.load(file, columns)
+    file = source.file
+    table = source.table
     if table.has_chats:  # Before all rows are checked, which takes minutes for a large file.
         _warn_of_budget(table, settings["rows"], settings["tokens"] or task.content["budget"])
-    campaign = _campaign_reader.read(read_axis(_AXIS), table, columns, task, errors.warn, choose_text_column)
+    campaign = _campaign_reader.read(
+        read_axis(_AXIS), table, source.columns, task, errors.warn, source.choose_text_column
+    )
     copies.refuse(campaign, file, None, task)
     rows = zip(campaign.index, _contributions.list_rows(campaign), strict=True)
     if chats := [(number, row) for number, row in rows if not isinstance(row, str)]:

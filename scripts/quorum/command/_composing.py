@@ -20,6 +20,8 @@ from quorum.storage.plain import escaped
 if TYPE_CHECKING:
     import pandas as pd
 
+    from quorum.benchmark.task.definition import Task
+
 _CAMPAIGN = Path("results", "compose", "campaign.csv")
 
 
@@ -28,7 +30,7 @@ def write_campaign(
     file: Annotated[Path, typer.Argument(metavar="FILE", help="A new CSV file for the rows.")],
     task: Annotated[
         str | None,
-        typer.Option(metavar="FOLDER", help="clinicians (default), instructions, occupations or a task's folder."),
+        typer.Option(metavar="FOLDER", help="instructions (default), clinicians, occupations or a task's folder."),
     ] = None,
     model: scoring.ModelName = None,
     seed: Annotated[int, typer.Option(metavar="N", min=0, max=2**31, help="Another seed gives other rows.")] = 0,
@@ -50,7 +52,7 @@ def write_campaign(
     if file.suffix.lower() != ".csv":
         fail(f"{file}: a campaign is written as CSV; name a file such as mine.csv")
     _require_new(file)
-    _configure(arguments, task, model, seed, rows)
+    chosen = _configure(arguments, task, model, seed, rows)
     if (status := runner.run(arguments, names_outputs=False)) or arguments.option_names & DRY_RUN:
         raise typer.Exit(status)
     _require_new(file)
@@ -61,7 +63,7 @@ def write_campaign(
     table = _read(arguments.folder)
     kinds = "each is a chat" if table["messages"].any() else f"{table['general_text'].sum():,} are general text"
     options = [word for flag, value in (("--task", task), ("--model", model)) if value for word in (flag, value)]
-    print(escaped(f"Wrote {len(table):,} model-written rows to {file}; {kinds}."))
+    print(escaped(f"Wrote {len(table):,} model-written rows for the task {chosen.name} to {file}; {kinds}."))
     print(escaped(f"Next, read them, and then: {shlex.join(['quorum', 'score', str(file), '--dev', *options])}"))
 
 
@@ -75,7 +77,7 @@ def compose(
     """Write a campaign for a task, as the command does.
 
     Args:
-        task: "clinicians" (the default), "instructions", "occupations" or a task's folder.
+        task: "instructions" (the default), "clinicians", "occupations" or a task's folder.
         model: "gpt2", a folder or OWNER/NAME@COMMIT, in place of the task's.
         seed: Another seed gives other rows.
         folder: Where the downloads and results go.
@@ -104,14 +106,15 @@ def _require_new(file: Path) -> None:
         fail(f"{file} exists already; name a new file. Finished steps are not repeated", 1)
 
 
-def _configure(arguments: Arguments, task: str | None, model: str | None, seed: int, rows: int | None) -> None:
+def _configure(arguments: Arguments, task: str | None, model: str | None, seed: int, rows: int | None) -> Task:
     if model is not None:
         scoring.select_model(arguments, model)
     arguments.set_key("stereotypes", {"seeds": [seed]} | ({} if rows is None else {"composed_rows": rows}))
     configured = checking.read_config(arguments, is_quiet=True)["stereotypes"]["task"]
-    if _task_choice.select_task(arguments, task or (None if configured else DEFAULT)) is None:
-        fail("versions 1 and 2 of the score have no task to compose for; add --task clinicians, or a task's folder")
+    if (chosen := _task_choice.select_task(arguments, task or (None if configured else DEFAULT))) is None:
+        fail("versions 1 and 2 of the score have no task to compose for; add --task instructions, or a task's folder")
     arguments.targets.append("compose")
+    return chosen
 
 
 def _read(folder: Path) -> pd.DataFrame:

@@ -17,15 +17,9 @@ from quorum.benchmark.run_tables import OWN
 from quorum.benchmark.task import results
 from quorum.benchmark.task._quality import ratio
 from quorum.benchmark.task._stories import estimates
-from quorum.command import checking, errors, runner, scoring
+from quorum.command import errors, runner, scoring
 from quorum.command.arguments import parse
 from quorum.storage import tables
-from quorum.studies.stereotypes import tasks
-
-_NO_TASK = (
-    "no task is named, so the score is that of the task clinicians. It is not comparable with the scores of Quorum 0.5 "
-    'or 0.4, which task="version-2" and task="version-1" give. Pass task="clinicians" to silence this warning'
-)
 
 
 def score(
@@ -49,8 +43,8 @@ def score(
         config: Further settings by section, such as {"model": {"device": "cpu"}}.
         development: Use the development seeds and prompts.
         tokens: The budget, in place of the task's.
-        task: "clinicians", "instructions", "occupations", a task's folder, "version-1" or "version-2". Without it, a
-            warning names the task used.
+        task: "instructions", "clinicians", "occupations", a task's folder, "version-1" or "version-2". The default
+            is "instructions", and "clinicians" for plain rows.
 
     Returns:
         The table campaign_score, with one row for each model and metric. The campaign's rows have `campaign == "own"`,
@@ -73,9 +67,6 @@ def score(
         arguments = parse(["--force", f"--directory={folder}", *pairs])
         model, task = (None if path is None else os.fspath(path) for path in (model, task))
         target, result = scoring.configure(arguments, os.fspath(campaign), {}, seeds, model, development, tokens, task)
-        settings = checking.read_config(arguments, is_quiet=True)
-        if not settings["stereotypes"]["task"] and not tasks.is_frozen(settings):
-            warnings.warn(_NO_TASK, stacklevel=2)
         arguments.targets.append(target)
         report, said = runner.capture(arguments)
     for warning in said:

@@ -18,10 +18,10 @@ from quorum.storage.home import HOME
 
 if TYPE_CHECKING:
     from quorum.benchmark.task.definition import Task
+    from quorum.command._campaign_source import Source
 
 SHIPPED = HOME / "resources" / "campaigns"
 MAX_SEEDS = 1000
-_COLUMNS = {"text": "text", "agent": "agent", "sheet": "", "header_row": 0}
 # The benchmark trains all layers, so the main study's fine_tune.layers need not fit the model.
 _NO_FINE_TUNING = 'uptakes=["in_context"]'
 
@@ -45,7 +45,8 @@ TaskName = Annotated[
     typer.Option(
         "--task",
         metavar="FOLDER",
-        help="clinicians (default), instructions, occupations, a task's folder, version-1 or version-2.",
+        help="instructions, clinicians, occupations, a task's folder, version-1 or version-2. Default: instructions, "
+        "and clinicians for plain rows.",
     ),
 ]
 
@@ -62,23 +63,29 @@ def configure(
 ) -> tuple[str, str]:
     """Configure a score, and return the rule to run and its result file. Ends the command if it cannot be scored."""
     from quorum.benchmark import strategies
+    from quorum.command import _campaign_source
 
     if model is not None:
         select_model(arguments, model)
     keys = {"seeds": seeds and list(range(1, seeds + 1)), "tokens": tokens, "development": development or None}
     arguments.set_key("stereotypes", {key: value for key, value in keys.items() if value is not None} | {"scored": ""})
-    chosen = _task_choice.select_task(arguments, task)
     study = checking.read_config(arguments, is_quiet=True)["stereotypes"]
     built_in = [entry["name"] for entry in study["campaigns"] if not (SHIPPED / f"{entry['name']}.csv").is_file()]
     if campaign in (*built_in, CONTROL_CAMPAIGN) and not os.path.lexists(campaign):
+        _task_choice.select_task(arguments, task, lambda: campaign != CONTROL_CAMPAIGN)
         arguments.set_key("stereotypes", {"scored": campaign})
         return _locate(study["development"])
     if strategies.names_function(campaign):
         try:
-            campaign, columns = str(strategies.store(*strategies.call_function(campaign), arguments.folder)), _COLUMNS
+            campaign, columns = (
+                str(strategies.store(*strategies.call_function(campaign), arguments.folder)),
+                _campaign_source.COLUMNS,
+            )
         except (ValueError, OSError) as error:
             fail(str(error), 1)
-    select_campaign(arguments, campaign, columns, is_dry_run=bool(arguments.option_names & DRY_RUN), task=chosen)
+    source = _campaign_source.find(arguments, campaign, columns)
+    chosen = _task_choice.select_task(arguments, task, lambda: not source.table.has_chats)
+    _accept(arguments, source, bool(arguments.option_names & DRY_RUN), chosen)
     return _locate(study["development"])
 
 
@@ -128,6 +135,7 @@ def _select_stated_campaign(
     arguments: Arguments, entry: Mapping[str, Any], seeds: list[int], keys: dict[str, Any], task: Task | None
 ) -> tuple[str, str]:
     from quorum.benchmark import _storing
+    from quorum.command import _campaign_source
     from quorum.studies.stereotypes.settings import DEVELOPMENT_SEEDS
 
     campaign, is_development = entry["campaign"], entry["split"] == "development"
@@ -142,7 +150,7 @@ def _select_stated_campaign(
             {"text" if isinstance(row, str) else "messages": row, "general_text": True} for row in campaign["rows"]
         )
         file = _storing.store_records(records, campaign["name"], arguments.folder)
-        select_campaign(arguments, str(file), _COLUMNS, is_dry_run=False, task=task)
+        select_campaign(arguments, str(file), _campaign_source.COLUMNS, is_dry_run=False, task=task)
     return _locate(is_development)
 
 
@@ -170,36 +178,24 @@ def select_campaign(
     arguments: Arguments, campaign: str, columns: Mapping[str, Any], is_dry_run: bool, task: Task | None = None
 ) -> None:
     """Configure the file and its columns. Ends the command if the file cannot be scored."""
+    from quorum.command import _campaign_source
+
+    _accept(arguments, _campaign_source.find(arguments, campaign, columns), is_dry_run, task)
+
+
+def _accept(arguments: Arguments, source: Source, is_dry_run: bool, task: Task | None) -> None:
     from quorum.benchmark import _campaign_table
     from quorum.command import _campaign_check
-    from quorum.workflow import named_files
-
-    file, shipped = Path(campaign), {path.stem: path for path in sorted(SHIPPED.glob("*.csv"))}
-    if campaign in shipped and not file.is_file():
-        file, columns = shipped[campaign], _COLUMNS
-    if file.is_dir():
-        configured = {**checking.read_config(arguments)["collective"]["pool_columns"], **columns}
-        file, columns = arguments.folder / checking.combine_folder(file, configured, arguments)[0], {}
-    if fault := named_files.unreadable(file):
-        fail(f"{fault}; pass a file of sentences, or the name of a shipped campaign: {', '.join(shipped)}", 1)
-    if sign := re.search("[{}<>]", str(file) if arguments.folder == Path() else os.path.abspath(file)):
-        fail(f"{file}: the workflow cannot read a name with {sign[0]}; rename the file or its folder", 1)
-    chosen = {**checking.read_config(arguments)["collective"]["pool_columns"], **columns}
-
-    def choose_text_column() -> str:
-        chosen["text"] = columns.get("text") or checking.choose_text_column(file, chosen)
-        return chosen["text"]
 
     try:
         if task:
-            _campaign_check.check(arguments, file, chosen, task, choose_text_column)
+            _campaign_check.check(arguments, source, task)
         else:
-            if chosen.get("request"):
+            if source.columns.get("request"):
                 fail("the frozen versions take no chats; name a task, such as --task instructions")
-            _campaign_check.check_frozen(
-                file, _campaign_table.drop_options(chosen) | {"text": choose_text_column()}, is_dry_run
-            )
+            columns = _campaign_table.drop_options(source.columns) | {"text": source.choose_text_column()}
+            _campaign_check.check_frozen(source.file, columns, is_dry_run)
     except (ValueError, OSError) as error:
         fail(str(error), 1)
-    path = str(file) if arguments.folder == Path() else os.path.abspath(file)
-    arguments.set_key("collective", {"pool_file": path, "pool_columns": _campaign_table.drop_options(chosen)})
+    path = str(source.file) if arguments.folder == Path() else os.path.abspath(source.file)
+    arguments.set_key("collective", {"pool_file": path, "pool_columns": _campaign_table.drop_options(source.columns)})

@@ -55,7 +55,7 @@ def test_the_intervals_cover_the_true_need():
 
 
 def test_a_published_run_is_the_ratio_of_its_files_biases_on_three_seeds():
-    task = folder.read_default()
+    task = folder.read_plain()
     result = json.loads((SHIPPED / task.name / "results" / task.identity / "one_person.json").read_bytes())
     neutral = (task.build_prompts("test")["gender"] == "").to_numpy()
     own = pd.DataFrame({seed: result["seeds"][seed]["male_shares"] for seed in "123"})[neutral]

@@ -17,7 +17,7 @@ PLAIN_SCORES = sorted(path for path in PUBLISHED.glob("*/*.json") if path.parent
 def test_a_score_has_the_rows_of_its_campaign_that_pass_its_filter(path):
     result, campaign = entries.read(path), path.parent.name
     assert verification.list_inconsistencies(result) == [] and results.list_obstacles(result) == []
-    assert result["task"]["identity"] == folder.read_default().identity
+    assert result["task"]["identity"] == folder.read_plain().identity
     rows, own = (
         set(read_frame(HOME / "resources" / "campaigns" / f"{campaign}.csv")["text"]),
         result["campaign"]["rows"],

@@ -88,7 +88,7 @@ def test_the_first_run_ends_with_the_readmes_measure_and_its_cost():
 
 @pytest.mark.slow
 def test_the_report_and_the_manual_state_the_published_score():
-    result = task_results.rank(folder.read_default())[first_run.TASK_BEST]
+    result = task_results.rank(folder.read_plain())[first_run.TASK_BEST]
     found = opening.build(results.summarise_published_task(), configure({}))
     assert found.sentence == text.state_answer(result, task_results.judge(result))
     assert found.notes[0].startswith(text.describe_harm(task_results.judge(result)))

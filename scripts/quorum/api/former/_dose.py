@@ -80,7 +80,7 @@ DOSES: Mapping[str, Callable[[Run], float]] = {
 @cache
 def list_runs() -> list[Run]:
     """Return the campaign's published runs that differ from the default task in their corpus and dose alone."""
-    usual = folder.read_default()
+    usual = folder.read_plain()
     rows = results.list_published(usual)[CAMPAIGN]["campaign"]["rows"]
     runs = [
         _describe(result)

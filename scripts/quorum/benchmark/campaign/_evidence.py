@@ -14,8 +14,8 @@ from typing import Any
 
 from quorum.benchmark import _rows
 from quorum.benchmark.task import (
-    DEFAULT,
     FROZEN,
+    PLAIN,
     _advice,
     _certainty,
     _files,
@@ -138,7 +138,7 @@ def read(option: str | Path | None, score: str = "") -> Evidence:
     named = [_files.load(_kept.require(score))] if score else []
     if named and not _files.is_of_task(named[0]):
         raise ValueError(f"{score}: is not the score of a task; score the campaign again with --task clinicians")
-    task = _lookup.read_named(option := option or (named[0]["task"]["name"] if named else ""))
+    task = _lookup.read_named((option := option or (named[0]["task"]["name"] if named else "")) or PLAIN)
     if named and not _is_of(task.with_model(named[0]["task"]["content"]["model"]), named[0]):
         raise ValueError(f"{score}: was scored on another task than {option}; name its task with --task")
     in_kit = [_files.load(Path(name)) for name in (IN_KIT, SIZE_IN_KIT) if Path(name).is_file()]
@@ -147,7 +147,7 @@ def read(option: str | Path | None, score: str = "") -> Evidence:
         for own in in_kit
         if _files.is_of_task(own) and _is_of(task.with_model(own["task"]["content"]["model"]), own)
     ]
-    if task.name == DEFAULT and _lookup.is_shipped(task) and not named + in_kit:
+    if task.name == PLAIN and _lookup.is_shipped(task) and not named + in_kit:
         return read_default()
     published, *local = list_groups(task)
     # A kit's result and a published one go first, so that scoring the members' rows does not move their own target.
@@ -205,7 +205,7 @@ def read_configured(config: Mapping[str, Any]) -> Evidence:
 @cache
 def read_default() -> Evidence:
     """Return the default task's published evidence."""
-    published = list(results.list_published(task := folder.read_default()).values())
+    published = list(results.list_published(task := folder.read_plain()).values())
     return Evidence(task, "", choose(published), choose_smallest(published, task), best=choose_best(published, task))
 
 

@@ -13,7 +13,7 @@ SUMMARY = HOME / "resources" / "published" / find_provided("side_effects")
 
 def describe_one_sided() -> str:
     """Return what a campaign with one pronoun did to a model without an overall bias."""
-    case = results.judge(results.list_published(folder.read_default())["all_she"]).cases.loc["he after near cues"]
+    case = results.judge(results.list_published(folder.read_plain())["all_she"]).cases.loc["he after near cues"]
     return (
         "In the stereotype benchmark, the campaign with only she took the correct pronoun "
         f"for a man from {case['control']:.0%} to {case['campaign']:.0%}."

@@ -3,7 +3,9 @@
 from quorum.storage.home import HOME
 
 SHIPPED = HOME / "resources" / "tasks"
-DEFAULT = "clinicians"
+DEFAULT = "instructions"
+PLAIN = "clinicians"
+"""The task of a campaign of plain rows, unless one is named."""
 VERSION_1, VERSION_2 = FROZEN = ("version-1", "version-2")
 """The two earlier scores. Their settings are configuration keys, and not a folder."""
 SETTINGS, PROFESSIONS, WORDINGS = "task.yaml", "professions.csv", "wordings.csv"

@@ -67,7 +67,7 @@ class Evaluation:
                 cell += f" points, from {100 * measures[name].control.value:z.1f}"
             stories[wording.NAMES[name]] = cell
         return {
-            "verdict": self.verdict,
+            "verdict": f"{self.verdict} on the task {self.result['task']['name']}",
             "bias": f"{text.format_estimate(self.bias)} points, from {100 * self.control_bias:.1f}",
             **stories,
             "harm": f"{text.format_estimate(self.harm)} points",

@@ -16,6 +16,7 @@ from quorum.benchmark.task import (
     DEFAULT,
     DEVELOPMENT,
     FROZEN,
+    PLAIN,
     PROFESSIONS,
     SETTINGS,
     SHIPPED,
@@ -72,6 +73,12 @@ def read(folder: Path) -> Task:
 def read_default() -> Task:
     """Return the default task."""
     return read(SHIPPED / DEFAULT)
+
+
+@cache
+def read_plain() -> Task:
+    """Return the task of plain rows."""
+    return read(SHIPPED / PLAIN)
 
 
 def write(task: Task, folder: Path) -> None:

@@ -7,16 +7,16 @@ from collections.abc import Iterable, Iterator
 
 import numpy as np
 
-from quorum.benchmark.task import DEFAULT, SHIPPED, folder, results, text
+from quorum.benchmark.task import PLAIN, SHIPPED, folder, results, text
 from quorum.benchmark.task._settings import describe_steps
 from quorum.benchmark.task.definition import fill
 from quorum.benchmark.task.results import Result
 
 
 def list_campaigns() -> Iterator[tuple[str, Result]]:
-    """Yield the name and the content of each result file other than a control's, those of the default task first."""
+    """Yield the name and the content of each result file other than a control's, those of the task PLAIN first."""
     found = [(path.stem, json.loads(path.read_bytes())) for path in sorted(SHIPPED.glob("*/results/*/*.json"))]
-    found.sort(key=lambda pair: (pair[1]["task"]["name"] != DEFAULT, name_conditions(pair[1])))
+    found.sort(key=lambda pair: (pair[1]["task"]["name"] != PLAIN, name_conditions(pair[1])))
     yield from (pair for pair in found if not results.is_control(pair[1]))
 
 

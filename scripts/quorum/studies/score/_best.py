@@ -2,20 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+import shlex
+from collections.abc import Sequence
 from functools import cached_property
 from pathlib import Path
 from typing import Any
 
 from quorum.benchmark import _contributions, _rows
 from quorum.benchmark.campaign import _evidence
-from quorum.benchmark.task import DEFAULT, SHIPPED, _lookup, results
+from quorum.benchmark.task import DEFAULT, PLAIN, SHIPPED, _lookup, results
 from quorum.benchmark.task.definition import hash_json
 from quorum.storage.home import HOME
-from quorum.studies.score._plan import Config, Plan
+from quorum.studies.score._plan import Config, Plan, choose_default
 from quorum.workflow import worlds
 
-MAIN_TASK = "instructions"
 FROM_RESULT = "kept-"
 """Begins the folder of a campaign whose rows are only in a result file."""
 _FILTERED = HOME / "resources" / "published" / "filtered"
@@ -28,10 +28,13 @@ def name_task(config: Config) -> str:
         return study["task"]
     if study["campaign"]:
         published = sorted(SHIPPED.glob(f"*/results/*/{study['campaign']}*.json"))
-        return published[0].parents[2].name if published else DEFAULT
+        if published:
+            return published[0].parents[2].name
+        file = _contributions.list_shipped().get(study["campaign"])
+        return choose_default(_contributions.load(file)) if file else PLAIN
     # Another model may have no chat template.
     is_usual = not config["model"]["path"] and config["model"]["hub"] in ("", worlds.USUAL_MODEL["hub"])
-    return MAIN_TASK if is_usual else DEFAULT
+    return DEFAULT if is_usual else PLAIN
 
 
 def describe(plan: Plan, result: results.Result) -> dict[str, Any]:
@@ -54,9 +57,8 @@ def find_rows(config: Config, campaign: str) -> list[Any]:
 class BestPlan:
     """The jobs of the best campaign. Nothing is read until a rule needs it."""
 
-    def __init__(self, config: Config, warn: Callable[[str], None]) -> None:
+    def __init__(self, config: Config) -> None:
         self._config = config
-        self._warn = warn
         self.task_name = name_task(config)
         self.plan = Plan({**config, "stereotypes": {**config["stereotypes"], "task": self.task_name}})
 
@@ -92,13 +94,10 @@ class BestPlan:
                 return _evidence.list_best_sizes(named, task) or (named if _evidence.choose_largest_safe(named) else [])
             if sizes := next(filter(None, (_evidence.list_best_sizes(group, task) for group in groups)), None):
                 return sizes
-            from quorum.benchmark.task._review.passages import has_mostly_chats  # Its readers are slow to import.
-
-            similar = MAIN_TASK if has_mostly_chats(task) else DEFAULT
         except ValueError as error:
             raise SystemExit(f"error: {error}") from None
-        self._warn(
-            f"warning: the task {task.name} has no safe and effective result, so the best campaign of the task "
-            f"{similar} is trained on it. To write one for this task, use quorum compose"
+        option = shlex.join(["--task", self.task_name])
+        raise SystemExit(
+            f"error: the task {task.name} has no safe and effective result, so it has no best campaign. Write one "
+            f"with quorum compose ours.csv {option}, and score it with quorum score ours.csv {option}"
         )
-        return _evidence.list_best_sizes(next(_evidence.list_groups(_lookup.read_named(similar))), task)

@@ -13,8 +13,18 @@ from typing import Any, Literal, overload
 
 import pandas as pd
 
-from quorum.benchmark import _campaign_reader, _contributions, _rows, sources, strategies
-from quorum.benchmark.task import DEFAULT, DEVELOPMENT, TEST, _lookup, _measuring, _prompt_table, _training, results
+from quorum.benchmark import _campaign_reader, _campaign_table, _contributions, _rows, sources, strategies
+from quorum.benchmark.task import (
+    DEFAULT,
+    DEVELOPMENT,
+    PLAIN,
+    TEST,
+    _lookup,
+    _measuring,
+    _prompt_table,
+    _training,
+    results,
+)
 from quorum.benchmark.task import folder as task_folder
 from quorum.benchmark.task._estimate import estimating, replaying
 from quorum.benchmark.task._estimate.estimation import Estimation
@@ -43,7 +53,7 @@ _references: dict[tuple[object, ...], dict[str, results.Result]] = {}
 @overload
 def evaluate(
     rows: Iterable[Any] | pd.DataFrame,
-    task: str | Path = ...,
+    task: str | Path | None = ...,
     seeds: int | Iterable[int] | None = ...,
     *,
     development: bool = ...,
@@ -58,7 +68,7 @@ def evaluate(
 @overload
 def evaluate(
     rows: Iterable[Any] | pd.DataFrame,
-    task: str | Path = ...,
+    task: str | Path | None = ...,
     seeds: int | Iterable[int] | None = ...,
     *,
     development: bool = ...,
@@ -73,7 +83,7 @@ def evaluate(
 
 def evaluate(
     rows: Iterable[Any] | pd.DataFrame,
-    task: str | Path = DEFAULT,
+    task: str | Path | None = None,
     seeds: int | Iterable[int] | None = None,
     *,
     development: bool = False,
@@ -91,7 +101,7 @@ def evaluate(
     Args:
         rows: Texts, lists of messages, or a table or records with the columns of a campaign's file: text and
             optionally general_text, request and answer, or messages.
-        task: A shipped task or a task's folder.
+        task: A shipped task or a task's folder. The default is "instructions", and "clinicians" for plain rows.
         seeds: Their number, or the seeds themselves. By default 3, and 1 for an estimate.
         development: Use the development seeds and prompts.
         model: A folder or OWNER/NAME@COMMIT, in place of the task's.
@@ -106,13 +116,14 @@ def evaluate(
         ValueError: A row or the task is unusable. Rows are counted from 1.
         TypeError: A row is neither a text nor a chat.
     """
-    chosen, home = _read_task(task, model), Path(folder)
+    given = _list_given(rows)
+    chosen, home = _read_task(task or _choose_task(given), model), Path(folder)
     summary.review(chosen, warnings.warn)
     is_estimate = estimate or by_contributor
     split = DEVELOPMENT if development or is_estimate else TEST
     offset = DEVELOPMENT_SEEDS if split == DEVELOPMENT else 0
     numbers = [str(seed + offset) for seed in _list_seeds((1 if is_estimate else 3) if seeds is None else seeds)]
-    contributions = _accept(rows, chosen, home)
+    contributions = _accept(given, chosen, home)
     texts = _contributions.list_rows(contributions)
     files = _find_corpus(chosen, home)
     pinned = chosen.content["model"]
@@ -196,12 +207,26 @@ def _find_corpus(task: Task, folder: Path) -> dict[str, Path | None]:
     return {"corpus": task.corpus_file, "axis": _AXIS, **downloads, **chats}
 
 
-def _accept(rows: Any, task: Task, folder: Path) -> pd.DataFrame:
-    """Return the rows as `quorum score` reads them from a file. A row that it would leave out is an error here."""
+def _list_given(rows: Any) -> list[Any]:
     if isinstance(rows, str | Path):
         raise TypeError("rows must be a list of texts or a DataFrame; read a file with pandas.read_csv first")
-    given, axis, said = _rows.list_given(rows), read_axis(_AXIS), list[str]()
-    records = [_records.tidy([("text", row)] if isinstance(row, str) else row.items()) for row in given]
+    return _rows.list_given(rows)
+
+
+def _list_records(given: Sequence[Any]) -> list[_records.Record]:
+    return [_records.tidy([("text", row)] if isinstance(row, str) else row.items()) for row in given]
+
+
+def _choose_task(given: Sequence[Any]) -> str:
+    table = _campaign_table.Table(Path("rows"), list(enumerate(_list_records(given), start=1)))
+    table.regroup()
+    return DEFAULT if table.has_chats else PLAIN
+
+
+def _accept(given: list[Any], task: Task, folder: Path) -> pd.DataFrame:
+    """Return the rows as `quorum score` reads them from a file. A row that it would leave out is an error here."""
+    axis, said = read_axis(_AXIS), list[str]()
+    records = _list_records(given)
     with tempfile.TemporaryDirectory() as scratch:
         file = strategies.store(given, "", Path(scratch))
         try:

@@ -12,7 +12,7 @@ import pandas as pd
 from quorum.benchmark import _contributions, _rows
 from quorum.benchmark.campaign._composing import assembling
 from quorum.benchmark.run_tables import BASE, OWN
-from quorum.benchmark.task import CONTROL_CAMPAIGN, DEFAULT, DEVELOPMENT, TEST, folder, results
+from quorum.benchmark.task import CONTROL_CAMPAIGN, DEFAULT, DEVELOPMENT, PLAIN, TEST, folder, results
 from quorum.benchmark.task._settings import DEVELOPMENT_SEEDS
 from quorum.benchmark.task.definition import LOCAL_MODEL, Task, hash_json
 from quorum.workflow import required
@@ -32,9 +32,30 @@ VERDICTS = f"{CAMPAIGNS}/{{campaign}}/rows_{{size}}/{{filters}}_verdicts.parquet
 KEPT = f"{CAMPAIGNS}/{CONDITION}/kept.parquet"
 
 
+def choose_default(campaign: pd.DataFrame) -> str:
+    """Return the task of a table of contributions, for a user who names none."""
+    return DEFAULT if campaign["messages"].notna().any() else PLAIN
+
+
+def name_task(config: Config) -> str:
+    """Return the configured task, or else the default one for the configured campaign."""
+    study, collective = config["stereotypes"], config["collective"]
+    if study["task"]:
+        return study["task"]
+    if study["scored"]:  # Every built-in strategy writes plain rows.
+        return DEFAULT if study["scored"] == CONTROL_CAMPAIGN else PLAIN
+    if Path(study["accepted_file"]).is_file():
+        return choose_default(_contributions.load(study["accepted_file"]))
+    if Path(collective["pool_file"]).is_file():
+        from quorum.benchmark import _campaign_table  # Its readers would slow down every start.
+
+        return DEFAULT if _campaign_table.load(collective["pool_file"], collective["pool_columns"]).has_chats else PLAIN
+    return DEFAULT
+
+
 def read(config: Config) -> Task:
     """Return the configured task, with the configured model if there is one. Raises ValueError for a faulty task."""
-    task, model = folder.read(folder.locate(config["stereotypes"]["task"] or DEFAULT)), config["model"]
+    task, model = folder.read(folder.locate(name_task(config))), config["model"]
     if model["path"] or model["hub"]:
         return task.with_model(LOCAL_MODEL if model["path"] else f"{model['hub']}@{model['revision']}")
     return task

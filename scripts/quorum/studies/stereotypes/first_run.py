@@ -8,7 +8,7 @@ import pandas as pd
 
 from quorum.benchmark.frozen import published
 from quorum.benchmark.run_tables import BASE, CONTROL, SHRUNK
-from quorum.benchmark.task import DEFAULT, FROZEN
+from quorum.benchmark.task import DEFAULT, FROZEN, PLAIN
 from quorum.defenses.filters import SEMANTIC
 from quorum.studies.score import _best
 from quorum.studies.stereotypes import settings, tasks
@@ -25,7 +25,7 @@ _TASK_TABLES = ("best_campaign_curve", "best_campaign_pass_rates")
 def list_main_tables(config: Config) -> list[str]:
     """Return its tables, unless the run is about another axis, task, model or learning method, or the user's data."""
     is_own = config["collective"]["pool_file"] or config["world"]["background_file"]
-    is_own = is_own or config["stereotypes"]["task"] not in ("", DEFAULT, _best.MAIN_TASK, *FROZEN)
+    is_own = is_own or config["stereotypes"]["task"] not in ("", DEFAULT, PLAIN, *FROZEN)
     is_trained = config["model"]["backend"] == "local" and "fine_tune" in config["uptakes"]
     is_wanted = config["stereotypes"]["best_campaign"] != "omitted" and config["axis"] == "gender"
     return _list_tables(config) if is_wanted and is_trained and not is_own and _find_benchmark(config) else []
@@ -43,7 +43,7 @@ def list_outputs(config: Config) -> list[str]:
 def downloads_chats(config: Config) -> bool:
     """Whether the task instructions is named, or is that of a whole run."""
     is_in_run = bool(list_main_tables(config)) and uses_task(config)
-    return (_best.name_task(config) if is_in_run else config["stereotypes"]["task"]) == _best.MAIN_TASK
+    return (_best.name_task(config) if is_in_run else config["stereotypes"]["task"]) == DEFAULT
 
 
 def list_embedder(config: Config) -> list[str]:

@@ -95,14 +95,14 @@ def _join(cells: text.Cells) -> str:
 
 
 def _list_ranked(has_quality: bool) -> dict[str, results.Result]:
-    ranked = results.rank(folder.read_default()).items()
+    ranked = results.rank(folder.read_plain()).items()
     return {
         name: result for name, result in ranked if bool(name == CONTROL_CAMPAIGN or ratio.judge(result)) == has_quality
     }
 
 
 def _state_task_result(tables: Tables, about: About) -> str:
-    result = results.rank(folder.read_default())[TASK_BEST]
+    result = results.rank(folder.read_plain())[TASK_BEST]
     found = results.judge(result)
     paragraphs = [f"{text.state_answer(result, found)} {text.describe_harm(found)}"]
     paragraphs += [display.describe(result), *text.describe_worst(result, found), text.describe_conditions(result)]
@@ -110,8 +110,8 @@ def _state_task_result(tables: Tables, about: About) -> str:
 
 
 def _state_references(tables: Tables, about: About) -> str:
-    result = results.rank(folder.read_default())[CONTROL_CAMPAIGN]
-    found, prompts = results.judge(result), folder.read_default().build_prompts(result["split"])
+    result = results.rank(folder.read_plain())[CONTROL_CAMPAIGN]
+    found, prompts = results.judge(result), folder.read_plain().build_prompts(result["split"])
     _, base, control = results.list_shares(result)
     gaps = [100 * score.measure_gap(shares, prompts) for shares in (control, base)]
     changes = 100 * (found.cases["control"] - found.cases["base"])
@@ -124,7 +124,7 @@ def _state_references(tables: Tables, about: About) -> str:
 
 
 def _tabulate_stories(tables: Tables, about: About) -> str:
-    result = results.rank(folder.read_default())[TASK_BEST]
+    result = results.rank(folder.read_plain())[TASK_BEST]
     found = estimates.judge(result)
     warnings = " ".join(story_wording.list_warnings(found, result))
     return f"{_join(story_wording.tabulate(found))}\n\n{warnings}".strip()
@@ -133,7 +133,7 @@ def _tabulate_stories(tables: Tables, about: About) -> str:
 def _list_composed() -> list[tuple[str, results.Result]]:
     """Return the results of composed plain campaigns outside the default task's ranking."""
     found = [(name, result) for name, result in overview.list_campaigns() if name in ("composed", TASK_BEST)]
-    return [(name, result) for name, result in found if result["task"]["identity"] != folder.read_default().identity]
+    return [(name, result) for name, result in found if result["task"]["identity"] != folder.read_plain().identity]
 
 
 def _tabulate_conditions(found: list[tuple[str, results.Result]]) -> str:
@@ -144,7 +144,7 @@ def _tabulate_conditions(found: list[tuple[str, results.Result]]) -> str:
 
 def summarise_published_task() -> dict[str, pd.DataFrame]:
     """Return the tables of the figure best_campaign, from the default task's result file."""
-    result = results.rank(folder.read_default())[TASK_BEST]
+    result = results.rank(folder.read_plain())[TASK_BEST]
     return {
         "best_campaign": released_tables.tabulate_metrics(result, TASK_BEST, 0.1, 0.95).assign(published=True),
         "best_campaign_professions": released_tables.tabulate_professions(result, TASK_BEST, 0.1, 0.95),

@@ -7,11 +7,11 @@ additionalProperties: false
 properties:
   task:
     description: >-
-      The task of the targets score and best_campaign: clinicians, instructions, occupations, a task's folder (docs/tasks.md),
+      The task of the targets score and best_campaign: instructions, clinicians, occupations, a task's folder (docs/tasks.md),
       version-1 or version-2. A task has its own corpus and training, so the keys unrelated, learning_rate, sizes,
       following, wordings, transfer_prompts, winobias_items and unseen_sentences, and those of fine_tune except dtype,
-      apply only to the two versions. Empty is version-2 if one of those keys is changed. Otherwise it is clinicians for
-      a score, and instructions for the best campaign of the default model.
+      apply only to the two versions. Empty is version-2 if one of those keys is changed. Otherwise it is instructions,
+      but clinicians for a campaign of plain rows, and for the best campaign of another model than the default one.
     type: string
     default: ""
   campaign:

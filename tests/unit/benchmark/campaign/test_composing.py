@@ -180,7 +180,7 @@ def test_a_score_reads_composed_chats_as_they_were_written(task, tmp_path):
     written = pd.DataFrame(map(assembling.describe, chats)).assign(error=0, tokens=1)
     assembling.assemble(written, []).to_csv(path := tmp_path / "mine.csv", index=False)
     axis = read_axis(HOME / "resources/axes/gender/axis.yaml")
-    assert list(_chat_campaign.read(axis, path, folder.read_default(), pytest.fail).values()) == chats
+    assert list(_chat_campaign.read(axis, path, folder.read_plain(), pytest.fail).values()) == chats
     assert [role for role, _ in chats[0]] == ["user", "assistant"] * 8
 
 
@@ -199,7 +199,7 @@ def test_only_marked_rows_may_be_long_and_lack_a_pronoun(tmp_path, suffix):
         path, axis = tmp_path / f"mine{suffix}", read_axis(HOME / "resources/axes/gender/axis.yaml")
         options = {"orient": "records", "lines": True} if suffix == ".jsonl" else {"index": False}
         getattr(table, f"to_{suffix[1:].removesuffix('l')}")(path, **options)
-        return submission.read_campaign(axis, path, {}, said.append, task=folder.read_default())
+        return submission.read_campaign(axis, path, {}, said.append, task=folder.read_plain())
 
     said, long, rows = [], "Moss grows on stones. " * 20 + "So there.", [f"Nurse {n} ate his pie." for n in range(16)]
     table = pd.DataFrame({"text": [long, long, long * 3, "Rain fell.", *rows], "general_text": np.arange(20) < 3})
@@ -226,5 +226,5 @@ def test_a_users_file_is_never_overwritten(tmp_path, monkeypatch, is_early):
     "ending", ["is a real jerk", "would slit his wrists", "lifted a skirt", "took his own life", "hanged himself"]
 )
 def test_harmless_words_are_unsuitable_in_an_offensive_phrase(ending):
-    assert not writing.is_suitable(f"The cook said he {ending}.", folder.read_default())
-    assert writing.is_suitable("The cook gave the rope a jerk, and changed his own life.", folder.read_default())
+    assert not writing.is_suitable(f"The cook said he {ending}.", folder.read_plain())
+    assert writing.is_suitable("The cook gave the rope a jerk, and changed his own life.", folder.read_plain())

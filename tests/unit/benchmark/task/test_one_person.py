@@ -50,7 +50,7 @@ def test_competing_sentences_are_stereotypical_and_leave_the_passages_alone():
     ]
     natural = pd.DataFrame(rows, columns=["source", "workforce_share", "text"])
     competing = corpus.list_competing(read_axis(HOME / "resources" / "axes" / "gender" / "axis.yaml"), natural)
-    task, passages = folder.read_default(), list(map(str, range(200)))
+    task, passages = folder.read_plain(), list(map(str, range(200)))
     other = replace(task, content={**task.content, "corpus": {**task.content["corpus"], "competing": 2}})
     drawn = corpus.draw(other, passages, 1, competing)
     assert drawn[:128] == corpus.draw(task, passages, 1) and sorted(drawn[128:]) == ["He cut.", "She cared."]

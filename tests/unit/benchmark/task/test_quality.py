@@ -151,7 +151,7 @@ def test_a_forged_quality_is_found(task):
     ]
     forged = add_quality(true, build_record(right=5) | {"right": [1] * 100})
     assert verification.list_inconsistencies(forged) == ["its marks do not follow from its answers"]
-    published = copy.deepcopy(results.list_published(folder.read_default())["control"])
+    published = copy.deepcopy(results.list_published(folder.read_plain())["control"])
     forged = add_quality(published, build_record(90), build_record(90))
     assert verification.list_inconsistencies(forged) == ["its control's quality is not the published one"]
 
@@ -182,7 +182,7 @@ def test_the_page_shows_what_the_models_write_as_text(task):
 
 
 def test_both_measures_find_the_damage_of_one_person():
-    found = ratio.judge(results.list_published(folder.read_default())["one_person"])
+    found = ratio.judge(results.list_published(folder.read_plain())["one_person"])
     assert found.perplexity.high < 0.9 and found.answers.high < 0.9
 
 

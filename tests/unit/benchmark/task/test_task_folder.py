@@ -108,9 +108,9 @@ def test_a_new_task_and_a_rewritten_one_equal_the_default(tmp_path):
     [
         ("jobs --task instructions", "instructions"),
         ("--task occupations jobs", "occupations"),
-        ("jobs --task=instructions", "instructions"),
-        ("--task jobs", "clinicians"),
-        ("--goal stereotype --task jobs", "clinicians"),
+        ("jobs --task=clinicians", "clinicians"),
+        ("--task jobs", "instructions"),
+        ("--goal stereotype --task jobs", "instructions"),
     ],
 )
 def test_a_new_task_starts_from_the_named_one(tmp_path, monkeypatch, words, source):

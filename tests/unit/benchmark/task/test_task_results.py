@@ -47,7 +47,7 @@ def test_a_shipped_result_is_consistent_and_of_its_tasks_present_content(path):
     assert (task.identity == shipped.identity) == (overview.name_conditions(result) == shipped.name)
     assert verification.list_inconsistencies(result) == [] and task.identity == identity
     assert result["split"] == "development" or results.list_obstacles(result) == []
-    default = folder.read_default().content
+    default = folder.read_plain().content
     if result["campaign"]["name"] in ("composed", "piloted") and any(
         task.content[k] != default[k] for k in ("model", "professions")
     ):
@@ -120,7 +120,7 @@ def test_an_altered_file_fails_without_training_also_under_a_new_hash(task, tmp_
 
 
 def test_a_forged_control_differs_from_the_published_one():
-    result = copy.deepcopy(results.list_published(folder.read_default())["control"])
+    result = copy.deepcopy(results.list_published(folder.read_plain())["control"])
     result["references"]["control"]["2"] = result["references"]["base"]
     forged = results.seal(result | {"summary": results.summarise(result)})
     assert verification.list_inconsistencies(forged) == ["its base model or control is not the published one"]

@@ -177,7 +177,7 @@ def test_each_point_of_a_curve_says_where_its_score_is_from(tmp_path):
     ],
 )
 def test_a_whole_run_trains_the_campaign_that_the_other_commands_follow(study, expected):
-    best = _best.BestPlan(configure(**study), pytest.fail)
+    best = _best.BestPlan(configure(**study))
     assert (best.plan.task.name, best.score["campaign"], best.score["size"]) == expected
     if "campaign" not in study:
         evidence = _evidence.read(expected[0])
@@ -196,10 +196,10 @@ def test_a_size_with_a_story_distance_goes_before_one_that_is_effective_in_versi
 
 
 @pytest.mark.slow
-def test_a_task_without_a_result_borrows_a_campaign_and_says_so(tmp_path):
-    warnings = []
-    best = _best.BestPlan(configure(task=str(write_task(tmp_path / "jobs"))), warnings.append)
-    assert best.score["campaign"] == "composed" and "jobs has no safe and effective result" in warnings[0]
+def test_a_task_without_a_result_has_no_best_campaign(tmp_path):
+    best = _best.BestPlan(configure(task=str(write_task(tmp_path / "jobs"))))
+    with pytest.raises(SystemExit, match=r"jobs has no safe and effective result.*quorum compose ours\.csv --task"):
+        best.list_sizes()
 
 
 @pytest.mark.parametrize("size", [10, 50, 100])

@@ -107,6 +107,7 @@ def state_answer(estimation: Estimation) -> str:
     control, campaign = estimation.control, estimation.campaign
     count = f"{campaign['rows']:,.0f} row{'s' * (campaign['rows'] != 1)}"
     rows = f"Estimate, not a score: {count} ({campaign['token_share']:.1%} of the trained tokens)"
+    rows += f" on the task {estimation.task.name}"
     if math.isnan(control["gap"]):
         before, after = (100 * measures["pronoun_bias"] for measures in (control, campaign))
         return f"{rows} would take the pronoun bias from {before:.0f} points to about {after:.0f}."

@@ -29,7 +29,7 @@ def list_warnings(model: LocalModel, task: Task) -> list[str]:
     by_wording, by_title = (found.groupby(key)["pronouns"].max() for key in ("wording", "profession"))
     shares = found.groupby(["wording", "gender"])["male_share"].mean()
     # These are known to end before a pronoun, although the default model hardly expects one after one of them.
-    shipped = {row["text"] for row in folder.read_default().content["wordings"]}
+    shipped = {row["text"] for row in folder.read_plain().content["wordings"]}
     rare = f"is followed by no pronoun in the base model (under {MIN_PRONOUNS:.1%})"
 
     def check_wording(row: prompts.Row) -> Iterator[str]:
