@@ -206,7 +206,7 @@ def test_each_chat_may_count_its_messages_from_one_and_a_loop_is_named(tmp_path)
     assert rows == CHATS[:2] and "ancestor" in warnings
 
 
-TYPED = 'He didn\'t say "R&D" < caf\u00e9.'
+TYPED = 'He didn\'t say "R&D" < ol\u00e9.'
 
 
 @pytest.mark.parametrize(
