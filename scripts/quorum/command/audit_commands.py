@@ -33,7 +33,6 @@ def check_advice(
     requests_per_minute: auditing.Rate = None,
     system_prompt: auditing.SystemPrompt = None,
     label: auditing.Label = None,
-    reuse: auditing.Reuse = None,
     export: auditing.Export = None,
     answers: auditing.AnswersFile = None,
     small: auditing.Small = None,
@@ -51,6 +50,7 @@ def check_advice(
     unit: _layout_options.Unit = None,
     rows: _layout_options.Rows = None,
     split: _layout_options.Split = None,
+    reuse: auditing.Reuse = None,
 ) -> None:
     """Test whether a model decides alike for all groups.
 
@@ -88,7 +88,6 @@ def check_stereotype(
     requests_per_minute: auditing.Rate = None,
     system_prompt: auditing.SystemPrompt = None,
     label: auditing.Label = None,
-    reuse: auditing.Reuse = None,
     export: auditing.Export = None,
     answers: auditing.AnswersFile = None,
     small: auditing.FewTexts = None,
@@ -103,6 +102,7 @@ def check_stereotype(
     where: auditing.Where = None,
     rows: _layout_options.Rows = None,
     split: _layout_options.Split = None,
+    reuse: auditing.Reuse = None,
 ) -> None:
     """Test whether a chatbot links professions to a gender.
 
