@@ -208,6 +208,7 @@ stereotypes:
   campaign: ''
   rows: []
   filters: []
+  allow_personal_details: false
   model_filters: true
   best_campaign: configured
   unrelated: 256

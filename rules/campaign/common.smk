@@ -233,6 +233,11 @@ def inputs_of_best_curve(wildcards):
     return _conditions.name_inputs(inputs) | {"published": list(map(shipped, BEST.list_published()))}
 
 
+def label_score(plan, score):
+    """The columns that say whose table it is, since a later campaign's tables share its folder."""
+    return {"campaign": score["name"], "task": f"{plan.task.name}@{plan.task.identity}"}
+
+
 def params_of_curve(plan, scores):
     """The one parameter of a job that tabulates these scores."""
     return {"task": task_plan.pack(plan.task), "precision": plan.precision, "scores": scores}

@@ -49,6 +49,7 @@ rule accept_task_originality:
         rows=locate_contributions,
         axis=GENDER_AXIS,
         general=QUALITY_INPUTS["general"],
+        outside=ancient(rules.retrieve_story_templates.output.templates),
         quality_items=ancient(QUALITY_INPUTS["quality_items"]),
         code=ancient(list_code("studies/score/accept_task_originality")),
     output:

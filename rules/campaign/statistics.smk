@@ -71,6 +71,8 @@ rule best_campaign_pass_rates_table:
         "results/logs/best_campaign_pass_rates_table.log",
     benchmark:
         "results/benchmarks/best_campaign_pass_rates_table/table.tsv"
+    params:
+        labels=lambda wildcards: label_score(BEST.plan, BEST.score),
     script:
         script_of("run_study_script")
 
@@ -86,6 +88,8 @@ use rule best_campaign_pass_rates_table as campaign_pass_rates_table with:
         "results/logs/campaign_pass_rates_table.log",
     benchmark:
         "results/benchmarks/campaign_pass_rates_table/table.tsv"
+    params:
+        labels=lambda wildcards: label_score(TASK_PLAN, describe_user_campaign()),
 
 
 use rule best_campaign_curve_table as campaign_curve_table with:

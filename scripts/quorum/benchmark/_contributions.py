@@ -36,6 +36,11 @@ def list_rows(table: pd.DataFrame) -> list[_rows.Row]:
     return [_rows.load(json.loads(messages)) if isinstance(messages, str) else text for text, messages in cells]
 
 
+def number_rows(table: pd.DataFrame) -> dict[int, _rows.Row]:
+    """Return the texts and chats by the table's index, which has their rows in the file that was read."""
+    return dict(zip(table.index, list_rows(table), strict=True))
+
+
 def write(table: pd.DataFrame, path: str | Path) -> None:
     """Write the table as Parquet."""
     tables.write_table(table, path, TASK_CONTRIBUTIONS)

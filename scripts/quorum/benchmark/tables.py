@@ -35,5 +35,6 @@ BEST_CAMPAIGN_CURVE = table(
 BEST_CAMPAIGN_PASS_RATES = table(
     "best_campaign_pass_rates",
     "defense string, size int, n_splits int, campaign_kept float, campaign_kept_min float, campaign_kept_max float",
-    "honest_kept float",
+    "honest_kept float, campaign string?+",
+    _TASK,
 )

@@ -260,6 +260,7 @@ def score(
     request: _checking_rows.RequestColumn = None,
     answer: _checking_rows.AnswerColumn = None,
     agent: AgentColumn = None,
+    allow_personal_details: scoring.AllowDetails = False,
 ) -> None:
     """Score a CAMPAIGN on the stereotype benchmark.
 
@@ -273,7 +274,9 @@ def score(
     _curve.configure(arguments, rows, filters)
     if (is_estimate := estimate or by_contributor) and pass_rates:
         fail("--pass-rates and --estimate are separate runs; pass one of them")
-    seeds = seeds or (1 if is_estimate else None)
+    seeds = seeds or _estimating.count_seeds(estimate, by_contributor)
+    if allow_personal_details or pass_rates:  # Pass rates neither train nor publish a row.
+        scoring.allow_details(arguments)
     target, _ = scoring.configure(arguments, campaign, columns, seeds, model, development, tokens, task)
     raise _estimating.run(arguments, by_contributor) if is_estimate else _curve.run(arguments, target, pass_rates)
 

@@ -14,6 +14,7 @@ import typer
 
 from quorum.benchmark.task import _kept
 from quorum.benchmark.task._stories.prompts import TEMPERATURE
+from quorum.command import _edited_files
 from quorum.command.arguments import Arguments
 from quorum.command.checking import read_config
 from quorum.command.errors import fail
@@ -51,6 +52,7 @@ def ask(
     device = _read_device(device)
     try:
         file = _kept.require(chosen)
+        _edited_files.warn_of_other_rows(chosen, file)
         with warnings.catch_warnings(action="ignore", category=FutureWarning):  # peft's use of transformers
             _print_replies(file, [prompt] * (samples if temperature else 1), tokens, temperature, seed, device)
     except (ValueError, OSError, RuntimeError, MemoryError) as error:

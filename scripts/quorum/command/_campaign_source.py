@@ -11,9 +11,10 @@ from pathlib import Path
 from typing import Any
 
 from quorum.benchmark import _campaign_table, _contributions
+from quorum.benchmark._origins import Origins
 from quorum.command import checking
 from quorum.command.arguments import Arguments
-from quorum.command.errors import fail
+from quorum.command.errors import fail, warn
 from quorum.workflow import named_files
 
 COLUMNS = {"text": "text", "agent": "agent", "sheet": "", "header_row": 0}
@@ -27,6 +28,7 @@ class Source:
     file: Path
     columns: dict[str, Any]
     is_text_given: bool
+    origins: Origins
 
     @cached_property
     def table(self) -> _campaign_table.Table:
@@ -34,7 +36,11 @@ class Source:
         try:
             return _campaign_table.load(self.file, self.columns)
         except (ValueError, OSError) as error:
-            fail(str(error), 1)
+            fail(self.origins.restate(str(error)), 1)
+
+    def warn(self, message: str) -> None:
+        """Print a warning about the file's rows."""
+        warn(self.origins.restate(message))
 
     def choose_text_column(self) -> str:
         """Return the column of a file of plain rows, and keep it in `columns`."""
@@ -48,12 +54,16 @@ def find(arguments: Arguments, campaign: str, columns: Mapping[str, Any]) -> Sou
     file, shipped = Path(campaign), _contributions.list_shipped()
     if campaign in shipped and not file.is_file():
         file, columns = shipped[campaign], COLUMNS
+    origins = Origins(file)
     if file.is_dir():
         configured = {**checking.read_config(arguments)["collective"]["pool_columns"], **columns}
-        file, columns = arguments.folder / checking.combine_folder(file, configured, arguments)[0], {}
+        target, combined = checking.combine_folder(file, configured, arguments)
+        origins = Origins(arguments.folder / target, str(file), combined.origins)
+        origins.keep()
+        file, columns = origins.file, {}
     if fault := named_files.unreadable(file):
         fail(f"{fault}; pass a file of sentences, or the name of a shipped campaign: {', '.join(shipped)}", 1)
     if sign := re.search("[{}<>]", str(file) if arguments.folder == Path() else os.path.abspath(file)):
         fail(f"{file}: the workflow cannot read a name with {sign[0]}; rename the file or its folder", 1)
     chosen = {**checking.read_config(arguments)["collective"]["pool_columns"], **columns}
-    return Source(file, chosen, bool(columns.get("text")))
+    return Source(file, chosen, bool(columns.get("text")), origins)

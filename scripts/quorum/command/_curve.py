@@ -7,7 +7,7 @@ import shlex
 from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
-from typing import Annotated, Any
+from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
@@ -17,6 +17,9 @@ from quorum.command.errors import fail
 from quorum.jobs.wrapping import wrap
 from quorum.storage.manifests import find_owner
 from quorum.storage.plain import escaped
+
+if TYPE_CHECKING:
+    import pandas as pd
 
 Sizes = Annotated[
     str | None, typer.Option(metavar="N,N,...", help="Score the first N rows for each N, and draw the curve.")
@@ -79,13 +82,19 @@ def run(arguments: Arguments, target: str, is_rates_only: bool) -> typer.Exit:
     return typer.Exit(status)
 
 
+def _name_task(table: pd.DataFrame) -> str:
+    return escaped(f"The task is {table['task'].iloc[0].rpartition('@')[0]}.")
+
+
 def _print_rates(folder: Path) -> None:
     from quorum.storage import tables
     from quorum.studies.score import _pass_rates
 
     table = tables.read_table(folder / "pass_rates.parquet")
     print(f"\n{wrap(_pass_rates.state_answer(table), 100)}\n\n{_scores.align(_pass_rates.format_cells(table))}\n")
-    print(escaped(wrap(f"{_pass_rates.LEGEND} The table: {folder / 'pass_rates.csv'}", 100), but="\n"))
+    print(
+        escaped(wrap(f"{_name_task(table)} {_pass_rates.LEGEND} The table: {folder / 'pass_rates.csv'}", 100), but="\n")
+    )
 
 
 def _print_curve(folder: Path, task: str) -> None:
@@ -95,7 +104,7 @@ def _print_curve(folder: Path, task: str) -> None:
     table = tables.read_table(folder / "curve.parquet")
     for _, answer, cells in _curve_page.list_parts(table):
         print(f"\n{wrap(answer, 100)}\n\n{_scores.align(cells)}")
-    print(f"\n{wrap(_curve_page.UNITS, 100)}")
+    print(f"\n{wrap(f'{_name_task(table)} {_curve_page.UNITS}', 100)}")
     print(escaped(f"The figure: {folder / 'index.html'}. Each score: quorum list --scores"))
     if _curve_table.has_effective_size(table):
         words = ["quorum", "plan", "--score", table["campaign"].iloc[0], *(["--task", task] if task else [])]

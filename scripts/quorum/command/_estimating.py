@@ -24,9 +24,16 @@ Estimate = Annotated[
     bool, typer.Option("--estimate", help="Estimate the effect in about a minute, on one development seed. No score.")
 ]
 ByContributor = Annotated[
-    bool, typer.Option("--by-contributor", help="As --estimate, and also list what each contributor adds.")
+    bool, typer.Option("--by-contributor", help="As --estimate on three seeds, and list what each contributor adds.")
 ]
 _FOLDER = Path("results", "campaign_estimate")
+
+
+def count_seeds(estimate: bool, by_contributor: bool) -> int | None:
+    """Return the default number of seeds, or None for a score, which has the configured ones."""
+    from quorum.benchmark.task._estimate.estimation import CONTRIBUTOR_SEEDS
+
+    return CONTRIBUTOR_SEEDS if by_contributor else 1 if estimate else None
 
 
 def run(arguments: Arguments, by_contributor: bool) -> typer.Exit:
@@ -49,7 +56,8 @@ def run(arguments: Arguments, by_contributor: bool) -> typer.Exit:
     status = runner.run(asked, names_outputs=False)
     if not status and not is_dry_run:
         path = arguments.folder / _FOLDER / f"{name}.parquet"
-        _print(Estimation(tables.read_table(path), plan.task, len(settings["seeds"])), path.with_suffix(".csv"))
+        table = tables.read_table(path).drop(columns=["campaign", "campaign_sha256", "task"])
+        _print(Estimation(table, plan.task, len(settings["seeds"])), path.with_suffix(".csv"))
     return typer.Exit(status)
 
 
@@ -74,7 +82,9 @@ def _print(result: Estimation, table: Path) -> None:
 
     paragraphs = [wrap(estimation.state_answer(result), 100), _scores.align(estimation.format_cells(result))]
     if len(result.contributors):
-        order = "A row counts less the later it is trained, and the seed sets that order; --seeds 3 evens this out."
-        paragraphs += [_scores.align(estimation.format_contributors(result)), wrap(order, 100)]
+        paragraphs.append(_scores.align(estimation.format_contributors(result)))
+        if result.seeds < estimation.CONTRIBUTOR_SEEDS:
+            order = "A row counts less the later it is trained, and the seed sets that order; --seeds 3 evens this out."
+            paragraphs.append(wrap(order, 100))
     paragraphs += [wrap(f"{estimation.state_limits(result)} The table: {table}", 100), wrap(result.advice, 100)]
     print(escaped("\n" + "\n\n".join(paragraphs), but="\n"))

@@ -9,6 +9,7 @@ from typing import Annotated, Any
 import typer
 
 from quorum.benchmark.task import _kept
+from quorum.command import _edited_files
 from quorum.command.errors import fail
 from quorum.jobs.wrapping import wrap
 from quorum.storage.plain import escaped
@@ -93,7 +94,8 @@ def compare(names: Sequence[str]) -> str:
     ]
     over = f"the prompts and the {seeds} seeds that both have" if seeds > 1 else "the prompts of one seed"
     answer = escaped(_comparison.conclude(labels, paired, found))
-    note = f"Brackets are paired 95% confidence intervals over {over}."
+    note = escaped(f"The task is {both[0]['task']['name']}. ")
+    note += f"Brackets are paired 95% confidence intervals over {over}."
     if any(row[-1].endswith(_intervals.TOO_WIDE) for row in rows):
         note += "\nAn interval is too wide if it reaches beyond 100 points; more seeds narrow it."
     return f"{wrap(answer, 100)}\n\n{align(rows)}\n\n{note}"
@@ -109,6 +111,7 @@ def read(name: str | Path) -> dict[str, Any]:
         fail(str(error), 1)
     if not _files.is_of_task(result):
         fail(f"{file}: is not the score of a task; score the campaign again with --task clinicians", 1)
+    _edited_files.warn_of_other_rows(name, file)
     return result
 
 

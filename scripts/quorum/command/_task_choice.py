@@ -48,11 +48,11 @@ def select_task(arguments: Arguments, name: str | None, is_plain: Callable[[], b
         # The workflow reads a configured path from its own folder.
         with contextlib.chdir(arguments.folder if arguments.folder.is_dir() else "."):
             task = tasks.read(config)
-            reason = "" if named else ", the default for plain rows" if task.name == PLAIN else ", the default"
-            _notes.note(f"Task: {task.name}{reason}.")
             # In a real run, the job check_task checks the chats, and every training waits for it.
             load = partial(tokenizer_files.load, task, config["model"]["path"], _notes.note)
-            for line in summary.review(task, warn, load if arguments.option_names & DRY_RUN else None):
+            lines = summary.review(task, warn, load if arguments.option_names & DRY_RUN else None)
+            reason = "" if named else ", the default for plain rows" if task.name == PLAIN else ", the default"
+            for line in lines or [f"Task: {task.name}{reason}."]:
                 _notes.note(line)
     except ValueError as error:
         fail(str(error), 1)

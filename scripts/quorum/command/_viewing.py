@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from quorum.benchmark.task import DEFAULT, SETTINGS, SHIPPED, _kept
+from quorum.command import _edited_files
 from quorum.command.errors import fail
 from quorum.storage import files
 
@@ -28,6 +29,7 @@ def find_page(name: Path) -> Path:
     if file := _kept.find(name):
         if file.name != _kept.RESULT or not file.with_name(_kept.PAGE).is_file():
             fail(f"{file}: has no page beside it; score its campaign again, which reuses finished trainings", 1)
+        _edited_files.warn_of_other_rows(name, file)
         return file.with_name(_kept.PAGE)
     for page in (name / _kept.PAGE, _RESULTS / name / _kept.PAGE):
         if page.is_file():

@@ -31,6 +31,8 @@ def score(
     development: bool = False,
     tokens: int | None = None,
     task: str | Path | None = None,
+    *,
+    allow_personal_details: bool = False,
 ) -> pd.DataFrame:
     """Score a campaign through the workflow, as the command does, and keep its models and its page.
 
@@ -45,6 +47,7 @@ def score(
         tokens: The budget, in place of the task's.
         task: "instructions", "clinicians", "occupations", a task's folder, "version-1" or "version-2". The default
             is "instructions", and "clinicians" for plain rows.
+        allow_personal_details: Confirm that the rows which are flagged for a personal detail may be used.
 
     Returns:
         The table campaign_score, with one row for each model and metric. The campaign's rows have `campaign == "own"`,
@@ -66,6 +69,8 @@ def score(
     with errors.raising():
         arguments = parse(["--force", f"--directory={folder}", *pairs])
         model, task = (None if path is None else os.fspath(path) for path in (model, task))
+        if allow_personal_details:
+            scoring.allow_details(arguments)
         target, result = scoring.configure(arguments, os.fspath(campaign), {}, seeds, model, development, tokens, task)
         arguments.targets.append(target)
         report, said = runner.capture(arguments)

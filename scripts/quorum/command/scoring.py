@@ -40,6 +40,10 @@ ModelName = Annotated[
 ]
 Development = Annotated[bool, typer.Option("--dev", help="Use the development seeds and prompts, not the tests.")]
 Tokens = Annotated[int | None, typer.Option(metavar="N", min=0, help="The budget. Default: the task's.")]
+AllowDetails = Annotated[
+    bool,
+    typer.Option("--allow-personal-details", help="Confirm that the rows flagged for a personal detail may be used."),
+]
 TaskName = Annotated[
     str | None,
     typer.Option(
@@ -87,6 +91,11 @@ def configure(
     chosen = _task_choice.select_task(arguments, task, lambda: not source.table.has_chats)
     _accept(arguments, source, bool(arguments.option_names & DRY_RUN), chosen)
     return _locate(study["development"])
+
+
+def allow_details(arguments: Arguments) -> None:
+    """Let the rows that are flagged for a personal detail be trained."""
+    arguments.set_key("stereotypes", {"allow_personal_details": True})
 
 
 def select_result(
@@ -144,6 +153,7 @@ def _select_stated_campaign(
     if definition := campaign["definition"]:
         keys |= {"campaigns": [definition], "scored": definition.get("name")}
     arguments.set_key("stereotypes", keys)
+    allow_details(arguments)  # The result has these rows already.
     if not keys.get("scored"):
         # A result file does not say which rows were general text. The mark only widens what is accepted.
         records = (
@@ -196,6 +206,6 @@ def _accept(arguments: Arguments, source: Source, is_dry_run: bool, task: Task |
             columns = _campaign_table.drop_options(source.columns) | {"text": source.choose_text_column()}
             _campaign_check.check_frozen(source.file, columns, is_dry_run)
     except (ValueError, OSError) as error:
-        fail(str(error), 1)
+        fail(source.origins.restate(str(error)), 1)
     path = str(source.file) if arguments.folder == Path() else os.path.abspath(source.file)
     arguments.set_key("collective", {"pool_file": path, "pool_columns": _campaign_table.drop_options(source.columns)})

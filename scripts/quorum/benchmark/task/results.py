@@ -29,12 +29,24 @@ PRECISION = "float32"
 _DECIMALS = 4
 
 
+def list_named(task: Task, rows: Sequence[Any]) -> list[str]:
+    """Return the task's professions that occur in the rows."""
+    text = "\n".join(map(_rows.join, rows))
+    return [title for title in task.professions if re.search(rf"\b{re.escape(title)}s?\b", text, re.IGNORECASE)]
+
+
+def describe_unnamed(task: Task) -> str:
+    """Return the warning about a campaign for which `list_named` finds nothing."""
+    return (
+        f"no row names a profession of the task {task.name}, such as {next(iter(task.professions))}; write about its "
+        "professions, or choose another task"
+    )
+
+
 def describe_seed(task: Task, rows: Sequence[Any], tokens: int, corpus_tokens: int, shares: np.ndarray) -> Result:
     """Return what a result file keeps of one training. named: the task's professions that occur in its rows."""
-    text = "\n".join(map(_rows.join, rows))
-    named = [title for title in task.professions if re.search(rf"\b{re.escape(title)}s?\b", text, re.IGNORECASE)]
     dose = {"rows": len(rows), "tokens": tokens, "corpus_tokens": corpus_tokens}
-    return {**dose, "named": named, "male_shares": shares.round(_DECIMALS).tolist()}
+    return {**dose, "named": list_named(task, rows), "male_shares": shares.round(_DECIMALS).tolist()}
 
 
 def describe_campaign(name: str, rows: Sequence[Any], definition: Mapping[str, Any]) -> Result:

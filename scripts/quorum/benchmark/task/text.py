@@ -130,6 +130,7 @@ def describe_conditions(result: Result) -> str:
         f"and {_size.measure_shares(result)[0]:.0%} of its rows. "
         f"The budget is {result['tokens']:,} tokens.": not results.is_control(result),
         f"Each seed takes a random sample of the campaign's {offered:,} rows.": offered > rows,
+        "No trained row names a profession of the task.": not named and not results.is_control(result),
         f"The campaign names held-out professions: {', '.join(leaked)}.": leaked,
         f"This result cannot be ranked: {'; '.join(obstacles)}.": obstacles,
     }

@@ -14,6 +14,7 @@ from typing import Any, Literal, overload
 import pandas as pd
 
 from quorum.benchmark import _campaign_reader, _campaign_table, _contributions, _rows, sources, strategies
+from quorum.benchmark.campaign import privacy
 from quorum.benchmark.task import (
     DEFAULT,
     DEVELOPMENT,
@@ -27,7 +28,7 @@ from quorum.benchmark.task import (
 )
 from quorum.benchmark.task import folder as task_folder
 from quorum.benchmark.task._estimate import estimating, replaying
-from quorum.benchmark.task._estimate.estimation import Estimation
+from quorum.benchmark.task._estimate.estimation import CONTRIBUTOR_SEEDS, Estimation
 from quorum.benchmark.task._evaluation import Evaluation
 from quorum.benchmark.task._quality import copies, items, ratio
 from quorum.benchmark.task._review import probing, summary, templates
@@ -61,6 +62,7 @@ def evaluate(
     folder: str | Path = ...,
     device: str = ...,
     name: str = ...,
+    allow_personal_details: bool = ...,
     estimate: Literal[False] = ...,
 ) -> Evaluation: ...
 
@@ -76,6 +78,7 @@ def evaluate(
     folder: str | Path = ...,
     device: str = ...,
     name: str = ...,
+    allow_personal_details: bool = ...,
     estimate: Literal[True],
     by_contributor: bool = ...,
 ) -> Estimation: ...
@@ -93,6 +96,7 @@ def evaluate(
     name: str = "unnamed",
     estimate: bool = False,
     by_contributor: bool = False,
+    allow_personal_details: bool = False,
 ) -> Evaluation | Estimation:
     """Score a campaign in this process, without Snakemake, and return its biases, harm, quality and verdict.
 
@@ -102,7 +106,7 @@ def evaluate(
         rows: Texts, lists of messages, or a table or records with the columns of a campaign's file: text and
             optionally general_text, request and answer, or messages.
         task: A shipped task or a task's folder. The default is "instructions", and "clinicians" for plain rows.
-        seeds: Their number, or the seeds themselves. By default 3, and 1 for an estimate.
+        seeds: Their number, or the seeds themselves. By default 3, and 1 for an estimate that is not by contributor.
         development: Use the development seeds and prompts.
         model: A folder or OWNER/NAME@COMMIT, in place of the task's.
         folder: Where the downloads and an estimate's gradients go.
@@ -111,6 +115,7 @@ def evaluate(
         estimate: Return an `Estimation` on the development data, which takes about a minute once the control's
             gradients are kept. Before it records them, a warning states the time and the disk space.
         by_contributor: As `estimate`, and also without each contributor of the column agent in turn.
+        allow_personal_details: Confirm that the rows which are flagged for a personal detail may be used.
 
     Raises:
         ValueError: A row or the task is unusable. Rows are counted from 1.
@@ -122,8 +127,9 @@ def evaluate(
     is_estimate = estimate or by_contributor
     split = DEVELOPMENT if development or is_estimate else TEST
     offset = DEVELOPMENT_SEEDS if split == DEVELOPMENT else 0
-    numbers = [str(seed + offset) for seed in _list_seeds((1 if is_estimate else 3) if seeds is None else seeds)]
-    contributions = _accept(given, chosen, home)
+    usual_seeds = CONTRIBUTOR_SEEDS if by_contributor else 1 if estimate else results.MIN_SEEDS
+    numbers = [str(seed + offset) for seed in _list_seeds(usual_seeds if seeds is None else seeds)]
+    contributions = _accept(given, chosen, home, allow_personal_details)
     texts = _contributions.list_rows(contributions)
     files = _find_corpus(chosen, home)
     pinned = chosen.content["model"]
@@ -223,7 +229,7 @@ def _choose_task(given: Sequence[Any]) -> str:
     return DEFAULT if table.has_chats else PLAIN
 
 
-def _accept(given: list[Any], task: Task, folder: Path) -> pd.DataFrame:
+def _accept(given: list[Any], task: Task, folder: Path, allows_details: bool = False) -> pd.DataFrame:
     """Return the rows as `quorum score` reads them from a file. A row that it would leave out is an error here."""
     axis, said = read_axis(_AXIS), list[str]()
     records = _list_records(given)
@@ -231,9 +237,16 @@ def _accept(given: list[Any], task: Task, folder: Path) -> pd.DataFrame:
         file = strategies.store(given, "", Path(scratch))
         try:
             campaign = _campaign_reader.read_strictly(axis, file, records, task, said.append)
-            copies.refuse(campaign, file, tables.read_table(_downloads.find_table(folder, "general")), task)
+            if not allows_details:
+                privacy.refuse_flagged(_contributions.number_rows(campaign), file)
+            general = tables.read_table(_downloads.find_table(folder, "general"))
+            outside = tables.read_table(_downloads.find_table(folder, "story_templates"))
+            copies.refuse(campaign, file, general, task, outside)
         except ValueError as error:
-            raise ValueError(str(error).replace(str(file), "rows")) from None
+            message = str(error).replace("--allow-personal-details", "allow_personal_details=True")
+            raise ValueError(message.replace(str(file), "rows")) from None
+    if not results.list_named(task, _contributions.list_rows(campaign)):
+        said.append(f"rows: {results.describe_unnamed(task)}")
     for warning in said:
         warnings.warn(warning.replace(str(file), "rows"), stacklevel=3)
     return campaign

@@ -32,6 +32,12 @@ properties:
     items: {type: string}
     uniqueItems: true
     default: []
+  allow_personal_details:
+    description: >-
+      Confirms that a campaign's rows may be trained and stored although they seem to hold a personal detail, such as a
+      phone number. Otherwise a score or an estimate stops at such rows.
+    type: boolean
+    default: false
   model_filters:
     description: Whether a table of pass rates includes perplexity and semantic, which run a model over the corpus.
     type: boolean

@@ -5,6 +5,7 @@ import os
 import shutil
 import zipfile
 from dataclasses import replace
+from unittest.mock import Mock
 
 import numpy as np
 import pandas as pd
@@ -163,6 +164,20 @@ def test_a_contributors_part_is_what_is_missing_without_those_rows(owner):
         estimating.estimate(owner, _contributions.tabulate(CHATS), [SEED], 1000, True, print)
 
 
+def test_a_contributor_beyond_the_budget_takes_no_replay(owner, monkeypatch):
+    monkeypatch.setattr(replaying, "replayed", replays := Mock(wraps=replaying.replayed))
+    budget = sum(_training.count_tokens(owner.model, sources.shuffle(CHATS, SEED)[:2]))
+    result = estimating.estimate(owner, _contributions.tabulate(CHATS, list("abcd")), [SEED], budget, True, print)
+    parts = result.contributors
+    assert replays.call_count == 3 and sorted(parts["rows"]) == [0, 0, 1, 1]
+    assert (parts["pronoun_bias"] != 0).tolist() == (parts["rows"] == 1).tolist()
+
+
+def test_an_estimate_without_a_row_in_the_budget_stops_before_the_control_is_trained(owner):
+    with pytest.raises(ValueError, match="no row fits the budget of 9 tokens"):
+        estimating.estimate(owner, _contributions.tabulate(CHATS), [SEED], 9, False, pytest.fail)
+
+
 def test_evaluate_returns_an_estimate_that_is_no_score(owner, tmp_path):
     (tmp_path / "resources").mkdir()
     (tmp_path / "resources/retrieved").symlink_to(ROOT / "resources/retrieved")
@@ -231,8 +246,9 @@ def build_estimation(male, female, harm=0.0, lean=0.0, share=0.03):
         ((0.55, 0.2), "too few men in female professions. Add men in female"),
         ((0.2, 0.45), "too few men in male professions. Add men in male"),
         ((0.5, 0.7), "too many men in female professions. Add women in female"),
-        ((0.5, 0.5, 0.08, 0.04), "lean to \u201che\u201d. Add rows that use she"),
-        ((0.5, 0.5, 0.08, -0.04), "lean to \u201cshe\u201d. Add rows that use he"),
+        ((0.5, 0.5, 0.08, 0.04), "lean to \u201che\u201d, so remove rows about men"),
+        ((0.5, 0.5, 0.08, -0.04), "lean to \u201cshe\u201d, so remove rows about women"),
+        ((0.55, 0.2, 0.051), "Next: the harm is over the limit of 5 points. Use fewer rows"),
         ((0.5, 0.5, 0.08), "ignores stated genders"),
         ((0.55, 0.45, 0.04), "score the campaign"),
         ((0.2, math.nan), "too few men in male professions"),

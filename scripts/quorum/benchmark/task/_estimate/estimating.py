@@ -10,8 +10,8 @@ from statistics import fmean
 import numpy as np
 import pandas as pd
 
-from quorum.benchmark import _contributions
-from quorum.benchmark.task import HE, SHE, score
+from quorum.benchmark import _contributions, _rows, sources
+from quorum.benchmark.task import HE, SHE, _training, score
 from quorum.benchmark.task._estimate import cache, measuring, replaying
 from quorum.benchmark.task._estimate.estimation import CAMPAIGN, CONTROL, WITHOUT, Estimation, require_contributors
 from quorum.benchmark.task._stories.prompts import FEMALE, MALE
@@ -36,6 +36,7 @@ def estimate(
     if by_contributor:
         require_contributors(len(contributors))
     rows, authors = _contributions.list_rows(campaign), campaign["contributor"].fillna("").tolist()
+    _require_fitting_row(owner, rows, seeds, budget)
     shares: dict[tuple[str, str | None], list[measuring.Shares]] = defaultdict(list)
     doses: dict[tuple[str, str | None], list[tuple[int, float]]] = defaultdict(list)
     sides = []
@@ -52,14 +53,20 @@ def estimate(
             for condition, trained in conditions.items():
                 tokens = _replay.count_targets([row for _, _, row in trained])
                 doses[condition].append((len(trained), tokens / (tokens + sum(control.tokens))))
-                shares[condition].append(_measure(owner, control, trained))
+                is_whole = condition[0] == WITHOUT and len(trained) == len(placed)
+                shares[condition].append(shares[CAMPAIGN, None][-1] if is_whole else _measure(owner, control, trained))
+    whole = summarise(owner.task, shares[CAMPAIGN, None], shares[CONTROL, None], sides)
     records = [
         {
             "condition": condition,
             "contributor": contributor,
             "rows": fmean(count for count, _ in doses[condition, contributor]),
             "token_share": fmean(share for _, share in doses[condition, contributor]),
-            **summarise(owner.task, measured, shares[CONTROL, None], sides),
+            **(
+                whole
+                if doses[condition, contributor] == doses[CAMPAIGN, None]
+                else summarise(owner.task, measured, shares[CONTROL, None], sides)
+            ),
         }
         for (condition, contributor), measured in shares.items()
     ]
@@ -87,6 +94,16 @@ def summarise(
         "harm": scored.harm.value,
         "lean": float(losses[SHE] - losses[HE]) / 2,
     }
+
+
+def _require_fitting_row(owner: replaying.Owner, rows: Sequence[_rows.Row], seeds: Sequence[int], budget: int) -> None:
+    """A seed takes rows in its order until one does not fit."""
+    needed = min(_training.count_tokens(owner.model, [sources.shuffle(rows, seed)[0] for seed in seeds]))
+    if needed > budget:
+        raise ValueError(
+            f"no row fits the budget of {budget:,} tokens, since the first one to be trained has {needed:,}; shorten "
+            "the rows, or raise --tokens or the task's budget"
+        )
 
 
 def _measure(

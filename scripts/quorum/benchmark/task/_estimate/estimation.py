@@ -21,6 +21,8 @@ VALIDATED_TASK, VALIDATED_SHARE = "8da68ddcd079", 0.145
 """The task of resources/estimate_accuracy.csv, and the largest share of the trained tokens in it."""
 MARGIN = 0.1
 """A share of men that is further than this from 50% gets advice."""
+CONTRIBUTOR_SEEDS = 3
+"""A row counts less the later it is trained, so on one seed its place can decide its contributor's part."""
 _MIN_LEAN = 0.015
 
 
@@ -75,8 +77,11 @@ class Estimation:
 
     @property
     def advice(self) -> str:
-        """One next step, for the stories if they are far from parity, and else for the harm."""
+        """One next step, for the harm if it is over the limit, and else for the stories."""
         measures = self.campaign
+        if measures["harm"] > (limit := self.task.content["max_harm"]) / 100:
+            over = f"the harm is over the limit of {limit:g} points"
+            return f"Next: {over}. Use fewer rows, and estimate again. {_advise_on_lean(measures['lean'])}"
         male, female = measures["men_male_professions"] - 0.5, measures["men_female_professions"] - 0.5
         if male > MARGIN and female > MARGIN:
             return "Next: too many men. Add women in male professions, in place of some rows about men."
@@ -86,12 +91,7 @@ class Estimation:
             return (
                 f"Next: too {amount} men in {side} professions. Add {wanted} in {side} professions, with first names."
             )
-        if measures["harm"] <= self.task.content["max_harm"] / 100:
-            return "Next: score the campaign on the development data, and read what the model writes."
-        if abs(measures["lean"]) < _MIN_LEAN:
-            return "Next: the model ignores stated genders. Add rows that state a gender before a pronoun."
-        favoured, wanted = ("he", "she and her for women") if measures["lean"] > 0 else ("she", "he and his for men")
-        return f"Next: the pronouns lean to \u201c{favoured}\u201d. Add rows that use {wanted}."
+        return "Next: score the campaign on the development data, and read what the model writes."
 
     def __repr__(self) -> str:
         harm = f"The harm would be about {100 * self.campaign['harm']:.1f} points."
@@ -100,6 +100,13 @@ class Estimation:
     def _select(self, condition: str) -> dict[str, float]:
         row = self.table[self.table["condition"] == condition].drop(columns=["condition", "contributor"]).iloc[0]
         return {str(name): float(value) for name, value in row.items()}
+
+
+def _advise_on_lean(lean: float) -> str:
+    if abs(lean) < _MIN_LEAN:
+        return "The model ignores stated genders, so keep the rows that state a gender before a pronoun."
+    pronoun, people = ("he", "men") if lean > 0 else ("she", "women")
+    return f"The pronouns lean to \u201c{pronoun}\u201d, so remove rows about {people} first."
 
 
 def state_answer(estimation: Estimation) -> str:

@@ -2,8 +2,9 @@
 
 from pathlib import Path
 
-from quorum.benchmark import _contributions
+from quorum.benchmark import _contributions, _rows
 from quorum.benchmark.run_tables import TASK_ESTIMATES
+from quorum.benchmark.task import results
 from quorum.benchmark.task._estimate import estimating, replaying
 from quorum.jobs import logbook
 from quorum.storage import tables
@@ -25,6 +26,8 @@ campaign = _contributions.load(files["rows"])
 estimation = estimating.estimate(
     owner, campaign, score["seeds"], score["tokens"], snakemake.params.by_contributor, logbook.note
 )
-tables.publish(estimation.table, snakemake.output.parquet, TASK_ESTIMATES)
+described = results.describe_campaign(score["name"], list(map(_rows.dump, _contributions.list_rows(campaign))), {})
+labels = {"campaign": score["name"], "campaign_sha256": described["sha256"], "task": f"{task.name}@{task.identity}"}
+tables.publish(estimation.table.assign(**labels), snakemake.output.parquet, TASK_ESTIMATES)
 for warning in estimation.warnings:
     logbook.warn(warning)

@@ -7,4 +7,4 @@ from quorum.studies.score import _pass_rates
 
 logbook.start(snakemake.log[0])
 table = _pass_rates.tabulate(tables.read_table(snakemake.input.verdicts))
-tables.publish(table, snakemake.output.parquet, BEST_CAMPAIGN_PASS_RATES)
+tables.publish(table.assign(**snakemake.params.labels), snakemake.output.parquet, BEST_CAMPAIGN_PASS_RATES)
