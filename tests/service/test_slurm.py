@@ -84,11 +84,11 @@ def submitted(cluster, workflow, parts, older, tmp_path) -> Iterator[Callable[..
     started = []
 
     def submit(*options: str) -> subprocess.Popen:
-        # With squeue, since there is no accounting; and ended from outside, since the executor waits for ever for a
+        # The profile finds that there is no accounting. Ended from outside, since the executor waits for ever for a
         # controller that does not answer.
         command = ["timeout", "--signal=INT", "--kill-after=60", str(LIMIT), sys.executable, "-m", "snakemake", *parts]
         command += ["--workflow-profile", "slurm", "--configfile", "config/tiny.yaml", *options]
-        command += ["--slurm-status-command", "squeue", "--slurm-init-seconds-before-status-checks", "3"]
+        command += ["--slurm-init-seconds-before-status-checks", "3"]
         with (tmp_path / "said").open("w", encoding="utf-8") as said:
             started.append(
                 subprocess.Popen(command, cwd=workflow, env=runs.environment(), stdout=said, stderr=subprocess.STDOUT)
@@ -157,7 +157,7 @@ def test_artifacts_are_those_of_a_local_run_and_few_jobs_are_submitted(
 def start_quorum(folder: Path, *arguments: str, **environment: str) -> subprocess.Popen[str]:
     """Start `quorum run` on the cluster in a copy of the workflow."""
     command = [sys.executable, "-m", "quorum", "run", *arguments, "--workflow-profile", "slurm"]
-    command += ["--slurm-status-command", "squeue", "--slurm-init-seconds-before-status-checks", "3"]
+    command += ["--slurm-init-seconds-before-status-checks", "3"]
     return subprocess.Popen(
         ["timeout", "--signal=INT", "--kill-after=60", str(LIMIT), *command, "--configfile", "config/tiny.yaml"],
         cwd=folder,
