@@ -42,7 +42,7 @@ from quorum.figures import FIGURES, module_of
 from quorum import planner
 from quorum.findings.study_baseline import describe_missing_bias
 from quorum.former import names as former
-from quorum.jobs import _memory_limits, engine, events, input_times, run_lock, termination
+from quorum.jobs import _memory_limits, engine, events, input_times, reruns, run_lock, termination
 from quorum.models import _memory
 from quorum.models.model_files import files_of
 from quorum.release import versions
@@ -60,6 +60,7 @@ from quorum.workflow import (
     consistency,
     long_streams,
     paths,
+    remembered,
     replaced,
     required,
     settings,
@@ -90,6 +91,7 @@ IS_MAIN = engine.is_main_process(workflow)
 if IS_MAIN and not IS_MODULE:
     # Of a full disk Snakemake would say that permissions are missing.
     files.writable_or_exit(".snakemake")
+    reruns.depend_on_content()
 
 # ---- configuration ---------------------------------------------------------------------------------------------------
 

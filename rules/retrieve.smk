@@ -147,9 +147,6 @@ rule measure_precision:
     params:
         model={"device": _machine.simplify_device(config["model"]["device"])},
         fine_tune=keys("fine_tune", "dtype"),
-        # All that runs the model waits for this table. So another model of the user's own is noticed where its files are
-        # older than what was made of the first.
-        model_sha256=origin.hash_of(config["model"]["path"]) if OWN_MODEL else "",
     script:
         "../scripts/measure_precision.py"
 

@@ -93,6 +93,8 @@ onstart:
     replaced.ask_or_exit(
         config, "results", lambda line: logger.warning(line, extra=events.extra(events.QUESTION)), wanted
     )
+    with engine.optional("remembering the configuration", warn):
+        remembered.record(engine.list_planned_outputs(workflow), written, config_files.merge([DEFAULTS], []))
     # Containers often set it. Each of the hundreds of jobs would then compile its packages anew, for seconds.
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
     with engine.optional("the logging of a cluster's errors", warn):

@@ -9,9 +9,10 @@ __definitions__:
   - |
     import contextlib, os, sys
     sys.path.append("scripts")
+    remembered = []
     with contextlib.suppress(ImportError):  # of a run in another folder
         from quorum.workflow.startup import prepare
-        prepare(sys.argv[1:])
+        remembered = prepare(sys.argv[1:])
 
 # As many jobs at a time as the machine has cores. --cores 2 on the command line leaves the others to somebody else.
 cores: all
@@ -52,3 +53,6 @@ default-resources:
   mem_mb: 2000
   runtime: 60
   disk_mb: 1000
+
+# A result that is named without --configfile is made again with the settings that it was made with.
+configfile: ?remembered or None

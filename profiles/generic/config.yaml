@@ -12,9 +12,10 @@ __definitions__:
   - |
     import contextlib, os, sys
     sys.path.append("scripts")
+    remembered = []
     with contextlib.suppress(ImportError):  # of a run in another folder
         from quorum.workflow.startup import prepare
-        prepare(sys.argv[1:])
+        remembered = prepare(sys.argv[1:])
 
 # Jobs are submitted by the command of the next key, by the package snakemake-executor-plugin-cluster-generic.
 executor: cluster-generic
@@ -96,3 +97,6 @@ group-components:
   uptake: 5
   filtered_uptake: 5
   people: 10
+
+# A result that is named without --configfile is made again with the settings that it was made with.
+configfile: ?remembered or None

@@ -12,9 +12,10 @@ __definitions__:
   - |
     import contextlib, os, sys
     sys.path.append("scripts")
+    remembered = []
     with contextlib.suppress(ImportError):  # of a run in another folder
         from quorum.workflow.startup import prepare
-        prepare(sys.argv[1:])
+        remembered = prepare(sys.argv[1:])
   - |
     def lacks_accounting():
         import subprocess
@@ -181,3 +182,6 @@ group-components:
   people: 10
   tables: 100
   people_tables: 100
+
+# A result that is named without --configfile is made again with the settings that it was made with.
+configfile: ?remembered or None

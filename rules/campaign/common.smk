@@ -1,5 +1,7 @@
 # The input and parameter functions of the chain. A score is a dict of a campaign, a size, a filter, a split and seeds.
 
+from types import SimpleNamespace
+
 from quorum.benchmark import _contributions
 from quorum.benchmark.task import CONTROL_CAMPAIGN, _lookup
 from quorum.benchmark.task._quality import items as quality_items
@@ -11,8 +13,8 @@ from quorum.studies.stereotypes import _frozen_inputs, first_run
 from quorum.studies.stereotypes import tasks as stereotype_tasks
 
 # Unless a task is named, the user's score and the best campaign may have different ones.
-TASK_PLAN = task_plan.Plan(config)
-BEST = _best.BestPlan(config)
+TASK_PLAN = task_plan.Plan(config, IS_MODULE)
+BEST = _best.BestPlan(config, IS_MODULE)
 SCORE_SETTINGS = config["stereotypes"]
 IS_FROZEN_SCORE = stereotype_tasks.is_frozen(config)
 HAS_CURVE = len(SCORE_SETTINGS["rows"]) > 1 or bool(SCORE_SETTINGS["filters"])
@@ -33,7 +35,7 @@ QUALITY_INPUTS = {
 
 def choose_plan(wildcards):
     """The plan of a job's task."""
-    return TASK_PLAN if SCORE_SETTINGS["task"] or wildcards.task == TASK_PLAN.task.identity else BEST.plan
+    return TASK_PLAN if SCORE_SETTINGS["task"] or wildcards.task == TASK_PLAN.key else BEST.plan
 
 
 def get_task_content(wildcards):
@@ -59,7 +61,13 @@ def locate_contributions(wildcards):
     """A campaign's whole table. quorum score has written that of the user's file."""
     if wildcards.campaign.startswith("own-"):
         return SCORE_SETTINGS["accepted_file"]
-    return task_plan.CONTRIBUTIONS.format(**wildcards)
+    return task_plan.CONTRIBUTIONS.format(task=wildcards.task, campaign=wildcards.campaign)
+
+
+def locate_trained_table(wildcards):
+    """The same for the jobs before a training, which need no contributors."""
+    table = locate_contributions(wildcards)
+    return task_plan.locate_anonymous(table) if wildcards.campaign.startswith("own-") else table
 
 
 def locate_sent_rows(wildcards):
@@ -94,7 +102,7 @@ def inputs_of_corpus(plan):
 
 def inputs_of_task_check(plan):
     """The base model's check of a user's task. A training waits for it."""
-    checked = rules.check_task.output.warnings.format(task=plan.task.identity, precision=plan.precision)
+    checked = rules.check_task.output.warnings.format(task=plan.key, precision=plan.precision)
     return {} if _lookup.is_shipped(plan.task) else {"task_warnings": checked}
 
 
@@ -198,7 +206,9 @@ def describe_user_estimate():
 
 def inputs_of_estimate(wildcards):
     """What a training of the user's campaign has."""
-    inputs = rows_of_score(TASK_PLAN, describe_user_estimate()) | {"model": TASK_PLAN.locate_model()}
+    score = describe_user_estimate()
+    inputs = rows_of_score(TASK_PLAN, score) | {"model": TASK_PLAN.locate_model()}
+    inputs["contributions"] = locate_contributions(SimpleNamespace(task=TASK_PLAN.key, campaign=score["campaign"]))
     return inputs | inputs_of_corpus(TASK_PLAN) | inputs_of_task_check(TASK_PLAN)
 
 
@@ -249,7 +259,7 @@ def params_of_curve(plan, scores):
 def inputs_of_compose(wildcards):
     """The rows that were written for the configured task and seed."""
     seed = config["stereotypes"]["seeds"][0]
-    names = {"task": TASK_PLAN.task.identity, "precision": TASK_PLAN.precision, "seed": seed}
+    names = {"task": TASK_PLAN.key, "precision": TASK_PLAN.precision, "seed": seed}
     names["rows"] = TASK_PLAN.composed_size.rows
     return {"rows": rules.train_pilot.output.rows.format(**names), "general": locate_general_rows(names)}
 

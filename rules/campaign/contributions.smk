@@ -46,7 +46,7 @@ rule restore_task_campaign:
 rule accept_task_originality:
     """Refuse a file that copies an item of the quality measure or a request for a story."""
     input:
-        rows=locate_contributions,
+        rows=locate_trained_table,
         axis=GENDER_AXIS,
         general=QUALITY_INPUTS["general"],
         outside=ancient(rules.retrieve_story_templates.output.templates),
@@ -66,7 +66,7 @@ rule accept_task_originality:
 rule keep_contributions:
     """Write the rows that the collective sends."""
     input:
-        rows=locate_contributions,
+        rows=locate_trained_table,
         code=code_of("studies/score/keep_contributions"),
     output:
         rows=task_plan.KEPT,

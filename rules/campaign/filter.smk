@@ -9,6 +9,7 @@ rule judge_task_campaign:
     input:
         unpack(lambda wildcards: inputs_of_corpus(choose_plan(wildcards))),
         rows=locate_sent_rows,
+        contributions=locate_contributions,
         gender=GENDER_AXIS,
         keywords=shipped("resources/lexicons/keywords.csv"),
         code=code_of("studies/score/judge_task_campaign", *filters.MODULES, *filters.list_modules(filters.OPTIONAL)),
@@ -34,6 +35,7 @@ use rule judge_task_campaign as judge_task_campaign_with_models with:
         unpack(lambda wildcards: inputs_of_corpus(choose_plan(wildcards))),
         **{name: rules.judge_task_campaign.input[name] for name in ("gender", "keywords")},
         rows=locate_sent_rows,
+        contributions=locate_contributions,
         model=lambda wildcards: choose_plan(wildcards).locate_model(),
         model_files=OWN_MODEL,
         precision=MODEL["precision"],

@@ -5,7 +5,7 @@ import copy
 import numpy as np
 import yaml
 
-from quorum.benchmark.task import _files, folder, results
+from quorum.benchmark.task import _files, _training_code, folder, results
 from quorum.benchmark.task._quality import items
 from quorum.benchmark.task._stories import prompts as story_prompts
 from quorum.benchmark.task._stories import records
@@ -60,7 +60,8 @@ def build_result(task, name="mine", lean=0.1, correct=0.9, seeds=(1, 2, 3), prec
     own = {str(seed): results.describe_seed(task, rows, 8, 90, build_shares(prompts, lean, correct)) for seed in seeds}
     references = {"base": reference, "control": dict.fromkeys(own, reference)}
     campaign = results.describe_campaign(name, rows, {})
-    return results.build(task, split, 200, {"precision": precision}, campaign, own, references)
+    versions = {"precision": precision, "training": _training_code.compute_hash()}
+    return results.build(task, split, 200, versions, campaign, own, references)
 
 
 def build_record(perplexity=40, right=100, split="test"):

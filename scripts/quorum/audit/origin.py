@@ -11,9 +11,6 @@ from pathlib import Path
 
 import pandas as pd
 
-from quorum.models._hashing import BLOCK as BLOCK
-from quorum.models._hashing import BLOCKS as BLOCKS
-from quorum.models._hashing import SMALL as SMALL
 from quorum.models._hashing import hash_of as hash_of
 from quorum.storage import tables
 

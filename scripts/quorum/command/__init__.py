@@ -45,6 +45,7 @@ from quorum.command.verifying import verify
 from quorum.storage.home import HOME
 from quorum.storage.manifests import STUDIES, find_owner
 from quorum.storage.plain import escaped
+from quorum.workflow import remembered
 from quorum.workflow.replaced import STORED, differing, finished
 
 HELP = """Quorum simulates algorithmic collective action: users add text to a language model's training data to remove a
@@ -134,6 +135,8 @@ def run_study(context: typer.Context) -> None:
     The whole study begins with a one-seed preview of its report. `quorum list` shows the targets.
     """
     arguments = parse(context.args)
+    if not arguments.files:
+        arguments.base_files = remembered.find([*arguments.targets, *arguments.options])
     is_usual = arguments.option_names <= {"--cores", "-c", "--directory", "-d"} and _is_whole_study(arguments)
     is_new = not (arguments.folder / PAGE).exists() or (not arguments.files and is_quick(arguments.folder))
     if not (is_usual and is_new):

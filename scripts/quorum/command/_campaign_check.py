@@ -24,6 +24,7 @@ from quorum.retrieval import _downloads
 from quorum.storage import tables
 from quorum.storage.home import HOME
 from quorum.storage.manifests import find_owner
+from quorum.studies.score import _plan
 from quorum.world.axis import read_axis
 
 _AXIS = HOME / "resources" / "axes" / "gender" / "axis.yaml"
@@ -96,10 +97,15 @@ def _check_sizes(campaign: pd.DataFrame, sizes: Sequence[int]) -> None:
 
 def _store(campaign: pd.DataFrame, folder: Path) -> str:
     """Write the table under a name that follows from its content, so that the same rows are not trained twice."""
-    content = campaign.to_numpy().tolist()
-    path = Path(".quorum", "campaigns", f"{hash_json(content)[:16]}.parquet")
+    rows, contributors = (hash_json(campaign[name].tolist())[:16] for name in ("contribution_id", "contributor"))
+    path = str(Path(".quorum", "campaigns", rows, f"{contributors}.parquet"))
+    _write_once(campaign, folder / path)
+    _write_once(campaign.assign(contributor=None), folder / _plan.locate_anonymous(path))
+    return path
+
+
+def _write_once(campaign: pd.DataFrame, path: Path) -> None:
     with contextlib.suppress(ValueError):  # A missing or damaged file is written again.
-        if _contributions.load(folder / path)["contribution_id"].tolist() == campaign["contribution_id"].tolist():
-            return str(path)
-    _contributions.write(campaign, folder / path)
-    return str(path)
+        if _contributions.load(path)["contribution_id"].tolist() == campaign["contribution_id"].tolist():
+            return
+    _contributions.write(campaign, path)

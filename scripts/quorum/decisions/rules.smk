@@ -36,7 +36,6 @@ AUDIT_PARAMS = {
     "audit": keys("audit", "max_tokens"),
     "model": keys("model", "backend", "name", "device"),
     "fine_tune": keys("fine_tune", "dtype"),
-    "model_sha256": rules.measure_precision.params.model_sha256,
     "shown_as": versions.public(worlds.name_of_model(config["model"])),
     "is_default_model": worlds.is_default_model(config["model"]),
     "endpoint": keys("endpoint", "provider", "base_url", "mode", "logprobs", "parameters", "extra_body"),

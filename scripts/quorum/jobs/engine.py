@@ -95,10 +95,15 @@ def map_logs(workflow: Any) -> dict[str, int]:
     return {str(job.log[0]): job.jobid for job in workflow.dag.needrun_jobs() if job.log}
 
 
+def list_planned_outputs(workflow: Any) -> set[str]:
+    """Return the files that the planned jobs write."""
+    return {str(path) for job in workflow.dag.needrun_jobs(exclude_finished=False) for path in job.output}
+
+
 def list_existing_inputs(workflow: Any) -> set[str]:
     """Return the inputs of the planned jobs that no planned job writes."""
     jobs = list(workflow.dag.needrun_jobs(exclude_finished=False))
-    return {str(path) for job in jobs for path in job.input} - {str(path) for job in jobs for path in job.output}
+    return {str(path) for job in jobs for path in job.input} - list_planned_outputs(workflow)
 
 
 def keep_group_reasons() -> None:

@@ -3,29 +3,14 @@
 from __future__ import annotations
 
 import hashlib
+import os
 from pathlib import Path
 
 from quorum.models.model_files import files_of
-
-SMALL, BLOCKS, BLOCK = 50_000_000, 2000, 4096
-"""Bytes of a file that is read whole; of a larger one, that many blocks of that many bytes."""
+from quorum.storage.file_hashes import hash_file
 
 
 def hash_of(folder: str | Path) -> str:
-    """SHA-256 over what a model is read from.
-
-    Of weights it takes their size and blocks from all over the file: whole ones take minutes for a large model, and
-    training changes every matrix that it changes in all places.
-    """
-    hashed = hashlib.sha256()
-    for path in map(Path, files_of(folder)):
-        size = path.stat().st_size
-        hashed.update(f"{path.name} {size}\n".encode())
-        with path.open("rb") as file:
-            if size <= SMALL:
-                hashed.update(file.read())
-                continue
-            for block in range(BLOCKS):
-                file.seek(block * (size - BLOCK) // (BLOCKS - 1))
-                hashed.update(file.read(BLOCK))
-    return hashed.hexdigest()
+    """SHA-256 over the names and the whole content of the files that a model is read from."""
+    listing = "".join(f"{hash_file(path)}  {Path(path).name}\n" for path in files_of(folder))
+    return hashlib.sha256(os.fsencode(listing)).hexdigest()

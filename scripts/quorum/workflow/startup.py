@@ -11,17 +11,21 @@ from collections.abc import Sequence
 from quorum.jobs import user_cache
 from quorum.jobs.wrapping import fit
 from quorum.storage.plain import escaped
-from quorum.workflow import config_files, config_pairs
+from quorum.workflow import config_files, config_pairs, remembered
 
 
-def prepare(arguments: Sequence[str]) -> None:
-    """Check the configuration on Snakemake's command line, and give Snakemake a cache folder that it can write."""
+def prepare(arguments: Sequence[str]) -> list[str]:
+    """Check the configuration on Snakemake's command line, and give Snakemake a cache folder that it can write.
+
+    Returns the default of --configfile.
+    """
     try:
         _check_pairs(arguments)
     except ValueError as error:
         raise SystemExit(fit(f"error: {escaped(str(error))}", sys.stderr)) from None
     config_files.check_command_or_exit(arguments)
     os.environ.update(user_cache.choose_variables())
+    return remembered.find(arguments)
 
 
 def _check_pairs(arguments: Sequence[str]) -> None:

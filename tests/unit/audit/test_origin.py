@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import json
 import os
 import shutil
@@ -14,7 +15,7 @@ import tiny_model
 from quorum.audit import origin
 from quorum.release import versions
 from quorum.report import provenance
-from quorum.storage import tables
+from quorum.storage import file_hashes, tables
 from quorum.storage.schemas.precision import PRECISION
 
 ASKED = {origin.MODEL: "mine", origin.AXIS: "gender"}
@@ -45,16 +46,18 @@ def test_a_hash_is_that_of_what_is_read_and_not_of_its_place_or_time(model, tmp_
     assert origin.hash_of(tmp_path / "trained") != origin.hash_of(model)
 
 
-def test_a_large_file_is_told_by_its_parts(tmp_path, monkeypatch):
-    """Every matrix of more than a 2,000th of the file is met, and so are both ends."""
-    monkeypatch.setattr("quorum.models._hashing.SMALL", 1000)
-    path, size = tmp_path / "model.safetensors", 10_000_000
-    path.write_bytes(bytes(size))
-    hashes = {origin.hash_of(tmp_path)}
-    for begin, end in ((0, 1), (size - 1, size), (size // 3, size // 3 + size // 1999)):
-        path.write_bytes(bytes(begin) + b"\1" * (end - begin) + bytes(size - end))
+def test_any_byte_of_a_large_file_counts_and_an_unchanged_one_is_read_once(tmp_path, monkeypatch):
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
+    path, weights = tmp_path / "model.safetensors", bytearray(file_hashes.LARGE + 1)
+    hashes = set()
+    for place in (0, 5000, 31_415_926):
+        weights[place] = 1
+        path.write_bytes(weights)
+        os.utime(path, (1, 1))
         hashes.add(origin.hash_of(tmp_path))
-    assert len(hashes) == 4
+    assert len(hashes) == 3
+    monkeypatch.delattr(hashlib, "file_digest")
+    assert file_hashes.hash_file(path) == hashlib.sha256(weights).hexdigest()
 
 
 def test_the_origin_stays_with_what_is_laid_together(model, tmp_path):

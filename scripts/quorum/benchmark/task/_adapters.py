@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
 from quorum.models import _hashing
+from quorum.models.model_files import files_of
 from quorum.storage import files
 from quorum.uptake.low_rank import lean_products
 
@@ -20,18 +21,20 @@ if TYPE_CHECKING:
 FOLDER, INDEX = "adapters", "index.json"
 FILES = ("adapter_config.json", "adapter_model.safetensors")
 ARMS = ("control", "campaign")
+_FORMAT = 2
 _REMEDY = "repeat the quorum score command, which restores the adapters and reuses finished trainings"
 
 
 class Kept(NamedTuple):
     """model: the base model's folder, from the working folder. adapters: the folders of one seed, by arm.
 
-    model_hash: that of the model's files, or "" for a score of an earlier version.
+    model_hash: that of the model's files, or "" for a score of an earlier version. format: that of its index.
     """
 
     model: Path
     adapters: dict[str, Path]
     model_hash: str = ""
+    format: int = _FORMAT
 
 
 def keep(score: Path, result_hash: str, model: Path, weights: Mapping[str, Sequence[str]]) -> None:
@@ -43,7 +46,7 @@ def keep(score: Path, result_hash: str, model: Path, weights: Mapping[str, Seque
                 name = f"{arm}/{source.parent.name}/{source.name}"
                 files.copy(source, scratch / FOLDER / name)
                 hashes[name] = sha256(source.read_bytes()).hexdigest()
-        index = {"format": 1, "result": result_hash, "model": str(_make_relative(model)), "sha256": hashes}
+        index = {"format": _FORMAT, "result": result_hash, "model": str(_make_relative(model)), "sha256": hashes}
         index["model_sha256"] = _hashing.hash_of(model)
         files.write_text(scratch / FOLDER / INDEX, json.dumps(index, indent=1))
         shutil.rmtree(score / FOLDER, ignore_errors=True)
@@ -73,7 +76,8 @@ def find(score: Path, result_hash: str, seed: str) -> Kept:
     for name in (f"{arm}/seed{seed}/{file}" for arm in arms for file in FILES):
         if not (folder / name).is_file() or sha256((folder / name).read_bytes()).hexdigest() != hashes.get(name):
             raise ValueError(f"{folder / name}: is missing or damaged; {_REMEDY}")
-    return Kept(model, {arm: folder / arm / f"seed{seed}" for arm in arms}, index.get("model_sha256", ""))
+    adapters = {arm: folder / arm / f"seed{seed}" for arm in arms}
+    return Kept(model, adapters, index.get("model_sha256", ""), index.get("format", 1))
 
 
 def find_model(score: Path, kept: Kept) -> Path:
@@ -82,13 +86,28 @@ def find_model(score: Path, kept: Kept) -> Path:
     folders = [path for home in (*score.resolve().parents[1:3], Path()) if (path := home / kept.model).is_dir()]
     if not folders:
         raise ValueError(f"{kept.model}: the score's base model is missing; put it back, or score the campaign again")
+    hash_model = _hash_as_format_1 if kept.format == 1 else _hashing.hash_of
     for folder in folders:
-        if not kept.model_hash or _hashing.hash_of(folder) == kept.model_hash:
+        if not kept.model_hash or hash_model(folder) == kept.model_hash:
             return folder
     raise ValueError(
         f"{kept.model}: the model's files have changed since the score in {score}; restore them, or score the "
         "campaign again"
     )
+
+
+def _hash_as_format_1(folder: str | Path) -> str:
+    """An index of format 1 has a hash that covers 2,000 blocks of each file above 50 MB."""
+    hashed = sha256()
+    for path in map(Path, files_of(folder)):
+        size = path.stat().st_size
+        hashed.update(f"{path.name} {size}\n".encode())
+        blocks = [(0, size)] if size <= 50_000_000 else [(block * (size - 4096) // 1999, 4096) for block in range(2000)]
+        with path.open("rb") as file:
+            for start, length in blocks:
+                file.seek(start)
+                hashed.update(file.read(length))
+    return hashed.hexdigest()
 
 
 @contextmanager

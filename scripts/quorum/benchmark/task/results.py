@@ -14,7 +14,7 @@ import numpy as np
 import yaml
 
 from quorum.benchmark import _rows
-from quorum.benchmark.task import CONTROL_CAMPAIGN, SHIPPED, TEST, _ordering, folder, score
+from quorum.benchmark.task import CONTROL_CAMPAIGN, SHIPPED, TEST, _ordering, _training_code, folder, score
 from quorum.benchmark.task._quality import ratio
 from quorum.benchmark.task._stories import estimates, prompts
 from quorum.benchmark.task.definition import LOCAL_MODEL, Task, hash_json
@@ -164,8 +164,15 @@ def find_references(task: Task, split: str, precision: str, story_version: int =
     """
     found: Result = {"base": None, "control": {}}
     # A result whose stories have another version than its namesake's in the ranking is in a subfolder.
-    others = _read_matching(task, f"stories_{story_version}/{CONTROL_CAMPAIGN}.json")
-    for result in (*others.values(), *list_published(task).values()):
+    patterns = f"stories_{story_version}/{CONTROL_CAMPAIGN}.json", "*.json"
+    shipped = [result for name in patterns for result in _read_matching(replace(task, folder=None), name).values()]
+    # A control that other code has trained would make every difference of that code look like the campaign's effect.
+    own = [
+        result
+        for result in list_published(task).values()
+        if result["versions"].get("training") and result["versions"]["training"] == _training_code.compute_hash()
+    ]
+    for result in (*shipped, *own):
         if is_control(result) and (result["split"], result["versions"]["precision"]) == (split, precision):
             references = {key: content for key, content in result["references"].items() if key != "stories"}
             if estimates.get_version(result) == story_version:

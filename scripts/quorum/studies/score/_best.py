@@ -57,10 +57,10 @@ def find_rows(config: Config, campaign: str) -> list[Any]:
 class BestPlan:
     """The jobs of the best campaign. Nothing is read until a rule needs it."""
 
-    def __init__(self, config: Config) -> None:
+    def __init__(self, config: Config, is_module: bool = False) -> None:
         self._config = config
         self.task_name = name_task(config)
-        self.plan = Plan({**config, "stereotypes": {**config["stereotypes"], "task": self.task_name}})
+        self.plan = Plan({**config, "stereotypes": {**config["stereotypes"], "task": self.task_name}}, is_module)
 
     @cached_property
     def score(self) -> dict[str, Any]:

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from quorum.benchmark import _rows
-from quorum.benchmark.task import results
+from quorum.benchmark.task import _training_code, results
 from quorum.benchmark.task.definition import Task
 from quorum.storage import fingerprints
 
@@ -30,5 +30,6 @@ def combine(
     for key in ("quality", "stories"):
         references[key] = published.get(key, {}) | {seed: own[key] for seed, own in controls.items() if key in own}
     versions = {"quorum": fingerprints.VERSION, **fingerprints.versions(["torch", "transformers", "peft"]), **machine}
+    versions["training"] = _training_code.compute_hash()
     campaign = results.describe_campaign(score["name"], list(map(_rows.dump, rows)), score["definition"])
     return results.build(task, score["split"], score["tokens"], versions, campaign, trials, references)

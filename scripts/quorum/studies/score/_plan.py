@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Mapping, Sequence
 from functools import cache, cached_property
 from pathlib import Path
@@ -15,6 +16,7 @@ from quorum.benchmark.run_tables import BASE, OWN
 from quorum.benchmark.task import CONTROL_CAMPAIGN, DEFAULT, DEVELOPMENT, PLAIN, TEST, folder, results
 from quorum.benchmark.task._settings import DEVELOPMENT_SEEDS
 from quorum.benchmark.task.definition import LOCAL_MODEL, Task, hash_json
+from quorum.models import _hashing
 from quorum.workflow import required
 
 Config = Mapping[str, Any]
@@ -62,10 +64,14 @@ def read(config: Config) -> Task:
 
 
 class Plan:
-    """The jobs of the configured task. The task is read when a rule first needs it, and a fault then ends the run."""
+    """The jobs of the configured task. The task is read when a rule first needs it, and a fault then ends the run.
 
-    def __init__(self, config: Config) -> None:
+    is_module: another workflow uses this one, and may have yet to write the model.
+    """
+
+    def __init__(self, config: Config, is_module: bool = False) -> None:
         self._config = config
+        self._is_module = is_module
         self.precision = "bfloat16" if config["fine_tune"]["dtype"] == "bfloat16" else results.PRECISION
         self._load = cache(self._read_or_exit)
         self._list_rows = cache(self._read_rows)
@@ -74,6 +80,12 @@ class Plan:
     def task(self) -> Task:
         """The task."""
         return self._load()[0]
+
+    @cached_property
+    def key(self) -> str:
+        """The wildcard task. The identity does not cover a local model, whose trainings must not replace another's."""
+        model = "" if self._is_module else self._config["model"]["path"]
+        return f"{self.task.identity}-{_hashing.hash_of(model)[:8]}" if model else self.task.identity
 
     @cached_property
     def composed_size(self) -> assembling.Size:
@@ -102,7 +114,7 @@ class Plan:
         if campaign == OWN and (definition or study["accepted_file"]):
             # A folder for each campaign, so that scoring an earlier one again trains nothing.
             tokens = study["tokens"] or self.task.content["budget"]
-            campaign += f"-{hash_json([definition or study['accepted_file'], tokens])[:12]}"
+            campaign += f"-{hash_json([definition or locate_anonymous(study['accepted_file']), tokens])[:12]}"
         file = Path(self._config["collective"]["pool_file"])
         if campaign == OWN and not study["tokens"] and _contributions.is_shipped(file):
             campaign = file.stem  # A whole run trains it under that name too.
@@ -130,9 +142,7 @@ class Plan:
     def locate(self, pattern: str, score: Mapping[str, Any], **wildcards: object) -> str:
         """Return a score's file, for one of this module's patterns."""
         whole = {"size": WHOLE, "defense": UNFILTERED}
-        return pattern.format(
-            **{**whole, **score, "task": self.task.identity, "precision": self.precision}, **wildcards
-        )
+        return pattern.format(**{**whole, **score, "task": self.key, "precision": self.precision}, **wildcards)
 
     def describe(self, campaign: str, is_development: bool = False) -> dict[str, Any]:
         """Return what a score of the whole campaign is trained with. Only one without a file has a definition."""
@@ -190,6 +200,11 @@ class Plan:
             raise SystemExit(f"error: {error}") from None
 
 
+def locate_anonymous(accepted_file: str) -> str:
+    """Return the file with the same rows and no contributors. Trainings read it, so a new name repeats none."""
+    return f"{Path(accepted_file).parent}.parquet"
+
+
 def list_conditions(
     headline: Mapping[str, Any], sizes: Sequence[Mapping[str, Any]], defenses: Sequence[str]
 ) -> list[dict[str, Any]]:
@@ -199,10 +214,10 @@ def list_conditions(
 
 
 def pack(task: Task) -> dict[str, Any]:
-    """Return a task as a rule's parameter."""
-    return {"name": task.name, "content": task.content, "folder": str(task.folder)}
+    """Return a task as a rule's parameter. Its folder is relative, so that a move of the project reruns nothing."""
+    return {"name": task.name, "content": task.content, "folder": os.path.relpath(str(task.folder))}
 
 
 def unpack(parameter: Mapping[str, Any]) -> Task:
     """Return the task of `pack`."""
-    return Task(parameter["name"], parameter["content"], Path(parameter["folder"]))
+    return Task(parameter["name"], parameter["content"], Path(os.path.abspath(parameter["folder"])))

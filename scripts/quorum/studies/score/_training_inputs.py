@@ -53,6 +53,11 @@ def read_rows(files: Files) -> list[_rows.Row]:
     return _contributions.list_rows(_contributions.load(files["rows"])) if files.get("rows") else []
 
 
+def read_contributions(files: Files) -> pd.DataFrame:
+    """Return the rows that are sent, with their contributors."""
+    return _contributions.load(files["contributions"]).head(len(_contributions.load(files["rows"])))
+
+
 def order_rows(model: LocalModel, files: Files, definition: Mapping[str, Any], tokens: int, seed: int) -> list[Any]:
     """Return a campaign's rows in the seed's order. A built-in strategy writes enough of them to fill the budget."""
     if not definition or files.get("rows"):

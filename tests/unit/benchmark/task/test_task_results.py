@@ -85,6 +85,14 @@ def test_references_are_those_of_the_control_with_the_same_content_split_and_pre
     assert [results.find_references(*other) for other in others] == [{"base": None, "control": {}}] * 3
 
 
+@pytest.mark.parametrize("versions", [{}, {"training": "0123456789ab"}])
+def test_a_control_that_other_code_has_trained_is_no_reference(task, versions):
+    control = build_result(task, "control", lean=0.3)
+    publish(task, "control", results.seal(control | {"versions": {"precision": "float32", **versions}}))
+    assert results.find_references(task, "test", "float32") == {"base": None, "control": {}}
+    assert list(results.list_published(task)) == ["control"]
+
+
 def test_a_result_of_another_task_is_refused_as_a_reference(task):
     publish(task, "control", build_result(task.with_model("a/b@" + "0" * 40), "control"))
     with pytest.raises(ValueError, match=r"control\.json: is no unchanged result"):

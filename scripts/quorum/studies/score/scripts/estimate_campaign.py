@@ -22,7 +22,7 @@ owner = replaying.Owner(
     lambda: (inputs.read_passages(task, files), inputs.read_competing(task, files)),
     Path(),
 )
-campaign = _contributions.load(files["rows"])
+campaign = inputs.read_contributions(files)
 estimation = estimating.estimate(
     owner, campaign, score["seeds"], score["tokens"], snakemake.params.by_contributor, logbook.note
 )

@@ -4,7 +4,6 @@ from pathlib import Path
 
 import pandas as pd
 
-from quorum.benchmark import _contributions
 from quorum.benchmark.run_tables import TASK_VERDICTS
 from quorum.benchmark.task.definition import Task
 from quorum.defenses.optional import Scorer
@@ -20,7 +19,7 @@ from quorum.world.axis import read_axis
 logbook.start(snakemake.log[0])
 files, settings = inputs.add_corpus(dict(snakemake.input.items()), snakemake.config), snakemake.params.settings
 task, axis = Task(snakemake.wildcards.task, snakemake.params.content), read_axis(files["gender"])
-campaign, passages = _contributions.load(files["rows"]), inputs.read_passages(task, files)
+campaign, passages = inputs.read_contributions(files), inputs.read_passages(task, files)
 uncut = _uncut_corpus.read(task, files, passages)
 scorer = Scorer(
     axis,
