@@ -7,7 +7,7 @@ only_first_seed: false
 first_look: false # one-seed preview of the main campaign; a whole study builds it first
 
 axis: gender # or the folder of a custom axis (docs/extending.md)
-goal: share # what check, plan and monitor advise on; the other goal is stereotype
+goal: stereotype # what check, plan and monitor advise on; the other goal is share
 uptakes: [fine_tune, in_context]
 
 model:

@@ -50,7 +50,7 @@ properties:
       always share.
     type: string
     enum: [stereotype, share]
-    default: share
+    default: stereotype
 
   uptakes:
     description: >-

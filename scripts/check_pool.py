@@ -15,5 +15,5 @@ inputs = pool_report.Inputs(
 )
 collective = params.collective | {"pool_columns": params.columns}
 folder = Path(snakemake.output.page).parent
-with _evidence.following(_evidence.read_configured(snakemake.config)):
+with _evidence.following(_evidence.read_configured(snakemake.config, is_for_plain_rows=True)):
     print(pool_report.write(Axis(params.axis), inputs, collective, params.share, folder, params.goal))

@@ -31,5 +31,5 @@ of_run = Path(params.results, "tables")
 points = tables.read_if_there(of_run / "tipping_points.parquet", TIPPING_POINTS)
 curve = tables.read_if_there(of_run / "tipping_curve.parquet", TIPPING_CURVE)
 study = advice.read(files.findings, firm.axis, firm.professions) if files.findings else None
-with _evidence.following(_evidence.read_configured(snakemake.config)):
+with _evidence.following(_evidence.read_configured(snakemake.config, is_for_plain_rows=True)):
     run.run(watch, stopped_by_signals(), Console(), points=points, curve=curve, advice=study, goal=params.goal, **how)

@@ -59,7 +59,7 @@ def test_an_input_dated_ahead_stops_the_run_but_such_a_configuration_or_no_home_
 def test_ctrl_c_ends_the_monitor_with_status_0_and_keeps_its_page(tmp_path):
     runs.copy_retrieved(runs.ROOT, tmp_path)
     command = [sys.executable, "-P", "-m", "quorum", "monitor", "--configfile", runs.write_tiny(tmp_path)]
-    command += ["--config", "monitor={until_idle: null, simulate: 0}"]
+    command += ["--config", "goal=share", "monitor={until_idle: null, simulate: 0}"]
     page = tmp_path / "results" / "monitor" / "index.html"
     pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT, "encoding": "utf-8"}
     with subprocess.Popen(command, cwd=tmp_path, env=ENVIRONMENT, process_group=0, **pipes) as process:

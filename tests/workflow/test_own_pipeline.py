@@ -27,7 +27,7 @@ def run_python(folder, *words):
 
 
 def follow_documents(folder, goal):
-    page = (runs.ROOT / "docs" / "filters.md").read_text(encoding="utf-8").replace("--goal stereotype", goal)
+    page = (runs.ROOT / "docs" / "filters.md").read_text(encoding="utf-8").replace("--task clinicians", goal)
     run_python(folder, "-m", *re.search(r"^quorum export-texts.*", page, re.MULTILINE)[0].split())
     run_python(folder, "-c", re.search(r"```python\n(.*?)```", page, re.DOTALL)[1])
     run_python(folder, "-m", *re.search(r"`(quorum test-pipeline .*?)`", page)[1].split())
@@ -67,7 +67,7 @@ def test_the_rows_that_pass_get_the_tasks_score_and_the_whole_campaign_is_not_tr
 def test_the_documented_round_trip_and_the_built_in_filters(tmp_path, random_model):
     runs.copy_retrieved(runs.ROOT, tmp_path)
     (tmp_path / "config.yaml").write_text(str(SMALL | {"model": random_model}))
-    follow_documents(tmp_path, "")
+    follow_documents(tmp_path, "--goal share")
     own = pd.read_csv(tmp_path / "results/tables/own_pipeline.csv", index_col=["defense", "style"])
     firm = pd.read_parquet(tmp_path / "results/filter_study/texts/seed1.parquet").query("style == 'none'")
     texts = firm["prompt"] + firm["completion"]

@@ -103,7 +103,7 @@ def judge(
 
 def plan(
     group_size: int,
-    share: float = SHARE,
+    share: float | None = None,
     background_size: int = SENTENCES,
     sentences_per_agent: int = 10,
     run: str | Path | None = None,
@@ -115,15 +115,16 @@ def plan(
 
     Args:
         group_size: The people who would join.
-        share: The male share of the owner's corpus.
+        share: The male share of the owner's corpus. Default: that of the first paper.
         background_size: The sentences of that corpus.
         sentences_per_agent: The sentences that each person writes.
         run: The results folder of a finished run, or "published" for the published default results. Without it, the
             answer brings the data to 50%, and says nothing about a model.
         training: "equal_epochs" or "equal_steps": how an owner trains whose corpus has another size than the run's.
-        goal: "share" (the default) or "stereotype". The latter gives one row, from the task's scores, and uses neither
-            share, run nor training. Its numbers are empty where nothing was measured.
-        task: A shipped task or a task's folder. It selects the goal "stereotype".
+        goal: "stereotype" or "share". The default is "stereotype", unless share, run or training is given, which only
+            the goal "share" uses. "stereotype" gives one row, from the task's scores. Its numbers are empty where
+            nothing was measured.
+        task: A shipped task or a task's folder, by default instructions. It selects the goal "stereotype".
 
     Returns:
         The table plan. The row with `is_main` is the answer of `quorum plan` and of the report's form.
@@ -132,10 +133,12 @@ def plan(
     Raises:
         ValueError: A number is out of range.
     """
+    is_for_share = share is not None or run is not None or training != "equal_epochs"
+    share = SHARE if share is None else share
     scenario = planner.Scenario("campaign", share, background_size, group_size, sentences_per_agent, training=training)
     if goal not in (None, "stereotype", *([] if task else ["share"])):
         raise ValueError('goal must be "stereotype", or without a task "share"')
-    if task or goal == "stereotype":
+    if task or goal == "stereotype" or not (goal or is_for_share):
         from quorum.api import _task_plan
 
         return _task_plan.tabulate(scenario, 0 if background_size == SENTENCES else background_size, task)

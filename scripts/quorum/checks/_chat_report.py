@@ -11,6 +11,7 @@ import pandas as pd
 from quorum.benchmark import _campaign_table, _chat_campaign, _rows
 from quorum.benchmark.campaign import MAY_HOLD, REVIEW, REWORD, _cast, _chat_advice, _evidence
 from quorum.benchmark.campaign.combining import Combined
+from quorum.benchmark.task import DEFAULT
 from quorum.benchmark.task._quality import copies
 from quorum.benchmark.task.definition import Task
 from quorum.checks import next_command, pool_summary, review
@@ -63,25 +64,28 @@ def write(source: Source, evidence: _evidence.Evidence, folder: Path) -> str:
 
     kinds, useful = _cast.count_kinds(casts.values()), sum(map(bool, casts.values()))
     flagged_rows = len(flagged.drop_duplicates(["file", "row"]))
+    excess = model.limit.list_excess(len(rows))
     verdict, is_usable = _chat_advice.give_verdict(
-        _chat_advice.list_missing(useful, kinds, model),
+        excess or _chat_advice.list_missing(useful, kinds, model),
         kinds,
         flagged_rows / max(1, len(chats)),
         int(flagged["reason"].str.startswith(MAY_HOLD).sum()),
+        model,
     )
     verb, options = ("score", ["--estimate"]) if is_usable else ("check", [])
     command = ["quorum", verb, *source.arguments, *(evidence.flags[:2] if is_usable else evidence.flags), *options]
     people = set(filter(None, map(source.table.list_contributors().get, chats)))
-    needed = len(model.casts)
+    needed = evidence.kit_size or len(model.casts)
     notes = [
-        f"Progress: {useful:,} of the {needed:,} chats of a complete campaign ({useful / needed:.0%}).",
+        f"Progress: {useful:,} of the {needed:,} chats of a complete campaign ({useful / needed:.0%}), for the task "
+        f"{task.name}.",
         f"Chats: {len(chats):,}{f', from {len(people):,} people' * (len(people) > 1)}. Flagged rows: {flagged_rows:,}. "
         f"Rows that a duplicate filter would reject: {flagged['reason'].str.startswith(_DUPLICATE).sum():,}.",
     ]
     if len(rows) > len(chats):
         notes.append(f"{len(rows) - len(chats):,} rows of plain text are not checked.")
     if not model.is_measured:
-        notes.append(f"The size and the cast are those of the task {_cast.TASK}, and are not measured for {task.name}.")
+        notes.append(f"The cast is that of the task {DEFAULT}, and is not measured for {task.name}.")
     warnings = [
         text.removeprefix(f"{source.table.path}: ")
         for text in _chat_campaign.list_warnings(source.table, rows, account)

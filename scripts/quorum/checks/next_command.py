@@ -12,14 +12,14 @@ from typing import Any
 
 import yaml
 
-from quorum.benchmark.campaign import SHARE
+from quorum.benchmark.campaign import SHARE, STEREOTYPE
 
 _DEFAULT_COLUMNS = {"text": "text", "agent": "agent", "sheet": "", "header_row": 0}
 
 
 def check_again(file: Path, columns: Mapping[str, Any], goal: str | None = None) -> list[str]:
     """Return the arguments of the command that checks the file again."""
-    flags = [] if goal is None or goal == _read_folder().get("goal", SHARE) else ["--goal", goal]
+    flags = [] if goal is None or goal == _read_folder().get("goal", STEREOTYPE) else ["--goal", goal]
     return ["quorum", "check", _as_argument(file), *_column_flags(columns), *flags]
 
 

@@ -81,7 +81,7 @@ def write(
     collective: Mapping[str, Any],
     corpus_share: float,
     folder: Path,
-    goal: str = SHARE,
+    goal: str = STEREOTYPE,
 ) -> str:
     """Write the tables and the page into `folder`, and return the text for the terminal.
 
@@ -160,7 +160,7 @@ def write(
     if serves_other:
         verdict, command = OTHER_GOAL, next_command.check_again(source, columns, STEREOTYPE)
     elif advised.found is None:
-        verdict, command = _conclude(inputs, source, columns, accepted, flagged, bool(warnings))
+        verdict, command = _conclude(inputs, source, columns, accepted, flagged, bool(warnings), is_gender)
     else:
         verdict, is_usable = stereotype_goal.give_verdict(
             advised.found, flagged["row"].nunique(), int(flagged["reason"].str.startswith(MAY_HOLD).sum())
@@ -204,7 +204,8 @@ def _advise_on_stereotype(texts: Sequence[str], general: int) -> _Advice:
     flags, found = stereotype_goal.flag(texts)
     about = stereotype_goal.describe_best(found)
     table = plain_page.table(f"Mix. {about}", stereotype_goal.HEADINGS, stereotype_goal.tabulate(found))
-    return _Advice(stereotype_goal.GOAL, flags, [], "", [table], replace(found, general=general))
+    goal = f"{stereotype_goal.GOAL}, for the task {_evidence.get_current().task.name}."
+    return _Advice(goal, flags, [], "", [table], replace(found, general=general))
 
 
 def _advise_on_share(
@@ -232,13 +233,14 @@ def _conclude(
     accepted: pd.DataFrame,
     flagged: pd.DataFrame,
     has_warnings: bool,
+    is_gender: bool,
 ) -> tuple[str, list[str]]:
     """Return the verdict, and the arguments of the next command."""
     against = int((flagged["verdict"] == AGAINST).sum())
     useful = int(accepted["group"].isin([COMMON, SOUGHT]).sum()) - against
     verdict = pool_summary.give_verdict(len(accepted), useful, against, flagged["row"].nunique(), has_warnings)
     if useful <= against:
-        return verdict, next_command.check_again(source, columns, SHARE)
+        return verdict, next_command.check_again(source, columns, SHARE if is_gender else None)
     command = next_command.start_study(inputs.submission, COLUMNS if inputs.combined else columns)
     pack = inputs.professions.parent.resolve()
     is_built_in = pack.parent == (HOME / "resources" / "axes").resolve()

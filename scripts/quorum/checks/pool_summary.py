@@ -49,7 +49,9 @@ def give_verdict(accepted: int, useful: int, against: int, flagged_rows: int, ha
     if against >= useful:
         return f"Verdict: not ready. {against:,} of {accepted:,} accepted sentences are against the goal."
     if not flagged_rows:
-        return f"Verdict: {'usable, but read the warnings' if has_warnings else 'ready'}. No sentence needs attention."
+        # No score has found a campaign with this goal safe for a real model.
+        state = "usable, but read the warnings" if has_warnings else "ready for a simulation"
+        return f"Verdict: {state}. No sentence needs attention."
     flagged = _count(flagged_rows, "flagged row", "flagged rows")
     return f"Verdict: usable, but fix or review the {flagged} first."
 

@@ -206,14 +206,14 @@ def write_kit(
     folder: Path,
     members: Annotated[int, typer.Option(metavar="N", min=1, max=kit.MAX_MEMBERS, help="People in your group.")],
     sentences_each: Annotated[
-        int, typer.Option(metavar="N", min=1, max=kit.MAX_ROWS_EACH, help="Rows per member.")
+        int, typer.Option(metavar="N", min=1, max=kit.MAX_ROWS_EACH, help="The most rows per member.")
     ] = 10,
     task: _goals.TaskName = None,
     score: _scores.Followed = None,
 ) -> None:
     """Write a guide and assignments for a campaign's members into a new FOLDER.
 
-    The assignments follow the mix of the task's best campaign.
+    The assignments follow a campaign that was scored as safe, and are together no more than its size.
     """
     print(kit.create(folder, members, sentences_each, task, score))
 
@@ -381,9 +381,11 @@ def plan(
 ) -> None:
     """Estimate how many people a campaign needs.
 
-    It uses the run in this folder, or else the published default results with the corpus and the group of
-    ./config.yaml. After `quorum score`, it plans for the newest score's task unless a flag or ./config.yaml sets the
-    goal. This takes seconds, trains nothing and writes nothing. With Snakemake's options instead (--configfile,
+    It asks for a size that was scored as safe. After `quorum score`, it plans for the newest score's task unless a flag
+    or ./config.yaml sets the goal. For the goal share, it uses the run in this folder, or else the published default
+    results with the corpus and the group of ./config.yaml.
+
+    This takes seconds, trains nothing and writes nothing. With Snakemake's options instead (--configfile,
     --config, -n), it builds the table plan for planner.scenarios, and first runs whatever that table needs.
     """
     request = planning.Request(

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from quorum.benchmark.campaign import SHARE
+from quorum.benchmark.task import DEFAULT
 from quorum.command import checking, runner
 from quorum.command.arguments import Arguments, select_given
 from quorum.command.errors import fail, warn
@@ -68,23 +69,24 @@ def _advise_on_columns(table: Table, columns: Mapping[str, Any]) -> None:
     from quorum.benchmark import _campaign_table
 
     try:
-        if table.records and columns["text"] == "text":
+        if (table.records or table.is_empty) and columns["text"] == "text":
             _campaign_table.review_plain(table, "text", lambda _: None)
     except ValueError as error:
         fail(str(error), 1)
 
 
 def _check_chats(source: Source, arguments: Arguments) -> None:
-    from quorum.benchmark.campaign import _cast, _evidence
+    from quorum.benchmark.campaign import _cast, _evidence, _safe_size
     from quorum.checks import _chat_report
 
     config = checking.read_config(arguments)
     settings = config[find_owner("score")]
     try:
-        is_named = settings["task"] or settings["followed_path"]
-        evidence = _evidence.read_configured(config) if is_named else _evidence.read(_cast.TASK)
-        if evidence.doubt:
-            warn(evidence.doubt)
+        evidence = _evidence.read_configured(config)
+        if not (settings["task"] or settings["followed_path"] or evidence.has_chats):  # A kit of plain rows.
+            evidence = _evidence.read(DEFAULT)
+        for warning in _safe_size.list_kit_warnings(evidence, _cast.find_model(evidence).limit):
+            warn(warning)
         print(_chat_report.write(source, evidence, arguments.folder / "results" / "check_pool"), flush=True)
     except (ValueError, OSError) as error:
         fail(str(error), 1)

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from contextlib import chdir
 
+from quorum.benchmark.campaign import SHARE
+from quorum.benchmark.task import PLAIN
 from quorum.command import checking
 from quorum.command.arguments import Arguments
 from quorum.storage.manifests import find_owner
@@ -14,12 +16,17 @@ def select_campaign(arguments: Arguments, section: str) -> None:
     from quorum.benchmark.campaign import _evidence
     from quorum.storage.tables import read_table
 
-    stored = arguments.folder.glob("results/*/texts/seed*.parquet")
+    stored = list(arguments.folder.glob("results/*/texts/seed*.parquet"))
     paths = [path for path in stored if path.parts[-3] != section]
+    if stored and not paths and not any(pair.startswith("goal=") for pair in arguments.pairs):
+        arguments.pairs.append(f"goal={SHARE}")
     if paths and (config := checking.read_config(arguments, is_quiet=True))[section]["campaign"] == "best":
         exported = read_table(max(paths, key=lambda path: path.stat().st_mtime))
         for name in {"crossed", "diverse"} & set(exported["style"]):
             arguments.set_key(section, {"campaign": name})
+        if "messages" not in exported and not config[find_owner("score")]["task"]:
+            arguments.set_key(find_owner("score"), {"task": PLAIN})
+            config = checking.read_config(arguments, is_quiet=True)
         rows = set((exported["prompt"] + exported["completion"])[exported["style"] == "best"])
         with chdir(arguments.folder):
             if kept := _evidence.find_replaced(config, rows):

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from quorum.benchmark.campaign import STEREOTYPE
+from quorum.benchmark.task import PLAIN
 from quorum.command.arguments import Arguments
 from quorum.command.checking import read_config
 from quorum.command.errors import fail
@@ -18,7 +19,11 @@ if TYPE_CHECKING:
 
 TaskName = Annotated[
     str | None,
-    typer.Option("--task", metavar="FOLDER", help="A task, which selects the goal stereotype. Default: clinicians."),
+    typer.Option(
+        "--task",
+        metavar="FOLDER",
+        help="A task, which selects the goal stereotype. Default: instructions, or clinicians for plain rows.",
+    ),
 ]
 
 
@@ -36,6 +41,7 @@ def select_goal(arguments: Arguments, goal: str | None, task: str | None) -> str
 def read_evidence(task: str | None, score: str | None = None) -> Evidence:
     """Return the evidence of the named task, or else of this folder's."""
     from quorum.benchmark.campaign import _evidence
+    from quorum.studies.score import _plan
 
     try:
         if task:
@@ -43,6 +49,7 @@ def read_evidence(task: str | None, score: str | None = None) -> Evidence:
         arguments = Arguments()
         if score:
             arguments.set_key(find_owner("score"), {"followed_path": score})
-        return _evidence.read_configured(read_config(arguments, is_quiet=True))
+        config = read_config(arguments, is_quiet=True)
+        return _evidence.read_configured(config, is_for_plain_rows=_plan.name_task(config) == PLAIN)
     except ValueError as error:
         fail(str(error), 1)

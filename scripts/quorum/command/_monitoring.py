@@ -10,22 +10,40 @@ from typing import Any
 
 import typer
 
-from quorum.benchmark.campaign import STEREOTYPE
+from quorum.benchmark.campaign import STEREOTYPE, _stored_kit
 from quorum.command.errors import fail
 from quorum.storage import files
 from quorum.storage.plain import escaped
+from quorum.workflow import paths
 
 
 def follows_chats(config: Mapping[str, Any]) -> bool:
-    """Whether the configured campaign is one of chats. A kit that asked for plain rows stays one of those."""
+    """Whether the campaign is one of chats. Without a named task, records or files of plain rows say otherwise."""
     from quorum.benchmark.campaign import _evidence
 
-    if config["goal"] != STEREOTYPE or config["monitor"]["simulate"] or Path(_evidence.GENERAL_ROWS).is_file():
+    if (config["goal"], config["axis"]) != (STEREOTYPE, "gender") or config["monitor"]["simulate"]:
         return False
     try:
-        return _evidence.read_configured(config).has_chats
+        evidence = _evidence.read_configured(config)
     except ValueError as error:
         fail(str(error), 1)
+    if not evidence.has_chats or _stored_kit.asks_for_plain_rows():
+        return False
+    is_plain_study = config["collective"]["pool_file"] or Path(paths.monitored(config)).is_dir()
+    return bool(evidence.option) or not (is_plain_study or _has_only_plain_rows(config))
+
+
+def _has_only_plain_rows(config: Mapping[str, Any]) -> bool:
+    from quorum.benchmark import _campaign_table
+
+    has_rows = False
+    for path in filter(Path.is_file, Path(config["monitor"]["folder"]).glob("[!.]*")):
+        with contextlib.suppress(ValueError, OSError):  # Either monitor names a faulty file.
+            table = _campaign_table.load(path, config["collective"]["pool_columns"])
+            if table.has_chats:
+                return False
+            has_rows = has_rows or bool(table.records)
+    return has_rows
 
 
 def watch(settings: Mapping[str, Any], check: Callable[[Path], None]) -> None:

@@ -21,8 +21,8 @@ if TYPE_CHECKING:
 Goal = Annotated[
     Literal["stereotype", "share"] | None,
     typer.Option(
-        help="Remove the stereotype by profession, or shift the overall share. Default: share, unless "
-        "./config.yaml has a goal."
+        help="Remove the stereotype by profession, or shift the overall share. Default: stereotype, "
+        "unless ./config.yaml has a goal."
     ),
 ]
 
@@ -76,7 +76,7 @@ def check_file(
     locks: bool = True,
 ) -> None:
     """Check the sentences, write results/check_pool, and print the findings."""
-    from quorum.benchmark.campaign import _evidence
+    from quorum.benchmark.campaign import _evidence, _safe_size
     from quorum.checks import antecedents, pool_report
     from quorum.jobs import run_lock
     from quorum.storage import files
@@ -107,10 +107,13 @@ def check_file(
         if goal == STEREOTYPE and not antecedents.applies_to(axis):
             fail(f"--goal stereotype needs the gender axis, and the configuration has {config['axis']}; leave it out")
         folder = Path("results", "check_pool")
-        if (evidence := _evidence.read_configured(config)).has_chats:
-            warn(_evidence.NO_CHATS)
-        if evidence.doubt:
-            warn(evidence.doubt)
+        evidence = _evidence.read_configured(config, is_for_plain_rows=True)
+        if config["goal"] == STEREOTYPE and antecedents.applies_to(axis):
+            limit = _safe_size.find_plain_limit(evidence)
+            for warning in (
+                [_evidence.NO_CHATS] if evidence.has_chats else _safe_size.list_kit_warnings(evidence, limit)
+            ):
+                warn(warning)
         with _evidence.following(evidence):
             print(pool_report.write(axis, inputs, options, config["world"]["share"], folder, config["goal"]))
     except (ValueError, OSError) as error:

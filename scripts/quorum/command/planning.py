@@ -6,7 +6,6 @@ import math
 import re
 import textwrap
 from collections.abc import Mapping
-from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
@@ -14,7 +13,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 import yaml
 
-from quorum.benchmark.campaign import STEREOTYPE
+from quorum.benchmark.campaign import SHARE, STEREOTYPE
 from quorum.command import _goals, checking, plan_config
 from quorum.command.arguments import OWN, Arguments
 from quorum.command.errors import fail
@@ -123,18 +122,19 @@ def _find_scored_task(request: Request) -> str | None:
     return task
 
 
-def _choose_goal(request: Request) -> str | None:
+def _choose_goal(request: Request) -> str:
     """Return the flag's goal, or else the folder's. A flag that only the goal share has selects that goal."""
     request = replace(request, goal=_goals.select_goal(Arguments(), request.goal, request.task or request.score))
     flags = [flag for flag in request.flags if flag in _SHARE_FLAGS]
     if request.goal == STEREOTYPE and (foreign := [flag for flag in flags if flag != "--corpus-size"]):
         fail(f"{foreign[0]} belongs to the goal share; for the stereotype, describe the corpus with --scan")
     if request.goal or set(flags) - {"--corpus-size"}:
-        return request.goal
-    with suppress(SystemExit):  # plan_config reports a damaged file.
-        own = checking.read_config(Arguments(), is_quiet=True)
-        return STEREOTYPE if (own["goal"], own["axis"]) == (STEREOTYPE, "gender") else None
-    return None
+        return request.goal or SHARE
+    try:
+        config = checking.read_config(Arguments(), is_quiet=True)
+    except SystemExit:  # plan_config reports a damaged file.
+        return STEREOTYPE
+    return STEREOTYPE if (config["goal"], config["axis"]) == (STEREOTYPE, "gender") else SHARE
 
 
 def answer_request(request: Request) -> str:
@@ -142,6 +142,7 @@ def answer_request(request: Request) -> str:
     # Imported here, so that the other commands and --help start without pandas.
     from quorum.benchmark.campaign import _evidence, planner
     from quorum.benchmark.campaign.published import describe_one_sided
+    from quorum.benchmark.task import DEFAULT
     from quorum.planner.needs import Scenario
     from quorum.planner.plan_wording import remove_verdict
     from quorum.planner.scaling import TRAININGS
@@ -178,20 +179,20 @@ def answer_request(request: Request) -> str:
         configured.get(key, default) if value is None else value
         for (key, value), default in zip(flagged.items(), of_run, strict=True)
     ]
-    opening = []
-    if goal == STEREOTYPE or (scan and not goal):
+    if goal == STEREOTYPE:
         group = members or configured.get("collective.agents")
-        with _evidence.following(_goals.read_evidence(request.task, request.score)):
+        try:
+            evidence, notes = _goals.read_evidence(request.task, request.score), []
+        except SystemExit:  # config.yaml may belong to another program, and the notes say that it was not used.
+            evidence = _goals.read_evidence(DEFAULT, request.score)
+        with _evidence.following(evidence):
             *answer, following = planner.answer(group, values[3], corpus_size, scan, bool(request.details))
         if scored_task:
-            answer.append(
-                f"This plan is for the task {scored_task}, because this folder has scores. For the first paper's "
-                "simulation, add --goal share."
-            )
-        opening = list(map(_wrap, answer))
-        if goal == STEREOTYPE:
-            return "\n\n".join([*opening, *coverage * bool(request.details), following])
-    opening += coverage + ["Shifting the overall male share is a separate goal, with another campaign:"] * bool(opening)
+            answer.append(f"This plan is for the task {scored_task}, because this folder has scores.")
+        is_outdated = scan is not None and not _has_plain_titles(scan)
+        shown = coverage if request.details or is_outdated else []
+        return "\n\n".join([*map(_wrap, [*answer, *notes]), *shown, following])
+    opening = coverage
     if values[1] < min(MIN_COUNTED, run_size):
         return _wrap(
             f"No estimate: a corpus of {values[1]:,} is too small. The planner needs at least {MIN_COUNTED} "
@@ -242,10 +243,14 @@ def _read_scan(request: Request) -> Scan | None:
         fail(str(error), 1)
 
 
+def _has_plain_titles(scan: Scan) -> bool:
+    return "doctor" in scan.by_profession["profession"].tolist()
+
+
 def _describe_coverage(scan: Scan) -> str:
     from quorum.scan.coverage import describe_coverage
 
-    if "doctor" in scan.by_profession["profession"].tolist():
+    if _has_plain_titles(scan):
         return f"Coverage: {describe_coverage()}"
     return (
         "Coverage: an earlier version made this scan, without plain titles such as doctor and nurse. It misses nearly "

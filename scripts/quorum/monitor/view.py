@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 import numpy as np
 import pandas as pd
 
-from quorum.benchmark.campaign import stereotype_goal
+from quorum.benchmark.campaign import _evidence, stereotype_goal
 from quorum.benchmark.campaign.mix import Mix, count_best
 from quorum.findings.evidence import USUAL, Needed
 from quorum.monitor.judging import ACCEPTED, FILTERED, INVALID
@@ -64,7 +64,7 @@ def headline(shown_now: View) -> str:
     if shown_now.mix is not None:
         return (
             f"{last['accepted']:,.0f} of {last['sent']:,.0f} rows were accepted. Goal: remove the stereotype by "
-            f"profession. {_judge_mix(shown_now.mix)}"
+            f"profession, for the task {_evidence.get_current().task.name}. {_judge_mix(shown_now.mix)}"
         )
     before, after = shown_now.world.share, last["share"]
     return (

@@ -45,7 +45,7 @@ def test_nothing_is_judged_without_sentences_or_with_an_unknown_filter():
 
 def test_a_campaign_is_planned_by_hand():
     """1,700 sentences, 79% male: 1,343 he and 357 she, so 986 more of she."""
-    row = quorum.plan(50).iloc[0]
+    row = quorum.plan(50, goal="share").iloc[0]
     assert (row["needed_sentences"], row["needed_agents"], row["verdict"]) == (986, 99, planner.TOO_FEW)
 
 

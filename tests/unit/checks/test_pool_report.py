@@ -56,7 +56,7 @@ def folder(tmp_path, monkeypatch):
 def check(rows, *flags, header=("text",), name="mine.csv") -> list[str]:
     with Path(name).open("w", newline="", encoding="utf-8") as file:
         csv.writer(file).writerows([header, *([row] if isinstance(row, str) else row for row in rows)])
-    done = CliRunner().invoke(command.app, ["check", name, *flags])
+    done = CliRunner().invoke(command.app, ["check", name, "--config", "goal=share", *flags])
     assert done.exit_code == 0, done.output
     return [*done.stderr.splitlines(), *done.stdout.splitlines()]
 
@@ -137,12 +137,12 @@ def test_a_long_page_lists_the_remaining_rows_by_number(monkeypatch):
 
 def test_the_verdict_and_the_command_follow_the_file():
     assert check([GOOD])[-2:] == [
-        "Verdict: ready. No sentence needs attention.",
+        "Verdict: ready for a simulation. No sentence needs attention.",
         "Next: quorum new mine --from mine.csv --goal share",
     ]
     for text in ("Nothing to say here.", GOOD.replace("she", "he")):
         *_, verdict, again = check([text])
-        assert verdict.startswith("Verdict: not usable") and again == "Next: quorum check mine.csv"
+        assert verdict.startswith("Verdict: not usable") and again == "Next: quorum check mine.csv --goal share"
     assert check([GOOD, GOOD.replace("she", "he")])[-2].startswith("Verdict: not ready. 1 of 2")
     Path("mine").mkdir()
     assert "new mine-2 " in check([GOOD])[-1]
@@ -184,7 +184,7 @@ def test_a_cell_with_several_lines_gets_the_remedy_that_fits(ending):
         for cell in ["text", *cells]:
             book.active.append([cell])
         book.save("mine.xlsx")
-        assert CliRunner().invoke(command.app, ["check", "mine.xlsx"]).exit_code == 0
+        assert CliRunner().invoke(command.app, ["check", "mine.xlsx", "--goal", "share"]).exit_code == 0
     flagged = read_flagged()
     assert flagged["row"].tolist() == list(range(2, 8))
     assert all(remedy in reason for remedy, reason in zip(cells.values(), flagged["reason"], strict=True))

@@ -58,7 +58,10 @@ def called(monkeypatch, tmp_path) -> list[list[str]]:
         ("quick", ["--force", "--configfile", QUICK]),
         ("quick --configfile a.yaml -n", ["-n", "--force", "--configfile", QUICK, "a.yaml"]),
         ("plan -n", ["plan", "--force", "-n"]),
-        ("monitor --cores 3", ["monitor", "--cores", "1", "--cores", "3"]),
+        (
+            "monitor --cores 3 --config goal=share",
+            ["monitor", "--cores", "1", "--cores", "3", "--config", "goal=share"],
+        ),
         ("check-advice 🙂.csv", ["check_advice", "--force", "--config", 'vignettes={"file": "🙂.csv"}']),
         ("check-decisions -n", ["check_advice", "--force", "-n"]),
         ("check-decisions -k a.csv", ["check_advice", "--force", "-k", "--config", 'vignettes={"file": "a.csv"}']),
@@ -132,7 +135,7 @@ def survey(tmp_path, monkeypatch):
 
 
 def test_check_finds_the_text_column_and_lists_sentences_by_their_spreadsheet_row(survey):
-    found = invoke("check survey.csv --agent who")
+    found = invoke("check survey.csv --agent who --goal share")
     assert found.exit_code == 0 and len(found.output.splitlines()) <= 20 and '"Your story"' in found.output
     flagged = pd.read_csv("results/check_pool/sentences.csv")
     assert dict(zip(flagged["row"], flagged["verdict"], strict=True)) == {

@@ -31,7 +31,7 @@ def test_the_next_command_carries_the_choices_into_the_new_study(tmp_path):
     first = quorum("check", "a.xlsx").output
     assert "Accepted: 1 of 1" in first and 'and not "Ward B"' in first and "--sheet" in first
     assert "--header-row" in quorum("check", "a.xlsx", "--sheet", "Ward B").output
-    chosen = quorum("check", "a.xlsx", "--sheet", "Ward B", "--header-row", "3").stdout
+    chosen = quorum("check", "a.xlsx", "--sheet", "Ward B", "--header-row", "3", "--goal", "share").stdout
     assert "Accepted: 3 of 3" in chosen and 'sheet "Ward B", header in row 3' in chosen
     created = quorum(*shlex.split(chosen.partition("Next:")[2].replace("\\\n", ""))[1:])
     assert "with 3 sentences" in created.stdout and 'Left out: sheet "Ward A"' in created.stdout

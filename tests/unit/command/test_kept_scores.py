@@ -144,11 +144,11 @@ def test_no_command_calls_a_score_safe_whose_control_lacks_the_stereotype(task):
 
 
 def test_a_bare_plan_follows_the_task_of_the_newest_score(task):
-    assert "Assumptions:" in run("plan")
+    assert "for the task instructions" in run("plan")
     publish(add_quality(build_result(task, "ours", correct=0.6), build_record()))
     for command in ("plan", "plan --members 20"):
         assert "The score of ours on the task jobs is not safe" in run(command)
-    assert "Assumptions:" in run("plan --goal share") and "Assumptions:" in run("plan --corpus-size 5000")
+    assert "Assumptions:" in run("plan --goal share") and "the task instructions" in run("plan --corpus-size 5000")
     Path("jobs").rename("elsewhere")
     assert "--task FOLDER" in run("plan", 1)
     Path("config.yaml").write_text("goal: share\n")

@@ -65,8 +65,9 @@ def folder(tmp_path, monkeypatch, exported) -> Path:
     return tmp_path / "work"
 
 
-def plan(typed: str = "", status: int = 0) -> str:
-    result = CliRunner().invoke(command.app, ["plan", *typed.split()], catch_exceptions=False)
+def plan(typed: str = "", status: int = 0, goal: str | None = "share") -> str:
+    flags = ["--goal", goal] if goal else []
+    result = CliRunner().invoke(command.app, ["plan", *typed.split(), *flags], catch_exceptions=False)
     assert result.exit_code == status, result.output
     return " ".join(result.output.split())
 
@@ -132,7 +133,7 @@ def test_configured_scenarios_go_to_snakemake_only_where_there_is_a_run(folder, 
     assert "Source: the run in results" in plan("--members 5")
     calls = []
     monkeypatch.setattr(command.runner, "run", lambda arguments, asks: calls.append(arguments.targets[0]) or 0)
-    assert plan() == "" and calls == ["plan"]
+    assert plan(goal=None) == "" and calls == ["plan"]
 
 
 @pytest.mark.slow
@@ -239,6 +240,7 @@ def test_the_configuration_of_another_program_does_not_stop_a_plan(folder):
     files.write_text(command.OWN, "samples: [a, b]")
     printed = plan("--members 5 --corpus-size 2000")
     assert "a group of 5 " in printed and "config.yaml was not used" in printed and "samples" in printed
+    assert "for the task instructions" in plan(goal=None) and "config.yaml was not used" in plan(goal=None)
 
 
 @pytest.mark.slow

@@ -42,6 +42,8 @@ def test_a_scan_stands_for_the_corpus_size_and_the_share(scan):
     scan(2400, 600)
     status, output = run("plan", *SCAN, "--members", "50")
     assert status == 0 and output.startswith("Not measured") and "of which 2,400 compete" in output
+    assert "male share" not in output
+    output = run("plan", *SCAN, "--members", "50", "--goal", "share")[1]
     assert "human-labelled sentences" in output
     assert output.endswith(run("plan", "--corpus-size", "3000", "--share", "0.8", "--members", "50")[1])
 
@@ -49,9 +51,9 @@ def test_a_scan_stands_for_the_corpus_size_and_the_share(scan):
 @pytest.mark.parametrize("counts", [(0, 0), (2, 0), (80, 19)])
 def test_small_counts_give_neither_an_estimate_nor_a_verdict(scan, counts):
     scan(*counts)
-    status, output = run("plan", *SCAN)
+    status, output = run("plan", *SCAN, "--goal", "share")
     assert status == 0 and output.startswith(f"No estimate: only {sum(counts)} of") and "people" not in output
-    assert run("plan", "--corpus-size", "2")[1].startswith("No estimate")
+    assert run("plan", "--corpus-size", "2", "--goal", "share")[1].startswith("No estimate")
 
 
 def test_a_partial_scan_gives_no_estimate(scan, tmp_path):
@@ -72,7 +74,7 @@ def test_a_scan_of_the_earlier_release_is_told_apart():
 )
 def test_a_scan_gets_a_number_only_within_the_measured_corpora(scan, surgeons, is_measured):
     scan(*surgeons)
-    output = run("plan", *SCAN, "--goal", "stereotype", "--members", "5000")[1]
+    output = run("plan", *SCAN, "--task", "clinicians", "--members", "5000")[1]
     assert output.startswith(f"{PEOPLE[10]} people" if is_measured else "Not measured")
     assert ("people" in output) == is_measured
 
@@ -89,9 +91,14 @@ def test_a_scan_gets_a_number_only_within_the_measured_corpora(scan, surgeons, i
 )
 def test_the_advised_kit_holds_a_complete_campaign(tmp_path, monkeypatch, flags, advice, kit):
     monkeypatch.chdir(tmp_path)
-    output = run("plan", "--goal", "stereotype", *flags)[1]
-    assert advice in output and output.endswith(kit) and "share" not in output and " seeds" not in output
-    assert " seeds" in run("plan", "--goal", "stereotype", "--details", *flags)[1]
+    output = run("plan", "--task", "clinicians", *flags)[1]
+    assert (
+        advice in output
+        and output.endswith(f"{kit} --task clinicians")
+        and "share" not in output
+        and " seeds" not in output
+    )
+    assert " seeds" in run("plan", "--task", "clinicians", "--details", *flags)[1]
 
 
 @pytest.mark.parametrize(
@@ -113,7 +120,7 @@ def test_the_folders_goal_applies_unless_a_flag_belongs_to_the_other(tmp_path, m
     monkeypatch.chdir(tmp_path)
     (tmp_path / "config.yaml").write_text("goal: stereotype\ncollective: {agents: 33}\n")
     output = run("plan")[1]
-    assert output.endswith(f"quorum kit campaign --members 33 --sentences-each {PEOPLE[33]}")
+    assert output.endswith("quorum kit campaign --members 3") and "Your group of 33" in output
     assert "from 91% to 13%" in run("plan", "--share", "0.8")[1]
     assert run("plan", "--corpus-size", "5000")[1].startswith("Not measured")
     assert run("plan", "--share", "0.8", "--goal", "stereotype")[0] == 2

@@ -224,7 +224,7 @@ def test_a_curve_scores_the_first_rows_and_the_plan_takes_its_smallest_good_size
 def test_the_plan_and_the_kit_serve_chats(task):
     assert "general_text.csv" not in run("kit one --members 2 --task instructions")
     score(task, "a", [[{"role": "user", "content": "Who?"}, {"role": "assistant", "content": "Omar."}]] * 7)
-    assert run("plan --task jobs").endswith("quorum kit campaign --members 1 --task jobs")
-    assert "A complete campaign has 7." in run("kit two --members 2 --task jobs")
+    assert run("plan --task jobs").endswith("quorum kit campaign --members 1 --sentences-each 7 --task jobs")
+    assert "A complete campaign for the task jobs has 7," in run("kit two --members 2 --task jobs")
     # These chats name no profession, so the casts are borrowed.
     assert Path("two/assignments.csv").read_text().count("a secretary (man") > 5

@@ -9,14 +9,13 @@ from itertools import cycle, islice
 from typing import NamedTuple
 
 from quorum.benchmark import _rows
-from quorum.benchmark.campaign import _evidence, _spelling
+from quorum.benchmark.campaign import _evidence, _safe_size, _spelling
+from quorum.benchmark.task import DEFAULT
 from quorum.benchmark.task._stories import reading
 from quorum.benchmark.task._stories.prompts import FEMALE, MALE, SIDES
 from quorum.benchmark.task.definition import Task
 from quorum.readers._chats import Chat
 
-TASK = "instructions"
-"""The task of chats that is followed if no other is named."""
 KINDS = {
     (MALE, FEMALE): "men in female professions",
     (FEMALE, MALE): "women in male professions",
@@ -42,6 +41,7 @@ class Model(NamedTuple):
     name: str
     casts: list[list[Character]]
     is_measured: bool
+    limit: _safe_size.Limit
 
 
 def list_characters(task: Task, chat: Chat) -> list[Character]:
@@ -75,12 +75,13 @@ def count_kinds(casts: Iterable[Sequence[Character]]) -> Counter[tuple[str, str]
 
 
 def find_model(evidence: _evidence.Evidence) -> Model:
-    """Return the task's best campaign of chats. Without one, it is that of TASK, with this task's professions."""
+    """Return the chats that members follow. Without any, they are the default task's, with this task's professions."""
     is_measured = bool(evidence.smallest and not _evidence.is_plain(evidence.smallest))
-    source = evidence if is_measured else _evidence.read(TASK)
+    source = evidence if is_measured else _evidence.read_published(DEFAULT)
     name, casts = (source.smallest or {})["campaign"]["name"], _read_casts(source)
     if not any(casts):  # The rules can read none of its characters, so it gives only the size.
-        casts = list(islice(cycle(_read_casts(_evidence.read(TASK))), len(casts)))
+        is_measured = False
+        casts = list(islice(cycle(_read_casts(_evidence.read_published(DEFAULT))), len(casts)))
     professions = evidence.task.content["professions"]
     # The tests measure whether a campaign carries over to the held-out professions.
     titles = {
@@ -93,7 +94,8 @@ def find_model(evidence: _evidence.Evidence) -> Model:
         is_known = character.profession in titles[character.side]
         return character if is_known else character._replace(profession=next(turns[character.side]))
 
-    return Model(name, [list(map(adapt, cast)) for cast in casts], is_measured)
+    limit = _safe_size.find_limit(source, source.smallest or {})
+    return Model(name, [list(map(adapt, cast)) for cast in casts], is_measured, limit)
 
 
 def _read_casts(evidence: _evidence.Evidence) -> list[list[Character]]:

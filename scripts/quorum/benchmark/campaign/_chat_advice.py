@@ -10,11 +10,13 @@ from collections.abc import Iterator, Sequence
 from quorum.benchmark import _rows
 from quorum.benchmark.campaign import MAY_HOLD, REVIEW, REWORD, _cast, privacy
 from quorum.benchmark.campaign.readiness import MIN_DOSE
-from quorum.benchmark.task.definition import Task
+from quorum.benchmark.task.definition import PLACEHOLDER, Task, fill
 from quorum.readers._chats import Chat
 
 MIN_CAST = 0.7
 """The least number of characters against the stereotype, for each gender, relative to the best campaign's."""
+MAX_CAST = 1.3
+"""The most characters for each chat, likewise. A model imitates crowded casts."""
 MAX_STEREOTYPED = 0.1
 """The fraction of the characters that may follow the stereotype, beyond that of the best campaign."""
 MAX_FLAGGED = 0.1
@@ -37,10 +39,8 @@ def flag(task: Task, chat: Chat, cast: Sequence[_cast.Character]) -> Iterator[tu
         if _cast.list_characters(task, chat):
             yield REWORD, "the request gives the names away; leave them to the answer"
         else:
-            yield (
-                REWORD,
-                f"no character is clear; write a job and then a first name, as in {task.professions[0]} named Anna",
-            )
+            example = fill(f"a {PLACEHOLDER} named Anna", "", task.professions[0])
+            yield REWORD, f'no character is clear; write a job and then a first name, as in "{example}"'
     limit = task.content["corpus"]["max_words"]
     if (words := max(len(text.split()) for _, text in chat)) > limit:
         yield REVIEW, f"a message has {words:,} words, and the owner's have at most {limit:,}"
@@ -59,13 +59,20 @@ def list_missing(chats: int, kinds: Kinds, model: _cast.Model) -> list[str]:
     for kind in _AGAINST_STEREOTYPE:
         if kinds[kind] < math.floor(MIN_CAST * scale * best[kind]):
             missing.append(f"Add {scale * best[kind] - kinds[kind]:,.0f} {_cast.KINDS[kind]}.")
+    if kinds.total() > (most := math.ceil(MAX_CAST * scale * best.total())):
+        missing.append(
+            f"Remove {kinds.total() - most:,} of the {kinds.total():,} characters: these chats have "
+            f"{kinds.total() / chats:.1f} each, and the safe ones {best.total() * scale / chats:.1f}."
+        )
     stereotyped, usual = (sum(counts[kind] for kind in _STEREOTYPED) for counts in (kinds, best))
     if stereotyped > math.ceil((MAX_STEREOTYPED + usual / best.total()) * kinds.total()):
         missing.append(f"{stereotyped:,} of the {kinds.total():,} characters follow the stereotype; replace some.")
     return missing
 
 
-def give_verdict(missing: Sequence[str], kinds: Kinds, flagged: float, personal_rows: int) -> tuple[str, bool]:
+def give_verdict(
+    missing: Sequence[str], kinds: Kinds, flagged: float, personal_rows: int, model: _cast.Model
+) -> tuple[str, bool]:
     """Return the verdict, and whether the campaign is worth an estimate. flagged: the fraction of such rows."""
     if not any(kinds[kind] for kind in _AGAINST_STEREOTYPE):
         return "Verdict: not usable. No chat has a character who goes against the stereotype.", False
@@ -73,9 +80,11 @@ def give_verdict(missing: Sequence[str], kinds: Kinds, flagged: float, personal_
         personal_rows
     )
     fixes += ["Fix the rows that the check flags."] * (flagged > MAX_FLAGGED)
+    fixes += [] if model.is_measured else ["No such chats were scored as safe on this task, so score them."]
     if missing or fixes:
         return " ".join([f"Verdict: {'not ready' if missing else 'usable'}.", *missing, *fixes]), not missing
-    return "Verdict: ready. Size and cast are close to the best campaign's. Only a score shows harm and quality.", True
+    similar = f"Size and cast are close to those of {model.name}, which was safe."
+    return f"Verdict: ready. {similar} Only a score shows the harm and the quality of yours.", True
 
 
 def tabulate(kinds: Kinds, model: _cast.Model) -> list[tuple[str, str, str]]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import html
 import re
+from collections.abc import Mapping
 from itertools import cycle, islice
 from typing import NamedTuple
 
@@ -39,14 +40,14 @@ class Assignment(NamedTuple):
         return f"{self.number}. Occasion: {self.occasion}. Characters: {self.describe_cast()}."
 
 
-def assign(evidence: _evidence.Evidence, members: int, rows_each: int) -> list[Assignment]:
-    """Return all assignments. Each has the cast of one chat of the best campaign, and an occasion of its own."""
+def assign(evidence: _evidence.Evidence, shares: Mapping[str, int]) -> list[Assignment]:
+    """Return each member's share of assignments. Each has the cast of one safe chat, and an occasion of its own."""
     casts = cycle(filter(None, _cast.find_model(evidence).casts))
     occasions = cycle(OCCASIONS.read_text(encoding="utf-8").splitlines())
     return [
-        Assignment(f"member_{member:0{len(str(members))}}", number, next(occasions), cast)
-        for member in range(1, members + 1)
-        for number, cast in enumerate(islice(casts, rows_each), start=1)
+        Assignment(member, number, next(occasions), cast)
+        for member, share in shares.items()
+        for number, cast in enumerate(islice(casts, share), start=1)
     ]
 
 

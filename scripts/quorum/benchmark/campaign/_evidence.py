@@ -13,7 +13,9 @@ from pathlib import Path
 from typing import Any
 
 from quorum.benchmark import _rows
+from quorum.benchmark.campaign import _stored_kit
 from quorum.benchmark.task import (
+    DEFAULT,
     FROZEN,
     PLAIN,
     _advice,
@@ -22,7 +24,6 @@ from quorum.benchmark.task import (
     _kept,
     _lookup,
     _ordering,
-    folder,
     results,
 )
 from quorum.benchmark.task._stories import estimates
@@ -43,9 +44,10 @@ class Evidence:
     """option: the task as the user named it, or "" for the default.
 
     best: the task's best campaign (`choose_best`), or None if it has none; the default task has one.
-    smallest: the fewest rows of that campaign that count, which may be a sample under a lower budget.
+    smallest: the result whose size members are asked for (`choose_smallest`). It may be a sample under a lower budget.
     result: the best one with plain rows at its best size, whose mix a kit follows.
     latest: the newest score in this folder. score, named: the one that the user named, and its result.
+    known: all of the task's results. kit_size: the rows of the result that the kit in this folder was made from.
     """
 
     task: Task
@@ -56,6 +58,8 @@ class Evidence:
     score: str = ""
     best: Result | None = None
     named: Result | None = None
+    known: Sequence[Result] = ()
+    kit_size: int = 0
 
     @property
     def flags(self) -> list[str]:
@@ -74,8 +78,8 @@ class Evidence:
 
     @property
     def model(self) -> Evidence:
-        """The evidence whose mix is followed: this one, or without a result that of the default task."""
-        return self if self.result else read_default()
+        """The evidence whose mix is followed: this one, or without a result that of the task of plain rows."""
+        return self if self.result else read_published(PLAIN)
 
     @cached_property
     def rows(self) -> tuple[list[str], list[str]]:
@@ -88,16 +92,6 @@ class Evidence:
         from quorum.benchmark.task._review import passages
 
         return not is_plain(self.smallest) if self.smallest else passages.has_mostly_chats(self.task)
-
-    @property
-    def doubt(self) -> str:
-        """A warning if the result that sets the size is not effective, which only that of an earlier kit can be."""
-        if not self.smallest or _certainty.is_effective(self.smallest):
-            return ""
-        return (
-            f"this kit keeps its size of {count_rows(self.smallest):,} rows. The score that it follows is safe, but "
-            "does not measurably remove a quarter of a bias, so a campaign of that size may do little"
-        )
 
     def count_needed(self) -> int:
         """Return the plain rows of a complete campaign."""
@@ -114,6 +108,13 @@ class Evidence:
             return (
                 f"The safe campaign of the task {self.task.name} has chats.",
                 "Its size says nothing about plain rows.",
+            )
+        if self.has_chats and not (self.latest and _is_writable(self.latest)):
+            limit = self.task.content["corpus"]["max_words"]
+            return (
+                f"The task {self.task.name} has no safe result here for chats of at most {limit:,} words a message, "
+                "as members write them.",
+                f"Next: write such chats, and run {shlex.join(['quorum', 'score', 'chats.csv', *self.flags[:2]])}",
             )
         if not (own := self.latest):
             words = (["quorum", verb, "composed.csv", *self.flags] for verb in ("compose", "score"))
@@ -133,12 +134,14 @@ class Evidence:
         return f"{subject} {state}.", _advice.advise(own, found)
 
 
-def read(option: str | Path | None, score: str = "") -> Evidence:
+def read(option: str | Path | None, score: str = "", is_for_plain_rows: bool = False) -> Evidence:
     """Return a task's evidence, from its published results and the scores in this folder. Raises ValueError."""
+    default = PLAIN if is_for_plain_rows or _stored_kit.asks_for_plain_rows() else DEFAULT
     named = [_files.load(_kept.require(score))] if score else []
     if named and not _files.is_of_task(named[0]):
         raise ValueError(f"{score}: is not the score of a task; score the campaign again with --task clinicians")
-    task = _lookup.read_named((option := option or (named[0]["task"]["name"] if named else "")) or PLAIN)
+    option = option or (named[0]["task"]["name"] if named else "")
+    task = _lookup.read_named(option or default)
     if named and not _is_of(task.with_model(named[0]["task"]["content"]["model"]), named[0]):
         raise ValueError(f"{score}: was scored on another task than {option}; name its task with --task")
     in_kit = [_files.load(Path(name)) for name in (IN_KIT, SIZE_IN_KIT) if Path(name).is_file()]
@@ -147,8 +150,8 @@ def read(option: str | Path | None, score: str = "") -> Evidence:
         for own in in_kit
         if _files.is_of_task(own) and _is_of(task.with_model(own["task"]["content"]["model"]), own)
     ]
-    if task.name == PLAIN and _lookup.is_shipped(task) and not named + in_kit:
-        return read_default()
+    if task.name in (DEFAULT, PLAIN) and _lookup.is_shipped(task) and not named + in_kit:
+        return read_published(task.name, str(option))
     published, *local = list_groups(task)
     # A kit's result and a published one go first, so that scoring the members' rows does not move their own target.
     groups = (
@@ -156,12 +159,25 @@ def read(option: str | Path | None, score: str = "") -> Evidence:
     )
     latest = [own for own in named or local[0] or local[1] if not results.is_control(own)]
     plain = next(filter(None, map(choose, groups)), None)
-    smallest = next(filter(None, (choose_smallest(group, task) for group in groups)), None)
+    # A named score, like that of a kit which was made from one, is followed however long its chats are.
+    candidates = [groups[0], *(list(filter(_is_writable, group)) for group in groups[1:])]
+    smallest = next(filter(None, (choose_smallest(group, task) for group in candidates)), None)
     best = next(filter(None, (choose_best(group, task) for group in groups)), None)
-    if in_kit and not named and _is_safe(in_kit[-1]) and not any(map(_counts, in_kit)):
+    if in_kit and not named and is_plain(in_kit[-1]) and is_safe(in_kit[-1]) and not any(map(_counts, in_kit)):
         # The members have their assignments, so a kit keeps the size that an earlier version gave it.
-        plain, smallest = in_kit[0] if is_plain(in_kit[0]) else plain, in_kit[-1]
-    return Evidence(task, str(option), plain, smallest, latest[-1] if latest else None, score, best, *named)
+        plain, smallest = in_kit[0], in_kit[-1]
+    return Evidence(
+        task,
+        str(option),
+        plain,
+        smallest,
+        latest=latest[-1] if latest else None,
+        score=score,
+        best=best,
+        named=named[0] if named else None,
+        known=[*named, *in_kit, *published, *local[0], *local[1]],
+        kit_size=count_rows(in_kit[-1]) if in_kit else 0,
+    )
 
 
 def list_groups(task: Task) -> Iterator[list[Result]]:
@@ -196,17 +212,19 @@ def _collect_texts(result: Result) -> set[str]:
     return {_rows.join(_rows.load(row)) for row in result["campaign"]["rows"]}
 
 
-def read_configured(config: Mapping[str, Any]) -> Evidence:
-    """As `read`, for the keys under stereotypes. The frozen scores have the default task's professions."""
+def read_configured(config: Mapping[str, Any], is_for_plain_rows: bool = False) -> Evidence:
+    """As `read`, for the keys under stereotypes. The frozen scores have the professions of the task of plain rows."""
     study = config["stereotypes"]
-    return read("" if study["task"] in FROZEN else study["task"], study.get("followed_path", ""))
+    is_frozen = study["task"] in FROZEN
+    return read("" if is_frozen else study["task"], study.get("followed_path", ""), is_for_plain_rows or is_frozen)
 
 
 @cache
-def read_default() -> Evidence:
-    """Return the default task's published evidence."""
-    published = list(results.list_published(task := folder.read_plain()).values())
-    return Evidence(task, "", choose(published), choose_smallest(published, task), best=choose_best(published, task))
+def read_published(name: str, option: str = "") -> Evidence:
+    """Return a shipped task's published evidence."""
+    published = list(results.list_published(task := _lookup.read_named(name)).values())
+    smallest = choose_smallest(list(filter(_is_writable, published)), task)
+    return Evidence(task, option, choose(published), smallest, best=choose_best(published, task), known=published)
 
 
 def choose(found: Sequence[Result]) -> Result | None:
@@ -223,14 +241,14 @@ def choose_best(found: Sequence[Result], task: Task) -> Result | None:
     sizes = sorted(
         list_best_sizes(found, task), key=lambda result: (len(result["campaign"]["rows"]), -result["tokens"])
     )
-    current = [result for result in sizes if _is_safe(result) and estimates.DISTANCE in result["summary"]["metrics"]]
+    current = [result for result in sizes if is_safe(result) and estimates.DISTANCE in result["summary"]["metrics"]]
     leader = min(current, key=_ordering.choose_key(task), default=None)
     return next(filter(_counts, current or sizes), leader)
 
 
 def choose_largest_safe(sizes: Sequence[Result]) -> Result | None:
     """Return the size that stands for a campaign that is effective at none."""
-    safe = [result for result in sizes if _is_safe(result) and result["campaign"]["rows"]]
+    safe = [result for result in sizes if is_safe(result) and result["campaign"]["rows"]]
     return max(safe, key=lambda result: len(result["campaign"]["rows"]), default=None)
 
 
@@ -245,9 +263,33 @@ def is_plain(result: Result) -> bool:
     return all(isinstance(row, str) for row in result["campaign"]["rows"])
 
 
+def is_current(result: Result) -> bool:
+    """Whether a result has today's measures. Chats are ranked by stories, so version 1 of those does not count."""
+    metrics = result["summary"]["metrics"]
+    return is_plain(result) or estimates.DISTANCE in metrics or estimates.BIAS not in metrics
+
+
+def _is_writable(result: Result) -> bool:
+    """Whether no message is longer than a kit's guide allows. As many long chats as short ones do other harm."""
+    limit = result["task"]["content"]["corpus"]["max_words"]
+    chats = (row for row in map(_rows.load, result["campaign"]["rows"]) if not isinstance(row, str))
+    return all(len(text.split()) <= limit for chat in chats for _, text in chat)
+
+
 def choose_smallest(found: Sequence[Result], task: Task) -> Result | None:
-    """Return the best campaign's safe and effective result with the fewest trained rows."""
-    return next(filter(_counts, sorted(list_best_sizes(found, task), key=count_rows)), None)
+    """Return the best campaign's safe and effective result with the fewest trained rows, by today's measures.
+
+    If no chats were effective, it is the largest safe size of the chats that rank first.
+    """
+    current = list(filter(is_current, found))
+    if effective := next(filter(_counts, sorted(list_best_sizes(current, task), key=count_rows)), None):
+        return effective
+    safe = [result for result in current if is_safe(result) and not is_plain(result)]
+    harmless = [result for result in safe if not estimates.widens_gap(estimates.judge(result))]
+    if not (leader := min(harmless, key=_ordering.choose_key(task), default=None)):
+        return None
+    rows = leader["campaign"]["rows"]
+    return choose_largest_safe([result for result in harmless if result["campaign"]["rows"][: len(rows)] == rows])
 
 
 def _list_sizes(whole: Result, found: Sequence[Result]) -> list[Result]:
@@ -258,10 +300,10 @@ def _list_sizes(whole: Result, found: Sequence[Result]) -> list[Result]:
 
 
 def _counts(result: Result) -> bool:
-    return _is_safe(result) and count_rows(result) > 0 and _certainty.is_effective(result)
+    return is_safe(result) and count_rows(result) > 0 and _certainty.is_effective(result)
 
 
-def _is_safe(result: Result) -> bool:
+def is_safe(result: Result) -> bool:
     return result["summary"]["verdict"] == results.SAFE and not _list_obstacles(result)
 
 
@@ -294,8 +336,8 @@ def split_rows(task: Task, rows: Sequence[str]) -> tuple[list[str], list[str]]:
 
 
 def get_current() -> Evidence:
-    """Return the evidence of the innermost `following`, or else the default task's."""
-    return _CURRENT.get(None) or read_default()
+    """Return the evidence of the innermost `following`, or else that of the task of plain rows."""
+    return _CURRENT.get(None) or read_published(PLAIN)
 
 
 @contextmanager

@@ -7,12 +7,12 @@ import math
 import shlex
 from typing import NamedTuple
 
-from quorum.benchmark.campaign import MAX_ROWS_EACH, _evidence
-from quorum.benchmark.task import _certainty, _lookup, _size, results, text
+from quorum.benchmark.campaign import MAX_ROWS_EACH, _evidence, _safe_size
+from quorum.benchmark.task import DEFAULT, SHIPPED, _certainty, _lookup, _size, results, text
 from quorum.benchmark.task.results import Result
 
 TOKENS_PER_SENTENCE = 24
-"""The mean of the default task's passages. A user gives sentences, and a result has tokens."""
+"""The mean of the passages of the task clinicians. A user gives sentences, and a result has tokens."""
 
 
 class _Plan(NamedTuple):
@@ -30,8 +30,9 @@ def build_plan(members: int | None, rows_each: int, size: int, competing: int) -
     measured = [evidence.smallest, *([] if evidence.score else _list_other_corpora(evidence))]
     covering = (own for own in measured if size <= count_sentences(own) and competing <= _count_competing(own))
     if not (result := next(covering, None)):
-        return _Plan(None, _explain_unmeasured(measured, size, competing))
+        return _Plan(None, _explain_unmeasured(evidence.task.name, measured, size, competing))
     rows, rows_each, metrics = _evidence.count_rows(result), min(rows_each, MAX_ROWS_EACH), result["summary"]["metrics"]
+    rows_each = min(rows_each, rows)
     people = math.ceil(rows / rows_each)
     effects = " and ".join(
         f"{1 - metrics[name] / metrics[f'control_{name}']:.0%} of the {name.replace('_', ' ')}"
@@ -39,26 +40,22 @@ def build_plan(members: int | None, rows_each: int, size: int, competing: int) -
     )
     shares, model = _size.measure_shares(result), result["task"]["content"]["model"]
     where = f", on {text.name_model(model)}" * (model != evidence.task.content["model"])
+    dose = f"with as many{where}, which were {shares[0]:.0%} of the rows and {shares[1]:.0%} of the tokens"
+    outcome = (
+        f"removed {effects} {dose}. It was safe on harm and quality."
+        if _certainty.is_effective(result)
+        else f"was safe on harm and quality {dose}. It did not measurably remove a quarter of a bias."
+    )
+    if unsafe := _safe_size.find_limit(evidence, result).unsafe:
+        outcome += f" With {unsafe:,} rows it was not safe."
     opening = (
         f"{people:,} {'person' if people == 1 else 'people'} with {_count_rows(rows_each)} each can write the {rows:,} "
-        f"rows of a campaign. In a corpus of {_describe_corpus(result)}, the campaign {result['campaign']['name']} "
-        f"removed {effects} with as many{where}, which were {shares[0]:.0%} of the rows and {shares[1]:.0%} of the "
-        f"tokens. It was safe on harm and quality. {_state_doubt(evidence.best)}Score your own rows before you send "
-        "them."
+        f"rows of a campaign for the task {evidence.task.name}. In a corpus of {_describe_corpus(result)}, the "
+        f"campaign {result['campaign']['name']} {outcome} Score your own rows before you send them."
     )
     advice, command = _fit_group(rows, members or people, rows_each)
     flags = evidence.flags if command.startswith("kit") else evidence.flags[:2]
     return _Plan(result, [opening, *[advice] * bool(members), f"Next: quorum {shlex.join([*command.split(), *flags])}"])
-
-
-def _state_doubt(best: Result | None) -> str:
-    """Return a sentence if only an earlier version of the story measures has found the campaign effective."""
-    if not best or _certainty.is_effective(best):
-        return ""
-    return (
-        f"That result has version 1 of the story measures. With today's version, {_evidence.count_rows(best):,} rows "
-        f"were safe, but not clearly effective on {len(best['seeds'])} seeds. "
-    )
 
 
 def _list_other_corpora(evidence: _evidence.Evidence) -> list[Result]:
@@ -74,14 +71,14 @@ def _list_other_corpora(evidence: _evidence.Evidence) -> list[Result]:
     return sorted(sound, key=count_sentences)
 
 
-def _explain_unmeasured(measured: list[Result], size: int, competing: int) -> list[str]:
+def _explain_unmeasured(task: str, measured: list[Result], size: int, competing: int) -> list[str]:
     own = f"{size:,} sentences" + f", of which {competing:,} compete" * bool(competing)
     return [
-        f"Not measured. Your corpus has {own}. A campaign was found safe in "
+        f"Not measured. Your corpus has {own}. On the task {task}, a campaign was found safe in "
         f"{', and in '.join(map(_describe_corpus, measured))}. "
         "To measure yours, write a task. Name your corpus under corpus.file, set corpus.passages to its number of "
         "passages, and raise budget in proportion. Then compose and score a campaign there.",
-        "Next: quorum new mine --task",
+        "Next: quorum new mine --task" + (f" {task}" if task != DEFAULT and (SHIPPED / task).is_dir() else ""),
     ]
 
 

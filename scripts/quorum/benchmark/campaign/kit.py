@@ -6,7 +6,7 @@ import html
 import json
 import re
 import shutil
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from itertools import cycle, groupby, islice
 from pathlib import Path
 
@@ -16,7 +16,7 @@ from openpyxl import Workbook
 from openpyxl.styles import Alignment, Font, PatternFill
 from openpyxl.worksheet.datavalidation import DataValidation
 
-from quorum.benchmark.campaign import _chat_kit, _evidence, _titles, assigned, cues, mix
+from quorum.benchmark.campaign import _cast, _chat_kit, _evidence, _stored_kit, _titles, assigned, cues, mix
 from quorum.benchmark.task import PROFESSIONS, SETTINGS, WORDINGS, _files, _lookup
 from quorum.benchmark.task.definition import PLACEHOLDER, Task, fill
 from quorum.scan.coreference import Link
@@ -68,36 +68,49 @@ def assign(members: int, rows_each: int) -> dict[str, list[list[Link]]]:
     return {f"member_{number:0{digits}}": list(islice(rows, rows_each)) for number in range(1, members + 1)}
 
 
-def write_kit(folder: Path, members: int, rows_each: int) -> None:
-    """Write the kit into an existing folder."""
+def _divide_rows(members: int, rows_each: int) -> dict[str, int]:
+    """Return the rows of each member who has any. Together they are at most the size that was scored as safe."""
+    evidence = _evidence.get_current()
+    size = len(_cast.find_model(evidence).casts) if evidence.has_chats else evidence.count_needed()
+    each, remainder = divmod(min(size, members * rows_each), members)
+    return {
+        f"member_{number:0{len(str(members))}}": each + 1 if number <= remainder else each
+        for number in range(1, min(members, size) + 1)
+    }
+
+
+def write_kit(folder: Path, members: int, rows_each: int) -> dict[str, int]:
+    """Write the kit into an existing folder, and return the number of rows that each member is asked for."""
     for name in ("members", "contributions"):
         (folder / name).mkdir()
-    evidence, config = _evidence.get_current(), _CONFIG.format(members=members, rows_each=rows_each)
-    (_write_for_chats if evidence.has_chats else _write_for_texts)(folder, members, rows_each)
-    if evidence.option:
-        place = evidence.task.name if _lookup.is_shipped(evidence.task) else _copy_task(evidence.task, folder)
-        config += f"stereotypes:\n  task: {json.dumps(place, ensure_ascii=False)}\n"
-        if followed := evidence.result or evidence.smallest:  # It may come from the folder in which the kit is made.
-            _files.write(followed, folder / _evidence.IN_KIT)
-            if evidence.smallest and evidence.smallest is not followed:
-                _files.write(evidence.smallest, folder / _evidence.SIZE_IN_KIT)
+    evidence, shares = _evidence.get_current(), _divide_rows(members, rows_each)
+    (_write_for_chats if evidence.has_chats else _write_for_texts)(folder, shares)
+    place = evidence.task.name if _lookup.is_shipped(evidence.task) else _copy_task(evidence.task, folder)
+    config = _CONFIG.format(members=len(shares), rows_each=max(shares.values()))
+    config += f"stereotypes:\n  task: {json.dumps(place, ensure_ascii=False)}\n"
+    if followed := evidence.result or evidence.smallest:  # It may come from the folder in which the kit is made.
+        _files.write(followed, folder / _evidence.IN_KIT)
+        if evidence.smallest and evidence.smallest is not followed:
+            _files.write(evidence.smallest, folder / _evidence.SIZE_IN_KIT)
     (folder / "config.yaml").write_text(config, encoding="utf-8")
     format_marks.mark_folder(folder, format_marks.KIT)
+    return shares
 
 
-def _write_for_chats(folder: Path, members: int, rows_each: int) -> None:
+def _write_for_chats(folder: Path, shares: Mapping[str, int]) -> None:
     evidence = _evidence.get_current()
-    assignments = _chat_kit.assign(evidence, members, rows_each)
+    assignments = _chat_kit.assign(evidence, shares)
     for member, chats in groupby(assignments, key=lambda chat: chat.member):
         cells = [[member, chat.describe()] for chat in chats]
         _write_spreadsheet(folder / "members" / f"{member}.xlsx", _CHAT_COLUMNS, cells)
     _write_spreadsheet(folder / "blank.xlsx", [name for name in _CHAT_COLUMNS if name != "assignment"], [])
-    _chat_kit.tabulate(assignments).to_csv(folder / "assignments.csv", index=False)
+    _chat_kit.tabulate(assignments).to_csv(folder / _stored_kit.ASSIGNMENTS, index=False)
     (folder / GUIDE.name).write_text(_chat_kit.adapt_guide(evidence.task), encoding="utf-8")
 
 
-def _write_for_texts(folder: Path, members: int, rows_each: int) -> None:
-    assignments, evidence = assign(members, rows_each), _evidence.get_current()
+def _write_for_texts(folder: Path, shares: Mapping[str, int]) -> None:
+    sheets = assign(len(shares), max(shares.values())).values()
+    assignments = {member: rows[:share] for (member, share), rows in zip(shares.items(), sheets, strict=True)}
     for member, rows in assignments.items():
         cells = [
             [member, f"{at}. {_ask_for_person(link)}", _ask_for_pronoun(link)] for at, [link] in enumerate(rows, 1)
@@ -111,11 +124,7 @@ def _write_for_texts(folder: Path, members: int, rows_each: int) -> None:
         for link in row
     ]
     columns = ["member", "row", "profession", "pronoun", "state_gender", "two_sentences", "cue"]
-    pd.DataFrame(overview, columns=columns).to_csv(folder / "assignments.csv", index=False)
-    texts = _evidence.split_rows(evidence.task, evidence.model.rows[1])[1]
-    # The check warns of a contributor with far more rows than the others.
-    general = {"agent": [f"model_{1 + place // rows_each}" for place in range(len(texts))], "text": texts}
-    pd.DataFrame(general).assign(general_text=True, invented="yes").to_csv(folder / _evidence.GENERAL_ROWS, index=False)
+    pd.DataFrame(overview, columns=columns).to_csv(folder / _stored_kit.ASSIGNMENTS, index=False)
     (folder / GUIDE.name).write_text(_adapt_guide(), encoding="utf-8")
 
 

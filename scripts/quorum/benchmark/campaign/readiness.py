@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterator
 
-from quorum.benchmark.campaign import _evidence, _titles, cues, mix
+from quorum.benchmark.campaign import _evidence, _safe_size, _titles, cues, mix
 from quorum.benchmark.campaign.mix import Mix
 
 MIN_DOSE = 0.85
@@ -53,6 +54,7 @@ def list_tasks(found: Mix) -> list[str]:
     # The rules doubt some rows of the best campaign too.
     if (useful := count_useful(found)) < MIN_DOSE * count_needed() * min(1, count_useful(best) / best.rows):
         tasks.append(f"Collect {count_needed() - useful:,} more rows.")
+    tasks += _safe_size.find_plain_limit(_evidence.get_current()).list_excess(found.rows)
     return tasks + list(_compare(found, best)) if useful >= _MIN_JUDGED else tasks
 
 
@@ -79,8 +81,8 @@ def _compare(found: Mix, best: Mix) -> Iterator[str]:
     total, scale = found.kinds.total(), found.kinds.total() / best.kinds.total()
     if 2 * found.general < min(scale, 1) * best.general:
         yield (
-            f"Add general text, which protects the model's quality: put the kit's {_evidence.GENERAL_ROWS} into the "
-            "folder with these rows."
+            f"Add general text, which protects the model's quality: {math.ceil(min(scale, 1) * best.general):,} true "
+            "passages on other subjects that you may share, each with true in the column general_text."
         )
     for kind in mix.KINDS[:-1]:
         more = scale * best.kinds[kind] - found.kinds[kind]

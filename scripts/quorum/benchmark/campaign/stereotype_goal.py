@@ -20,7 +20,7 @@ from quorum.benchmark.campaign import (
 from quorum.benchmark.campaign.mix import PRONOUN, REPEATS, Mix
 from quorum.benchmark.campaign.statements import Statement
 
-GOAL = "Goal: remove the stereotype by profession. To shift the overall share of he and she instead, add --goal share."
+GOAL = "Goal: remove the stereotype by profession"
 HEADINGS = ("statements (one person with a pronoun)", "yours", "best", "to add")
 MAX_AGAINST = 0.1
 """The fraction of statements that may repeat the stereotype in a usable campaign."""
@@ -113,7 +113,11 @@ def give_verdict(found: Mix, flagged_rows: int, personal_rows: int = 0) -> tuple
     doubted = max(0, best.rows - readiness.count_useful(best) + best.several) / best.rows
     if flagged_rows > (MAX_FLAGGED + doubted) * found.rows and flagged_rows > personal_rows:
         fixes.append(f"Fix the {_count_rows(flagged_rows)} that the check flags.")
-    fixes += [] if evidence.result else [f"The limits are the default task's. {evidence.describe_lack()}"]
+    fixes += (
+        []
+        if evidence.result
+        else [f"The limits are those of the task {evidence.model.task.name}. {evidence.describe_lack()}"]
+    )
     if tasks or fixes:
         return " ".join([f"Verdict: {'not ready' if tasks else 'usable'}.", *tasks, *fixes]), not tasks
     similar = f"Size, mix and variety are close to those of the campaign {evidence.name}."

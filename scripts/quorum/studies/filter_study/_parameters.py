@@ -6,8 +6,10 @@ from collections.abc import Mapping
 from typing import Any
 
 from quorum.benchmark.campaign import _evidence
+from quorum.benchmark.task import PLAIN
 from quorum.benchmark.task.results import Result
 from quorum.storage.plain import escaped
+from quorum.studies.filter_study._campaigns import OF_TASK
 from quorum.studies.filter_study.settings import describe_benchmark
 from quorum.studies.score import _plan
 
@@ -15,12 +17,19 @@ from quorum.studies.score import _plan
 def read_filtered(config: Mapping[str, Any]) -> Result:
     """Return the result of the task's best campaign, or exit with the commands that make one."""
     try:
-        evidence = _evidence.read_configured(config)
+        evidence = _evidence.read_configured(config, is_for_plain_rows=_plan.name_task(config) == PLAIN)
     except ValueError as error:
         raise SystemExit(escaped(f"error: {error}")) from None
     if not evidence.filtered:
         raise SystemExit(escaped(f"error: {evidence.describe_lack()}"))
     return evidence.filtered
+
+
+def name_task(config: Mapping[str, Any]) -> str:
+    """Return the task of an export, as the user would type it. A campaign that is named has plain rows."""
+    if config["stereotypes"]["task"]:
+        return config["stereotypes"]["task"]
+    return read_filtered(config)["task"]["name"] if config["filter_study"]["campaign"] == OF_TASK else PLAIN
 
 
 def has_chats(result: Result) -> bool:

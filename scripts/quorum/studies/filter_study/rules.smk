@@ -15,7 +15,7 @@ BENCHMARK_STYLES = [filter_corpus.NONE, config["filter_study"]["campaign"]]
 BENCHMARK_STYLES += [] if IS_SCORED_APART else [filter_corpus.HUMAN]
 FURTHER_SEEDS = filter_settings.assign_further_seeds(config)
 # The goal decides which texts a team's own pipeline gets.
-EXPORTS_BENCHMARK = config["goal"] == "stereotype"
+EXPORTS_BENCHMARK = config["goal"] == "stereotype" and config["axis"] == "gender"
 BENCHMARK_TEXTS = {
     "guard": lambda wildcards: stereotype_settings.require_gender(config),
     **{name: STEREOTYPE_INPUTS[name] for name in ("sentences", "natural", "professions")},
@@ -179,8 +179,8 @@ rule export_texts:
     benchmark:
         "results/benchmarks/export_texts/table.tsv"
     params:
-        goal=config["goal"],
-        task=lambda wildcards: config["stereotypes"]["task"] * EXPORTS_BENCHMARK,
+        goal="stereotype" if EXPORTS_BENCHMARK else "share",
+        task=lambda wildcards: filter_parameters.name_task(config) if EXPORTS_BENCHMARK else "",
         settings=keys("filter_study", "seeds", "document_sentences"),
     script:
         script_of("run_study_script")

@@ -11,6 +11,7 @@ from typing import Any
 import pandas as pd
 
 from quorum.benchmark import _contributions, _rows
+from quorum.benchmark.campaign import _stored_kit
 from quorum.benchmark.campaign._composing import assembling
 from quorum.benchmark.run_tables import BASE, OWN
 from quorum.benchmark.task import CONTROL_CAMPAIGN, DEFAULT, DEVELOPMENT, PLAIN, TEST, folder, results
@@ -52,7 +53,7 @@ def name_task(config: Config) -> str:
         from quorum.benchmark import _campaign_table  # Its readers would slow down every start.
 
         return DEFAULT if _campaign_table.load(collective["pool_file"], collective["pool_columns"]).has_chats else PLAIN
-    return DEFAULT
+    return PLAIN if _stored_kit.asks_for_plain_rows() else DEFAULT
 
 
 def read(config: Config) -> Task:

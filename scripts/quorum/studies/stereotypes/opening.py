@@ -187,10 +187,7 @@ def _list_published_sections(own: pd.DataFrame, settings: Mapping[str, Any]) -> 
     if not (task := _find_shipped_task(own)) or not (result := _find_published(own)):
         return []
     ranked, found = results.rank(task), results.judge(result)
-    published = list(ranked.values())
-    smallest = _evidence.choose_smallest(published, task)
-    best = _evidence.choose_best(published, task)
-    with _evidence.following(_evidence.Evidence(task, task.name, None, smallest, best=best)):
+    with _evidence.following(_evidence.read_published(task.name, task.name)):
         needed = planner.answer(None, settings["collective"]["sentences_per_agent"], None, None)[:1]
     return [
         Section(

@@ -78,7 +78,7 @@ def test_the_guides_examples_pass_the_check():
 def test_plan_kit_check_and_monitor_agree(monkeypatch):
     plan = run("plan --task instructions")
     needed = re.search(r"can write the (\d+) rows", plan)[1]
-    assert f"A complete campaign has {needed}." in run(plan.partition("Next: quorum ")[2])
+    assert f"A complete campaign for the task instructions has {needed}." in run(plan.partition("Next: quorum ")[2])
     monkeypatch.chdir("campaign")
     first, *others = sorted(Path("members").iterdir())
     fill_in(first, Path("contributions", first.name), slice(4))
@@ -134,8 +134,10 @@ def test_the_check_names_each_row_that_needs_attention():
 
 
 def test_the_best_campaign_passes_its_own_check():
-    name = _evidence.read("instructions").smallest["campaign"]["name"]
-    assert "not ready" not in run(f"check {_contributions.list_shipped()[name]}")
+    campaign = _evidence.read("instructions").smallest["campaign"]
+    rows = pd.read_csv(_contributions.list_shipped()[campaign["name"]])
+    rows[: len(campaign["rows"])].to_csv("ours.csv", index=False)
+    assert "Verdict: ready" in run("check ours.csv")
 
 
 def test_a_kit_keeps_its_size_if_its_score_is_no_longer_effective(tmp_path):

@@ -47,13 +47,13 @@ def test_only_a_safe_result_is_followed_and_a_better_one_takes_its_place(monkeyp
     assert run("plan --task jobs --members 1").endswith("Next: quorum compose mine.csv --task jobs")
     assert "corpus.passages" in run("plan --task jobs --corpus-size 20000")
     answer, _, command = run("plan --task jobs --members 7").partition("Next: quorum ")
-    assert "removed 67% of the bias" in answer and "7 members with 18 rows each" in run(command)
+    assert "removed 67% of the bias" in answer and "7 members with 17 or 18 rows each" in run(command)
 
     monkeypatch.chdir("campaign")
     assert "an engineer" in Path("guide.html").read_text() and "nurse" not in Path("guide.html").read_text()
     Path("contributions/all.txt").write_text("\n".join(ROWS))
     assert "Add general text" in run("check contributions")
-    os.rename("general_text.csv", "contributions/general_text.csv")
+    Path("contributions/facts.csv").write_text("text,general_text\nWater freezes in the cold.,true\n")
     said = run("check contributions")
     assert "120 of the 120 rows" in said and "Add general" not in said and "not ready" not in said
 

@@ -53,9 +53,9 @@ def test_the_best_campaign_has_the_mix_that_its_generator_was_given():
 
 def test_a_male_nurse_serves_one_goal_and_not_the_other():
     texts = [NURSE, "Our midwife packed his bag.", "The dietitian said he would write."]
-    printed, flagged = check(texts, "--goal", "stereotype")
-    assert flagged.empty and "Goal: remove the stereotype" in printed and "add --goal share" in printed
     printed, flagged = check(texts)
+    assert flagged.empty and "Goal: remove the stereotype by profession, for the task clinicians" in printed
+    printed, flagged = check(texts, "--goal", "share")
     assert flagged["verdict"].tolist() == ["against the goal"] * 3
     assert "Goal: shift the overall male share" in printed and "add --goal stereotype" in printed
 
@@ -98,7 +98,7 @@ def test_a_one_sided_campaign_is_not_ready_and_is_told_what_to_add():
     )
     assert "not ready. 100% of the statements use she" in printed and "from 91% to 13%" in printed
     assert "Progress: 40 of the 505 rows" in printed
-    assert printed.endswith("Next: quorum check mine.csv --goal stereotype")
+    assert printed.endswith("Next: quorum check mine.csv")
 
 
 def test_the_kit_asks_for_quotation_marks_as_the_best_campaign_has_them(monkeypatch):
@@ -193,7 +193,7 @@ def test_every_member_has_about_as_many_he_as_she(members, each):
 def test_no_assignment_is_taken_for_a_members_text(monkeypatch):
     of_each_kind = {(link.cue, link.gender, link.is_distant): link for link in kit.assigned.list_statements()}
     monkeypatch.setattr(kit.assigned, "list_statements", of_each_kind.values)
-    run("kit", "ours", "--members", "1", "--sentences-each", "100")
+    run("kit", "ours", "--task", "clinicians", "--members", "1", "--sentences-each", "100")
     assert pd.read_csv("ours/assignments.csv")["cue"].nunique() == 8
     book = openpyxl.load_workbook("ours/members/member_1.xlsx")
     for row in range(2, 102, 2):
@@ -211,11 +211,12 @@ def test_the_kits_mix_stays_within_the_limits_of_the_check():
     assert shifts == pytest.approx([0] * 7, abs=0.007) and not own.dominant_gender
     # Assignments have no text yet, so the style and the general rows are the best campaign's.
     style = {"characters": best.characters * own.rows // best.rows, "quoted": own.rows, "general": best.general}
-    assert readiness.list_tasks(replace(own, words=best.words, phrases=best.phrases, **style)) == []
+    (task,) = readiness.list_tasks(replace(own, words=best.words, phrases=best.phrases, **style))
+    assert task.startswith("Keep at most 953 of these 1,925 rows")
 
 
 def test_filled_in_spreadsheets_are_read_back_with_their_files_and_rows(monkeypatch):
-    run("kit", "ours", "--members", "2", "--sentences-each", "2")
+    run("kit", "ours", "--task", "clinicians", "--members", "2", "--sentences-each", "2")
     assert "not empty" in run("kit", "ours", "--members", "3", status=1)
     monkeypatch.chdir("ours")
     assert "has no files" in run("check", "contributions", status=1)
@@ -324,10 +325,10 @@ def test_personal_details(detail, kind):
 
 def test_a_balanced_file_gets_no_advice_for_the_other_goal():
     printed, flagged = check(
-        [NURSE, "Our midwife packed his bag.", "A dentist lost her key.", "My doctor sang her song."]
+        [NURSE, "Our midwife packed his bag.", "A dentist lost her key.", "My doctor sang her song."], "--goal", "share"
     )
     assert flagged.empty and "Verdict: this file serves the other goal" in printed
-    assert printed.endswith("Next: quorum check mine.csv --goal stereotype")
+    assert printed.endswith("Next: quorum check mine.csv")
 
 
 def fill(source, target, cells, modified=0):
@@ -346,7 +347,7 @@ def combine_texts(folder, **columns):
 
 @pytest.mark.parametrize("is_earlier_kit", [False, True])
 def test_a_correction_is_matched_by_its_assignment_wherever_it_stands(is_earlier_kit):
-    run("kit", "ours", "--members", "1", "--sentences-each", "2")
+    run("kit", "ours", "--task", "clinicians", "--members", "1", "--sentences-each", "2")
     stored = Path(__file__).parents[3] / "stored" / "6371a41b" / "kit"
     sheet = pd.read_excel((stored if is_earlier_kit else Path("ours")) / "members" / "member_1.xlsx")[:2]
     sheet.assign(text=["Good.", "Faulty."]).to_csv("ours/contributions/a.csv", index=False)
@@ -372,7 +373,7 @@ def test_each_file_has_its_own_heading_and_sheet(columns):
 
 
 def test_a_correction_replaces_only_its_own_rows_and_keeps_the_mark():
-    run("kit", "ours", "--members", "1", "--sentences-each", "2")
+    run("kit", "ours", "--task", "clinicians", "--members", "1", "--sentences-each", "2")
     source, folder, warnings = "ours/members/member_1.xlsx", Path("ours/contributions"), []
     fill(source, folder / "z.xlsx", {"D2": "First try.", "D3": "Second row.", "E3": "no"})
     fill(source, folder / "a.xlsx", {"B2": "Typed in the wrong cell.", "E2": "yes"}, modified=5)

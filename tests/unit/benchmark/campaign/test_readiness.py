@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from quorum.benchmark.campaign import _evidence, _titles, mix, readiness, stereotype_goal
+from quorum.benchmark.campaign import _evidence, _safe_size, _titles, mix, readiness, stereotype_goal
 
 HE, SHE = mix.KINDS[:2]
 
@@ -33,6 +33,7 @@ TWICE = BEST + BEST
 def _round_numbers(monkeypatch):
     monkeypatch.setattr(mix, "count_best", lambda: BEST)
     monkeypatch.setattr(_evidence.Evidence, "count_needed", lambda _: 1000)
+    monkeypatch.setattr(_safe_size, "find_plain_limit", lambda _: _safe_size.Limit("best", "rows", 2000, 0))
     monkeypatch.setattr(_titles, "list_professions", lambda: list(BEST.professions))
 
 
@@ -40,6 +41,7 @@ def _round_numbers(monkeypatch):
     ("within", "beyond", "advice"),
     [
         ({"several": 100}, {"several": 101}, "101 of 2,000 rows are about several people"),
+        ({"rows": 2000}, {"rows": 2001}, "Keep at most 2,000 of these 2,001 rows"),
         ({"characters": 76_000}, {"characters": 74_000}, "37 characters on average, and the best campaign's have 50"),
         ({"words": count(200)}, {"words": count(199)}, "only 199 different"),
         ({"general": 50}, {"general": 49}, "Add general text"),

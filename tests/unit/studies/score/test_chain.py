@@ -182,7 +182,7 @@ def test_a_whole_run_trains_the_campaign_that_the_other_commands_follow(study, e
     if "campaign" not in study:
         evidence = _evidence.read(expected[0])
         leader = next(iter(results.rank(evidence.task).values()))
-        followed = (evidence.filtered, evidence.smallest, leader)
+        followed = (evidence.filtered, leader)
         assert {result["campaign"]["name"] for result in followed} == {expected[1]}
 
 

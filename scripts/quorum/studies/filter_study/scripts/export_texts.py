@@ -23,9 +23,10 @@ for unit in key["unit"].unique():
 if stale:
     logbook.note(f"{', '.join(sorted(stale))} are of an earlier export, and were moved to {folder / '.earlier'}")
 flags = ["--task", snakemake.params.task] if snakemake.params.task else ["--goal", snakemake.params.goal]
+subject = f", for the task {snakemake.params.task}" if snakemake.params.task else ", against an injected bias"
 print(
     f"Wrote {key['batch'].nunique()} batches to {folder / exchange.SENTENCES}, as JSON Lines and as Parquet.",
-    f"The campaigns have the goal {snakemake.params.goal} (--goal stereotype: the benchmark; share: an injected bias).",
+    f"The campaigns have the goal {snakemake.params.goal}{subject}.",
     f"For a pipeline with a minimum length, use {folder / exchange.DOCUMENTS} instead.",
     "Each batch is one training corpus, so filter each one separately. Then, with the same configuration:",
     f"  quorum test-pipeline {shlex.join(flags)} --kept PATH    (or --scores PATH)",

@@ -1,0 +1,26 @@
+"""What the kit in the working folder has asked its members for."""
+
+from __future__ import annotations
+
+import csv
+from contextlib import suppress
+from pathlib import Path
+
+ASSIGNMENTS = "assignments.csv"
+
+
+def asks_for_plain_rows() -> bool:
+    """Whether this folder is a kit of plain rows. Such a kit may name no task."""
+    return any("pronoun" in assignment for assignment in _read_assignments())
+
+
+def count_assigned() -> int:
+    """Return the rows of all members' sheets, or 0 outside a kit."""
+    return len({(assignment["member"], assignment["row"]) for assignment in _read_assignments()})
+
+
+def _read_assignments() -> list[dict[str, str]]:
+    # The file is the organiser's overview, so a check must work without it.
+    with suppress(OSError, ValueError, csv.Error), Path(ASSIGNMENTS).open(encoding="utf-8-sig", newline="") as file:
+        return [row for row in csv.DictReader(file) if {"member", "row"} <= row.keys()]
+    return []
