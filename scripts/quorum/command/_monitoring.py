@@ -49,8 +49,10 @@ def _has_only_plain_rows(config: Mapping[str, Any]) -> bool:
 def watch(settings: Mapping[str, Any], check: Callable[[Path], None]) -> None:
     """Call `check` after each change of the folder, until Ctrl-C or until it is idle. settings: the key monitor."""
     folder, checked, previous = Path(settings["folder"]), None, None
-    if not folder.is_dir():
-        fail(f"monitor.folder: there is no folder {folder}; create it, or start the monitor in the kit's folder", 1)
+    try:
+        folder.mkdir(parents=True, exist_ok=True)
+    except OSError as error:
+        fail(f"monitor.folder: the folder {folder} cannot be created ({error.strerror}); name another one", 1)
     # No lock is held: a check writes whole files, and advises an estimate that must be able to run meanwhile.
     files.writable_or_exit("results")
     print(escaped(f"Watching {folder}. Ctrl-C ends the monitor."), flush=True)

@@ -125,7 +125,7 @@ def follows_chats(*pairs):
 
 
 def test_the_monitor_follows_chats_unless_the_campaign_has_plain_rows():
-    Path("contributions").mkdir()
+    assert "Watching contributions" in run("monitor --config monitor.until_idle=0 monitor.seconds=0.1")
     assert follows_chats() and not follows_chats("axis=race") and not follows_chats("goal=share")
     Path("contributions/ada.csv").write_text(SENTENCES)
     assert not follows_chats()
