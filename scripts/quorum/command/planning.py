@@ -189,6 +189,10 @@ def answer_request(request: Request) -> str:
             *answer, following = planner.answer(group, values[3], corpus_size, scan, bool(request.details))
         if scored_task:
             answer.append(f"This plan is for the task {scored_task}, because this folder has scores.")
+        if not notes and (unused := sorted(_read_sections(Path(OWN)).keys() & {"planner", "world"})):
+            answer.append(
+                f"Not used from {OWN}: {', '.join(unused)}. For the first paper's simulation, add --goal share."
+            )
         is_outdated = scan is not None and not _has_plain_titles(scan)
         shown = coverage if request.details or is_outdated else []
         return "\n\n".join([*map(_wrap, [*answer, *notes]), *shown, following])

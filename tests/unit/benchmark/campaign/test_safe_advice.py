@@ -48,6 +48,11 @@ def test_a_bare_plan_asks_for_the_safe_size_of_the_default_task():
     assert table.attrs["source"].endswith("task instructions")
 
 
+def test_a_plan_names_the_settings_that_belong_to_the_other_goal():
+    Path("config.yaml").write_text("world: {share: 0.7}")
+    assert "Not used from config.yaml: world. For the first paper's simulation" in run("plan")
+
+
 @pytest.mark.parametrize(("without", "size", "safe", "unsafe"), [("", 30, 30, 60), ("ordinary_chats_30", 20, 20, 60)])
 def test_the_size_follows_from_the_results(without, size, safe, unsafe):
     found = [own for name, own in results.list_published(TASK).items() if name != without and "ordinary" in name]
