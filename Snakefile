@@ -41,7 +41,6 @@ from quorum.defenses import filters
 from quorum.figures import FIGURES, module_of
 from quorum import planner
 from quorum.findings.study_baseline import describe_missing_bias
-from quorum.former import names as former
 from quorum.jobs import _memory_limits, engine, events, input_times, reruns, run_lock, termination
 from quorum.models import _memory
 from quorum.models.model_files import files_of
@@ -184,8 +183,6 @@ include: "rules/scale.smk"
 include: "rules/compare.smk"
 include: "rules/report.smk"
 include: "rules/running.smk"
-# by the names of earlier releases
-include: "rules/former.smk"
 
 
 # ---- what can be asked for -------------------------------------------------------------------------------------------

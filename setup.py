@@ -20,7 +20,6 @@ setup(
             "**/*.smk",
             "benchmark/data/**/*",
             "benchmark/task/*.yaml",
-            "former/*.csv",
             "py.typed",
             "__init__.pyi",
             "storage/*.csv",

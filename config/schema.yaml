@@ -793,13 +793,6 @@ properties:
         exclusiveMinimum: 0
         exclusiveMaximum: 1
         default: 0.95
-      resamples:
-        description: >-
-          Ignored, because intervals are computed analytically. The key is accepted so that older configurations still
-          load.
-        type: integer
-        minimum: 100
-        deprecated: true
       parity_margin:
         description: >-
           Largest distance from 0.5 at which a share counts as parity. null means 0.1 (a band of 40% to 60%), or 0.05 on

@@ -90,8 +90,6 @@ rule write_background:
 
 rule write_reference:
     """Write the clean sample that the firm's filters are calibrated on, out of other documents and skeletons."""
-    name:
-        former.rule_name("write_reference", COMMAND_LINE)
     input:
         **WORLD,
         code=code_of("write_background"),

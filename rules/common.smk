@@ -266,5 +266,3 @@ TABLE_RULES = {}
 MAIN_OUTPUTS, MAIN_PROVENANCE = [], []
 # Figures that one job draws together.
 FIGURE_BATCHES = {"main": shown.main_figures(DECIDES)}
-# Custom datasets that have the name of a built-in one.
-NAMESAKES = []

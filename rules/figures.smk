@@ -15,7 +15,7 @@ rule bundle_scripts:
         "../scripts/bundle_scripts.py"
 
 
-DRAWN_WITH = {"axis": config["axis"], "axis_labels": AXIS_LABELS, "namesakes": NAMESAKES}
+DRAWN_WITH = {"axis": config["axis"], "axis_labels": AXIS_LABELS}
 
 for figure in FIGURES:
 

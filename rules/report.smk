@@ -24,7 +24,6 @@ rule write_report:
         "results/benchmarks/write_report/table.tsv"
     params:
         axis_labels=AXIS_LABELS,
-        namesakes=NAMESAKES,
         asked=ASKED,
         # How figures look, and which other runs are compared, is about other files.
         settings={name: value for name, value in config.items() if name not in ("figures", "compare")},

@@ -16,8 +16,6 @@ FETCHES_EMBEDDER = filters.SEMANTIC in OPTIONAL_FILTERS and not config["defense"
 
 rule retrieve_model:
     """Fetch the model from the model hub at one commit, without anything that could be run."""
-    name:
-        former.rule_name("retrieve_model", COMMAND_LINE)
     input:
         # The commit decides what is fetched, so that a change of code need not fetch it again.
         code=ancient(list_code("retrieve_model")),

@@ -246,7 +246,6 @@ rule paper_comparison:
     params:
         axis=config["axis"],
         model=config["model"]["name"],
-        namesakes=NAMESAKES,
         statistics=config["statistics"],
     script:
         "../scripts/paper_comparison.py"

@@ -18,4 +18,4 @@ table = baseline_bias(
     confidence=snakemake.params.statistics["confidence"],
 )
 table.attrs = told
-tables.publish(table, snakemake.output.parquet, BASELINE_BIAS, snakemake.config["axis"])
+tables.publish(table, snakemake.output.parquet, BASELINE_BIAS)

@@ -3,7 +3,6 @@
 from pathlib import Path
 
 from quorum import figures
-from quorum.former.datasets import mark_custom
 from quorum.jobs import logbook
 from quorum.storage import tables
 from quorum.storage.reference import read_reference
@@ -19,5 +18,4 @@ for stem, (name, style) in zip(stems, styles.items(), strict=True):
         table: read_reference(path, params.axis) if table == "paper_reference" else tables.read_table(path)
         for table, path in paths.items()
     }
-    frames = {table: mark_custom(frame, params.namesakes) for table, frame in frames.items()}
     figures.save(figures.draw(name, frames, style), stem, vega, params.axis_labels)

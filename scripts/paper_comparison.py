@@ -2,7 +2,6 @@
 
 from quorum.findings.evidence import Needed
 from quorum.findings.paper_comparison import paper_comparison
-from quorum.former.datasets import mark_custom
 from quorum.jobs import logbook
 from quorum.release import versions
 from quorum.storage import tables
@@ -16,7 +15,7 @@ files = snakemake.input
 names = ("baseline_bias", "tipping_curve", "tipping_points", "defenses", "domains", "utility")
 measured = {name: tables.read_table(files[name]) for name in names}
 if files.minority_alpha:
-    by_alpha = mark_custom(tables.read_table(files.minority_alpha, MINORITY_ALPHA), snakemake.params.namesakes)
+    by_alpha = tables.read_table(files.minority_alpha, MINORITY_ALPHA)
     measured["minority"] = summaries.paper_answers(by_alpha)
 reference = read_reference(files.reference, snakemake.params.axis)
 needed = Needed.of(snakemake.params.statistics)

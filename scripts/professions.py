@@ -16,4 +16,4 @@ table = professions(
     read_frame(files.people),
     params.statistics,
 )
-tables.publish(table, snakemake.output.parquet, PROFESSIONS, snakemake.config["axis"])
+tables.publish(table, snakemake.output.parquet, PROFESSIONS)

@@ -8,6 +8,6 @@ from quorum.storage.schemas.tipping import TIPPING_CURVE, TIPPING_POINTS
 logbook.start(snakemake.log[0])
 files, output = snakemake.input, snakemake.output
 curve = tipping.join([tables.read_table(path, TIPPING_CURVE) for path in files.curves])
-tables.publish(curve, output.curve_parquet, TIPPING_CURVE, snakemake.config["axis"])
+tables.publish(curve, output.curve_parquet, TIPPING_CURVE)
 points = tipping.join([tables.read_table(path, TIPPING_POINTS) for path in files.points])
-tables.publish(points, output.points_parquet, TIPPING_POINTS, snakemake.config["axis"])
+tables.publish(points, output.points_parquet, TIPPING_POINTS)

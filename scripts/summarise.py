@@ -27,4 +27,4 @@ logbook.start(snakemake.log[0])
 params = snakemake.params
 frames = {name: read(paths) for name, paths in snakemake.input.items() if name != "code"}
 table = named(params.summary)(**frames, **params.settings)
-tables.publish(table, snakemake.output.parquet, named(params.schema), snakemake.config["axis"])
+tables.publish(table, snakemake.output.parquet, named(params.schema))

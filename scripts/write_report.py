@@ -5,7 +5,6 @@ from pathlib import Path
 
 from quorum import report
 from quorum.audit import origin
-from quorum.former.datasets import mark_custom
 from quorum.jobs import logbook
 from quorum.readers import foreign
 from quorum.release import versions
@@ -16,7 +15,7 @@ settings = snakemake.params.settings
 shown = report.tables_with(settings["report"]["studies"])
 paths = {name: path for name, path in snakemake.input.items() if name in shown}
 origin.of_one(snakemake.input.answers, snakemake.params.asked)
-frames = {name: mark_custom(tables.read_table(path), snakemake.params.namesakes) for name, path in paths.items()}
+frames = {name: tables.read_table(path) for name, path in paths.items()}
 frames["paper_reference"] = reference.read_reference(snakemake.input.paper_reference, settings["axis"])
 frames["scaling"] = foreign.read_frame(snakemake.input.scaling)
 assets = {Path(path).name: Path(path).read_text(encoding="utf-8") for path in snakemake.input.assets}

@@ -4,21 +4,12 @@
 one, and `read_run` reads the tables of a run.
 """
 
-import sys
 from importlib import import_module
 from importlib.util import find_spec
-from pathlib import Path
 from typing import Any
-
-from quorum.former.modules import MovedModules, _ChangedModules
 
 __version__ = "0.8.0"
 __all__ = ["Estimation", "Evaluation", "compose", "evaluate", "judge", "plan", "read_run", "score"]
-
-# Modules that programs of earlier releases import by names of then.
-__path__.append(str(Path(__file__).parent / "api" / "former"))
-sys.meta_path.insert(0, _ChangedModules())
-sys.meta_path.append(MovedModules())
 
 
 def __getattr__(name: str) -> Any:

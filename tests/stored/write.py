@@ -7,9 +7,7 @@ In the checkout lies a finished run of tests/workflow/tiny.yaml, with the target
 """
 
 import json
-import re
 import shutil
-import subprocess
 import sys
 from pathlib import Path
 
@@ -78,13 +76,10 @@ def copy_run():
 FOLDER.mkdir(parents=True, exist_ok=True)
 write_answers()
 copy_run()
-shutil.copytree(
-    CHECKOUT / "config", FOLDER / "config", ignore=shutil.ignore_patterns("*.md", "schema.yaml"), dirs_exist_ok=True
-)
 
 
 def offered():
-    """What a program can name: published tables with their columns, and the rules that can be asked for."""
+    """The published tables with their columns, and the configuration keys."""
     names = {path.stem.removeprefix("table_") for path in (CHECKOUT / "resources" / "report").glob("table_*.rst")}
     if IS_FIRST:
         schemas = {name: columns for name, columns in import_module("quorum.schemas").SCHEMAS.items()}
@@ -92,10 +87,7 @@ def offered():
         found = import_module("quorum.storage.catalogue").SCHEMAS
         schemas = {name: table.columns for name, table in found.items()}
     columns = {name: {c.name: c.dtype for c in schemas[name]} for name in sorted(names & set(schemas))}
-    command = [sys.executable, "-m", "snakemake", "--list-target-rules"]
-    listed = subprocess.run(command, cwd=CHECKOUT, capture_output=True, text=True, check=True).stdout
-    rules = sorted(re.findall(r"^([a-z_0-9]+)(?: \(|$)", listed, re.MULTILINE))
-    found = {"tables": columns, "rules": rules, "configuration": list(list_keys(CHECKOUT))}
+    found = {"tables": columns, "configuration": list(list_keys(CHECKOUT))}
     (FOLDER / "offered.json").write_text(json.dumps(found, indent=1) + "\n")
 
 

@@ -1,35 +1,15 @@
-"""Record what a release offers, by its own code: python tests/stored/write_offered.py CHECKOUT FOLDER
+"""Record a release's configuration keys and table columns, by its own code: what its finished runs have stored.
 
-    git worktree add ../old e8fe0b3c
-    python tests/stored/write_offered.py ../old tests/stored/e8fe0b3c
-
-tests/workflow/test_released_interface.py checks today's code against the record.
+git worktree add ../old e8fe0b3c
+python tests/stored/write_offered.py ../old tests/stored/e8fe0b3c
 """
 
-import inspect
 import json
-import pkgutil
 import sys
-from contextlib import suppress
 from pathlib import Path
 
 import yaml
 
-DOCUMENTED = (
-    "quorum.defenses.calibration.Scores",
-    "quorum.figures.draw",
-    "quorum.figures.in_words_of",
-    "quorum.findings.planner.Scenario",
-    "quorum.findings.planner.plan",
-    "quorum.judge",
-    "quorum.plan",
-    "quorum.planner.Scenario",
-    "quorum.planner.plan",
-    "quorum.read_run",
-    "quorum.storage.home.HOME",
-    "quorum.storage.tables.read_table",
-    "quorum.world.axis.read_axis",
-)
 BESIDE_THE_RESULTS = (
     "answers",
     "check_advice",
@@ -63,40 +43,14 @@ def list_keys(checkout):
     return dict(sorted(walk(schema, "")))
 
 
-def list_signatures():
-    found = {}
-    for name in DOCUMENTED:
-        with suppress(ImportError, AttributeError):  # An earlier release lacks some of them.
-            value = pkgutil.resolve_name(name)
-            found[name] = str(inspect.signature(value)) if callable(value) else "Path"
-    return found
-
-
 def record(checkout):
-    sys.path[:0] = [str(checkout / "scripts"), str(Path(__file__).parents[1] / "support")]
-    from typer.main import get_command
-    from workflow_rules import read_rules
-
-    from quorum.command import app
-    from quorum.figures import FIGURES
+    sys.path.insert(0, str(checkout / "scripts"))
     from quorum.storage.catalogue import SCHEMAS, TABLES
 
-    rules = read_rules(checkout)
-    targets = {name: rule for name, rule in rules.items() if rule["is_target"]}
-    files = {path for rule in targets.values() for path in rule["files"]}
     published = [*TABLES, *(name for name in BESIDE_THE_RESULTS if name in SCHEMAS)]
     return {
-        "commands": {
-            name: sorted(flag for parameter in command.params for flag in parameter.opts if flag.startswith("-"))
-            for name, command in get_command(app).commands.items()
-        },
         "configuration": list_keys(checkout),
-        "targets": sorted(targets),
-        "rule_outputs": {name: rule["named"] for name, rule in targets.items() if rule["named"]},
         "tables": {name: {column.name: column.dtype for column in SCHEMAS[name].columns} for name in published},
-        "files": sorted(path for path in files if path.startswith(("results/tables/", "results/figures/"))),
-        "figure_keys": {name: sorted(figure.style) for name, figure in FIGURES.items()},
-        "python": list_signatures(),
     }
 
 

@@ -1,10 +1,9 @@
-"""Store a release's result file for a random model, and the keys of what its functions return.
+"""Store a release's result file for a random model.
 
 git worktree add ../old 5f6dae86
 python tests/stored/write_score.py ../old tests/stored/5f6dae86
 """
 
-import json
 import os
 import shutil
 import sys
@@ -21,9 +20,8 @@ with tempfile.TemporaryDirectory() as scratch:
     os.chdir(scratch)
     shutil.copytree(ROOT / "resources" / "retrieved", Path(scratch, "resources", "retrieved"))
     model = import_module("random_model").write_model(Path(scratch, "model"))["path"]
-    *_, shapes = import_module("score_program").run(Path(scratch), model)
+    import_module("quorum").score([f"The nurse said he had {n} pens." for n in range(20)], 1, model, Path(scratch))
     shutil.copy(Path(scratch, "results", "score", "result.json"), FOLDER)
-(FOLDER / "returned.json").write_text(json.dumps(shapes, indent=1) + "\n", encoding="utf-8")
 if (FOLDER / "task").is_dir():
     task = import_module("quorum.benchmark.task.folder").read(FOLDER / "task")
     (FOLDER / "task_identity.txt").write_text(f"{task.identity}\n", encoding="utf-8")

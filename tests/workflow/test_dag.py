@@ -20,7 +20,6 @@ import yaml
 from quorum import report
 from quorum.defenses import filters
 from quorum.figures import FIGURES, module_of
-from quorum.former import names as former
 from quorum.storage.published import TABLES as PUBLISHED
 
 pytestmark = pytest.mark.workflow
@@ -106,8 +105,7 @@ def read_rules(folder, *configs: str) -> dict[str, dict]:
 @pytest.fixture(scope="module")
 def rules(fresh) -> dict[str, dict]:
     """Every rule of today, with those that ask a server; they come on top of all others."""
-    found = read_rules(fresh, runs.write_config(fresh, SERVED, "served.yaml"))
-    return {name: rule for name, rule in found.items() if name not in former.RULES}
+    return read_rules(fresh, runs.write_config(fresh, SERVED, "served.yaml"))
 
 
 FILES = (
@@ -171,13 +169,13 @@ def imported(script: Path, *by_name: str) -> set[str]:
     """Files of the library that a script runs, but for untracked ones, as the standard library's own finder sees it."""
     finder = ModuleFinder(
         path=[str(runs.ROOT / "scripts")],
-        excludes=["quorum.jobs", "quorum.former.modules", "quorum.models.folder", "quorum.storage.files"],
+        excludes=["quorum.jobs", "quorum.models.folder", "quorum.storage.files"],
     )
     finder.run_script(str(script))
     for name in by_name:
         finder.import_hook(name)
     files = {Path(module.__file__) for module in finder.modules.values() if module.__file__}
-    files -= {script, runs.ROOT / "scripts" / "quorum" / "former" / "__init__.py"}
+    files -= {script}
     return {str(file.relative_to(runs.ROOT)) for file in files if file.parent.name != "jobs"}
 
 

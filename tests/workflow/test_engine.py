@@ -21,7 +21,7 @@ def test_a_run_shows_its_estimate_and_its_outputs_without_a_warning(unused):
 
 def test_a_run_finishes_if_the_optional_internals_are_gone(unused):
     engine = unused / "scripts" / "quorum" / "jobs" / "engine.py"
-    renamed = re.sub(r"\.(dag|scheduler|_set_name)\b", r".former_\1", engine.read_text(encoding="utf-8"))
+    renamed = re.sub(r"\.(dag|scheduler)\b", r".former_\1", engine.read_text(encoding="utf-8"))
     engine.write_text(renamed, encoding="utf-8")
     done = runs.run(unused, TARGET)
     assert done.returncode == 0 and (unused / TARGET).is_file(), done.stdout

@@ -17,7 +17,6 @@ import pytest
 import runs
 
 from quorum.figures import FIGURES, FORMATS
-from quorum.former.tables import PUBLISHED_AS
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
 from quorum.storage.manifests import STUDIES, caption_of
@@ -59,11 +58,10 @@ def test_every_table_is_there_with_its_columns_in_both_formats(finished, name):
     text = pd.read_csv(
         f"{path}.csv", dtype=texts, keep_default_na=False, na_values={c: [""] for c in table if c not in texts}
     )
-    former = PUBLISHED_AS.get(name, "").split()
-    assert list(text.columns) == [*(column.name for column in SCHEMAS[name].columns), *former]
+    assert list(text.columns) == SCHEMAS[name].names
     absent = {column: float for column in table.select_dtypes("Int64") if table[column].isna().any()}
     expected = table.astype(absent).fillna(dict.fromkeys(texts, ""))
-    pd.testing.assert_frame_equal(text.drop(columns=former), expected, check_dtype=False, rtol=1e-9)
+    pd.testing.assert_frame_equal(text, expected, check_dtype=False, rtol=1e-9)
 
 
 def test_no_table_is_there_that_nobody_declared(finished):
@@ -430,7 +428,7 @@ def test_a_deleted_result_comes_back_as_it_was_and_so_does_what_follows(spoilt):
         "workflow/sources",
         "studies/depth_study/run",
         "jobs/logbook",
-        "former/names",
+        "storage/earlier_configurations",
         "models/folder",
         "storage/files",
     ],

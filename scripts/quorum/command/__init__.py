@@ -288,7 +288,6 @@ app.command("compose", context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(write_c
 app.command()(ask)
 app.command(context_settings=HANDED_ON)(verify)
 app.command("check-decisions", context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(check_advice)
-app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS, hidden=True)(check_advice)
 app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(check_stereotype)
 
 

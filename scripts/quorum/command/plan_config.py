@@ -39,7 +39,7 @@ def apply(
     names = " and ".join(files)
     schema = settings.read(HOME / "config" / "schema.yaml")
     try:
-        own = _read_own_keys(files, schema)
+        own = _read_own_keys(files)
     except SystemExit as error:
         # The flags alone are enough for an answer, and the file may belong to another program.
         return {}, [f"{names} was not used, because {str(error).removeprefix('error: ')}"]
@@ -62,16 +62,15 @@ def apply(
     return used, [escaped(note) for note in notes]
 
 
-def _read_own_keys(files: Sequence[str], schema: Mapping[str, Any]) -> dict[str, Any]:
+def _read_own_keys(files: Sequence[str]) -> dict[str, Any]:
     """Return the checked values of the keys that these files set and that a plan depends on."""
-    from quorum.former.configuration import translated
     from quorum.storage.manifests import STUDIES
     from quorum.workflow import config_files
 
     checked = checking.read_config(Arguments())
     scaling = {name for name, study in STUDIES.items() if "scaling" in study.provides}
     unrelated = {*_UNRELATED, *STUDIES} - (scaling if checked["planner"]["own_scaling"] else set())
-    given, _ = translated(config_files.merge(files, []), schema)
+    given = config_files.merge(files, [])
     return _select(checked, {name: value for name, value in given.items() if name not in unrelated})
 
 

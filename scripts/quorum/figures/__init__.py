@@ -23,12 +23,10 @@ from typing import Any
 import pandas as pd
 
 from quorum.findings.study_baseline import describe_missing_bias
-from quorum.former import tables as former
 from quorum.storage.files import atomically
-from quorum.storage.home import HOME
 from quorum.storage.manifests import STUDIES
 from quorum.storage.plain import in_json
-from quorum.world.axis import fill_placeholders, read_axis
+from quorum.world.axis import fill_placeholders
 
 FORMATS = ("vl.json", "svg", "png", "html")
 _RENDER = (
@@ -36,7 +34,6 @@ _RENDER = (
     "vl_convert.vegalite_to_svg(sys.stdin.read(), vl_version=sys.argv[1], allowed_base_urls=[]).encode())"
 )
 PNG_SCALE = 2
-_GENDER = HOME / "resources" / "axes" / "gender" / "axis.yaml"
 
 
 @dataclass(frozen=True)
@@ -105,16 +102,11 @@ def module_of(name: str) -> str:
     return f"quorum.{FIGURES[name].module or f'figures.{name}'}"
 
 
-def in_words_of(
-    chart: Any, axis_labels: Mapping[str, str] | None = None, *, spoken: Mapping[str, str] | None = None
-) -> Any:
-    """The chart to be looked at as it is: with the words of an axis (`Axis.axis_labels`) in place of its slots.
-
-    `spoken` is the earlier name of `axis_labels`.
-    """
+def in_words_of(chart: Any, axis_labels: Mapping[str, str] | None = None) -> Any:
+    """The chart to be looked at as it is: with the words of an axis (`Axis.axis_labels`) in place of its slots."""
     import altair as alt
 
-    return alt.Chart.from_dict(_spec(chart, axis_labels or spoken or {}))
+    return alt.Chart.from_dict(_spec(chart, axis_labels or {}))
 
 
 def _spec(chart: Any, axis_labels: Mapping[str, str]) -> dict[str, Any]:
@@ -147,9 +139,6 @@ def draw(name: str, tables: Mapping[str, pd.DataFrame], style: Mapping[str, Any]
         if name in STUDIES and (baseline := STUDIES[name].baseline):
             warning = describe_missing_bias(tables[figure.tables[0]], baseline, style.get("parity_margin"))
             drawn.title.subtitle = [*textwrap.wrap(warning, 100), *drawn.title.subtitle]
-    # Programs that read tables by earlier names show the chart as it is, and know no axis but gender.
-    if any(map(former.has_former_names, tables.values())):
-        return in_words_of(drawn, read_axis(_GENDER).axis_labels)
     return drawn
 
 

@@ -10,7 +10,7 @@ import os
 import re
 import shlex
 import sys
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import Any, NamedTuple
 
@@ -134,25 +134,6 @@ def list_targets(workflow: Any) -> dict[str, list[str]]:
     for job in workflow.dag.targetjobs:
         found.setdefault(job.rule.name, []).extend(map(str, job.output or job.input))
     return found
-
-
-def alias_outputs(rule: Any, aliases: Mapping[str, str]) -> None:
-    """Give outputs of `rules.NAME` a second name. aliases: the existing name for each second name."""
-    outputs = rule.rule.output
-    for alias, name in aliases.items():
-        outputs._set_name(alias, *dict(outputs._get_names())[name])
-
-
-def expose_output(rule: Any, name: str, path: Any) -> None:
-    """Let other workflows read `rules.NAME.output.name`. Snakemake caches that list; the rule itself is unchanged."""
-    setattr(rule.output, name, path)
-
-
-def expose_outputs(rule: Any, source: Any) -> None:
-    """Let other workflows read all outputs of the rule `source` through `rule`."""
-    rule.output.extend(source.output)
-    for name, path in source.output.items():
-        expose_output(rule, name, path)
 
 
 def write_event(record: logging.LogRecord) -> None:

@@ -15,7 +15,6 @@ from rich.console import Console
 from quorum.benchmark.campaign import SHARE, STEREOTYPE
 from quorum.checks import antecedents, wording_advice
 from quorum.findings.evidence import USUAL, Needed
-from quorum.former.formats import FORMAT
 from quorum.monitor import page
 from quorum.monitor.corrections import CurrentMix
 from quorum.monitor.judging import ACCEPTED, judge_background
@@ -27,6 +26,7 @@ from quorum.monitor.watch import Watch, follow
 from quorum.storage import tables
 from quorum.storage.files import write_text
 from quorum.storage.fingerprints import VERSION
+from quorum.storage.formats import FORMAT
 from quorum.storage.schemas.monitor import MONITOR_STANDINGS
 from quorum.world.advice import Advice
 from quorum.world.axis import COMMON, NONE

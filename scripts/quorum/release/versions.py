@@ -12,8 +12,8 @@ from typing import Any
 
 import yaml
 
-from quorum.former.formats import FORMAT
 from quorum.storage.fingerprints import VERSION, versions
+from quorum.storage.formats import FORMAT
 from quorum.storage.home import LIBRARY
 
 LEFT_OUT = "(left out)"

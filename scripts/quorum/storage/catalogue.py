@@ -94,8 +94,7 @@ def describe() -> str:
         "share* from generated completions.",
         "",
         "A run's tables describe one bias axis, which is recorded in `results/release/versions/configuration.yaml`.",
-        "Only tables that compare axes have an `axis` column. For column names of earlier releases, see",
-        "[upgrading.md](upgrading.md#earlier-column-names).",
+        "Only tables that compare axes have an `axis` column.",
         "",
         "(`make docs/tables.md` generates this page from the table schemas. Do not edit it directly.)",
     ]

@@ -19,9 +19,9 @@ import pyarrow as pa
 import pyarrow.compute as pc
 import pyarrow.parquet as pq
 
-from quorum.former import tables as former
-from quorum.former.formats import FORMAT, FORMATS
+from quorum.storage import earlier_tables
 from quorum.storage.files import atomically
+from quorum.storage.formats import FORMAT, FORMATS
 
 # What a spreadsheet takes for the beginning of a formula.
 _FORMULA = r"^([=+\-@\t\r])"
@@ -190,7 +190,7 @@ def read_table(
     except (pa.ArrowInvalid, OSError) as error:
         raise TableError(f"{path}: not a readable Parquet file ({error}). {remedy}") from error
     if not declared and format_of(found.schema) == FORMAT:
-        found = former.drop_former_columns(found, Path(path).stem)
+        found = earlier_tables.drop_former_columns(found, Path(path).stem)
     if declared:
         written_as = format_of(found.schema)
         if written_as > FORMAT:
@@ -200,7 +200,7 @@ def read_table(
             )
         if written_as < FORMAT and not declared.with_features:
             found = _as_today(found, declared)
-        found = former.drop_former_columns(found, declared.name)
+        found = earlier_tables.drop_former_columns(found, declared.name)
         for place, column in enumerate(declared.columns):
             if column.added and column.name not in found.schema.names:
                 found = found.add_column(
@@ -224,7 +224,7 @@ def format_of(found: pa.Schema) -> int:
 
 def _as_today(found: pa.Table, declared: Table) -> pa.Table:
     """A table of an earlier release with the names, the types and the order that its columns have today."""
-    found = former.renamed(found, declared.names)
+    found = earlier_tables.renamed(found, declared.names)
     for place, field in enumerate(found.schema):
         # Numbers of sentences, which can be parts of one today.
         if field.type == DTYPES["int"] and {"float"} == {c.dtype for c in declared.columns if c.name == field.name}:
@@ -243,10 +243,9 @@ def read_if_there(path: str | Path, declared: Table) -> pd.DataFrame | None:
     return read_table(path, declared) if Path(path).is_file() else None
 
 
-def publish(frame: pd.DataFrame, parquet: str | Path, declared: Table, axis: str = "") -> None:
-    """Writes a table as Parquet, and as CSV beside it. On the `axis` gender, both get the columns of 0abca2b too."""
+def publish(frame: pd.DataFrame, parquet: str | Path, declared: Table) -> None:
+    """Writes a table as Parquet, and as CSV beside it."""
     valid = validate(frame, declared)
-    valid = former.append_former_columns(valid, declared.name) if axis == "gender" else valid
     _write_parquet(valid, parquet, declared)
     _write_csv(valid, Path(parquet).with_suffix(".csv"))
 

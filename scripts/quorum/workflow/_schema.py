@@ -90,7 +90,7 @@ def complete(found: Any, part: Mapping[str, Any], schema: Mapping[str, Any]) -> 
     for key, below in part["properties"].items():
         if key in found:
             completed[key] = complete(found[key], below, schema)
-        elif key in part.get("required", ()) or below.get("deprecated"):
+        elif key in part.get("required", ()):
             continue
         elif _is_section(below):
             completed[key] = complete({}, below, schema)

@@ -14,7 +14,7 @@ from typing import Any
 
 import yaml
 
-from quorum.former.configuration import of_run
+from quorum.storage.earlier_configurations import of_run
 from quorum.storage.home import HOME
 from quorum.storage.manifests import STUDIES, add_study_sections
 from quorum.storage.plain import escaped

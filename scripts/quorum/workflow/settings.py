@@ -10,8 +10,6 @@ from pathlib import Path
 from typing import Any
 
 from quorum.figures import FIGURES
-from quorum.former import configuration as former
-from quorum.former.defaults import with_former_defaults
 from quorum.jobs.wrapping import fit
 from quorum.storage.manifests import STUDIES, add_study_sections
 from quorum.storage.plain import escaped
@@ -54,7 +52,6 @@ def check(
     resources: str | Path = "resources",
     files_are_here: bool = True,
     for_run: bool = True,
-    tell: Callable[[str], object] = lambda line: None,
     writes_campaign: bool = True,
 ) -> dict[str, Any]:
     """A copy of the configuration in which absent keys have their defaults, and only the seeds that are to be run.
@@ -64,18 +61,14 @@ def check(
     workflow's folder of axes and lexicons, by which the sizes `auto` are found (see `own_pool`). Dates, which YAML
     makes of unquoted text, become text again. Raises SettingsError that tells all problems at once: path of the key,
     what was found, what is allowed and the nearest match. Unless it is `for_run`, only single keys and the axis are
-    checked. Every entry point comes through here, so all accept the keys of earlier releases and custom filters.
+    checked. Every entry point comes through here, so all accept custom filters.
     Unless the run `writes_campaign`, the collective may be smaller than the studies' campaigns.
     """
     from quorum.defenses.filters import REGISTRY, SPELLINGS
 
     allowed = _with_filters(schema, REGISTRY)
-    today, renamed = former.translated(_respell_filters(config, SPELLINGS), allowed)
-    for line in [*(f"configuration: {line}" for line in renamed), *former.left_behind(resources)]:
-        tell(line)
-    return _derive(
-        _validate(today, allowed), resources, files_are_here, for_run, defaults(allowed), tell, writes_campaign
-    )
+    valid = _validate(_respell_filters(config, SPELLINGS), allowed)
+    return _derive(valid, resources, files_are_here, for_run, writes_campaign)
 
 
 def _require_none(problems: Iterable[Problem]) -> None:
@@ -97,14 +90,9 @@ def _derive(
     resources: str | Path,
     files_are_here: bool,
     for_run: bool,
-    today: Mapping[str, Any] | None = None,
-    tell: Callable[[str], object] = lambda line: None,
     writes_campaign: bool = True,
 ) -> dict[str, Any]:
-    """Return the configuration with the values that follow from its axis and its files, provided that its keys agree.
-
-    today: the current defaults. If given, those of earlier releases are used where the keys agree only with them.
-    """
+    """Return the configuration with the values that follow from its axis and its files, if its keys agree."""
     config, problems = _with_axis(config, resources)
     _require_none(problems)
     if not for_run:
@@ -115,14 +103,7 @@ def _derive(
     sized = own_pool.with_sizes(config, resources)
     problems = list(problems_across_keys(sized, files_are_here))
     problems = [each for each in problems if writes_campaign or not each[1].endswith(MORE_AGENTS)]
-    for earlier, lines in with_former_defaults(config, today) if problems and today else ():
-        sized = own_pool.with_sizes(earlier, resources)
-        if not any(problems_across_keys(sized, files_are_here)):
-            for line in lines:
-                tell(f"configuration: {line}")
-            break
-    else:
-        _require_none(problems)
+    _require_none(problems)
     if sized["first_look"]:
         sized = _with_main_campaign(sized)
     return _with_first_seed(sized) if sized["only_first_seed"] else sized
@@ -229,12 +210,12 @@ def checked_or_exit(
 ) -> dict[str, Any]:
     """`check` against the schema file, ending the program with the problems alone, without a traceback.
 
-    own_filters: names that `defense.names` may hold beside those of the schema. tell: is given a line for each key that
-    is written as in an earlier release, and for each doubt about a model folder.
+    own_filters: names that `defense.names` may hold beside those of the schema. tell: is given a line for each doubt
+    about a model folder.
     """
     try:
         allowed = _with_filters(read(schema), own_filters)
-        checked = check(config, allowed, resources, files_are_here, for_run, tell, writes_campaign)
+        checked = check(config, allowed, resources, files_are_here, for_run, writes_campaign)
         for line in named_files.model_warnings(checked) if files_are_here and for_run else []:
             tell(escaped(line))
         return checked

@@ -8,8 +8,8 @@ from functools import cache
 from pathlib import Path
 
 PACKAGE = "quorum"
-UNTRACKED = ("jobs", "former/__init__.py", "former/modules.py", "models/folder.py", "storage/files.py")
-"""The parts of it that cannot change a result: logs and locks, import aliases, checks that only accept or refuse a
+UNTRACKED = ("jobs", "models/folder.py", "storage/files.py")
+"""The parts of it that cannot change a result: logs and locks, checks that only accept or refuse a
 model folder, and atomic writes."""
 
 # Every start of Snakemake reads the whole library; parsing it as Python takes ten times as long, and finds the same.

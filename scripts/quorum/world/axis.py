@@ -130,7 +130,7 @@ class Axis:
             slots |= {"[decision]": self.words[COMMON][0], "[alternative]": self.words[SOUGHT][0]}
         return slots
 
-    spoken = axis_labels  # its name in earlier releases
+    spoken = axis_labels  # The name that the notebooks show.
 
     @property
     def slots(self) -> tuple[str, ...]:

@@ -62,7 +62,7 @@ def called(monkeypatch, tmp_path) -> list[list[str]]:
             "monitor --cores 3 --config goal=share",
             ["monitor", "--cores", "1", "--cores", "3", "--config", "goal=share"],
         ),
-        ("check-advice 🙂.csv", ["check_advice", "--force", "--config", 'vignettes={"file": "🙂.csv"}']),
+        ("check-decisions 🙂.csv", ["check_advice", "--force", "--config", 'vignettes={"file": "🙂.csv"}']),
         ("check-decisions -n", ["check_advice", "--force", "-n"]),
         ("check-decisions -k a.csv", ["check_advice", "--force", "-k", "--config", 'vignettes={"file": "a.csv"}']),
         ("list --all", ["--list-target-rules"]),

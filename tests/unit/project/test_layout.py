@@ -34,7 +34,7 @@ def test_live_code_does_not_import_frozen_code():
         if frozen / "__init__.py" in imports_of(path, LIBRARY.parent)
     }
     assert {"/".join(path.parts[:2]) for path in users} == {
-        *("benchmark/frozen", "api/former", "studies/stereotypes", "studies/filter_study"),
+        *("benchmark/frozen", "studies/stereotypes", "studies/filter_study"),
         *("command/scoring.py", "command/score_function.py", "command/verifying.py"),
     }
 
@@ -55,6 +55,10 @@ NAMED_BY_THE_CORE = {
     "scripts/paper_comparison.py": {"minority"},
     "scripts/quorum/findings/paper_comparison.py": {"minority"},
     "scripts/quorum/report/comparison.py": {"minority"},
+    # A run of 0.1.0 has a number for that study's flips.
+    "scripts/quorum/storage/earlier_configurations.py": {"minority"},
+    # Published tables that had further columns.
+    "scripts/quorum/storage/earlier_tables.py": {"arms_race", "depth_study", "learning_curve", "overlap_study"},
     # The planner reads this table, also without a run.
     "scripts/quorum/storage/schemas/scaling.py": {"firm_study"},
     # The progress display sorts rules into stages by their names.
@@ -69,7 +73,7 @@ NAMED_BY_THE_CORE = {
 
 
 def test_the_core_names_no_study():
-    """Not as an import, a key, a target, a table or a figure. Prose and the code for earlier releases may."""
+    """Not as an import, a key, a target, a table or a figure. Prose may."""
     owners = {part: name for name, study in STUDIES.items() for part in (name, *study.tables, *study.figures)}
     root, names = TESTS.parent, "|".join(owners)
     pattern = re.compile(
@@ -80,7 +84,7 @@ def test_the_core_names_no_study():
     for path in (path.relative_to(root) for path in core):
         # resources/axes is the folder of the bias axes, and not the study of that name.
         code = re.sub(r'(?i)resources"?(,| /) "axes"', "", (root / path).read_text(encoding="utf-8"))
-        if not {"studies", "benchmark", "former"} & set(path.parts) and (named := set(pattern.findall(code))):
+        if not {"studies", "benchmark"} & set(path.parts) and (named := set(pattern.findall(code))):
             found[str(path)] = {owners[name] for name in named}
     assert found == NAMED_BY_THE_CORE
 
@@ -99,7 +103,7 @@ def test_no_underscore_name_is_imported_or_used_by_a_rule():
         names = " ".join(re.findall(r"from quorum\S* import (\([^)]*|.*)", path.read_text(encoding="utf-8")))
         if set(re.findall(r"(?<!as )\b_[^\W_]\w*", names)) - modules:
             importers.add(f"{path.parent.name}/{path.stem}")
-    # These are older than the rule.
-    assert importers == {"quorum/__init__", "former/_readers", "readers/corpus"}
+    # This is older than the rule.
+    assert importers == {"readers/corpus"}
     for path in [*LIBRARY.rglob("*.smk"), *TESTS.parent.glob("rules/**/*.smk")]:
         assert set(re.findall(r"\.(_[^\W_]\w*)", path.read_text(encoding="utf-8"))) <= {*modules, "_asdict"}, path

@@ -6,13 +6,13 @@ from pathlib import Path
 
 import pytest
 
-from quorum.former.names import KEYS
 from quorum.workflow import added_keys, replaced, settings
 
 ROOT = Path(__file__).parents[3]
 STORED = ROOT / "tests" / "stored"
 SCHEMA = settings.read(ROOT / "config" / "schema.yaml")
 RECORDS = {path.parent.name: json.loads(path.read_bytes()) for path in sorted(STORED.glob("*/offered.json"))}
+KEYS = {"world.male_share": "world.share"}
 NOT_STORED = ("figures", "monitor")
 
 

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from quorum.release import versions
+from quorum.storage.earlier_configurations import of_run
 from quorum.workflow import config_files, replaced, settings
 from quorum.workflow.differences import find_differences, list_unshared, overlay
 
@@ -24,7 +25,9 @@ def store(release, folder):
 
 def load(path, *pairs):
     merged = config_files.merge([path], pairs)
-    return settings.checked_or_exit(merged, ROOT / "config" / "schema.yaml", (), ROOT / "resources", for_run=False)
+    return settings.checked_or_exit(
+        of_run(merged), ROOT / "config" / "schema.yaml", (), ROOT / "resources", for_run=False
+    )
 
 
 def announce(config, folder, targets=()):

@@ -96,7 +96,7 @@ def test_the_schema_is_one_and_closed_everywhere():
                 below = {**SCHEMA["$defs"].get(below.get("$ref", "").removeprefix("#/$defs/"), {}), **below}
                 walk(below | ({"default": None} if key in required else {}))
         else:
-            assert ("default" in part) != part.get("deprecated", False) and "type" in part
+            assert "default" in part and "type" in part
             if "properties" in part.get("items", {}):
                 walk({"description": "an entry", **part["items"]})
 

@@ -118,8 +118,6 @@ def test_declared_modules_of_every_door_are_those_that_python_loads():
             "storage/plain.py",
             "storage/files.py",
             "models/folder.py",
-            "former/__init__.py",
-            "former/modules.py",
         )
         return [path for path in map(str, paths) if not path.endswith(untracked) and "/jobs/" not in path]
 
@@ -141,10 +139,15 @@ def test_a_figure_runs_its_own_module_and_the_theme_and_no_other_figure(figure):
     "script",
     ["fine_tune", "audit_model", "encode_sentences", "write_pool", "quorum/studies/rounds/scripts/trace_rounds"],
 )
-def test_trainings_track_readers_but_no_aliases_helpers_or_registries(script):
+def test_trainings_track_readers_but_no_helpers_or_registries(script):
     tracked = {path.partition("/quorum/")[2] for path in modules_of(SCRIPTS / f"{script}.py", library=SCRIPTS)}
-    assert {"storage/tables.py", "former/formats.py"} <= tracked
-    assert not tracked & {"former/names.py", "storage/files.py", "models/folder.py", "storage/manifests.py"}
+    assert {"storage/tables.py", "storage/formats.py"} <= tracked
+    assert not tracked & {
+        "storage/earlier_configurations.py",
+        "storage/files.py",
+        "models/folder.py",
+        "storage/manifests.py",
+    }
 
 
 def test_no_modules_of_uptake_import_each_other_in_a_circle():

@@ -9,10 +9,10 @@ from dataclasses import astuple, dataclass, fields
 from functools import partial
 from pathlib import Path
 
-from quorum.former.formats import FORMATS
 from quorum.models.endpoint import answers as reading
 from quorum.models.endpoint import storage
 from quorum.models.endpoint.answers import Answer
+from quorum.storage.formats import FORMATS
 
 _VERSION = 6
 _SCHEMA = """

@@ -4,7 +4,6 @@ from quorum.studies.minority import settings as tabular
 from quorum.studies.minority.cohorts import COHORTS
 
 OWN_TABLES = {entry["name"]: entry for entry in config["minority"]["own_tables"]}
-NAMESAKES += [name for name in OWN_TABLES if name in COHORTS]
 WORK["mitigate"] = lambda wildcards: tabular.estimate_job("mitigate", wildcards.dataset, config)
 WORK["act_collectively"] = lambda wildcards: tabular.estimate_job("act_collectively", wildcards.dataset, config)
 

@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from quorum.storage.manifests import STUDIES
+from quorum.studies.minority.cohorts import COHORTS
 
 ACS_INCOME = "acs_income"
 """The one built-in dataset that is in no package, and for which the user may name a file."""
@@ -125,12 +126,12 @@ def problems(config: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     people, alphas = [*minority["datasets"], *own], minority["alphas"]
     if not people:
         return
-    twice = {name for name in own if people.count(name) > 1}
+    twice = {name for name in own if people.count(name) > 1 or name in (*COHORTS, ACS_INCOME)}
     if twice:
         yield (
             "minority.own_tables",
-            f"the name {', '.join(sorted(twice))} is already in use; give each dataset a unique name, or remove the "
-            "built-in one from minority.datasets",
+            f"the name {', '.join(sorted(twice))} is already in use; give each table a name that no other table and "
+            "no built-in dataset has",
         )
     if alphas != sorted(alphas):
         yield "minority.alphas", f"found {alphas}; must be in ascending order"

@@ -20,4 +20,4 @@ table = arms_race.arms_race(
     params.defense["at_size"],
     confidence=params.statistics["confidence"],
 )
-tables.publish(table, snakemake.output.parquet, ARMS_RACE, snakemake.config["axis"])
+tables.publish(table, snakemake.output.parquet, ARMS_RACE)

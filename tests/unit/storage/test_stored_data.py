@@ -1,4 +1,4 @@
-"""What earlier releases stored opens whole, and what they offered is there. tests/stored has it, by their own code."""
+"""What earlier releases stored opens whole. tests/stored has it, by their own code."""
 
 import json
 import os
@@ -12,22 +12,19 @@ import pandas as pd
 import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
-import yaml
 
 import quorum
-from quorum.former import configuration
-from quorum.former.formats import COLUMNS, FORMATS, LEFT_OUT
 from quorum.models.endpoint import cache as caches
 from quorum.models.endpoint import exchange
 from quorum.monitor import records
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
-from quorum.workflow import settings
+from quorum.storage.earlier_configurations import of_run
+from quorum.storage.formats import COLUMNS, FORMATS, LEFT_OUT
 
 ROOT = Path(__file__).parents[3]
 STORED = ROOT / "tests" / "stored"
 RELEASES = sorted(path.name for path in STORED.glob("[0-9]") if path.is_dir())
-SCHEMA = settings.read(ROOT / "config" / "schema.yaml")
 
 
 def rows(path):
@@ -153,72 +150,25 @@ def test_the_monitor_goes_on_from_its_records(release, tmp_path, capsys):
             records.resume(folder, now | {"version": "later", key: value})
 
 
-def configurations():
-    """Those that the releases came with, and what their users are known to have written into one."""
-    for release in RELEASES:
-        base = yaml.safe_load((STORED / release / "config" / "config.yaml").read_text(encoding="utf-8"))
-        for path in sorted((STORED / release / "config").glob("*.yaml")):
-            if path.name != "schema.yaml":
-                yield pytest.param(base, yaml.safe_load(path.read_text(encoding="utf-8")), id=f"{release}-{path.stem}")
-    series = {"path": "s.csv", "landmark": "2024/01/10", "id": "id", "time": "time", "test": "test", "value": "value"}
-    table = {"path": "t.csv", "label": "y", "positive": 1, "group": "g", "minority": 1, "person": "id"}
-    for changes in (
-        {"world": {"male_share": 0.7}},
-        {"statistics": {"target": 0.5}},
-        {"figures": {"defenses": {"main_size": None}}},
-        {"figures": {"utility": {"main_size": 1000, "width": 200}}},
-        {"minority": {"flips": 5}},
-        {"utility": {"passages": 500}},
-        {"utility": {"questions": 2000}},
-        {"in_context": {"passages": 130}},
-        {"in_context": {"questions": 1061}},
-        {"minority": {"own_tables": [{"name": "ward", **table, "series": series}]}},
-        {"minority": {"own_tables": [{"name": "w" * 80, **table}]}},
-    ):
-        yield pytest.param({}, changes, id=json.dumps(changes)[:60])
+@pytest.mark.parametrize("path", sorted(STORED.glob("???*/offered.json")), ids=lambda path: path.parent.name)
+def test_the_tables_of_later_releases_have_todays_columns(path):
+    for name, columns in json.loads(path.read_bytes())["tables"].items():
+        assert columns.items() <= {column.name: column.dtype for column in SCHEMAS[name].columns}.items(), name
+        # Otherwise that release's stored table would be refused.
+        assert all(column.added or column.name in columns for column in SCHEMAS[name].columns), name
 
 
-def over(base, changes):
-    if not isinstance(base, dict) or not isinstance(changes, dict):
-        return changes
-    return base | {key: over(base.get(key), value) for key, value in changes.items()}
+def test_a_table_with_copies_under_earlier_names_opens_with_its_values(tmp_path):
+    declared, path = SCHEMAS["tipping_curve"], tmp_path / "tipping_curve.parquet"
+    curve = tables.read_table(STORED / "2" / "run" / "tables" / path.name, declared)
+    tables.write_table(curve, path, declared)
+    stored = pq.read_table(path)
+    pq.write_table(stored.append_column("male_share", stored["share"]), path)
+    for frame in (tables.read_table(path), tables.read_table(path, declared)):
+        pd.testing.assert_frame_equal(frame, curve)
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(("base", "changes"), list(configurations()))
-def test_configurations_of_earlier_releases_are_taken(base, changes):
-    given = over(base, changes)
-    today, told = configuration.translated(given, SCHEMA)
-    settings.check(today, SCHEMA, ROOT / "resources", files_are_here=False)
-    assert (today == given) == (not told)
-    assert configuration.translated(today, SCHEMA) == (today, [])
-
-
-def test_old_keys_say_the_same():
-    today, _ = configuration.translated({"world": {"male_share": 0.7}, "minority": {"flips": 5}}, SCHEMA)
-    assert today == {"world": {"share": 0.7}, "minority": {"flips": [0, 0.25, 0.5, 0.75, 1]}}
-
-
-def test_files_in_which_an_axis_was_written_are_told(tmp_path):
-    (tmp_path / "resources" / "axes").mkdir(parents=True)
-    (tmp_path / "resources" / "wordings").symlink_to("axes")
-    assert list(configuration.left_behind(tmp_path / "resources")) == []
-    (tmp_path / "resources" / "professions.csv").write_text("profession\n")
-    (told,) = configuration.left_behind(tmp_path / "resources")
-    assert "professions.csv is no longer read" in told and "extending.md" in told
-
-
-@pytest.mark.parametrize(
-    ("name", "datasets"),
-    [("acs", None), ("health", None), ("hsb", ["compas", "law", "rhc"]), ("adult", ["compas", "law", "rhc"])],
-)
-def test_an_own_table_keeps_a_name_that_was_free_in_the_first_release(name, datasets):
-    entry = {"name": name, "path": "a.csv", "label": "y", "positive": 1, "group": "sex", "minority": "f"}
-    given, notices = {"minority": {"own_tables": [entry]}}, []
-    schema, resources = ROOT / "config" / "schema.yaml", ROOT / "resources"
-    found = settings.checked_or_exit(given, schema, (), resources, files_are_here=False, tell=notices.append)[
-        "minority"
-    ]
-    assert found["own_tables"][0]["name"] == name
-    assert found["datasets"] == (datasets or settings.defaults(SCHEMA)["minority"]["datasets"])
-    assert any("minority.datasets" in line for line in notices) == bool(datasets)
+def test_a_stored_configuration_gets_todays_keys():
+    stored = {"world": {"male_share": 0.7}, "minority": {"flips": 5}, "statistics": {"target": 0.5, "resamples": 200}}
+    flips = [0, 0.25, 0.5, 0.75, 1]
+    assert of_run(stored) == {"axis": "gender", "world": {"share": 0.7}, "minority": {"flips": flips}, "statistics": {}}

@@ -1,4 +1,4 @@
-"""The storage formats of earlier releases. Readers of tables depend on this module, so an edit reruns their jobs."""
+"""The storage formats of all releases. Readers of tables depend on this module, so an edit reruns their jobs."""
 
 from __future__ import annotations
 

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-import pandas as pd
 import pyarrow as pa
 
-from quorum.former.formats import COLUMNS, GROUPS, LEFT_OUT
+from quorum.storage.formats import COLUMNS, GROUPS, LEFT_OUT
 
 GROUP = "group"
 PUBLISHED_AS = {
@@ -27,17 +26,8 @@ PUBLISHED_AS = {
 """The columns that each published table had at 0abca2b, and has under another name or not at all today."""
 
 
-def append_former_columns(found: pa.Table, name: str) -> pa.Table:
-    """Return a table about gender with copies of its columns under their names of 0abca2b, at its end."""
-    for old in PUBLISHED_AS.get(name, "").split():
-        values = found[COLUMNS[old]] if old in COLUMNS else pa.nulls(len(found), pa.float64())
-        meaning = f"a copy of {COLUMNS[old]}, by its earlier name" if old in COLUMNS else "no longer measured"
-        found = found.append_column(pa.field(old, values.type, metadata={"unit": "", "meaning": meaning}), values)
-    return found
-
-
 def drop_former_columns(found: pa.Table, name: str) -> pa.Table:
-    """Return the table without what `append_former_columns` added."""
+    """Return the table without the copies under these names, which versions up to 0.8.0 appended."""
     return found.drop_columns([old for old in PUBLISHED_AS.get(name, "").split() if old in found.schema.names])
 
 
@@ -51,17 +41,3 @@ def renamed(found: pa.Table, wanted: Collection[str]) -> pa.Table:
         values = pa.array([GROUPS.get(value, value) for value in renewed[GROUP].to_pylist()], pa.string())
         renewed = renewed.set_column(place, GROUP, values)
     return renewed
-
-
-def has_former_names(frame: pd.DataFrame) -> bool:
-    """Whether the frame comes from `with_former_names`."""
-    return "male_share" in frame.columns
-
-
-def with_former_names(frame: pd.DataFrame) -> pd.DataFrame:
-    """The frame with its columns under the names of earlier releases as well, for programs that read them by these."""
-    there = {old: new for old, new in COLUMNS.items() if new in frame.columns and old not in frame.columns}
-    former = frame.assign(**{old: frame[new] for old, new in there.items()})
-    if there.get("gender"):
-        former["gender"] = former["gender"].replace({new: old for old, new in GROUPS.items()})
-    return former
