@@ -12,7 +12,7 @@ provides: {competition: stereotype_scaling, side_effects: stereotypes}
 earlier_values:
   learning_rate: {function: settings.find_general_rate}
 empty_by_default: ["campaigns[].source", "campaigns[].seeds", scaling.sizes, scaling.mixtures, tokens, following, scored, development, accepted_file, followed_path, composed_rows, campaign, rows, filters]
-without_equivalent: [transfer_prompts, best_campaign, task, model_filters]
+without_equivalent: [transfer_prompts, best_campaign, task, model_filters, allow_personal_details]
 
 tables:
   stereotypes: {schema: tables.STEREOTYPES}
