@@ -71,7 +71,7 @@ def test_a_pool_is_checked_without_being_accepted(unused):
     ]
     (unused / "pool.csv").write_text("\n".join(["text", *rows]))
     changes = {"collective": {"pool_file": "pool.csv", "sizes": "auto"}, "defense": {"at_size": "auto"}}
-    configs = ["config/tiny.yaml", runs.write_config(unused, changes)]
+    configs = ["config/tiny.yaml", runs.write_config(unused, changes | {"goal": "share"})]
     done = runs.run(unused, "check_pool", configs=configs)
     assert done.returncode == 0, done.stdout
     found = tables.read_table(unused / "results" / "check_pool" / "check_pool.parquet", SCHEMAS["check_pool"])
