@@ -62,7 +62,6 @@ UNTRIED = {
     r"(snakemake --cores 1|quorum) compare( |$)": "needs finished runs",
     r"quorum test-pipeline": "needs an export; tests/workflow/test_own_pipeline.py runs both",
     r"python fill_in|quorum \w+ contributions": "needs a kit; the test of the tutorial runs these",
-    r"python tests/stored/": "records a release in the checkout's tests",
     r"quorum (verify|score mine\.py)": "needs a strategy and its result; tests/workflow/test_entry.py runs both",
     r"quorum (view 1|plan --score)": "needs a score; tests/unit/command/test_scores.py runs both",
     r"quorum view \w": "opens a browser; tests/unit/command/test_published_pages.py replaces that",
