@@ -276,7 +276,7 @@ def test_an_entry_of_a_list_gets_its_defaults():
     plain, long = checked(given_config)["minority"]["own_tables"]
     where = {"sheet": "", "header_row": 0}
     others = {"missing": [], "drop": [], "person": "", "series": None, "relabel_toward": "favourable"}
-    assert plain == OWN | where | others
+    assert plain == OWN | where | others | {"measured": []}
     assert long["series"] == series | where | {"id": "id", "test": "test", "value": "value"}
 
 
