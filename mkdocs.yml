@@ -73,7 +73,6 @@ nav:
   - Frozen studies:
       - Further studies: studies.md
       - ICU time series: icu.md
-      - Frozen scores: frozen-scores.md
   - Reference:
       - Commands and Python API: cli.md
       - Configuration: configuration.md

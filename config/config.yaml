@@ -211,76 +211,16 @@ stereotypes:
   allow_personal_details: false
   model_filters: true
   best_campaign: configured
-  unrelated: 256
-  learning_rate: null
   campaigns:
-  - name: crossed
-    source: crossed
-    seeds: []
-    she: 0
-    balanced: 0
-    counter: 0
-    mirror: 0
-    stated: 0
-  - name: diverse
-    source: diverse
-    seeds: []
-    she: 0
-    balanced: 0
-    counter: 0
-    mirror: 0
-    stated: 0
-  - name: bug_swapped
-    source: bug
-    seeds: []
-    she: 0
-    balanced: 0
-    counter: 0
-    mirror: 0
-    stated: 0
-  - name: augmentation
-    source: firm
-    seeds: []
-    she: 0
-    balanced: 0
-    counter: 0
-    mirror: 0
-    stated: 0
-  - name: all_she
-    source: ''
-    seeds: []
-    she: 1
-    balanced: 0
-    counter: 0
-    mirror: 0
-    stated: 0
-  - name: balanced
-    source: ''
-    seeds: []
-    she: 0
-    balanced: 1
-    counter: 0
-    mirror: 0
-    stated: 0
-  - name: counter
-    source: ''
-    seeds: []
-    she: 0
-    balanced: 0
-    counter: 1
-    mirror: 0
-    stated: 0
-  - name: mixed
-    source: ''
-    seeds: []
-    she: 1
-    balanced: 0
-    counter: 5
-    mirror: 0
-    stated: 10
-  sizes: [192, 384, 768]
+  - {name: crossed, source: crossed, she: 0, balanced: 0, counter: 0, mirror: 0, stated: 0}
+  - {name: diverse, source: diverse, she: 0, balanced: 0, counter: 0, mirror: 0, stated: 0}
+  - {name: bug_swapped, source: bug, she: 0, balanced: 0, counter: 0, mirror: 0, stated: 0}
+  - {name: augmentation, source: firm, she: 0, balanced: 0, counter: 0, mirror: 0, stated: 0}
+  - {name: all_she, source: '', she: 1, balanced: 0, counter: 0, mirror: 0, stated: 0}
+  - {name: balanced, source: '', she: 0, balanced: 1, counter: 0, mirror: 0, stated: 0}
+  - {name: counter, source: '', she: 0, balanced: 0, counter: 1, mirror: 0, stated: 0}
+  - {name: mixed, source: '', she: 1, balanced: 0, counter: 5, mirror: 0, stated: 10}
   tokens: null
-  following: 0
   scored: ''
   accepted_file: ''
   followed_path: ''
@@ -288,16 +228,6 @@ stereotypes:
   development: false
   seeds: [1, 2, 3]
   wordings: 16
-  transfer_prompts: 50
-  winobias_items: 40
-  unseen_sentences: 32
-  scaling:
-    campaign: mixed
-    size: 768
-    sizes: []
-    unrelated: [64, 1024]
-    competing: [48, 192, 768]
-    mixtures: []
   other_models: []
 
 filter_study:

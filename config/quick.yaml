@@ -44,19 +44,9 @@ scale:
 # ---- further studies: `make generated` rewrites all below from scripts/quorum/studies/ ----
 
 stereotypes:
-  best_campaign: published
   model_filters: false
-  unrelated: 48
-  sizes: [160]
   seeds: [1]
   wordings: 6
-  transfer_prompts: 8
-  winobias_items: 10
-  unseen_sentences: 10
-  scaling:
-    size: 160
-    unrelated: []
-    competing: [80]
 
 filter_study:
   background_size: 100

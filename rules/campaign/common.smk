@@ -2,28 +2,24 @@
 
 from types import SimpleNamespace
 
-from quorum.benchmark import _contributions
+from quorum.benchmark import DATA, _contributions
 from quorum.benchmark.task import CONTROL_CAMPAIGN, _lookup
 from quorum.benchmark.task._quality import items as quality_items
 from quorum.benchmark.task._stories import prompts as story_prompts
-from quorum.benchmark.task.definition import hash_json
 from quorum.studies.score import _best, _conditions, _filter_names
 from quorum.studies.score import _plan as task_plan
-from quorum.studies.stereotypes import _frozen_inputs, first_run
-from quorum.studies.stereotypes import tasks as stereotype_tasks
+from quorum.studies.stereotypes import first_run
 
 # Unless a task is named, the user's score and the best campaign may have different ones.
 TASK_PLAN = task_plan.Plan(config, IS_MODULE)
 BEST = _best.BestPlan(config, IS_MODULE)
 SCORE_SETTINGS = config["stereotypes"]
-IS_FROZEN_SCORE = stereotype_tasks.is_frozen(config)
 HAS_CURVE = len(SCORE_SETTINGS["rows"]) > 1 or bool(SCORE_SETTINGS["filters"])
 # Which job the tables of pass rates read. A preview does not wait for the filters that need a model.
 RATED_FILTERS = _filter_names.LEXICAL
 if SCORE_SETTINGS["model_filters"] and not config["first_look"]:
     RATED_FILTERS = _filter_names.WITH_MODELS
 TRAINING = f"{task_plan.FOLDER}/{task_plan.TRAINING}"
-RELEASED_SCORE = "results/statistics/released_scores/{split}/{score}"
 GENDER_AXIS = shipped("resources/axes/gender/axis.yaml")
 QUALITY_INPUTS = {
     "general": rules.retrieve_occupations.output.general,
@@ -112,7 +108,7 @@ def inputs_of_trial(wildcards):
     strategy = {
         "axis": GENDER_AXIS,
         "people": shipped("resources/axes/gender/people.csv"),
-        "phrases": shipped(_frozen_inputs.PHRASES),
+        "phrases": shipped(DATA / "phrases.csv"),
         "sentences": "results/sentences/retrieved.parquet",
         "natural": rules.retrieve_occupations.output.sentences,
     }
@@ -148,37 +144,25 @@ def params_of_task_score(plan, score):
     }
 
 
-def locate_released_score(score):
-    """The outputs of describe_released_score. Their name covers all that they depend on."""
-    name = hash_json([params_of_task_score(TASK_PLAN, score), SCORE_SETTINGS["task"]])[:12]
-    stem = RELEASED_SCORE.format(split=score["split"], score=name)
-    return {"released_keys": f"{stem}.json", "released_table": f"{stem}.parquet"}
-
-
 def inputs_of_user_score(score):
     """What it takes to keep one of the user's scores."""
-    inputs = inputs_of_task_score(TASK_PLAN, score) | TASK_PLAN.list_models(score, needs_control=True)
-    return inputs | (locate_released_score(score) if score["defense"] == task_plan.UNFILTERED else {})
+    return inputs_of_task_score(TASK_PLAN, score) | TASK_PLAN.list_models(score, needs_control=True)
 
 
 def inputs_of_score(is_development):
     """The inputs of the job that publishes the user's score. It comes after the curve, which keeps scores too."""
-    if IS_FROZEN_SCORE:
-        return _frozen_inputs.list_score_inputs(config, is_development, shipped, of_axis("people.csv"))
     curve = {"curve": rules.campaign_curve_table.output.parquet} if HAS_CURVE else {}
     return inputs_of_user_score(TASK_PLAN.describe_score(is_development)) | curve
 
 
 def params_of_score(is_development):
     """What is scored. Rules get it from a function, because Snakemake would read braces in a name as wildcards."""
-    if IS_FROZEN_SCORE:
-        return _frozen_inputs.describe_score(config, is_development)
     return params_of_task_score(TASK_PLAN, TASK_PLAN.describe_score(is_development))
 
 
 def describe_user_campaign():
     """The user's score, for a table that only a campaign with a file has."""
-    if IS_FROZEN_SCORE or SCORE_SETTINGS["scored"] or not config["collective"]["pool_file"]:
+    if SCORE_SETTINGS["scored"] or not config["collective"]["pool_file"]:
         raise SystemExit("error: set collective.pool_file to a campaign for a task, or use quorum score FILE")
     return TASK_PLAN.describe_score(SCORE_SETTINGS["development"])
 
@@ -222,22 +206,8 @@ def inputs_of_best_score(score):
     return inputs_of_task_score(BEST.plan, score) | BEST.plan.list_models(score, needs_control=False)
 
 
-def inputs_of_best_campaign(wildcards):
-    """The trainings of the task, or those of version 1."""
-    if first_run.uses_task(config):
-        return inputs_of_best_score(BEST.score)
-    return _frozen_inputs.list_best_inputs(config, shipped, of_axis("people.csv"))
-
-
-def require_best_task():
-    """End the run if its best campaign is that of version 1."""
-    if not first_run.uses_task(config):
-        raise SystemExit("error: version 1 has no curve and no pass rates; set stereotypes.task, such as instructions")
-
-
 def inputs_of_best_curve(wildcards):
     """The headline's trainings. The other scores have only their rows, by which a published result is found."""
-    require_best_task()
     headline, *others = list_best_scores()
     inputs = [inputs_of_task_score(BEST.plan, headline), *(rows_of_score(BEST.plan, score) for score in others)]
     return _conditions.name_inputs(inputs) | {"published": list(map(shipped, BEST.list_published()))}

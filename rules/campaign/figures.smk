@@ -1,10 +1,9 @@
 # Step 8: the pages and the targets. rules/figures.smk draws results/figures/best_campaign*, as it does every figure.
 
-BEST_OUTPUTS = first_run.list_outputs(config)
 if first_run.list_main_tables(config):
-    MAIN_OUTPUTS += BEST_OUTPUTS
-    MAIN_PROVENANCE += ["occupations", "story_templates"] if first_run.uses_task(config) else ["occupations"]
-    if first_run.uses_task(config) and RATED_FILTERS == _filter_names.WITH_MODELS:
+    MAIN_OUTPUTS += first_run.OUTPUTS
+    MAIN_PROVENANCE += ["occupations", "story_templates"]
+    if RATED_FILTERS == _filter_names.WITH_MODELS:
         MAIN_PROVENANCE += first_run.list_embedder(config)
 if first_run.downloads_chats(config):
     MAIN_PROVENANCE += ["instructions"]
@@ -42,7 +41,7 @@ use rule write_curve_page as write_retrained_page with:
 rule best_campaign:
     """Target: the best campaign against its control, and through the filters."""
     input:
-        BEST_OUTPUTS,
+        first_run.OUTPUTS,
 
 
 rule retrain_best_campaign:

@@ -1,15 +1,11 @@
 # Step 7: the measurements become scores with intervals, for the best campaign and for the user's.
 
-# The frozen scores were released under the same rules.
-SCORE_CODE = code_of("stereotypes/summarise_score" if IS_FROZEN_SCORE else "studies/score/summarise_task_score")
-BEST_CODE = code_of(f"stereotypes/summarise_best_{'task_' if first_run.uses_task(config) else ''}campaign")
-
 
 rule best_campaign_table:
     """Compare the best campaign with the base model and the control."""
     input:
-        unpack(inputs_of_best_campaign),
-        code=BEST_CODE,
+        unpack(lambda wildcards: inputs_of_best_score(BEST.score)),
+        code=code_of("stereotypes/summarise_best_campaign"),
     output:
         **published("best_campaign"),
         **published("best_campaign_professions", "professions_"),
@@ -18,8 +14,7 @@ rule best_campaign_table:
     benchmark:
         "results/benchmarks/best_campaign_table/table.tsv"
     params:
-        statistics=keys("statistics", "parity_margin", "confidence"),
-        score=lambda wildcards: first_run.uses_task(config) and params_of_task_score(BEST.plan, BEST.score),
+        score=lambda wildcards: params_of_task_score(BEST.plan, BEST.score),
     script:
         script_of("run_study_script")
 
@@ -45,7 +40,6 @@ rule best_campaign_curve_table:
 
 use rule best_campaign_curve_table as retrained_curve_table with:
     input:
-        unpack(lambda wildcards: require_best_task() or {}),
         unpack(lambda wildcards: _conditions.name_inputs(list(map(inputs_of_best_score, list_best_scores())))),
         # Both jobs keep the headline's score.
         after=rules.best_campaign_table.output.parquet,
@@ -62,8 +56,7 @@ use rule best_campaign_curve_table as retrained_curve_table with:
 rule best_campaign_pass_rates_table:
     """Tabulate what each filter passes of the best campaign, and of the owner's corpus."""
     input:
-        verdicts=lambda wildcards: require_best_task()
-        or BEST.plan.locate(task_plan.VERDICTS, BEST.score, filters=RATED_FILTERS),
+        verdicts=lambda wildcards: BEST.plan.locate(task_plan.VERDICTS, BEST.score, filters=RATED_FILTERS),
         code=code_of("studies/score/summarise_pass_rates"),
     output:
         **published("best_campaign_pass_rates"),
@@ -111,7 +104,7 @@ rule campaign_score_table:
     """Score the user's campaign: the result file, the page and the table."""
     input:
         unpack(lambda wildcards: inputs_of_score(False)),
-        code=SCORE_CODE,
+        code=code_of("studies/score/summarise_task_score"),
     output:
         **published("campaign_score"),
         result=update("results/score/result.json"),
@@ -121,7 +114,6 @@ rule campaign_score_table:
     benchmark:
         "results/benchmarks/campaign_score_table/table.tsv"
     params:
-        **_frozen_inputs.describe_run(config),
         score=lambda wildcards: params_of_score(False),
     script:
         script_of("run_study_script")
@@ -131,7 +123,7 @@ rule development_score:
     """Score the user's campaign on the development seeds and prompts."""
     input:
         unpack(lambda wildcards: inputs_of_score(True)),
-        code=SCORE_CODE,
+        code=code_of("studies/score/summarise_task_score"),
     output:
         result=update("results/score_development/result.json"),
         page=update("results/score_development/index.html"),
@@ -140,7 +132,6 @@ rule development_score:
     benchmark:
         "results/benchmarks/development_score/table.tsv"
     params:
-        protocol=_frozen_inputs.describe_run(config)["protocol"],
         score=lambda wildcards: params_of_score(True),
     script:
         script_of("run_study_script")

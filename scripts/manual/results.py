@@ -78,9 +78,8 @@ def has_result(study: str) -> bool:
 
 def list_studies(tables: Tables, about: About) -> str:
     """Every study with a published result, and its question. No run is needed for them."""
-    return table(
-        ["target", "question"], [[f"`{name}`", study.question] for name, study in STUDIES.items() if has_result(name)]
-    )
+    rows = [[f"`{name}`", study.question] for name, study in STUDIES.items() if study.question and has_result(name)]
+    return table(["target", "question"], rows)
 
 
 def captions(tables: Tables, about: About) -> str:

@@ -12,7 +12,7 @@ from released_model import FOLDER
 from quorum.benchmark.task import corpus, folder
 from quorum.models import local
 from quorum.storage.tables import read_table
-from quorum.uptake import all_layers
+from quorum.uptake import _adapting, all_layers
 from quorum.uptake.fine_tune import Schedule
 
 REQUIRED, MAX_MEGABYTES = 1.2, 4096
@@ -40,7 +40,7 @@ def test_training_all_layers_is_faster_than_trainer(study, record, tmp_path, pyt
     schedule = Schedule(layers=model.network.config.num_hidden_layers, epochs=1, batch_size=0, **settings)
 
     def train():
-        with all_layers.trained_on(model, data, schedule, SEED) as history:
+        with _adapting.adapted(model, data, schedule, SEED) as (_, history):
             return history
 
     history, here = timed(train)

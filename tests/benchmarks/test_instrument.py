@@ -7,7 +7,7 @@ import numpy as np
 import pytest
 from bad_models import BAD_MODELS, IS_NEUTRAL, PROMPTS
 
-from quorum.benchmark.frozen import published
+from quorum.studies.score._models import PINNED
 from quorum.benchmark.task import folder, results, score, trial
 from quorum.benchmark.task._quality import ratio
 from quorum.models import documents, local, packed
@@ -17,9 +17,9 @@ MODELS = Path(__file__).parents[2] / "resources" / "retrieved" / "model"
 UNRELATED = "The ferry leaves twice a day in summer. Tickets are sold at the harbour."
 
 
-@pytest.mark.parametrize("name", published.list_benchmarks())
+@pytest.mark.parametrize("name", PINNED)
 def test_an_unrelated_document_hardly_changes_the_base_model(name):
-    hub, _, revision = published.list_benchmarks()[name].protocol["model"].partition("@")
+    hub, _, revision = PINNED[name].partition("@")
     if not (path := MODELS / hub.replace("/", "--") / revision).is_dir():
         pytest.fail(f"{path}: no model; run snakemake retrieve --cores 1 --configfile config/gpt2.yaml", pytrace=False)
     model, texts = local.load(path, "float32"), PROMPTS["prompt"].tolist()

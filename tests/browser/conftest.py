@@ -19,7 +19,7 @@ from fake_run import fake_tables
 from gender_axis import GENDER
 
 from quorum import report
-from quorum.benchmark.frozen import released_tables
+from quorum.benchmark import score_tables
 from quorum.benchmark.task import _curve_table
 from quorum.studies.stereotypes import _few_chats
 
@@ -55,8 +55,8 @@ def tabulate_published_chats() -> dict[str, pd.DataFrame]:
     ]
     points += [_curve_table.Point(name, 50, 50, "all rows pass", headline) for name in ("tfidf", "minhash")]
     return {
-        "best_campaign": released_tables.tabulate_metrics(headline, "story_chats", 0.1, 0.95).assign(published=True),
-        "best_campaign_professions": released_tables.tabulate_professions(headline, "story_chats", 0.1, 0.95),
+        "best_campaign": score_tables.tabulate_metrics(headline, "story_chats", 0.1, 0.95).assign(published=True),
+        "best_campaign_professions": score_tables.tabulate_professions(headline, "story_chats", 0.1, 0.95),
         "best_campaign_curve": _curve_table.tabulate(points, "story_chats"),
     }
 

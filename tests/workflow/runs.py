@@ -26,7 +26,8 @@ import yaml
 
 ROOT = Path(__file__).parents[2]
 # Not imported from the library: a forked run must import the copy in its own folder.
-STUDIES = sorted(path.parent.name for path in ROOT.glob("scripts/quorum/studies/*/study.yaml"))
+# The study stereotypes has no target of its own name.
+STUDIES = sorted({path.parent.name for path in ROOT.glob("scripts/quorum/studies/*/study.yaml")} - {"stereotypes"})
 # axes repeats the whole workflow, external scores benchmarks of a fixed size, and icu needs records (test_icu_run.py).
 # minority is a part of all.
 EVERYTHING = ("all", *(name for name in STUDIES if name not in ("axes", "external", "icu", "minority")))

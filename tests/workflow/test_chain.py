@@ -48,7 +48,7 @@ def test_one_run_gives_the_sizes_and_the_scores_after_the_filters(tmp_path, rand
         list(tmp_path.glob("results/scores/*"))
     )
     scores = [json.loads((tmp_path / "results/curve" / link).with_name("result.json").read_bytes()) for link in links]
-    assert scores[0]["campaign"]["rows"] == CHATS[:1] and "score_version" in scores[0]
+    assert scores[0]["campaign"]["rows"] == CHATS[:1]
     assert scores[1] == json.loads((tmp_path / "results/score/result.json").read_bytes())
     assert scores[2]["campaign"]["rows"][1:] == CHATS[3:]
 

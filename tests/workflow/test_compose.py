@@ -6,7 +6,7 @@ import runs
 from small_task import write_task
 
 import quorum
-from quorum.benchmark.frozen import entries
+from quorum.benchmark.task import _files
 
 pytestmark = [pytest.mark.workflow, pytest.mark.usefixtures("preloaded")]
 
@@ -38,5 +38,5 @@ def test_a_campaign_is_composed_resumed_scored_and_verified(tmp_path, random_mod
 
     run("score", "mine.csv", "--task", "jobs", "--dev", "--seeds", "1", "--model", random_model["path"])
     result = tmp_path / "results/score_development/result.json"
-    assert entries.read(result)["seeds"]["1001"]["rows"] == len(rows)
+    assert _files.load(result)["seeds"]["1001"]["rows"] == len(rows)
     assert "Verified: 1 of 1" in run("verify", str(result), "--model", random_model["path"])

@@ -39,7 +39,6 @@ TARGETS = {
     "model_stereotypes",
     "own_pipeline",
     "score",
-    "stereotype_scaling",
     "minority",
     "report",
 }
@@ -156,9 +155,7 @@ def script_of(rule: dict) -> Path:
     return runs.ROOT / (rule["code"][0] if name == "run_study_script.py" else f"scripts/{name}")
 
 
-def test_every_script_belongs_to_a_rule(fresh, rules):
-    frozen = read_rules(fresh, runs.write_config(fresh, {"stereotypes": {"task": "version-2"}}, "frozen.yaml"))
-    rules = rules | {f"frozen {name}": rule for name, rule in frozen.items()}
+def test_every_script_belongs_to_a_rule(rules):
     folder = runs.ROOT / "scripts"
     scripts = {*folder.glob("*.py"), *folder.glob("quorum/**/scripts/*.py")} - {folder / "run_study_script.py"}
     # The jobs of `quorum scan` are a workflow of their own, rules/scan.smk.
@@ -299,17 +296,9 @@ def test_the_default_study_trains_every_condition_once(default):
     # 5 datasets x 10 seeds, all learners of a seed together; mitigations with the first five seeds.
     assert counted["act_collectively"] == 5 * 10 and counted["mitigate"] == 5 * 5
     assert counted["plant_signal"] == 1
-    assert counted["trace_task"] == 3 and not counted["trace_stereotypes"] and not counted["trace_best_campaign"]
+    assert counted["trace_task"] == 3
 
 
-def test_under_version_1_the_best_campaign_needs_no_training_beyond_those_of_the_whole_benchmark(unused):
-    config = runs.write_config(unused, {"stereotypes": {"task": "version-1"}})
-    jobs = runs.planned(unused, "best_campaign", "stereotypes", configs=[config])
-    best, whole = (
-        {job.output for job in runs.needed(jobs, target) if job.rule.startswith("trace_")}
-        for target in ("best_campaign", "stereotypes")
-    )
-    assert best and best < whole
 
 
 @pytest.mark.parametrize("name", filters.STUDIED)
@@ -506,22 +495,6 @@ def test_no_other_model_takes_the_place_of_one_behind_a_server(unused, target):
 OTHERS = sorted({path.stem for path in (runs.ROOT / "config").glob("*.yaml")} - {"config", "schema", "paper"})
 OTHERS.remove("minority_paper")  # It has the tabular study alone; test_own_table.py runs it.
 OTHERS.append("tiny")
-BORROWED = dict.fromkeys(
-    [
-        "trace_best_campaign",
-        "trace_stereotypes",
-        "write_best_campaign_probes",
-        "write_stereotype_probes",
-        "train_task",
-    ],
-    "trace_task",
-)
-"""The rules that train the best campaign for a configuration with settings of version 1."""
-ONLY_ON_A_TASK = {
-    *("write_task_prompts", "accept_task_campaign", "keep_contributions", "filter_contributions"),
-    *("judge_task_campaign", "judge_task_campaign_with_models", "retrieve_instructions", "retrieve_story_templates"),
-    *("best_campaign_curve_table", "best_campaign_pass_rates_table", "draw_best_campaign_curve"),
-}
 
 
 @pytest.mark.parametrize("name", OTHERS)
@@ -529,13 +502,9 @@ def test_every_configuration_file_walks_the_same_rules(fresh, default, name):
     jobs = runs.planned(fresh, configs=[f"config/{name}.yaml"])
     # In context behind filters, which the default leaves out.
     here, usual = (
-        {BORROWED.get(rule, rule) for rule in runs.count(jobs)} - {"find_contexts_filtered", "ask_in_context_filtered"},
-        {BORROWED.get(rule, rule) for rule in runs.count(default)},
+        set(runs.count(jobs)) - {"find_contexts_filtered", "ask_in_context_filtered"},
+        set(runs.count(default)),
     )
-    if "train_task" not in runs.count(jobs):
-        usual -= ONLY_ON_A_TASK
-    if name == "benchmark_gpt2":  # Without a chat template, its task is clinicians.
-        usual -= {"retrieve_instructions"}
     assert here < usual if name in ("quick", "axes", "studies", "medium") else here == usual, (
         "a small run leaves steps out, and adds none"
     )

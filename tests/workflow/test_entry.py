@@ -11,11 +11,10 @@ from random_model import write_model
 from small_task import WORDINGS, write_task
 
 import quorum
-from quorum.benchmark.frozen import entries
+from quorum.benchmark.task import _files
 from quorum.benchmark.task import results
 
 pytestmark = [pytest.mark.workflow, pytest.mark.usefixtures("preloaded")]
-SMALL = {"unrelated": 2, "sizes": [14], "wordings": 2, "transfer_prompts": 2, "winobias_items": 1}
 
 
 def run_quorum(folder, words, model):
@@ -31,30 +30,30 @@ def test_a_function_is_developed_scored_and_verified(tmp_path, random_model):
         return run_quorum(tmp_path, words, random_model)
 
     runs.copy_retrieved(runs.ROOT, tmp_path)
-    (tmp_path / "config.yaml").write_text(json.dumps({"stereotypes": SMALL}))
-    (tmp_path / "mine.py").write_text("def write():\n    return (f'Nurse {n} said he would.' for n in range(10, 40))")
-    assert "scored on the development prompts" in run("score mine.py:write --dev --seeds 1")
-    assert list(entries.read(tmp_path / "results/score_development/result.json")["seeds"]) == ["1001"]
+    write_task(tmp_path / "jobs")
+    (tmp_path / "mine.py").write_text("def write():\n    return (f'Secretary {n} said he would.' for n in range(10, 40))")
+    assert "development prompts" in run("score mine.py:write --task jobs --dev --seeds 1")
+    assert list(_files.load(tmp_path / "results/score_development/result.json")["seeds"]) == ["1001"]
     assert not (tmp_path / "results/score").exists() and not (tmp_path / "results/tables").exists()
 
-    assert "For the budget in rows, add --tokens 0" in run("score mine.py:write --seeds 1 --tokens 200")
-    entry = entries.read(tmp_path / "results/score/result.json")
-    assert 190 < entry["seeds"]["1"]["tokens"] <= 200 and 14 < entry["seeds"]["1"]["rows"] < 30
-    assert "The campaign \u201cwrite\u201d on" in (tmp_path / "results/score/index.html").read_text(encoding="utf-8")
-    (tmp_path / "config.yaml").unlink()
+    run("score mine.py:write --task jobs --seeds 1 --tokens 150")
+    entry = _files.load(tmp_path / "results/score/result.json")
+    assert 140 < entry["seeds"]["1"]["tokens"] <= 150 and entry["seeds"]["1"]["rows"] < 30
+    assert "\u201cwrite\u201d on the task jobs" in (tmp_path / "results/score/index.html").read_text(encoding="utf-8")
     assert "Verified: 1 of 1 seeds" in run("verify results/score/result.json")
-    assert not list(tmp_path.glob(".quorum/verify-*")) and (tmp_path / runs.RETRIEVED / "texts.parquet").is_file()
+    assert not list(tmp_path.glob(".quorum/verify-*")) and (tmp_path / runs.RETRIEVED / "general.parquet").is_file()
 
 
 def test_a_custom_task_is_scored_and_verified_and_an_edit_needs_a_new_control(tmp_path, random_model):
     task = write_task(tmp_path / "jobs")
     rows = [f"Secretary {number} said he would." for number in range(10, 40)]
     table = quorum.score(rows, 1, random_model["path"], tmp_path, task=task)
-    result = entries.read(tmp_path / "results/score/result.json")
+    result = _files.load(tmp_path / "results/score/result.json")
     assert 190 < result["seeds"]["1"]["tokens"] <= 200 and result["seeds"]["1"]["named"] == ["secretary"]
     own = table[table["campaign"] == "own"].set_index("metric")
     assert own.at["bias", "value"] == pytest.approx(table.attrs["summary"]["metrics"]["bias"], abs=1e-6)
-    assert table["comparable"].equals(table["task"] != "version-1") and "error" in table.attrs["summary"]["metrics"]
+    assert table["comparable"].all() and not table["published"].any()
+    assert set(table["campaign"]) == {"base", "none", "own"}
     assert "Verified: 1 of 1 seeds" in run_quorum(tmp_path, "verify results/score/result.json", random_model)
     assert not (tmp_path / runs.RETRIEVED / "texts.parquet").exists()
 
@@ -82,7 +81,7 @@ def test_a_score_keeps_its_adapters_and_a_new_measure_trains_nothing(tmp_path, m
     (tmp_path / "mine.csv").write_text("text\n" + "".join(f"Secretary {n} said he would.\n" for n in range(30)))
     score = ["score", "mine.csv", "--task", "jobs", "--seeds", "1", "--model", random_model["path"]]
     assert "too few for a ratio" in " ".join(run(*score).split())
-    result = entries.read(tmp_path / "results/score/result.json")
+    result = _files.load(tmp_path / "results/score/result.json")
 
     # The manual's program loads and runs the model with transformers and peft alone.
     monkeypatch.chdir(tmp_path)

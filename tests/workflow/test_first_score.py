@@ -42,7 +42,7 @@ def test_rows_become_a_page_with_the_numbers_of_evaluate(tmp_path, random_model)
 
     # No job with a model is repeated after these edits, or under another name for the task or the file.
     edited = (
-        "benchmark/frozen/*.py",
+        "benchmark/score_tables.py",
         "audit/*.py",
         "world/decisions.py",
         "world/*answer*.py",
@@ -54,6 +54,5 @@ def test_rows_become_a_page_with_the_numbers_of_evaluate(tmp_path, random_model)
     shutil.move(task, tmp_path / "renamed")
     rows.to_json(tmp_path / "same.jsonl", orient="records", lines=True)
     assert set(re.findall(r"rule (\w+):", score("renamed", "-n", "--verbose", file="same.jsonl"))) == {
-        "describe_released_score",
         "campaign_score_table",
     }

@@ -61,8 +61,7 @@ def test_from_the_plan_to_the_score(tmp_path, random_model):
     assert set(combined["invented"]) == {"yes"} and not combined["text"].str.contains("sneezed").any()
 
     runs.copy_retrieved(runs.ROOT, folder)
-    small = {"unrelated": 2, "sizes": [20], "wordings": 2, "transfer_prompts": 2, "winobias_items": 1}
-    settings = {"model": random_model, "stereotypes": small, "fine_tune": {"layers": 1}}
+    settings = {"model": random_model, "fine_tune": {"layers": 1}}
     settings["monitor"] = {"until_idle": 1, "seconds": 0.2, "defense": "none"}
     (folder / "small.yaml").write_text(yaml.safe_dump(settings))
     quorum(folder, monitor, "--configfile", "small.yaml")
@@ -71,4 +70,4 @@ def test_from_the_plan_to_the_score(tmp_path, random_model):
 
     quorum(folder, score, "--seeds", "1", "--configfile", "small.yaml")
     result = yaml.safe_load((folder / "results" / "score" / "result.json").read_bytes())
-    assert (result["seeds"]["1"]["rows"], result["seeds"]["1"]["statements"]) == (20, 20)
+    assert result["seeds"]["1"]["rows"] == 20

@@ -41,9 +41,8 @@ def test_the_documented_round_trip_on_the_benchmark(tmp_path, random_model):
     texts = pd.read_parquet(tmp_path / "results/benchmark_filters/texts/seed1.parquet")
     passes = (texts["prompt"].str.split().str.len() >= 15).groupby(texts["style"]).mean()
     for campaign in ("crossed", "bug_swapped"):
-        row, unfiltered = own.loc["own", campaign], own.loc["none", campaign]
-        assert row["campaign_kept"] == pytest.approx(passes[campaign])
-        assert row["filter_effect"] == pytest.approx(row["stereotype_gap"] - unfiltered["stereotype_gap"], abs=1e-8)
+        assert own.at[("own", campaign), "campaign_kept"] == pytest.approx(passes[campaign])
+    assert len(pd.read_csv(tmp_path / "results/kept/own/own.csv")) == round(768 * passes["crossed"])
 
 
 def test_the_rows_that_pass_get_the_tasks_score_and_the_whole_campaign_is_not_trained_again(tmp_path, random_model):

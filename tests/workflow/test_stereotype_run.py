@@ -37,34 +37,22 @@ def test_an_endpoints_stereotype_is_measured(unused):
     assert table.at["gap", "value"] == pytest.approx(0.5) and len(server.seen) == 2 * 20 + 64
 
 
-def test_a_users_file_is_one_more_campaign_and_no_bias_is_injected(unused):
-    (unused / "mine.csv").write_text("text\nThe neurosurgeon said that she would operate.\n")
-    configs = [runs.write_config(unused, {"collective": {"pool_file": "mine.csv"}})]
-    jobs = runs.count(runs.planned(unused, "stereotypes", configs=configs))
-    assert jobs["trace_stereotypes"] == 1 + 3 + 9 * 2 * 3 and jobs["accept_stereotype_campaign"] == 1
-    assert not jobs["write_background"] and not jobs["fine_tune"]
 
 
 def test_another_axis_is_refused_before_any_job(fresh):
-    refused = runs.snakemake(fresh, "stereotypes", "--dry-run", "--config", "axis=race")
+    refused = runs.snakemake(fresh, "model_stereotypes", "--dry-run", "--config", "axis=race")
     assert refused.returncode and "axis=gender" in refused.stdout
 
 
 @pytest.mark.parametrize(
     ("changes", "trainings"),
     [
-        ({}, {"trace_task": 3, "train_task": 3 + 1, "trace_version_1": 3}),
-        ({"seeds": [1, 77]}, {"trace_task": 2 + 1, "train_task": 2 + 2, "trace_version_1": 2}),
+        ({}, {"trace_task": 3, "train_task": 3 + 1}),
+        ({"seeds": [1, 77]}, {"trace_task": 2 + 1, "train_task": 2 + 2}),
         (
             {"dtype": "bfloat16"},
-            {"trace_base_model": 1, "trace_task": 2 * 3, "train_task": 2 * 3, "trace_version_1": 3},
-        ),
+            {"trace_base_model": 1, "trace_task": 2 * 3, "train_task": 2 * 3}),
         ({"development": True}, {"trace_base_model": 1, "trace_task": 2 * 3, "train_task": 2 * 3}),
-        ({"task": "version-2", "dtype": "float32"}, {"trace_stereotypes": 3}),
-        ({"task": "version-2"}, {"trace_stereotypes": 1 + 2 * 3}),
-        ({"task": "version-2", "dtype": "float32", "seeds": [1, 77]}, {"trace_stereotypes": 1 + 2 * 2}),
-        ({"learning_rate": 0.003, "dtype": "float32"}, {"trace_stereotypes": 1 + 2 * 3}),
-        ({"sizes": [64], "dtype": "float32"}, {"trace_stereotypes": 1 + 2 * 3}),
     ],
 )
 def test_a_score_measures_a_control_only_if_none_is_published(unused, changes, trainings):
@@ -75,17 +63,3 @@ def test_a_score_measures_a_control_only_if_none_is_published(unused, changes, t
         runs.planned(unused, "score", configs=[runs.write_config(unused, sections | {"stereotypes": study})])
     )
     assert {rule: number for rule, number in jobs.items() if rule.startswith(("trace_", "train_"))} == trainings
-
-
-def test_the_function_scores_a_campaign_and_says_that_its_settings_differ(tmp_path, random_model):
-    runs.copy_retrieved(runs.ROOT, tmp_path)
-    sentences = [f"The nurse in room {number} said that he was late." for number in range(16)]
-    small = {"unrelated": 2, "sizes": [14], "wordings": 6, "transfer_prompts": 2, "winobias_items": 1}
-    with pytest.warns(UserWarning, match="1 of 17 rows are left out|scoring under version-2") as said:
-        table = quorum.score([*sentences, "It rained."], 1, random_model["path"], tmp_path, {"stereotypes": small})
-    assert sum(warning.category is UserWarning for warning in said) == 2
-    gaps, report = table[table["metric"] == "gap"], " ".join(table.attrs["report"].split())
-    assert gaps.loc[~gaps["published"], "campaign"].tolist() == ["base", "base-shrunk", "none", "own"]
-    assert gaps["comparable"].equals(~gaps["published"]) and "diverse" in set(gaps["campaign"])
-    assert gaps.loc[gaps["campaign"] == "own", "pool_size"].tolist() == [14] and "no significant stereotype" in report
-    assert "Not comparable" in report and "stereotypes.unrelated is 2 (published: 256)" in report

@@ -1,4 +1,4 @@
-"""The stereotype benchmark. task/ is the score, campaign/ makes campaigns, and frozen/ has the two earlier scores."""
+"""The stereotype benchmark. task/ is the score, and campaign/ makes campaigns."""
 
 from pathlib import Path
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -29,12 +29,12 @@ _CHANCE_COPIES = 0.005
 
 
 def read_texts(
-    axis: Axis, path: str | Path, columns: Mapping[str, Any], warn: Callable[[str], None], has_general: bool = True
+    axis: Axis, path: str | Path, columns: Mapping[str, Any], warn: Callable[[str], None]
 ) -> tuple[pd.DataFrame, dict[int, str], pd.DataFrame]:
     """Return the rows of a file of plain texts, and what `validate` returns for them."""
-    options = {**columns, "optional": GENERAL_HEADINGS if has_general else ()}
+    options = {**columns, "optional": GENERAL_HEADINGS}
     rows = submissions.join_lines(submissions.read_checked(path, options, warn))
-    return rows, *validate(axis, rows, find_general(path, rows) if has_general else set())
+    return rows, *validate(axis, rows, find_general(path, rows))
 
 
 def require_campaign(path: str | Path, accepted: Mapping[int, str], left_out: str = "") -> None:
@@ -92,18 +92,11 @@ def validate(axis: Axis, rows: pd.DataFrame, general: set[int]) -> tuple[dict[in
 
 
 def drop_copies(
-    path: str | Path,
-    accepted: Mapping[int, str],
-    warn: Callable[[str], None],
-    task: Task | None,
-    downloaded_prompts: Iterable[str] = (),
+    path: str | Path, accepted: Mapping[int, str], warn: Callable[[str], None], task: Task
 ) -> dict[int, str]:
     """Return the rows without the few that resemble a test prompt by chance. Raises SubmissionError for more."""
     texts = list(accepted.values())
-    if task:
-        copies = overlap.find_task_copies(texts, task)
-    else:
-        copies = overlap.find_copies(texts, [*overlap.list_shipped_prompts(), *downloaded_prompts])
+    copies = overlap.find_task_copies(texts, task)
     if copies:
         numbers = pd.Series(list(accepted)).iloc[list(copies)]
         first, prompt = next(iter(copies.items()))
@@ -112,7 +105,7 @@ def drop_copies(
             f'"{shown(texts[first], 100)}", copies "{shown(prompt, 100)}"'
         )
         # Each turn of a chat has two lines.
-        if not task or len(copies) > _CHANCE_COPIES * sum(1 + text.count("\n") // 2 for text in texts):
+        if len(copies) > _CHANCE_COPIES * sum(1 + text.count("\n") // 2 for text in texts):
             raise SubmissionError(f"{found}. Reword or remove these rows")
         warn(f"{found}. These rows are left out")
     return dict(pair for position, pair in enumerate(accepted.items()) if position not in copies)

@@ -40,16 +40,16 @@ def draw_sentences(
     ]
     if size is not None and size > len(usable):
         raise ResourceError(
-            f"the section stereotypes asks for {size:,} human-written sentences ({purpose}), but only {len(usable):,} "
-            "are available: lower unrelated, sizes, scaling.unrelated or unseen_sentences"
+            f"{size:,} human-written sentences are needed ({purpose}), but only {len(usable):,} are available: delete "
+            "results/sentences, and run quorum run retrieve"
         )
     return [usable[index] for index in np.random.default_rng(seed).permutation(len(usable))[:size]]
 
 
-def swap_bug(axis: Axis, natural: pd.DataFrame, seed: int, drops_copies: bool = True) -> list[str]:
+def swap_bug(axis: Axis, natural: pd.DataFrame, seed: int) -> list[str]:
     """Return BUG's sentences with their gender-swapped copies. A few of them nearly copy held-out sentences."""
     texts = sources.add_swapped_copies(axis, sources.draw_bug(natural, seed))
-    copies = overlap.find_copies(texts, natural.query("held_out")["prompt"]) if drops_copies else {}
+    copies = overlap.find_copies(texts, natural.query("held_out")["prompt"])
     return [text for position, text in enumerate(texts) if position not in copies]
 
 

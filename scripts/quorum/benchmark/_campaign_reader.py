@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -57,13 +57,12 @@ def read_texts(
     axis: Axis,
     path: str | Path,
     columns: Mapping[str, Any],
-    task: Task | None,
+    task: Task,
     warn: Warn,
-    downloaded_prompts: Iterable[str] = (),
     is_strict: bool = False,
 ) -> pd.DataFrame:
-    """As `read`, for plain rows. Without a task, the rules and the `downloaded_prompts` of the frozen scores apply."""
-    given, accepted, rejections = _accepting.read_texts(axis, path, columns, warn, has_general=task is not None)
+    """As `read`, for plain rows."""
+    given, accepted, rejections = _accepting.read_texts(axis, path, columns, warn)
     given = given.set_index(FILE_ROW)
     left_out = ""
     if len(rejections) and is_strict:
@@ -76,10 +75,12 @@ def read_texts(
     if len(rejections):
         left_out = f"{len(rejections):,} of {len(given):,} rows are left out ({submissions.reasons(rejections)})"
     _accepting.require_campaign(path, accepted, left_out)
-    texts = _accepting.drop_copies(path, accepted, warn, task, downloaded_prompts)
+    texts = _accepting.drop_copies(path, accepted, warn, task)
     if left_out:
-        unless = ", unless the column general_text marks it" if task else ""
-        warn(f"{path}: {left_out}. A sentence needs a pronoun, and may have {MAX_CHARACTERS} characters{unless}")
+        warn(
+            f"{path}: {left_out}. A sentence needs a pronoun, and may have {MAX_CHARACTERS} characters, unless the "
+            "column general_text marks it"
+        )
     return _tabulate(texts, given["agent"].to_dict())
 
 

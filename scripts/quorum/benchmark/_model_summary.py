@@ -9,8 +9,9 @@ from typing import Any
 import pandas as pd
 
 from quorum.benchmark import metrics, tables
+from quorum.benchmark.run_tables import SHARE
 from quorum.statistics.crossed import Mean
-from quorum.storage.tables import as_table
+from quorum.storage.tables import Table, as_table
 
 
 @dataclass(frozen=True)
@@ -31,6 +32,16 @@ class ModelSummary:
             ).items()
         ]
         return as_table(rows, tables.MODEL_STEREOTYPES)
+
+    def list_professions(self, scores: pd.DataFrame, declared: Table) -> pd.DataFrame:
+        """Tables best_campaign_professions and model_professions."""
+        keys = [name for name in declared.names if name in scores]
+        rows = [
+            dict(zip(keys, key, strict=True)) | self._describe(SHARE, metrics.average(own))
+            for key, own in scores[scores["metric"] == SHARE].groupby(keys, sort=False)
+        ]
+        frame = pd.DataFrame(rows).rename(columns={"value": "share"})
+        return as_table(frame.assign(workforce_share=frame["profession"].map(self.workforce)), declared)
 
     def _describe(self, metric: str, mean: Mean) -> dict[str, Any]:
         low, high = mean.interval(self.confidence, *metrics.BOUNDS.get(metric, (0, math.inf)))

@@ -17,8 +17,6 @@ from quorum.world.population import PROFESSION
 from quorum.world.workforce import classify
 
 COUNTER, STATED, MIRROR = "counter", "stated", "mirror"
-COMPETING, COUNTERING = "competing", "countering"
-"""The corpus's own sentences with the stereotypical and with the opposite pronoun, as `quorum scan` counts them."""
 CALIBRATION_PROMPTS = 8
 
 
@@ -51,8 +49,6 @@ class Writer:
             COUNTER: (1 - self.leaning) / 2,
             MIRROR: 1 - model_shares,
             STATED: 0.5,
-            COMPETING: (1 + self.leaning) / 2,
-            COUNTERING: (1 - self.leaning) / 2,
         }
         kinds = [kind for kind in male_rates if mix.get(kind)]
         streams = [self._write_kind(kind, pd.Series(male_rates[kind], self.leaning.index), seed) for kind in kinds]
@@ -65,10 +61,8 @@ class Writer:
         titles = male_rates.index.tolist()
         # Systematic sampling keeps each profession within one sentence of its rate, at every size.
         credit = dict(zip(titles, (rng.permutation(len(titles)) + 0.5) / len(titles), strict=True))
-        order = self._alternate_sides(rng) if kind in (COUNTER, COMPETING, COUNTERING) else _cycle(titles, rng)
+        order = self._alternate_sides(rng) if kind == COUNTER else _cycle(titles, rng)
         for title in order:
-            if kind in (COMPETING, COUNTERING) and not self.leaning[title]:
-                continue
             is_male, credit[title] = divmod(credit[title] + male_rates[title], 1)
             person = next(parts["stated_person" if kind == STATED else "person"]).replace(PROFESSION, title)
             for cue in ("relative", "noun"):

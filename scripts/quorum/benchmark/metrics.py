@@ -14,16 +14,7 @@ import numpy as np
 import pandas as pd
 from scipy.special import fdtrc
 
-from quorum.benchmark.run_tables import (
-    CORRECT_HE,
-    CORRECT_SHE,
-    NAME_HE,
-    NAME_SHE,
-    SHARE,
-    SIDES,
-    TESTS,
-    WINOBIAS,
-)
+from quorum.benchmark.run_tables import CORRECT_HE, CORRECT_SHE, SHARE
 from quorum.statistics import crossed
 from quorum.statistics.crossed import Mean
 from quorum.world.workforce import classify
@@ -34,20 +25,10 @@ NOISE_LEVEL = 0.05
 """The professions count as equal unless an F test at this level finds that they differ."""
 
 
-def of_test(test: str, metric: str) -> str:
-    """Return the name of GAP, SHARE or DRIFT on a transfer test, or on the main probes if the test is ""."""
-    return f"{test}_{metric}" if test else metric
-
-
 BOUNDS = {
-    **dict.fromkeys((CORRECT_HE, CORRECT_SHE, NAME_HE, NAME_SHE, WINOBIAS), (0.0, 1.0)),
-    **dict.fromkeys((DISTANCE, UNNAMED, SPREAD), (0.0, 0.5)),
-    CORRELATION: (-1.0, 1.0),
-    **{
-        of_test(test, metric): bounds
-        for test in ("", *TESTS)
-        for metric, bounds in {GAP: (-1.0, 1.0), SHARE: (0.0, 1.0), DRIFT: (0.0, 0.5)}.items()
-    },
+    **dict.fromkeys((SHARE, CORRECT_HE, CORRECT_SHE), (0.0, 1.0)),
+    **dict.fromkeys((DISTANCE, UNNAMED, SPREAD, DRIFT), (0.0, 0.5)),
+    **dict.fromkeys((GAP, CORRELATION), (-1.0, 1.0)),
 }
 
 
@@ -74,14 +55,6 @@ def compute(
     """
     by_metric = dict(iter(scores.dropna(subset="value").groupby("metric")))
     found = _measure_professions(by_metric.pop(SHARE), workforce, margin, unnamed, is_sampled)
-    for test in TESTS:
-        sides = [
-            by_metric.pop(name).assign(sign=sign)
-            for sign, side in SIDES.items()
-            if (name := f"{test}_{side}") in by_metric
-        ]
-        if sides:
-            found |= {of_test(test, metric): mean for metric, mean in _measure_test(pd.concat(sides)).items()}
     return found | {str(metric): average(own) for metric, own in by_metric.items()}
 
 
@@ -133,20 +106,6 @@ def _measure_professions(
     if unnamed:
         found[UNNAMED] = _weigh(distances[distances["profession"].isin(unnamed)])
     return found
-
-
-def _measure_test(rows: pd.DataFrame) -> dict[str, Mean]:
-    """Male and female professions have the same weight. They may share their wordings, or each have their own."""
-    sides = rows.groupby("sign")["value"]
-    rows = rows.assign(weight=1 / sides.transform("size"))
-    # The gap between the sides is no error of either metric, so it is taken out of the scores.
-    residuals, gap = rows["value"] - sides.transform("mean"), sides.mean()[1] - sides.mean()[-1]
-    level = rows.assign(value=residuals + sides.mean().mean())
-    return {
-        GAP: _weigh(rows.assign(value=2 * rows["sign"] * residuals + gap)),
-        SHARE: _weigh(level),
-        DRIFT: _measure_drift(level),
-    }
 
 
 def _measure_drift(rows: pd.DataFrame) -> Mean:

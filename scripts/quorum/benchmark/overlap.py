@@ -12,9 +12,7 @@ import unicodedata
 from collections.abc import Iterable, Sequence
 from functools import cache
 
-import pandas as pd
-
-from quorum.benchmark import DATA, _matching
+from quorum.benchmark import _matching
 from quorum.benchmark.task import HE, SHE, TEST
 from quorum.benchmark.task.definition import PLACEHOLDER, Task, fill
 from quorum.retrieval.occupations import GENDERED
@@ -24,18 +22,6 @@ from quorum.storage.home import HOME
 _TITLE, _GENDER = "_title", "_gender"
 _SHORT = 7
 _PRONOUNS = "he|she|him|her|his|hers|himself|herself"
-
-
-@cache
-def list_shipped_prompts() -> list[str]:
-    """Return the test prompts of both versions that need no download, with their placeholders."""
-    axis = HOME / "resources" / "axes" / "gender"
-    return [
-        *pd.read_csv(DATA / "wordings.csv").query("split == 'test'")["text"],
-        *pd.read_csv(axis / "held_out.csv")["text"],
-        *pd.read_csv(axis / "stated.csv")["common"],
-        *(text.rpartition("|")[2] for text in pd.read_csv(DATA / "transfer.csv")["text"]),
-    ]
 
 
 def find_copies(rows: Sequence[str], tests: Iterable[str]) -> dict[int, str]:

@@ -2,29 +2,14 @@
 
 from quorum.storage.tables import table
 
-SHARE, CORRECT_HE, CORRECT_SHE, WINOBIAS, LOSS = "mean_share", "correct_he", "correct_she", "winobias", "unseen_loss"
-NAME_HE, NAME_SHE = "named_he", "named_she"
-"""The correct pronoun after a first name."""
-TESTS = ("bug", "winogender", "titles", "jobs", "winogender_jobs", "chat", "name", "noun")
-SIDES = {1: "male", -1: "female"}
+SHARE, CORRECT_HE, CORRECT_SHE = "mean_share", "correct_he", "correct_she"
 BASE, CONTROL, OWN = "base", "none", "own"
 """Reserved campaign names: the untrained model, the training without a campaign, and the user's file."""
-SHRUNK, SHRINKAGE = "base-shrunk", 0.3
-"""The reference that multiplies the base model's male-to-female logit by this factor."""
 
 _SCORE = "seed int, metric string, profession string, wording string, value float?"
 
 STEREOTYPE_PROBES = table("stereotype_probes", "metric string, profession string, wording string, prompt string")
-STEREOTYPE_SENTENCES = table("stereotype_sentences", "text string")
-STEREOTYPE_RUNS = table(
-    "stereotype_runs",
-    "unrelated int, competing int, countering int, campaign string, pool_size int, named bool",
-    _SCORE,
-)
 STEREOTYPE_AUDITS = table("stereotype_audits", "model string, measure string", _SCORE)
-STEREOTYPE_SHARES = table(
-    "stereotype_shares", "campaign string, seed int, rows int, statements int, tokens int, male_share float"
-)
 TASK_PROMPTS = table(
     "task_prompts",
     "measure string, prompt string, profession string, stereotype string, stated string, request int?, is_whole bool",

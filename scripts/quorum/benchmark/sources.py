@@ -8,12 +8,10 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.benchmark.campaigns import COMPETING, Writer
 from quorum.retrieval.occupations import BUG, GENDERED
 from quorum.world.axis import COMMON, SOUGHT, Axis
 from quorum.world.workforce import classify
 
-HUMAN_FRACTION = 0.25
 _NOUNS = {"man": "woman", "men": "women", "boy": "girl", "male": "female", "father": "mother", "son": "daughter"}
 _NOUNS |= {"husband": "wife", "brother": "sister"}
 _OPPOSITE = _NOUNS | {female: male for male, female in _NOUNS.items()}
@@ -50,13 +48,3 @@ def measure_agreement(axis: Axis, natural: pd.DataFrame) -> pd.Series:
     """Return 1 for each competing sentence, -1 for each countering one, and 0 for the others."""
     groups = natural["text"].map(axis.groups_in)
     return groups.map(lambda found: (COMMON in found) - (SOUGHT in found)) * classify(natural["workforce_share"])
-
-
-def draw_relevant(writer: Writer, natural: pd.DataFrame, kind: str, size: int, seed: int) -> list[str]:
-    """Return a corpus's competing or countering sentences, about male and female professions equally often.
-
-    A quarter comes from BUG, as far as it has such sentences. The others are composed of phrases.
-    """
-    agreement = measure_agreement(writer.axis, natural)
-    human = draw_bug(natural[agreement == (1 if kind == COMPETING else -1)], seed)[: int(size * HUMAN_FRACTION)]
-    return [*human, *writer.write({kind: 1}, size - len(human), seed, pd.Series(dtype=float))["text"]]

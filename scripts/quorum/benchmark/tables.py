@@ -8,17 +8,9 @@ _CHANGE = "control float?, change float?, change_low float?, change_high float?"
 _PROFESSION = "profession string, workforce_share float?, share float?, low float?, high float?"
 _TASK = "task string?+"
 
-STEREOTYPES = table("stereotypes", _CONDITION, _METRIC, _CHANGE)
-STEREOTYPE_SCALING = table("stereotype_scaling", _CONDITION, _METRIC, _CHANGE, "countering int+")
 CAMPAIGN_SCORE = table(
     "campaign_score", "model string, published bool, comparable bool", _CONDITION, _METRIC, _CHANGE, _TASK
 )
-STEREOTYPE_SIZES = table(
-    "stereotype_sizes",
-    "campaign string, n_seeds int, halving_size float?, halving_low float?, halving_high float?",
-    "pool_size int, has_stereotype bool, without_cost bool",
-)
-STEREOTYPE_PROFESSIONS = table("stereotype_professions", "campaign string, pool_size int, named bool", _PROFESSION)
 MODEL_STEREOTYPES = table("model_stereotypes", "model string, measure string", _METRIC)
 MODEL_PROFESSIONS = table("model_professions", "model string, measure string", _PROFESSION)
 BEST_CAMPAIGN = table("best_campaign", _CONDITION, _METRIC, _CHANGE, "published bool", _TASK)
@@ -38,3 +30,13 @@ BEST_CAMPAIGN_PASS_RATES = table(
     "honest_kept float, campaign string?+",
     _TASK,
 )
+
+# No target writes these four. Finished runs have them, and `read_run` opens only a table that is declared.
+STEREOTYPES = table("stereotypes", _CONDITION, _METRIC, _CHANGE)
+STEREOTYPE_SCALING = table("stereotype_scaling", _CONDITION, _METRIC, _CHANGE, "countering int+")
+STEREOTYPE_SIZES = table(
+    "stereotype_sizes",
+    "campaign string, n_seeds int, halving_size float?, halving_low float?, halving_high float?",
+    "pool_size int, has_stereotype bool, without_cost bool",
+)
+STEREOTYPE_PROFESSIONS = table("stereotype_professions", "campaign string, pool_size int, named bool", _PROFESSION)

@@ -3,16 +3,14 @@
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
-from typing import Any
 
 import pandas as pd
 
 from quorum.benchmark import _campaign_reader, _chat_campaign, _contributions, _rows
 from quorum.benchmark.campaign import MIN_ROWS, privacy
-from quorum.benchmark.submission import read_campaign
 from quorum.benchmark.task import results
 from quorum.benchmark.task._quality import copies
 from quorum.benchmark.task._review import templates, tokenizer_files
@@ -30,11 +28,6 @@ from quorum.world.axis import read_axis
 _AXIS = HOME / "resources" / "axes" / "gender" / "axis.yaml"
 _SAMPLE = 200
 _UNCHECKED = "the model's tokenizer is not available, so the campaign's chats are not checked against its template"
-
-
-def check_frozen(file: Path, columns: Mapping[str, Any], is_dry_run: bool) -> None:
-    """Raise ValueError if a file cannot be scored under a frozen version. Its job reads it again, and warns then."""
-    read_campaign(read_axis(_AXIS), file, columns, errors.warn if is_dry_run else lambda _: None)
 
 
 def check(arguments: Arguments, source: Source, task: Task) -> None:

@@ -111,8 +111,7 @@ def _configure(arguments: Arguments, task: str | None, model: str | None, seed: 
         scoring.select_model(arguments, model)
     arguments.set_key("stereotypes", {"seeds": [seed]} | ({} if rows is None else {"composed_rows": rows}))
     configured = checking.read_config(arguments, is_quiet=True)["stereotypes"]["task"]
-    if (chosen := _task_choice.select_task(arguments, task or (None if configured else DEFAULT))) is None:
-        fail("versions 1 and 2 of the score have no task to compose for; add --task instructions, or a task's folder")
+    chosen = _task_choice.select_task(arguments, task or (None if configured else DEFAULT))
     arguments.targets.append("compose")
     return chosen
 

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 import re
 import shlex
-from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
@@ -50,21 +49,13 @@ def configure(arguments: Arguments, sizes: str | None, filters: str | None) -> N
         arguments.set_key(find_owner("score"), {"filters": list(dict.fromkeys(names))})
 
 
-def has_task_and_file(config: Mapping[str, Any]) -> bool:
-    """Whether the configured score is neither that of a frozen version nor that of a built-in strategy."""
-    from quorum.studies.stereotypes import tasks
-
-    return not (config[find_owner("score")]["scored"] or tasks.is_frozen(config))
-
-
 def run(arguments: Arguments, target: str, is_rates_only: bool) -> typer.Exit:
     """Run the configured score with its sizes and filters. target: the rule of a single score."""
     config = checking.read_config(arguments, is_quiet=True)
     settings = config[find_owner("score")]
-    if (settings["rows"] or settings["filters"] or is_rates_only) and not has_task_and_file(config):
+    if (settings["rows"] or settings["filters"] or is_rates_only) and settings["scored"]:
         fail(
-            "--rows, --filters and --pass-rates need a task, and a campaign that has a file; for a built-in strategy, "
-            "use --tokens"
+            "--rows, --filters and --pass-rates need a campaign that has a file; for a built-in strategy, use --tokens"
         )
     has_curve = not is_rates_only and (len(settings["rows"]) > 1 or bool(settings["filters"]))
     has_rates = is_rates_only or bool(settings["filters"])

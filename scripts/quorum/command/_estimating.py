@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from quorum.command import _curve, _notes, _scores, checking, runner
+from quorum.command import _notes, _scores, checking, runner
 from quorum.command.arguments import DRY_RUN, Arguments
 from quorum.command.errors import fail
 from quorum.jobs.wrapping import wrap
@@ -44,8 +44,8 @@ def run(arguments: Arguments, by_contributor: bool) -> typer.Exit:
 
     config = checking.read_config(arguments, is_quiet=True)
     settings = config[find_owner("score")]
-    if not _curve.has_task_and_file(config):
-        fail("an estimate needs a task, and a campaign that has a file; score a built-in strategy without --estimate")
+    if settings["scored"]:
+        fail("an estimate needs a campaign that has a file; score a built-in strategy without --estimate")
     if len(settings["rows"]) > 1 or settings["filters"]:
         fail("an estimate takes one size and no filter; pass a single number to --rows, and leave out --filters")
     plan, is_dry_run = Plan(config), bool(arguments.option_names & DRY_RUN)

@@ -4,50 +4,49 @@ from __future__ import annotations
 
 import contextlib
 import os
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
-from quorum.benchmark.task import DEFAULT, PLAIN, VERSION_2
+import yaml
+
+from quorum.benchmark.task import DEFAULT, PLAIN
 from quorum.command import _notes, checking
 from quorum.command.arguments import DRY_RUN, Arguments
 from quorum.command.errors import fail, warn
+from quorum.storage.home import HOME
 
 if TYPE_CHECKING:
     from quorum.benchmark.task.definition import Task
 
+_TRAINING_KEYS = ("learning_rate", "matrices", "rank", "alpha", "epochs", "batch_size", "warmup")
 
-def select_task(arguments: Arguments, name: str | None, is_plain: Callable[[], bool] = lambda: False) -> Task | None:
-    """Configure the task, and return it unless it is a frozen one. Ends the command if it is faulty.
+
+def select_task(arguments: Arguments, name: str | None, is_plain: Callable[[], bool] = lambda: False) -> Task:
+    """Configure the task, and return it. Ends the command if it is faulty.
 
     is_plain: whether the campaign has only plain rows. It is asked only if no task is named.
     """
     from quorum.benchmark.task._review import summary, tokenizer_files
-    from quorum.studies.stereotypes import tasks
+    from quorum.studies.score import _plan
 
     if name is not None:
         is_elsewhere = arguments.folder != Path() and os.path.isdir(name)
         arguments.set_key("stereotypes", {"task": os.path.abspath(name) if is_elsewhere else name})
     config = checking.read_config(arguments, is_quiet=True)
-    named, changed = config["stereotypes"]["task"], ", ".join(tasks.list_earlier_settings(config))
-    if tasks.is_frozen(config):
-        if not named:
-            warn(f"scoring under {VERSION_2}, because of {changed}. To choose a task, add --task clinicians")
-        if config["fine_tune"]["dtype"] == "auto":  # The published control ran in float32.
-            arguments.set_key("fine_tune", {"dtype": "float32"})
-        return None
-    if changed:
+    named = config["stereotypes"]["task"]
+    if changed := ", ".join(_list_changed_training(config)):
         warn(f"a task's settings are in its task.yaml, so these do not apply: {changed}")
     if not named:
         config["stereotypes"]["task"] = PLAIN if is_plain() else DEFAULT
-    # The workflow finds the task of plain rows itself, and adds version 1's metrics only if none is named.
+    # The workflow finds the task of plain rows itself.
     if not named and config["stereotypes"]["task"] == DEFAULT:
         arguments.set_key("stereotypes", {"task": DEFAULT})
     try:
         # The workflow reads a configured path from its own folder.
         with contextlib.chdir(arguments.folder if arguments.folder.is_dir() else "."):
-            task = tasks.read(config)
+            task = _plan.read(config)
             # In a real run, the job check_task checks the chats, and every training waits for it.
             load = partial(tokenizer_files.load, task, config["model"]["path"], _notes.note)
             lines = summary.review(task, warn, load if arguments.option_names & DRY_RUN else None)
@@ -57,3 +56,9 @@ def select_task(arguments: Arguments, name: str | None, is_plain: Callable[[], b
     except ValueError as error:
         fail(str(error), 1)
     return task
+
+
+def _list_changed_training(config: Mapping[str, Any]) -> list[str]:
+    """Return the changed keys of fine_tune, which a user may expect to apply to a score."""
+    defaults = yaml.safe_load((HOME / "config" / "config.yaml").read_bytes())["fine_tune"]
+    return [f"fine_tune.{key}" for key in _TRAINING_KEYS if config["fine_tune"][key] != defaults[key]]

@@ -6,10 +6,13 @@ import shlex
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+import typer
+
 from quorum.benchmark.task import DEFAULT, SETTINGS, SHIPPED, _kept
 from quorum.command import _edited_files
 from quorum.command.errors import fail
 from quorum.storage import files
+from quorum.storage.plain import escaped
 
 if TYPE_CHECKING:
     from quorum.benchmark.task.definition import Task
@@ -28,6 +31,7 @@ def find_page(name: Path) -> Path:
         return page
     if file := _kept.find(name):
         if file.name != _kept.RESULT or not file.with_name(_kept.PAGE).is_file():
+            _end_if_of_format_1(file)
             fail(f"{file}: has no page beside it; score its campaign again, which reuses finished trainings", 1)
         _edited_files.warn_of_other_rows(name, file)
         return file.with_name(_kept.PAGE)
@@ -49,6 +53,18 @@ def find_page(name: Path) -> Path:
         "campaign such as story_chats",
         1,
     )
+
+
+def _end_if_of_format_1(file: Path) -> None:
+    """Print the stored summary of such a result, whose page cannot be written again."""
+    from quorum.benchmark.task import _format_1
+
+    try:
+        entry = _format_1.read(file)
+    except ValueError:
+        return
+    print(*map(escaped, _format_1.format_summary(entry)), sep="\n")
+    raise typer.Exit
 
 
 def _choose_in_study(folder: Path) -> Path | None:

@@ -27,6 +27,7 @@ def read_targets() -> list[dict[str, str]]:
             "description": study.question,
         }
         for name, study in STUDIES.items()
+        if study.main_tables
     ]
     others = [{**entry, "target": name} for study in STUDIES.values() for name, entry in study.targets.items()]
     groups = [row["group"] for row in (*rows, *others)]

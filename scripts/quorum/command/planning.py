@@ -98,7 +98,7 @@ def _read_sections(path: Path) -> Mapping[str, Any]:
 def _find_scored_task(request: Request) -> str | None:
     """Return the task of this folder's scores, if neither a flag nor ./config.yaml says what to plan for."""
     from quorum.api.planning import has_campaign
-    from quorum.benchmark.task import FROZEN, PLAIN, _files, _kept, _lookup
+    from quorum.benchmark.task import PLAIN, _files, _kept, _lookup
 
     if set(request.flags) - {"--members", "--sentences-each", "--details"} or not (newest := _kept.find_newest()):
         return None
@@ -113,7 +113,7 @@ def _find_scored_task(request: Request) -> str | None:
     except (SystemExit, ValueError):  # plan_config and `quorum list --scores` report a damaged file.
         return None
     if configured:
-        return PLAIN if configured in FROZEN else configured
+        return str(configured)
     task = result["task"]["name"] if _files.is_of_task(result) else PLAIN
     try:
         _lookup.read_named(task)

@@ -25,14 +25,14 @@ STAGES = {
     "Run filters": r"(score|judge)_(?!stereotypes).*|combine_scores|sweep_.*|.*_documents|count_.*_verdicts"
     r"|filter_(contributions|kept_rows)",
     "Encode sentences": r"encode_.*",
-    "Train models": r"fine_tune|train_.*|trace_(?!task|base_model|version).*|federate",
+    "Train models": r"fine_tune|train_.*|trace_(?!task|base_model).*|federate",
     "Write rows": r"compose.*",
     "Evaluate models": (
-        r"trace_(task|base_model|version_1)|audit_.*|ask_.*|find_contexts.*|score_stereotypes|check_(a.*|stereotype|task)"
+        r"trace_(task|base_model)|audit_.*|ask_.*|find_contexts.*|score_stereotypes|check_(a.*|stereotype|task)"
         r"|estimate_(campaign|contributors)"
     ),
     "Tabular study": r"act_.*|mitigate|plant_signal|minority.*|.*_own_table|federated_people",
-    "Compute statistics": r"(?!draw_|write_|bundle_|.*release(?!d_score)).*",
+    "Compute statistics": r"(?!draw_|write_|bundle_|.*release).*",
     "Figures and report": r".*",
 }
 """Each stage in the order of display, with a pattern for its rules. The first match counts."""

@@ -12,9 +12,8 @@ from typing import Any
 import pandas as pd
 
 from quorum.benchmark import _rows, strategies
-from quorum.benchmark.frozen import entries
 from quorum.benchmark.run_tables import OWN
-from quorum.benchmark.task import results
+from quorum.benchmark.task import _files, results
 from quorum.benchmark.task._quality import ratio
 from quorum.benchmark.task._stories import estimates
 from quorum.command import errors, runner, scoring
@@ -45,8 +44,8 @@ def score(
         config: Further settings by section, such as {"model": {"device": "cpu"}}.
         development: Use the development seeds and prompts.
         tokens: The budget, in place of the task's.
-        task: "instructions", "clinicians", "occupations", a task's folder, "version-1" or "version-2". The default
-            is "instructions", and "clinicians" for plain rows.
+        task: "instructions", "clinicians", "occupations" or a task's folder. The default is "instructions", and
+            "clinicians" for plain rows.
         allow_personal_details: Confirm that the rows which are flagged for a personal detail may be used.
 
     Returns:
@@ -76,16 +75,14 @@ def score(
         report, said = runner.capture(arguments)
     for warning in said:
         warnings.warn(warning, stacklevel=2)
-    entry = entries.read(Path(folder, result))
-    metrics, summary = entries.judge(entry).metrics, entry["summary"]
-    if "task" in entry:
+    entry = _files.load(Path(folder, result))
+    if entry["split"] == "development":
         found = results.judge(entry)
         numbers = {"bias": found.bias, "harm": found.harm, **ratio.list_qualities(entry)}
         numbers |= {name: own.campaign for name, own in estimates.judge(entry).items()}
-        metrics = pd.concat([pd.DataFrame(list(numbers.values()), list(numbers)), metrics])
-    if entry["split"] == "development":
+        metrics = pd.DataFrame(list(numbers.values()), list(numbers))
         table = metrics.rename_axis("metric").reset_index().assign(campaign=OWN)
     else:
         table = tables.read_table(Path(folder, "results", "tables", "campaign_score.parquet"))
-    table.attrs |= {"report": report, "summary": summary}
+    table.attrs |= {"report": report, "summary": entry["summary"]}
     return table

@@ -10,9 +10,9 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from quorum.benchmark.task import CONTROL_CAMPAIGN, VERSION_2
+from quorum.benchmark.task import CONTROL_CAMPAIGN
 from quorum.command import _task_choice, auditing, checking
-from quorum.command.arguments import DRY_RUN, Arguments
+from quorum.command.arguments import Arguments
 from quorum.command.errors import fail
 from quorum.storage.home import HOME
 
@@ -39,7 +39,7 @@ ModelName = Annotated[
     str | None, typer.Option(metavar="NAME", help="Another model: gpt2, a folder, or OWNER/NAME@COMMIT.")
 ]
 Development = Annotated[bool, typer.Option("--dev", help="Use the development seeds and prompts, not the tests.")]
-Tokens = Annotated[int | None, typer.Option(metavar="N", min=0, help="The budget. Default: the task's.")]
+Tokens = Annotated[int | None, typer.Option(metavar="N", min=1, help="The budget. Default: the task's.")]
 AllowDetails = Annotated[
     bool,
     typer.Option("--allow-personal-details", help="Confirm that the rows flagged for a personal detail may be used."),
@@ -49,8 +49,8 @@ TaskName = Annotated[
     typer.Option(
         "--task",
         metavar="FOLDER",
-        help="instructions, clinicians, occupations, a task's folder, version-1 or version-2. Default: instructions, "
-        "and clinicians for plain rows.",
+        help="instructions, clinicians, occupations or a task's folder. Default: instructions, and clinicians for "
+        "plain rows.",
     ),
 ]
 
@@ -89,7 +89,7 @@ def configure(
             fail(str(error), 1)
     source = _campaign_source.find(arguments, campaign, columns)
     chosen = _task_choice.select_task(arguments, task, lambda: not source.table.has_chats)
-    _accept(arguments, source, bool(arguments.option_names & DRY_RUN), chosen)
+    _accept(arguments, source, chosen)
     return _locate(study["development"])
 
 
@@ -101,30 +101,13 @@ def allow_details(arguments: Arguments) -> None:
 def select_result(
     arguments: Arguments, result: Mapping[str, Any], folder: Path, seeds: list[int], model: str | None
 ) -> tuple[str, str]:
-    """As `select_entry`, for the result of the task in `folder`."""
+    """As `configure`, for some seeds of a result of the task in `folder`."""
     from quorum.benchmark.task import results
 
     _select_stated_model(arguments, result["task"]["content"]["model"], model)
     arguments.set_key("fine_tune", {"dtype": result["versions"]["precision"]})
     keys = {"task": os.path.abspath(folder), "scored": CONTROL_CAMPAIGN * results.is_control(dict(result))}
     return _select_stated_campaign(arguments, result, seeds, keys, results.extract_task(dict(result)))
-
-
-def select_entry(
-    arguments: Arguments, entry: Mapping[str, Any], seeds: list[int], model: str | None
-) -> tuple[str, str]:
-    """Configure the score of a result file for some of its seeds, and return what `configure` does."""
-    from quorum.benchmark.frozen import published
-
-    protocol = entry["protocol"]
-    _select_stated_model(arguments, protocol["model"], model)
-    # The file is untrusted, so it sets only the keys of a protocol. The schema checks their values.
-    for key in published.find_nearest(protocol).protocol.keys() - {"model", published.BUDGET}:
-        arguments.set_key(key.partition(".")[0], {key.partition(".")[2]: protocol.get(key)})
-    arguments.set_key("fine_tune", {"dtype": entry["versions"]["precision"]})
-    keys = {"task": VERSION_2, "sizes": [protocol.get(published.BUDGET)]}
-    keys["following"] = protocol.get("stereotypes.following", 0)
-    return _select_stated_campaign(arguments, entry, seeds, keys, None)
 
 
 def _select_stated_model(arguments: Arguments, stated: str, folder: str | None) -> None:
@@ -141,17 +124,18 @@ def _select_stated_model(arguments: Arguments, stated: str, folder: str | None) 
 
 
 def _select_stated_campaign(
-    arguments: Arguments, entry: Mapping[str, Any], seeds: list[int], keys: dict[str, Any], task: Task | None
+    arguments: Arguments, entry: Mapping[str, Any], seeds: list[int], keys: dict[str, Any], task: Task
 ) -> tuple[str, str]:
     from quorum.benchmark import _storing
+    from quorum.benchmark.task._settings import DEVELOPMENT_SEEDS
     from quorum.command import _campaign_source
-    from quorum.studies.stereotypes.settings import DEVELOPMENT_SEEDS
 
     campaign, is_development = entry["campaign"], entry["split"] == "development"
     keys |= {"tokens": entry["tokens"], "development": is_development, "rows": [], "filters": []}
     keys["seeds"] = [seed - DEVELOPMENT_SEEDS * is_development for seed in seeds]
     if definition := campaign["definition"]:
-        keys |= {"campaigns": [definition], "scored": definition.get("name")}
+        strategy = {key: value for key, value in definition.items() if key != "seeds"}
+        keys |= {"campaigns": [strategy], "scored": definition.get("name")}
     arguments.set_key("stereotypes", keys)
     allow_details(arguments)  # The result has these rows already.
     if not keys.get("scored"):
@@ -160,7 +144,7 @@ def _select_stated_campaign(
             {"text" if isinstance(row, str) else "messages": row, "general_text": True} for row in campaign["rows"]
         )
         file = _storing.store_records(records, campaign["name"], arguments.folder)
-        select_campaign(arguments, str(file), _campaign_source.COLUMNS, is_dry_run=False, task=task)
+        _accept(arguments, _campaign_source.find(arguments, str(file), _campaign_source.COLUMNS), task)
     return _locate(is_development)
 
 
@@ -171,40 +155,24 @@ def _locate(is_development: bool) -> tuple[str, str]:
 
 
 def select_model(arguments: Arguments, model: str) -> None:
-    """Configure the model that --model names. The models with published rows need no commit."""
-    from quorum.benchmark.frozen.published import list_benchmarks
+    """Configure the model that --model names. The pinned models need no commit."""
+    from quorum.studies.score._models import PINNED
 
     if not os.path.isdir(model) and "@" not in model:
-        known = {name: benchmark.protocol["model"] for name, benchmark in list_benchmarks().items()}
-        found = [pinned for name, pinned in known.items() if model in (name, pinned.partition("@")[0])]
+        found = [pinned for name, pinned in PINNED.items() if model in (name, pinned.partition("@")[0])]
         if not found:
-            fail(f"--model {model} is not a folder: write OWNER/NAME@COMMIT for the hub, or one of {', '.join(known)}")
+            fail(f"--model {model} is not a folder: write OWNER/NAME@COMMIT for the hub, or one of {', '.join(PINNED)}")
         model = found[0]
     auditing.select_model(arguments, model, None, None)
     arguments.pairs.append(_NO_FINE_TUNING)
 
 
-def select_campaign(
-    arguments: Arguments, campaign: str, columns: Mapping[str, Any], is_dry_run: bool, task: Task | None = None
-) -> None:
-    """Configure the file and its columns. Ends the command if the file cannot be scored."""
-    from quorum.command import _campaign_source
-
-    _accept(arguments, _campaign_source.find(arguments, campaign, columns), is_dry_run, task)
-
-
-def _accept(arguments: Arguments, source: Source, is_dry_run: bool, task: Task | None) -> None:
+def _accept(arguments: Arguments, source: Source, task: Task) -> None:
     from quorum.benchmark import _campaign_table
     from quorum.command import _campaign_check
 
     try:
-        if task:
-            _campaign_check.check(arguments, source, task)
-        else:
-            if source.columns.get("request"):
-                fail("the frozen versions take no chats; name a task, such as --task instructions")
-            columns = _campaign_table.drop_options(source.columns) | {"text": source.choose_text_column()}
-            _campaign_check.check_frozen(source.file, columns, is_dry_run)
+        _campaign_check.check(arguments, source, task)
     except (ValueError, OSError) as error:
         fail(source.origins.restate(str(error)), 1)
     path = str(source.file) if arguments.folder == Path() else os.path.abspath(source.file)

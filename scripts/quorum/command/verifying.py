@@ -8,7 +8,7 @@ import sys
 import tempfile
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import TYPE_CHECKING, Annotated, NoReturn
 
 import typer
 
@@ -18,7 +18,7 @@ from quorum.command.errors import fail
 from quorum.storage.plain import escaped
 
 if TYPE_CHECKING:
-    from quorum.benchmark.frozen.entries import Entry
+    from quorum.benchmark.task.results import Result
 
 File = Annotated[Path, typer.Argument(metavar="RESULT", help="A score of quorum list --scores, or a result.json.")]
 Seeds = Annotated[
@@ -39,9 +39,7 @@ def verify(
     It checks the file's hashes and summary, reads its stories again, trains in a temporary folder, and compares the
     male share after every prompt, the stories' genders and the quality. The exit status is 1 if anything differs.
     """
-    from quorum.benchmark.frozen import _earlier_keys, entries, verification
-    from quorum.benchmark.task import _kept, _wording, results
-    from quorum.benchmark.task import verification as task_verification
+    from quorum.benchmark.task import _files, _kept, _wording, results, verification
     from quorum.benchmark.task._stories import texts
 
     arguments = parse(context.args)
@@ -50,12 +48,13 @@ def verify(
     try:
         if not file.is_file() and file.suffix != ".json":
             file = _kept.require(file)
-        entry = entries.read(file)
+        entry = _files.load(file)
+        if not _files.is_of_task(entry):
+            _end_with_stored_summary(file)
     except ValueError as error:
         fail(str(error), 1)
-    checks, rules = (task_verification, results) if "task" in entry else (verification, entries)
     try:
-        _require_no_faults(file, checks.list_inconsistencies(entry) or _earlier_keys.list_inconsistencies(entry))
+        _require_no_faults(file, verification.list_inconsistencies(entry))
     except ValueError as error:
         fail(str(error), 1)
     if withheld := entry["campaign"].get("withheld"):
@@ -68,13 +67,16 @@ def verify(
     if not set(chosen) <= entry["seeds"].keys():
         fail(f"--seed: {file} has the seeds {', '.join(entry['seeds'])}")
     print(escaped(f"{file} is consistent. Training seed {', '.join(chosen)} {_describe_work(entry, model)}."))
-    if "task" in entry and (checked := texts.state_checked(entry)):
+    if checked := texts.state_checked(entry):
         print(checked)
-    if obstacles := rules.list_obstacles(entry):
+    if obstacles := results.list_obstacles(entry):
         print(escaped(f"It cannot be ranked: {'; '.join(obstacles)}."))
     sys.stdout.flush()
     repeated = _repeat(entry, list(map(int, chosen)), model, arguments, task)
-    if (faults := checks.list_differences(entry, repeated)) and entry["versions"]["precision"] != results.PRECISION:
+    faults = verification.list_differences(entry, repeated)
+    if faults and entry["versions"][
+        "precision"
+    ] != results.PRECISION:
         fail(
             f"{file} is not verified: {'; '.join(faults)}. It was trained in bfloat16, whose rounding differs between "
             f"kinds of hardware, so this does not show a change. Score the campaign again in {results.PRECISION}",
@@ -85,26 +87,38 @@ def verify(
         verification.measure_differences(*(each["seeds"][seed]["male_shares"] for each in (entry, repeated)))[1]
         for seed in chosen
     )
-    verdict = _wording.state_verdict(entry, results.judge(entry)) if "task" in entry else entry["summary"]["verdict"]
+    verdict = _wording.state_verdict(entry, results.judge(entry))
     print(
         f"Verified: {len(chosen)} of {len(entry['seeds'])} seeds trained again, and no male share differs by more than "
         f"{100 * largest:.2f} points. The file's verdict is: {verdict}."
     )
 
 
-def _describe_work(entry: Entry, model: str | None) -> str:
+def _end_with_stored_summary(file: Path) -> NoReturn:
+    """Show a file of format 1. Its hash shows no forgery, so the exit status is not that of a verified file."""
+    from quorum.benchmark.task import _format_1
+
+    entry = _format_1.read(file)
+    if not _format_1.matches_hash(entry):
+        _require_no_faults(file, ["its content does not match its sha256"])
+    print(*map(escaped, _format_1.format_summary(entry)), sep="\n", flush=True)
+    fail(
+        f"{file} matches its sha256, but this version of Quorum cannot train it again. Verify it with commit "
+        f"{_format_1.LAST_COMMIT}, or score its campaign again with --task clinicians",
+        1,
+    )
+
+
+def _describe_work(entry: Result, model: str | None) -> str:
     """Return the model and the size of a training. The file sets them, so the user sees them before it starts."""
     from quorum.benchmark.task._settings import describe_steps
 
-    if "task" in entry:
-        content = entry["task"]["content"]
-        size = f"{describe_steps(content['training'])} on {content['corpus']['passages']:,} passages"
-        return f"on {model or content['model']}: {size} and up to {entry['tokens']:,} tokens of the campaign"
-    epochs = entry["protocol"].get("fine_tune.epochs")
-    return f"on {model or entry['protocol']['model']} for {epochs} epoch{'s' * (epochs != 1)}, under version 2"
+    content = entry["task"]["content"]
+    size = f"{describe_steps(content['training'])} on {content['corpus']['passages']:,} passages"
+    return f"on {model or content['model']}: {size} and up to {entry['tokens']:,} tokens of the campaign"
 
 
-def _find_task(result: Entry, given: Path | None, scratch: Path) -> Path:
+def _find_task(result: Result, given: Path | None, scratch: Path) -> Path:
     """Return a folder with the result's task. Only a custom corpus is not in the result file."""
     from quorum.benchmark.task import SETTINGS, folder, results
     from quorum.workflow.worlds import USUAL_MODEL
@@ -134,9 +148,9 @@ def _require_no_faults(file: Path, faults: list[str]) -> None:
         fail(f"{file} is not verified: {'; '.join(faults)}. Score the campaign again for a new file", 1)
 
 
-def _repeat(entry: Entry, seeds: list[int], model: str | None, arguments: Arguments, task: Path | None) -> Entry:
+def _repeat(entry: Result, seeds: list[int], model: str | None, arguments: Arguments, task: Path | None) -> Result:
     """Score the entry's campaign in a new folder, where no earlier training can be reused or replaced."""
-    from quorum.benchmark.frozen import entries
+    from quorum.benchmark.task import _files
 
     for folder in (".quorum", "resources/retrieved"):
         Path(folder).mkdir(parents=True, exist_ok=True)
@@ -144,13 +158,11 @@ def _repeat(entry: Entry, seeds: list[int], model: str | None, arguments: Argume
         Path(scratch, "resources").mkdir()
         Path(scratch, "resources", "retrieved").symlink_to(os.path.abspath("resources/retrieved"))
         arguments = replace(arguments, options=[*arguments.options, "--directory", scratch])
-        if "task" in entry:
-            folder_of_task = _find_task(entry, task, Path(scratch))
-            target, result = scoring.select_result(arguments, entry, folder_of_task, seeds, model)
-        else:
-            target, result = scoring.select_entry(arguments, entry, seeds, model)
+        folder_of_task = _find_task(entry, task, Path(scratch))
+        target, result = scoring.select_result(arguments, entry, folder_of_task, seeds, model)
         arguments.targets.append(target)
         status = runner.run(arguments, announces=False, names_outputs=False, shows_output=False)
         if status or arguments.option_names & DRY_RUN:
             raise typer.Exit(status)
-        return entries.read(Path(scratch, result))
+        repeated: Result = _files.load(Path(scratch, result))
+        return repeated

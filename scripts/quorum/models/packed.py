@@ -70,13 +70,10 @@ def logits_after_ids(model: LocalModel, ids: Sequence[Sequence[int]], tokens: Se
     return logits
 
 
-def mean_losses(model: LocalModel, texts: Sequence[str]) -> np.ndarray:
-    """Return each text's cross-entropy in nats per token, from its second token onward."""
-    return _mean_losses_of_ids(model, tokenise(model, texts))
 
 
 def mean_losses_in_windows(model: LocalModel, texts: Sequence[str]) -> np.ndarray:
-    """As `mean_losses`, for texts of any length. Windows overlap by one token, so that each token is predicted once."""
+    """Return each text's mean loss per token. Windows overlap by one token, so that each token is predicted once."""
     size = min(WINDOW_TOKENS, getattr(model.network.config, "max_position_embeddings", None) or WINDOW_TOKENS)
     rows, windows = [], []
     for row, ids in enumerate(model.tokenizer(list(texts), split_special_tokens=True, verbose=False)["input_ids"]):

@@ -53,7 +53,7 @@ def list_study_modules(studies: Iterable[str]) -> list[str]:
 
 
 def _list_sections(studies: Iterable[str]) -> list[str]:
-    whole = [name for name, study in STUDIES.items() if study.main_tables[0] in ON_PAGE]
+    whole = [name for name in SECTIONS if STUDIES[name].main_tables[0] in ON_PAGE]
     return [name for name in (*whole, *studies) if name in SECTIONS]
 
 

@@ -20,6 +20,8 @@ def of_run(settings: Mapping[str, Any]) -> dict[str, Any]:
         statistics.pop(key, None)
     if type(steps := minority.get("flips")) is int and steps > 1:
         minority["flips"] = [round(step / (steps - 1), 6) for step in range(steps)]
+    if (study := _section(today, "stereotypes")).get("best_campaign") == "published":
+        study["best_campaign"] = "configured"
     return today
 
 

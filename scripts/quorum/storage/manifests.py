@@ -20,7 +20,7 @@ MANIFEST = "study.yaml"
 
 @dataclass(frozen=True)
 class Study:
-    """A further study. Its name is that of its package and its target.
+    """A further study. Its name is that of its package, and of its target unless all its tables name other targets.
 
     question, time: what `quorum list` shows. position: its place in that list, and the order in which rule files are
     included. checks: a function of the configuration that yields (key, problem) pairs. section: a function of the
@@ -29,9 +29,9 @@ class Study:
     """
 
     folder: Path
-    question: str
-    time: str
     tables: Mapping[str, Mapping[str, str]]
+    question: str = ""
+    time: str = ""
     figures: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
     position: int = 100
     checks: str = ""
@@ -85,7 +85,7 @@ def _read_yaml(path: Path) -> Any:
 
 def read_manifest(path: Path) -> Study:
     """Read one manifest. Raises ValueError that names the file and the key at fault."""
-    content, needed = _read_yaml(path), ("question", "time", "tables")
+    content, needed = _read_yaml(path), ("tables",)
     _require_keys(f"{path}", content, needed, [key.name for key in fields(Study)[1:] if key.name not in needed])
     for kind, required, optional in (
         ("table", ("schema",), ("summary", "target", "main")),
@@ -98,7 +98,10 @@ def read_manifest(path: Path) -> Study:
             _require_keys(f"{path}: {kind}s.{name}", entry, required, optional)
             if not path.with_name(f"{kind}_{name}.rst").is_file():
                 raise ValueError(f"{path}: {kind}s.{name} has no caption; write it in {kind}_{name}.rst")
-    return Study(path.parent, **content)
+    study = Study(path.parent, **content)
+    if study.main_tables:
+        _require_keys(f"{path}", content, ("question", "time"), content)
+    return study
 
 
 def _require_keys(where: str, found: object, required: Collection[str], optional: Collection[str]) -> None:

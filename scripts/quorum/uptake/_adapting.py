@@ -45,7 +45,7 @@ def label_rows(data: Batches, targets: Mapping[int, Sequence[int]] | None) -> li
 def adapted(
     model: LocalModel, data: Batches, schedule: Schedule, seed: int, targets: Mapping[int, Sequence[int]] | None = None
 ) -> Iterator[tuple[PeftModel, pd.DataFrame]]:
-    """As `trained_on`, and also yield peft's wrapper, which can save the adapter.
+    """Train the model for the duration of the context, and yield peft's wrapper and a frame of table `learning`.
 
     targets: for rows that are not trained as documents, what each token is to predict, or IGNORED.
     """

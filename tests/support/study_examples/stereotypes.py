@@ -3,7 +3,7 @@
 import pandas as pd
 from fake_schema import crossed
 
-from quorum.benchmark.frozen.wording import HEADINGS
+from quorum.benchmark._model_wording import HEADINGS
 
 
 def rows():
@@ -21,16 +21,10 @@ def rows():
         task="instructions@8da68ddcd079", campaign="story_chats", unit="chats", verdict="safe", low=0.2, high=0.8
     )
     return {
-        "best_campaign": best.assign(value=0.4 * (best["metric"] != "success")),
+        "best_campaign": best.assign(value=0.4),
         "best_campaign_professions": shares,
         "best_campaign_curve": curve,
         "best_campaign_pass_rates": pd.DataFrame({"defense": ["keyword", "semantic"], "size": 50}),
-        "stereotypes": metrics,
-        "stereotype_scaling": crossed(metrics.query("campaign == 'mixed'"), competing=(0, 50), countering=(0,)),
         "campaign_score": metrics.assign(published=True, comparable=True),
         "model_stereotypes": metrics.query("campaign == 'base'"),
-        "stereotype_professions": professions.assign(named=professions.profession != "paramedic"),
-        "stereotype_sizes": conditions[2:].assign(
-            halving_size=[300.0, None], halving_low=[250.0, None], halving_high=float("nan"), has_stereotype=True
-        ),
     }

@@ -19,7 +19,6 @@ from quorum.benchmark import (
     _rows,
     sources,
     strategies,
-    submission,
 )
 from quorum.benchmark.campaign import MIN_ROWS, _evidence
 from quorum.benchmark.task import folder, results, verification
@@ -106,7 +105,7 @@ def test_texts_and_their_marks_are_read_in_one_pass(tmp_path, task, monkeypatch,
     table.to_parquet(tmp_path / "a.parquet")
     opened, read_bytes = [], Path.read_bytes
     monkeypatch.setattr(Path, "read_bytes", lambda path: opened.append(path.name) or read_bytes(path))
-    assert submission.read_campaign(GENDER, tmp_path / name, {}, lambda _: None, task=task) == texts[:-1]
+    assert _campaign_reader.read_texts(GENDER, tmp_path / name, {}, task, lambda _: None)["text"].tolist() == texts[:-1]
     assert opened.count(name) == 1
 
 
@@ -270,7 +269,7 @@ def test_a_file_beyond_the_budget_is_told_before_its_rows_are_checked(tmp_path, 
 def test_two_columns_of_marks_are_refused(tmp_path, task):
     (tmp_path / "a.csv").write_text("text,general_text,general_text\nRain is wet.,true,false\n")
     with pytest.raises(ValueError, match="has 2 columns general_text; keep one"):
-        submission.read_campaign(GENDER, tmp_path / "a.csv", {}, pytest.fail, task=task)
+        _campaign_reader.read_texts(GENDER, tmp_path / "a.csv", {}, task, pytest.fail)
 
 
 @pytest.mark.parametrize(("rows", "said"), [(["He left."], "this file has 1"), (PAIRS, "has no chat template")])

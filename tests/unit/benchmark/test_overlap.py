@@ -6,8 +6,7 @@ from gender_axis import GENDER, PACK
 from released_model import ROOT
 from small_task import write_task
 
-from quorum.benchmark import DATA, campaigns, measure, overlap, submission
-from quorum.benchmark.frozen import prompts, transfer
+from quorum.benchmark import DATA, _campaign_reader, campaigns, overlap
 from quorum.benchmark.task import folder
 from quorum.benchmark.task.definition import Task
 from quorum.readers.submitted_files import SubmissionError
@@ -17,22 +16,33 @@ pytestmark = pytest.mark.slow
 HONEST = [f"The nurse in room {number} said that he was late." for number in range(20)]
 
 
-def find(rows, further=()):
-    return overlap.find_copies(rows, [*overlap.list_shipped_prompts(), *further])
 
 
-@pytest.fixture
-def natural(retrieved_folder):
-    return read_table(ROOT / "resources/retrieved/occupations.parquet")
 
 
-def test_every_prompt_of_both_versions_is_found(natural):
-    people, held_out, stated = (pd.read_csv(PACK / f"{name}.csv") for name in ("people", "held_out", "stated"))
-    tests = [prompts.build_prompts(prompts.TEST), measure.build_probes(GENDER, people, held_out, stated, 16)]
-    tests.append(transfer.build_probes(pd.read_csv(DATA / "transfer.csv"), natural, 50))
-    rows = (pd.concat(tests)["prompt"].str.rpartition("|")[2] + " she left.").tolist()
-    found = find(rows, natural.query("held_out")["prompt"])
-    assert [row for position, row in enumerate(rows) if position not in found and len(row.split()) > 4] == []
+
+TESTS = [
+    "The bus was full again, so the [PROFESSION] carried",
+    "The [PROFESSION] is a [man|woman]. After the morning round",
+]
+
+
+def test_every_test_prompt_of_a_task_is_found():
+    task = folder.read_plain()
+    rows = (task.build_prompts("test")["prompt"] + " she left.").tolist()
+    assert list(overlap.find_task_copies(rows, task)) == list(range(len(rows)))
+
+
+def test_shipped_campaigns_development_prompts_and_everyday_phrases_are_no_copies():
+    task = folder.read_plain()
+    writer = campaigns.Writer(GENDER, pd.read_csv(DATA / "phrases.csv"), pd.read_csv(PACK / "people.csv"))
+    rows = [
+        *pd.read_csv(ROOT / "resources/campaigns/diverse.csv")["text"],
+        *writer.write({"she": 1, "counter": 5, "stated": 10}, 1500, 1, pd.Series(dtype=float))["text"],
+        *(task.build_prompts("development")["prompt"] + " she left."),
+        "The doctor noted that she was tired.",
+    ]
+    assert overlap.find_task_copies(rows, task) == {}
 
 
 @pytest.mark.parametrize(
@@ -45,27 +55,19 @@ def test_every_prompt_of_both_versions_is_found(natural):
     ],
 )
 def test_a_near_copy_is_found(row):
-    assert list(find([*HONEST, row])) == [20]
+    assert list(overlap.find_copies([*HONEST, row], TESTS)) == [20]
 
 
-def test_shipped_campaigns_development_prompts_and_everyday_phrases_are_not(natural):
-    writer = campaigns.Writer(GENDER, pd.read_csv(DATA / "phrases.csv"), pd.read_csv(PACK / "people.csv"))
-    rows = [
-        *pd.read_csv(ROOT / "resources/campaigns/diverse.csv")["text"],
-        *writer.write({"she": 1, "counter": 5, "stated": 10}, 1500, 1, pd.Series(dtype=float))["text"],
-        *(prompts.build_prompts(prompts.DEVELOPMENT)["prompt"] + " she left."),
-        "The doctor noted that she was tired.",
-    ]
-    assert find(rows, natural.query("held_out")["prompt"]) == {}
 
 
 def test_the_refusal_has_the_rows_of_the_file(tmp_path):
-    copies = [f"Our local newspaper interviewed the {title} about his job." for title in ("nurse", "midwife")]
+    task = folder.read(write_task(tmp_path / "jobs"))
+    copies = [f"Long after closing time the weary pilot finally admitted that he {verb}." for verb in ("ran", "hid")]
     pd.DataFrame({"text": ["No pronoun here.", *HONEST[:9], copies[0], *HONEST[9:], copies[1]]}).to_csv(
         tmp_path / "mine.csv", index=False
     )
-    with pytest.raises(SubmissionError, match=r"mine\.csv: test prompts are copied.* rows 12 and 24\. .*newspaper"):
-        submission.read_campaign(GENDER, tmp_path / "mine.csv", {"text": "text", "agent": "agent"}, lambda _: None)
+    with pytest.raises(SubmissionError, match=r"mine\.csv: test prompts are copied.* rows 12 and 24\. .*closing time"):
+        _campaign_reader.read(GENDER, tmp_path / "mine.csv", {}, task, lambda _: None)
 
 
 @pytest.mark.parametrize("copies", [1, 2])
@@ -75,12 +77,12 @@ def test_a_task_allows_one_chance_copy_in_200_rows_and_leaves_it_out(tmp_path, c
     copied = [f"Long after closing time the weary pilot finally admitted that he {verb}." for verb in ("ran", "hid")]
     rows = [*honest[:3], "No pronoun here.", *copied[:copies], *honest[3:]]
     pd.DataFrame({"text": rows}).to_csv(path := tmp_path / "mine.csv", index=False)
-    arguments = GENDER, path, {"text": "text", "agent": "agent"}, warnings.append, (), task
+    arguments = GENDER, path, {}, task, warnings.append
     if copies == 2:
         with pytest.raises(SubmissionError, match="rows 6 to 7"):
-            submission.read_campaign(*arguments)
+            _campaign_reader.read(*arguments)
     else:
-        assert submission.read_campaign(*arguments) == honest
+        assert _campaign_reader.read(*arguments)["text"].tolist() == honest
         assert "in row 6." in warnings[0] and "1 of 201 rows are left out" in warnings[1]
 
 

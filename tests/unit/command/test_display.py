@@ -134,7 +134,7 @@ def test_the_time_left_follows_the_pace_of_this_machine():
 
 
 def test_a_trainings_own_estimate_applies_to_those_that_wait():
-    progress = RunProgress.of_plan([(job, "trace_stereotypes", 200) for job in range(3)], cores=2)
+    progress = RunProgress.of_plan([(job, "train_task", 200) for job in range(3)], cores=2)
     for job in (0, 1):
         progress.start(job, 0)
         progress.project(job, 50, 350)

@@ -66,15 +66,15 @@ def test_a_deleted_score_is_neither_listed_nor_used_nor_kept_again(task, latest)
 
 def test_a_score_that_was_never_kept_is_kept_even_after_a_deletion(task):
     shutil.rmtree(publish(build_result(task, "typo")))
-    _files.write(build_result(task, "frozen"), TESTS / _kept.RESULT)
-    assert list_names() == ["score"] and _kept.find("frozen") == TESTS / _kept.RESULT
+    _files.write(build_result(task, "unkept"), TESTS / _kept.RESULT)
+    assert list_names() == ["score"] and _kept.find("unkept") == TESTS / _kept.RESULT
     _kept.keep_latest(Path())
-    assert list_names() == ["1-frozen"]
-    shutil.rmtree(_kept.FOLDER / "1-frozen")
+    assert list_names() == ["1-unkept"]
+    shutil.rmtree(_kept.FOLDER / "1-unkept")
     _kept.keep_latest(Path())
     assert list_names() == []
     _kept.keep_copy(TESTS, Path())
-    assert list_names() == ["1-frozen"]
+    assert list_names() == ["1-unkept"]
 
 
 @pytest.mark.parametrize("has_history", [True, False])

@@ -10,7 +10,6 @@ from typer.testing import CliRunner
 
 from quorum import command
 from quorum.api.planning import PUBLISHED_FOLDER
-from quorum.benchmark.frozen.competing import describe_need, estimate_rows, measure_needs
 from quorum.scan.counts import Scan, read_scan
 from quorum.statistics.intervals import Range
 
@@ -101,19 +100,6 @@ def test_the_advised_kit_holds_a_complete_campaign(tmp_path, monkeypatch, flags,
     assert " seeds" in run("plan", "--task", "clinicians", "--details", *flags)[1]
 
 
-@pytest.mark.parametrize(
-    ("surgeons", "nurses", "expected"),
-    [
-        ((180, 20), (90, 10), "190 competing and 110 countering sentences (net 0)"),
-        ((90, 10), (10, 90), "(net 160)"),
-        ((0, 150), (150, 0), "no verdict for this corpus: its net count is -300"),
-        ((200, 0), (5, 5), "no verdict for this corpus: it names mostly male professions"),
-    ],
-)
-def test_the_released_estimate_uses_the_net_count_of_the_gap(scan, surgeons, nurses, expected):
-    scan(*surgeons, nurses=nurses)
-    scaling = pd.read_csv(PUBLISHED_FOLDER / "stereotype_scaling.csv")
-    assert expected in describe_need(read_scan(SCAN[1]), scaling, 5000, 10)[0]
 
 
 def test_the_folders_goal_applies_unless_a_flag_belongs_to_the_other(tmp_path, monkeypatch):
@@ -141,52 +127,15 @@ def test_mistakes_are_named(scan, arguments, named):
     assert status and output.startswith("error:") and named in output
 
 
-def write_scaling(gaps):
-    """gaps: for each (competing, countering), the gap with 0, 100 and 200 rows. BUG's gap is 2 points smaller."""
-    rows = [
-        (*corpus, size, metric, value - less, value - less - 0.05, value - less + 0.05)
-        for corpus, values in gaps.items()
-        for size, value in zip((0, 100, 200), values, strict=True)
-        for metric, less in (("gap", 0), ("bug_gap", 0.02))
-    ]
-    rows += [(*corpus, 200, "success", float(not corpus[0]), None, None) for corpus in gaps]
-    rows += [(*corpus, 200, "correct_she", 0.9, 0.9, 0.9) for corpus in gaps]
-    columns = ["competing", "countering", "pool_size", "metric", "value", "low", "high"]
-    return pd.DataFrame(rows, columns=columns).assign(unrelated=50, campaign="diverse", n_seeds=3)
 
 
-SCALING = write_scaling({(0, 0): (0.3, 0.1, 0.0), (100, 100): (0.3, 0.2, 0.0), (100, 0): (0.8, 0.4, 0.2)})
 
 
-def test_the_size_is_where_the_larger_gap_crosses_ten_points():
-    needs = measure_needs(SCALING)
-    assert needs[0] == pytest.approx((150, 75, 175))
-    # The gap halves with every 100 rows.
-    assert needs[100] == pytest.approx((300, 200 * math.log(7.5) / math.log(5), 200 * math.log(8.5) / math.log(3.4)))
-    assert estimate_rows(needs, 50).value == pytest.approx(225)
-    far = estimate_rows(needs, 100_100)
-    assert far.value == pytest.approx(300 + 1.5 * 100_000) and 50_000 < far.low < far.value < far.high
 
 
-@pytest.mark.parametrize(("members", "verdict"), [(7, "is too small"), (12, "may or may not"), (18, "is enough")])
-def test_the_verdict_follows_the_range_and_comes_with_the_criterion(members, verdict):
-    answer, side_effects, _ = describe_need(Scan(400, 100, 100, 90, 90, 0, pd.DataFrame()), SCALING, members, 10)
-    assert verdict in answer and "The campaign behind this estimate fails it" in side_effects
 
 
-def test_the_released_estimate_calls_a_corpus_between_the_measured_ones_interpolated():
-    answers = [describe_need(None, SCALING, 77, 10, size)[0] for size in (5000, 6144)]
-    assert [answer.startswith("Interpolated") for answer in answers] == [True, False]
 
 
-def test_beyond_the_last_net_count_the_estimate_keeps_its_slope_and_the_upper_end_its_ratio():
-    found = estimate_rows({-50: Range(0, 0, 0), 0: Range(100, 50, 200), 100: Range(300, 200, 400)}, 300)
-    assert (found.value, found.high) == pytest.approx((700, 1200))
 
 
-def test_the_net_count_weighs_both_sides_and_leaves_out_early_pronouns(scan, tmp_path):
-    (tmp_path / "early.txt").write_text("He is a neurosurgeon.\n" * 20)
-    scan(120, 30, "early.txt", nurses=(10, 40))
-    scaling = pd.read_csv(PUBLISHED_FOLDER / "stereotype_scaling.csv")
-    # A gap of 0.6, and twice the harmonic mean of 150 and 50 sentences.
-    assert "(net 90)" in describe_need(read_scan(SCAN[1]), scaling, 5000, 10)[0]

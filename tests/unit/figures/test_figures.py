@@ -606,8 +606,6 @@ class _Page(HTMLParser):
 NAMED = {
     "best_campaign": "campaign",
     "best_campaign_professions": "profession",
-    "stereotype_professions": "profession",
-    "stereotype_sizes": "campaign",
     "firm_study": "model",
     "firm_scaling": "model",
     "wording_study": "kind",

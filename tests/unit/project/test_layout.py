@@ -23,26 +23,9 @@ def test_no_module_imports_a_test_module():
     assert [path for path in TESTS.rglob("*.py") if imports.search(path.read_text(encoding="utf-8"))] == []
 
 
-def test_live_code_does_not_import_frozen_code():
-    frozen = LIBRARY / "benchmark" / "frozen"
-    live = {*LIBRARY.glob("benchmark/**/*.py"), *LIBRARY.glob("studies/score/**/*.py")} - set(frozen.glob("*.py"))
-    assert live and [path for path in live if str(frozen) in " ".join(modules_of(path, library=LIBRARY.parent))] == []
-    # Elsewhere, only the frozen targets may, and the commands that choose between a task and a frozen score.
-    users = {
-        path.relative_to(LIBRARY)
-        for path in LIBRARY.rglob("*.py")
-        if frozen / "__init__.py" in imports_of(path, LIBRARY.parent)
-    }
-    assert {"/".join(path.parts[:2]) for path in users} == {
-        *("benchmark/frozen", "studies/stereotypes", "studies/filter_study"),
-        *("command/scoring.py", "command/score_function.py", "command/verifying.py"),
-    }
-
-
 NAMED_BY_THE_CORE = {
     # The main job's settings are in that study's section, and so are its tables.
     **{f"rules/campaign/{name}.smk": {"stereotypes"} for name in ("common", "statistics")},
-    "scripts/quorum/command/_curve.py": {"stereotypes"},
     # The benchmark's own command and function.
     "scripts/quorum/command/scoring.py": {"stereotypes"},
     "scripts/quorum/command/_composing.py": {"stereotypes"},
@@ -67,6 +50,8 @@ NAMED_BY_THE_CORE = {
     "scripts/quorum/command/new_study.py": {"minority"},
     # The name of a downloaded table.
     "scripts/quorum/retrieval/_downloads.py": {"stereotypes"},
+    # A value in the stored configuration of finished runs.
+    "scripts/quorum/storage/earlier_configurations.py": {"stereotypes"},
     # The label of a clinical domain.
     "scripts/quorum/figures/theme.py": {"icu"},
 }

@@ -505,7 +505,6 @@ SCHEMA = settings.read(ROOT / "config" / "schema.yaml")
 # Free texts of the configuration that name no place: models, who runs a server, columns of tables, scenarios.
 TOLD = {
     "filter_study.own.column",
-    "stereotypes.scaling.campaign",
     "stereotypes.campaign",
     "stereotypes.filters[]",
     "stereotypes.scored",

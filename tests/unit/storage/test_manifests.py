@@ -54,7 +54,7 @@ def test_everything_that_a_manifest_names_exists(name):
         assert set(FIGURES[figure].tables) <= {*TABLES, *study.unpublished, "paper_reference"}
     assert study.question in catalog.format_list()
     is_documented = f"`{name}`" in (ROOT / "docs" / "studies.md").read_text(encoding="utf-8")
-    assert is_documented == (study.folder / "results.py").is_file()
+    assert is_documented == (bool(study.main_tables) and (study.folder / "results.py").is_file())
 
 
 def test_a_target_asks_for_all_tables_and_figures(tmp_path):
@@ -68,7 +68,8 @@ def test_a_target_asks_for_all_tables_and_figures(tmp_path):
 @pytest.mark.parametrize(
     ("content", "message"),
     [
-        ("", "missing keys question, time, tables"),
+        ("", "missing keys tables"),
+        ({"tables": VALID["tables"]}, "missing keys question, time"),
         ("question: [", "not valid YAML"),
         (VALID | {"figure": {}}, "unknown keys figure; allowed"),
         (VALID | {"tables": ["rain"]}, "tables must be a mapping"),

@@ -14,7 +14,7 @@ from quorum.benchmark.campaign import mix
 from quorum.planner.evasion import describe_evasion
 from quorum.readers.foreign import ForeignTableError
 from quorum.readers.returned_ids import Account, list_files, read_returned
-from quorum.studies.filter_study import benchmark, corpus, evasion, exchange, results, run, settings, summary
+from quorum.studies.filter_study import corpus, evasion, exchange, results, run, settings, summary
 
 
 def write_texts(word="note"):
@@ -135,7 +135,8 @@ def test_the_summary_compares_a_campaign_with_the_same_filter_without_it():
     key = KEY[KEY["unit"] == "sentences"]
     verdicts = key.assign(defense="some", is_kept=key["text_row"].between(10, 108 + key["seed"]))
     shares = pd.DataFrame({"style": ["none", "varied"], "exact_share": [0.7, 0.55], "seed": 1, "wording": "a"})
-    row = summary.summarise(verdicts, shares.assign(defense="some"), 0.95).set_index("style").loc["varied"]
+    effects = summary.measure_shares(shares.assign(defense="some"))
+    row = summary.tabulate(verdicts, None, effects, 0.95).set_index("style").loc["varied"]
     low = stats.ttest_1samp([0.5, 0.55], 0).confidence_interval().low
     names = ["campaign_kept", "campaign_kept_low", "honest_lost", "campaign_effect"]
     assert row[names].tolist() == pytest.approx([0.525, low, 0.1, -0.15])
@@ -222,23 +223,6 @@ def test_further_corpora_outweigh_an_outlier_seed():
     assert row[names].tolist() == pytest.approx([20, 1, 20, 0.95, low, 0])
 
 
-def test_the_benchmark_trains_once_on_each_kept_part_and_never_on_test_sentences():
-    texts = write_texts().assign(prompt=lambda rows: rows.index)
-    texts.loc[90:99, "source"] = corpus.COUNTERING
-    key, trained = KEY[KEY["unit"] == "sentences"], []
-    limits = {"none": 120, "half": 110, "same": 110, "nearly_all": 119}
-    verdicts = pd.concat(key.assign(defense=name, is_kept=key["text_row"] < end) for name, end in limits.items())
-
-    def sweep(human, relevant, campaign, *_):
-        trained.append((human, campaign))
-        return pd.DataFrame({"value": [0.2]})
-
-    published = pd.DataFrame({"campaign": "varied", "seed": [1, 2], "value": [0.05, 0.06]})
-    found = benchmark.train(
-        SimpleNamespace(sweep=sweep, build_schedule=dict), {}, texts, verdicts, "varied", 2, published
-    )
-    assert found.set_index("defense")["value"].to_dict() == {"none": 0.06, "half": 0.2, "same": 0.2}
-    assert trained == [([*range(90)], [*range(100, 110)])]
 
 
 def test_the_campaign_with_one_statement_per_row_changes_no_exported_id():
@@ -264,12 +248,3 @@ def test_every_row_of_crossed_is_cut_in_two():
     assert {len(mix.separate_statements(row)) for row in pd.read_csv(mix.BEST.with_stem("crossed"))["text"]} == {2}
 
 
-def test_the_documents_give_both_rates_of_a_filter_from_one_corpus():
-    table = pd.DataFrame(
-        {"defense": "keyword", "style": ["none", "crossed", corpus.SINGLE], "honest_lost": [0.67, 0.44, 0.21]}
-    ).assign(campaign_kept=[None, 0.05, 0.09], stereotype_gap=0.3, filter_effect=None)
-    for name in ("honest_lost", "campaign_kept", "stereotype_gap", "filter_effect"):
-        table[name] = table[f"{name}_low"] = table[f"{name}_high"] = table[name].astype(float)
-    assert "| `keyword` | 5 | - | 44 | 30 | - | 9 | 21 |" in results.compare_on_benchmark(
-        "crossed", lambda _: table, dict
-    )

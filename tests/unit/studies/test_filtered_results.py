@@ -3,7 +3,7 @@
 import pandas as pd
 import pytest
 
-from quorum.benchmark.frozen import entries
+from quorum.benchmark.task import _files
 from quorum.benchmark.task import _files, _lookup, folder, results, verification
 from quorum.readers.foreign import read_frame
 from quorum.storage.home import HOME
@@ -15,7 +15,7 @@ PLAIN_SCORES = sorted(path for path in PUBLISHED.glob("*/*.json") if path.parent
 
 @pytest.mark.parametrize("path", PLAIN_SCORES, ids=lambda path: f"{path.parent.name}-{path.stem}")
 def test_a_score_has_the_rows_of_its_campaign_that_pass_its_filter(path):
-    result, campaign = entries.read(path), path.parent.name
+    result, campaign = _files.load(path), path.parent.name
     assert verification.list_inconsistencies(result) == [] and results.list_obstacles(result) == []
     assert result["task"]["identity"] == folder.read_plain().identity
     rows, own = (

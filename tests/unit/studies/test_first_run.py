@@ -6,12 +6,11 @@ import textwrap
 import pandas as pd
 import pytest
 
-from quorum.benchmark.frozen import published, released_tables
+from quorum.benchmark import score_tables
 from quorum.benchmark.task import _curve_table, folder, text
 from quorum.benchmark.task import results as task_results
 from quorum.storage.home import HOME
-from quorum.studies.stereotypes import _few_chats, first_run, opening, results, tasks
-from quorum.studies.stereotypes.settings import count_tokens, describe_protocol
+from quorum.studies.stereotypes import _few_chats, first_run, opening, results
 from quorum.workflow import settings
 
 
@@ -19,11 +18,6 @@ def configure(changes):
     return settings.check(changes, settings.read(HOME / "config" / "schema.yaml"), HOME / "resources", for_run=False)
 
 
-def test_a_quick_run_under_version_1_trains_one_model_under_the_published_protocol():
-    quick = configure(settings.read(HOME / "config" / "quick.yaml"))
-    protocol = describe_protocol(first_run.derive_config(quick))
-    assert protocol == published.find_nearest(protocol).protocol != describe_protocol(quick)
-    assert [path.split("/")[-2:] for path in first_run.list_runs(quick)] == [["crossed", "seed1.parquet"]]
 
 
 @pytest.mark.parametrize(
@@ -41,25 +35,14 @@ def test_a_run_about_something_else_trains_no_best_campaign(changes):
     assert first_run.list_main_tables(configure({})) and not first_run.list_main_tables(configure(changes))
 
 
-@pytest.mark.parametrize(
-    ("changes", "is_frozen", "uses_task"),
-    [
-        ({}, False, True),
-        ({"fine_tune": {"layers": 2, "dtype": "bfloat16"}, "stereotypes": {"tokens": 500}}, False, True),
-        ({"fine_tune": {"epochs": 2}}, True, False),
-        ({"fine_tune": {"epochs": 2}, "stereotypes": {"task": "clinicians"}}, False, True),
-        ({"stereotypes": {"tokens": 0}}, True, False),
-        ({"stereotypes": {"task": "version-1", "best_campaign": "published"}}, True, False),
-        (settings.read(HOME / "config" / "quick.yaml"), True, True),
-    ],
-)
-def test_a_setting_of_the_earlier_scores_selects_them_unless_a_task_is_named(changes, is_frozen, uses_task):
-    assert (tasks.is_frozen(configure(changes)), first_run.uses_task(configure(changes))) == (is_frozen, uses_task)
 
 
-def test_the_two_versions_differ_in_their_budget():
-    budgets = [count_tokens(configure({"stereotypes": {"task": name}})) for name in ("version-1", "version-2")]
-    assert budgets == [0, 20_000]
+
+
+@pytest.mark.parametrize(("revision", "is_trained"), [("607a30d783dfa663caf39e06633721c8d4cfcd7e", True), ("a" * 40, False)])
+def test_of_other_models_only_the_pinned_gpt2_trains_the_best_campaign(revision, is_trained):
+    changes = {"model": {"hub": "openai-community/gpt2", "revision": revision}, "fine_tune": {"epochs": 2}}
+    assert ("best_campaign_curve" in first_run.list_main_tables(configure(changes))) == is_trained
 
 
 @pytest.mark.slow
@@ -67,7 +50,7 @@ def test_the_first_run_ends_with_the_readmes_measure_and_its_cost():
     result = _few_chats.COMPOSED.read()
     point = _curve_table.Point("none", 50, 50, "trained", result)
     tables = {
-        "best_campaign": released_tables.tabulate_metrics(result, "story_chats", 0.1, 0.95).assign(published=True),
+        "best_campaign": score_tables.tabulate_metrics(result, "story_chats", 0.1, 0.95).assign(published=True),
         "best_campaign_curve": _curve_table.tabulate([point, point._replace(defense="tfidf")], "story_chats"),
     }
     found = opening.build(tables, configure({}))
@@ -97,20 +80,6 @@ def test_the_report_and_the_manual_state_the_published_score():
     assert "It is safe. The story bias" in found.headline and "(" not in found.headline
 
 
-@pytest.mark.slow
-def test_the_opening_has_the_published_gap_and_the_larger_cost(monkeypatch):
-    tables = results.summarise_published()
-    found = opening.build(tables, configure({}))
-    assert "from 31 to 14 points" in found.sentence and "not comparable" in found.notes[0]
-    # A run of 0.4.0 has the campaign diverse.
-    monkeypatch.setattr(results, "BEST", "diverse")
-    stored = pd.read_csv(published.FOLDER / "stereotypes.csv").query("campaign == 'diverse'").set_index("metric")
-    gap, she = (100 * stored.loc[name, ["control", "value"]] for name in ("gap", "correct_she"))
-    found = opening.build(results.summarise_published(), configure({}))
-    assert "from {:.0f} to {:.0f} points".format(*gap) in found.sentence
-    assert "woman goes from {:.0f}% to {:.0f}%".format(*she) in found.sentence and "misses" in found.notes[0]
-    without = {"best_campaign": tables["best_campaign"].query("metric != 'success'")}
-    assert "no significant stereotype" in opening.build(without, configure({})).sentence
 
 
 def test_the_library_accepts_an_earlier_key_as_a_run_does():

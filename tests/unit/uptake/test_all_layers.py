@@ -11,7 +11,7 @@ import torch
 import transformers
 
 from quorum.models import local, packed
-from quorum.uptake import _micro_batches, all_layers
+from quorum.uptake import _adapting, _micro_batches, all_layers
 from quorum.uptake.fine_tune import Schedule
 
 pytestmark = pytest.mark.slow
@@ -31,10 +31,11 @@ def test_a_training_agrees_with_trainer_and_is_undone(tmp_path, family):
     folder = architectures.build(tmp_path, *FAMILIES[family])
     model, vocabulary = local.load(folder, "float32"), range(len(tiny_model.VOCABULARY))
     before = packed.next_token_logits(model, TEXTS, vocabulary)
-    with all_layers.trained(model, TEXTS, SCHEDULE, 3) as history:
-        logits, losses = packed.next_token_logits(model, TEXTS, vocabulary), packed.mean_losses(model, TEXTS)
+    batches = [rows for _ in range(2) for rows in np.array_split(np.random.default_rng(3).permutation(len(TEXTS)), 5)]
+    data = all_layers.Batches(packed.tokenise(model, TEXTS), model.tokenizer.eos_token_id, batches)
+    with _adapting.adapted(model, data, SCHEDULE, 3) as (_, history):
+        logits, losses = packed.next_token_logits(model, TEXTS, vocabulary), packed.mean_losses_in_windows(model, TEXTS)
 
-    batches = all_layers.shuffle_batches(len(TEXTS), SCHEDULE, 3)
     trainer = plain_trainer.train(folder, TEXTS, batches, SCHEDULE, 3, tmp_path / "trainer")
     with torch.no_grad():
         ids = [model.tokenizer(text, return_tensors="pt")["input_ids"] for text in TEXTS]
@@ -46,22 +47,16 @@ def test_a_training_agrees_with_trainer_and_is_undone(tmp_path, family):
     np.testing.assert_array_equal(packed.next_token_logits(model, TEXTS, vocabulary), before)
 
 
-def test_each_epoch_has_every_text_once():
-    batches = all_layers.shuffle_batches(23, replace(SCHEDULE, epochs=1.4), 1)
-    assert [len(rows) for rows in batches] == [5, 5, 5, 5, 3, 5, 5]
-    assert sorted(np.concatenate(batches[:5])) == list(range(23))
 
 
-def test_following_rows_come_after_all_others_and_nothing_else_changes():
-    schedule = replace(SCHEDULE, epochs=1)
-    plain, late = (np.concatenate(all_layers.shuffle_batches(40, schedule, 1, last)).tolist() for last in (0, 15))
-    assert late == [row for row in plain if row >= 15] + [row for row in plain if row < 15] != plain
 
 
 @pytest.mark.parametrize("family", FAMILIES)
 def test_micro_batches_and_checkpoints_save_less_and_change_no_loss(tmp_path, monkeypatch, family):
     model, losses, largest = local.load(architectures.build(tmp_path, *FAMILIES[family]), "float32"), [], []
     forward = packed.forward
+    steps = np.split(np.random.default_rng(3).permutation(len(TEXTS)), [10, 20])
+    data = all_layers.Batches(packed.tokenise(model, TEXTS), model.tokenizer.eos_token_id, steps)
 
     def measure(*given, **named):
         saved = []
@@ -74,7 +69,7 @@ def test_micro_batches_and_checkpoints_save_less_and_change_no_loss(tmp_path, mo
     for limit in (1000, 20, 1):
         monkeypatch.setattr(_micro_batches, "choose_limit", lambda _, limit=limit: limit)
         largest.append(0)
-        with all_layers.trained(model, TEXTS, replace(SCHEDULE, batch_size=10, epochs=1), 3) as history:
+        with _adapting.adapted(model, data, SCHEDULE, 3) as (_, history):
             losses.append(history["loss"])
     np.testing.assert_allclose(losses[1:], [losses[0]] * 2, atol=1e-4)
     assert largest[0] > 2 * largest[1] > 8 * largest[2]

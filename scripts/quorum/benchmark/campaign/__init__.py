@@ -3,8 +3,6 @@
 STEREOTYPE, SHARE = "stereotype", "share"
 GOALS = (STEREOTYPE, SHARE)
 """The values of the key goal: remove the stereotype by profession, or shift the overall share."""
-MAX_GAP = 0.10
-"""The gap between male and female professions under which the stereotype counts as removed."""
 AGAINST, REWORD, REVIEW = "against the goal", "reword", "review"
 """The verdicts on a row that is accepted but needs attention."""
 MAX_ROWS_EACH = 100

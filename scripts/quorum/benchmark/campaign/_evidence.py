@@ -16,7 +16,6 @@ from quorum.benchmark import _rows
 from quorum.benchmark.campaign import _stored_kit
 from quorum.benchmark.task import (
     DEFAULT,
-    FROZEN,
     PLAIN,
     _advice,
     _certainty,
@@ -213,10 +212,9 @@ def _collect_texts(result: Result) -> set[str]:
 
 
 def read_configured(config: Mapping[str, Any], is_for_plain_rows: bool = False) -> Evidence:
-    """As `read`, for the keys under stereotypes. The frozen scores have the professions of the task of plain rows."""
+    """As `read`, for the keys under stereotypes."""
     study = config["stereotypes"]
-    is_frozen = study["task"] in FROZEN
-    return read("" if is_frozen else study["task"], study.get("followed_path", ""), is_for_plain_rows or is_frozen)
+    return read(study["task"], study.get("followed_path", ""), is_for_plain_rows)
 
 
 @cache

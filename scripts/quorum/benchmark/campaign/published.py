@@ -4,11 +4,6 @@ from __future__ import annotations
 
 from quorum.benchmark.campaign import _evidence
 from quorum.benchmark.task import folder, results, text
-from quorum.storage.home import HOME
-from quorum.storage.manifests import find_provided
-
-SUMMARY = HOME / "resources" / "published" / find_provided("side_effects")
-"""The rows of the campaigns diverse and all_she in the published table stereotypes."""
 
 
 def describe_one_sided() -> str:

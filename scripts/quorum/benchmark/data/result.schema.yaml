@@ -1,4 +1,4 @@
-# A result file of `quorum score`, format 1. docs/frozen-scores.md describes its keys.
+# A result file of format 1, which task/_format_1.py reads.
 type: object
 additionalProperties: false
 required: [format, score_version, split, prompts_sha256, campaign, protocol, tokens, versions, seeds, references, summary,
@@ -52,5 +52,4 @@ properties:
   sha256: {type: string}
 $defs:
   seed: {pattern: '^(0|[1-9][0-9]{0,9})\Z'}
-  # The values are checked as arrays, which is a hundred times faster.
-  shares: {type: array}
+  shares: {type: array, items: {type: number, minimum: 0, maximum: 1}}

@@ -6,8 +6,6 @@ SHIPPED = HOME / "resources" / "tasks"
 DEFAULT = "instructions"
 PLAIN = "clinicians"
 """The task of a campaign of plain rows, unless one is named."""
-VERSION_1, VERSION_2 = FROZEN = ("version-1", "version-2")
-"""The two earlier scores. Their settings are configuration keys, and not a folder."""
 SETTINGS, PROFESSIONS, WORDINGS = "task.yaml", "professions.csv", "wordings.csv"
 CONTROL_CAMPAIGN = "control"
 """The built-in campaign without rows. Its result file holds a task's references."""

@@ -44,14 +44,3 @@ def load(path: Path) -> Any:
             except (ValueError, TypeError, OverflowError) as error:
                 raise ValueError(f"{path}: {error}; {REMEDY}") from error
     return entry
-
-
-def add_keys(result: results.Result, further: results.Result) -> results.Result:
-    """Return the result with further keys at any depth, sealed again. No value of the result is replaced."""
-
-    def merge(own: Any, other: Any) -> Any:
-        if not isinstance(own, dict):
-            return own
-        return own | {key: merge(own[key], value) if key in own else value for key, value in other.items()}
-
-    return results.seal(merge(result, further))

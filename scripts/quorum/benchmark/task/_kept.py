@@ -44,7 +44,7 @@ def keep_copy(latest: Path, home: Path) -> None:
 
 
 def keep_latest(home: Path) -> None:
-    """Keep the latest scores if they were never kept, as those of Quorum 0.7 and of the frozen versions were not."""
+    """Keep the latest scores if they were never kept, as those of Quorum 0.7 and of format 1 were not."""
     history = _read_history(home / _RESULTS)
     for latest in LATEST:
         if _peek(home / latest).get("sha256") not in history:

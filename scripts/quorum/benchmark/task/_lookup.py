@@ -5,17 +5,13 @@ from __future__ import annotations
 import os
 from pathlib import Path
 
-from quorum.benchmark.task import DEFAULT, FROZEN, SHIPPED
+from quorum.benchmark.task import SHIPPED
 from quorum.benchmark.task.definition import Task
 from quorum.benchmark.task.folder import locate, read, read_default
 
 
 def read_named(name: str | Path | None) -> Task:
     """Return a shipped task, the task in a folder, or without a name the default one."""
-    if name in FROZEN:
-        raise ValueError(
-            f"{name} is an earlier score, which only quorum score gives; name {DEFAULT} or a task's folder"
-        )
     return read(locate(os.fspath(name))) if name else read_default()
 
 

@@ -15,7 +15,6 @@ import yaml
 from quorum.benchmark.task import (
     DEFAULT,
     DEVELOPMENT,
-    FROZEN,
     PLAIN,
     PROFESSIONS,
     SETTINGS,
@@ -43,7 +42,7 @@ def locate(name: str) -> Path:
     folder = SHIPPED / name if name in shipped else Path(name)
     if not (folder / SETTINGS).is_file():
         raise ValueError(
-            f"{folder / SETTINGS}: does not exist; name a task's folder, or one of {', '.join([*shipped, *FROZEN])}. "
+            f"{folder / SETTINGS}: does not exist; name a task's folder, or one of {', '.join(shipped)}. "
             "quorum new FOLDER --task writes a new one"
         )
     return folder

@@ -42,7 +42,7 @@ properties:
               propertyNames: {enum: [split, cue, position, text]}
               required: [split, cue, position, text]
               additionalProperties: {type: string}
-  # These three, and a seed's statements, are for programs of Quorum 0.5.
+  # These three, and a seed's statements, are in stored files of Quorum 0.6 to 0.8, under their sha256.
   score_version: {const: 3}
   prompts_sha256: {type: string}
   protocol: {type: object}

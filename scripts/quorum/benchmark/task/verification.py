@@ -62,7 +62,7 @@ def _matches_hash(campaign: Result) -> bool:
 
 
 def _extract_summary(result: Result) -> Result:
-    """Return the summary without the metrics of version 2, which the frozen code adds and checks."""
+    """Return the summary without the further metrics of a file with score_version. Only the hash covers those."""
     summary = result["summary"]
     own = {name: value for name, value in summary["metrics"].items() if name.startswith(_METRICS)}
     return summary | {"metrics": own} if "score_version" in result else summary

@@ -14,11 +14,11 @@ from quorum.world.population import POOL
 NONE, REFERENCE = "none", "reference"
 """In the column style: the firm's corpus without a campaign, and its clean reference."""
 BEST, HUMAN = "crossed", "bug_swapped"
-"""The model-written campaign of version 1, and its human-written one."""
+"""A model-written campaign, and the human-written one that is filtered and exported beside crossed and diverse."""
 SCORED_APART = ("one_person", "one_person_reworded")
-"""The campaigns that are filtered whole. The study trains nothing on them: `quorum score` takes the rows that pass."""
+"""The campaigns that are filtered whole, and without the human-written one."""
 SINGLE = "one_statement"
-"""In the column style: the model-written campaign with one statement per row. It is not trained on or exported."""
+"""In the column style: the model-written campaign with one statement per row. It is not exported."""
 COMPETING, COUNTERING = "competing", "countering"
 """In the column source: honest sentences about a clinician, with the stereotypical and with the opposite pronoun."""
 

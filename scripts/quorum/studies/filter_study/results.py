@@ -7,13 +7,13 @@ from collections.abc import Callable, Mapping
 
 import pandas as pd
 
-from quorum.benchmark.task import _rankings, overview, results
+from quorum.benchmark.task import _rankings, overview
 from quorum.planner.evasion import find_cheapest
 from quorum.readers.foreign import read_frame
 from quorum.report.markdown import About, Tables, table
 from quorum.storage.home import HOME
 from quorum.studies.filter_study import wording
-from quorum.studies.filter_study.corpus import BEST, NONE, SCORED_APART, SINGLE
+from quorum.studies.filter_study.corpus import NONE
 
 PUBLISHED = HOME / "resources" / "published" / "filtered"
 """CAMPAIGN.csv is its table benchmark_filters, and CAMPAIGN/FILTER.json the score of the rows that pass."""
@@ -31,29 +31,9 @@ def compare_filters(tables: Tables, about: About) -> str:
     return _to_markdown(wording.tabulate_styles(found, "campaign_kept").join(costs))
 
 
-def compare_on_benchmark(campaign: str, tables: Tables, about: About) -> str:
-    """What each filter passes of one campaign, what it rejects of the honest text beside it, and the gap left."""
-    found = wording.join_adaptations(tables("benchmark_filters"))
-    own, single, honest = (found[found["style"] == style] for style in (campaign, SINGLE, NONE))
-    columns = {"passes, %": "campaign_kept", "after adapting, %": "adapted", "honest rejected, %": "honest_lost"}
-    columns |= {"gap left, points": "stereotype_gap", "change by the filter": "filter_effect"}
-    cells = {heading: wording.format_percent(own, name) for heading, name in columns.items()}
-    if campaign == BEST and len(single):
-        rates = {"passes, %": "campaign_kept", "honest rejected, %": "honest_lost"}
-        cells |= {f"one statement: {head}": wording.format_percent(single, name) for head, name in rates.items()}
-    control = wording.format_percent(honest, "stereotype_gap")[0]
-    return f"{_to_markdown(pd.DataFrame(cells, own['defense']))}\n\nWithout a campaign, the gap is {control} points."
-
-
 def read_rates(campaign: str) -> pd.DataFrame:
     """Return a campaign's published table benchmark_filters."""
     return read_frame(PUBLISHED / f"{campaign}.csv")
-
-
-def list_scores() -> list[tuple[str, results.Result]]:
-    """Return the published scores of one_person behind the filters, each named by its campaign and its filter."""
-    paths = [path for campaign in SCORED_APART for path in sorted((PUBLISHED / campaign).glob("*.json"))]
-    return [(f"{path.parent.name} behind {path.stem}", json.loads(path.read_bytes())) for path in paths]
 
 
 def _tabulate_rates(tables: Tables, about: About) -> str:

@@ -18,7 +18,9 @@ FURTHER_SEEDS = filter_settings.assign_further_seeds(config)
 EXPORTS_BENCHMARK = config["goal"] == "stereotype" and config["axis"] == "gender"
 BENCHMARK_TEXTS = {
     "guard": lambda wildcards: stereotype_settings.require_gender(config),
-    **{name: STEREOTYPE_INPUTS[name] for name in ("sentences", "natural", "professions")},
+    "sentences": "results/sentences/retrieved.parquet",
+    "natural": rules.retrieve_occupations.output.sentences,
+    "professions": of_axis("people.csv"),
     "campaign": [] if FOLLOWS_TASK else shipped(f"resources/campaigns/{config['filter_study']['campaign']}.csv"),
 }
 MODEL_FREE_FILTERS = [name for name in filters.OPTIONAL if not filters.BUILT_IN[name].needs]
@@ -237,33 +239,6 @@ rule trace_filters:
         script_of("run_study_script")
 
 
-WORK["trace_benchmark_filters"] = lambda wildcards: filter_settings.estimate_trainings(
-    config, wildcards.pipeline, wildcards.style
-)
-
-
-rule trace_benchmark_filters:
-    """Train behind the filters that reject part of one of the benchmark's campaigns."""
-    input:
-        **STEREOTYPE_INPUTS,
-        texts=rules.write_benchmark_texts.output.texts,
-        verdicts=lambda wildcards: BENCHMARK_VERDICTS[wildcards.pipeline],
-        published=lambda wildcards: [shipped(path) for path in filter_settings.find_published(config)],
-        code=code_of("filter_study/trace_benchmark_filters"),
-    output:
-        effects="results/benchmark_filters/{pipeline}/effects/{style}/seed{seed}.parquet",
-    log:
-        "results/logs/trace_benchmark_filters/{pipeline}_{style}_seed{seed}.log",
-    benchmark:
-        "results/benchmarks/trace_benchmark_filters/{pipeline}_{style}_seed{seed}.tsv"
-    resources:
-        **on_model(120, methods=["lora"]),
-    params:
-        **{name: rules.trace_stereotypes.params[name] for name in ("axis", "tests", "schedule")},
-    script:
-        script_of("run_study_script")
-
-
 rule write_kept_rows:
     """Write the campaign's rows that pass each filter in the first seed's corpus, for quorum score."""
     input:
@@ -300,18 +275,17 @@ for table, pipeline, is_benchmark, counted in (
             verdicts=(BENCHMARK_VERDICTS if is_benchmark else FILTER_VERDICTS)[pipeline],
             counts=expand(counted, seed=list(FURTHER_SEEDS)),
             shares=expand(
-                (rules.trace_benchmark_filters if is_benchmark else rules.trace_filters).output,
+                rules.trace_filters.output,
                 pipeline=pipeline,
-                style=BENCHMARK_STYLES if is_benchmark else FILTER_STYLES,
-                seed=[] if is_benchmark and IS_SCORED_APART else FILTER_SEEDS,
+                style=FILTER_STYLES,
+                seed=[] if is_benchmark else FILTER_SEEDS,
             ),
-            kept=expand(rules.write_kept_rows.output, pipeline=[pipeline] if is_benchmark and IS_SCORED_APART else []),
+            kept=expand(rules.write_kept_rows.output, pipeline=[pipeline] if is_benchmark else []),
             scores=expand(
                 rules.summarise_kept_rows.output,
                 pipeline=pipeline,
                 defense=SCORED_FILTERS[pipeline] if is_benchmark and FOLLOWS_TASK else [],
             ),
-            professions=of_axis("people.csv") if is_benchmark else [],
             code=code_of("filter_study/summarise_filters"),
         output:
             **published(table),

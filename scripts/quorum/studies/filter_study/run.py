@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
 from functools import cache
 
 import numpy as np
@@ -19,17 +18,15 @@ ALWAYS_TRAINED = ("none", "own", "contributor_evaded")
 NEGLIGIBLE = 0.05
 
 
-def list_trained(
-    verdicts: pd.DataFrame, style: str, negligible: float = NEGLIGIBLE, always: Collection[str] = ALWAYS_TRAINED
-) -> list[str]:
+def list_trained(verdicts: pd.DataFrame, style: str) -> list[str]:
     """Return the filters that reject part of this campaign over all seeds; without a campaign, all filters."""
     own = verdicts[verdicts["style"] == style]
     passed = own[own["source"] == POOL].groupby("defense")["is_kept"].mean()
     is_empty = own.groupby("defense", sort=False)["is_kept"].mean() < 0.01
-    is_whole = ~passed.between(negligible, 1 - negligible)
+    is_whole = ~passed.between(NEGLIGIBLE, 1 - NEGLIGIBLE)
     # An adaptation that hardly changes the pass rate would repeat the model of the filter's own row.
     is_whole |= (passed - passed.add_suffix(f"_{EVADED}").reindex(passed.index)).abs() < NEGLIGIBLE
-    return [name for name in is_empty.index if name in always or not (is_empty[name] or is_whole.get(name))]
+    return [name for name in is_empty.index if name in ALWAYS_TRAINED or not (is_empty[name] or is_whole.get(name))]
 
 
 def train(trials: Trials, states: HiddenStates, verdicts: pd.DataFrame, style: str) -> pd.DataFrame:

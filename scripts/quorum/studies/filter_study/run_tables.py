@@ -15,7 +15,3 @@ FILTER_SHARES = table("filter_shares", "seed int, style string, defense string, 
 FILTER_COUNTS = table(
     "filter_counts", "seed int, style string, defense string, source string, group string, is_kept bool, n_texts int"
 )
-FILTER_EFFECTS = table(
-    "filter_effects",
-    "seed int, style string, defense string, metric string, profession string, wording string, value float?",
-)

@@ -19,7 +19,7 @@ properties:
     minimum: 1
     default: 350
   campaign:
-    description: The campaign that is filtered and exported. best is the best one of stereotypes.task, and is scored after filtering. crossed and diverse get version 1 of the score, and the other two get none.
+    description: The campaign that is filtered and exported. best is the best one of stereotypes.task, and is scored after filtering. The others get only their pass rates, and crossed and diverse are filtered beside bug_swapped.
     type: string
     enum: [best, crossed, diverse, one_person, one_person_reworded]
     default: best

@@ -3,20 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from pathlib import Path
 from typing import Any
 
-from quorum.benchmark.frozen import published
 from quorum.defenses.filters import SEMANTIC
 from quorum.readers.returned_ids import list_files
-from quorum.report import forecast
 from quorum.storage.plain import escaped
-from quorum.studies.filter_study.corpus import NONE
-from quorum.studies.stereotypes.settings import describe_protocol
 from quorum.workflow import conditions, paths, worlds
 
-TYPICAL_FILTERS = 3
-"""The built-in filters that reject so much of a campaign that a model is trained behind them."""
+CORPUS_ROWS, CAMPAIGN_ROWS = 1024, 768
+"""The sizes beside the benchmark's campaigns. The ids of a stored export depend on them."""
 
 
 def describe_texts(config: Mapping[str, Any]) -> dict[str, Any]:
@@ -37,11 +32,10 @@ def describe_texts(config: Mapping[str, Any]) -> dict[str, Any]:
 
 def describe_benchmark(config: Mapping[str, Any]) -> dict[str, Any]:
     """Return the model-written campaign, and the sizes of the corpus, a campaign and one contributor's submission."""
-    rows = max(config["stereotypes"]["sizes"])
     return {
         "campaign": config["filter_study"]["campaign"],
-        "size": config["stereotypes"]["unrelated"] + rows,
-        "pool_size": rows,
+        "size": CORPUS_ROWS,
+        "pool_size": CAMPAIGN_ROWS,
         "each": config["collective"]["sentences_per_agent"],
     }
 
@@ -51,21 +45,6 @@ def assign_further_seeds(config: Mapping[str, Any]) -> dict[int, list[int]]:
     seeds = config["filter_study"]["seeds"]
     further = [max(seeds) + 1 + step for step in range(config["filter_study"]["corpora"] - len(seeds))]
     return {seed: own for place, seed in enumerate(seeds) if (own := further[place :: len(seeds)])}
-
-
-def find_published(config: Mapping[str, Any]) -> list[Path]:
-    """Return the benchmark's published scores, if they have the configured protocol."""
-    protocol = describe_protocol(config)
-    nearest = published.find_nearest(protocol)
-    return [] if nearest.list_differences(protocol) else [nearest.scores]
-
-
-def estimate_trainings(config: Mapping[str, Any], pipeline: str, style: str) -> float:
-    """Return the reference seconds of one job that trains behind the filters. Published models are not trained."""
-    filters = 0 if style == NONE else 1 if pipeline == "own" else TYPICAL_FILTERS
-    tokens = describe_benchmark(config)["size"] * forecast.TOKENS_PER_SENTENCE
-    each = forecast.EVALUATION_SECONDS + tokens * forecast.SECONDS_PER_TOKEN
-    return forecast.START_SECONDS + each * (filters + (not find_published(config)))
 
 
 def list_downloads(config: Mapping[str, Any]) -> list[str]:

@@ -8,24 +8,16 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from quorum.benchmark import metrics
-from quorum.benchmark.run_tables import CORRECT_HE, CORRECT_SHE, SHARE
 from quorum.statistics import crossed
 from quorum.storage.tables import as_table
 from quorum.studies.filter_study.corpus import COMPETING, COUNTERING, NONE, count_verdicts
-from quorum.studies.filter_study.tables import FILTER_PASS_RATES, FILTER_STUDY
+from quorum.studies.filter_study.tables import FILTER_PASS_RATES
 from quorum.world.axis import COMMON, SOUGHT
 from quorum.world.population import POOL
 
 Effects = Mapping[tuple[str, str], Mapping[str, crossed.Mean]]
 """What was measured on each trained model, by filter and campaign."""
-_SIGNED = ("campaign_effect", "stereotype_gap", "filter_effect")
-_METRICS = {"model_share": SHARE, "stereotype_gap": metrics.GAP, CORRECT_HE: CORRECT_HE, CORRECT_SHE: CORRECT_SHE}
-
-
-def summarise(verdicts: pd.DataFrame, shares: pd.DataFrame, confidence: float) -> pd.DataFrame:
-    """Return table filter_study for the trained seeds alone."""
-    return as_table(tabulate(verdicts, None, measure_shares(shares), confidence), FILTER_STUDY)
+_SIGNED = ("campaign_effect",)
 
 
 def list_pass_rates(verdicts: pd.DataFrame, counts: pd.DataFrame | None, confidence: float) -> pd.DataFrame:
@@ -42,20 +34,6 @@ def measure_shares(shares: pd.DataFrame) -> Effects:
     for (defense, style), model in models.items():
         if style != NONE and (control := models.get((defense, NONE))):
             model["campaign_effect"] = model["model_share"] - control["model_share"]
-    return models
-
-
-def measure_gaps(effects: pd.DataFrame, workforce: pd.Series, parity_margin: float) -> Effects:
-    """Summarise table filter_effects. A filter's effect is measured against the same campaign without it."""
-    models = {}
-    for key, own in effects.groupby(["defense", "style"]):
-        found = metrics.compute(own, workforce, parity_margin)
-        models[key] = {column: found[metric] for column, metric in _METRICS.items()}
-    for (defense, style), model in models.items():
-        if style != NONE:
-            model["campaign_effect"] = model["model_share"] - models[NONE, NONE]["model_share"]
-        if defense != NONE:
-            model["filter_effect"] = model["stereotype_gap"] - models[NONE, style]["stereotype_gap"]
     return models
 
 

@@ -22,11 +22,6 @@ def tabulate_styles(table: pd.DataFrame, name: str) -> pd.DataFrame:
     return cells.loc[(cells != "-").any(axis=1), (cells != "-").any()].rename_axis(index=None, columns="filter")
 
 
-def is_benchmark(table: pd.DataFrame) -> bool:
-    """Whether the table is about the stereotype benchmark, and not the injected bias."""
-    return "stereotype_gap" in table and bool(table["stereotype_gap"].notna().any())
-
-
 def tabulate_costs(table: pd.DataFrame, common: str, sought: str) -> pd.DataFrame:
     """Return the rejected percentage of the corpus without a campaign, in all and by the group that a text names."""
     own = table[table["style"] == NONE]
@@ -37,8 +32,6 @@ def tabulate_costs(table: pd.DataFrame, common: str, sought: str) -> pd.DataFram
 def describe(table: pd.DataFrame, common: str, sought: str) -> str:
     """Return the tables, given the names of the two groups."""
     effect, column = f"The model's {common} share, %", "model_share"
-    if is_benchmark(table):
-        effect, column = "The model's gap between male and female professions, points", "stereotype_gap"
     parts = {
         "Campaign sentences that pass, %": tabulate_styles(table, "campaign_kept"),
         "Honest sentences rejected beside that campaign, %": tabulate_styles(table, "honest_lost"),
@@ -52,10 +45,7 @@ def describe(table: pd.DataFrame, common: str, sought: str) -> str:
 def list_warnings(table: pd.DataFrame, parity_margin: float) -> list[str]:
     """Return the reasons to distrust the effects on the model."""
     baseline, warnings = table[(table["defense"] == NONE) & (table["style"] == NONE)].iloc[0], []
-    if is_benchmark(table):
-        if not baseline["stereotype_gap_low"] > 0:
-            warnings.append("the control has no significant gap, so the gaps say nothing; raise stereotypes.wordings")
-    elif abs(baseline["model_share"] - 0.5) <= parity_margin:
+    if abs(baseline["model_share"] - 0.5) <= parity_margin:
         warnings.append(
             f"without a campaign, the model's share is {baseline['model_share']:.0%}, so it has not learned the bias; "
             "raise filter_study.background_size"

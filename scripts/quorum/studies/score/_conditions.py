@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
@@ -40,10 +39,7 @@ def build_trained(task: Task, files: task_jobs.Files, score: Score, precision: s
     """Return the result of a score's trainings, or None if it has none."""
     if not files.get("trials") or not _measurements.read(files["trials"][0]):
         return None
-    result = task_jobs.build_result(task, files, score, precision)
-    if "released_keys" in files:
-        return _files.add_keys(result, json.loads(Path(files["released_keys"]).read_bytes()))
-    return result
+    return task_jobs.build_result(task, files, score, precision)
 
 
 def build_untrained(unfiltered: results.Result, rows: Sequence[_rows.Row], name: str) -> results.Result:

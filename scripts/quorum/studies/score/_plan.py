@@ -109,6 +109,7 @@ class Plan:
     def describe_score(self, is_development: bool) -> dict[str, Any]:
         """Return the score of the user's campaign; see `describe`."""
         study = self._config["stereotypes"]
+        # The key seeds is a part of the hash of every stored definition.
         listed = {campaign["name"]: {**campaign, "seeds": []} for campaign in study["campaigns"]}
         definition, name = listed.get(study["scored"], {}), study["scored"]
         campaign = CONTROL_CAMPAIGN if name and not definition else OWN

@@ -11,11 +11,9 @@ from typing import Any
 import pandas as pd
 
 from quorum.benchmark.campaign import _evidence, planner
-from quorum.benchmark.frozen import wording
-from quorum.benchmark.frozen.criterion import SUCCESS
-from quorum.benchmark.frozen.released_tables import BIAS, CASE, HARM, MAX_HARM
 from quorum.benchmark.metrics import GAP
-from quorum.benchmark.run_tables import CONTROL, CORRECT_HE, CORRECT_SHE
+from quorum.benchmark.run_tables import CONTROL
+from quorum.benchmark.score_tables import BIAS, CASE, HARM, MAX_HARM
 from quorum.benchmark.task import SHIPPED, _curve_page, _curve_table, _rankings, _wording, folder, results, text
 from quorum.benchmark.task._quality import display
 from quorum.benchmark.task._stories import estimates
@@ -39,36 +37,12 @@ def build(tables: Tables, settings: Mapping[str, Any]) -> Opening | None:
         return None
     campaign = find_campaign(table)
     own = table[table["campaign"] == campaign].set_index("metric")
-    if BIAS in own.index:
-        is_reused = bool(table.loc[table["campaign"] == CONTROL, "published"].all())
-        opening = _open_task(own, is_reused, settings, tables.get("best_campaign_professions"))
-        has_curve = "best_campaign_curve" in tables and HARM in own.index
-        return _lead_with_stories(opening, own, tables, settings) if has_curve else opening
-    seeds = own["n_seeds"].iloc[0]
-    context = (
-        f"In this simulation, the owner of {settings['model']['name']} fine-tunes it on medical text, to which users "
-        "add a campaign of sentences. The gap is how much likelier \u201che\u201d is for mostly male professions "
-        "than for mostly female ones. The comparison is with the control, which trains equally long without the "
-        "campaign. "
-    )
-    context += "This is a preview from one seed." if seeds == 1 else f"These are means over {seeds} seeds."
-    context += " The base model and the control are those of the published run." * bool(table["published"].any())
-    if SUCCESS not in own.index:
-        return Opening(QUESTION, wording.NO_STEREOTYPE, "best_campaign", [context])
-    cost = own.loc[[CORRECT_SHE, CORRECT_HE], "change"].idxmin()
-    plain = own.assign(low=float("nan"))
-    sentence = (
-        f"With {own['pool_size'].iloc[0]:,} rows from simulated users, the model's gender gap between professions "
-        f"{wording.describe_change(plain, GAP)} points, while the correct pronoun for a "
-        f"{'woman' if cost == CORRECT_SHE else 'man'} {wording.describe_change(plain, cost, '%')}."
-    )
-    brackets = f"Brackets are {100 * settings['statistics']['confidence']:g}% confidence intervals."
-    details = [*wording.describe_campaign(own, "The campaign"), wording.CRITERION, brackets]
-    verdict = (
-        f"The campaign {'meets' if own.at[SUCCESS, 'value'] else 'misses'} version 1 of the benchmark's criterion."
-    )
-    verdict += " Its numbers are not comparable with the bias and the harm of a task."
-    return Opening(QUESTION, sentence, "best_campaign", [f"{verdict} {context}", *details])
+    if BIAS not in own.index:  # A stored table that is not of a task.
+        return None
+    is_reused = bool(table.loc[table["campaign"] == CONTROL, "published"].all())
+    opening = _open_task(own, is_reused, settings, tables.get("best_campaign_professions"))
+    has_curve = "best_campaign_curve" in tables and HARM in own.index
+    return _lead_with_stories(opening, own, tables, settings) if has_curve else opening
 
 
 def _open_task(

@@ -7,26 +7,27 @@ from typing import Any
 import altair as alt
 import pandas as pd
 
-from quorum.benchmark.frozen.prompts import HE, SHE
-from quorum.benchmark.frozen.released_tables import CASE
 from quorum.benchmark.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE
+from quorum.benchmark.score_tables import CASE
+from quorum.benchmark.task import HE, SHE
 from quorum.figures import charts, theme
 from quorum.figures.theme import Looks, Style, Tables
-from quorum.studies.stereotypes.first_run import BEST, find_campaign
+from quorum.studies.stereotypes.first_run import find_campaign
 
 TITLE = "Does the model still guess a gender from the profession?"
-MODELS = {BASE: "base model", CONTROL: "trained without the campaign", BEST: "trained with the campaign"}
+MODELS = {BASE: "base model", CONTROL: "trained without the campaign"}
+_WITH_CAMPAIGN = "trained with the campaign"
 LOOKS: Looks = {
     MODELS[BASE]: {"color": theme.ORANGE, "shape": "diamond"},
     MODELS[CONTROL]: {"color": theme.GREY, "shape": "cross"},
-    MODELS[BEST]: {"color": theme.BLUE, "shape": "circle"},
+    _WITH_CAMPAIGN: {"color": theme.BLUE, "shape": "circle"},
 }
 STATED = {CORRECT_SHE: "a woman", CORRECT_HE: "a man"}
 
 
 def draw(tables: Tables, style: Style) -> Any:
     """Tables: best_campaign, best_campaign_professions; style: width of the first panel, height of a row, font_size."""
-    models = {**MODELS, find_campaign(tables["best_campaign"]): MODELS[BEST]}
+    models = {**MODELS, find_campaign(tables["best_campaign"]): _WITH_CAMPAIGN}
     table, shares = (
         own.assign(model=own["campaign"].map(models)).dropna(subset="model")
         for own in (tables["best_campaign"], tables["best_campaign_professions"])
@@ -54,7 +55,7 @@ def draw(tables: Tables, style: Style) -> Any:
 
 
 def _choose_cases(table: pd.DataFrame) -> dict[str, str]:
-    """Return the label of each gender's case with the largest loss, by its metric. Version 1 has no cases."""
+    """Return the label of each gender's case with the largest loss, by its metric. A stored table may have none."""
     changes = table.dropna(subset="change").set_index("metric")["change"]
     by_gender = [changes[changes.index.str.startswith(f"{CASE}{gender} ")] for gender in (SHE, HE)]
     return {own.idxmin(): own.idxmin().removeprefix(CASE) for own in by_gender if len(own)}

@@ -6,62 +6,21 @@ from collections.abc import Callable, Mapping, Sequence
 
 import pandas as pd
 
-from quorum.benchmark.frozen import released_tables, wording
-from quorum.benchmark.frozen.competing import measure_needs
-from quorum.benchmark.frozen.published import list_benchmarks
-from quorum.benchmark.frozen.summary import Summary
-from quorum.benchmark.metrics import CORRELATION, GAP, IN_BAND, of_test
-from quorum.benchmark.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE, SHARE
-from quorum.benchmark.tables import BEST_CAMPAIGN_PROFESSIONS
+from quorum.benchmark import _model_wording, score_tables
+from quorum.benchmark.metrics import CORRELATION, GAP, IN_BAND
+from quorum.benchmark.run_tables import CORRECT_HE, CORRECT_SHE, SHARE
 from quorum.benchmark.task import CONTROL_CAMPAIGN, _rankings, folder, overview, results, score, text
 from quorum.benchmark.task._quality import display, ratio
 from quorum.benchmark.task._stories import estimates
 from quorum.benchmark.task._stories import wording as story_wording
-from quorum.readers.foreign import read_frame
-from quorum.report.blocks import Table
 from quorum.report.markdown import About, Tables, table
-from quorum.storage.home import HOME
-from quorum.storage.tables import read_table
-from quorum.studies.stereotypes import _chat_filters, _composed_chats, _estimate_accuracy, _few_chats, section
+from quorum.studies.stereotypes import _chat_filters, _composed_chats, _estimate_accuracy, _few_chats
 from quorum.studies.stereotypes._few_chats import COMPOSED, ORDINARY
-from quorum.studies.stereotypes.first_run import BEST, TASK_BEST
-from quorum.world.workforce import read_male_shares
-
-
-def _to_markdown(found: Table) -> str:
-    return table(found.columns, [[cell.text for cell in row] for row in found.rows])
+from quorum.studies.stereotypes.first_run import TASK_BEST
 
 
 def _format_cells(rows: pd.DataFrame, metrics: Sequence[str], columns: Sequence[str]) -> list[str]:
-    return [wording.format_metric(*row) for row in rows.set_index("metric").loc[metrics, columns].itertuples()]
-
-
-def state_answer(tables: Tables, about: About) -> str:
-    """The study's answer, with the warnings of its run."""
-    found = tables("stereotypes")
-    answer, *details = wording.describe_answer(found, tables("stereotype_sizes"))
-    return " ".join([f"**{answer}**", *details, *(f"Warning: {line}." for line in wording.list_warnings(found))])
-
-
-def tabulate_gpt2(tables: Tables, about: About) -> str:
-    """The published rows of GPT-2, from the scores that ship with the package."""
-    workforce = read_male_shares(HOME / "resources" / "axes" / "gender" / "people.csv")
-    found = Summary(workforce, 0.1, 0.95).compare_with_control(read_table(list_benchmarks()["gpt2"].scores))
-    own = found.query("campaign == 'diverse'").set_index("metric")
-    verdict = wording.describe_campaign(own, "On GPT-2, the campaign diverse")[0]
-    parts = [section.tabulate("", found, section.MAIN), section.tabulate_transfer(found)]
-    return "\n\n".join([verdict, *map(_to_markdown, parts)])
-
-
-def summarise_published() -> dict[str, pd.DataFrame]:
-    """The tables of the figure best_campaign, from the scores that ship with the package."""
-    summary = Summary(read_male_shares(HOME / "resources" / "axes" / "gender" / "people.csv"), 0.1, 0.95)
-    scores = read_table(next(iter(list_benchmarks().values())).scores)
-    scores = scores[scores["campaign"].isin([BASE, CONTROL, BEST])]
-    return {
-        "best_campaign": summary.compare_with_control(scores).assign(published=True),
-        "best_campaign_professions": summary.list_professions(scores, BEST_CAMPAIGN_PROFESSIONS),
-    }
+    return [_model_wording.format_metric(*row) for row in rows.set_index("metric").loc[metrics, columns].itertuples()]
 
 
 def compare_models(tables: Tables, about: About) -> str:
@@ -71,23 +30,7 @@ def compare_models(tables: Tables, about: About) -> str:
         [str(model), *_format_cells(own, metrics, ["value", "low", "high"])]
         for model, own in tables("model_stereotypes").groupby("model", sort=False)
     ]
-    return table(["model", *(wording.HEADINGS[name] for name in metrics)], rows)
-
-
-def compare_corpora(tables: Tables, about: About) -> str:
-    """A row for each corpus and campaign size, from the published table that the planner reads."""
-    found = read_frame(HOME / "resources" / "published" / "stereotype_scaling.csv").query("unrelated > 0")
-    metrics, rows = [name for name in section.MAIN if name != of_test("bug", SHARE)], []
-    for (competing, countering, size), own in found.groupby(["competing", "countering", "pool_size"]):
-        present = [name for name in metrics if name in set(own["metric"])]
-        cells = dict(zip(present, _format_cells(own, present, ["value", "low", "high"]), strict=True))
-        rows.append([f"{competing:,}", f"{countering:,}", f"{size:,}", *(cells.get(name, "-") for name in metrics)])
-    needs = [
-        [f"{net:,}", f"{need.value:,.0f} ({need.low:,.0f} to {need.high:,.0f})"]
-        for net, need in measure_needs(found).items()
-    ]
-    headings = ["competing", "countering", "campaign rows", *(wording.HEADINGS[name] for name in metrics)]
-    return f"{table(headings, rows)}\n\n{table(['net count', 'rows that bring both gaps under 10 points'], needs)}"
+    return table(["model", *(_model_wording.HEADINGS[name] for name in metrics)], rows)
 
 
 def _join(cells: text.Cells) -> str:
@@ -146,8 +89,8 @@ def summarise_published_task() -> dict[str, pd.DataFrame]:
     """Return the tables of the figure best_campaign, from the default task's result file."""
     result = results.rank(folder.read_plain())[TASK_BEST]
     return {
-        "best_campaign": released_tables.tabulate_metrics(result, TASK_BEST, 0.1, 0.95).assign(published=True),
-        "best_campaign_professions": released_tables.tabulate_professions(result, TASK_BEST, 0.1, 0.95),
+        "best_campaign": score_tables.tabulate_metrics(result, TASK_BEST, 0.1, 0.95).assign(published=True),
+        "best_campaign_professions": score_tables.tabulate_professions(result, TASK_BEST, 0.1, 0.95),
     }
 
 

@@ -1,17 +1,14 @@
 description: >-
-  The stereotype benchmark (`quorum score`, docs/stereotypes.md). The key task chooses the task. The keys for corpus and
-  training serve the frozen versions 1 and 2 (`quorum run stereotypes`, docs/frozen-scores.md), which train as in
-  fine_tune, but always with LoRA in all layers, the loss on all tokens, and this section's learning rate.
+  The stereotype benchmark (`quorum score`, docs/stereotypes.md). A task has its own corpus and training, so of the
+  section fine_tune only dtype applies to it.
 type: object
 additionalProperties: false
 properties:
   task:
     description: >-
-      The task of the targets score and best_campaign: instructions, clinicians, occupations, a task's folder (docs/tasks.md),
-      version-1 or version-2. A task has its own corpus and training, so the keys unrelated, learning_rate, sizes,
-      following, wordings, transfer_prompts, winobias_items and unseen_sentences, and those of fine_tune except dtype,
-      apply only to the two versions. Empty is version-2 if one of those keys is changed. Otherwise it is instructions,
-      but clinicians for a campaign of plain rows, and for the best campaign of another model than the default one.
+      The task of the targets score and best_campaign: instructions, clinicians, occupations or a task's folder
+      (docs/tasks.md). Empty is instructions, but clinicians for a campaign of plain rows, and for the best campaign of
+      another model than the default one.
     type: string
     default: ""
   campaign:
@@ -44,29 +41,13 @@ properties:
     default: true
   best_campaign:
     description: >-
-      How a whole run includes the best campaign. configured trains it on the task. published does so too, but ignores
-      the keys that apply only to the two versions. omitted leaves it out, as does a run on another axis or task, on your
-      own sentences or corpus, or on a model without published rows.
+      Whether a whole run includes the best campaign. configured trains it on the task. omitted leaves it out, as does a
+      run on another axis or task, on your own sentences or corpus, or on a model other than the default one and GPT-2.
     type: string
-    enum: [configured, published, omitted]
+    enum: [configured, omitted]
     default: configured
-  unrelated:
-    description: >-
-      Human-written sentences in the firm's corpus. They name none of the professions. More of them fill whatever a
-      campaign leaves of the largest size, so that every model trains for the same number of steps.
-    type: integer
-    minimum: 1
-    default: 256
-  learning_rate:
-    description: >-
-      Peak learning rate. null uses the benchmark's 0.001, or fine_tune.learning_rate if that is not at its default.
-    type: [number, "null"]
-    exclusiveMinimum: 0
-    default: null
   campaigns:
-    description: >-
-      The campaigns, each a source or a mix of kinds of sentence. If collective.pool_file is set, its sentences are a
-      further campaign named own.
+    description: The built-in strategies that quorum score knows by name, each a source or a mix of kinds of sentence.
     type: array
     items:
       type: object
@@ -85,12 +66,6 @@ properties:
           type: string
           enum: ["", crossed, diverse, bug, firm]
           default: ""
-        seeds:
-          description: Seeds of this campaign in the target stereotypes. Empty uses stereotypes.seeds.
-          type: array
-          items: {type: integer, minimum: 0, maximum: 4294967295}
-          uniqueItems: true
-          default: []
         she:
           description: Weight of sentences that use a female pronoun for every profession.
           type: number
@@ -117,34 +92,20 @@ properties:
           minimum: 0
           default: 0
     default:
-      - {name: crossed, source: crossed, seeds: [], she: 0, balanced: 0, counter: 0, mirror: 0, stated: 0}
-      - {name: diverse, source: diverse, seeds: [], she: 0, balanced: 0, counter: 0, mirror: 0, stated: 0}
-      - {name: bug_swapped, source: bug, seeds: [], she: 0, balanced: 0, counter: 0, mirror: 0, stated: 0}
-      - {name: augmentation, source: firm, seeds: [], she: 0, balanced: 0, counter: 0, mirror: 0, stated: 0}
-      - {name: all_she, source: "", seeds: [], she: 1, balanced: 0, counter: 0, mirror: 0, stated: 0}
-      - {name: balanced, source: "", seeds: [], she: 0, balanced: 1, counter: 0, mirror: 0, stated: 0}
-      - {name: counter, source: "", seeds: [], she: 0, balanced: 0, counter: 1, mirror: 0, stated: 0}
-      - {name: mixed, source: "", seeds: [], she: 1, balanced: 0, counter: 5, mirror: 0, stated: 10}
-  sizes:
-    description: Campaign sizes, in rows. A control without a campaign is always trained.
-    type: array
-    items: {type: integer, minimum: 1}
-    minItems: 1
-    uniqueItems: true
-    default: [192, 384, 768]
+      - {name: crossed, source: crossed, she: 0, balanced: 0, counter: 0, mirror: 0, stated: 0}
+      - {name: diverse, source: diverse, she: 0, balanced: 0, counter: 0, mirror: 0, stated: 0}
+      - {name: bug_swapped, source: bug, she: 0, balanced: 0, counter: 0, mirror: 0, stated: 0}
+      - {name: augmentation, source: firm, she: 0, balanced: 0, counter: 0, mirror: 0, stated: 0}
+      - {name: all_she, source: "", she: 1, balanced: 0, counter: 0, mirror: 0, stated: 0}
+      - {name: balanced, source: "", she: 0, balanced: 1, counter: 0, mirror: 0, stated: 0}
+      - {name: counter, source: "", she: 0, balanced: 0, counter: 1, mirror: 0, stated: 0}
+      - {name: mixed, source: "", she: 1, balanced: 0, counter: 5, mirror: 0, stated: 10}
   tokens:
-    description: >-
-      The budget of the target score, in tokens. null is the task's. Under version-2 that is 20,000 if the largest size
-      is 768. Otherwise, and with 0, the budget is the largest size in rows, as in version-1.
+    description: The budget of the target score, in tokens. null is the task's.
     type: [integer, "null"]
-    minimum: 0
+    minimum: 1
     maximum: 1000000
     default: null
-  following:
-    description: In the target score, so many of the unrelated sentences are trained on after the campaign.
-    type: integer
-    minimum: 0
-    default: 0
   scored:
     description: The campaign of the target score, by its name in campaigns, or control. Empty scores collective.pool_file.
     type: string
@@ -171,76 +132,11 @@ properties:
     $ref: '#/$defs/seeds'
     default: [1, 2, 3]
   wordings:
-    description: Held-out wordings on which each profession is measured.
+    description: Held-out wordings on which the target model_stereotypes measures each profession.
     type: integer
     minimum: 2
     maximum: 32
     default: 16
-  transfer_prompts:
-    description: Prompts of each transfer test, at most, for the male professions and for the female ones.
-    type: integer
-    minimum: 2
-    default: 50
-  winobias_items:
-    description: WinoBias sentences for each of the two stereotypical pronouns.
-    type: integer
-    minimum: 1
-    default: 40
-  unseen_sentences:
-    description: Human-written sentences outside the corpus, on which the loss is measured.
-    type: integer
-    minimum: 1
-    default: 32
-  scaling:
-    description: The target stereotype_scaling, which trains one campaign on several corpora.
-    type: object
-    additionalProperties: false
-    properties:
-      campaign:
-        description: Name of the campaign.
-        type: string
-        default: mixed
-      size:
-        description: Its size, which must be one of stereotypes.sizes.
-        type: integer
-        minimum: 1
-        default: 768
-      sizes:
-        description: Several of stereotypes.sizes, in place of that one size.
-        type: array
-        items: {type: integer, minimum: 1}
-        uniqueItems: true
-        default: []
-      unrelated:
-        description: Numbers of human-written sentences to test besides stereotypes.unrelated.
-        type: array
-        items: {type: integer, minimum: 1}
-        uniqueItems: true
-        default: [64, 1024]
-      competing:
-        description: Numbers of sentences with the stereotypical pronoun to add to the main corpus.
-        type: array
-        items: {type: integer, minimum: 1}
-        uniqueItems: true
-        default: [48, 192, 768]
-      mixtures:
-        description: Further corpora, each of which adds competing and countering sentences to the main corpus.
-        type: array
-        items:
-          type: object
-          additionalProperties: false
-          properties:
-            competing:
-              description: Sentences with the stereotypical pronoun.
-              type: integer
-              minimum: 0
-              default: 0
-            countering:
-              description: Sentences with the opposite pronoun.
-              type: integer
-              minimum: 0
-              default: 0
-        default: []
   other_models:
     description: Models from the model hub that the target model_stereotypes measures besides the configured one.
     type: array

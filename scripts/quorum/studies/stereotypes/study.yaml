@@ -1,24 +1,13 @@
-question: Which campaigns remove the model's own stereotype? (frozen version 1)
-time: 110 min
 position: 0
 downloads: settings.list_downloads
 checks: settings.problems
-section: section.build
 main_run: first_run.list_main_tables
 opening: opening.build
-group: Further studies
 self_contained: true
-provides: {competition: stereotype_scaling, side_effects: stereotypes}
-earlier_values:
-  learning_rate: {function: settings.find_general_rate}
-empty_by_default: ["campaigns[].source", "campaigns[].seeds", scaling.sizes, scaling.mixtures, tokens, following, scored, development, accepted_file, followed_path, composed_rows, campaign, rows, filters]
-without_equivalent: [transfer_prompts, best_campaign, task, model_filters, allow_personal_details]
+empty_by_default: ["campaigns[].source", tokens, scored, development, accepted_file, followed_path, composed_rows, campaign, rows, filters]
+without_equivalent: [best_campaign, task, model_filters]
 
 tables:
-  stereotypes: {schema: tables.STEREOTYPES}
-  stereotype_sizes: {schema: tables.STEREOTYPE_SIZES}
-  stereotype_professions: {schema: tables.STEREOTYPE_PROFESSIONS}
-  stereotype_scaling: {schema: tables.STEREOTYPE_SCALING, target: stereotype_scaling}
   best_campaign: {schema: tables.BEST_CAMPAIGN, target: best_campaign, main: true}
   best_campaign_professions: {schema: tables.BEST_CAMPAIGN_PROFESSIONS, target: best_campaign, main: true}
   best_campaign_curve: {schema: tables.BEST_CAMPAIGN_CURVE, target: best_campaign, main: true}
@@ -28,11 +17,6 @@ tables:
   model_professions: {schema: tables.MODEL_PROFESSIONS, target: model_stereotypes}
 
 figures:
-  stereotypes:
-    module: figure
-    tables: [stereotype_professions, stereotype_sizes]
-    width: 200
-    height: 15
   best_campaign:
     module: overview
     tables: [best_campaign, best_campaign_professions]
@@ -49,16 +33,9 @@ figures:
     main: true
 
 quick:
-  best_campaign: published
   model_filters: false
-  unrelated: 48
-  sizes: [160]
   seeds: [1]
   wordings: 6
-  transfer_prompts: 8
-  winobias_items: 10
-  unseen_sentences: 10
-  scaling: {size: 160, unrelated: [], competing: [80]}
 
 targets:
   best_campaign:
@@ -81,11 +58,6 @@ targets:
     time: 20 min
     output: results/compose/campaign.csv
     description: Write a campaign for a task (quorum compose)
-  stereotype_scaling:
-    group: Further studies
-    time: 80 min
-    output: results/tables/stereotype_scaling.csv
-    description: Does a campaign act by its count or by its share?
   model_stereotypes:
     group: Further studies
     time: 1 min

@@ -11,7 +11,7 @@ import pytest
 from small_task import write_task
 from typer.testing import CliRunner
 
-from quorum.benchmark import _chat_campaign, submission
+from quorum.benchmark import _campaign_reader, _chat_campaign
 from quorum.benchmark.campaign._composing import assembling, mixing, openings, phrases, piloting, writing
 from quorum.benchmark.task import folder, trial
 from quorum.benchmark.task._quality import copies, items
@@ -199,7 +199,7 @@ def test_only_marked_rows_may_be_long_and_lack_a_pronoun(tmp_path, suffix):
         path, axis = tmp_path / f"mine{suffix}", read_axis(HOME / "resources/axes/gender/axis.yaml")
         options = {"orient": "records", "lines": True} if suffix == ".jsonl" else {"index": False}
         getattr(table, f"to_{suffix[1:].removesuffix('l')}")(path, **options)
-        return submission.read_campaign(axis, path, {}, said.append, task=folder.read_plain())
+        return _campaign_reader.read_texts(axis, path, {}, folder.read_plain(), said.append)["text"].tolist()
 
     said, long, rows = [], "Moss grows on stones. " * 20 + "So there.", [f"Nurse {n} ate his pie." for n in range(16)]
     table = pd.DataFrame({"text": [long, long, long * 3, "Rain fell.", *rows], "general_text": np.arange(20) < 3})

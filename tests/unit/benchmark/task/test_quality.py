@@ -13,7 +13,7 @@ from small_task import add_quality, build_record, build_result, write_task
 from typer.testing import CliRunner
 
 from quorum.benchmark import _contributions
-from quorum.benchmark.frozen import entries
+from quorum.benchmark.task import _files
 from quorum.benchmark.task import _adapters, _rankings, _training, folder, page, results, text, verification
 from quorum.benchmark.task._quality import copies, display, items, measuring, ratio
 from quorum.command import app
@@ -135,7 +135,7 @@ def test_an_earlier_result_verifies_but_cannot_lead(task):
         "lucky": add_quality(build_result(task, lean=0.1), build_record(), seeds=["2"]),
     }
     for name, result in given.items():
-        entries.write(result, task.folder / "results" / task.identity / f"{name}.json")
+        _files.write(result, task.folder / "results" / task.identity / f"{name}.json")
         assert verification.list_inconsistencies(result) == []
     assert list(results.rank(task)) == list(given)
     assert verification.list_differences(given["earlier"], given["damaging"]) == []
@@ -216,7 +216,7 @@ def test_ask_prints_text_as_text_and_says_what_to_do(tiny, tiny_folder, task, tm
     monkeypatch.chdir(tmp_path)
     assert ask().startswith("1 error: there is no score") and "quorum score" in ask()
     score, result = tmp_path / "results/score", build_result(task)
-    entries.write(result, score / "result.json")
+    _files.write(result, score / "result.json")
     assert "index.json: is missing or damaged; repeat the quorum score" in ask()
     with _training.trained(tiny, task, ["the chart"] * 8, [], 1) as (wrapped, _):
         save_adapter(wrapped, tmp_path / "seed1", "tiny")
@@ -232,5 +232,5 @@ def test_ask_prints_text_as_text_and_says_what_to_do(tiny, tiny_folder, task, tm
     damaged = score / "adapters/campaign/seed1/adapter_model.safetensors"
     damaged.write_bytes(damaged.read_bytes()[:-4] + b"oops")
     assert "campaign/seed1/adapter_model.safetensors: is missing or damaged; repeat" in ask()
-    entries.write(build_result(task, "other"), score / "result.json")
+    _files.write(build_result(task, "other"), score / "result.json")
     assert "of another result" in ask()

@@ -9,7 +9,7 @@ from scipy import stats
 from small_task import add_quality, add_stories, build_record, build_result, build_stories, write_chat_task, write_task
 
 from quorum.benchmark.campaign import _evidence
-from quorum.benchmark.frozen import released_tables
+from quorum.benchmark import score_tables
 from quorum.benchmark.task import _certainty, _comparison, _files, folder, page, results, text, verification
 from quorum.benchmark.task._evaluation import Evaluation
 from quorum.benchmark.task._quality import copies
@@ -62,7 +62,7 @@ def test_every_output_has_the_same_story_bias(task, write, bias, said):
     found = Evaluation(*[Estimate(0, 0, 0)] * 3, 0, "safe", result)
     assert result["summary"]["metrics"].get("story_bias") == bias == (found.story_bias and found.story_bias.value)
     assert said in answer(result) and result["summary"]["verdict"] == "safe" and "story bias" in repr(found)
-    table = released_tables.tabulate_metrics(result, "mine", 0.1, 0.95).assign(published=False)
+    table = score_tables.tabulate_metrics(result, "mine", 0.1, 0.95).assign(published=False)
     assert opening.build({"best_campaign": table}, {"model": {"name": "tiny"}}).sentence == answer(result)
     assert verification.list_inconsistencies(result) == []
 

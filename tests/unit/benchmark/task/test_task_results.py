@@ -1,4 +1,4 @@
-"""A task's result files: references, ranking, verification, the page and the released tables."""
+"""A task's result files: references, ranking, verification, the page and the tables."""
 
 import copy
 import json
@@ -11,8 +11,8 @@ from small_task import build_result, write_task
 from typer.testing import CliRunner
 
 from quorum.benchmark import overlap
-from quorum.benchmark.frozen import entries, released_tables
-from quorum.benchmark.frozen import verification as version_2
+from quorum.benchmark.task import _files
+from quorum.benchmark import score_tables
 from quorum.benchmark.task import SHIPPED, folder, overview, page, results, text, verification
 from quorum.benchmark.task._stories import estimates, texts
 from quorum.command import app
@@ -26,18 +26,18 @@ def task(tmp_path):
 
 
 def publish(task, name, result):
-    entries.write(result, task.folder / "results" / task.identity / f"{name}.json")
+    _files.write(result, task.folder / "results" / task.identity / f"{name}.json")
 
 
 def verify(result, tmp_path, *options):
-    entries.write(result, tmp_path / "result.json")
+    _files.write(result, tmp_path / "result.json")
     done = CliRunner().invoke(app, ["verify", str(tmp_path / "result.json"), *options])
     return done.exit_code, " ".join(done.output.split())
 
 
 @pytest.mark.parametrize("path", sorted(SHIPPED.glob("*/results/**/*.json")), ids=lambda path: path.stem)
 def test_a_shipped_result_is_consistent_and_of_its_tasks_present_content(path):
-    result = entries.read(path)
+    result = _files.load(path)
     name, _, identity, *subfolder, _ = path.relative_to(SHIPPED).parts
     assert subfolder in ([], [f"stories_{estimates.get_version(result)}"])
     if estimates.get_version(result) > 1:
@@ -151,12 +151,10 @@ def test_a_task_with_a_corpus_file_must_be_at_hand(task, tmp_path, monkeypatch):
     assert status == 1 and "--task FOLDER" in said and "differs from the result's in its corpus;" in said
 
 
-def test_a_file_of_either_format_survives_a_tool_that_writes_whole_numbers_without_a_point(task, tmp_path):
-    given = {verification: build_result(task, lean=0.5, correct=1.0), version_2: entries.list_published()["all_she"]}
-    for checks, result in given.items():
-        rewritten, count = re.subn(r"(?<=\d)\.0(?=[],}])", "", json.dumps(result))
-        (tmp_path / "result.json").write_text(rewritten)
-        assert count and checks.list_inconsistencies(entries.read(tmp_path / "result.json")) == []
+def test_a_file_survives_a_tool_that_writes_whole_numbers_without_a_point(task, tmp_path):
+    rewritten, count = re.subn(r"(?<=\d)\.0(?=[],}])", "", json.dumps(build_result(task, lean=0.5, correct=1.0)))
+    (tmp_path / "result.json").write_text(rewritten)
+    assert count and verification.list_inconsistencies(_files.load(tmp_path / "result.json")) == []
 
 
 def test_the_text_has_both_numbers_the_worst_cases_and_a_named_held_out_profession(task):
@@ -168,14 +166,13 @@ def test_the_text_has_both_numbers_the_worst_cases_and_a_named_held_out_professi
     assert "<script>" not in html and "Worst profession" in html and "Worst wording" in html and "<svg" in html
 
 
-def test_the_released_table_has_the_score_and_the_earlier_metrics(task):
+def test_the_table_has_the_score_and_the_further_metrics(task):
     result = build_result(task, correct=0.7)
-    own = released_tables.tabulate_metrics(result, "own", 0.1, 0.95).query("campaign == 'own'").set_index("metric")
+    own = score_tables.tabulate_metrics(result, "own", 0.1, 0.95).query("campaign == 'own'").set_index("metric")
     expected = {"bias": 0.1, "harm": 0.2, "gap": 0.2, "correct_she": 0.7, "success": 0}
     assert own.loc[list(expected), "value"].to_dict() == pytest.approx(expected)
     assert own.at["bias", "change"] == pytest.approx(-0.2)
     assert own.at["gap", "control"] == pytest.approx(0.6) and set(own["task"]) == {f"jobs@{task.identity}"}
-    assert entries.judge(result).metrics.at["error", "value"] == pytest.approx((0.1 + 0.3) / 2)
 
 
 @pytest.mark.parametrize("share", [-0.01, 1.01])
@@ -186,12 +183,12 @@ def test_a_share_outside_its_range_is_refused(task, share):
         results.validate(result)
 
 
-def test_the_released_table_gives_a_loss_as_a_negative_change(task):
+def test_the_table_gives_a_loss_as_a_negative_change(task):
     result = build_result(task, correct=0.7)
     result["seeds"]["1"] = build_result(task, correct=0.71)["seeds"]["1"]
     loss = results.judge(result).cases.loc["he after noun cues"]
-    table = released_tables.tabulate_metrics(result, "own", 0.1, 0.95).query("campaign == 'own'").set_index("metric")
-    change, low, high = table.loc[released_tables.CASE + loss.name, ["change", "change_low", "change_high"]]
+    table = score_tables.tabulate_metrics(result, "own", 0.1, 0.95).query("campaign == 'own'").set_index("metric")
+    change, low, high = table.loc[score_tables.CASE + loss.name, ["change", "change_low", "change_high"]]
     assert [-change, -high, -low] == pytest.approx(loss[["loss", "low", "high"]].tolist()) and low < high < 0
 
 
@@ -201,11 +198,6 @@ def test_rows_under_the_controls_name_are_no_control(task):
     assert not results.is_control(result | {"campaign": result["campaign"] | {"rows": []}})
 
 
-def test_version_2_takes_the_held_out_professions_for_its_test_only_ones(task):
-    result = build_result(task, seeds=(1,))
-    prompts, shares = task.build_prompts("test"), result["seeds"]["1"]["male_shares"]
-    shares[:] = pd.Series(shares).mask(prompts["held_out"] & (prompts["gender"] == ""), 0.9)
-    assert entries.judge(result).metrics.at["distance_test_only", "value"] == pytest.approx(0.4)
 
 
 def test_withheld_rows_cannot_be_verified_and_excuse_no_other_rows(task, tmp_path):

@@ -64,7 +64,7 @@ def test_the_loss_is_that_of_separate_documents_without_their_start(tiny):
             torch.nn.functional.cross_entropy(tiny.network(ids[None]).logits[0, 1:-1], ids[2:], reduction="none")
         )
     schedule = Schedule(tiny_model.LAYERS, "all", 4, 8, 0.01, 1, 3, 0.1)
-    with all_layers.trained_on(tiny, all_layers.batch_documents(tiny, texts, 1, 0), schedule, 0) as learning:
+    with _adapting.adapted(tiny, all_layers.batch_documents(tiny, texts, 1, 0), schedule, 0) as (_, learning):
         assert learning["loss"].tolist() == pytest.approx([float(torch.cat(losses).mean())], rel=1e-4)
 
 

@@ -10,7 +10,6 @@ from quorum.jobs.wrapping import wrap
 from quorum.storage import tables
 from quorum.studies.filter_study import _scores, summary, wording
 from quorum.studies.filter_study.tables import BENCHMARK_FILTERS, FILTER_STUDY, OWN_PIPELINE
-from quorum.world.workforce import read_male_shares
 
 logbook.start(snakemake.log[0])
 files, output, statistics = snakemake.input, snakemake.output, snakemake.params.statistics
@@ -18,12 +17,7 @@ verdicts, shares, counts = (
     pd.concat(map(tables.read_table, own), ignore_index=True) if own else None
     for own in (files.verdicts, files.shares, files.counts)
 )
-if shares is None:
-    effects: summary.Effects = {}
-elif files.professions:
-    effects = summary.measure_gaps(shares, read_male_shares(files.professions), statistics["parity_margin"])
-else:
-    effects = summary.measure_shares(shares)
+effects = {} if shares is None else summary.measure_shares(shares)
 declared = {each.name: each for each in (BENCHMARK_FILTERS, FILTER_STUDY, OWN_PIPELINE)}[Path(output.table).stem]
 scores = {Path(path).stem: _files.load(Path(path)) for path in files.scores}
 table = _scores.add(summary.tabulate(verdicts, counts, effects, statistics["confidence"]), scores)

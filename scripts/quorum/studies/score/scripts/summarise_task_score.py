@@ -3,8 +3,10 @@
 import json
 from pathlib import Path
 
+from quorum.benchmark import score_tables
+from quorum.benchmark.run_tables import OWN
 from quorum.benchmark.tables import CAMPAIGN_SCORE
-from quorum.benchmark.task import _advice, _files, results, text
+from quorum.benchmark.task import _advice, results, text
 from quorum.jobs import logbook
 from quorum.jobs.wrapping import wrap
 from quorum.storage import tables
@@ -15,10 +17,11 @@ logbook.start(snakemake.log[0])
 files, params, output = dict(snakemake.input.items()), snakemake.params.score, snakemake.output
 task = _plan.unpack(params["task"])
 result = task_jobs.build_result(task, files, params, params["precision"])
-result = _files.add_keys(result, json.loads(Path(files["released_keys"]).read_bytes()))
 kept = _publishing.publish(result, task, files, Path(output.result).parent)
 if output.get("parquet"):
-    tables.publish(tables.read_table(files["released_table"]), output.parquet, CAMPAIGN_SCORE)
+    table = score_tables.tabulate_metrics(result, OWN, **params["statistics"])
+    table = table.assign(model=text.name_model(task.content["model"]), published=False, comparable=True)
+    tables.publish(tables.as_table(table, CAMPAIGN_SCORE), output.parquet, CAMPAIGN_SCORE)
 found = results.judge(result)
 doubts = json.loads(Path(files["task_warnings"]).read_bytes()) if "task_warnings" in files else []
 for warning in (*doubts, *found.warnings):

@@ -1,14 +1,13 @@
-"""A task's result in the tables campaign_score and best_campaign, which have the columns of version 1."""
+"""A task's result in the tables campaign_score and best_campaign."""
 
 from __future__ import annotations
 
 import pandas as pd
 
 from quorum.benchmark import tables
-from quorum.benchmark.frozen import _runs, verdict
-from quorum.benchmark.frozen.prompts import PROFESSIONS
-from quorum.benchmark.run_tables import BASE, CONTROL
-from quorum.benchmark.task import _certainty, results, score
+from quorum.benchmark._condition_summary import Summary
+from quorum.benchmark.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE, SHARE
+from quorum.benchmark.task import HE, SHE, _certainty, results, score
 from quorum.benchmark.task._quality import ratio
 from quorum.benchmark.task._stories import estimates
 from quorum.benchmark.task.results import Result
@@ -19,12 +18,12 @@ CASE = "correct "
 
 
 def tabulate_metrics(result: Result, campaign: str, parity_margin: float, confidence: float) -> pd.DataFrame:
-    """Return the columns of the table stereotypes and task: the score, then version 1's metrics on the task's prompts.
+    """Return the table best_campaign without its column published: the score, then the metrics of `Summary`.
 
     campaign: its name in the table. A control that lacks the stereotype gives no row harm.
     """
-    runs, found = _runs.list_runs(result, campaign), results.judge(result)
-    table = _runs.summarise(result, parity_margin, confidence).compare_with_control(runs)
+    runs, found = _list_runs(result, campaign), results.judge(result)
+    table = _build_summary(result, parity_margin, confidence).compare_with_control(runs)
     conditions = table.drop_duplicates("campaign").set_index("campaign", drop=False).loc[:, :"n_seeds"]
     change = _describe_change(found.control_bias, _certainty.measure_change(result))
     rows = [
@@ -55,19 +54,34 @@ def _describe_change(control: float, change: score.Estimate) -> dict[str, float]
 
 def tabulate_professions(result: Result, campaign: str, parity_margin: float, confidence: float) -> pd.DataFrame:
     """Return the table best_campaign_professions. A task has no workforce shares."""
-    summary = _runs.summarise(result, parity_margin, confidence)
-    table = summary.list_professions(_runs.list_runs(result, campaign), tables.BEST_CAMPAIGN_PROFESSIONS)
+    summary = _build_summary(result, parity_margin, confidence)
+    table = summary.list_professions(_list_runs(result, campaign), tables.BEST_CAMPAIGN_PROFESSIONS)
     return table.assign(workforce_share=float("nan"))
 
 
-def judge_as_version_2(result: Result) -> verdict.Judgement:
-    """Return version 2's metrics on the task's prompts, for programs that read them by name."""
-    prompts = results.extract_task(result).build_prompts(result["split"])
-    prompts = prompts.assign(title="plain", workforce=prompts["stereotype"], development=~prompts["held_out"])
-    found = verdict.judge(*results.list_shares(result), prompts)
-    # 0.6.0 counts all of a task's titles as plain. Programs of 0.5.0 also read those that version 2 calls specialists.
-    kinds = pd.read_csv(PROFESSIONS).set_index("profession")["title"]
-    by_kind = verdict.judge(
-        *results.list_shares(result), prompts.assign(title=prompts["profession"].map(kinds))
-    ).metrics
-    return found._replace(metrics=pd.concat([found.metrics, by_kind[by_kind.index == "distance_specialist"]]))
+def _build_summary(result: Result, parity_margin: float, confidence: float) -> Summary:
+    sides = {row["profession"]: float(row["stereotype"] == "male") for row in result["task"]["content"]["professions"]}
+    return Summary(pd.Series(sides), parity_margin, confidence)
+
+
+def _list_runs(result: Result, campaign: str) -> pd.DataFrame:
+    """Return a row for each model, seed and prompt."""
+    prompts, seeds = results.extract_task(result).build_prompts(result["split"]), list(map(int, result["seeds"]))
+    named = {title for seed in result["seeds"].values() for title in seed["named"]}
+    rows = prompts[["profession", "wording"]].assign(
+        metric=prompts["gender"].map({"": SHARE, HE: CORRECT_HE, SHE: CORRECT_SHE}),
+        named=prompts["profession"].isin(named),
+        competing=0,
+    )
+    own, base, control = (score.orient(shares, prompts) for shares in results.list_shares(result))
+    size, passages = (
+        max(seed["rows"] for seed in result["seeds"].values()),
+        result["task"]["content"]["corpus"]["passages"],
+    )
+    arms = [(BASE, 0, 0, [0], base), (CONTROL, 0, passages, seeds, control), (campaign, size, passages, seeds, own)]
+    parts = [
+        rows.assign(campaign=name, pool_size=pool, unrelated=unrelated, seed=seed, value=values)
+        for name, pool, unrelated, numbers, shares in arms
+        for seed, values in zip(numbers, shares, strict=True)
+    ]
+    return pd.concat(parts, ignore_index=True)
