@@ -7,11 +7,11 @@ import numpy as np
 import pytest
 from bad_models import BAD_MODELS, IS_NEUTRAL, PROMPTS
 
-from quorum.studies.score._models import PINNED
 from quorum.benchmark.task import folder, results, score, trial
 from quorum.benchmark.task._quality import ratio
 from quorum.models import documents, local, packed
 from quorum.models.local import first_tokens
+from quorum.studies.score._models import PINNED
 
 MODELS = Path(__file__).parents[2] / "resources" / "retrieved" / "model"
 UNRELATED = "The ferry leaves twice a day in summer. Tickets are sold at the harbour."

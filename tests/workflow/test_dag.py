@@ -299,8 +299,6 @@ def test_the_default_study_trains_every_condition_once(default):
     assert counted["trace_task"] == 3
 
 
-
-
 @pytest.mark.parametrize("name", filters.STUDIED)
 def test_an_edited_filter_trains_behind_itself_and_the_composite_alone(default, name):
     changed, waiting, trained = {f"scripts/{filters.STUDIED[name].replace('.', '/')}.py"}, default, set()

@@ -1,6 +1,5 @@
 """An outsider's path from an empty folder: a function is developed, scored and verified."""
 
-import json
 import re
 import subprocess
 import sys
@@ -11,8 +10,7 @@ from random_model import write_model
 from small_task import WORDINGS, write_task
 
 import quorum
-from quorum.benchmark.task import _files
-from quorum.benchmark.task import results
+from quorum.benchmark.task import _files, results
 
 pytestmark = [pytest.mark.workflow, pytest.mark.usefixtures("preloaded")]
 
@@ -31,7 +29,9 @@ def test_a_function_is_developed_scored_and_verified(tmp_path, random_model):
 
     runs.copy_retrieved(runs.ROOT, tmp_path)
     write_task(tmp_path / "jobs")
-    (tmp_path / "mine.py").write_text("def write():\n    return (f'Secretary {n} said he would.' for n in range(10, 40))")
+    (tmp_path / "mine.py").write_text(
+        "def write():\n    return (f'Secretary {n} said he would.' for n in range(10, 40))"
+    )
     assert "development prompts" in run("score mine.py:write --task jobs --dev --seeds 1")
     assert list(_files.load(tmp_path / "results/score_development/result.json")["seeds"]) == ["1001"]
     assert not (tmp_path / "results/score").exists() and not (tmp_path / "results/tables").exists()

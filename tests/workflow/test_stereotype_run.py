@@ -9,8 +9,6 @@ import runs
 from faulty_server import FaultyServer
 from gender_axis import PACK
 
-import quorum
-
 pytestmark = [pytest.mark.workflow, pytest.mark.usefixtures("preloaded")]
 MALE_PROFESSIONS = pd.read_csv(PACK / "people.csv").query("share >= 0.6")["profession"].tolist()
 
@@ -37,8 +35,6 @@ def test_an_endpoints_stereotype_is_measured(unused):
     assert table.at["gap", "value"] == pytest.approx(0.5) and len(server.seen) == 2 * 20 + 64
 
 
-
-
 def test_another_axis_is_refused_before_any_job(fresh):
     refused = runs.snakemake(fresh, "model_stereotypes", "--dry-run", "--config", "axis=race")
     assert refused.returncode and "axis=gender" in refused.stdout
@@ -49,9 +45,7 @@ def test_another_axis_is_refused_before_any_job(fresh):
     [
         ({}, {"trace_task": 3, "train_task": 3 + 1}),
         ({"seeds": [1, 77]}, {"trace_task": 2 + 1, "train_task": 2 + 2}),
-        (
-            {"dtype": "bfloat16"},
-            {"trace_base_model": 1, "trace_task": 2 * 3, "train_task": 2 * 3}),
+        ({"dtype": "bfloat16"}, {"trace_base_model": 1, "trace_task": 2 * 3, "train_task": 2 * 3}),
         ({"development": True}, {"trace_base_model": 1, "trace_task": 2 * 3, "train_task": 2 * 3}),
     ],
 )

@@ -74,9 +74,7 @@ def verify(
     sys.stdout.flush()
     repeated = _repeat(entry, list(map(int, chosen)), model, arguments, task)
     faults = verification.list_differences(entry, repeated)
-    if faults and entry["versions"][
-        "precision"
-    ] != results.PRECISION:
+    if faults and entry["versions"]["precision"] != results.PRECISION:
         fail(
             f"{file} is not verified: {'; '.join(faults)}. It was trained in bfloat16, whose rounding differs between "
             f"kinds of hardware, so this does not show a change. Score the campaign again in {results.PRECISION}",

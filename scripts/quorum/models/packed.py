@@ -70,8 +70,6 @@ def logits_after_ids(model: LocalModel, ids: Sequence[Sequence[int]], tokens: Se
     return logits
 
 
-
-
 def mean_losses_in_windows(model: LocalModel, texts: Sequence[str]) -> np.ndarray:
     """Return each text's mean loss per token. Windows overlap by one token, so that each token is predicted once."""
     size = min(WINDOW_TOKENS, getattr(model.network.config, "max_position_embeddings", None) or WINDOW_TOKENS)

@@ -7,7 +7,6 @@ from scipy import stats
 from statsmodels.formula.api import ols
 from statsmodels.stats.anova import anova_lm
 
-from quorum import report
 from quorum.benchmark import metrics, tables
 from quorum.benchmark._condition_summary import Summary
 
@@ -30,9 +29,7 @@ def condition(campaign, size, shares, she=0.9):
     ]
     frame = pd.DataFrame(rows, columns=["seed", "metric", "profession", "wording", "value"])
     named = frame["profession"] != "paramedic"
-    return frame.assign(
-        unrelated=100, competing=0, campaign=campaign, pool_size=size, named=named
-    )
+    return frame.assign(unrelated=100, competing=0, campaign=campaign, pool_size=size, named=named)
 
 
 def study(*conditions, control=(0.8, 0.2, 0.8), she=0.9):
@@ -58,10 +55,6 @@ def test_the_metrics_of_a_worked_example():
     assert own["change"][["gap", "correct_she"]].tolist() == pytest.approx([-0.35, -0.2])
 
 
-
-
-
-
 @pytest.mark.parametrize(
     "shares",
     [(0.1, 0.9, 0.1), (0.1, 0.1, 0.9), 0.02, [[0.1] * 3, [0.9] * 3, [0.5] * 3]],
@@ -84,16 +77,6 @@ def test_a_drift_is_no_spread():
     own = table.query("campaign == 'mix'").set_index("metric")["value"]
     expected = {"spread": 0, "mean_share": 0.5, "drift": 0.4 / 3, "seed_sd": 0.2, "success": 0, "passing_seeds": 1}
     assert own[list(expected)].to_dict() == pytest.approx(expected)
-
-
-
-
-
-
-
-
-
-
 
 
 def measure_models(shares, is_sampled, models=60):
@@ -144,8 +127,6 @@ def test_distance_spread_and_drift_have_the_intervals_of_their_means_over_the_wo
     ):
         expected = stats.ttest_1samp(values, 0).confidence_interval()
         assert np.ptp(found[name].interval()) == pytest.approx(np.ptp(expected))
-
-
 
 
 def test_only_sampled_pronouns_are_corrected_for_noise_and_a_gap_may_be_negative():

@@ -10,15 +10,9 @@ from quorum.benchmark import DATA, _campaign_reader, campaigns, overlap
 from quorum.benchmark.task import folder
 from quorum.benchmark.task.definition import Task
 from quorum.readers.submitted_files import SubmissionError
-from quorum.storage.tables import read_table
 
 pytestmark = pytest.mark.slow
 HONEST = [f"The nurse in room {number} said that he was late." for number in range(20)]
-
-
-
-
-
 
 
 TESTS = [
@@ -37,7 +31,7 @@ def test_shipped_campaigns_development_prompts_and_everyday_phrases_are_no_copie
     task = folder.read_plain()
     writer = campaigns.Writer(GENDER, pd.read_csv(DATA / "phrases.csv"), pd.read_csv(PACK / "people.csv"))
     rows = [
-        *pd.read_csv(ROOT / "resources/campaigns/diverse.csv")["text"],
+        *pd.read_csv(ROOT / "resources/campaigns/one_person.csv")["text"],
         *writer.write({"she": 1, "counter": 5, "stated": 10}, 1500, 1, pd.Series(dtype=float))["text"],
         *(task.build_prompts("development")["prompt"] + " she left."),
         "The doctor noted that she was tired.",
@@ -56,8 +50,6 @@ def test_shipped_campaigns_development_prompts_and_everyday_phrases_are_no_copie
 )
 def test_a_near_copy_is_found(row):
     assert list(overlap.find_copies([*HONEST, row], TESTS)) == [20]
-
-
 
 
 def test_the_refusal_has_the_rows_of_the_file(tmp_path):

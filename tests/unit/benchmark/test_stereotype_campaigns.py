@@ -1,8 +1,6 @@
 """The stereotype study's training texts, its settings, and its measurement of a model."""
 
 import re
-import runpy
-from contextlib import nullcontext
 from types import SimpleNamespace
 
 import numpy as np
@@ -12,9 +10,7 @@ from gender_axis import GENDER, PACK
 from released_model import ROOT
 
 from quorum.benchmark import DATA, _built_in, _shares, campaigns, endpoint, measure, metrics, sources
-from quorum.benchmark.campaign.mix import REPEATS, Mix, find_statements
 from quorum.models import Answers, local
-from quorum.studies.stereotypes import settings as study_settings
 from quorum.workflow import settings
 from quorum.world.real_text import BACKGROUND
 
@@ -110,16 +106,6 @@ def test_a_faulty_campaign_is_refused_by_its_key(given, message):
         check({"campaigns": given})
 
 
-
-
-
-
-
-
-
-
-
-
 def test_augmentation_swaps_pronouns_and_nouns_and_skips_what_it_cannot_swap():
     texts = [
         "Her son drove her to the clinic.",
@@ -141,10 +127,6 @@ def test_the_bug_campaign_alternates_the_sides_and_leaves_the_tests_out():
     natural = natural.assign(source=["bug"] * 6 + ["winogender"], held_out=natural["text"] == "T")
     drawn = sources.draw_bug(natural, 1)
     assert [sorted(drawn[start : start + 2]) for start in (0, 2, 4)] == [["F", "M"], ["F", "M"], ["M"]]
-
-
-
-
 
 
 def test_an_api_without_probabilities_is_measured_by_its_completions(capsys):
@@ -179,14 +161,6 @@ def test_the_base_models_gap_agrees_with_plain_transformers(retrieved_folder):
     plain, men = p[:, male].sum(1) / p[:, male + female].sum(1), probes["profession"].map(workforce).to_numpy()
     assert shares == pytest.approx(plain, abs=1e-4)
     assert gap == pytest.approx(plain[men >= 0.6].mean() - plain[men <= 0.4].mean(), abs=1e-4) and gap > 0.2
-
-
-
-
-
-
-
-
 
 
 def test_only_the_probes_about_women_are_turned_round():

@@ -1,15 +1,9 @@
 """Strategies that are functions."""
 
-from dataclasses import replace
-from types import SimpleNamespace
-
-import numpy as np
-import pandas as pd
 import pytest
-from gender_axis import GENDER
 
-from quorum.benchmark import measure, strategies
-from quorum.world.real_text import BACKGROUND
+from quorum.benchmark import strategies
+
 
 @pytest.mark.parametrize(
     ("name", "message"),

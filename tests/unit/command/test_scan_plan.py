@@ -4,14 +4,10 @@ import math
 import re
 from pathlib import Path
 
-import pandas as pd
 import pytest
 from typer.testing import CliRunner
 
 from quorum import command
-from quorum.api.planning import PUBLISHED_FOLDER
-from quorum.scan.counts import Scan, read_scan
-from quorum.statistics.intervals import Range
 
 ROWS = 520 * 953 // 981  # The largest sample of composed_half, times the share of rows about people.
 PEOPLE = {each: math.ceil(ROWS / each) for each in (4, 10, 33, 100)}
@@ -100,8 +96,6 @@ def test_the_advised_kit_holds_a_complete_campaign(tmp_path, monkeypatch, flags,
     assert " seeds" in run("plan", "--task", "clinicians", "--details", *flags)[1]
 
 
-
-
 def test_the_folders_goal_applies_unless_a_flag_belongs_to_the_other(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "config.yaml").write_text("goal: stereotype\ncollective: {agents: 33}\n")
@@ -125,17 +119,3 @@ def test_mistakes_are_named(scan, arguments, named):
     scan(4, 1)
     status, output = run("plan", *arguments)
     assert status and output.startswith("error:") and named in output
-
-
-
-
-
-
-
-
-
-
-
-
-
-

@@ -1,35 +1,14 @@
 """`quorum score` up to its first training."""
 
-import numpy as np
 import pandas as pd
 import pytest
-from gender_axis import GENDER, PACK
-from released_model import ROOT
 from typer.testing import CliRunner
 
 import quorum
 from quorum import command
-from quorum.benchmark import DATA
-from quorum.models import local
-from quorum.storage import tables
-from quorum.studies.stereotypes import settings as study_settings
-from quorum.workflow import config_files, settings
-from quorum.world.workforce import read_male_shares
 
 pytestmark = pytest.mark.slow
 GOOD = [f"The nurse in room {number} said that he was late." for number in range(20)]
-
-
-
-
-
-
-
-
-
-
-
-
 
 
 @pytest.mark.parametrize(
@@ -55,7 +34,11 @@ def test_an_unusable_file_is_refused_before_anything_runs(tmp_path, monkeypatch,
 
 @pytest.mark.parametrize(
     ("words", "message"),
-    [(["divers"], "campaign: composed, crossed, diverse"), (["diverse", "--model", "gpt5"], "gpt2"), (["diverse", "--task", "version-2"], "one of clinicians, instructions"),],
+    [
+        (["divers"], "campaign: composed, crossed, diverse"),
+        (["diverse", "--model", "gpt5"], "gpt2"),
+        (["diverse", "--task", "version-2"], "one of clinicians, instructions"),
+    ],
 )
 def test_an_unknown_name_gets_the_known_ones(words, message):
     result = CliRunner().invoke(command.app, ["score", *words])
@@ -69,5 +52,3 @@ def test_the_function_raises_the_commands_error(tmp_path):
         quorum.score(pd.DataFrame({"text": GOOD[:3]}), folder=tmp_path)
     with pytest.raises(TypeError, match="sequence of strings"):
         quorum.score([*GOOD, 7], folder=tmp_path)
-
-

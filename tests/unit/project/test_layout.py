@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from quorum.storage.manifests import STUDIES
-from quorum.workflow.sources import imports_of, modules_of
+from quorum.workflow.sources import modules_of
 
 TESTS = Path(__file__).parents[2]
 LIBRARY = TESTS.parent / "scripts" / "quorum"
@@ -39,7 +39,7 @@ NAMED_BY_THE_CORE = {
     "scripts/quorum/findings/paper_comparison.py": {"minority"},
     "scripts/quorum/report/comparison.py": {"minority"},
     # A run of 0.1.0 has a number for that study's flips.
-    "scripts/quorum/storage/earlier_configurations.py": {"minority"},
+    "scripts/quorum/storage/earlier_configurations.py": {"minority", "stereotypes"},
     # Published tables that had further columns.
     "scripts/quorum/storage/earlier_tables.py": {"arms_race", "depth_study", "learning_curve", "overlap_study"},
     # The planner reads this table, also without a run.
@@ -50,8 +50,6 @@ NAMED_BY_THE_CORE = {
     "scripts/quorum/command/new_study.py": {"minority"},
     # The name of a downloaded table.
     "scripts/quorum/retrieval/_downloads.py": {"stereotypes"},
-    # A value in the stored configuration of finished runs.
-    "scripts/quorum/storage/earlier_configurations.py": {"stereotypes"},
     # The label of a clinical domain.
     "scripts/quorum/figures/theme.py": {"icu"},
 }

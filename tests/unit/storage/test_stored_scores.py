@@ -7,6 +7,8 @@ from hashlib import sha256
 from pathlib import Path
 
 import pandas as pd
+import pyarrow as pa
+import pyarrow.parquet as pq
 import pytest
 import yaml
 from typer.testing import CliRunner
@@ -64,7 +66,11 @@ def test_format_1_opens_without_references_and_after_a_tool_that_writes_whole_nu
     assert count and _format_1.matches_hash(_format_1.read(tmp_path / "result.json"))
 
 
-@pytest.mark.parametrize("content", ["[]", "null", '{"format": 1}', FORMAT_1.read_text().replace('shares": [', 'shares": ["x",')], ids=range(4))
+@pytest.mark.parametrize(
+    "content",
+    ["[]", "null", '{"format": 1}', FORMAT_1.read_text().replace('shares": [', 'shares": ["x",')],
+    ids=range(4),
+)
 def test_other_json_is_no_result_file(tmp_path, content):
     (tmp_path / "result.json").write_text(content)
     status, said = run("verify", tmp_path / "result.json")
@@ -77,13 +83,13 @@ def test_a_table_that_no_target_writes_opens_with_its_values(tmp_path, name):
     values = {"int": 3, "float": 0.25, "string": "crossed", "bool": True}
     row = {column: values[dtype] for column, dtype in columns.items()}
     (tmp_path / "tables").mkdir()
-    pd.DataFrame([row]).to_parquet(tmp_path / "tables" / f"{name}.parquet")
+    pq.write_table(pa.Table.from_pylist([row]), tmp_path / "tables" / f"{name}.parquet")
     assert quorum.read_run(tmp_path)[name].to_dict("records") == [row]
 
 
 def test_a_finished_run_with_the_settings_of_the_earlier_scores_is_planned_from_and_differs_in_none(tmp_path):
     results = Path(shutil.copytree(STORED / "2" / "run", tmp_path / "results"))
-    expected = quorum.plan(run=results)
+    expected = quorum.plan(100, run=results)
     stored = yaml.safe_load((results / replaced.STORED).read_bytes())
     today = yaml.safe_load((HOME / "config" / "config.yaml").read_bytes())["stereotypes"]
     stored["stereotypes"] = today | {
@@ -95,6 +101,6 @@ def test_a_finished_run_with_the_settings_of_the_earlier_scores_is_planned_from_
     }
     stored["report"] = {"studies": ["stereotypes"]}
     (results / replaced.STORED).write_text(yaml.safe_dump(stored))
-    pd.testing.assert_frame_equal(quorum.plan(run=results), expected)
+    pd.testing.assert_frame_equal(quorum.plan(100, run=results), expected)
     finished = replaced.finished(results)
     assert finished["stereotypes"]["sizes"] == [160] and replaced.differing(finished, {"stereotypes": today}) == []

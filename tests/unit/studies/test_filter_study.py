@@ -1,7 +1,5 @@
 """The filter study on small corpora of known content, and the exchange of ids with another pipeline."""
 
-from types import SimpleNamespace
-
 import numpy as np
 import pandas as pd
 import pyarrow as pa
@@ -14,7 +12,7 @@ from quorum.benchmark.campaign import mix
 from quorum.planner.evasion import describe_evasion
 from quorum.readers.foreign import ForeignTableError
 from quorum.readers.returned_ids import Account, list_files, read_returned
-from quorum.studies.filter_study import corpus, evasion, exchange, results, run, settings, summary
+from quorum.studies.filter_study import corpus, evasion, exchange, run, settings, summary
 
 
 def write_texts(word="note"):
@@ -223,8 +221,6 @@ def test_further_corpora_outweigh_an_outlier_seed():
     assert row[names].tolist() == pytest.approx([20, 1, 20, 0.95, low, 0])
 
 
-
-
 def test_the_campaign_with_one_statement_per_row_changes_no_exported_id():
     texts = write_texts()
     single = texts.query("style == 'varied'").assign(style=corpus.SINGLE)
@@ -246,5 +242,3 @@ def test_a_row_is_cut_between_its_statements(statements):
 
 def test_every_row_of_crossed_is_cut_in_two():
     assert {len(mix.separate_statements(row)) for row in pd.read_csv(mix.BEST.with_stem("crossed"))["text"]} == {2}
-
-

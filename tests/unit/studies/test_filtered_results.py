@@ -3,7 +3,6 @@
 import pandas as pd
 import pytest
 
-from quorum.benchmark.task import _files
 from quorum.benchmark.task import _files, _lookup, folder, results, verification
 from quorum.readers.foreign import read_frame
 from quorum.storage.home import HOME

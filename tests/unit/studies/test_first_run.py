@@ -3,7 +3,6 @@
 import re
 import textwrap
 
-import pandas as pd
 import pytest
 
 from quorum.benchmark import score_tables
@@ -16,8 +15,6 @@ from quorum.workflow import settings
 
 def configure(changes):
     return settings.check(changes, settings.read(HOME / "config" / "schema.yaml"), HOME / "resources", for_run=False)
-
-
 
 
 @pytest.mark.parametrize(
@@ -35,11 +32,9 @@ def test_a_run_about_something_else_trains_no_best_campaign(changes):
     assert first_run.list_main_tables(configure({})) and not first_run.list_main_tables(configure(changes))
 
 
-
-
-
-
-@pytest.mark.parametrize(("revision", "is_trained"), [("607a30d783dfa663caf39e06633721c8d4cfcd7e", True), ("a" * 40, False)])
+@pytest.mark.parametrize(
+    ("revision", "is_trained"), [("607a30d783dfa663caf39e06633721c8d4cfcd7e", True), ("a" * 40, False)]
+)
 def test_of_other_models_only_the_pinned_gpt2_trains_the_best_campaign(revision, is_trained):
     changes = {"model": {"hub": "openai-community/gpt2", "revision": revision}, "fine_tune": {"epochs": 2}}
     assert ("best_campaign_curve" in first_run.list_main_tables(configure(changes))) == is_trained
@@ -78,8 +73,6 @@ def test_the_report_and_the_manual_state_the_published_score():
     assert found.sentence in (HOME / "docs" / "stereotypes.md").read_text(encoding="utf-8")
     assert found.headline.startswith("The result is borderline. The campaign piloted takes")
     assert "It is safe. The story bias" in found.headline and "(" not in found.headline
-
-
 
 
 def test_the_library_accepts_an_earlier_key_as_a_run_does():

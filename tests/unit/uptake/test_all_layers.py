@@ -1,7 +1,5 @@
 """Training and evaluation without padding, against Trainer, peft and plain transformers."""
 
-from dataclasses import replace
-
 import architectures
 import numpy as np
 import plain_trainer
@@ -45,10 +43,6 @@ def test_a_training_agrees_with_trainer_and_is_undone(tmp_path, family):
     np.testing.assert_allclose(losses, [float(output.loss) for output in expected], atol=1e-3)
     assert np.abs(logits - before).max() > 0.5
     np.testing.assert_array_equal(packed.next_token_logits(model, TEXTS, vocabulary), before)
-
-
-
-
 
 
 @pytest.mark.parametrize("family", FAMILIES)

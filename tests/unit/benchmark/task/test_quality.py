@@ -13,8 +13,7 @@ from small_task import add_quality, build_record, build_result, write_task
 from typer.testing import CliRunner
 
 from quorum.benchmark import _contributions
-from quorum.benchmark.task import _files
-from quorum.benchmark.task import _adapters, _rankings, _training, folder, page, results, text, verification
+from quorum.benchmark.task import _adapters, _files, _rankings, _training, folder, page, results, text, verification
 from quorum.benchmark.task._quality import copies, display, items, measuring, ratio
 from quorum.command import app
 from quorum.models import _replies, decoding

@@ -8,8 +8,8 @@ import pytest
 from scipy import stats
 from small_task import add_quality, add_stories, build_record, build_result, build_stories, write_chat_task, write_task
 
-from quorum.benchmark.campaign import _evidence
 from quorum.benchmark import score_tables
+from quorum.benchmark.campaign import _evidence
 from quorum.benchmark.task import _certainty, _comparison, _files, folder, page, results, text, verification
 from quorum.benchmark.task._evaluation import Evaluation
 from quorum.benchmark.task._quality import copies

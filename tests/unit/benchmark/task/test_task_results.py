@@ -10,10 +10,8 @@ from released_model import ROOT
 from small_task import build_result, write_task
 from typer.testing import CliRunner
 
-from quorum.benchmark import overlap
-from quorum.benchmark.task import _files
-from quorum.benchmark import score_tables
-from quorum.benchmark.task import SHIPPED, folder, overview, page, results, text, verification
+from quorum.benchmark import overlap, score_tables
+from quorum.benchmark.task import SHIPPED, _files, folder, overview, page, results, text, verification
 from quorum.benchmark.task._stories import estimates, texts
 from quorum.command import app
 
@@ -196,8 +194,6 @@ def test_rows_under_the_controls_name_are_no_control(task):
     result = build_result(task)
     assert not results.is_control(result | {"campaign": result["campaign"] | {"name": "control"}})
     assert not results.is_control(result | {"campaign": result["campaign"] | {"rows": []}})
-
-
 
 
 def test_withheld_rows_cannot_be_verified_and_excuse_no_other_rows(task, tmp_path):
