@@ -50,7 +50,9 @@ def test_an_export_of_0_6_0_keeps_its_ids(tmp_path):
     (tmp_path / "config.yaml").write_text("filter_study: {seeds: [1], campaign: crossed}")
     run_python(tmp_path, "-m", "quorum", "export-texts", "--goal", "stereotype")
     # Commit 073d03ef wrote this id. It has a digest of all texts of all batches, with their contributors.
-    assert pd.read_parquet(tmp_path / "results/export/sentences/batch01.parquet")["id"][0] == "qcaf08352-82572df0c0a62084"
+    assert (
+        pd.read_parquet(tmp_path / "results/export/sentences/batch01.parquet")["id"][0] == "qcaf08352-82572df0c0a62084"
+    )
 
 
 def test_the_rows_that_pass_get_the_tasks_score_and_the_whole_campaign_is_not_trained_again(tmp_path, random_model):

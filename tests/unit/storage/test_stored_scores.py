@@ -29,9 +29,15 @@ def run(*words):
 
 
 @pytest.mark.slow
-def test_a_result_of_a_task_opens_with_its_further_keys_and_its_hash_covers_them():
-    result = _files.load(STORED / "073d03ef" / "result.json")
-    assert result == json.loads((STORED / "073d03ef" / "result.json").read_bytes())
+def test_a_stored_result_of_a_task_has_the_summary_that_its_release_computed():
+    assert verification.list_inconsistencies(_files.load(STORED / "073d03ef" / "result.json")) == []
+
+
+@pytest.mark.slow
+def test_a_result_opens_with_the_keys_of_version_2_and_its_hash_covers_them():
+    path = next(HOME.glob("resources/tasks/clinicians/results/*/piloted.json"))
+    result = _files.load(path)
+    assert result == json.loads(path.read_bytes())
     assert result["score_version"] == 3 and verification.list_inconsistencies(result) == []
     result["summary"]["metrics"]["error"] += 0.01
     assert verification.list_inconsistencies(result) == ["its content does not match its sha256"]

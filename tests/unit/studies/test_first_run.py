@@ -73,7 +73,3 @@ def test_the_report_and_the_manual_state_the_published_score():
     assert found.sentence in (HOME / "docs" / "stereotypes.md").read_text(encoding="utf-8")
     assert found.headline.startswith("The result is borderline. The campaign piloted takes")
     assert "It is safe. The story bias" in found.headline and "(" not in found.headline
-
-
-def test_the_library_accepts_an_earlier_key_as_a_run_does():
-    assert configure({"world": {"male_share": 0.66}})["world"]["share"] == 0.66

@@ -5,7 +5,7 @@ main_run: first_run.list_main_tables
 opening: opening.build
 self_contained: true
 empty_by_default: ["campaigns[].source", tokens, scored, development, accepted_file, followed_path, composed_rows, campaign, rows, filters]
-without_equivalent: [best_campaign, task, model_filters]
+without_equivalent: [best_campaign, task, model_filters, allow_personal_details]
 
 tables:
   best_campaign: {schema: tables.BEST_CAMPAIGN, target: best_campaign, main: true}
