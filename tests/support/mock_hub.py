@@ -20,7 +20,7 @@ LARGE = (".safetensors", ".pth")
 class MockHub:
     """repositories: name -> its files, or the hub's error code. corrupted: files that are damaged in transit.
 
-    failure: an HTTP status, "gated", "silent", "login page" or "empty list".
+    failure: an HTTP status, "gated" or "login page".
     """
 
     address: str = ""
@@ -31,8 +31,8 @@ class MockHub:
     def reply(self, path: str) -> tuple[int, bytes, dict[str, str]]:
         if isinstance(self.failure, int):
             return self.failure, b"", {}
-        if self.failure in ("login page", "empty list"):
-            return 200, b"[]" if self.failure == "empty list" else b"<html>Sign in</html>", {}
+        if self.failure == "login page":
+            return 200, b"<html>Sign in</html>", {}
         owner, name, what, revision, *rest = path.removeprefix("/api/models").strip("/").split("/", 4)
         files = self.repositories.get(f"{owner}/{name}", "RepoNotFound")
         is_gated = files == "GatedRepo" or self.failure == "gated"
@@ -64,12 +64,10 @@ def _entry(name: str, content: bytes, is_gated: bool) -> dict:
 
 @contextmanager
 def serve_hub() -> Iterator[MockHub]:
-    hub, stopped = MockHub(), threading.Event()
+    hub = MockHub()
 
     class Handler(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
-            if hub.failure == "silent":
-                stopped.wait()
             status, content, headers = hub.reply(unquote(urlsplit(self.path).path))
             self.send_response(status)
             for name, value in {"Content-Length": str(len(content)), **headers}.items():
@@ -90,7 +88,6 @@ def serve_hub() -> Iterator[MockHub]:
         try:
             yield hub
         finally:
-            stopped.set()
             server.shutdown()
 
 

@@ -219,7 +219,9 @@ def attempt(folder: Path, reference: Undisturbed, name: str, moment: float, alon
     finished, (again, ended) = jobs(words)[1], jobs(resumed.stdout)
     if finished & again:
         wrong.append(f"finished jobs were done again: {'; '.join(sorted(finished & again)[:5])}")
-    wrong += differences(files(folder), reference.files)
+    # A job that is killed while it writes leaves its hidden workspace, which nothing reads.
+    outputs = {path: digest for path, digest in files(folder).items() if ".quorum-tmp" not in path}
+    wrong += differences(outputs, reference.files)
     if left := begun(folder):
         wrong.append(f"Snakemake's marks were left: {', '.join(left[:5])}")
     third = runs.snakemake(folder, *RUN).stdout

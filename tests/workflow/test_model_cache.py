@@ -53,21 +53,28 @@ def test_touching_rerunning_and_deleting_outputs_leave_the_cache_alone(tmp_path,
 
 
 @pytest.mark.parametrize("closed", ["**", ".locks", "*/blobs", "*/snapshots/*"])
-def test_a_read_only_cache_is_completed_in_the_study_folder(tmp_path, variables, closed):
+def test_a_read_only_cache_is_refused_with_a_remedy_unless_it_has_the_model(tmp_path, variables, closed):
     # Root ignores permissions unless it gives up these capabilities.
     unprivileged = [] if os.geteuid() else ["setpriv", "--bounding-set=-dac_override,-fowner", "--inh-caps=-all"]
     if unprivileged and not shutil.which("setpriv"):
         pytest.skip("as root, this test needs setpriv")
     cache, model = tmp_path / "cache", tmp_path / "model"
+    (snapshot,) = cache.glob("*/snapshots/*")
     for folder in list(cache.glob(closed)):
         folder.chmod(0o555)
     before = state_of(cache)
     program = "import sys; from quorum.retrieval import hub; hub.retrieve(*sys.argv[1:])"
+    command = [*unprivileged, sys.executable, "-c", program, NAME, REVISION, model]
     environment = runs.environment(PYTHONPATH=str(Path(runs.ROOT, "scripts")), **variables)
-    subprocess.run([*unprivileged, sys.executable, "-c", program, NAME, REVISION, model], env=environment, check=True)
-    assert {path.name: path.read_bytes() for path in model.iterdir()} == FILES
-    assert state_of(cache).items() >= before.items()
-    assert not list(cache.glob("*/snapshots/*/model.safetensors"))
+    refused = subprocess.run(command, env=environment, capture_output=True, text=True)
+    assert refused.returncode and "Set HF_HUB_CACHE to a writable folder" in refused.stderr
+    assert state_of(cache).items() >= before.items() and not model.exists()
+    mode = snapshot.stat().st_mode
+    snapshot.chmod(0o755)
+    (snapshot / "model.safetensors").write_bytes(FILES["model.safetensors"])
+    snapshot.chmod(mode)
+    subprocess.run(command, env=environment, check=True)
+    assert {path.name: path.read_bytes() for path in model.iterdir()} | {"README.md": FILES["README.md"]} == FILES
 
 
 @pytest.mark.parametrize("is_link", [False, True])

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 from functools import partial
 from itertools import chain
 from pathlib import Path
-from typing import Any
+from typing import Any, TextIO
 
 import pyarrow as pa
 
@@ -48,7 +48,8 @@ def stream_records(
             if is_workbook(path) or shard.form == shards.CSV:
                 yield from _stream_table(shard, [] if readings is None else readings, selection)
             elif shard.form == shards.JSON:
-                yield from _stream_json(shard)
+                with text_stream.decode(shard) as file:
+                    yield from _stream_json(file)
             elif shard.form in (shards.PARQUET, shards.ARROW):
                 with columnar.open_batches(shard) as (schema, read):
                     rows = chain.from_iterable(map(columnar.list_rows, read(names := schema.names)))
@@ -61,20 +62,18 @@ def _stream_table(
     shard: shards.Shard, readings: list[Reading], selection: Selection | None
 ) -> Iterator[tuple[int, Record]]:
     if is_workbook(shard.path):
-        content, remark = shard.path.read_bytes(), ""
+        content = shard.path.read_bytes()
     else:
-        file, remark = text_stream.decode(shard)
-        content = file.read().encode()
+        with text_stream.decode(shard) as file:
+            content = file.read().encode()
     selection = selection or Selection(names=("text",), fixed=("sheet", "header_row"), file_name=shard.path.name)
     table = foreign.read_csv(content, "text", selection=selection)
-    table.reading.remarks += [remark.removeprefix("; ")] if remark else []
     readings.append(table.reading)
     for number, row in zip(table.row_numbers, table.rows, strict=True):
         yield number, tidy((name, cell or None) for name, cell in zip(table.header, row, strict=True))
 
 
-def _stream_json(shard: shards.Shard) -> Iterator[tuple[int, Record]]:
-    file, _ = text_stream.decode(shard)
+def _stream_json(file: TextIO) -> Iterator[tuple[int, Record]]:
     head = file.read(text_stream.BLOCK)
     if _fences.is_fenced(head):
         head, _ = _fences.unwrap(head + file.read(), is_json=True)

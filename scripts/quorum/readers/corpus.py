@@ -55,11 +55,10 @@ def stream_file(path: Path, columns: Sequence[str] = ()) -> Events:
             if shard.form in (shards.PARQUET, shards.ARROW):
                 yield from _stream_columnar(shard, columns)
             elif shard.form:
-                file, remark = decode(shard)
                 # Without a name, only --text tells a table from prose.
                 form = shards.CSV if path == shards.STDIN and columns and shard.form == shards.TEXT else shard.form
-                for event in _READERS[form](file, columns):
-                    yield Source(event.description + remark) if isinstance(event, Source) else event
+                with decode(shard) as file:
+                    yield from _READERS[form](file, columns)
             else:
                 yield Skipped(_UNSUPPORTED)
     except ForeignTableError as error:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import codecs
 import csv
 import io
 import json
@@ -93,24 +92,18 @@ def are_cut_short(ids: pd.Series) -> pd.Series:
 
 
 def decoded(content: bytes) -> str:
-    """The text of a file in UTF-8, or in UTF-16 with its mark, packed by gzip or not.
+    """The text of a file in UTF-8 or UTF-16, packed by gzip or not.
 
     Raises ForeignTableError for other files, and for more than MOST_ROWS lines outside of quotation marks.
     """
     content = limits.unpack(content)
     if kind := next((words for first, words in _KINDS.items() if content.startswith(first)), ""):
         raise ForeignTableError(kind)
-    if b"\0" in content[:2]:
-        raise ForeignTableError("is UTF-16 text without a byte order mark: save the file as UTF-8")
-    encoding = "UTF-16" if content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else "UTF-8"
     try:
-        text = content.decode(encoding).removeprefix("\ufeff")
+        text = content.decode(json.detect_encoding(content))
     except UnicodeDecodeError as error:
-        line = content.count(b"\n", 0, error.start) + 1
-        raise ForeignTableError(
-            f"line {line}: byte 0x{content[error.start]:02x} is not {encoding}; save the file as UTF-8 "
-            "(in Excel: CSV UTF-8)"
-        ) from error
+        line = error.object.count(b"\n", 0, error.start) + 1
+        raise ForeignTableError(f"line {line}: {limits.explain_encoding(error)}") from error
     if _count_lines(text) > MOST_ROWS and (lines := _count_lines(re.sub(r'"[^"]*"', "", text))) > MOST_ROWS:
         raise ForeignTableError(f"has {lines:,} rows, but a text file may have at most {MOST_ROWS:,}; split the file")
     return text

@@ -38,6 +38,14 @@ def too_many_columns() -> ForeignTableError:
     return ForeignTableError(f"has too many columns (the limit is {MOST_COLUMNS:,}); delete those you do not need")
 
 
+def explain_encoding(error: UnicodeDecodeError) -> str:
+    """Return the cause and the remedy for a file that cannot be decoded."""
+    return (
+        f"byte 0x{error.object[error.start]:02x} is not {error.encoding.upper().removesuffix('-LE')}; "
+        "save the file as UTF-8 (in Excel: CSV UTF-8)"
+    )
+
+
 def unpack(content: bytes) -> bytes:
     """Return the content, unpacked if it is a gzip file. Raises ForeignTableError if it is damaged or too large."""
     if not content.startswith(_GZIP):

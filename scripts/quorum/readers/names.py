@@ -5,8 +5,6 @@ from __future__ import annotations
 import unicodedata
 from collections.abc import Sequence
 
-from quorum.readers.damage import mended
-
 
 def plain_name(name: object) -> str:
     """The name of a column in the one form in which names are compared: NFC, without blanks around it."""
@@ -14,8 +12,12 @@ def plain_name(name: object) -> str:
 
 
 def same_form(text: str) -> str:
-    """The text with damaged letters mended (`damage.mended`), and accents stored in one way (NFC)."""
-    return text if text.isascii() else unicodedata.normalize("NFC", mended(text))
+    """The text with its mojibake repaired, and accents stored in one way (NFC)."""
+    if text.isascii():
+        return text
+    from ftfy import fix_encoding  # It is slow to import, and most texts are ASCII.
+
+    return unicodedata.normalize("NFC", fix_encoding(text))
 
 
 def places_of(name: str, names: Sequence[str]) -> list[int]:

@@ -2,29 +2,19 @@
 
 from __future__ import annotations
 
-import codecs
 import io
+import json
 import re
 from collections.abc import Iterator
+from contextlib import contextmanager
 from typing import TextIO
 
-from quorum.readers.limits import ForeignTableError
+from quorum.readers.limits import ForeignTableError, explain_encoding
 from quorum.readers.shards import Shard
 
 BLOCK = 1 << 17
 LONGEST_ROW = 1 << 24
 """Characters in a row of a table, which has to be parsed as a whole."""
-_HANDLER = "quorum.windows-1252"
-
-
-def _decode_as_windows(error: UnicodeError) -> tuple[str, int]:
-    if not isinstance(error, UnicodeDecodeError):
-        raise error
-    return error.object[error.start : error.end].decode("cp1252", "replace"), error.end
-
-
-codecs.register_error(_HANDLER, _decode_as_windows)
-
 _STOP = r"[.!?][\"')\]\u2019\u201d]?\s{1,80}"
 # Where a block may end, best first: a paragraph, also in HTML, a word too long for an abbreviation,
 # any sentence, a line, a word.
@@ -42,23 +32,18 @@ _BOUNDARIES = [
 ]
 
 
-def decode(shard: Shard) -> tuple[TextIO, str]:
-    """Return the file as text, and a remark on its encoding. Raises ForeignTableError if it is binary.
-
-    It is UTF-8, or UTF-16 with a byte order mark. Bytes that are invalid in UTF-8 are read as Windows-1252.
-    """
-    start = shard.head[:64]
-    if start.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) and start[2:4] != b"\0\0":
-        return io.TextIOWrapper(shard.stream, "utf-16", "replace"), ""
-    if start.startswith((b"%PDF", b"{\\rtf")) or b"\0" in start:
+@contextmanager
+def decode(shard: Shard) -> Iterator[TextIO]:
+    """Open a file in UTF-8 or UTF-16 as text. Raises ForeignTableError for any other, also while the text is read."""
+    encoding = json.detect_encoding(shard.head)
+    start = shard.head[:64].decode(encoding, "ignore")
+    if start.startswith(("%PDF", "{\\rtf")) or "\0" in start:
         raise ForeignTableError("is not plain text in UTF-8; save or export it as UTF-8 text")
     try:
-        codecs.getincrementaldecoder("utf-8")().decode(shard.head)
-    except UnicodeDecodeError:
-        remark = "; not UTF-8, so read as Windows-1252"
-    else:
-        remark = ""
-    return io.TextIOWrapper(shard.stream, "utf-8-sig", _HANDLER), remark
+        yield io.TextIOWrapper(shard.stream, encoding)
+    except UnicodeDecodeError as error:
+        before = error.object[: error.start].decode(error.encoding, "ignore")[-30:]
+        raise ForeignTableError(f"after {before!r}: {explain_encoding(error)}") from error
 
 
 def read_blocks(file: TextIO) -> Iterator[str]:

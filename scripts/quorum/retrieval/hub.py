@@ -16,18 +16,10 @@ from pathlib import Path
 
 import pandas as pd
 
-from quorum.jobs import logbook
-from quorum.models.folder import problem
+from quorum.models.folder import CONFIG, problem, problem_of_config
 from quorum.retrieval import _hub_files
-from quorum.retrieval._hub_files import CARD as CARD
-from quorum.retrieval._hub_files import KEPT as KEPT
-from quorum.retrieval._hub_files import LEFT as LEFT
-from quorum.retrieval._hub_files import UnreachableError as UnreachableError
 from quorum.retrieval.packages import RetrievalError
 from quorum.storage.files import workspace
-
-LISTING_SECONDS, LISTING_SECONDS_IF_CACHED = 120.0, 10.0
-"""How long to wait for the hub's list of files, without and with a usable model in the cache."""
 
 
 def retrieve(repository: str, revision: str, folder: str | Path, key: str = "model") -> pd.DataFrame:
@@ -38,24 +30,16 @@ def retrieve(repository: str, revision: str, folder: str | Path, key: str = "mod
     gated, no room, a file that is not the one of that commit, or no model that could be used (see `models.folder`).
     key: the section of the configuration that names this model.
     """
-    # Read when the client is imported: it would tell the hub about this machine.
-    os.environ["HF_HUB_DISABLE_TELEMETRY"] = "1"
-    from huggingface_hub.utils import disable_progress_bars
-    from huggingface_hub.utils import logging as client
-
-    disable_progress_bars()
-    client.set_verbosity_error()  # It warns of each attempt; what is wrong with the last one is told below.
     commit, folder = _hub_files.Commit(repository, revision, key), Path(folder)
-    with workspace(folder / "download") as temporary:
-        staged = temporary / "model"
-        staged.mkdir()
-        for name, source in _collect(commit, temporary / "cache").items():
+    _fill_cache(commit)
+    with workspace(folder / "download") as staged:
+        files = _hub_files.list_files(commit.snapshot)
+        for name, source in files.items():
             (staged / name).parent.mkdir(exist_ok=True)
             _link_or_copy(source, staged / name)
         if fault := problem(staged):
-            fault = fault.replace(str(staged), str(commit.snapshot))
-            raise RetrievalError(f"{commit.key}.hub: {repository} cannot be used: {fault}")
-        for name in _hub_files.cached_files(staged):
+            raise _refuse(commit, fault.replace(str(staged), str(commit.snapshot)))
+        for name in files:
             (folder / name).parent.mkdir(exist_ok=True)
             (staged / name).replace(folder / name)
     return _provenance(repository, revision, folder)
@@ -73,58 +57,23 @@ def find_keys(section: object, repository: str, path: str = "") -> Iterator[str]
             yield from find_keys(entry, repository, f"{path}.{name}".lstrip("."))
 
 
-def _collect(commit: _hub_files.Commit, private_cache: Path) -> dict[str, Path]:
-    """Return the model's files by name: from the cache where it has them intact, and otherwise from the hub."""
-    cached, fault = _hub_files.cached_files(commit.snapshot), problem(commit.snapshot)
-    try:
-        listed = _hub_files.list_files(commit, LISTING_SECONDS if fault else LISTING_SECONDS_IF_CACHED)
-    except RetrievalError as error:
-        if fault:
-            raise _with_cache_fault(error, commit, fault) from error
-        _require_unedited(commit, cached, error)
-        return cached
-    changed = [name for name in cached if name in listed and _hub_files.differs(cached[name], listed[name].checksum)]
-    found = {name: path for name, path in cached.items() if name in listed and name not in changed}
-    differing = f"{', '.join(changed)} in {commit.snapshot} does not match the hub's checksum"
-    try:
-        _hub_files.download_missing(commit, listed, found, private_cache)
-    except RetrievalError as error:
-        if set(changed) - {CARD}:
-            raise RetrievalError(f"{error}. {differing}. {commit.repair_advice(changed)}") from error
-        if fault:
-            raise
-        logbook.warn(
-            f"{commit.key}.hub: the cached copy of {commit.repository} is used without "
-            f"{', '.join(sorted(listed.keys() - found.keys()))}, which could not be downloaded"
-        )
-        logging.info("%s", error)
-    else:
-        if changed:
-            logbook.warn(
-                f"{commit.key}.hub: {differing}, so the hub's version is used. {commit.repair_advice(changed)}"
-            )
-    return found
+def _fill_cache(commit: _hub_files.Commit) -> None:
+    """Download what the cache lacks. config.json comes first, since it may show that gigabytes would be of no use."""
+    _hub_files.download(commit, [CONFIG])
+    has_config = (commit.snapshot / CONFIG).is_file()
+    if fault := problem_of_config(commit.snapshot) if has_config else f"it has no {CONFIG}":
+        raise _refuse(commit, fault)
+    _hub_files.download(commit, [_hub_files.WEIGHTS, *_hub_files.SMALL_FILES])
+    _hub_files.require_unedited(commit)
+    with suppress(RetrievalError):  # The card only names the licence, and `_licence` logs that it is missing.
+        _hub_files.download(commit, [_hub_files.CARD])
 
 
-def _require_unedited(commit: _hub_files.Commit, cached: Mapping[str, Path], error: RetrievalError) -> None:
-    """Log why the hub was not used, and refuse edited files: the cache names each blob after its checksum."""
-    logging.info("using %s without the hub: %s", commit.snapshot, error)
-    changed = [
-        name
-        for name, path in cached.items()
-        if name != CARD and path.is_symlink() and _hub_files.differs(path, path.readlink().name)
-    ]
-    if changed:
-        raise RetrievalError(
-            f"{commit.key}.hub: {', '.join(changed)} in {commit.snapshot} has changed since it was downloaded, and the "
-            f"hub cannot be reached for the original. {commit.repair_advice(changed)}"
-        ) from error
-
-
-def _with_cache_fault(error: RetrievalError, commit: _hub_files.Commit, fault: str) -> RetrievalError:
-    if not os.path.isdir(commit.snapshot):
-        return type(error)(str(error))
-    return type(error)(f"{error}. The cached copy cannot be used: {fault}. {commit.repair_advice([])}")
+def _refuse(commit: _hub_files.Commit, fault: str) -> RetrievalError:
+    return RetrievalError(
+        f"{commit.key}.hub: {commit.repository} cannot be used: {fault}. If only the cached copy has this fault, run: "
+        f"hf download {commit.repository} --revision {commit.revision} --force-download"
+    )
 
 
 def _link_or_copy(source: Path, target: Path) -> None:
@@ -158,7 +107,7 @@ def _licence(card: Path) -> str:
 
 def _provenance(repository: str, revision: str, folder: Path) -> pd.DataFrame:
     rows = []
-    for name, path in _hub_files.cached_files(folder).items():
+    for name, path in _hub_files.list_files(folder).items():
         with path.open("rb") as file:
             found = hashlib.file_digest(file, "sha256").hexdigest()
         rows.append({"member": name, "sha256_package": found, "sha256_member": found})

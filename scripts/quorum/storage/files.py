@@ -3,14 +3,12 @@
 from __future__ import annotations
 
 import errno
-import fcntl
-import glob
 import os
 import shutil
 import stat
 import tempfile
 from collections.abc import Callable, Iterator
-from contextlib import ExitStack, contextmanager, suppress
+from contextlib import contextmanager
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -20,8 +18,6 @@ if TYPE_CHECKING:
 LEASE_SECONDS = 20.0
 """A lease that was not renewed for so long belongs to nobody."""
 _FULL = {errno.ENOSPC: "the disk is full", errno.EDQUOT: "the disk quota is exceeded"}
-# Leftover workspaces are deleted by name, so a user's folder such as .table.csv-20260101 must not match.
-_WORKSPACE = ".quorum-tmp"
 
 
 class FullDiskError(OSError):
@@ -68,41 +64,14 @@ def usual_mode(folder: Path) -> int:
 def workspace(path: str | Path) -> Iterator[Path]:
     """A folder beside `path`, for files that are renamed to their places when they are whole.
 
-    It is deleted at the end, and what a killed job left of it at the beginning. That of a running job is locked.
-    Raises FullDiskError that names `path`.
+    It is deleted at the end, unless the process is killed. Raises FullDiskError that names `path`.
     """
     path = Path(path)
     with told_if_full(path):
         path.parent.mkdir(parents=True, exist_ok=True)
-        for left in path.parent.glob(f".{glob.escape(path.name)}-{'?' * 8}{_WORKSPACE}"):  # as tempfile names them
-            with suppress(OSError), _holding(left, fcntl.LOCK_NB):
-                shutil.rmtree(left, ignore_errors=True)
         # A folder and not a file, since some libraries have temporary files of their own beside what they write.
-        while True:
-            with ExitStack() as stack:
-                temporary = stack.enter_context(
-                    tempfile.TemporaryDirectory(dir=path.parent, prefix=f".{path.name}-", suffix=_WORKSPACE)
-                )
-                with suppress(FileNotFoundError):
-                    stack.enter_context(_holding(Path(temporary)))
-                if os.path.isdir(temporary):  # Else another job took it for a leftover before it was locked.
-                    yield Path(temporary)
-                    return
-
-
-@contextmanager
-def _holding(folder: Path, flags: int = 0) -> Iterator[None]:
-    """Lock a folder until its process ends, however that ends. A file system without such locks counts as unlocked."""
-    descriptor = os.open(folder, os.O_RDONLY)
-    try:
-        try:
-            fcntl.flock(descriptor, fcntl.LOCK_EX | flags)
-        except OSError as error:
-            if isinstance(error, BlockingIOError):
-                raise
-        yield
-    finally:
-        os.close(descriptor)
+        with tempfile.TemporaryDirectory(".quorum-tmp", f".{path.name}-", path.parent) as temporary:
+            yield Path(temporary)
 
 
 @contextmanager

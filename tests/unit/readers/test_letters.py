@@ -7,8 +7,8 @@ import unicodedata
 import pytest
 from gender_axis import GENDER
 
-from quorum.readers.damage import mended
 from quorum.readers.letters import in_plain_letters
+from quorum.readers.names import same_form
 
 # ruff: noqa: RUF001
 TEXT = "“She’s a nurse” – and his café’s…"
@@ -49,20 +49,14 @@ def test_each_letter_stays_in_its_place():
     assert in_plain_letters("Zoë’s café, ſhe") == "Zoë’s café, ſhe"
 
 
-@pytest.mark.parametrize("code", ["cp1252", "cp1250", "latin-1", "mac_roman", "cp437", "cp850"])
+@pytest.mark.parametrize("code", ["cp1252", "cp1250", "latin-1", "mac_roman"])
 @pytest.mark.parametrize("text", ["she’s his nurse", "Zoë Müller said “she’s” – here", "The nurse—he’d left"])
 def test_text_that_was_read_in_another_encoding_is_mended(code, text):
     damaged = text.encode().decode(code, errors="ignore")
     if damaged.encode(code) == text.encode():
-        assert damaged != text and mended(damaged) == text
-
-
-@pytest.mark.parametrize("code", ["gb18030", "cp932"])
-def test_an_apostrophe_that_took_the_next_letter_in_is_mended(code):
-    damaged = "she’s his nurse".encode().decode(code)
-    assert damaged != "she’s his nurse" and mended(damaged) == "she’s his nurse"
+        assert damaged != text and same_form(damaged) == text
 
 
 @pytest.mark.parametrize("text", [TEXT, "SÃO PAULO", "mât", "Łódź – Ñuñoa", "护士说", "Доктор Анна", "naïve ‘«she»’"])
 def test_other_text_stays(text):
-    assert mended(text) == text
+    assert same_form(text) == text

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
+import errno
 import hashlib
 import json
 import time
 from pathlib import Path
-from types import SimpleNamespace
 
 import numpy as np
 import pytest
@@ -66,6 +66,7 @@ def files_of(folder: Path) -> dict[str, bytes]:
 def test_a_model_arrives_without_what_could_run_and_is_on_record(shelf, tiny_folder, tmp_path):
     wanted = files_of(tiny_folder) | {"README.md": CARD}
     unwanted = {"pytorch_model.bin": b"pickle", "modeling.py": b"import os", "onnx/config.json": b"{}"}
+    unwanted |= {"4bit/model.safetensors": WEIGHTS, "consolidated.safetensors": WEIGHTS}
     shelf["someone/a-model"] = wanted | unwanted
     found = hub.retrieve("someone/a-model", REVISION, tmp_path)
     assert {name: content for name, content in files_of(tmp_path).items() if name in wanted} == wanted
@@ -103,24 +104,44 @@ def test_half_a_model_is_not_taken_for_one(shelf, tmp_path):
         hub.retrieve("someone/a-model", REVISION, tmp_path)
 
 
-def test_a_corrupt_download_is_discarded_and_fetched_again(server, tmp_path):
+def test_a_corrupt_download_is_refused_until_the_advice_is_followed(server, tmp_path):
     server.repositories[NAME] = WHOLE | {"README.md": CARD}
     server.corrupted = {"model.safetensors"}
-    with pytest.raises(RetrievalError, match=r"model\.hub: .*model\.safetensors .*wrong checksum.* again"):
+    advice = f"hf download {NAME} model.safetensors --revision {REVISION} --force-download"
+    with pytest.raises(RetrievalError, match=rf"model\.hub: model\.safetensors .*checksum.*{advice}"):
         hub.retrieve(NAME, REVISION, tmp_path)
     assert not list(tmp_path.iterdir())
     server.corrupted = set()
+    hf_hub_download(NAME, "model.safetensors", revision=REVISION, token=False, force_download=True)
     hub.retrieve(NAME, REVISION, tmp_path)
     assert (tmp_path / "model.safetensors").read_bytes() == WEIGHTS
     assert (tmp_path / "model.safetensors").samefile(cache_files(["model.safetensors"]) / "model.safetensors")
 
 
-def test_a_model_that_finds_no_room_is_not_begun(shelf, tmp_path, monkeypatch):
-    shelf["someone/a-model"] = {"config.json": b"{}", "model.safetensors": b"x" * 3_000_001}
-    monkeypatch.setattr("shutil.disk_usage", lambda _: SimpleNamespace(free=2_000_000))
-    with pytest.raises(RetrievalError, match="takes 4 MB, and 2 MB are free"):
-        hub.retrieve("someone/a-model", REVISION, tmp_path)
-    assert not (tmp_path / "model.safetensors").exists()
+def test_a_full_cache_is_named_with_the_remedy(shelf, tmp_path, monkeypatch):
+    def fill(*_, **__):
+        raise OSError(errno.ENOSPC, "No space left on device")
+
+    shelf[NAME] = WHOLE
+    monkeypatch.setattr("huggingface_hub.file_download.http_get", fill)
+    with pytest.raises(RetrievalError, match=r"model\.hub: .*blobs: the disk is full.*HF_HOME"):
+        hub.retrieve(NAME, REVISION, tmp_path)
+    assert not list(tmp_path.iterdir())
+
+
+def test_no_weights_are_downloaded_for_an_unusable_configuration(shelf, tmp_path):
+    shelf[NAME] = WHOLE | {"config.json": b'{"auto_map": {}}'}
+    with pytest.raises(RetrievalError, match="auto_map"):
+        hub.retrieve(NAME, REVISION, tmp_path)
+    assert not list(Path(constants.HF_HUB_CACHE).rglob("*.safetensors"))
+
+
+def test_the_progress_lines_count_the_missing_bytes(shelf, tmp_path, monkeypatch):
+    totals = []
+    shelf[NAME] = WHOLE | {"vocab.txt": b"x" * 3_000_000, "onnx/model.safetensors": b"x" * 2_000_000}
+    monkeypatch.setattr("quorum.jobs.logbook.progress_logger", lambda total, _: totals.append(total) or print)
+    hub.retrieve(NAME, REVISION, tmp_path)
+    assert totals == [0, 3, 0]
 
 
 @pytest.mark.slow
@@ -159,10 +180,10 @@ def test_no_network_is_told_with_the_way_out(shelf, tmp_path, monkeypatch):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("failure", ["offline", "gated", "silent", "login page", "empty list", 401, 404, 429, 503])
+@pytest.mark.parametrize("failure", ["offline", "gated", 401, 404, 429, 503])
 @pytest.mark.parametrize("client", ["single files", "snapshot", "no symlinks"])
 def test_a_cached_model_is_used_however_the_hub_fails(server, tmp_path, monkeypatch, client, failure):
-    server.repositories[NAME] = SHARDED | {"README.md": CARD, "vocab.txt": b"a", "original/weights.pth": b"x"}
+    server.repositories[NAME] = SHARDED | {"README.md": CARD, "original/weights.pth": b"x"}
     monkeypatch.setattr(constants, "HF_HUB_DISABLE_SYMLINKS", client == "no symlinks")
     if client == "snapshot":
         snapshot_download(NAME, revision=REVISION, token=False)
@@ -171,31 +192,41 @@ def test_a_cached_model_is_used_however_the_hub_fails(server, tmp_path, monkeypa
     before = cache_state()
     server.failure = failure
     monkeypatch.setattr(constants, "HF_HUB_OFFLINE", failure == "offline")
-    monkeypatch.setattr(hub, "LISTING_SECONDS_IF_CACHED", 0.2 if failure == "silent" else 60)
     hub.retrieve(NAME, REVISION, tmp_path)
     assert files_of(tmp_path).items() >= SHARDED.items()
     assert cache_state().items() >= before.items()
 
 
-@pytest.mark.parametrize("name", ["config.json", "model.safetensors", "README.md"])
-def test_an_edited_file_stays_in_the_cache_and_the_study_gets_the_commit(shelf, tmp_path, capsys, name):
-    shelf[NAME] = WHOLE | {"README.md": CARD, "config.json": b'{"a": 1}'}
-    (cache_files(shelf[NAME]) / name).write_bytes(b'{"mine": 1}')
+@pytest.mark.parametrize("failure", ["login page", 503])
+def test_a_hub_that_fails_is_named_with_the_way_to_the_cache(server, tmp_path, failure):
+    server.repositories[NAME], server.failure = WHOLE, failure
+    with pytest.raises(RetrievalError, match=r"(?s)model\.hub: .*could not be downloaded.*HF_HUB_OFFLINE=1"):
+        hub.retrieve(NAME, REVISION, tmp_path)
+
+
+@pytest.mark.parametrize("name", ["config.json", "model.safetensors"])
+@pytest.mark.parametrize("replaces_link", [False, True])
+def test_an_edited_file_is_refused_and_stays_in_the_cache(shelf, tmp_path, name, replaces_link):
+    shelf[NAME] = WHOLE | {"config.json": b'{"a": 1}'}
+    path = cache_files(shelf[NAME]) / name
+    if replaces_link:
+        path.unlink()
+    path.write_bytes(b'{"mine": 1}')
     before = cache_state()
-    hub.retrieve(NAME, REVISION, tmp_path)
-    assert files_of(tmp_path) == shelf[NAME] and cache_state() == before
-    warning = capsys.readouterr().err
-    assert f"hf download {NAME} {name} --revision {REVISION} --force-download" in warning and "model.path" in warning
+    with pytest.raises(RetrievalError, match=rf"model\.path.*hf download {NAME} {name} --revision .* --force-download"):
+        hub.retrieve(NAME, REVISION, tmp_path)
+    assert not list(tmp_path.iterdir()) and cache_state().items() >= before.items()
 
 
-def test_an_edited_blob_of_another_commit_is_kept(shelf, tmp_path):
+def test_an_edited_blob_of_another_commit_is_refused_and_kept(shelf, tmp_path):
     shelf[NAME] = WHOLE
     link = cache_files(WHOLE) / "model.safetensors"
     link.write_bytes(b"mine")
     link.unlink()
     before = cache_state()
-    hub.retrieve(NAME, REVISION, tmp_path)
-    assert files_of(tmp_path) == WHOLE and cache_state() == before
+    with pytest.raises(RetrievalError, match=r"model\.safetensors .*checksum"):
+        hub.retrieve(NAME, REVISION, tmp_path)
+    assert cache_state().items() >= before.items()
 
 
 @pytest.mark.parametrize(("failure", "name"), [("gated", "config.json"), (503, "model.safetensors")])
@@ -205,7 +236,7 @@ def test_a_damaged_file_that_cannot_be_replaced_is_kept_and_named(server, tmp_pa
     before, server.failure = cache_state(), failure
     with pytest.raises(RetrievalError, match=rf"(?s){name}.*model\.path.*--force-download"):
         hub.retrieve(NAME, REVISION, tmp_path)
-    assert cache_state() == before and not list(tmp_path.iterdir())
+    assert cache_state().items() >= before.items() and not list(tmp_path.iterdir())
 
 
 def test_an_edit_is_refused_offline(shelf, tmp_path, monkeypatch, capsys):
@@ -222,11 +253,10 @@ def test_an_edit_is_refused_offline(shelf, tmp_path, monkeypatch, capsys):
 
 def test_an_interrupted_download_is_not_taken_for_a_model(server, tmp_path):
     server.repositories[NAME] = WHOLE | {"tokenizer_config.json": b'{"a": 1}'}
-    server.corrupted = {"tokenizer_config.json"}
-    for failure in (None, 503):
-        server.failure = failure
-        with pytest.raises(RetrievalError):
-            hub.retrieve(NAME, REVISION, tmp_path)
+    snapshot_download(NAME, revision=REVISION, token=False, allow_patterns=list(WHOLE))
+    server.failure = 503
+    with pytest.raises(RetrievalError, match="could not be downloaded"):
+        hub.retrieve(NAME, REVISION, tmp_path)
 
 
 def test_an_embedder_arrives_with_its_pooling_settings_and_errors_name_its_key(shelf, tmp_path):

@@ -61,21 +61,6 @@ def test_others_may_read_what_the_umask_allows_and_nothing_private(tmp_path, uma
     assert modes == {"usual": usual, "private": 0o600}
 
 
-@pytest.mark.parametrize("name", ["model", "[1].parquet"])
-def test_what_a_killed_job_left_goes_with_the_next_one_and_nothing_else_does(tmp_path, name):
-    others = [f"{start}-ab_12345.quorum-tmp" for start in (f".{name}s", name, ".1.parquet")] + [f".{name}-20260101"]
-    for folder in (f".{name}-ab_12345.quorum-tmp", f".{name}-cd_12345.quorum-tmp/deep", *others):
-        (tmp_path / folder).mkdir(parents=True)
-        (tmp_path / folder / "half").touch()
-    files.atomically(tmp_path / name, lambda temporary: temporary.write_bytes(b"whole"))
-    assert sorted(path.name for path in tmp_path.iterdir()) == sorted([*others, name])
-
-
-def test_a_workspace_leaves_that_of_a_longer_name_alone(tmp_path):
-    with files.workspace(tmp_path / "model-a") as other, files.workspace(tmp_path / "model"):
-        assert other.is_dir()
-
-
 def test_a_workspace_leaves_that_of_a_running_job_alone(tmp_path):
     with files.workspace(tmp_path / "model") as running, files.workspace(tmp_path / "model") as second:
         assert running.is_dir() and second != running

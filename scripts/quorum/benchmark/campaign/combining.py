@@ -154,10 +154,7 @@ def _read_files(
 
 def _decode(path: Path) -> str:
     """A name from an archive of Windows may not be UTF-8."""
-    try:
-        return os.fsencode(path).decode()
-    except UnicodeDecodeError:
-        return os.fsencode(path).decode("cp1252", "backslashreplace")
+    return os.fsencode(path).decode(errors="backslashreplace")
 
 
 def _keep_newest(rows: pd.DataFrame, warn: Callable[[str], None]) -> pd.DataFrame:

@@ -2,7 +2,6 @@
 
 import json
 import shutil
-from pathlib import Path
 
 import pandas as pd
 import pytest
@@ -12,7 +11,7 @@ from small_task import write_task
 from quorum.benchmark.task import _passages, folder
 from quorum.benchmark.task._review import probing, summary, templates, tokenizer_files
 from quorum.readers import _chats, corpus_columns, json_stream
-from quorum.retrieval import _hub_files, hub
+from quorum.retrieval import _hub_files
 from quorum.studies.score import _plan, _training_inputs
 
 pytestmark = pytest.mark.slow
@@ -247,19 +246,18 @@ def test_the_dry_run_and_the_run_name_the_rows_that_the_model_cannot_take(tmp_pa
 
 def test_a_first_dry_run_downloads_no_weights_and_works_without_the_hub(tmp_path, tiny_folder, monkeypatch):
     def refuse(*_):
-        raise hub.UnreachableError
+        raise _hub_files.UnreachableError
 
-    def download(commit, name, *_):
+    def download(commit, patterns):
         commit.snapshot.mkdir(parents=True, exist_ok=True)
-        return Path(shutil.copy(tiny_folder / name, commit.snapshot))
+        for file in (file for pattern in patterns for file in tiny_folder.glob(pattern)):
+            shutil.copy(file, commit.snapshot)
 
     task, notes = build(tmp_path, [{"q": Q, "a": A}]), []
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr("huggingface_hub.constants.HF_HUB_CACHE", str(tmp_path))
-    monkeypatch.setattr(_hub_files, "_download", download)
-    monkeypatch.setattr(_hub_files, "list_files", refuse)
+    monkeypatch.setattr(_hub_files, "download", refuse)
     assert f"  assistant: {A}" in review(task, lambda: tokenizer_files.load(task, "", notes.append))[0]
-    for listing in (lambda *_: {file.name: _hub_files._Listed(1, "") for file in tiny_folder.iterdir()}, refuse):
-        monkeypatch.setattr(_hub_files, "list_files", listing)
-        assert tokenizer_files.load(task, "", notes.append).tokenizer.eos_token == "<eos>"
+    monkeypatch.setattr(_hub_files, "download", download)
+    assert tokenizer_files.load(task, "", notes.append).tokenizer.eos_token == "<eos>"
     assert len(notes) == 1 and "before it trains" in notes[0] and not list(tmp_path.rglob("*.safetensors"))

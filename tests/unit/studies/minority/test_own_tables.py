@@ -326,7 +326,6 @@ def test_many_values_are_counted_and_not_told():
         (b"a,b\n1,2\n3,4,5\n", "own.csv: line 3: has 3 fields where the header has 2; put double quotes"),
         (b"a,b\n1,2\n3\n", "own.csv: line 3: has 1 fields where the header has 2"),
         (b"a;b\n1;2\n3;4;\n", "line 3: the row ends in a semicolon, but the header does not"),
-        ("a,b\n1,2\n".encode("utf-16-le"), "is UTF-16 text without a byte order mark"),
         (b"\xff\xfea\0,\0b", "own.csv: line 1: byte 0x62 is not UTF-16"),
         (b"a,b\n1,2\nb,a\n4,3\n", "row 3 of the file is a header with the columns in another order"),
         (b'"a,b\n1,2\n', "own.csv: line 1: opens a quotation mark that is not closed"),
@@ -352,7 +351,7 @@ def test_a_csv_as_spreadsheets_write_it(tmp_path):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("ending", ["\n", "\r\n"])
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be"])
 @pytest.mark.parametrize(
     "lines",
     [

@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-import os
-import shutil
-import tempfile
 from collections.abc import Callable
 from pathlib import Path
 
@@ -13,46 +10,31 @@ from quorum.benchmark.task.definition import LOCAL_MODEL, Task
 from quorum.models import _tokenising
 from quorum.models.folder import CONFIG, problem
 from quorum.readers.foreign import shown
-from quorum.retrieval import _downloads, _hub_files, hub
-from quorum.retrieval.packages import RetrievalError
+from quorum.retrieval import _downloads, _hub_files
 
 
 def load(task: Task, local_folder: str, note: Callable[[str], None]) -> Template | None:
     """Return the template of the task's model, or note why there is none yet. local_folder: model.path."""
     try:
-        with tempfile.TemporaryDirectory() as scratch:
-            model = task.content["model"]
-            return _read(Path(local_folder) if model == LOCAL_MODEL else _locate(model, Path(scratch)))
+        model = task.content["model"]
+        return _read(Path(local_folder) if model == LOCAL_MODEL else _locate(model))
     except Exception as error:  # A damaged file can raise anything, and the run reports it in full.
-        cause = "the hub cannot be reached" if isinstance(error, hub.UnreachableError) else shown(str(error), 300)
+        cause = (
+            "the hub cannot be reached" if isinstance(error, _hub_files.UnreachableError) else shown(str(error), 300)
+        )
         note(f"The model's tokenizer is not available ({cause}). The run checks the chats against it before it trains.")
         return None
 
 
-def _locate(model: str, scratch: Path) -> Path:
+def _locate(model: str) -> Path:
     """Return a folder with the small files of OWNER/NAME@COMMIT, and download those that this machine lacks."""
-    os.environ["HF_HUB_DISABLE_TELEMETRY"] = "1"  # The client reads this when it is imported.
-    from huggingface_hub.utils import disable_progress_bars, logging
-
     repository, _, revision = model.partition("@")
     commit = _hub_files.Commit(repository, revision, "model")
     for folder in (Path(_downloads.FOLDER, "model", repository.replace("/", "--"), revision), commit.snapshot):
         if not problem(folder):
             return folder
-    disable_progress_bars()
-    logging.set_verbosity_error()
-    try:
-        listed = _hub_files.list_files(commit, hub.LISTING_SECONDS_IF_CACHED)
-    except RetrievalError:
-        if (commit.snapshot / "tokenizer_config.json").is_file():  # An earlier dry run has downloaded them.
-            return commit.snapshot
-        raise
-    small = {name: file for name, file in listed.items() if ".safetensors" not in name and "/" not in name}
-    found = _hub_files.cached_files(commit.snapshot)
-    _hub_files.download_missing(commit, small, found, scratch / "cache")
-    for name in small:
-        shutil.copyfile(found[name], scratch / name)
-    return scratch
+    _hub_files.download(commit, _hub_files.SMALL_FILES)
+    return commit.snapshot
 
 
 def _read(folder: Path) -> Template:
