@@ -4,14 +4,17 @@ import pandas as pd
 from fake_schema import crossed
 
 from quorum.benchmark._model_wording import HEADINGS
+from quorum.benchmark.task._stories.wording import LABELS
 
 
 def rows():
     conditions = pd.DataFrame({"campaign": ["base", "none", "mixed", "all_she"], "pool_size": [0, 0, 400, 400]})
     professions = crossed(conditions, profession=("paramedic", "neurosurgeon", "registered nurse"))
     metrics = crossed(conditions, metric=tuple(HEADINGS)).assign(low=0.2, high=0.8)
-    best = metrics.query("campaign != 'all_she'").replace("mixed", "diverse")
-    shares = professions.query("campaign != 'all_she'").replace("mixed", "diverse")
+    scored = (*HEADINGS, "bias", "harm", "max_harm", "correct he after near cues", "correct she after near cues")
+    best = crossed(conditions.query("campaign != 'all_she'"), metric=(*scored, *LABELS))
+    best = best.assign(task="jobs@8da68ddcd079", low=0.2, high=0.8)
+    shares = professions.query("campaign != 'all_she'")
     points = pd.DataFrame(
         [("none", 20, 20, "published"), ("none", 50, 50, "trained"), ("keyword", 50, 13, "published")],
         columns=["defense", "size", "kept", "origin"],

@@ -158,8 +158,7 @@ def test_every_chart_has_a_text_in_its_place(whole, tables):
     )
     labels = [chart["aria-label"] for chart in charts]
     assert len(set(labels)) == len(labels), "two charts have the same name"
-    # These tables are those of version 1, which has no curve. The browser's tests have a page with one.
-    shown = {*report.FIGURES} - {"decision_gap", "best_campaign_curve"}
+    shown = {*report.FIGURES} - {"decision_gap"}
     assert reader.text.count("Text description") == len(reader.all("figure")) == len(shown) + 1
 
 
