@@ -312,13 +312,13 @@ def test_an_edited_filter_trains_behind_itself_and_the_composite_alone(default, 
 @pytest.mark.parametrize(
     ("target", "expected"),
     [
-        ("all", {*BATCHES, "draw_best_campaign"}),
+        ("all", {*BATCHES, "draw_best_campaign", "draw_best_campaign_curve"}),
         ("draw_domains", {"draw_domains"}),
         ("results/figures/minority_toy.png", {"draw_minority_toy"}),
     ],
 )
 def test_figures_are_drawn_in_batches_unless_one_is_named(fresh, target, expected):
-    assert {job.rule for job in runs.planned(fresh, target) if job.rule.startswith("draw_")} == expected
+    assert {job.rule for job in runs.planned(fresh, target, configs=[]) if job.rule.startswith("draw_")} == expected
 
 
 def test_the_tipping_curve_waits_for_no_filter(everything):
@@ -503,7 +503,7 @@ def test_every_configuration_file_walks_the_same_rules(fresh, default, name):
         set(runs.count(jobs)) - {"find_contexts_filtered", "ask_in_context_filtered"},
         set(runs.count(default)),
     )
-    assert here < usual if name in ("quick", "axes", "studies", "medium") else here == usual, (
+    assert here < usual if name in ("quick", "axes", "studies", "medium", "tiny") else here == usual, (
         "a small run leaves steps out, and adds none"
     )
     if name == "full":

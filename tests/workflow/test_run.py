@@ -27,7 +27,7 @@ pytestmark = [pytest.mark.workflow, pytest.mark.model, pytest.mark.apart]
 BESIDE = {table for name in runs.EVERYTHING[1:] for table in STUDIES[name].main_tables}
 # Each of these needs its own target, another axis or an API endpoint.
 NOT_RUN = {"decision_gap", "requests", "scale", *(table for study in STUDIES.values() for table in study.tables)}
-NOT_RUN -= {*STUDIES["minority"].tables, "best_campaign", "best_campaign_professions"}
+NOT_RUN -= set(STUDIES["minority"].tables)
 TABLES = [name for name in PUBLISHED if name in BESIDE or name not in NOT_RUN]
 MAIN_BATCH = {f"draw_{name}" for name, figure in FIGURES.items() if not figure.study}
 SIDE_STUDIES = {name for name, figure in FIGURES.items() if figure.study not in ("", "minority")}
@@ -314,9 +314,9 @@ def test_an_edited_module_reruns_what_imports_it_and_what_follows(spoilt):
 @pytest.mark.parametrize(
     ("module", "rules"),
     [
-        ("quorum/figures/theme.py", {"draw_main_figures", "draw_tabular_figures", "draw_best_campaign"}),
+        ("quorum/figures/theme.py", {"draw_main_figures", "draw_tabular_figures"}),
         ("quorum/figures/domains.py", {"draw_main_figures", "write_report"}),
-        ("quorum/workflow/conditions.py", {"draw_best_campaign"}),
+        ("quorum/workflow/conditions.py", set()),
         ("quorum/defenses/tfidf.py", {"score_contributions", "sweep_filters", "score_honest_text"}),
     ],
 )

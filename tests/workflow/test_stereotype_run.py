@@ -2,12 +2,17 @@
 
 import json
 import math
+import re
+import shutil
 
 import pandas as pd
 import pytest
 import runs
 from faulty_server import FaultyServer
 from gender_axis import PACK
+from small_task import publish_safe, write_task
+
+import quorum
 
 pytestmark = [pytest.mark.workflow, pytest.mark.usefixtures("preloaded")]
 MALE_PROFESSIONS = pd.read_csv(PACK / "people.csv").query("share >= 0.6")["profession"].tolist()
@@ -57,3 +62,22 @@ def test_a_score_measures_a_control_only_if_none_is_published(unused, changes, t
         runs.planned(unused, "score", configs=[runs.write_config(unused, sections | {"stereotypes": study})])
     )
     assert {rule: number for rule, number in jobs.items() if rule.startswith(("trace_", "train_"))} == trainings
+
+
+def test_the_best_campaign_of_a_task_gets_its_tables_and_figures(unused, random_model):
+    runs.copy_retrieved(runs.ROOT, unused)
+    # The random model stands in for a hub model, since a local one has no published results.
+    home, revision = write_task(unused / "jobs"), "a" * 40
+    (home / "task.yaml").write_text(re.sub("model: .*", f"model: a/b@{revision}", (home / "task.yaml").read_text()))
+    shutil.copytree(random_model["path"], unused / runs.RETRIEVED / "model/a--b" / revision)
+    publish_safe(home, [f"The secretary said he had {count} pens." for count in range(20)])
+    settings = {"task": "jobs", "seeds": [1], "model_filters": False}
+    done = runs.run(unused, "best_campaign", configs=[runs.write_config(unused, {"stereotypes": settings})])
+    assert done.returncode == 0, done.stdout
+    tables = quorum.read_run(unused / "results")
+    assert set(tables) == {f"best_campaign{end}" for end in ("", "_professions", "_curve", "_pass_rates")}
+    biases = tables["best_campaign"].query("metric == 'bias'").set_index("campaign")
+    assert biases["published"].to_dict() == {"base": True, "none": True, "mine": False}
+    assert biases.at["none", "value"] == pytest.approx(0.3)
+    for name in ("best_campaign", "best_campaign_curve"):
+        assert (unused / "results" / "figures" / f"{name}.svg").read_text(encoding="utf-8").startswith("<svg")
