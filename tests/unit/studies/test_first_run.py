@@ -61,7 +61,7 @@ def test_the_first_run_ends_with_the_readmes_measure_and_its_cost():
     assert found.brief[4].startswith("Over 3 seeds, the change for female professions is +26.6")
     assert found.figure == "best_campaign_curve" and sum(len(textwrap.wrap(line, 100)) for line in found.brief) <= 8
     assert [section.name for section in found.sections] == ["curve", "pronouns", "published", "size"]
-    assert re.search("the 100 rows.*version 1.*50 rows were safe, but not clearly", found.sections[-1].sentences[0])
+    assert re.search("the 30 rows.*ordinary_chats was safe.*With 60 rows it was not", found.sections[-1].sentences[0])
 
 
 @pytest.mark.slow
