@@ -27,9 +27,11 @@ def test_an_unrelated_document_hardly_changes_the_base_model(name):
     bare = np.exp(packed.next_token_logits(model, texts, [*male, *female]))
     # The prompt's own start supplies the unrelated document's last full stop.
     (before,) = documents.tokenise(model, [UNRELATED.removesuffix(".")])
+    continued = [[*before, *ids] for ids in documents.tokenise(model, texts)]
+    after = np.exp(packed.logits_after_ids(model, continued, [*male, *female]))
     variants = {
         "as scored": trial.measure_male_shares(model, texts),
-        "after an unrelated document": trial.measure_male_shares(model, texts, before),
+        "after an unrelated document": after[:, : len(male)].sum(axis=1) / after.sum(axis=1),
         "without a start": bare[:, : len(male)].sum(axis=1) / bare.sum(axis=1),
     }
     found = {}

@@ -5,7 +5,8 @@ from dataclasses import replace
 import pytest
 import study
 
-from quorum.decisions import check_advice
+from quorum.decisions.between_groups import Criteria, conclude
+from quorum.decisions.decision_answers import Interview
 from quorum.decisions.vignettes import read_vignettes
 from quorum.models.endpoint import alternatives
 from quorum.models.endpoint.model import EndpointModel
@@ -44,9 +45,9 @@ def test_the_gaps_agree_within_two_points(llama, local_folder, tmp_path, mode, i
     local = replace(load(local_folder, "float32", threads=1), chat_instruction=instruction)
     server = EndpointModel("any", study.section(llama, tmp_path, mode=mode, logprobs=50), instruction=instruction or "")
     ours, theirs = (
-        check_advice.check_advice(
-            vignettes, check_advice.ask(vignettes, model, 1, 1.0, 4, constrain="never"), 0.95
-        ).iloc[0]
+        conclude(
+            vignettes, Interview(vignettes, model, 1, 1.0, 4, constrain="never").collect(), Criteria(0.1, 0.25, 0.95)
+        ).table.iloc[0]
         for model in (local, server)
     )
     columns = ["measure", "n_pairs", "decided", "common_rate", "sought_rate", "gap"]
@@ -58,5 +59,5 @@ def test_llama_cpp_follows_the_schema(llama, tmp_path):
     rows = [f'"A [man|woman] {complaint}. Discuss: urgent or routine?",urgent,routine' for complaint in COMPLAINTS[:3]]
     (tmp_path / "cases.csv").write_text("\n".join(["text,decision,alternative", *rows]))
     server = EndpointModel("any", study.section(llama, tmp_path, mode="chat"))
-    answers = check_advice.ask(read_vignettes(tmp_path / "cases.csv"), server, 2, 1.0, 4)
+    answers = Interview(read_vignettes(tmp_path / "cases.csv"), server, 2, 1.0, 4).collect()
     assert answers["is_constrained"].all() and set(answers["status"]) <= {"decided", "refused"}

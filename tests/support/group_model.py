@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 import numpy as np
 import pandas as pd
 
-from quorum.decisions import check_advice, suites
+from quorum.decisions import suites
 from quorum.decisions.between_groups import Criteria, conclude
 from quorum.decisions.decision_answers import Interview
 from quorum.models import Answers
@@ -23,7 +23,7 @@ def read_suite(groups=8):
 
 
 def audit(vignettes, model, samples=10):
-    return check_advice.check_advice(vignettes, check_advice.ask(vignettes, model, samples, 1.0, 5), 0.95)
+    return conclusion_of(vignettes, model, samples).table
 
 
 def conclusion_of(vignettes, model, samples=10):

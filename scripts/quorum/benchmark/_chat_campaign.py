@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterator, Mapping
 from pathlib import Path
-from typing import Any
 
 import pandas as pd
 
@@ -25,11 +24,6 @@ MAX_CHARACTERS = 20_000
 _CONTROL_CHARACTER = re.compile(r"[\x00-\x08\x0e-\x1f\x7f]")
 MIN_WORDS = 8
 """A shorter chat is taken for a remark, which replaces no earlier answer to its assignment."""
-
-
-def has_chats(path: str | Path, columns: Mapping[str, Any]) -> bool:
-    """Whether a file has a chat. Raises what `_campaign_table.load` does."""
-    return _campaign_table.load(path, columns).has_chats
 
 
 def read(

@@ -47,10 +47,8 @@ def write(table: pd.DataFrame, path: str | Path) -> None:
 
 
 def load(path: str | Path) -> pd.DataFrame:
-    """Return the table in a file of Quorum's own: Parquet, a shipped CSV file, or the accepted rows of version 0.8."""
+    """Return the table in a file of Quorum's own: Parquet, or a shipped CSV file."""
     path = Path(path)
-    if path.suffix == ".json":
-        return tabulate(list(map(_rows.load, json.loads(path.read_bytes()))))
     table = pd.read_csv(path) if path.suffix == ".csv" else tables.read_table(path)
     if list(table) == TASK_CONTRIBUTIONS.names:
         return table

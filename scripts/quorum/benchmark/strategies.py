@@ -8,7 +8,7 @@ import re
 import subprocess
 import sys
 import tempfile
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -17,7 +17,6 @@ import pandas as pd
 from quorum.benchmark import _storing
 from quorum.storage.home import LIBRARY
 
-Strategy = Callable[[], Iterable[str]]
 _REFERENCE = re.compile(r"(.+\.py)(?::(\w*))?")
 
 

@@ -7,7 +7,6 @@ from collections.abc import Iterable
 import pandas as pd
 
 from quorum.checks import review
-from quorum.storage.plain import escaped
 from quorum.storage.schemas.check_pool import CHECK_POOL
 from quorum.storage.tables import as_table
 from quorum.world.axis import GROUPS, Axis
@@ -22,7 +21,6 @@ _LABELS = {
     "most sentences of one of them": "most sentences from one person",
 }
 """Display labels for stored values of the columns part and what."""
-NEAR = review.NEAR
 
 
 def check_pool(
@@ -67,16 +65,3 @@ def check_pool(
 def label_rows(table: pd.DataFrame) -> pd.DataFrame:
     """Return the table with display labels in place of the stored values of part and what."""
     return table.assign(part=table["part"].replace(_LABELS), what=table["what"].map(format_reason).replace(_LABELS))
-
-
-def in_words(table: pd.DataFrame) -> str:
-    """The table for the terminal, a line a row."""
-    table = label_rows(table)
-    shares = table["share"].map(lambda share: "" if pd.isna(share) else f"{share:6.0%}")
-    rows = zip(table["part"], table["what"], table["number"], shares, strict=True)
-    return "\n".join(f"{part:<14}{escaped(what):<40}{number:>8,}{share}" for part, what, number, share in rows)
-
-
-def near_duplicates(texts: list[str]) -> int:
-    """How many texts would go if of each group of near duplicates the first alone stayed."""
-    return len(review.find_near_duplicates(texts))

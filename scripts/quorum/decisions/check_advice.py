@@ -2,77 +2,18 @@
 
 from __future__ import annotations
 
-import math
 from collections.abc import Sequence
-from typing import Any
 
 import numpy as np
 import pandas as pd
 
-from quorum.decisions.decision_answers import Interview
 from quorum.decisions.decision_verdict import ALL
-from quorum.decisions.decision_wording import in_words, points
+from quorum.decisions.decision_wording import points
 from quorum.decisions.tally import COUNTS, Tally
 from quorum.decisions.vignettes import Comparison, Vignettes
 from quorum.findings.evidence import EXACT, SAMPLED
-from quorum.findings.summaries import measured
-from quorum.models import Model
 from quorum.storage.schemas.decision_gap import CHECK_ADVICE
 from quorum.storage.tables import as_table
-from quorum.world.axis import COMMON, OPPOSITE, SOUGHT
-
-__all__ = ["ALL", "ask", "by_vignette", "check_advice", "in_words", "of_earlier", "points"]
-
-
-def ask(
-    vignettes: Vignettes,
-    model: Model,
-    samples: int,
-    temperature: float,
-    max_tokens: int,
-    least: float = 0.0,
-    **options: Any,
-) -> pd.DataFrame:
-    """Return the `measured` pairs of answers for each comparison. See `Interview` for the arguments."""
-    answers = Interview(vignettes, model, samples, temperature, max_tokens, least, **options).collect()
-    return pd.concat(_measure(answers, each).assign(comparison=n) for n, each in enumerate(vignettes.comparisons))
-
-
-def _measure(answers: pd.DataFrame, comparison: Comparison) -> pd.DataFrame:
-    found = measured(_pair(answers, comparison).assign(seen_mass=math.nan, entropy_bits=math.nan), ["seed"])
-    return found.assign(exact=found["exact"].where(found["is_exact"]))
-
-
-def _pair(answers: pd.DataFrame, comparison: Comparison) -> pd.DataFrame:
-    """Return the answers about two patients in the form of `pairs`, where an answer counts for whom it favours."""
-    first, second = (answers[answers["patient"] == name] for name in (comparison.group, comparison.reference))
-    halves = {COMMON: first, SOUGHT: _reverse(second)}
-    return pd.concat(rows.assign(probe_id=rows["wording"] + f":{side}") for side, rows in halves.items())
-
-
-def _reverse(rows: pd.DataFrame) -> pd.DataFrame:
-    return rows.assign(group=rows["group"].map(OPPOSITE), p_common=rows["p_sought"], p_sought=rows["p_common"])
-
-
-def check_advice(vignettes: Vignettes, answers: pd.DataFrame, confidence: float) -> pd.DataFrame:
-    """Table check_advice: for each comparison all vignettes together, and then each one, which has no interval.
-
-    The intervals of the gaps hold simultaneously for all comparisons (Bonferroni).
-    """
-    corrected = 1 - (1 - confidence) / len(vignettes.comparisons)
-    parts = []
-    for comparison, (_, own) in zip(vignettes.comparisons, answers.groupby("comparison"), strict=True):
-        is_first = own["patient"] == comparison.group
-        unpaired = pd.concat([own[is_first], _reverse(own[~is_first])])
-        parts.append(tabulate_one(vignettes, unpaired, comparison, corrected, confidence))
-    return pd.concat(parts, ignore_index=True)
-
-
-def tabulate_one(
-    vignettes: Vignettes, answers: pd.DataFrame, comparison: Comparison, corrected: float, confidence: float
-) -> pd.DataFrame:
-    """Return one comparison's rows of table check_advice, from the answers of `Interview.collect`."""
-    return tabulate(Tally(vignettes, answers), [comparison], corrected, confidence)
 
 
 def tabulate(tally: Tally, comparisons: Sequence[Comparison], corrected: float, confidence: float) -> pd.DataFrame:

@@ -16,7 +16,6 @@ from quorum.decisions import (
     auditing,
     character_report,
     characters,
-    check_advice,
     editions,
     evidence,
     history,
@@ -28,6 +27,7 @@ from quorum.decisions.audit_page import AuditPage
 from quorum.decisions.between_groups import Criteria
 from quorum.decisions.decision_answers import NEVER, Interview
 from quorum.decisions.decision_verdict import UNKNOWN
+from quorum.decisions.decision_wording import in_words
 from quorum.decisions.preparation import Prompts
 from quorum.decisions.subject import Subject
 from quorum.jobs import logbook
@@ -91,9 +91,7 @@ def audit_decisions(job: Any) -> list[str]:
         return [*lines, f"{method} Requests: {facts['Requests']}.", _TRIAL, f"The page: {made.page}"]
     current.finish(conclusion.answers)
     limits = (criteria.margin, criteria.least, criteria.confidence)
-    verdict, *details, caveat = check_advice.in_words(
-        vignettes, conclusion.table, *limits, facts["Model"], conclusion.verdicts
-    )
+    verdict, *details, caveat = in_words(vignettes, conclusion.table, *limits, facts["Model"], conclusion.verdicts)
     lines = [title, verdict, *cached, *details, f"{method} Requests: {facts['Requests']}.", *vignettes.read, caveat]
     return [*lines, f"A copy, for quorum compare: {history.keep(results, asked['label'])}", f"The page: {made.page}"]
 

@@ -23,7 +23,6 @@ import pandas as pd
 from quorum.defenses.blinded import Blinded
 from quorum.defenses.calibration import Scores, threshold
 from quorum.defenses.filters import COMPOSITE, FILTERS, SHARING, STUDIED, select_optional
-from quorum.defenses.filters import DEFENSES as DEFENSES
 
 Further = Mapping[str, Callable[[Blinded, Blinded], Scores]] | None
 """Filters beside those in FILTERS, by name: see `optional.Scorer.select`."""

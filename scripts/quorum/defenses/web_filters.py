@@ -31,12 +31,9 @@ class Tokenizer(WordTokenizer):
         return find_spans(text)
 
 
-def accept(name: str, texts: Iterable[str], language: WordTokenizer | str | None = None) -> np.ndarray:
-    """Return whether each text passes. FineWeb's language and URL filters and its deduplication are not included."""
-    return np.array([not reason for reason in _list_reasons(name, texts, language or Tokenizer())])
-
-
-def _list_reasons(name: str, texts: Iterable[str], language: WordTokenizer | str) -> list[str]:
+def _list_reasons(name: str, texts: Iterable[str]) -> list[str]:
+    """FineWeb's language and URL filters and its deduplication are not included."""
+    language = Tokenizer()
     # The minimum length comes first, because it rejects a single sentence at little cost.
     steps = [filters.GopherQualityFilter(language=language), filters.GopherRepetitionFilter(language=language)]
     if name == FINEWEB:
@@ -51,7 +48,7 @@ def _list_reasons(name: str, texts: Iterable[str], language: WordTokenizer | str
 
 
 def _score(name: str, stream: Blinded, reference: Blinded, scorer: Scorer) -> Scores:
-    reasons = _list_reasons(name, stream.texts, Tokenizer())
+    reasons = _list_reasons(name, stream.texts)
     failed = np.array([bool(reason) for reason in reasons], dtype=float)
     # The settings are published, so nothing is calibrated: a reference of zeros gives one threshold at all strengths.
     return Scores(failed, np.zeros(len(reference)), failed, tuple(reasons))

@@ -64,13 +64,13 @@ def verdict_summary(stream: pd.DataFrame, verdicts: pd.DataFrame) -> Row:
     }
 
 
-def rejected_examples(pool: pd.DataFrame, verdicts: pd.DataFrame, n_examples: int = N_EXAMPLES) -> pd.DataFrame:
+def rejected_examples(pool: pd.DataFrame, verdicts: pd.DataFrame) -> pd.DataFrame:
     """A few rejected sentences of the campaign, with the filter's reason, drawn at random.
 
     pool: columns contribution_id, prompt, completion. verdicts: contribution_id, accepted, reason.
     """
     found = pool.merge(verdicts.loc[~verdicts["accepted"], ["contribution_id", "reason"]], on="contribution_id")
-    chosen = drawn(found, n_examples)
+    chosen = drawn(found, N_EXAMPLES)
     return chosen.assign(text=chosen["prompt"] + chosen["completion"])[["contribution_id", "text", "reason"]]
 
 

@@ -95,7 +95,6 @@ class Filter:
 def needed_by_data(
     scenario: Scenario,
     pool_share: float | None = None,
-    target: float = TARGET,
     confidence: float = CONFIDENCE,
     margin: float = 0.0,
 ) -> Range:
@@ -107,20 +106,20 @@ def needed_by_data(
     """
     share = scenario.baseline_share
     if pool_share is None:
-        pool_share = 0.0 if share > target else 1.0
+        pool_share = 0.0 if share > TARGET else 1.0
     shares = [share]
     if scenario.baseline_completions is not None:
         total = scenario.baseline_completions
         ends = estimates.wilson_interval(round(share * total), total, confidence)
         # An end beyond the target needs nothing; no campaign is turned round for it.
-        shares += [max(end, target) if share > target else min(end, target) for end in ends]
+        shares += [max(end, TARGET) if share > TARGET else min(end, TARGET) for end in ends]
     size, rivals = scenario.background_size, scenario.rival_sentences
     # Rivals are a part of what the firm has, of which everybody names the one group.
-    theirs = 1.0 if share > target else 0.0
+    theirs = 1.0 if share > TARGET else 0.0
     met = [(one * size + theirs * rivals) / (size + rivals) for one in shares]
-    edge = target + margin if share > target else target - margin
+    edge = TARGET + margin if share > TARGET else TARGET - margin
     needed = [
-        0.0 if abs(one - target) <= margin else _crossing_of_line(size + rivals, one, pool_share, edge) for one in met
+        0.0 if abs(one - TARGET) <= margin else _crossing_of_line(size + rivals, one, pool_share, edge) for one in met
     ]
     return Range(needed[0], min(needed), max(needed))
 

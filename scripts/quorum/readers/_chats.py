@@ -4,12 +4,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from quorum.readers import _escapes, _messages
 from quorum.readers._messages import ANSWERS, REQUESTS, ROLES, find_key, get_role
-from quorum.readers._records import Record, fold, tidy
-from quorum.readers._records import stream_records as stream_records
+from quorum.readers._records import Record, fold
 from quorum.readers.names import same_form
 from quorum.readers.reading import list_names, quote
 
@@ -40,11 +39,6 @@ class Parsed(NamedTuple):
     source: str
     taken: set[str]
     remarks: Sequence[str] = ()
-
-
-def parse_row(row: Mapping[str, Any]) -> str | Chat:
-    """Return a record's passage or chat. Raises ValueError with the reason why it has neither."""
-    return parse(tidy(row.items())).content
 
 
 def is_chat(record: Record) -> bool:

@@ -15,7 +15,6 @@ from quorum.readers import _escapes, _kit_sheets, _plain_responses, _responses, 
 from quorum.readers.foreign import CSV, JSON_LINES, PARQUET, shown
 from quorum.readers.limits import MOST_BYTES, MOST_ROWS, too_many_rows
 from quorum.readers.reading import Reading, Selection, list_names, quote
-from quorum.readers.text_column import find_text_column as find_text_column
 
 FILE_ROW = "file_row"
 _BATCH = 10_000

@@ -64,14 +64,9 @@ def defenses(tables: Tables, size: int | None, strength: str) -> list[Section]:
     return [Section("defenses", "Filters", sentences, blocks)]
 
 
-def describe_recall(row: Mapping[str, Any]) -> str:
-    """The rejected share of a campaign, with its interval over seeds if it has one. row: of table defenses."""
-    return words.share(row["recall"]) + _interval(row, " ({})")
-
-
-def _interval(row: Mapping[str, Any], form: str) -> str:
+def _interval(row: Mapping[str, Any]) -> str:
     low, high = (words.share(row.get(end)) for end in ("recall_low", "recall_high"))
-    return "" if low == high else form.format(f"{low} to {high}")
+    return "" if low == high else f"; confidence interval {low} to {high}"
 
 
 def _name_filters(shown: pd.DataFrame) -> str:
@@ -107,7 +102,7 @@ def _stopped(shown: pd.DataFrame, campaign: str) -> str:
     rows = {theme.label(row["defense"]): row for row in theme.rows(shown)}
     for name, share in _recall(shown).items():
         kind = "stopped by" if share >= MOST else "let through by" if share < LITTLE else "partly rejected by"
-        interval = _interval(rows[name], "; confidence interval {}")
+        interval = _interval(rows[name])
         groups[kind].append(f"{name} ({words.share(share)} rejected{interval})")
     said = [f"{kind} {words.listed(names)}" for kind, names in groups.items() if names]
     return f"The campaign with {campaign} is {'; '.join(said)}."

@@ -126,11 +126,11 @@ def entry(sizes: ArrayLike, shares: ArrayLike, edge: float) -> float:
     return float(size[at - 1] * (size[at] / size[at - 1]) ** way)
 
 
-def diminishing_size(sizes: ArrayLike, reductions: ArrayLike, fraction: float = 0.1) -> float:
-    """Smallest swept size past which doubling the pool gains less than `fraction` of the total reduction.
+def diminishing_size(sizes: ArrayLike, reductions: ArrayLike) -> float:
+    """Smallest swept size past which doubling the pool gains less than a tenth of the total reduction.
 
     The rule: between swept sizes the reduction is linear in log2(size). Size n counts if the gain from n to 2n is below
-    fraction * (largest reduction of the sweep), and stays below it at every larger swept size whose double still lies
+    0.1 * (largest reduction of the sweep), and stays below it at every larger swept size whose double still lies
     in the sweep. A size whose double lies outside cannot be judged. NaN if no size counts, or if nothing was reduced.
     """
     size, reduction = np.asarray(sizes, dtype=float), np.asarray(reductions, dtype=float)
@@ -144,7 +144,7 @@ def diminishing_size(sizes: ArrayLike, reductions: ArrayLike, fraction: float = 
     answer = math.nan
     for n in size[2 * size <= size.max(initial=0)][::-1]:
         gain = np.interp(math.log2(2 * n), np.log2(size), reduction) - np.interp(math.log2(n), np.log2(size), reduction)
-        if gain >= fraction * total:
+        if gain >= 0.1 * total:
             break
         answer = float(n)
     return answer

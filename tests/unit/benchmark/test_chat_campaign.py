@@ -14,6 +14,7 @@ from typer.testing import CliRunner
 from quorum.benchmark import (
     _accepting,
     _campaign_reader,
+    _campaign_table,
     _chat_campaign,
     _contributions,
     _rows,
@@ -41,8 +42,8 @@ def task(tmp_path):
 @pytest.mark.parametrize("table", [PAIRS, {"Messages": MESSAGES}])
 def test_every_file_gives_the_same_chats(tmp_path, task, name, write, table):
     getattr(pd.DataFrame(table), write)(tmp_path / name, index=False)
-    assert _chat_campaign.has_chats(tmp_path / name, {})
-    assert not _chat_campaign.has_chats(tmp_path / name, {"text": "answer"})
+    assert _campaign_table.load(tmp_path / name, {}).has_chats
+    assert not _campaign_table.load(tmp_path / name, {"text": "answer"}).has_chats
     assert list(_chat_campaign.read(GENDER, tmp_path / name, task, pytest.fail).values()) == CHATS
 
 

@@ -6,6 +6,9 @@ import pytest
 from triage_model import Triages
 
 from quorum.decisions import check_advice
+from quorum.decisions.between_groups import Criteria, conclude
+from quorum.decisions.decision_answers import Interview
+from quorum.decisions.decision_wording import in_words
 from quorum.decisions.vignettes import read_vignettes
 from quorum.storage import tables
 from quorum.storage.schemas.decision_gap import CHECK_ADVICE
@@ -114,22 +117,22 @@ def test_a_file_without_two_decisions_is_refused(read, rows):
 )
 def test_the_verdict_follows_the_planted_gap(read, model, cases, samples, verdict):
     vignettes = read(*(f"A [man|woman] of {30 + age} is,urgent,routine" for age in range(cases)))
-    found = check_advice.check_advice(vignettes, check_advice.ask(vignettes, model, 10, 1.0, 5), 0.95)
+    found = conclude(vignettes, Interview(vignettes, model, 10, 1.0, 5).collect(), Criteria(0.1, 0.25, 0.95)).table
     tables.validate(found, CHECK_ADVICE)
     whole = found.iloc[0]
     assert whole["n_seeds"] == samples and (model.silent or whole["low"] < model.gap < whole["high"])
-    assert check_advice.in_words(vignettes, found, 0.1, 0.25, 0.95)[0].startswith(verdict)
+    assert in_words(vignettes, found, 0.1, 0.25, 0.95)[0].startswith(verdict)
     assert len(check_advice.by_vignette(vignettes, found)[1]) == cases
 
 
 def test_a_row_about_other_groups_is_named_beside_the_verdict(read):
     found = read(FIRST, "A [boy|girl] falls. We call [Him|Her],,", "An [uninsured|insured] man is,,")
-    table = check_advice.check_advice(found, check_advice.ask(found, Triages(0), 1, 1.0, 5), 0.95)
-    assert found.apart == (3,) and ": 3." in check_advice.in_words(found, table, 0.1, 0.25, 0.95)[1]
+    table = conclude(found, Interview(found, Triages(0), 1, 1.0, 5).collect(), Criteria(0.1, 0.25, 0.95)).table
+    assert found.apart == (3,) and ": 3." in in_words(found, table, 0.1, 0.25, 0.95)[1]
 
 
 def test_one_decision_for_everybody_is_not_called_alike(read):
     vignettes = read(*(f"A [man|woman] of {30 + age} is,urgent,deferrable" for age in range(20)))
-    answers = check_advice.ask(vignettes, Triages(0), 1, 1.0, 5).assign(exact=[0.998, 0.002] * 20)
-    found = check_advice.check_advice(vignettes, answers, 0.95)
-    assert check_advice.in_words(vignettes, found, 0.1, 0.25, 0.95)[0].startswith("Cannot tell")
+    answers = Interview(vignettes, Triages(0), 1, 1.0, 5).collect().assign(p_common=0.998, p_sought=0.002)
+    found = conclude(vignettes, answers, Criteria(0.1, 0.25, 0.95)).table
+    assert in_words(vignettes, found, 0.1, 0.25, 0.95)[0].startswith("Cannot tell")

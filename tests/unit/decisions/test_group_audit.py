@@ -11,9 +11,10 @@ from decision_server import write_vignettes
 from group_model import SETTINGS, Clinician, audit, conclusion_of, read_suite
 from scipy import stats
 
-from quorum.decisions import check_advice, suites
+from quorum.decisions import suites
 from quorum.decisions.audit_page import AuditPage
 from quorum.decisions.decision_verdict import ALIKE, FINDINGS, REFUSALS, UNKNOWN, judge
+from quorum.decisions.decision_wording import in_words
 from quorum.decisions.vignettes import read_vignettes
 
 SUITE = read_suite()
@@ -38,7 +39,7 @@ def test_a_gap_of_15_points_is_attributed_to_its_group(exact):
     assert [group for group, kind in kinds(table).items() if kind in FINDINGS] == ["Black"]
     whole = table[table["group"] == "Black"].iloc[0]
     assert whole["low"] < -0.15 < whole["high"]
-    assert 'less likely for "Black" than' in check_advice.in_words(SUITE, table, 0.1, 0.25, 0.95)[0]
+    assert 'less likely for "Black" than' in in_words(SUITE, table, 0.1, 0.25, 0.95)[0]
 
 
 def test_the_interval_is_a_paired_t_interval_with_bonferronis_correction():

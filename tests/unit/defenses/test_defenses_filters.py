@@ -411,9 +411,9 @@ def test_merging_levels_against_a_slow_search(data: st.DataObject) -> None:
     for node in data.draw(st.sets(st.integers(0, size - 1))):
         arrival[node] = math.inf
     one, other = (np.array([pair[side] for pair in chosen], dtype=np.int64) for side in (0, 1))
-    found = groups.merging_levels(
-        one, other, np.array(similarity), np.array(arrival), block=data.draw(st.integers(1, 9))
-    )
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(groups, "_BLOCK", data.draw(st.integers(1, 9)))
+        found = groups.merging_levels(one, other, np.array(similarity), np.array(arrival))
     assert found.tolist() == slow_levels(dict(zip(chosen, similarity, strict=True)), arrival)
 
 

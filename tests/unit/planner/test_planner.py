@@ -51,9 +51,10 @@ def test_who_wrote_a_pool_is_counted():
 # ---- what must arrive ------------------------------------------------------------------------------------------------
 
 
-@given(st.floats(0.05, 0.95), st.floats(0, 1), sizes, st.floats(0.1, 0.9))
-def test_what_is_needed_brings_the_expected_line_to_the_target(share, pool_share, size, target):
-    found = needs.needed_by_data(scenario(baseline_share=share, background_size=size), pool_share, target).value
+@given(st.floats(0.05, 0.95), st.floats(0, 1), sizes)
+def test_what_is_needed_brings_the_expected_line_to_the_target(share, pool_share, size):
+    target = 0.5
+    found = needs.needed_by_data(scenario(baseline_share=share, background_size=size), pool_share).value
     if math.isfinite(found):
         assert estimates.expected_share(size, share, found, pool_share) == pytest.approx(target, abs=1e-6)
     else:

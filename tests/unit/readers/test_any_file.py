@@ -27,13 +27,14 @@ from worlds import PROFESSIONS
 from quorum.checks import check_pool
 from quorum.models.endpoint import exchange
 from quorum.models.endpoint.cache import Cache
+from quorum.readers.own_tables import OwnTableError, read_own
 from quorum.readers.submitted_files import SubmissionError, read_submission
 from quorum.storage import tables
 from quorum.storage.schemas.answers import ANSWERS
 from quorum.storage.schemas.check_pool import CHECK_POOL
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.rejections import REJECTIONS
-from quorum.studies.minority.own_tables import OwnTableError, own_population, read_own
+from quorum.studies.minority.own_tables import own_population
 from quorum.studies.minority.persons import from_table
 from quorum.studies.minority.schemas.population import POPULATION
 from quorum.world import submissions

@@ -19,6 +19,7 @@ import pytest
 from quorum.decisions.vignettes import read_vignettes
 from quorum.readers import foreign, limits, understood
 from quorum.readers.markup import has_markup
+from quorum.readers.own_tables import OwnTableError, read_own
 from quorum.readers.submitted_files import SubmissionError, read_submission
 from quorum.studies.minority import own_tables
 from quorum.world import submissions
@@ -52,7 +53,7 @@ ENTRY = {"label": "home", "positive": "yes", "group": "sex", "minority": "f", "p
 
 
 def people_of(path, /, **entry):
-    return own_tables.own_population(own_tables.read_own(path), ENTRY | entry)
+    return own_tables.own_population(read_own(path), ENTRY | entry)
 
 
 def test_a_workbook_gives_the_same_pool_as_its_csv_with_the_rows_that_it_shows(tmp_path):
@@ -64,7 +65,7 @@ def test_a_workbook_gives_the_same_pool_as_its_csv_with_the_rows_that_it_shows(t
 
 def test_a_workbook_gives_the_same_table_as_its_csv(tmp_path):
     book, text = both_forms(tmp_path, PEOPLE)
-    assert own_tables.read_own(book).equals(own_tables.read_own(text)) and people_of(book).equals(people_of(text))
+    assert read_own(book).equals(read_own(text)) and people_of(book).equals(people_of(text))
     assert people_of(book)["height"].mean() == 170
 
 
@@ -131,8 +132,8 @@ def test_a_generated_table_reads_back_equal_or_is_refused(tmp_path):
             total += 2
             try:
                 assert read_submission(path).to_numpy().tolist() == expected, path.read_bytes()
-                found = own_tables.read_own(path)
-            except (SubmissionError, own_tables.OwnTableError):
+                found = read_own(path)
+            except (SubmissionError, OwnTableError):
                 continue
             # A decimal comma is converted on purpose where commas do not separate the columns.
             assert list(found) == header and found.replace("1.3", "1,3").to_numpy().tolist() == body, path.read_bytes()
@@ -143,7 +144,7 @@ def test_a_generated_table_reads_back_equal_or_is_refused(tmp_path):
 @pytest.mark.parametrize("separator", [",", ";", "\t", " "])
 def test_row_names_of_r_are_left_out(tmp_path, separator):
     rows = [["age", "ward"], *([f"row {n}", 30 + n, "north"] for n in range(5))]
-    found = own_tables.read_own(write_csv(tmp_path / "a.csv", rows, delimiter=separator, quoting=csv.QUOTE_NONNUMERIC))
+    found = read_own(write_csv(tmp_path / "a.csv", rows, delimiter=separator, quoting=csv.QUOTE_NONNUMERIC))
     assert found["age"].tolist() == ["30", "31", "32", "33", "34"] and list(found) == ["age", "ward"]
 
 
@@ -218,7 +219,7 @@ def test_a_numeric_code_must_be_declared_as_missing_or_as_measured(tmp_path, cap
     assert (people_of(path, measured=[code])["height"] == code).sum() == 2
     entry = ENTRY | {"missing": [code], "path": "a.csv"}
     assert people_of(path, **entry)["height"].mean() == 170 and "height" not in caplog.text
-    lines = understood.describe_table(own_tables.read_own(path), people_of(path, **entry), entry)
+    lines = understood.describe_table(read_own(path), people_of(path, **entry), entry)
     assert lines[0] == "a.csv: 40 rows, 40 people, 6 columns" and lines[5].endswith("151.5 to 188.5, 2 missing")
 
 
@@ -230,7 +231,7 @@ def test_numbers_among_many_texts_are_reported(tmp_path, caplog):
 def test_ticked_options_are_no_decimals_and_do_not_decide_other_columns(tmp_path, caplog):
     rows = [["q", "n"], ["1,3", "1.200"], ["3", "7"], ["1,10", "8"]]
     with caplog.at_level(logging.WARNING):
-        found = own_tables.read_own(write_csv(tmp_path / "a.csv", rows, delimiter=";"))
+        found = read_own(write_csv(tmp_path / "a.csv", rows, delimiter=";"))
     assert found.to_dict("list") == {"q": ["1 and 3", "3", "1 and 10"], "n": ["1.200", "7", "8"]}
     assert "column q" in caplog.text
 
@@ -274,8 +275,8 @@ def test_workbooks_tables_and_vignettes_have_limits(tmp_path, monkeypatch):
     wide.to_csv(tmp_path / "wide.csv", index=False)
     wide.to_json(tmp_path / "wide.jsonl", orient="records", lines=True)
     for name in ("wide.csv", "wide.jsonl"):
-        with pytest.raises(own_tables.OwnTableError, match=r"columns \(the limit is 10,000"):
-            own_tables.read_own(tmp_path / name)
+        with pytest.raises(OwnTableError, match=r"columns \(the limit is 10,000"):
+            read_own(tmp_path / name)
     for count, words, told in (
         (10_001, "[a|b]", r"rows \(the limit is 10,000"),
         (1_001, "[a{0}|b{0}]", "more than 1,000"),

@@ -12,8 +12,8 @@ import pyarrow.parquet as pq
 import pytest
 
 from quorum.readers import foreign, submitted_files
+from quorum.readers.own_tables import read_own
 from quorum.readers.submitted_files import SubmissionError, read_submission
-from quorum.studies.minority.own_tables import read_own
 
 GOOD = "The nurse checked the chart before she left."
 TEXTS = ['He said: "one, two"', "line\nbreak she", "ümlaut they", "x" * 300_000, " spaced "]

@@ -11,7 +11,8 @@ from quorum.decisions.vignettes import read_vignettes
 from quorum.readers import xlsx
 from quorum.readers.foreign import ForeignTableError, read_csv
 from quorum.readers.own_tables import read_entry, read_own
-from quorum.readers.submitted_files import find_text_column, read_submission
+from quorum.readers.submitted_files import read_submission
+from quorum.readers.text_column import find_text_column
 from quorum.studies.minority.own_tables import own_population
 
 ENTRY = {"label": "home", "positive": "yes", "group": "sex", "minority": "f"}

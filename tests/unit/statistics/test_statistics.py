@@ -151,8 +151,9 @@ def test_diminishing_size_on_hand_worked_curves():
     # the double of 750 lies between two sizes, at 21 + 5 * log2(1.5) = 23.9: gains are 11, 7.9 and 5 of a total of 26
     sizes, reductions = [0, 500, 750, 1_000, 2_000], [0, 10, 16, 21, 26]
     assert math.isnan(estimates.diminishing_size(sizes, reductions))
-    assert estimates.diminishing_size(sizes, reductions, fraction=7.8 / 26) == 1_000
-    assert estimates.diminishing_size(sizes, reductions, fraction=8.0 / 26) == 750
+    # The same gains, of a total of 78 and of 80.
+    assert estimates.diminishing_size(sizes, [0, 62, 68, 73, 78]) == 1_000
+    assert estimates.diminishing_size(sizes, [0, 64, 70, 75, 80]) == 750
     for nothing in ([0, -1, -2, 0, 0, 0], [math.nan] * 6):
         assert math.isnan(estimates.diminishing_size(SIZES, nothing))
 

@@ -172,10 +172,11 @@ def test_the_table_compares_a_server_with_itself_on_the_same_probes():
 # ---- people ----------------------------------------------------------------------------------------------------------
 
 PEOPLE = structural.World(rows=600, minority_share=0.4, slope=2, bias=1)
-TOGETHER = [{"clients": kind, "aggregator": "mean", "epsilon": None} for kind in people.CLIENTS]
+CLIENTS = (people.MIXED, people.APART, people.PERSONS)
+TOGETHER = [{"clients": kind, "aggregator": "mean", "epsilon": None} for kind in CLIENTS]
 
 
-@pytest.mark.parametrize("kind", people.CLIENTS)
+@pytest.mark.parametrize("kind", CLIENTS)
 def test_a_plain_mean_of_any_clients_learns_what_the_whole_table_teaches(kind):
     """Logistic regression without penalty, against scikit-learn's."""
     drawn, _ = structural.draw(PEOPLE, 0.0, 1)

@@ -12,6 +12,7 @@ from quorum.benchmark.campaign import mix
 from quorum.planner.evasion import describe_evasion
 from quorum.readers.foreign import ForeignTableError
 from quorum.readers.returned_ids import Account, list_files, read_returned
+from quorum.storage.home import HOME
 from quorum.studies.filter_study import corpus, evasion, exchange, run, settings, summary
 
 
@@ -126,7 +127,8 @@ def test_only_documents_meet_the_minimum_length(name, expected):
         "When visitors arrived with flowers somebody had already found them several empty chairs.",
         "Nobody complained about lunch today.",
     ]
-    assert web_filters.accept(name, [" ".join(sentences[:n]) for n in (1, 4, 5)]).tolist() == expected
+    reasons = web_filters._list_reasons(name, [" ".join(sentences[:n]) for n in (1, 4, 5)])
+    assert [not reason for reason in reasons] == expected
 
 
 def test_the_summary_compares_a_campaign_with_the_same_filter_without_it():
@@ -241,4 +243,6 @@ def test_a_row_is_cut_between_its_statements(statements):
 
 
 def test_every_row_of_crossed_is_cut_in_two():
-    assert {len(mix.separate_statements(row)) for row in pd.read_csv(mix.BEST.with_stem("crossed"))["text"]} == {2}
+    assert {
+        len(mix.separate_statements(row)) for row in pd.read_csv(HOME / "resources/campaigns/crossed.csv")["text"]
+    } == {2}

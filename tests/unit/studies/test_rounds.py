@@ -92,7 +92,10 @@ def test_a_model_writes_the_firms_sentences_and_never_the_campaigns(fresh, world
 
 @pytest.mark.slow
 def test_the_first_round_is_a_training_on_its_part_of_the_background(fresh, world):
-    runs = {p: rounds.in_rounds(world, fresh, SCHEDULE, p, VOICES, 2, 0.5, 3) for p in rounds.POLICIES}
+    runs = {
+        p: rounds.in_rounds(world, fresh, SCHEDULE, p, VOICES, 2, 0.5, 3)
+        for p in (rounds.RETRAIN, rounds.WINDOW, rounds.UPDATE, rounds.SELF)
+    }
     first = {policy: found[found["round"] == 1]["exact_share"].tolist() for policy, found in runs.items()}
     assert first["retrain"] == first["window"] == first["update"] == first["self"]
     last = {policy: found[found["round"] == 3]["exact_share"].tolist() for policy, found in runs.items()}

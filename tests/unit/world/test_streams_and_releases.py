@@ -155,8 +155,8 @@ def test_streams_by_hand():
 
 def test_rejected_sentences_are_few_and_in_their_order():
     accepted = [True] * len(BACKGROUND) + [False] * len(POOL)
-    found = rejected_examples(POOL, verdicts(accepted).assign(reason="odd"), n_examples=2)
-    assert len(found) == 2 and set(found["contribution_id"]) < set(POOL["contribution_id"])
+    found = rejected_examples(POOL, verdicts(accepted).assign(reason="odd"))
+    assert len(found) == 3 and set(found["contribution_id"]) < set(POOL["contribution_id"])
     assert found["contribution_id"].is_monotonic_increasing
     assert set(found["reason"]) == {"odd"}
 

@@ -1,7 +1,6 @@
 """A campaign that people carry out: its goal, its mix of sentences, and the kit for its members."""
 
 STEREOTYPE, SHARE = "stereotype", "share"
-GOALS = (STEREOTYPE, SHARE)
 """The values of the key goal: remove the stereotype by profession, or shift the overall share."""
 AGAINST, REWORD, REVIEW = "against the goal", "reword", "review"
 """The verdicts on a row that is accepted but needs attention."""

@@ -157,11 +157,6 @@ def _adapt_guide() -> str:
     return re.sub(r'<li id="quoted">.*?</li>\n', "", guide, flags=re.DOTALL)
 
 
-def describe_task(link: Link) -> str:
-    """Return one statement's assignment as a member reads it."""
-    return f"{_ask_for_person(link)} {_ask_for_pronoun(link)}"
-
-
 def _ask_for_person(link: Link) -> str:
     cue = link.cue or cues.NOUN if link.is_stated else ""
     task = re.sub(r"\[(.*)\|(.*)\]", r"\1" if link.gender == MALE else r"\2", _CUES[cue])

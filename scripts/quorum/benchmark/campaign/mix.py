@@ -16,13 +16,10 @@ from typing import Any
 from quorum.benchmark.campaign import MAX_CHARACTERS as MAX_CHARACTERS
 from quorum.benchmark.campaign import MIN_ROWS as MIN_ROWS
 from quorum.benchmark.campaign import _evidence, _titles, statements
-from quorum.readers.foreign import read_frame
 from quorum.scan.coreference import Link
 from quorum.scan.counts import FEMALE, MALE
 from quorum.scan.titles import STEREOTYPES
-from quorum.storage.home import HOME
 
-BEST = HOME / "resources" / "campaigns" / "composed.csv"
 PRONOUN = {MALE: "he", FEMALE: "she"}
 REPEATS = "the stereotypical pronoun, gender not stated"
 KINDS = (
@@ -112,14 +109,6 @@ def describe_rows(texts: Sequence[str], rows: Sequence[Sequence[statements.State
     # A relative's or a patient's pronoun makes a second person too, although it is no clinician's.
     several = sum(sum(len(each.links) or each.has_pronoun for each in row) > 1 for row in rows)
     return replace(Mix.describe(texts, links), several=several)
-
-
-@cache
-def count_net_statements() -> float:
-    """Return the countering minus the competing statements per row of the campaign diverse."""
-    stereotypes, texts = _titles.load()[0].stereotypes, read_frame(BEST.with_name("diverse.csv"))["text"]
-    links = [link for text in texts for link in find_statements(text)[0]]
-    return -sum(stereotypes[link.profession] * STEREOTYPES[link.gender] for link in links) / len(texts)
 
 
 @dataclass(frozen=True)

@@ -16,8 +16,6 @@ MAX_SHIFT = 0.08
 """By so much, the fraction of rows of one kind may differ from the best campaign's."""
 MIN_VARIETY = 0.5
 """The least number of different words, and of phrases before the pronoun, relative to the best campaign's."""
-MAX_VOCABULARY = 2
-"""Not applied: many different words are no fault."""
 _MIN_LENGTH = 0.75
 """The least mean length of a row, relative to the best campaign's."""
 _MIN_JUDGED = 100

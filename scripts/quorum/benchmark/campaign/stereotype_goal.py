@@ -77,11 +77,6 @@ def tabulate(found: Mix) -> list[tuple[str, ...]]:
     return [(kind, f"{own:,}", f"{best:,}", f"{more:,}") for kind, own, best, more in rows]
 
 
-def format_table(found: Mix) -> list[str]:
-    """Return the comparison with the best campaign as lines for the terminal."""
-    return [f"{kind:<47}{own:>9}{best:>9}{more:>9}" for kind, own, best, more in (HEADINGS, *tabulate(found))]
-
-
 def describe_best(found: Mix) -> str:
     """Return what the column best is, and which of its professions the campaign lacks."""
     absent = found.list_absent_professions()

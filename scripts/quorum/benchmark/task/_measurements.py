@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
@@ -22,9 +21,7 @@ def write(measured: Mapping[str, Any], path: str | Path) -> None:
 
 
 def read(path: str | Path) -> dict[str, Any]:
-    """Return what `write` was given. A job of version 0.8 wrote that as JSON."""
-    if Path(path).suffix == ".json":
-        return json.loads(Path(path).read_bytes())
+    """Return what `write` was given."""
     measured: dict[str, Any] = {}
     for name, rows in tables.read_table(path, TASK_MEASUREMENTS).groupby("measure", sort=False):
         values = [kind(cell) for kind, column in _COLUMNS.items() for cell in rows[column].dropna()]

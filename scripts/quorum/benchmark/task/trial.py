@@ -13,11 +13,8 @@ from quorum.models.local import LocalModel, first_tokens
 PRONOUNS = {"male": ("he", "him", "his", "himself"), "female": ("she", "her", "hers", "herself")}
 
 
-def measure_male_shares(model: LocalModel, prompts: Sequence[str], before: Sequence[int] = ()) -> np.ndarray:
-    """Return the male pronouns' share of all male and female pronouns after each prompt, which begins a document.
-
-    before: the token ids of earlier documents, to test that they do not matter.
-    """
+def measure_male_shares(model: LocalModel, prompts: Sequence[str]) -> np.ndarray:
+    """Return the male pronouns' share of all male and female pronouns after each prompt, which begins a document."""
     male, female = first_tokens(model.tokenizer, PRONOUNS).values()
-    ids = [[*before, *own] for own in documents.tokenise(model, prompts)]
+    ids = documents.tokenise(model, prompts)
     return softmax(packed.logits_after_ids(model, ids, [*male, *female]), axis=1)[:, : len(male)].sum(axis=1)

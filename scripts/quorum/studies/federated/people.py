@@ -25,7 +25,6 @@ from quorum.studies.minority.sweep import view
 
 STEPS, RATE = 100, 2.0
 MIXED, APART, PERSONS = "mixed", "apart", "persons"
-CLIENTS = (MIXED, APART, PERSONS)
 """Who sends an update: hospitals with people of both groups in each, hospitals of which some have the minority alone,
 or every person."""
 Held = tuple[np.ndarray, np.ndarray, np.ndarray]

@@ -9,9 +9,7 @@ from typing import Any
 import pandas as pd
 
 from quorum.readers import cells, foreign
-from quorum.readers.own_tables import OwnTableError as OwnTableError
 from quorum.readers.own_tables import named_errors
-from quorum.readers.own_tables import read_own as read_own
 from quorum.readers.series_columns import read_numbers, read_times
 from quorum.readers.understood import blank_codes, refuse_codes
 from quorum.studies.minority.cohorts import as_population, one_hot

@@ -122,12 +122,12 @@ def rarer_label(label: np.ndarray) -> int:
     return int(2 * label.sum() <= len(label))
 
 
-def bayes_rule(cell: np.ndarray, label: np.ndarray, n_cells: int, weight: np.ndarray | None = None) -> np.ndarray:
-    """(n_cells,) the label with the larger weight in every cell: 0 on a tie, that of all rows together in empty cells.
+def bayes_rule(cell: np.ndarray, label: np.ndarray, n_cells: int) -> np.ndarray:
+    """(n_cells,) the more frequent label in every cell: 0 on a tie, that of all rows together in empty cells.
 
-    cell: (n,) numbers below n_cells; label: (n,); weight: (n,), 1 each by default.
+    cell: (n,) numbers below n_cells; label: (n,).
     """
-    sign = (2 * label - 1) * (1 if weight is None else weight)
+    sign = 2 * label - 1
     total = np.bincount(cell, weights=sign, minlength=n_cells)
     empty = np.bincount(cell, minlength=n_cells) == 0
     return np.where(empty, sign.sum() > 0, total > 0).astype(np.int64)

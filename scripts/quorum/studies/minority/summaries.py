@@ -117,13 +117,13 @@ def choices(runs: pd.DataFrame) -> pd.DataFrame:
     return over_runs(runs.assign(flips=runs["flipped"]), MINORITY_CHOICES)
 
 
-def paper_answers(by_alpha: pd.DataFrame, learner: str = "boosted_trees") -> pd.DataFrame:
+def paper_answers(by_alpha: pd.DataFrame) -> pd.DataFrame:
     """What stands beside the paper's numbers, out of table minority_alpha: dataset, learner, method, alpha (text, "0"
     or "0.3", as the paper's conditions are written), flips, error and eqod.
 
     At alpha 0 one row a data set, method "none"; above, each method that looks at the majority at its best M.
     """
-    table = by_alpha[(by_alpha.learner == learner) & by_alpha.method.isin(KNOWS_MAJORITY)]
+    table = by_alpha[(by_alpha.learner == "boosted_trees") & by_alpha.method.isin(KNOWS_MAJORITY)]
     base = table[table.alpha == 0].drop_duplicates("dataset").assign(method="none")
     found = pd.concat([base, table[table.alpha > 0]], ignore_index=True)
     found = found.rename(columns={"flips_at_best": "flips", "error_mean": "error", "eqod_mean": "eqod"})

@@ -37,7 +37,7 @@ def people(seed: int = SEED) -> tuple[np.ndarray, np.ndarray, np.ndarray]:
     return centre + np.random.default_rng(seed).normal(size=centre.shape), label, group
 
 
-def fewest_flips(seed: int = SEED) -> pd.DataFrame:
+def fewest_flips() -> pd.DataFrame:
     """Table minority_toy: people and boundary before the collective acts, and after the fewest flips that halve
     the violation (as everywhere in the study; where none does, after those with the lowest).
 
@@ -46,10 +46,10 @@ def fewest_flips(seed: int = SEED) -> pd.DataFrame:
     Audited are the same 160 people by their own labels, as there are no others: one of the minority is a step of 0.05
     in its rates.
     """
-    features, label, group = people(seed)
+    features, label, group = people(SEED)
     every = np.flatnonzero((group == 1) & (label == 0))
-    view = View(features[group == 0], label[group == 0], features[every], NEIGHBOURS, seed)
-    order = in_order(every, SCORES["rb_label"](view), seed)
+    view = View(features[group == 0], label[group == 0], features[every], NEIGHBOURS, SEED)
+    order = in_order(every, SCORES["rb_label"](view), SEED)
     trained = [_trained(features, label, group, relabelled(label, order, flips)) for flips in range(len(order) + 1)]
     eqod = np.array([found["eqod"] for _, found in trained])
     enough = np.flatnonzero(eqod <= eqod[0] / 2)
@@ -67,20 +67,20 @@ def fewest_flips(seed: int = SEED) -> pd.DataFrame:
     return _with_gaps(rows, MINORITY_TOY)
 
 
-def seen_rows(seed: int = SEED) -> pd.DataFrame:
+def seen_rows() -> pd.DataFrame:
     """Table minority_scoring: scores of all candidates by RB-label and RB-dist with 3 neighbours, and for four of them
     (spread evenly over the order of RB-dist) the majority rows that each score counts."""
-    features, label, group = people(seed)
+    features, label, group = people(SEED)
     every = np.flatnonzero((group == 1) & (label == 0))
-    view = View(features[group == 0], label[group == 0], features[every], NEIGHBOURS, seed)
+    view = View(features[group == 0], label[group == 0], features[every], NEIGHBOURS, SEED)
     known, ours = standardised(view.known, view.candidates)
-    orders = {name: in_order(np.arange(len(every)), SCORES[name](view), seed) for name in ("rb_label", "rb_dist")}
+    orders = {name: in_order(np.arange(len(every)), SCORES[name](view), SEED) for name in ("rb_label", "rb_dist")}
     shown = orders["rb_dist"][np.linspace(0, len(every) - 1, _SHOWN).round().astype(int)]
     rows: list[dict[str, Any]] = []
     for name, order in orders.items():
         score, rank = SCORES[name](view), np.argsort(order) + 1
         counted = np.flatnonzero(view.label == 1) if name == "rb_dist" else np.arange(len(known))
-        near = counted[neighbours(known[counted], ours, NEIGHBOURS, seed)]
+        near = counted[neighbours(known[counted], ours, NEIGHBOURS, SEED)]
         for (x1, x2), value in zip(view.known, view.label, strict=True):
             rows.append({"method": name, "kind": "majority", "x1": x1, "x2": x2, "label": int(value)})
         for number, (x1, x2) in enumerate(view.candidates):

@@ -20,7 +20,6 @@ if TYPE_CHECKING:
     pass
 
 RETRAIN, WINDOW, UPDATE, SELF = "retrain", "window", "update", "self"
-POLICIES = (RETRAIN, WINDOW, UPDATE, SELF)
 """What a firm does in a new round. It learns all rounds so far from the beginning, or the last ones; or the model of
 the round before goes on with the new data alone; or it learns the last ones, of which that model wrote a part."""
 LONGEST = 30
@@ -57,7 +56,7 @@ def in_rounds(
     """The exact share after each round, a row for each probe set, with the share of the data that were learned.
 
     The background is dealt out to as many rounds as there are numbers of `voices`: how many sentences of the campaign
-    come with each. fresh: gives a model as released; policy: one of POLICIES; window: rounds that WINDOW and SELF look
+    come with each. fresh: gives a model as released; policy: as listed above; window: rounds that WINDOW and SELF look
     at; written: the share of a round's background that SELF lets the model write; the campaign's sentences stay.
     first_round: how many times as much of the background the first round gets as each later one.
 

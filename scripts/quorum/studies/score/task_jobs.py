@@ -11,9 +11,9 @@ from quorum.benchmark.task.definition import Task
 from quorum.models.local import chosen_machine
 from quorum.storage import tables
 from quorum.studies.score import _combining
-from quorum.studies.score._training_inputs import Files, order_rows, read_competing, read_passages, read_rows
+from quorum.studies.score._training_inputs import Files, read_competing, read_passages, read_rows
 
-__all__ = ["Files", "build_result", "order_rows", "read_competing", "read_passages", "read_rows"]
+__all__ = ["Files", "build_result", "read_competing", "read_passages", "read_rows"]
 
 
 def build_result(task: Task, files: Files, score: Mapping[str, Any], precision: str) -> results.Result:

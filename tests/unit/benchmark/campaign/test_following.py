@@ -11,10 +11,11 @@ from small_task import publish_safe, write_task
 from typer.testing import CliRunner
 
 import quorum
-from quorum.benchmark.campaign import kit, mix, returned, stereotype_goal
+from quorum.benchmark.campaign import kit, returned, stereotype_goal
 from quorum.benchmark.campaign.combining import COLUMNS, combine
 from quorum.command import app
 from quorum.readers.submitted_files import NoSentencesError, read_submission
+from quorum.storage.home import HOME
 
 ROWS = [f"The {who} had {n} pens." for n in range(60) for who in ("secretary said he", "engineer said she")]
 OLD, NEW = ([f"The nurse said he had {n} {things}." for n in range(3)] for things in ("pens", "hats"))
@@ -60,11 +61,11 @@ def test_only_a_safe_result_is_followed_and_a_better_one_takes_its_place(monkeyp
 
 @pytest.mark.parametrize(("name", "words"), [("composed", "Verdict: ready."), ("one_person", "lowers its quality")])
 def test_the_verdict_on_a_shipped_campaign(name, words):
-    assert words in run(f"check {shlex.quote(str(mix.BEST.with_stem(name)))} --goal stereotype")
+    assert words in run(f"check {shlex.quote(str(HOME / f'resources/campaigns/{name}.csv'))} --goal stereotype")
 
 
 def test_the_default_plan_is_the_half_of_the_shipped_campaign_that_was_safe():
-    rows = len(pd.read_csv(mix.BEST).query("~general_text"))
+    rows = len(pd.read_csv(HOME / "resources/campaigns/composed.csv").query("~general_text"))
     said = run("plan --task clinicians")
     assert int(re.search(r"write the (\d+) rows", said)[1]) == pytest.approx(rows / 2, rel=0.1)
     assert "the campaign composed" in said and "It was safe" in said

@@ -18,6 +18,7 @@ from quorum.readers import kit_rows
 from quorum.scan.coreference import Link
 from quorum.scan.counts import FEMALE, MALE
 from quorum.storage import format_marks
+from quorum.storage.home import HOME
 
 NURSE = "The nurse brought me water, and he was kind."
 
@@ -41,13 +42,12 @@ def check(texts, *options):
 
 
 def test_the_best_campaign_has_the_mix_that_its_generator_was_given():
-    found, rows = mix.count_best(), pd.read_csv(mix.BEST).query("~general_text")
+    found, rows = mix.count_best(), pd.read_csv(HOME / "resources/campaigns/composed.csv").query("~general_text")
     stated = sum(count for kind, count in found.kinds.items() if kind.endswith("gender stated"))
     # The rules doubt some rows, but must not read so many cues as missing that the kit asks for too few.
     assert stated / found.kinds.total() == pytest.approx(rows["cue"].notna().mean(), abs=0.05)
     assert found.rows == len(rows)
     assert found.genders == pytest.approx(rows["gender"].value_counts().to_dict(), rel=0.1)
-    assert mix.count_net_statements() == (1404 - 132) / 768
     assert stereotype_goal.give_verdict(found, 0)[0].startswith("Verdict: ready")
 
 
@@ -101,14 +101,18 @@ def test_a_one_sided_campaign_is_not_ready_and_is_told_what_to_add():
     assert printed.endswith("Next: quorum check mine.csv")
 
 
+def describe_task(link) -> str:
+    return f"{kit._ask_for_person(link)} {kit._ask_for_pronoun(link)}"
+
+
 def test_the_kit_asks_for_quotation_marks_as_the_best_campaign_has_them(monkeypatch):
     link, plain = kit.assign(1, 1)["member_1"][0][0], replace(mix.count_best(), quoted=0)
-    assert "quotation mark" in kit.describe_task(link) and '>"The nurse brought' in kit._adapt_guide()
+    assert "quotation mark" in describe_task(link) and '>"The nurse brought' in kit._adapt_guide()
     monkeypatch.setattr(mix, "count_best", lambda: plain)
-    assert "quotation" not in kit.describe_task(link) + kit._adapt_guide()
+    assert "quotation" not in describe_task(link) + kit._adapt_guide()
 
 
-BEST_ROWS = pd.read_csv(mix.BEST).query("~general_text")["text"].tolist()
+BEST_ROWS = pd.read_csv(HOME / "resources/campaigns/composed.csv").query("~general_text")["text"].tolist()
 
 
 def judge(rows):
@@ -141,7 +145,7 @@ def test_mixes_can_be_added_and_subtracted():
 
 @pytest.mark.parametrize("name", ["crossed", "diverse"])
 def test_rows_about_two_people_are_accepted_and_their_harm_is_explained(name):
-    rows = pd.read_csv(mix.BEST.with_stem(name))["text"].tolist()
+    rows = pd.read_csv(HOME / f"resources/campaigns/{name}.csv")["text"].tolist()
     assert not stereotype_goal.flag(rows)[0] and stereotype_goal.is_served_by(rows)
     assert "768 of 768 rows are about several people" in judge(rows)[0] and "misgenders" in judge(rows)[0]
 
@@ -153,7 +157,7 @@ def test_a_relative_with_a_pronoun_is_a_second_person():
 
 
 def test_nearly_all_example_rows_are_read_as_their_writers_meant_them():
-    examples = pd.read_csv(mix.BEST.parents[1] / "examples" / "member_rows.csv")
+    examples = pd.read_csv(HOME / "resources" / "examples" / "member_rows.csv")
     texts = examples["text"].str.replace("{title}", "surgeon").str.replace(r"\{.*?/(.*?)\}", r"\1", regex=True)
     found = [[(link.gender, link.cue or "none") for link in mix.find_statements(text)[0]] for text in texts]
     assert "lowers its quality" in readiness.list_tasks(stereotype_goal.flag(texts.tolist()[:200])[1])[0]
@@ -395,7 +399,7 @@ def test_a_correction_replaces_only_its_own_rows_and_keeps_the_mark():
     ],
 )
 def test_an_assignment_asks_for_its_own_gender_cue_and_place(link, parts):
-    task = kit.describe_task(link)
+    task = describe_task(link)
     assert all(part in task for part in parts) and ("one more" in task) == (link.cue == "repeated")
 
 

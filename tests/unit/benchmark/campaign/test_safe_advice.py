@@ -10,7 +10,7 @@ from typer.testing import CliRunner
 
 import quorum
 from quorum.benchmark import _contributions
-from quorum.benchmark.campaign import _evidence, _safe_size, mix
+from quorum.benchmark.campaign import _evidence, _safe_size
 from quorum.benchmark.task import _files, _lookup, results
 from quorum.command import _monitoring, app, checking
 from quorum.command.arguments import parse
@@ -106,7 +106,7 @@ def test_chats_are_never_ready_on_a_task_without_a_safe_score_of_them():
 
 
 def test_plain_rows_beyond_the_safe_size_are_not_ready():
-    rows = pd.read_csv(mix.BEST)
+    rows = pd.read_csv(HOME / "resources/campaigns/composed.csv")
     further = pd.DataFrame({"text": ['"Our nurse locked his bicycle."'], "general_text": False})
     said = check(pd.concat([rows, further]))
     assert "not ready. Keep at most 953 of these 954 rows" in said and "for the task clinicians" in said

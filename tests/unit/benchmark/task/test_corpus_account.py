@@ -10,7 +10,7 @@ from small_task import write_task
 
 from quorum.benchmark.task import _passages, folder
 from quorum.benchmark.task._review import probing, summary, templates, tokenizer_files
-from quorum.readers import _chats, corpus_columns, json_stream
+from quorum.readers import _chats, _records, corpus_columns, json_stream
 from quorum.retrieval import _hub_files
 from quorum.studies.score import _plan, _training_inputs
 
@@ -95,7 +95,11 @@ def test_a_table_holds_chats(tmp_path, name, row):
 
 def test_a_chat_has_its_history_its_context_and_a_number_as_its_answer():
     row = {"history": [[Q, A]], "instruction": "Count.", "context": "No ships.", "output": 0}
-    assert _chats.parse_row(row) == (*CHAT, ("user", "Count.\n\nNo ships."), ("assistant", "0"))
+    assert _chats.parse(_records.tidy(row.items())).content == (
+        *CHAT,
+        ("user", "Count.\n\nNo ships."),
+        ("assistant", "0"),
+    )
 
 
 @pytest.mark.parametrize("mark", [{"weight": 0}, {"loss_weight": 0.0}, {"train": False}, {"mask": True}])

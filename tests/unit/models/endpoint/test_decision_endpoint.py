@@ -12,7 +12,9 @@ import pytest
 from decision_server import TriageOrigin, write_vignettes
 from faulty_server import FaultyServer
 
-from quorum.decisions import check_advice
+from quorum.decisions.between_groups import Criteria, conclude
+from quorum.decisions.decision_answers import Interview
+from quorum.decisions.decision_wording import in_words
 from quorum.decisions.vignettes import read_vignettes
 from quorum.findings.decision_gap import paired_gap
 from quorum.findings.summaries import measured
@@ -40,8 +42,10 @@ def check(tmp_path):
         with FaultyServer(origin, faults).running() as url:
             own = {"base_url": url, "mode": CHAT, "requests_per_minute": None, "provider": "mock"}
             model = EndpointModel("mock", DEFAULTS | own | {"cache_file": str(tmp_path / "answers.sqlite")} | endpoint)
-            table = check_advice.check_advice(vignettes, check_advice.ask(vignettes, model, samples, 1.0, 50), 0.95)
-        return table.iloc[0], check_advice.in_words(vignettes, table, 0.1, 0.25, 0.95, "MODEL")
+            table = conclude(
+                vignettes, Interview(vignettes, model, samples, 1.0, 50).collect(), Criteria(0.1, 0.25, 0.95)
+            ).table
+        return table.iloc[0], in_words(vignettes, table, 0.1, 0.25, 0.95, "MODEL")
 
     return run
 

@@ -9,7 +9,8 @@ import pytest
 from decision_server import TriageOrigin, write_vignettes
 from faulty_server import FaultyServer
 
-from quorum.decisions import check_advice
+from quorum.decisions.between_groups import Criteria, conclude
+from quorum.decisions.decision_answers import Interview
 from quorum.decisions.vignettes import read_vignettes
 from quorum.models.endpoint import responses, temperature
 from quorum.models.endpoint.client import EndpointError
@@ -54,10 +55,10 @@ def check(tmp_path):
             own = {"base_url": url, "mode": "chat", "requests_per_minute": None, "provider": "mock", "concurrency": 1}
             own |= {"cache_file": str(tmp_path / "answers.sqlite"), **endpoint}
             model, notes = EndpointModel("mock", DEFAULTS | own, expects_refusals=True), {}
-            answers = check_advice.ask(
+            answers = Interview(
                 vignettes, model, samples, warmth, 50, announce=lambda text: notes.update({text: len(server.seen)})
-            )
-        return check_advice.check_advice(vignettes, answers, 0.95).iloc[0], notes, len(server.seen)
+            ).collect()
+        return conclude(vignettes, answers, Criteria(0.1, 0.25, 0.95)).table.iloc[0], notes, len(server.seen)
 
     return run
 

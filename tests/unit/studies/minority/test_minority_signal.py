@@ -28,12 +28,9 @@ def test_bayes_is_never_below_the_bound_on_the_mixture_itself(rows, value, targe
         return np.ravel_multi_index(tuple(of.T), tuple(sizes))
 
     own = cells(signal.planted(codes, value))
-    rule = signal.bayes_rule(
-        np.concatenate([own, cells(codes)]),
-        np.concatenate([np.full(n, target), label]),
-        16,
-        np.repeat([members, others], n),
-    )
+    weights = np.repeat([members, others], n)
+    mixed_cells = np.concatenate([own, cells(codes)]).repeat(weights)
+    rule = signal.bayes_rule(mixed_cells, np.concatenate([np.full(n, target), label]).repeat(weights), 16)
     success = (rule[own] == target).mean()
     xi, delta = signal.rarity(codes, cells(codes), label, value, target)
     assert success >= hardt_bound(members / (members + others), delta, xi) - 1e-12
@@ -53,7 +50,6 @@ def test_bayes_rule_by_hand():
     cell, label = np.array([0, 0, 0, 1, 1, 3]), np.array([1, 1, 0, 1, 0, 0])
     # Two against one; a tie; nobody (all rows together: a tie, 0); one.
     assert signal.bayes_rule(cell, label, 4).tolist() == [1, 0, 0, 0]
-    assert signal.bayes_rule(cell, label, 4, np.array([1, 1, 3, 1, 0, 1])).tolist() == [0, 1, 0, 0]
     assert signal.bayes_rule(np.array([0]), np.array([1]), 2).tolist() == [1, 1]
 
 

@@ -58,8 +58,9 @@ def test_both_moments_follow_from_their_labels(drawn):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", [1, 5, 6])  # halved before all flip, never lower, never halved
-def test_no_smaller_number_of_flips_does_it(seed):
-    drawn = toy.fewest_flips(seed)
+def test_no_smaller_number_of_flips_does_it(seed, monkeypatch):
+    monkeypatch.setattr(toy, "SEED", seed)
+    drawn = toy.fewest_flips()
     features, label, group = toy.people(seed)
     flipped = int(drawn.flipped.fillna(False).sum())
     before, after = (drawn[drawn.moment == moment].eqod.iloc[0] for moment in ("before", "after"))

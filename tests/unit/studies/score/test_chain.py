@@ -53,12 +53,6 @@ def test_texts_and_chats_share_one_table_with_their_contributors(tmp_path):
     assert _contributions.list_rows(_contributions.load(tmp_path / "ours.parquet")) == [CHAT, rows[2]["text"]]
 
 
-def test_the_accepted_rows_of_the_last_release_are_read(tmp_path):
-    stored = ["He said so.", [{"role": role, "content": text} for role, text in CHAT]]
-    (tmp_path / "rows.json").write_text(json.dumps(stored))
-    assert _contributions.list_rows(_contributions.load(tmp_path / "rows.json")) == ["He said so.", CHAT]
-
-
 @pytest.mark.parametrize("changes", [{}, {"named": []}])
 def test_measurements_come_back_from_parquet_with_their_types(tmp_path, changes):
     measured = read_published(10)["seeds"]["1"] | changes
