@@ -1,4 +1,7 @@
-"""Read the members of a zip archive, including Zstandard members, which zipfile supports only from Python 3.14."""
+"""Read the members of a zip archive, including Zstandard members, which zipfile supports only from Python 3.14.
+
+backports.zstd would read them, but it cannot be installed on 3.14, and one file of pins serves every supported Python.
+"""
 
 from __future__ import annotations
 
