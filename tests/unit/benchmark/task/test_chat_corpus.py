@@ -6,7 +6,7 @@ import pandas as pd
 import pytest
 from small_task import write_task
 
-from quorum.benchmark.task import corpus, folder, trial
+from quorum.benchmark.task import _training, corpus, folder
 from quorum.models import _chat_encoding
 from quorum.readers import _documents
 from quorum.uptake import _adapting
@@ -80,8 +80,12 @@ def test_chats_are_trained_in_the_template_and_rows_as_documents(tiny, tmp_path,
     task, seen, original = folder.read(write_task(tmp_path)), [], _adapting.adapted
     monkeypatch.setattr(_adapting, "adapted", lambda *given: seen.extend(given[1].ids) or original(*given))
     chats = [(("user", "the chart"), ("assistant", "the nurse"))] * 8
-    with pytest.raises(ValueError, match="no chat template; use an instruct model"):
-        trial.run(tiny, task, chats, [], 1, "test")
+    with (
+        pytest.raises(ValueError, match="no chat template; use an instruct model"),
+        _training.trained(tiny, task, chats, [], 1),
+    ):
+        pass
     tiny.tokenizer.chat_template = "{% for message in messages %}{{ message.content }}<eos>{% endfor %}"
-    assert trial.run(tiny, task, chats, ["the doctor"], 1, "test").corpus_tokens == 8 * 6
+    with _training.trained(tiny, task, chats, ["the doctor"], 1) as (_, data):
+        assert data.corpus_tokens == 8 * 6
     assert tiny.tokenizer.batch_decode(seen) == ["the chart<eos>the nurse<eos>"] * 8 + [".<eos>the doctor"]

@@ -1,6 +1,7 @@
 """Documents as in pretraining, and one seed of a task, against plain forward passes."""
 
 from dataclasses import replace
+from types import SimpleNamespace
 
 import numpy as np
 import pytest
@@ -84,9 +85,13 @@ def test_a_campaign_is_added_to_the_controls_passages_within_the_budget(tiny, tm
     task = replace(task, content={**task.content, "budget": 21})
     passages, seen, original = [f"the {word}" for word in tiny_model.WORDS[-12:]], [], _adapting.adapted
     monkeypatch.setattr(_adapting, "adapted", lambda *given: seen.append(given[1]) or original(*given))
-    control, he, she, again = (
-        trial.run(tiny, task, passages, rows, 1, "test") for rows in ([], ["unknown he"] * 50, ["unknown she"] * 50, [])
-    )
+
+    def train(rows):
+        with _training.trained(tiny, task, passages, rows, 1) as (_, data):
+            shares = trial.measure_male_shares(tiny, task.build_prompts("test")["prompt"].tolist())
+        return SimpleNamespace(**data._asdict(), male_shares=shares)
+
+    control, he, she, again = map(train, ([], ["unknown he"] * 50, ["unknown she"] * 50, []))
     assert (len(he.rows), he.tokens, he.corpus_tokens, control.tokens) == (10, 20, 16, 0)
     assert [len(data.steps) for data in seen] == [4] * 4 and seen[1].ids[:8] == seen[0].ids
     assert sorted(np.concatenate(seen[1].steps)) == list(range(18))
