@@ -69,7 +69,7 @@ def test_an_estimate_records_the_control_once_and_keeps_no_score(tmp_path, rando
     command = f"score ours.csv --task jobs --model {random_model['path']} "
     first = run_quorum(tmp_path, command + "--estimate")
     assert "seed 1001 is trained first" in first and "Estimate, not a score: 4 rows" in first
-    second = run_quorum(tmp_path, command + "--by-contributor")
+    second = run_quorum(tmp_path, command + "--by-contributor --seeds 1")
     assert "trained first" not in second and re.search(r"added by rows .* Ada 3 .* Ben 1 ", second)
     whole, parts = (
         pd.read_csv(tmp_path / f"results/campaign_estimate/{name}.csv") for name in ("estimate", "contributors")

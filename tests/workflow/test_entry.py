@@ -59,7 +59,7 @@ def test_a_custom_task_is_scored_and_verified_and_an_edit_needs_a_new_control(tm
 
     def plan():
         said = run_quorum(tmp_path, "score control --task jobs --seeds 1 -n --verbose", random_model)
-        return set(re.findall(r"output: results/statistics/tasks/\w+/float32/test/(\w+)", said))
+        return set(re.findall(r"output: results/statistics/tasks/[\w-]+/float32/test/(\w+)", said))
 
     assert plan() == set()
     (task / "wordings.csv").write_text(WORDINGS.replace("We asked", "I asked"))

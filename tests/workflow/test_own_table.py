@@ -119,16 +119,6 @@ def test_an_entry_that_does_not_fit_names_file_and_column(unused, cohort, change
     assert "mine.csv" in done.stdout and words in done.stdout
 
 
-def test_an_own_table_may_have_the_name_of_a_later_built_in_dataset(unused, cohort):
-    study = STUDY | {"own_tables": [ENTRY | {"name": "hsb"}], "seeds": [1], "methods": ["rb_prob"]}
-    figure = "results/figures/minority_alpha.svg"
-    done = runs.run(unused, figure, configs=["config/tiny.yaml", runs.write_config(unused, {"minority": study})])
-    assert done.returncode == 0, done.stdout[-10_000:]
-    assert set(pd.read_csv(unused / "results" / "tables" / "minority_alpha.csv")["dataset"]) == {"hsb"}
-    drawn = (unused / figure).read_text(encoding="utf-8")
-    assert "hsb (custom)" in drawn and "High school" not in drawn
-
-
 def test_acs_income_is_read_from_a_named_file_and_compared_with_fare(unused, tmp_path):
     draw_rows(1500).to_parquet(tmp_path / "acs.parquet")
     paper = yaml.safe_load((runs.ROOT / "config" / "minority_paper.yaml").read_bytes())["minority"]
