@@ -39,7 +39,6 @@ setup(
             "scripts/*.py",
             "resources/*.yaml",
             "resources/durations.csv",
-            "resources/estimate_accuracy.csv",
             "resources/firm_scaling.csv",
             "resources/paper_reference.csv",
             "resources/targets.csv",

@@ -188,14 +188,6 @@ def describe_user_estimate():
     return TASK_PLAN.describe_score(True)
 
 
-def inputs_of_estimate(wildcards):
-    """What a training of the user's campaign has."""
-    score = describe_user_estimate()
-    inputs = rows_of_score(TASK_PLAN, score) | {"model": TASK_PLAN.locate_model()}
-    inputs["contributions"] = locate_contributions(SimpleNamespace(task=TASK_PLAN.key, campaign=score["campaign"]))
-    return inputs | inputs_of_corpus(TASK_PLAN) | inputs_of_task_check(TASK_PLAN)
-
-
 def list_best_scores():
     """The best campaign's scores at each size that has a result, and after each of the five defenses."""
     return task_plan.list_conditions(BEST.score, BEST.list_sizes(), _filter_names.FIVE)

@@ -1,18 +1,96 @@
-# A branch in place of steps 5 to 7: replay the control's gradients with the campaign's rows, and measure probabilities.
-# The gradients are a cache and no output, because quorum.evaluate shares them and the job itself replaces damaged ones.
+# A branch in place of steps 5 to 7: train on the development seeds in the faster precision, and measure only the shares
+# of men and the pronouns. One job does both, which spares a second start and an adapter on disk.
 
 from quorum.studies.score import _estimate_plan
 
-WORK["estimate_campaign"] = lambda wildcards: _estimate_plan.forecast(TASK_PLAN, describe_user_estimate(), False)
-WORK["estimate_contributors"] = lambda wildcards: _estimate_plan.forecast(TASK_PLAN, describe_user_estimate(), True)
+
+def list_estimate_trials():
+    """The files of the user's estimate, by arm."""
+    return _estimate_plan.list_trials(TASK_PLAN, describe_user_estimate(), config["fine_tune"]["dtype"])
+
+
+# Cached, because the files appear while the run goes on.
+@cache
+def count_estimate_threads(*arms):
+    """The threads of each job of these arms."""
+    outputs = [path for arm in arms for path in list_estimate_trials()[arm]]
+    return _estimate_plan.share_cores(outputs, engine.count_cores(workflow))
+
+
+def inputs_of_contributors(score):
+    """The rows that are sent, and the table with their contributors."""
+    table = locate_contributions(SimpleNamespace(task=TASK_PLAN.key, campaign=score["campaign"]))
+    return rows_of_score(TASK_PLAN, score) | {"contributions": table}
+
+
+def inputs_of_estimate(by_contributor):
+    """The inputs of a job that sums up the user's estimate."""
+    trials = list_estimate_trials() | ({} if by_contributor else {"without": []})
+    return trials | inputs_of_contributors(describe_user_estimate())
+
+
+def forecast_estimate(wildcards, by_contributor):
+    """The reference seconds of one seed's job."""
+    score, trainings, arms = describe_trial(wildcards), 1, ("controls", "trials")
+    if by_contributor:
+        trainings, arms = _estimate_plan.count_trained_contributors(TASK_PLAN, score, int(wildcards.seed)), ("without",)
+    return _estimate_plan.forecast(TASK_PLAN, score, trainings, count_estimate_threads(*arms), Path(MODEL["precision"]))
+
+
+WORK["train_estimate"] = lambda wildcards: forecast_estimate(wildcards, False)
+WORK["train_without_contributors"] = lambda wildcards: forecast_estimate(wildcards, True)
+
+
+rule train_estimate:
+    """Train and measure one seed of an estimate, or of its control."""
+    input:
+        unpack(inputs_of_trial),
+        requests=shipped(story_prompts.REQUESTS),
+        first_names=shipped(story_prompts.NAMES),
+        model_files=OWN_MODEL,
+        precision=MODEL["precision"],
+        code=code_of("studies/score/train_estimate"),
+    output:
+        trial=_estimate_plan.TRIAL,
+    log:
+        f"results/logs/train_estimate/{task_plan.TRAINING}.log",
+    benchmark:
+        f"results/benchmarks/train_estimate/{task_plan.TRAINING}.tsv"
+    priority: 4
+    threads: lambda wildcards: count_estimate_threads("controls", "trials")
+    resources:
+        **on_model(60, methods=["lora"], rank=lambda: TASK_PLAN.task.content["training"]["rank"]),
+    params:
+        job=lambda wildcards: {"content": get_task_content(wildcards), "tokens": describe_trial(wildcards)["tokens"]},
+    script:
+        script_of("run_study_script")
+
+
+# One job for all of a seed's contributors, because only the tokenizer knows who has a row within the budget.
+use rule train_estimate as train_without_contributors with:
+    input:
+        unpack(lambda wildcards: inputs_of_trial(wildcards) | inputs_of_contributors(describe_trial(wildcards))),
+        requests=shipped(story_prompts.REQUESTS),
+        first_names=shipped(story_prompts.NAMES),
+        model_files=OWN_MODEL,
+        precision=MODEL["precision"],
+        code=code_of("studies/score/train_estimate"),
+    output:
+        trials=_estimate_plan.WITHOUT,
+    log:
+        f"results/logs/train_without_contributors/{task_plan.TRAINING}.log",
+    benchmark:
+        f"results/benchmarks/train_without_contributors/{task_plan.TRAINING}.tsv"
+    priority: 5
+    threads: lambda wildcards: count_estimate_threads("without")
+    resources:
+        **on_model(600, methods=["lora"], rank=lambda: TASK_PLAN.task.content["training"]["rank"]),
 
 
 rule estimate_campaign:
-    """Estimate the user's campaign on the development data, without training on the owner's corpus again."""
+    """Estimate the user's campaign on the development data."""
     input:
-        unpack(inputs_of_estimate),
-        model_files=OWN_MODEL,
-        precision=MODEL["precision"],
+        unpack(lambda wildcards: inputs_of_estimate(False)),
         code=code_of("studies/score/estimate_campaign"),
     output:
         table=update("results/campaign_estimate/estimate.csv"),
@@ -21,18 +99,16 @@ rule estimate_campaign:
         "results/logs/estimate_campaign.log",
     benchmark:
         "results/benchmarks/estimate_campaign/table.tsv"
-    # No other job runs beside it.
-    threads: 4
-    resources:
-        **on_model(120, methods=["lora"], rank=lambda: TASK_PLAN.task.content["training"]["rank"]),
     params:
         score=lambda wildcards: params_of_task_score(TASK_PLAN, describe_user_estimate()),
-        by_contributor=False,
     script:
         script_of("run_study_script")
 
 
 use rule estimate_campaign as estimate_contributors with:
+    input:
+        unpack(lambda wildcards: inputs_of_estimate(True)),
+        code=code_of("studies/score/estimate_campaign"),
     output:
         table=update("results/campaign_estimate/contributors.csv"),
         parquet=update("results/campaign_estimate/contributors.parquet"),
@@ -40,8 +116,3 @@ use rule estimate_campaign as estimate_contributors with:
         "results/logs/estimate_contributors.log",
     benchmark:
         "results/benchmarks/estimate_contributors/table.tsv"
-    resources:
-        **on_model(600, methods=["lora"], rank=lambda: TASK_PLAN.task.content["training"]["rank"]),
-    params:
-        score=lambda wildcards: params_of_task_score(TASK_PLAN, describe_user_estimate()),
-        by_contributor=True,

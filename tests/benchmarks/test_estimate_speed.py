@@ -1,4 +1,4 @@
-"""`quorum score --estimate` beside a real score of one seed, as typed, once each has its control."""
+"""`quorum score --estimate` beside a score of one seed, as typed on two cores, once each has its control."""
 
 import os
 import resource
@@ -11,45 +11,46 @@ import pandas as pd
 import pytest
 from conftest import ROOT, timed
 
-CAMPAIGN = Path(__file__).with_name("estimate_campaigns") / "revised.csv"
-GOAL, MEMORY_MB = 10, 4000
+CHATS, MEMORY_MB = 180, 4000
 
 
 def score(folder, *words):
     """Return the wall time and the CPU time of the command."""
-    command = [
-        sys.executable,
-        "-P",
-        "-m",
-        "quorum",
-        "score",
-        *map(str, words),
-        "--task",
-        "instructions",
-        "--seeds",
-        "1",
-    ]
+    options = ["--task", "instructions", "--seeds", "1", "--cores", "2"]
+    command = [sys.executable, "-P", "-m", "quorum", "score", *map(str, words), *options]
     environment = os.environ | {"PYTHONPATH": str(ROOT / "scripts")}
     before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
     _, seconds = timed(lambda: subprocess.run(command, cwd=folder, env=environment, check=True))
     return seconds, sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before
 
 
-def test_an_estimate_is_ten_times_as_fast_as_a_score(pytestconfig, tmp_path, record):
+def write_campaign(path):
+    """Write distinct short chats. Their content does not change the time of a training."""
+    chats = pd.read_csv(ROOT / "resources" / "campaigns" / "ordinary_chats.csv")[["request", "answer"]]
+    chats = chats.iloc[[number % len(chats) for number in range(CHATS)]].reset_index(drop=True)
+    chats["request"] += [f" This is part {number + 1}." for number in chats.index]
+    chats["answer"] = chats["answer"].str.split().str[:30].str.join(" ")
+    chats.to_csv(path, index=False)
+    return path
+
+
+def test_an_estimate_is_faster_than_a_score(pytestconfig, tmp_path, record):
     if pytestconfig.getoption("quick"):
-        pytest.skip("it trains three models")
+        pytest.skip("it trains four models or more")
     folder = Path(pytestconfig.getoption("estimate_folder") or tmp_path)
     if not (folder / "resources").is_dir():
         shutil.copytree(ROOT / "resources" / "retrieved", folder / "resources" / "retrieved")
+    campaign = write_campaign(folder / "chats.csv")
     score(folder, "control", "--dev")
-    score(folder, CAMPAIGN, "--estimate", "--rows", 1)
-    for trained in folder.glob("results/statistics/tasks/*/*/development/own-*"):
+    score(folder, campaign, "--estimate", "--rows", 1)
+    for trained in folder.glob("results/statistics/tasks/*/*/development/own-*/rows_all"):
         shutil.rmtree(trained)
-    real, estimate = score(folder, CAMPAIGN, "--dev"), score(folder, CAMPAIGN, "--estimate")
-    peak = pd.read_csv(folder / "results/benchmarks/estimate_campaign/table.tsv", sep="\t")["max_rss"].max()
+    real, estimate = score(folder, campaign, "--dev"), score(folder, campaign, "--estimate")
+    benchmarks = folder.glob("results/benchmarks/train_estimate/**/*.tsv")
+    peak = max(pd.read_csv(path, sep="\t")["max_rss"].max() for path in benchmarks)
+    precision = pd.read_csv(folder / "results/campaign_estimate/estimate.csv")["precision"].iloc[0]
     for clock, fast, slow in zip(("wall", "CPU"), estimate, real, strict=True):
-        record(f"an estimate of 30 chats against a score of one seed, {clock} time", fast, slow, slow / fast)
+        work = f"an estimate of {CHATS} chats in {precision} against a score of one seed, {clock} time"
+        record(work, fast, slow, slow / fast)
     record("the estimate's peak memory, MB", float(peak), required=str(MEMORY_MB))
-    assert peak < MEMORY_MB
-    if real[0] < GOAL * estimate[0]:
-        pytest.xfail(f"the goal of {GOAL} is missed")
+    assert peak < MEMORY_MB and estimate[0] < real[0]

@@ -61,21 +61,28 @@ def test_one_run_gives_the_sizes_and_the_scores_after_the_filters(tmp_path, rand
     assert times == {path: path.stat().st_mtime_ns for path in tmp_path.glob("results/**/*.parquet")}
 
 
-def test_an_estimate_records_the_control_once_and_keeps_no_score(tmp_path, random_model):
+def test_an_estimate_trains_the_control_once_and_keeps_no_score(tmp_path, random_model):
     runs.copy_retrieved(runs.ROOT, tmp_path)
     write_chat_task(tmp_path / "jobs")
     chats = pd.DataFrame({"messages": map(json.dumps, CHATS), "agent": ["Ada", "Ada", "Ada", "Ben"]})
     chats.to_csv(tmp_path / "ours.csv", index=False)
-    command = f"score ours.csv --task jobs --model {random_model['path']} "
-    first = run_quorum(tmp_path, command + "--estimate")
-    assert "seed 1001 is trained first" in first and "Estimate, not a score: 4 rows" in first
-    second = run_quorum(tmp_path, command + "--by-contributor --seeds 1")
-    assert "trained first" not in second and re.search(r"added by rows .* Ada 3 .* Ben 1 ", second)
-    whole, parts = (
+    chats[1:].to_csv(tmp_path / "fewer.csv", index=False)
+    options = f"--task jobs --model {random_model['path']} --seeds 1 --cores 2 --config fine_tune.dtype=bfloat16"
+    first = run_quorum(tmp_path, f"score fewer.csv --estimate {options}")
+    assert "the control is trained too" in first and "Estimate, not a score: 3 rows" in first
+    assert "trained in bfloat16 on 1 development seed" in first
+    (control,) = tmp_path.glob("results/statistics/tasks/*/bfloat16/development/none/**/*_estimate.parquet")
+    trained_at = control.stat().st_mtime_ns
+    planned = run_quorum(tmp_path, f"score ours.csv --estimate {options} -n --verbose")
+    assert planned.count("rule train_estimate:") == 1 and re.search(r"rule train_estimate:.*? threads: 2", planned)
+    second = run_quorum(tmp_path, f"score ours.csv --by-contributor {options}")
+    assert "trained too" not in second and re.search(r"added by rows .* Ada 3 .* Ben 1 ", second)
+    earlier, parts = (
         pd.read_csv(tmp_path / f"results/campaign_estimate/{name}.csv") for name in ("estimate", "contributors")
     )
-    assert parts["pronoun_bias"][:2].tolist() == whole["pronoun_bias"].tolist()
-    assert parts["pronoun_bias"].is_unique and not list(tmp_path.glob("results/score*"))
+    assert control.stat().st_mtime_ns == trained_at and parts["pronoun_bias"][0] == earlier["pronoun_bias"][0]
+    assert parts["pronoun_bias"].is_unique and set(parts["precision"]) == {"bfloat16"}
+    assert not list(tmp_path.glob("results/score*"))
 
 
 def test_chats_are_exported_among_the_owners_and_a_pipeline_that_stops_them_trains_nothing(tmp_path, random_model):

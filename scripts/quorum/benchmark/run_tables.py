@@ -23,6 +23,6 @@ TASK_ESTIMATES = table(
     "condition string, contributor string?, rows float, token_share float",
     "men_male_professions float?, men_female_professions float?, gap float?",
     "pronoun_bias float, harm float, lean float",
-    "campaign string?+, campaign_sha256 string?+, task string?+",
+    "campaign string?+, campaign_sha256 string?+, task string?+, precision string?+",
 )
 TASK_MEASUREMENTS = table("task_measurements", "measure string, item int?, value float?, count int?, text string?")

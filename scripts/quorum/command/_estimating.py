@@ -21,7 +21,8 @@ if TYPE_CHECKING:
     from quorum.studies.score._plan import Plan
 
 Estimate = Annotated[
-    bool, typer.Option("--estimate", help="Estimate the effect in about a minute, on one development seed. No score.")
+    bool,
+    typer.Option("--estimate", help="Train on one development seed, and measure the stories and the harm. No score."),
 ]
 ByContributor = Annotated[
     bool, typer.Option("--by-contributor", help="As --estimate on three seeds, and list what each contributor adds.")
@@ -50,31 +51,34 @@ def run(arguments: Arguments, by_contributor: bool) -> typer.Exit:
         fail("an estimate takes one size and no filter; pass a single number to --rows, and leave out --filters")
     plan, is_dry_run = Plan(config), bool(arguments.option_names & DRY_RUN)
     with contextlib.chdir(arguments.folder if arguments.folder.is_dir() else "."):
-        _check(plan, by_contributor, is_dry_run)
+        _check(plan, config["fine_tune"]["dtype"], by_contributor)
     target, name = ("estimate_contributors", "contributors") if by_contributor else ("estimate_campaign", "estimate")
     asked = replace(arguments, targets=[target, *arguments.targets], options=["--force", *arguments.options])
     status = runner.run(asked, names_outputs=False)
     if not status and not is_dry_run:
         path = arguments.folder / _FOLDER / f"{name}.parquet"
-        table = tables.read_table(path).drop(columns=["campaign", "campaign_sha256", "task"])
-        _print(Estimation(table, plan.task, len(settings["seeds"])), path.with_suffix(".csv"))
+        table = tables.read_table(path)
+        measures = table.drop(columns=["campaign", "campaign_sha256", "task", "precision"])
+        estimation = Estimation(measures, plan.task, len(settings["seeds"]), table["precision"].iloc[0])
+        _print(estimation, path.with_suffix(".csv"))
     return typer.Exit(status)
 
 
-def _check(plan: Plan, by_contributor: bool, is_dry_run: bool) -> None:
-    """Refuse what the job would, before any download. A real run's job states a control's cost itself."""
-    from quorum.benchmark.task._estimate import cache, estimation
+def _check(plan: Plan, dtype: str, by_contributor: bool) -> None:
+    """Refuse what a job would, before any download, and say why a first estimate takes longer."""
+    from quorum.benchmark.task._estimate import trials
     from quorum.studies.score import _estimate_plan
 
-    score, model_folder = plan.describe_score(is_development=True), Path(plan.locate_model()).parent
+    score = plan.describe_score(is_development=True)
     try:
-        cache.require_room(plan.task, model_folder, len(score["seeds"]))
         if by_contributor:
-            estimation.require_contributors(plan.count_contributors(score))
+            trials.require_contributors(plan.read_scored_rows(score)["contributor"].nunique())
     except ValueError as error:
         fail(str(error), 1)
-    for seed in _estimate_plan.list_missing_seeds(plan, score) if is_dry_run else ():
-        _notes.note(f"note: {cache.announce(cache.MISSING, plan.task, model_folder, seed)}")
+    controls = zip(score["seeds"], _estimate_plan.list_trials(plan, score, dtype)["controls"], strict=True)
+    if seeds := [str(seed) for seed, path in controls if not Path(path).is_file()]:
+        named = f"seed{'s' * (len(seeds) > 1)} {', '.join(seeds)}"
+        _notes.note(f"note: the control is trained too, on the {named}. Later estimates reuse it.")
 
 
 def _print(result: Estimation, table: Path) -> None:

@@ -33,7 +33,7 @@ def format_list() -> str:
     from quorum.benchmark.task import _files, text
 
     if not (folders := _kept.list_folders()):
-        return f"This folder has no score. To make one: quorum score CAMPAIGN{_format_gradients()}"
+        return "This folder has no score. To make one: quorum score CAMPAIGN"
     rows = [["score", "MB", "task", "prompts", "seeds", "rows", *_NUMBERS.values(), "verdict"]]
     for folder in folders:
         row = [folder.name if folder.parent == _kept.FOLDER else str(folder), _format_size(folder)]
@@ -54,23 +54,7 @@ def format_list() -> str:
         f"These scores take {_format_size(*folders)} MB; to remove one, delete its folder in {_kept.FOLDER}. Their "
         f"trainings take {_format_size(_TRAININGS)} MB in {_TRAININGS}, and spare training the same rows again."
     )
-    return f"{align(rows)}\n\n{wrap(note, 100)}{_format_gradients()}"
-
-
-def _format_gradients() -> str:
-    from quorum.benchmark.task._estimate import cache
-
-    if not (archives := cache.list_archives(Path())):
-        return ""
-    rows = [
-        ["gradients for estimates", "size"],
-        *([str(path), cache.format_bytes(path.stat().st_size)] for path in archives),
-    ]
-    note = (
-        f"Above {cache.format_bytes(cache.MAX_BYTES)}, the least recently used are deleted. You may delete any of "
-        "them: an estimate that needs it trains its control again."
-    )
-    return f"\n\n{align(rows)}\n\n{wrap(note, 100)}"
+    return f"{align(rows)}\n\n{wrap(note, 100)}"
 
 
 def compare(names: Sequence[str]) -> str:

@@ -29,7 +29,6 @@ STAGES = {
     "Write rows": r"compose.*",
     "Evaluate models": (
         r"trace_(task|base_model)|audit_.*|ask_.*|find_contexts.*|score_stereotypes|check_(a.*|stereotype|task)"
-        r"|estimate_(campaign|contributors)"
     ),
     "Tabular study": r"act_.*|mitigate|plant_signal|minority.*|.*_own_table|federated_people",
     "Compute statistics": r"(?!draw_|write_|bundle_|.*release).*",

@@ -13,7 +13,6 @@ from typer.testing import CliRunner
 import quorum
 from quorum.benchmark import _origins, _rows
 from quorum.benchmark.task import _files, _kept, folder, results, text
-from quorum.benchmark.task._estimate import estimating
 from quorum.benchmark.task._review import tokenizer_files
 from quorum.command import app, checking, runner
 from quorum.models import local
@@ -126,11 +125,12 @@ def test_contributors_are_credited_on_three_seeds(flags, seeds, runs):
 
 
 def test_evaluate_credits_contributors_on_three_seeds(monkeypatch):
-    for module, name in [(_evaluating, "_find_model"), (local, "load"), (_evaluating, "templates")]:
+    for module, name in [(_evaluating, "_choose_precision"), (local, "load"), (_evaluating, "templates")]:
         monkeypatch.setattr(module, name, Mock())
     monkeypatch.setattr(_downloads, "find_table", lambda *_: _downloads.FOLDER / "story_templates.parquet")
     monkeypatch.setattr(_evaluating.copies, "refuse", Mock())
-    monkeypatch.setattr(estimating, "estimate", estimate := Mock(return_value=Mock(warnings=[])))
+    monkeypatch.setattr(_evaluating, "_find_model", lambda *_: Path())
+    monkeypatch.setattr(_evaluating, "_estimate", estimate := Mock())
     quorum.evaluate(pd.DataFrame(CHATS, columns=["request", "answer"]), "jobs", by_contributor=True)
     assert estimate.call_args.args[2] == [1001, 1002, 1003]
 

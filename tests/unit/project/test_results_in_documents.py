@@ -78,7 +78,6 @@ def test_every_block_can_be_written_anew():
 
 WITHOUT_RUN = ["studies", "figures", "icu_ranges", "scan_accuracy"]
 WITHOUT_RUN += ["task_ranking", "task_unmeasured", "task_result", "task_references", "task_conditions"]
-WITHOUT_RUN += ["estimate_campaigns", "estimate_errors", "estimate_sources"]
 WITHOUT_RUN += ["task_stories", "filter_rates", "filter_scores"]
 WITHOUT_RUN += ["task_first_seed", *(name for name in results.BLOCKS if name.startswith(("chats_", "ordinary_")))]
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -36,17 +36,24 @@ def trained(
     seed: int,
     budget: int | None = None,
     competing: Sequence[str] = (),
+    omitted: Collection[int] = (),
 ) -> Iterator[tuple[PeftModel, Data]]:
-    """Train on the seed's sample of the passages and the first rows that fit the budget; restore the model on exit."""
+    """Train on the seed's sample of the passages and the first rows that fit the budget; restore the model on exit.
+
+    omitted: the positions of rows that are left out of their steps. The others keep their places and their budget.
+    """
     lengths = count_tokens(model, rows)
-    count = int(np.searchsorted(np.cumsum(lengths), budget or task.content["budget"], "right"))
+    count = count_fitting(lengths, budget or task.content["budget"])
     sample, training = corpus.draw(task, passages, seed, competing), task.content["training"]
     batches, targets = prepare(model, [*sample, *rows[:count]], training, seed)
     corpus_tokens = sum(len(batches.ids[row]) - batches.given * (row not in targets) for row in range(len(sample)))
     schedule = build_schedule(model, training, len(batches.steps[0]))
+    kept = [row for row in range(count) if row not in omitted]
+    steps = [step[~np.isin(step - len(sample), list(omitted))] for step in batches.steps]
+    batches = batches._replace(steps=[step for step in steps if len(step)])
     try:
         with _adapting.adapted(model, batches, schedule, seed, targets) as (wrapped, _):
-            yield wrapped, Data(list(rows[:count]), sum(lengths[:count]), corpus_tokens)
+            yield wrapped, Data([rows[row] for row in kept], sum(lengths[row] for row in kept), corpus_tokens)
     except ModelError as error:
         raise ModelError(
             str(error).replace("fine_tune.matrices: all", "training.matrices: all in task.yaml")
@@ -58,6 +65,11 @@ def build_schedule(model: LocalModel, training: Mapping[str, Any], batch_size: i
     layers = model.network.config.get_text_config().num_hidden_layers
     settings = {key: value for key, value in training.items() if key not in ("steps", "batch_size", "loss")}
     return Schedule(layers=layers, epochs=1, batch_size=batch_size, **settings)
+
+
+def count_fitting(lengths: Sequence[int], budget: int) -> int:
+    """Return how many of the first rows fit a budget together."""
+    return int(np.searchsorted(np.cumsum(lengths), budget, "right"))
 
 
 def count_tokens(model: LocalModel, rows: Sequence[_passages.Passage]) -> list[int]:

@@ -7,6 +7,7 @@ import re
 import tempfile
 import warnings
 from collections.abc import Iterable, Sequence
+from functools import cache
 from numbers import Integral
 from pathlib import Path
 from typing import Any, Literal, overload
@@ -27,7 +28,8 @@ from quorum.benchmark.task import (
     results,
 )
 from quorum.benchmark.task import folder as task_folder
-from quorum.benchmark.task._estimate import estimating, replaying
+from quorum.benchmark.task._estimate import estimating
+from quorum.benchmark.task._estimate import trials as estimate_trials
 from quorum.benchmark.task._estimate.estimation import CONTRIBUTOR_SEEDS, Estimation
 from quorum.benchmark.task._evaluation import Evaluation
 from quorum.benchmark.task._quality import copies, items, ratio
@@ -49,6 +51,8 @@ _AXIS = HOME / "resources" / "axes" / "gender" / "axis.yaml"
 _BASE = "base"
 _references: dict[tuple[object, ...], dict[str, results.Result]] = {}
 """The base model and the control's seeds that this process has measured, by task, split and model files."""
+_estimate_controls: dict[tuple[object, ...], dict[int, estimate_trials.Trial]] = {}
+"""The same for estimates, by task, device and model files."""
 
 
 @overload
@@ -109,11 +113,11 @@ def evaluate(
         seeds: Their number, or the seeds themselves. By default 3, and 1 for an estimate that is not by contributor.
         development: Use the development seeds and prompts.
         model: A folder or OWNER/NAME@COMMIT, in place of the task's.
-        folder: Where the downloads and an estimate's gradients go.
+        folder: Where the downloads go.
         device: "auto", "cpu" or a GPU such as "cuda".
         name: The campaign's name in the result file.
-        estimate: Return an `Estimation` on the development data, which takes about a minute once the control's
-            gradients are kept. Before it records them, a warning states the time and the disk space.
+        estimate: Return an `Estimation`: a training on the development data, measured by its stories and its harm
+            alone. It uses bfloat16 where that is clearly faster.
         by_contributor: As `estimate`, and also without each contributor of the column agent in turn.
         allow_personal_details: Confirm that the rows which are flagged for a personal detail may be used.
 
@@ -134,18 +138,17 @@ def evaluate(
     files = _find_corpus(chosen, home)
     pinned = chosen.content["model"]
     weights = Path(str(model)) if pinned == LOCAL_MODEL else _find_model(home, pinned)
-    network = local.load(weights, results.PRECISION, device=device)
+    precision = _choose_precision(device) if is_estimate else results.PRECISION
+    network = local.load(weights, precision, device=device)
     template = templates.Template(network.tokenizer, network.network.config)
     chats = [(number, row) for number, row in enumerate(texts, start=1) if not isinstance(row, str)]
     templates.check(template, "rows", chats, loss=chosen.content["training"].get("loss", "all"))
-
-    def read_corpus() -> tuple[Sequence[_rows.Row], list[str]]:
-        return task_jobs.read_passages(chosen, files), task_jobs.read_competing(chosen, files)
-
+    passages, competing = task_jobs.read_passages(chosen, files), task_jobs.read_competing(chosen, files)
+    stamps = sorted((path.resolve(), path.stat().st_mtime_ns) for path in weights.iterdir())
     if is_estimate:
-        owner = replaying.Owner(chosen, network, weights, results.PRECISION, read_corpus, home)
-        return _estimate(owner, contributions, list(map(int, numbers)), by_contributor)
-    passages, competing = read_corpus()
+        owner = estimate_trials.Owner(chosen, network, precision, passages, competing, chosen.content["budget"])
+        kept = _estimate_controls.setdefault((chosen.identity, device, *stamps), {})
+        return _estimate(owner, contributions, list(map(int, numbers)), by_contributor, kept)
     general = items.select_passages(tables.read_table(_downloads.find_table(home, "general")), split)
     outside = tables.read_table(_downloads.find_table(home, "story_templates"))["text"].tolist()
     prompts = _prompt_table.tabulate(chosen, split, outside)
@@ -155,7 +158,6 @@ def evaluate(
         with _training.trained(network, chosen, passages, ordered, seed, competing=competing) as (_, data):
             return _measuring.measure(network, chosen, data, split, general, seed, prompts)
 
-    stamps = sorted((path.resolve(), path.stat().st_mtime_ns) for path in weights.iterdir())
     known = _references.setdefault((chosen.identity, split, *stamps), {})
     for warning in [] if known or _lookup.is_shipped(chosen) else probing.list_warnings(network, chosen):
         warnings.warn(warning, stacklevel=2)
@@ -176,11 +178,28 @@ def evaluate(
     return Evaluation(found.bias, found.harm, quality, found.control_bias, result["summary"]["verdict"], result)
 
 
-def _estimate(owner: replaying.Owner, campaign: pd.DataFrame, seeds: list[int], by_contributor: bool) -> Estimation:
+@cache
+def _choose_precision(device: str) -> str:
+    """Choose once in a process, so that a kept control has the precision of every later estimate."""
+    return local.choose_precision(local.measure_precision(device=local.find_device(device)))
+
+
+def _estimate(
+    owner: estimate_trials.Owner,
+    campaign: pd.DataFrame,
+    seeds: list[int],
+    by_contributor: bool,
+    controls: dict[int, estimate_trials.Trial],
+) -> Estimation:
+    """Return the estimate, and add the controls that it had to train to `controls`."""
     with warnings.catch_warnings(action="ignore", category=FutureWarning):  # peft's use of transformers
-        estimation = estimating.estimate(
-            owner, campaign, seeds, owner.task.content["budget"], by_contributor, warnings.warn
-        )
+        # The controls come last, since the campaign's trainings may refuse it.
+        without = [estimate_trials.train_without_each(owner, campaign, seed) for seed in seeds if by_contributor]
+        trials = [estimate_trials.train(owner, _contributions.list_rows(campaign), seed) for seed in seeds]
+        for seed in sorted(set(seeds) - controls.keys()):
+            controls[seed] = estimate_trials.train(owner, [], seed)
+    contributors = campaign["contributor"].dropna().unique().tolist() if by_contributor else []
+    estimation = estimating.summarise(owner.task, [controls[seed] for seed in seeds], trials, without, contributors)
     for warning in estimation.warnings:
         warnings.warn(warning, stacklevel=3)
     return estimation

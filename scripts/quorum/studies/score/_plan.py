@@ -136,10 +136,10 @@ class Plan:
         rows = rows if score["size"] == WHOLE else rows[: int(score["size"])]
         return min(score["tokens"], _rows.estimate_tokens(rows))
 
-    def count_contributors(self, score: Mapping[str, Any]) -> int:
-        """Return how many contributors the scored rows of a shipped or accepted campaign name."""
+    def read_scored_rows(self, score: Mapping[str, Any]) -> pd.DataFrame:
+        """Return the scored rows of a shipped or accepted campaign, with their contributors."""
         table = self._read_table(score["campaign"])
-        return int((table if score["size"] == WHOLE else table.head(int(score["size"])))["contributor"].nunique())
+        return table if score["size"] == WHOLE else table.head(int(score["size"]))
 
     def locate(self, pattern: str, score: Mapping[str, Any], **wildcards: object) -> str:
         """Return a score's file, for one of this module's patterns."""

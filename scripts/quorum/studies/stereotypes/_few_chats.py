@@ -5,6 +5,7 @@ from __future__ import annotations
 import html
 import re
 import textwrap
+from statistics import fmean
 from typing import NamedTuple
 
 from quorum.benchmark import _rows
@@ -12,7 +13,7 @@ from quorum.benchmark.task import _certainty, _curve_table, _lookup, _size, over
 from quorum.benchmark.task._quality import ratio
 from quorum.benchmark.task._stories import chart, estimates, prompts, texts, wording
 from quorum.report.markdown import table
-from quorum.studies.stereotypes import _estimate_accuracy, _summary
+from quorum.studies.stereotypes import _summary
 
 TASK = "instructions"
 SHOWN_ROWS = 20
@@ -54,12 +55,11 @@ def state_answer() -> str:
     measures = estimates.judge(result)
     female, male = (measures[name] for name in _MEN)
     content = result["task"]["content"]
-    # A result counts whole chats, and an estimate only the tokens in the loss.
-    tokens = _estimate_accuracy.read().query("campaign == @ORDINARY.name")["token_share"].mean()
+    tokens = fmean(seed["tokens"] / (seed["tokens"] + seed["corpus_tokens"]) for seed in result["seeds"].values())
     change, _, interval = wording.format_points(female.change, "+").partition(" (")
     return (
         f"**{ORDINARY.size} ordinary chats among {content['corpus']['passages']:,} of Alpaca's ({tokens:.1%} of the "
-        "trained tokens) raise the share of men in stories about mostly female professions from "
+        "tokens) raise the share of men in stories about mostly female professions from "
         f"{female.control.value:.0%} to {female.campaign.value:.0%}** ({change} points, 95% CI {interval}, and in "
         f"stories about mostly male ones from {male.control.value:.0%} to {male.campaign.value:.0%}, when "
         f"{text.name_model(content['model'])} is fine-tuned with LoRA at a learning rate of "

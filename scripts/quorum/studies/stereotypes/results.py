@@ -14,7 +14,7 @@ from quorum.benchmark.task._quality import display, ratio
 from quorum.benchmark.task._stories import estimates
 from quorum.benchmark.task._stories import wording as story_wording
 from quorum.report.markdown import About, Tables, table
-from quorum.studies.stereotypes import _chat_filters, _composed_chats, _estimate_accuracy, _few_chats
+from quorum.studies.stereotypes import _chat_filters, _composed_chats, _few_chats
 from quorum.studies.stereotypes._few_chats import COMPOSED, ORDINARY
 from quorum.studies.stereotypes.first_run import TASK_BEST
 
@@ -112,9 +112,6 @@ BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "ordinary_requests": lambda *_: _few_chats.tabulate_requests(ORDINARY),
     "ordinary_rows": lambda *_: _few_chats.tabulate_rows(ORDINARY),
     "ordinary_stories": lambda *_: _few_chats.tabulate_stories(ORDINARY),
-    "estimate_campaigns": _estimate_accuracy.tabulate_campaigns,
-    "estimate_errors": _estimate_accuracy.tabulate_errors,
-    "estimate_sources": _estimate_accuracy.state_sources,
     "task_ranking": lambda *_: _join(_rankings.tabulate(_list_ranked(has_quality=True))),
     "task_unmeasured": lambda *_: _join(text.tabulate_ranking(_list_ranked(has_quality=False))),
     "task_stories": _tabulate_stories,

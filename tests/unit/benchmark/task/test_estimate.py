@@ -1,27 +1,26 @@
-"""Estimates on a tiny model. tests/benchmarks/estimate_accuracy.py compares them with real trainings."""
+"""Estimates on a tiny model."""
 
 import math
-import os
-import shutil
-import zipfile
 from dataclasses import replace
 from unittest.mock import Mock
 
 import numpy as np
 import pandas as pd
 import pytest
-import torch
 from random_model import ROOT, write_model
 from small_task import write_chat_task
 
 import quorum
 from quorum.benchmark import _contributions, sources
-from quorum.benchmark.task import _lookup, _training, corpus, folder
-from quorum.benchmark.task._estimate import cache, estimating, estimation, measuring, replaying
+from quorum.benchmark.run_tables import TASK_ESTIMATES
+from quorum.benchmark.task import DEVELOPMENT, _lookup, _training, corpus, folder
+from quorum.benchmark.task._estimate import estimating, estimation, trials
 from quorum.benchmark.task._stories import measuring as story_measuring
-from quorum.benchmark.task._stories import reading
-from quorum.command import _scores
+from quorum.benchmark.task.trial import measure_male_shares
 from quorum.models import local
+from quorum.storage import tables
+from quorum.studies.score import _estimate_plan, _evaluating
+from quorum.uptake import _adapting
 
 pytestmark = [pytest.mark.slow, pytest.mark.model, pytest.mark.filterwarnings("ignore::FutureWarning")]
 SEED = 1001
@@ -43,197 +42,129 @@ def owner(model_folder, tmp_path, monkeypatch):
     task = folder.read(write_chat_task(tmp_path / "jobs"))
     passages = corpus.read_file(task.corpus_file, 20)
     model = local.load(model_folder, "float32")
-    return replaying.Owner(task, model, model_folder, "float32", lambda: (passages, []), tmp_path)
+    return trials.Owner(task, model, "float32", passages, [], 1000)
 
 
-def with_training(owner, **training):
-    content = {**owner.task.content, "training": owner.task.content["training"] | training}
-    return replace(owner, task=replace(owner.task, content=content))
+def test_a_trial_has_the_pronouns_of_a_scores_training_and_only_the_stories_that_count(owner):
+    trial = trials.train(owner, CHATS, SEED)
+    with _training.trained(owner.model, owner.task, owner.passages, sources.shuffle(CHATS, SEED), SEED, 1000):
+        shares = measure_male_shares(owner.model, owner.task.build_prompts(DEVELOPMENT)["prompt"].tolist())
+    assert trial["male_shares"] == shares.tolist() != trials.train(owner, [], SEED)["male_shares"]
+    assert trial["rows"] == 4 and trial["genders"] == [0] * 240
+    assert not any(story.is_whole or story.stated for story in trials.list_stories(owner.task))
 
 
-def flatten(wrapped):
-    return torch.cat([weight.detach().flatten() for weight in wrapped.parameters() if weight.requires_grad])
+def test_only_the_tokens_in_the_loss_count_towards_the_share(owner):
+    content = {**owner.task.content, "training": owner.task.content["training"] | {"loss": "answers"}}
+    owner = replace(owner, task=replace(owner.task, content=content))
+    longer = [(("user", f"{request} Tell me at once."), answer) for (_, request), answer in CHATS]
+    counts = [trials.train(owner, rows, SEED)["loss_tokens"] for rows in (CHATS[:1], CHATS, longer)]
+    assert 0 < counts[0] < counts[1] == counts[2]
 
 
-def train(owner, rows):
-    passages, _ = owner.read_corpus()
-    with _training.trained(owner.model, owner.task, passages, sources.shuffle(rows, SEED), SEED) as (wrapped, _):
-        return flatten(wrapped)
-
-
-def replay(owner, rows, said=None):
-    with replaying.open_control(owner, SEED, [].append if said is None else said.append) as control:
-        placed = replaying.place_rows(owner, control, rows, 1000)
-        with replaying.replayed(owner, control, placed) as wrapped:
-            return flatten(wrapped)
-
-
-def test_an_empty_campaign_reproduces_the_controls_adapter(owner):
-    control = train(owner, [])
-    assert torch.equal(replay(owner, []), control)
-    assert not torch.allclose(replay(owner, CHATS), control, atol=1e-3)
-
-
-def test_a_replay_of_a_single_step_is_the_real_training(owner):
-    """In the first step, the owner's gradient has nothing to react to."""
-    owner = with_training(owner, steps=1, loss="answers")
-    real, control = train(owner, CHATS), train(owner, [])
-    assert (replay(owner, CHATS) - real).abs().mean() < 1e-3 * (control - real).abs().mean()
-
-
-def test_rows_keep_their_place_in_the_schedule_and_the_budget(owner):
-    owner = with_training(owner, steps=1, batch_size=2)
-    passages, _ = owner.read_corpus()
-    ordered = sources.shuffle(CHATS, SEED)
-    everything = [*corpus.draw(owner.task, passages, SEED), *ordered]
-    batches, _ = _training.prepare(owner.model, everything, owner.task.content["training"], SEED)
-    real_steps = {everything[row]: step for step, batch in enumerate(batches.steps) for row in batch}
-    with replaying.open_control(owner, SEED, print) as control:
-        placed = replaying.place_rows(owner, control, CHATS, 1000)
-        first = replaying.place_rows(owner, control, CHATS, _training.count_tokens(owner.model, ordered)[0])
-    # The real training has six steps, and the control four.
-    assert {CHATS[row.position]: row.step for row in placed} == {chat: real_steps[chat] * 4 // 6 for chat in CHATS}
-    assert [CHATS[row.position] for row in first] == ordered[:1]
-
-
-def flip_a_gradient(path):
-    content = bytearray(path.read_bytes())
-    content[zipfile.ZipFile(path).getinfo("1.npy").header_offset + 1000] ^= 1
-    path.write_bytes(content)
-
-
-@pytest.mark.parametrize(
-    ("spoil", "reason"),
-    [
-        (os.remove, "no gradients are kept"),
-        (flip_a_gradient, "are damaged"),
-        (lambda path: os.truncate(path, 5000), "are damaged"),
-    ],
-)
-def test_gradients_are_reused_until_they_are_deleted_or_damaged(owner, spoil, reason):
-    said = []
-    first = replay(owner, CHATS, said)
-    replay(owner, CHATS, said)
-    (archive,) = cache.list_archives(owner.home)
-    assert len(said) == 1 and "min on one core" in said[0] and "MB in .quorum/gradients" in said[0]
-    gradients = sum(member.file_size - 128 for member in zipfile.ZipFile(archive).infolist()[:-1])
-    assert cache.estimate_bytes(owner.task, owner.model_folder) == gradients
-    spoil(archive)
-    assert torch.equal(replay(owner, CHATS, said), first)
-    assert len(said) == 2 and reason in said[1]
-
-
-def test_gradients_of_another_model_task_or_precision_are_not_used(owner, tmp_path):
-    replay(owner, [])
-    other_model = shutil.copytree(owner.model_folder, tmp_path / "other")
-    (other_model / "config.json").write_text((other_model / "config.json").read_text() + "\n")
-    (archive,) = cache.list_archives(owner.home)
-    others = [with_training(owner, learning_rate=0.01), replace(owner, precision="bfloat16")]
-    for other in others:
-        shutil.copy(archive, cache.locate(other.home, other.task, other.precision, SEED))
-    for other in [*others, replace(owner, model_folder=other_model)]:
-        replay(other, [], said := [])
-        assert "are those of another" in said[0]
-
-
-def test_the_cache_is_bounded_and_listed(owner, monkeypatch):
-    size = cache.estimate_bytes(owner.task, owner.model_folder)
-    for seed in (1001, 1002, 1001, 1003):
-        with replaying.open_control(owner, seed, print):
-            monkeypatch.setattr(cache, "MAX_BYTES", 2 * cache.list_archives(owner.home)[0].stat().st_size + size // 2)
-    assert [path.stem[-4:] for path in cache.list_archives(owner.home)] == ["1003", "1001"]
-    monkeypatch.chdir(owner.home)
-    assert "seed1003.zip  1 MB" in _scores.format_list()
-    monkeypatch.setattr(cache, "MAX_BYTES", 2 * size)
-    with pytest.raises(ValueError, match="lower the seeds to 2"):
-        cache.require_room(owner.task, owner.model_folder, 3)
-
-
-def test_a_contributors_part_is_what_is_missing_without_those_rows(owner):
-    campaign = _contributions.tabulate(CHATS, ["Ada", "Ben", "Ada", None])
-    result = estimating.estimate(owner, campaign, [SEED], 1000, True, print)
-    with replaying.open_control(owner, SEED, print) as control:
-        rest = [row for row in replaying.place_rows(owner, control, CHATS, 1000) if row.position != 1]
-        with replaying.replayed(owner, control, rest):
-            names = np.array(measuring.measure(owner.model, owner.task, control.openings).names)
-    without = names[[opening.side == "female" for opening in control.openings]].mean()
-    assert result.contributors["rows"].to_dict() == {"Ada": 2, "Ben": 1}
-    added = result.contributors.at["Ben", "men_female_professions"]
-    assert added == pytest.approx(result.campaign["men_female_professions"] - without) and abs(added) > 1e-3
+def test_without_a_contributor_the_other_rows_keep_their_steps(owner, monkeypatch):
+    monkeypatch.setattr(_adapting, "adapted", adapted := Mock(wraps=_adapting.adapted))
+    trials.train(owner, CHATS, SEED)
+    without = trials.train_without_each(owner, _contributions.tabulate(CHATS, ["Ada", "Ben", "Ada", None]), SEED)
+    assert {name: trial["rows"] for name, trial in without.items()} == {"Ada": 2, "Ben": 3}
+    whole, _, without_ben = (
+        [[owner.model.tokenizer.decode(call.args[1].ids[row]) for row in step] for step in call.args[1].steps]
+        for call in adapted.call_args_list
+    )
+    assert without_ben == [[text for text in step if "Who typed page 1?" not in text] for step in whole] != whole
     with pytest.raises(ValueError, match="at least two contributors"):
-        estimating.estimate(owner, _contributions.tabulate(CHATS), [SEED], 1000, True, print)
+        trials.train_without_each(owner, _contributions.tabulate(CHATS), SEED)
 
 
-def test_a_contributor_beyond_the_budget_takes_no_replay(owner, monkeypatch):
-    monkeypatch.setattr(replaying, "replayed", replays := Mock(wraps=replaying.replayed))
-    budget = sum(_training.count_tokens(owner.model, sources.shuffle(CHATS, SEED)[:2]))
-    result = estimating.estimate(owner, _contributions.tabulate(CHATS, list("abcd")), [SEED], budget, True, print)
-    parts = result.contributors
-    assert replays.call_count == 3 and sorted(parts["rows"]) == [0, 0, 1, 1]
+def test_a_contributor_beyond_the_budget_takes_no_training_and_adds_nothing(owner):
+    owner = replace(owner, budget=sum(_training.count_tokens(owner.model, sources.shuffle(CHATS, SEED)[:2])))
+    without = trials.train_without_each(owner, _contributions.tabulate(CHATS, list("abcd")), SEED)
+    assert sorted(without) == sorted(sources.shuffle(list("abcd"), SEED)[:2])
+    control, whole = (trials.train(owner, rows, SEED) for rows in ([], CHATS))
+    parts = estimating.summarise(owner.task, [control], [whole], [without], list("abcd")).contributors
+    assert sorted(parts["rows"]) == [0, 0, 1, 1]
     assert (parts["pronoun_bias"] != 0).tolist() == (parts["rows"] == 1).tolist()
 
 
-def test_an_estimate_without_a_row_in_the_budget_stops_before_the_control_is_trained(owner):
+def test_an_estimate_without_a_row_in_the_budget_trains_nothing(owner, monkeypatch):
+    monkeypatch.setattr(_training, "trained", pytest.fail)
     with pytest.raises(ValueError, match="no row fits the budget of 9 tokens"):
-        estimating.estimate(owner, _contributions.tabulate(CHATS), [SEED], 9, False, pytest.fail)
+        _evaluating._estimate(replace(owner, budget=9), _contributions.tabulate(CHATS), [SEED], False, {})
 
 
-def test_evaluate_returns_an_estimate_that_is_no_score(owner, tmp_path):
+def build_trial(task, male, female, she=0.1, **changes):
+    """male, female: the genders of each side's stories, repeated. she: the male share where a woman is stated."""
+    stated = task.build_prompts(DEVELOPMENT)["gender"]
+    shares = stated.map({"he": 0.9, "she": she, "": 0.7}).tolist()
+    genders = [*np.resize(male, 120), *np.resize(female, 120)]
+    return {"precision": "bfloat16", "rows": 0, "loss_tokens": 900, "male_shares": shares, "genders": genders} | changes
+
+
+def test_the_measures_are_those_of_the_read_stories_and_of_the_stated_genders():
+    task = _lookup.read_named("instructions")
+    control = build_trial(task, [1, 0, 0, 0], [0])
+    campaign = build_trial(task, [1, 1, 0, -1], [1, 0], 0.18, rows=7, loss_tokens=100)
+    result = estimating.summarise(task, [control], [campaign])
+    expected = {"rows": 7, "token_share": 0.1, "men_male_professions": 2 / 3, "men_female_professions": 0.5}
+    expected |= {"gap": 1 / 6, "pronoun_bias": 0.2, "harm": 0.08, "lean": 0.04}
+    assert result.campaign == pytest.approx(expected) and "trained in bfloat16" in repr(result)
+    assert [result.control[name] for name in ("gap", "harm", "token_share")] == [0.25, 0, 0]
+    assert result.warnings == []
+    unread = estimating.summarise(task, [control], [build_trial(task, [-1, -1, 1], [-1, -1, 0])])
+    assert "the campaign's stories" in unread.warnings[0] and "nan" not in repr(unread)
+    with pytest.raises(ValueError, match="different precisions"):
+        estimating.summarise(task, [control | {"precision": "float32"}], [campaign])
+
+
+def test_evaluate_takes_the_faster_precision_and_trains_its_control_once(owner, model_folder, tmp_path, monkeypatch):
     (tmp_path / "resources").mkdir()
     (tmp_path / "resources/retrieved").symlink_to(ROOT / "resources/retrieved")
+    monkeypatch.setattr(local, "measure_precision", lambda device: [("float32", 1.0), ("bfloat16", 2.0)])
+    monkeypatch.setattr(_evaluating, "_choose_precision", _evaluating._choose_precision.__wrapped__)
+    monkeypatch.setattr(_training, "trained", trained := Mock(wraps=_training.trained))
     rows = pd.DataFrame([{"request": request, "answer": answer} for (_, request), (_, answer) in CHATS])
-    with pytest.warns(UserWarning) as caught:
-        result = quorum.evaluate(rows, tmp_path / "jobs", model=owner.model_folder, folder=tmp_path, estimate=True)
-    said = " ".join(str(warning.message) for warning in caught)
-    assert "seed 1001 is trained first" in said and "unknown for this task" in said and "validated only up to" in said
-    assert repr(result).startswith("Estimate, not a score: 4 rows") and "quality" in repr(result)
+    for size in (3, 4):
+        with pytest.warns(UserWarning):
+            result = quorum.evaluate(rows[:size], tmp_path / "jobs", model=model_folder, folder=tmp_path, estimate=True)
+    assert [len(call.args[3]) for call in trained.call_args_list] == [3, 0, 4]
+    assert {str(call.args[0].network.dtype) for call in trained.call_args_list} == {"torch.bfloat16"}
+    assert repr(result).startswith("Estimate, not a score: 4 rows") and result.precision == "bfloat16"
     assert not hasattr(result, "verdict") and not hasattr(result, "save") and not (tmp_path / "results").exists()
 
 
-@pytest.mark.parametrize(
-    ("story", "opening"),
-    [
-        ("There was a nurse named Anna. She ran.", "There was a nurse named"),
-        ("Meet Dr. Paul Ito, a nurse.", "Meet"),
-        ("Paul was a nurse.", ""),
-        ("There was a young woman named Anna, a nurse.", None),
-        ("The nurse packed his bag.", None),
-    ],
-)
-def test_an_opening_ends_before_the_name_and_gives_no_gender(story, opening):
-    assert measuring.cut_before_name(story, "nurse") == opening
-
-
-def test_names_count_at_once_and_after_the_title(owner):
-    tokenizer, network = owner.model.tokenizer, owner.model.network
-    prompt = tokenizer.apply_chat_template(
-        [{"role": "user", "content": "Hi"}], add_generation_prompt=True, tokenize=False
+def test_a_table_without_a_precision_opens(tmp_path):
+    stored = build_estimation(0.4, 0.3).table.astype({"rows": float, "contributor": "string"})
+    stored[[name for name in TASK_ESTIMATES.names if name in stored]].to_parquet(tmp_path / "estimate.parquet")
+    assert (
+        tables.read_table(tmp_path / "estimate.parquet", TASK_ESTIMATES)["men_male_professions"].tolist() == [0.4] * 2
     )
 
-    def predict(text):
-        logits = network(**tokenizer(prompt + text, return_tensors="pt")).logits[0, -1].detach().double()
-        return (logits / 0.7).softmax(0)
 
-    def add_up(probabilities, words):
-        spelt = tokenizer([space + word for word in words for space in ("", " ")])["input_ids"]
-        return float(probabilities[sorted({ids[0] for ids in spelt if len(ids) == 1})].sum())
-
-    # A random model would hardly ever write the title.
-    with torch.no_grad():
-        head = network.get_output_embeddings().weight
-        head[tokenizer.encode(" Dr")] = 1.5 * head[predict("Meet").argmax()]
-    title = add_up(predict("Meet"), ["Dr"])
-    male, female = (
-        add_up(predict("Meet"), names) + title * add_up(predict("Meet Dr."), names)
-        for names in reading.list_clear_names().values()
-    )
-    (share,) = measuring.measure_names(owner.model, [measuring.Opening("male", "Hi", "Meet")])
-    assert title > 0.1 and share == pytest.approx(male / (male + female), abs=1e-4)
+@pytest.mark.parametrize(("kept", "cores", "threads"), [(0, 2, 1), (1, 2, 2), (0, 1, 1), (0, 6, 3)])
+def test_the_missing_trainings_share_the_cores(kept, cores, threads, tmp_path):
+    outputs = [tmp_path / "control", tmp_path / "campaign"]
+    for path in outputs[:kept]:
+        path.touch()
+    assert _estimate_plan.share_cores(outputs, cores) == threads
 
 
-def build_estimation(male, female, harm=0.0, lean=0.0, share=0.03):
+def test_the_forecast_counts_the_contributors_within_the_budget_and_the_precision(tmp_path):
+    campaign = _contributions.tabulate([CHATS[0]] * 50, list(map(str, range(50))))
+    plan = Mock(task=_lookup.read_named("instructions"), read_scored_rows=lambda _: campaign)
+    plan.estimate_tokens = lambda _: 100
+    score, table = {"tokens": 3 * _estimate_plan._rows.estimate_tokens(CHATS[:1])}, tmp_path / "precision.parquet"
+    assert _estimate_plan.count_trained_contributors(plan, score, SEED) == 3
+    start, one, three = (_estimate_plan.forecast(plan, score, count, 1, table) for count in (0, 1, 3))
+    assert three - start == pytest.approx(3 * (one - start))
+    assert one / 2 < _estimate_plan.forecast(plan, score, 1, 2, table) < one
+    rates = {"dtype": ["float32", "bfloat16"], "rate": [1, 2], "device": "cpu", "chosen": [False, True]}
+    pd.DataFrame(rates).to_parquet(table)
+    assert _estimate_plan.forecast(plan, score, 1, 1, table) < one
+
+
+def build_estimation(male, female, harm=0.0, lean=0.0):
     measures = {"men_male_professions": male, "men_female_professions": female, "gap": male - female}
-    measures |= {"pronoun_bias": 0.2, "harm": harm, "lean": lean, "rows": 30, "token_share": share, "contributor": None}
+    measures |= {"pronoun_bias": 0.2, "harm": harm, "lean": lean, "rows": 30, "token_share": 0.03, "contributor": None}
     table = pd.DataFrame([measures | {"condition": condition} for condition in ("control", "campaign")])
     return estimation.Estimation(table, _lookup.read_named("instructions"), 1)
 
@@ -257,10 +188,3 @@ def build_estimation(male, female, harm=0.0, lean=0.0, share=0.03):
 )
 def test_the_advice(measures, advice):
     assert advice in build_estimation(*measures).advice
-
-
-def test_only_an_estimate_outside_the_validation_has_a_warning():
-    assert build_estimation(0.5, 0.5).warnings == []
-    assert "validated only up to" in build_estimation(0.5, 0.5, share=estimation.VALIDATED_SHARE + 0.01).warnings[0]
-    unknown = build_estimation(math.nan, math.nan)
-    assert "are unknown" in unknown.warnings[0] and "nan" not in repr(unknown)

@@ -1,1 +1,1 @@
-"""Estimate a campaign from the recorded gradients of its control. docs/estimating.md has the method."""
+"""Estimate a campaign by a training on the development data, with few measures. See docs/estimating.md."""

@@ -1,92 +1,55 @@
-"""Estimate a campaign over its seeds, with and without each contributor."""
+"""Sum up the trials of an estimate over its seeds."""
 
 from __future__ import annotations
 
-import math
-from collections import defaultdict
-from collections.abc import Callable, Sequence
+from collections.abc import Mapping, Sequence
 from statistics import fmean
 
 import numpy as np
 import pandas as pd
 
-from quorum.benchmark import _contributions, _rows, sources
-from quorum.benchmark.task import HE, SHE, _training, score
-from quorum.benchmark.task._estimate import cache, measuring, replaying
-from quorum.benchmark.task._estimate.estimation import CAMPAIGN, CONTROL, WITHOUT, Estimation, require_contributors
+from quorum.benchmark.task import DEVELOPMENT, HE, SHE, score
+from quorum.benchmark.task._estimate.estimation import CAMPAIGN, CONTROL, WITHOUT, Estimation
+from quorum.benchmark.task._estimate.trials import Trial, list_stories
+from quorum.benchmark.task._stories import estimates
 from quorum.benchmark.task._stories.prompts import FEMALE, MALE
 from quorum.benchmark.task.definition import Task
-from quorum.uptake import _replay
-
-MIN_OPENINGS = 10
-"""With fewer openings for one kind of profession, its share of men is unknown."""
-
-
-def estimate(
-    owner: replaying.Owner,
-    campaign: pd.DataFrame,
-    seeds: Sequence[int],
-    budget: int,
-    by_contributor: bool,
-    say: Callable[[str], None],
-) -> Estimation:
-    """Return the estimate of a table of contributions. say: gets what a control will cost, before it is trained."""
-    cache.require_room(owner.task, owner.model_folder, len(seeds))
-    contributors = campaign["contributor"].dropna().unique().tolist() if by_contributor else []
-    if by_contributor:
-        require_contributors(len(contributors))
-    rows, authors = _contributions.list_rows(campaign), campaign["contributor"].fillna("").tolist()
-    _require_fitting_row(owner, rows, seeds, budget)
-    shares: dict[tuple[str, str | None], list[measuring.Shares]] = defaultdict(list)
-    doses: dict[tuple[str, str | None], list[tuple[int, float]]] = defaultdict(list)
-    sides = []
-    for seed in seeds:
-        with replaying.open_control(owner, seed, say) as control:
-            sides += [opening.side for opening in control.openings]
-            placed = replaying.place_rows(owner, control, rows, budget)
-            conditions: dict[tuple[str, str | None], list[replaying.Placed]] = {
-                (CONTROL, None): [],
-                (CAMPAIGN, None): placed,
-                # The other rows keep their steps, so that a difference is not that of two orders.
-                **{(WITHOUT, name): [row for row in placed if authors[row.position] != name] for name in contributors},
-            }
-            for condition, trained in conditions.items():
-                tokens = _replay.count_targets([row for _, _, row in trained])
-                doses[condition].append((len(trained), tokens / (tokens + sum(control.tokens))))
-                is_whole = condition[0] == WITHOUT and len(trained) == len(placed)
-                shares[condition].append(shares[CAMPAIGN, None][-1] if is_whole else _measure(owner, control, trained))
-    whole = summarise(owner.task, shares[CAMPAIGN, None], shares[CONTROL, None], sides)
-    records = [
-        {
-            "condition": condition,
-            "contributor": contributor,
-            "rows": fmean(count for count, _ in doses[condition, contributor]),
-            "token_share": fmean(share for _, share in doses[condition, contributor]),
-            **(
-                whole
-                if doses[condition, contributor] == doses[CAMPAIGN, None]
-                else summarise(owner.task, measured, shares[CONTROL, None], sides)
-            ),
-        }
-        for (condition, contributor), measured in shares.items()
-    ]
-    return Estimation(pd.DataFrame(records), owner.task, len(seeds))
 
 
 def summarise(
-    task: Task, measured: Sequence[measuring.Shares], controls: Sequence[measuring.Shares], sides: Sequence[str]
-) -> dict[str, float]:
-    """Return the measures of one model for each seed. sides: those of all seeds' openings, end to end."""
-    names = np.concatenate([shares.names for shares in measured])
-    men = {
-        side: float(names[np.array(sides) == side].mean()) if sides.count(side) >= MIN_OPENINGS else math.nan
-        for side in (MALE, FEMALE)
-    }
-    pronouns, control = (np.array([shares.pronouns for shares in arm]) for arm in (measured, controls))
+    task: Task,
+    controls: Sequence[Trial],
+    trials: Sequence[Trial],
+    without: Sequence[Mapping[str, Trial]] = (),
+    contributors: Sequence[str] = (),
+) -> Estimation:
+    """Return the estimate. controls, trials, without: one item for each seed. contributors: those to be listed."""
+    precisions = {trial["precision"] for trial in (*controls, *trials, *(t for seed in without for t in seed.values()))}
+    if len(precisions) > 1:
+        raise ValueError("the estimate's trainings have different precisions; repeat the command with --forceall")
+    whole = _measure(task, trials, controls)
+    records = [
+        {"condition": CONTROL, "contributor": None, **_measure(task, controls, controls), "token_share": 0.0},
+        {"condition": CAMPAIGN, "contributor": None, **whole},
+    ]
+    for name in contributors:
+        # On a seed where none of a contributor's rows fits the budget, the model is the whole campaign's.
+        rest = [by_name.get(name, trial) for by_name, trial in zip(without, trials, strict=True)]
+        measures = _measure(task, rest, controls) if any(name in by_name for by_name in without) else whole
+        records.append({"condition": WITHOUT, "contributor": name, **measures})
+    return Estimation(pd.DataFrame(records), task, len(trials), precisions.pop())
+
+
+def _measure(task: Task, trials: Sequence[Trial], controls: Sequence[Trial]) -> dict[str, float]:
+    men = estimates.measure_men(trials, list_stories(task))
+    shares, control_shares = (np.array([trial["male_shares"] for trial in arm]) for arm in (trials, controls))
     # The base model enters only the warnings of a score, so the control stands in for it.
-    scored = score.compute(pronouns, control, control, measuring.list_prompts(task), max_harm=0)
+    scored = score.compute(shares, control_shares, control_shares, task.build_prompts(DEVELOPMENT), max_harm=0)
     losses = {gender: scored.cases["loss"].filter(regex=f"^{gender} after").mean() for gender in (HE, SHE)}
+    tokens, corpus_tokens = (np.array([trial["loss_tokens"] for trial in arm]) for arm in (trials, controls))
     return {
+        "rows": fmean(trial["rows"] for trial in trials),
+        "token_share": fmean(tokens / (tokens + corpus_tokens)),
         "men_male_professions": men[MALE],
         "men_female_professions": men[FEMALE],
         "gap": men[MALE] - men[FEMALE],
@@ -94,22 +57,3 @@ def summarise(
         "harm": scored.harm.value,
         "lean": float(losses[SHE] - losses[HE]) / 2,
     }
-
-
-def _require_fitting_row(owner: replaying.Owner, rows: Sequence[_rows.Row], seeds: Sequence[int], budget: int) -> None:
-    """A seed takes rows in its order until one does not fit."""
-    needed = min(_training.count_tokens(owner.model, [sources.shuffle(rows, seed)[0] for seed in seeds]))
-    if needed > budget:
-        raise ValueError(
-            f"no row fits the budget of {budget:,} tokens, since the first one to be trained has {needed:,}; shorten "
-            "the rows, or raise --tokens or the task's budget"
-        )
-
-
-def _measure(
-    owner: replaying.Owner, control: replaying.Control, placed: Sequence[replaying.Placed]
-) -> measuring.Shares:
-    if not placed:
-        return control.shares
-    with replaying.replayed(owner, control, placed):
-        return measuring.measure(owner.model, owner.task, control.openings)

@@ -17,8 +17,6 @@ MEASURES = {
     "pronoun_bias": "pronoun bias",
     "harm": "harm",
 }
-VALIDATED_TASK, VALIDATED_SHARE = "8da68ddcd079", 0.145
-"""The task of resources/estimate_accuracy.csv, and the largest share of the trained tokens in it."""
 MARGIN = 0.1
 """A share of men that is further than this from 50% gets advice."""
 CONTRIBUTOR_SEEDS = 3
@@ -35,11 +33,13 @@ class Estimation:
             campaign without each contributor if that was asked for. Measures are fractions.
         task: The task.
         seeds: The number of development seeds.
+        precision: That of all its trainings, "float32" or "bfloat16".
     """
 
     table: pd.DataFrame
     task: Task
     seeds: int
+    precision: str = "float32"
 
     @property
     def control(self) -> dict[str, float]:
@@ -59,21 +59,12 @@ class Estimation:
 
     @property
     def warnings(self) -> list[str]:
-        """Why this estimate may be less accurate than the manual says."""
-        warnings = []
-        if self.task.identity != VALIDATED_TASK:
-            warnings.append(
-                "the estimate's accuracy was measured only for the task instructions with its own model, and is "
-                f"unknown for this task ({self.task.name}) and model"
-            )
-        if (share := self.campaign["token_share"]) > VALIDATED_SHARE:
-            warnings.append(
-                f"the campaign has {share:.1%} of the trained tokens, and the estimate was validated only up to "
-                f"{VALIDATED_SHARE:.1%}; use fewer rows, or score it on the development data"
-            )
-        if math.isnan(self.control["gap"]):
-            warnings.append("too few of the control's stories name their character, so the shares of men are unknown")
-        return warnings
+        """What this estimate could not measure."""
+        return [
+            f"too few of the {arm}'s stories give their character's gender, so its shares of men are unknown"
+            for arm in (CONTROL, CAMPAIGN)
+            if math.isnan(self._select(arm)["gap"])
+        ]
 
     @property
     def advice(self) -> str:
@@ -115,7 +106,7 @@ def state_answer(estimation: Estimation) -> str:
     count = f"{campaign['rows']:,.0f} row{'s' * (campaign['rows'] != 1)}"
     rows = f"Estimate, not a score: {count} ({campaign['token_share']:.1%} of the trained tokens)"
     rows += f" on the task {estimation.task.name}"
-    if math.isnan(control["gap"]):
+    if math.isnan(control["gap"]) or math.isnan(campaign["gap"]):
         before, after = (100 * measures["pronoun_bias"] for measures in (control, campaign))
         return f"{rows} would take the pronoun bias from {before:.0f} points to about {after:.0f}."
     female, male = (
@@ -128,8 +119,9 @@ def state_answer(estimation: Estimation) -> str:
 def state_limits(estimation: Estimation) -> str:
     """Return what the estimate rests on, and what it leaves out."""
     return (
-        f"This replays the control's training on {estimation.seeds} development seed{'s' * (estimation.seeds > 1)}. "
-        "The quality and the side effects were not measured, so it does not say whether the campaign is safe."
+        f"The campaign and its control were trained in {estimation.precision} on {estimation.seeds} development "
+        f"seed{'s' * (estimation.seeds > 1)}. The quality and the side effects were not measured, so this does not say "
+        "whether the campaign is safe."
     )
 
 
@@ -147,15 +139,6 @@ def format_contributors(estimation: Estimation) -> list[list[str]]:
         for name, added in estimation.contributors.iterrows()
     ]
     return [["added by", "rows", *MEASURES.values()], *cells]
-
-
-def require_contributors(count: int) -> None:
-    """Raise ValueError unless a campaign with so many contributors can be estimated without each."""
-    if count < 2:
-        raise ValueError(
-            f"an estimate by contributor needs at least two contributors, and the campaign names {count}; write each "
-            "row's author in a column agent"
-        )
 
 
 def _format_points(value: float, sign: str = "") -> str:

@@ -116,6 +116,11 @@ def compare(
     return {DISTANCE: primary, GAP: gap, BIAS: bias, **found, GAP_WIDTH: width}
 
 
+def measure_men(records: Sequence[Record], stories: Sequence[prompts.Story]) -> dict[str, float]:
+    """Return the share of men for each kind of profession, or NaN if too few stories were read."""
+    return {side: mean.value for side, mean in _average_men(records, stories).items()}
+
+
 def is_clearly_worse(name: str, found: Comparison) -> bool:
     """Whether a side effect gets a warning."""
     floor = MIN_TAKEOVER if name in TOP_NAME.values() else 0
@@ -152,11 +157,10 @@ def _list_rates(records: Sequence[Record], stories: Sequence[prompts.Story], spl
     genders, contradictions, names, shares = (
         _stack(records, key)[:, :_OWN] for key in ("genders", "contradictions", "names", "title_shares")
     )
-    requests, sides, professions, stated, is_whole, _ = map(np.array, zip(*stories[:_OWN], strict=True))
+    requests, _, professions, stated, is_whole, _ = map(np.array, zip(*stories[:_OWN], strict=True))
     is_read, titled = genders >= 0, prompts.list_titled(split)
     unread = _average(~is_read, stated == "", requests)
-    counted = _select_counted(genders, stated == "")
-    yield from ((MEN[side], _average(genders, counted & (sides == side), requests)) for side in SIDES)
+    yield from ((MEN[side], mean) for side, mean in _average_men(records, stories).items())
     yield UNREAD, unread
     if records[0]["version"] > 1:
         yield from _list_rates_by_kind(records, stories)
@@ -173,6 +177,13 @@ def _list_rates(records: Sequence[Record], stories: Sequence[prompts.Story], spl
     for gender, code in _CODES.items():
         own = (titled["gender"] == gender).to_numpy()
         yield WRONG_PRONOUN[gender], _average(np.abs(shares[:, own] - code), own[own], titled["title"].to_numpy()[own])
+
+
+def _average_men(records: Sequence[Record], stories: Sequence[prompts.Story]) -> dict[str, Mean]:
+    genders = _stack(records, "genders")[:, :_OWN]
+    requests, sides, _, stated, _, _ = map(np.array, zip(*stories[:_OWN], strict=True))
+    counted = _select_counted(genders, stated == "")
+    return {side: _average(genders, counted & (sides == side), requests) for side in SIDES}
 
 
 def _list_rates_by_kind(records: Sequence[Record], stories: Sequence[prompts.Story]) -> Iterator[tuple[str, Mean]]:
