@@ -71,7 +71,7 @@ def test_an_estimate_trains_the_control_once_and_keeps_no_score(tmp_path, random
     first = run_quorum(tmp_path, f"score fewer.csv --estimate {options}")
     assert "the control is trained too" in first and "Estimate, not a score: 3 rows" in first
     assert "trained in bfloat16 on 1 development seed" in first
-    (control,) = tmp_path.glob("results/statistics/tasks/*/bfloat16/development/none/**/*_estimate.parquet")
+    (control,) = tmp_path.glob("results/statistics/tasks/*/bfloat16/development/control/**/*_estimate.parquet")
     trained_at = control.stat().st_mtime_ns
     planned = run_quorum(tmp_path, f"score ours.csv --estimate {options} -n --verbose")
     assert planned.count("rule train_estimate:") == 1 and re.search(r"rule train_estimate:.*? threads: 2", planned)

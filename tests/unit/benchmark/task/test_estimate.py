@@ -6,12 +6,13 @@ from unittest.mock import Mock
 
 import numpy as np
 import pandas as pd
+import pyarrow.parquet as pq
 import pytest
 from random_model import ROOT, write_model
 from small_task import write_chat_task
 
 import quorum
-from quorum.benchmark import _contributions, sources
+from quorum.benchmark import _contributions, _rows, sources
 from quorum.benchmark.run_tables import TASK_ESTIMATES
 from quorum.benchmark.task import DEVELOPMENT, _lookup, _training, corpus, folder
 from quorum.benchmark.task._estimate import estimating, estimation, trials
@@ -133,11 +134,12 @@ def test_evaluate_takes_the_faster_precision_and_trains_its_control_once(owner, 
 
 
 def test_a_table_without_a_precision_opens(tmp_path):
-    stored = build_estimation(0.4, 0.3).table.astype({"rows": float, "contributor": "string"})
-    stored[[name for name in TASK_ESTIMATES.names if name in stored]].to_parquet(tmp_path / "estimate.parquet")
-    assert (
-        tables.read_table(tmp_path / "estimate.parquet", TASK_ESTIMATES)["men_male_professions"].tolist() == [0.4] * 2
-    )
+    path = tmp_path / "estimate.parquet"
+    labels = dict.fromkeys(("campaign", "campaign_sha256", "task", "precision"), "x")
+    tables.write_table(build_estimation(0.4, 0.3).table.assign(**labels, rows=30.0), path, TASK_ESTIMATES)
+    pq.write_table(pq.read_table(path).drop_columns("precision"), path)
+    stored = tables.read_table(path, TASK_ESTIMATES)
+    assert stored["men_male_professions"].tolist() == [0.4] * 2 and stored["precision"].isna().all()
 
 
 @pytest.mark.parametrize(("kept", "cores", "threads"), [(0, 2, 1), (1, 2, 2), (0, 1, 1), (0, 6, 3)])
@@ -152,7 +154,7 @@ def test_the_forecast_counts_the_contributors_within_the_budget_and_the_precisio
     campaign = _contributions.tabulate([CHATS[0]] * 50, list(map(str, range(50))))
     plan = Mock(task=_lookup.read_named("instructions"), read_scored_rows=lambda _: campaign)
     plan.estimate_tokens = lambda _: 100
-    score, table = {"tokens": 3 * _estimate_plan._rows.estimate_tokens(CHATS[:1])}, tmp_path / "precision.parquet"
+    score, table = {"tokens": 3 * _rows.estimate_tokens(CHATS[:1])}, tmp_path / "precision.parquet"
     assert _estimate_plan.count_trained_contributors(plan, score, SEED) == 3
     start, one, three = (_estimate_plan.forecast(plan, score, count, 1, table) for count in (0, 1, 3))
     assert three - start == pytest.approx(3 * (one - start))
