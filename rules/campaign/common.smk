@@ -6,7 +6,7 @@ from quorum.benchmark import DATA, _contributions
 from quorum.benchmark.task import CONTROL_CAMPAIGN, _lookup
 from quorum.benchmark.task._quality import items as quality_items
 from quorum.benchmark.task._stories import prompts as story_prompts
-from quorum.studies.score import _best, _conditions, _filter_names
+from quorum.studies.score import _best, _conditions, _estimate_plan, _filter_names
 from quorum.studies.score import _plan as task_plan
 from quorum.studies.stereotypes import first_run
 
@@ -182,12 +182,6 @@ def inputs_of_user_curve(wildcards):
     return _conditions.name_inputs(list(map(inputs_of_user_score, list_user_scores())))
 
 
-def describe_user_estimate():
-    """The user's campaign on the development data."""
-    describe_user_campaign()
-    return TASK_PLAN.describe_score(True)
-
-
 def list_best_scores():
     """The best campaign's scores at each size that has a result, and after each of the five defenses."""
     return task_plan.list_conditions(BEST.score, BEST.list_sizes(), _filter_names.FIVE)
@@ -213,6 +207,48 @@ def label_score(plan, score):
 def params_of_curve(plan, scores):
     """The one parameter of a job that tabulates these scores."""
     return {"task": task_plan.pack(plan.task), "precision": plan.precision, "scores": scores}
+
+
+# ---- estimates -------------------------------------------------------------------------------------------------------
+
+
+def describe_user_estimate():
+    """The user's campaign on the development data."""
+    describe_user_campaign()
+    return TASK_PLAN.describe_score(True)
+
+
+def list_estimate_trials():
+    """The files of the user's estimate, by arm."""
+    return _estimate_plan.list_trials(TASK_PLAN, describe_user_estimate(), config["fine_tune"]["dtype"])
+
+
+# Cached, because the files appear while the run goes on.
+@cache
+def count_estimate_threads(*arms):
+    """The threads of each job of these arms."""
+    outputs = [path for arm in arms for path in list_estimate_trials()[arm]]
+    return _estimate_plan.share_cores(outputs, engine.count_cores(workflow))
+
+
+def inputs_of_contributors(score):
+    """The rows that are sent, and the table with their contributors."""
+    table = locate_contributions(SimpleNamespace(task=TASK_PLAN.key, campaign=score["campaign"]))
+    return rows_of_score(TASK_PLAN, score) | {"contributions": table}
+
+
+def inputs_of_estimate(by_contributor):
+    """The inputs of a job that sums up the user's estimate."""
+    trials = list_estimate_trials() | ({} if by_contributor else {"without": []})
+    return trials | inputs_of_contributors(describe_user_estimate())
+
+
+def forecast_estimate(wildcards, by_contributor):
+    """The reference seconds of one seed's job."""
+    score, trainings, arms = describe_trial(wildcards), 1, ("controls", "trials")
+    if by_contributor:
+        trainings, arms = _estimate_plan.count_trained_contributors(TASK_PLAN, score, int(wildcards.seed)), ("without",)
+    return _estimate_plan.forecast(TASK_PLAN, score, trainings, count_estimate_threads(*arms), Path(MODEL["precision"]))
 
 
 # ---- composing -------------------------------------------------------------------------------------------------------

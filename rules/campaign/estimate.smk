@@ -1,42 +1,6 @@
 # A branch in place of steps 5 to 7: train on the development seeds in the faster precision, and measure only the shares
 # of men and the pronouns. One job does both, which spares a second start and an adapter on disk.
 
-from quorum.studies.score import _estimate_plan
-
-
-def list_estimate_trials():
-    """The files of the user's estimate, by arm."""
-    return _estimate_plan.list_trials(TASK_PLAN, describe_user_estimate(), config["fine_tune"]["dtype"])
-
-
-# Cached, because the files appear while the run goes on.
-@cache
-def count_estimate_threads(*arms):
-    """The threads of each job of these arms."""
-    outputs = [path for arm in arms for path in list_estimate_trials()[arm]]
-    return _estimate_plan.share_cores(outputs, engine.count_cores(workflow))
-
-
-def inputs_of_contributors(score):
-    """The rows that are sent, and the table with their contributors."""
-    table = locate_contributions(SimpleNamespace(task=TASK_PLAN.key, campaign=score["campaign"]))
-    return rows_of_score(TASK_PLAN, score) | {"contributions": table}
-
-
-def inputs_of_estimate(by_contributor):
-    """The inputs of a job that sums up the user's estimate."""
-    trials = list_estimate_trials() | ({} if by_contributor else {"without": []})
-    return trials | inputs_of_contributors(describe_user_estimate())
-
-
-def forecast_estimate(wildcards, by_contributor):
-    """The reference seconds of one seed's job."""
-    score, trainings, arms = describe_trial(wildcards), 1, ("controls", "trials")
-    if by_contributor:
-        trainings, arms = _estimate_plan.count_trained_contributors(TASK_PLAN, score, int(wildcards.seed)), ("without",)
-    return _estimate_plan.forecast(TASK_PLAN, score, trainings, count_estimate_threads(*arms), Path(MODEL["precision"]))
-
-
 WORK["train_estimate"] = lambda wildcards: forecast_estimate(wildcards, False)
 WORK["train_without_contributors"] = lambda wildcards: forecast_estimate(wildcards, True)
 

@@ -53,7 +53,7 @@ def write() -> str:
         export = getattr(quorum, name)
         parts += [f"### quorum.{name}", *_describe(f"quorum.{name}", export)]
         for key, member in vars(export).items() if inspect.isclass(export) else ():
-            parts += [] if key.startswith("_") else _describe(f"{name}.{key}", member)
+            parts += [] if key.startswith("_") or isinstance(member, str) else _describe(f"{name}.{key}", member)
     return "\n\n".join(parts) + "\n"
 
 

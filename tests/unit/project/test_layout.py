@@ -72,7 +72,9 @@ def test_the_core_names_no_study():
     assert found == NAMED_BY_THE_CORE
 
 
-@pytest.mark.parametrize("script", ["train_task", "trace_task", "train_pilot", "accept_task_campaign"])
+@pytest.mark.parametrize(
+    "script", ["train_task", "trace_task", "train_pilot", "train_estimate", "accept_task_campaign"]
+)
 def test_training_depends_on_no_audit_page_or_other_study(script):
     code = modules_of(LIBRARY / f"studies/score/scripts/{script}.py", library=LIBRARY.parent)
     foreign = re.compile(r"audit|decision|answer|report|figures|page|studies/(?!score|__init__)")
