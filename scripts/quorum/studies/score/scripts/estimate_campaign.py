@@ -1,5 +1,7 @@
 """Sums up the trials of the user's estimate."""
 
+from typing import Any
+
 from quorum.benchmark import _contributions, _rows
 from quorum.benchmark.run_tables import TASK_ESTIMATES
 from quorum.benchmark.task import _measurements, results
@@ -12,9 +14,9 @@ from quorum.studies.score._training_inputs import read_contributions
 logbook.start(snakemake.log[0])
 files, score = dict(snakemake.input.items()), snakemake.params.score
 task, campaign = _plan.unpack(score["task"]), read_contributions(files)
-controls, trials, without = (list(map(_measurements.read, files[arm])) for arm in ("controls", "trials", "without"))
-contributors = campaign["contributor"].dropna().unique().tolist() if without else []
-estimation = estimating.summarise(task, controls, trials, without, contributors)
+arms: dict[str, Any] = {arm: list(map(_measurements.read, files[arm])) for arm in ("controls", "trials", "without")}
+contributors = campaign["contributor"].dropna().unique().tolist() if arms["without"] else []
+estimation = estimating.summarise(task, arms["controls"], arms["trials"], arms["without"], contributors)
 described = results.describe_campaign(score["name"], list(map(_rows.dump, _contributions.list_rows(campaign))), {})
 labels = {"campaign": score["name"], "campaign_sha256": described["sha256"], "task": f"{task.name}@{task.identity}"}
 table = estimation.table.assign(**labels, precision=estimation.precision)
