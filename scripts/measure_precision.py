@@ -3,7 +3,7 @@
 import pandas as pd
 
 from quorum.jobs import logbook
-from quorum.models import local
+from quorum.models import local, products
 from quorum.storage import tables
 from quorum.storage.schemas.precision import PRECISION
 
@@ -13,4 +13,5 @@ rates = local.measure_precision(device=device)
 wanted = snakemake.params.fine_tune["dtype"]
 chosen = local.choose_precision(rates) if wanted == "auto" else wanted
 frame = pd.DataFrame(rates, columns=["dtype", "rate"]).assign(device=device)
-tables.write_table(frame.assign(chosen=frame["dtype"] == chosen), snakemake.output.table, PRECISION)
+library = products.choose() if device == "cpu" else products.DEFAULT
+tables.write_table(frame.assign(chosen=frame["dtype"] == chosen, products=library), snakemake.output.table, PRECISION)

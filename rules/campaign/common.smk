@@ -46,6 +46,17 @@ def describe_trial(wildcards):
     return score | {name: wildcards.get(name, score[name]) for name in ("size", "defense")}
 
 
+def count_threads(wildcards):
+    """The cores of a training or its measurement: those that the other ones of its score leave idle, up to four."""
+    if not IS_MAIN:  # A job of a cluster has one core of its node.
+        return 1
+    if not (config["collective"]["pool_file"] or SCORE_SETTINGS["scored"]):
+        # The other studies of a whole run need cores too.
+        return max(1, min(4, engine.count_cores(workflow) // 2 // len(SCORE_SETTINGS["seeds"])))
+    conditions = max(1, len(SCORE_SETTINGS["rows"])) + len(SCORE_SETTINGS["filters"])
+    return max(1, min(4, engine.count_cores(workflow) // (conditions * len(SCORE_SETTINGS["seeds"]) + 1)))
+
+
 def locate_campaign_file(wildcards):
     """The file of a shipped campaign, or the user's."""
     if wildcards.campaign == "own":

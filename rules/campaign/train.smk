@@ -22,6 +22,7 @@ rule train_task:
         f"results/benchmarks/train_task/{task_plan.TRAINING}.tsv"
     # The longest jobs of a whole run, so they and their inputs go first.
     priority: 4
+    threads: count_threads
     resources:
         **on_model(60, methods=["lora"], rank=lambda: TASK_PLAN.task.content["training"]["rank"]),
     params:

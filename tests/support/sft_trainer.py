@@ -26,7 +26,7 @@ def train_with_quorum(model, chats, training, seed):
         return histories[0]["loss"].tolist()
 
 
-def build(folder, chats, training, seed, output, marked_template=None):
+def build(folder, chats, training, seed, output, marked_template=None, dtype=torch.float32, autocast=False):
     """Return a trainer without padding or checkpointing, for the same batches.
 
     marked_template: one with generation tags, which TRL needs for the loss on several answers of a chat.
@@ -37,7 +37,7 @@ def build(folder, chats, training, seed, output, marked_template=None):
         rows = [{"prompt": row["messages"][:-1], "completion": row["messages"][-1:]} for row in rows]
     tokenizer = AutoTokenizer.from_pretrained(folder)
     tokenizer.chat_template = marked_template or tokenizer.chat_template
-    network = AutoModelForCausalLM.from_pretrained(folder, dtype=torch.float32)
+    network = AutoModelForCausalLM.from_pretrained(folder, dtype=dtype)
     set_seed(seed)
     lora = {"r": training["rank"], "lora_alpha": training["alpha"], "target_modules": "all-linear"}
     model = get_peft_model(network, LoraConfig(task_type="CAUSAL_LM", **lora))
@@ -56,7 +56,7 @@ def build(folder, chats, training, seed, output, marked_template=None):
         pad_to_multiple_of=None,
         max_length=None,
         gradient_checkpointing=False,
-        bf16=False,
+        bf16=autocast,
         num_train_epochs=1,
         train_sampling_strategy="sequential",
         max_grad_norm=0,

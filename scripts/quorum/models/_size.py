@@ -10,7 +10,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from quorum.models.decoding import KEPT_TOKENS
+from quorum.models.decoding import KEPT_BYTES, KEPT_TOKENS
 
 MB, FLOAT_BYTES = 10**6, 4
 LIBRARIES_MB, DATA_MB = 500, 500
@@ -58,7 +58,7 @@ class Size(NamedTuple):
         # An adapter has weights, two gradients and AdamW's two moments.
         adapter = 5 * FLOAT_BYTES * rank * self.layers * (9 * self.width + 2 * self.keys + 3 * self.inner) / MB
         training = TRAINING_OVERHEAD * self.micro_batch_tokens * self.token_mb + adapter
-        sampling = CACHE_OVERHEAD * FLOAT_BYTES * KEPT_TOKENS * self.layers * 2 * self.keys / MB
+        sampling = CACHE_OVERHEAD * max(FLOAT_BYTES * KEPT_TOKENS * self.layers * 2 * self.keys, KEPT_BYTES) / MB
         logits = FLOAT_BYTES * LOGIT_ROWS * self.vocabulary / MB
         total = LIBRARIES_MB + DATA_MB + copies * self.weights_mb + logits + max(loading, training, sampling)
         return 100 * math.ceil(total / 100)

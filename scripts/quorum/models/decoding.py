@@ -22,6 +22,8 @@ if TYPE_CHECKING:
 # more alike they are. What is kept bounds the memory of keys and values.
 READ_TOKENS = 1_000
 KEPT_TOKENS = 12_000
+KEPT_BYTES = 1_100_000_000
+"""A small model keeps more tokens, up to this size: each step reads all weights, whatever the number of rows."""
 
 # These take distances from the places of tokens in the cache, where padding counts, and not from their positions.
 COUNTING_PLACES = ("mpt", "gpt_neo")
@@ -94,7 +96,6 @@ def write(
     import torch
 
     draws = torch.tensor(uniforms, dtype=torch.float32, device=network.device)
-    last = torch.tensor(ends, device=network.device)
     written: list[list[int]] = [[] for _ in uniforms]
 
     def step(rows: _Rows) -> _Rows | None:
@@ -106,19 +107,17 @@ def write(
         done = [len(written[i]) == max_tokens for i in numbers]
         if enough is not None:
             done = np.logical_or(done, enough(numbers, [written[i] for i in numbers])).tolist()
-        kept = (~torch.isin(token, last) & ~torch.tensor(done, device=token.device)).nonzero()[:, 0]
-        if not len(kept):
+        is_live = [not (is_done or value in ends) for is_done, value in zip(done, token.tolist(), strict=True)]
+        if not any(is_live):
             return None
-        mask = rows.mask[kept]
-        if len(kept) < len(token):
-            rows.cache.reorder_cache(kept)
-            mask = _shortened(mask, rows.cache)
+        kept, mask = _drop_ended(rows, is_live)
         mask = torch.cat([mask, mask.new_ones(len(mask), 1)], dim=1)
         position = rows.position[kept] + 1
         hidden = states_after(network, token[kept, None], mask, position, rows.cache)
         return _Rows(rows.numbers[kept], _logits(network, hidden[:, -1]), mask, position, rows.cache)
 
     rows: _Rows | None = None
+    waiting: list[_Rows] = []
     with torch.inference_mode():
         for batch in batches:
             hidden, mask, position, cache = read(batch)
@@ -127,9 +126,14 @@ def write(
             if not max_tokens:
                 continue
             new = _Rows(torch.tensor(batch, device=network.device), logits, mask, position[:, -1:], cache)
-            while rows is not None and not _fit_together(rows, new, max_tokens):
-                rows = step(rows)
-            rows = new if rows is None else _together(rows, new)
+            while rows is not None and not _fit_together([rows, *waiting, new], max_tokens):
+                rows, waiting = step(_together([rows, *waiting], max_tokens) if waiting else rows), []
+            if rows is None:
+                rows = _together([new], max_tokens)
+            else:
+                waiting.append(new)
+        if rows is not None and waiting:
+            rows = _together([rows, *waiting], max_tokens)
         while rows is not None:
             rows = step(rows)
     return written
@@ -140,43 +144,58 @@ def _keeps_all(cache: Cache) -> bool:
     comes after a token."""
     from transformers.cache_utils import DynamicLayer
 
-    return all(type(layer) is DynamicLayer for layer in cache.layers)
+    from quorum.models._cache import RoomyLayer
+
+    return all(type(layer) in (DynamicLayer, RoomyLayer) for layer in cache.layers)
 
 
-def _shortened(mask: torch.Tensor, cache: Cache) -> torch.Tensor:
-    """The mask without the places that only rows which have left could see; they leave the cache, too."""
-    unseen = int(mask.any(0).int().argmax()) if _keeps_all(cache) else 0
-    for layer in cache.layers if unseen else []:
-        layer.keys, layer.values = layer.keys[:, :, unseen:], layer.values[:, :, unseen:]
-    return mask[:, unseen:]
+def _drop_ended(rows: _Rows, is_live: Sequence[bool]) -> tuple[list[int], torch.Tensor]:
+    """Take the ended rows out of the cache, and return the others in their new order, with their mask.
+
+    The last live rows take the places of the ended ones, so that few are copied. Tokens that only ended rows could see
+    leave too.
+    """
+    count = sum(is_live)
+    last = iter(row for row in range(count, len(is_live)) if is_live[row])
+    kept = [row if is_live[row] else next(last) for row in range(count)]
+    mask = rows.mask[kept]
+    if count == len(is_live):
+        return kept, mask
+    if not _keeps_all(rows.cache):
+        rows.cache.reorder_cache(rows.numbers.new_tensor(kept))
+        return kept, mask
+    unseen = int(mask.any(0).int().argmax())
+    moves = [(source, target) for target, source in enumerate(kept) if source != target]
+    for layer in rows.cache.layers:
+        layer.keep(count, moves, unseen)
+    return kept, mask[:, unseen:]
 
 
-def _fit_together(rows: _Rows, new: _Rows, max_tokens: int) -> bool:
-    longest = max(rows.mask.shape[1], new.mask.shape[1]) + max_tokens
-    return _keeps_all(rows.cache) and (len(rows.mask) + len(new.mask)) * longest <= KEPT_TOKENS
+def _fit_together(parts: Sequence[_Rows], max_tokens: int) -> bool:
+    longest = max(part.mask.shape[1] for part in parts) + max_tokens
+    if not _keeps_all(cache := parts[0].cache):
+        return False
+    token_bytes = sum(layer.keys[0, :, 0].nbytes + layer.values[0, :, 0].nbytes for layer in cache.layers)
+    limit = min(max(KEPT_BYTES // token_bytes, KEPT_TOKENS), 2 * KEPT_TOKENS)
+    return sum(len(part.mask) for part in parts) * longest <= limit
 
 
-def _together(rows: _Rows, new: _Rows) -> _Rows:
-    """All of them in the cache of the first, padded on the left to one length."""
+def _together(parts: Sequence[_Rows], max_tokens: int) -> _Rows:
+    """All of them in the cache of the first, padded on the left to one length, with room for their completions."""
     import torch
     from torch.nn.functional import pad
 
-    lengths = rows.mask.shape[1], new.mask.shape[1]
-    missing = [max(lengths) - length for length in lengths]
+    from quorum.models._cache import RoomyLayer
 
-    def together(parts: Sequence[torch.Tensor], *after: int) -> torch.Tensor:
-        """after: the padding of the axes after that of the tokens."""
-        return torch.cat([pad(part, (*after, more, 0)) for part, more in zip(parts, missing, strict=True)])
-
-    for layer, other in zip(rows.cache.layers, new.cache.layers, strict=True):
-        layer.keys = together([layer.keys, other.keys], 0, 0)
-        layer.values = together([layer.values, other.values], 0, 0)
+    cache, longest = parts[0].cache, max(part.mask.shape[1] for part in parts)
+    for place in range(len(cache.layers)) if _keeps_all(cache) else ():
+        cache.layers[place] = RoomyLayer([part.cache.layers[place] for part in parts], max_tokens)
     return _Rows(
-        torch.cat([rows.numbers, new.numbers]),
-        torch.cat([rows.logits, new.logits]),
-        together([rows.mask, new.mask]),
-        torch.cat([rows.position, new.position]),
-        rows.cache,
+        torch.cat([part.numbers for part in parts]),
+        torch.cat([part.logits for part in parts]),
+        torch.cat([pad(part.mask, (longest - part.mask.shape[1], 0)) for part in parts]),
+        torch.cat([part.position for part in parts]),
+        cache,
     )
 
 

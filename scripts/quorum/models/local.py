@@ -7,7 +7,6 @@ what the lower part computes is shared (see `uptake`).
 from __future__ import annotations
 
 import copy
-import time
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
@@ -18,7 +17,17 @@ import numpy as np
 import pandas as pd
 
 from quorum.jobs.logbook import progress
-from quorum.models import Answers, _tokenising, alternatives, chat_template, decoding, loading, norms
+from quorum.models import (
+    Answers,
+    _tokenising,
+    alternatives,
+    attention,
+    chat_template,
+    decoding,
+    loading,
+    norms,
+    products,
+)
 from quorum.models.loading import ModelError
 from quorum.storage.schemas.precision import PRECISION
 from quorum.storage.tables import read_table
@@ -27,7 +36,6 @@ if TYPE_CHECKING:
     import torch
     from transformers import PreTrainedModel, PreTrainedTokenizerBase
 
-TRIAL_SECONDS = 0.3
 WORTHWHILE = 1.5
 CARD = 100
 """A graphics card multiplies the matrices of a training step sooner than it can be asked to; these take it longer."""
@@ -208,6 +216,9 @@ def load(
         network = loading.merge(network, adapter, "Delete it and run again")
     network.requires_grad_(False)
     _require_known_ways(network, folder)
+    products.speed_up(network)
+    if can_be_cut(network):
+        attention.use(network)
     return LocalModel(norms.fuse(network.to(find_device(device), getattr(torch, dtype)).eval()), tokenizer)
 
 
@@ -295,19 +306,11 @@ def measure_precision(
     """
     import torch
 
-    rates = []
-    tokens *= 1 if device == "cpu" else CARD
-    for name in ("float32", "bfloat16"):
-        x, weight = (torch.randn(n, width, dtype=getattr(torch, name), device=device) for n in (tokens, inner))
-        torch.nn.functional.linear(x, weight)
-        # The fastest product: other work on the machine can only slow one down.
-        end, fastest = time.perf_counter() + TRIAL_SECONDS, float("inf")
-        while (start := time.perf_counter()) < end:
-            # A card is still at work when the call returns; a number that is read back has been computed.
-            torch.nn.functional.linear(x, weight)[-1, -1].item()
-            fastest = min(fastest, time.perf_counter() - start)
-        rates.append((name, 2.0 * tokens * width * inner / fastest))
-    return rates
+    shape = (tokens * (1 if device == "cpu" else CARD), width, inner)
+    return [
+        (name, products.measure_rate(products.multiply, getattr(torch, name), device, shape))
+        for name in ("float32", "bfloat16")
+    ]
 
 
 def choose_precision(rates: Sequence[tuple[str, float]]) -> str:
@@ -318,7 +321,9 @@ def choose_precision(rates: Sequence[tuple[str, float]]) -> str:
 
 def of_run(config: str | Path, precision: str | Path, threads: int, adapter: str | Path | None = None) -> LocalModel:
     """The model whose config.json this is, on the device and in the dtype that the run has chosen; see `load`."""
-    machine = chosen_machine(read_table(precision, PRECISION))
+    table = read_table(precision, PRECISION)
+    machine = chosen_machine(table)
+    products.use(chosen_products(table))
     return load(Path(config).parent, adapter=adapter, threads=threads, **machine)
 
 
@@ -326,6 +331,11 @@ def chosen_machine(precision: pd.DataFrame) -> dict[str, str]:
     """The dtype and device that the table `precision` says this run uses, as `load` takes them."""
     (chosen,) = precision.loc[precision["chosen"], ["dtype", "device"]].to_dict("records")
     return chosen
+
+
+def chosen_products(precision: pd.DataFrame) -> str:
+    """The library for float32 products that the table `precision` names. Earlier runs had only one."""
+    return next(iter(precision["products"].dropna()), products.DEFAULT)
 
 
 def require_room(network: PreTrainedModel, tokens: int) -> None:

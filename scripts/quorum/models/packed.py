@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 
-from quorum.models import _trees, prefix_tree
+from quorum.models import _trees, prefix_tree, products
 from quorum.models.local import LocalModel, output_head, require_room
 
 if TYPE_CHECKING:
@@ -92,7 +92,7 @@ def _mean_losses_of_ids(model: LocalModel, ids: Sequence[Sequence[int]]) -> np.n
             states = forward(model.network, [ids[row][:-1] for row in rows])
             targets = torch.tensor([token for row in rows for token in ids[row][1:]], device=head.device)
             blocks = [
-                torch.nn.functional.cross_entropy((block @ head.T).float(), wanted, reduction="none")
+                torch.nn.functional.cross_entropy(products.multiply(block, head).float(), wanted, reduction="none")
                 for block, wanted in zip(states.split(HEAD_ROWS), targets.split(HEAD_ROWS), strict=True)
             ]
             losses[rows] = [float(own.mean()) for own in torch.cat(blocks).split([len(ids[row]) - 1 for row in rows])]

@@ -6,16 +6,23 @@ is laid out again as its own row.
 
 from __future__ import annotations
 
+import math
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from functools import cache
 from typing import TYPE_CHECKING, Any
+
+from quorum.models import attention
 
 if TYPE_CHECKING:
     import torch
     from transformers import PreTrainedModel
 
 NAME = "sdpa_prefix_tree"
+_BLOCK_RATIO = 1.25
+"""Of the most to the fewest queries in a block. A lower one has less padding, and more calls."""
 
 
 @dataclass
@@ -70,22 +77,52 @@ def read(part: torch.nn.Module, tree: PrefixTree, device: torch.device) -> torch
     import torch
 
     tokens = torch.tensor([[token for _, token in tree.nodes]], device=device)
-    rows, positions = torch.tensor(tree.places, device=device).T
-    paths = [torch.tensor(path, device=device) for path in tree.paths.values()]
-    # Texts of similar length are padded together, so that one passage does not make many short rows as long as itself.
-    groups: dict[int, list[int]] = {}
-    for row, path in enumerate(paths):
-        groups.setdefault(len(path).bit_length(), []).append(row)
-    padded = [torch.nn.utils.rnn.pad_sequence([paths[row] for row in own], batch_first=True) for own in groups.values()]
-    widths = torch.tensor([block.shape[1] for block in padded for _ in block], device=device)
-    starts = torch.empty_like(widths)
-    starts[[row for own in groups.values() for row in own]] = widths.cumsum(0) - widths
-    layout = (
-        torch.cat([block.flatten() for block in padded]),
-        [block.shape for block in padded],
-        starts[rows] + positions,
-    )
-    return part(input_ids=tokens, position_ids=positions[None], use_cache=False, layout=layout).last_hidden_state[0]
+    positions = torch.tensor([[position for _, position in tree.places]], device=device)
+    layout = _Layout(tree, device)
+    return part(input_ids=tokens, position_ids=positions, use_cache=False, layout=layout).last_hidden_state[0]
+
+
+class _Layout:
+    """The rows that attention reads. A row's keys are its whole path, and its queries the nodes that it has added.
+
+    Rows with about as many queries are padded into one block. `queries` and `keys` are the nodes of all blocks, end to
+    end, and `places` has each node's place among the queries.
+    """
+
+    def __init__(self, tree: PrefixTree, device: torch.device) -> None:
+        import torch
+
+        added = Counter(row for row, _ in tree.places)
+        paths = list(tree.paths.values())
+        blocks: dict[int, list[int]] = {}
+        for row, count in added.items():
+            blocks.setdefault(int(math.log(count + 8, _BLOCK_RATIO)), []).append(row)
+        queries: list[int] = []
+        keys: list[int] = []
+        places = [0] * len(tree.places)
+        self.shapes: list[tuple[int, int, int]] = []
+        for rows in blocks.values():
+            asking, width = max(added[row] for row in rows), max(len(paths[row]) for row in rows)
+            self.shapes.append((len(rows), asking, width))
+            for path, new in ((paths[row], paths[row][-added[row] :]) for row in rows):
+                places[new[0] : new[-1] + 1] = range(len(queries), len(queries) + len(new))
+                queries += new + new[-1:] * (asking - len(new))
+                keys += path + [0] * (width - len(path))
+        self.queries, self.keys, self.places = (torch.tensor(nodes, device=device) for nodes in (queries, keys, places))
+        self._positions = torch.tensor([tree.places[node][1] for node in queries], device=device)
+        self.build_masks = cache(self._build_masks)
+
+    def _build_masks(self, window: int | None, dtype: torch.dtype) -> list[torch.Tensor]:
+        """Return what is added to each block's scores, (rows, 1, queries, keys)."""
+        import torch
+
+        masks = []
+        sizes = [rows * asking for rows, asking, _ in self.shapes]
+        for (rows, asking, width), positions in zip(self.shapes, self._positions.split(sizes), strict=True):
+            distance = positions.view(rows, 1, asking, 1) - torch.arange(width, device=positions.device)
+            is_hidden = (distance < 0) | (distance >= (window or width))
+            masks.append(torch.zeros_like(distance, dtype=dtype).masked_fill_(is_hidden, -math.inf))
+        return masks
 
 
 def _along_paths(
@@ -95,7 +132,7 @@ def _along_paths(
     value: torch.Tensor,
     mask: torch.Tensor | None,
     *,
-    layout: tuple[torch.Tensor, Sequence[torch.Size], torch.Tensor],
+    layout: _Layout,
     scaling: float,
     sliding_window: int | None = None,
     **_: Any,
@@ -103,21 +140,18 @@ def _along_paths(
     """Causal attention within each text: (1, nodes, heads, width) out of arrays (1, heads, nodes, width)."""
     import torch
 
-    nodes, shapes, places = layout
-    # On a CPU, PyTorch 2.13 takes five times as long for the backward pass of attention in bfloat16 as in float32.
-    dtype = torch.float32 if query.requires_grad and query.device.type == "cpu" else query.dtype
-    # The backward pass of index_select is several times faster than that of indexing.
-    sizes = [shape.numel() for shape in shapes]
-    blocks = [array[0].transpose(0, 1).to(dtype).index_select(0, nodes).split(sizes) for array in (query, key, value)]
-    by_token = []
-    for shape, *arrays in zip(shapes, *blocks, strict=True):
-        in_rows = [array.unflatten(0, shape).transpose(1, 2) for array in arrays]
-        # A token never looks to its right, so padding on the right needs no mask.
-        window, longest = None, shape[1]
-        if sliding_window and sliding_window < longest:
-            window = query.new_ones(longest, longest, dtype=torch.bool).tril().triu(1 - sliding_window)
-        attended = torch.nn.functional.scaled_dot_product_attention(
-            *in_rows, attn_mask=window, is_causal=window is None, scale=scaling, enable_gqa=True
-        )
-        by_token.append(attended.transpose(1, 2).flatten(0, 1))
-    return torch.cat(by_token).index_select(0, places).to(query.dtype)[None], None
+    def split(array: torch.Tensor, nodes: torch.Tensor, axis: int) -> list[torch.Tensor]:
+        shapes = [(shape[0], shape[axis]) for shape in layout.shapes]
+        # The backward pass of index_select is several times faster than that of indexing.
+        parts = array[0].transpose(0, 1).index_select(0, nodes).split([math.prod(shape) for shape in shapes])
+        return [part.unflatten(0, shape).transpose(1, 2) for part, shape in zip(parts, shapes, strict=True)]
+
+    blocks = zip(
+        split(query, layout.queries, 1),
+        split(key, layout.keys, 2),
+        split(value, layout.keys, 2),
+        layout.build_masks(sliding_window, query.dtype),
+        strict=True,
+    )
+    by_token = [attention.attend(*block, scaling).transpose(1, 2).flatten(0, 1) for block in blocks]
+    return torch.cat(by_token).index_select(0, layout.places)[None], None

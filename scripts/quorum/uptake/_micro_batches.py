@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 import numpy as np
 
-from quorum.models import _size, _trees, packed
+from quorum.models import _size, _tokenising, _trees, packed
 from quorum.models._chat_labels import IGNORED
 from quorum.models.local import output_head
 from quorum.uptake.fine_tune import fused_cross_entropy
@@ -33,7 +33,10 @@ def compute_losses(network: PreTrainedModel, rows: Sequence[Row], limit: int) ->
 
     rows = [row for row in map(_trim, rows) if row[0]]
     head, total = output_head(network), sum(token != IGNORED for _, targets in rows for token in targets)
-    for part in split([len(ids) for ids, _ in rows], limit, is_padded=not _trees.reads_trees(network)):
+    is_tree = _trees.reads_trees(network)
+    # A tree has the rows' common beginning, such as a system prompt, only once.
+    shared = min(_tokenising.count_shared([ids for ids, _ in rows]), limit // 2) if is_tree and rows else 0
+    for part in split([len(ids) - shared for ids, _ in rows], limit - shared, is_padded=not is_tree):
         ids, targets = [rows[row][0] for row in part], np.concatenate([rows[row][1] for row in part])
         if len(ids[0]) > limit:
             with _checkpointing(network):

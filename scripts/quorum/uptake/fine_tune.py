@@ -7,7 +7,6 @@ import os
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, replace
-from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -15,7 +14,7 @@ import numpy as np
 import pandas as pd
 
 from quorum.jobs.logbook import progress
-from quorum.models import attention
+from quorum.models import attention, products
 from quorum.models.local import LocalModel, ModelError, can_be_cut, output_head, upper_part
 from quorum.storage.files import usual_mode, workspace
 from quorum.uptake.hidden_states import HiddenStates, alike, select
@@ -191,7 +190,7 @@ def save_adapter(wrapped: PeftModel, folder: str | Path, base: str) -> None:
 
 
 def fused_cross_entropy(hidden: torch.Tensor, head: torch.Tensor, targets: torch.Tensor) -> torch.Tensor:
-    """Mean cross-entropy in nats of softmax(hidden @ head.T) against the targets.
+    """Mean cross-entropy in nats of softmaxproducts.multiply(hidden, head) against the targets.
 
     hidden (n, width), head (vocabulary, width) without gradient, targets (n,). The gradient is made together with the
     loss, a block of rows at a time, so that no array of size n x vocabulary is written, kept and read again: with a
@@ -199,22 +198,19 @@ def fused_cross_entropy(hidden: torch.Tensor, head: torch.Tensor, targets: torch
     """
     import torch
 
-    buffers = _workspace(LOSS_ROWS, len(head), hidden.dtype, hidden.device)
-
     class FusedCrossEntropy(torch.autograd.Function):
         @staticmethod
         def forward(ctx, hidden, head, targets):
             gradient, total = torch.empty_like(hidden), hidden.new_zeros((), dtype=torch.float32)
             for start in range(0, len(targets), LOSS_ROWS):
                 rows = slice(start, start + LOSS_ROWS)
-                logits, p = (buffer[: len(targets[rows])] for buffer in buffers)
-                torch.mm(hidden[rows], head.T, out=logits)
-                torch.softmax(logits, dim=1, out=p)
+                p = products.multiply(hidden[rows], head)
+                torch.softmax(p, dim=1, out=p)
                 at_target = (torch.arange(len(p), device=p.device), targets[rows])
                 total -= p[at_target].float().log().sum()
                 p[at_target] -= 1.0
                 # By a head laid out by columns PyTorch 2.13 dies here on CPUs with AMX, at 32 rows of bfloat16.
-                gradient[rows] = p @ head
+                gradient[rows] = products.multiply(p, head.T)
             ctx.save_for_backward(gradient / len(targets))
             return total / len(targets)
 
@@ -224,18 +220,6 @@ def fused_cross_entropy(hidden: torch.Tensor, head: torch.Tensor, targets: torch
             return gradient * upstream, None, None
 
     return FusedCrossEntropy.apply(hidden, head, targets)
-
-
-@cache
-def _workspace(
-    rows: int, vocabulary: int, dtype: torch.dtype, device: torch.device
-) -> tuple[torch.Tensor, torch.Tensor]:
-    """Two arrays that every block of rows uses again: with fresh memory each time, the system's zeroing of its pages
-    costs more than the softmax."""
-    import torch
-
-    one, other = (torch.empty(rows, vocabulary, dtype=dtype, device=device) for _ in range(2))
-    return one, other
 
 
 def compared_words(
@@ -273,7 +257,9 @@ def completion_loss(model: LocalModel, texts: HiddenStates) -> float:
         for rows in alike(texts):
             hidden, targets = completion_states(upper, head, texts, rows)
             for some, wanted in zip(hidden.split(LOSS_ROWS), targets.split(LOSS_ROWS), strict=True):
-                total += float(torch.nn.functional.cross_entropy((some @ head.T).float(), wanted, reduction="sum"))
+                total += float(
+                    torch.nn.functional.cross_entropy(products.multiply(some, head).float(), wanted, reduction="sum")
+                )
             count += len(targets)
     return total / count
 

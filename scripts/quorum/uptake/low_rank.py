@@ -7,6 +7,8 @@ from contextlib import contextmanager
 from functools import cache, partial
 from typing import TYPE_CHECKING
 
+from quorum.models import products
+
 if TYPE_CHECKING:
     import torch
     from peft import PeftModel
@@ -17,9 +19,7 @@ if TYPE_CHECKING:
 def lean_products(wrapped: PeftModel) -> Iterator[None]:
     """Within it, adapted linear layers compute what PEFT's own do (without dropout), and the same gradients, sooner.
 
-    PEFT writes the adapter's part as an array of its own, scales it and adds it. Here it is added as it is made. And a
-    product with a matrix of rank 8 takes up to six times as long on a processor with that matrix on the right as on
-    the left.
+    PEFT writes the adapter's part as an array of its own, scales it and adds it. Here it is added as it is made.
     """
     from peft.tuners.lora import Linear
 
@@ -38,10 +38,22 @@ def lean_products(wrapped: PeftModel) -> Iterator[None]:
 
 
 def _through(layer: Linear, x: torch.Tensor) -> torch.Tensor:
+    import torch
+
     base, (name,) = layer.get_base_layer(), layer.active_adapters
     down, up = layer.lora_A[name].weight, layer.lora_B[name].weight
     weight = base.weight.T if layer.fan_in_fan_out else base.weight  # GPT-2 stores its matrices transposed.
-    return _adapted_linear().apply(x, weight, base.bias, down, up, layer.scaling[name])
+    arguments = x, weight, base.bias, down, up, layer.scaling[name]
+    return _adapted_linear().apply(*arguments) if torch.is_grad_enabled() else _compute(*arguments)[0]
+
+
+def _compute(
+    x: torch.Tensor, weight: torch.Tensor, bias: torch.Tensor | None, down: torch.Tensor, up: torch.Tensor, scale: float
+) -> tuple[torch.Tensor, torch.Tensor]:
+    """Return the layer's output, and scale x A' with a row for each token."""
+    flat = x.flatten(0, -2)
+    inner = products.multiply(flat, down).mul_(scale)
+    return products.multiply(flat, weight, bias).addmm_(inner, up.T).view(*x.shape[:-1], -1), inner
 
 
 @cache
@@ -53,21 +65,20 @@ def _adapted_linear() -> type[torch.autograd.Function]:
 
         @staticmethod
         def forward(ctx, x, weight, bias, down, up, scale):
-            flat = x.flatten(0, -2)
-            inner = down @ flat.T
-            result = torch.nn.functional.linear(flat, weight, bias).addmm_(inner.T, up.T, alpha=scale)
-            ctx.save_for_backward(flat, inner, weight, down, up)
+            result, inner = _compute(x, weight, bias, down, up, scale)
+            ctx.save_for_backward(x.flatten(0, -2), inner, weight, down, up)
             ctx.scale, ctx.shape = scale, x.shape
-            return result.view(*x.shape[:-1], -1)
+            return result
 
         @staticmethod
         def backward(ctx, upstream):
             flat, inner, weight, down, up = ctx.saved_tensors
             upstream = upstream.flatten(0, -2)
-            back = ctx.scale * (up.T @ upstream.T)
+            back = products.multiply(upstream, up.T).mul_(ctx.scale)
             to_x = None
             if ctx.needs_input_grad[0]:
-                to_x = (upstream @ weight).addmm_(back.T, down).view(ctx.shape)
-            return to_x, None, None, back @ flat, ctx.scale * (inner @ upstream).T, None
+                to_x = products.multiply(upstream, weight.T).addmm_(back, down).view(ctx.shape)
+            to_down, to_up = products.multiply(back.T, flat.T), products.multiply(inner.T, upstream.T).T
+            return to_x, None, None, to_down, to_up, None
 
     return AdaptedLinear

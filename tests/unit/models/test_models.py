@@ -346,7 +346,7 @@ def test_the_matrix_rate_counts_two_operations_per_product_and_no_warm_up(monkey
     """A clock on which a float32 product takes 1/4 s and a bfloat16 product 1/8 s, the first ones 9 s."""
     now, seen = [0.0], set()
 
-    def linear(x, weight):
+    def linear(x, weight, _):
         assert x.shape == (3, 5)
         assert weight.shape == (7, 5)
         assert x.dtype == weight.dtype

@@ -2,4 +2,4 @@
 
 from quorum.storage.tables import table
 
-PRECISION = table("precision", "dtype string, rate float, device string, chosen bool")
+PRECISION = table("precision", "dtype string, rate float, device string, chosen bool, products string?+")

@@ -37,7 +37,7 @@ from quorum.benchmark.task._review import probing, summary, templates
 from quorum.benchmark.task._settings import DEVELOPMENT_SEEDS
 from quorum.benchmark.task._stories import estimates, wording
 from quorum.benchmark.task.definition import LOCAL_MODEL, Task
-from quorum.models import local
+from quorum.models import local, products
 from quorum.readers import _records
 from quorum.retrieval import _downloads, hub
 from quorum.storage import files as storage
@@ -170,6 +170,7 @@ def evaluate(
         trials = {seed: train(texts, int(seed)) for seed in numbers}
     score = {"name": name, "definition": {}, "split": split, "tokens": chosen.content["budget"]}
     machine = {"precision": results.PRECISION, "device": local.find_device(device)}
+    machine["products"] = products.choose() if machine["device"] == "cpu" else products.DEFAULT
     controls = {seed: known[seed] for seed in numbers if seed in known}
     result = _combining.combine(chosen, score, texts, trials, controls, known.get(_BASE), machine)
     found, quality = results.judge(result), ratio.list_qualities(result)["quality"]

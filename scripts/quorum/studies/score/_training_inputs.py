@@ -12,7 +12,8 @@ from quorum.benchmark import _built_in, _contributions, _rows, sources
 from quorum.benchmark.campaigns import MIRROR, Writer
 from quorum.benchmark.task import DEFAULT, SETTINGS, _passages, _settings, corpus, folder
 from quorum.benchmark.task.definition import Task
-from quorum.models.local import LocalModel, chosen_machine, load
+from quorum.models import products
+from quorum.models.local import LocalModel, chosen_machine, chosen_products, load
 from quorum.readers.foreign import read_frame
 from quorum.storage import tables
 from quorum.world.axis import read_axis
@@ -75,7 +76,9 @@ def order_rows(model: LocalModel, files: Files, definition: Mapping[str, Any], t
 
 def load_model(files: Files, precision: str, threads: int) -> LocalModel:
     """Return the base model, on the run's device."""
-    device = chosen_machine(tables.read_table(files["precision"]))["device"]
+    machine = tables.read_table(files["precision"])
+    device = chosen_machine(machine)["device"]
+    products.use(chosen_products(machine))
     return load(Path(files["model"]).parent, precision, threads=threads, device=device)
 
 

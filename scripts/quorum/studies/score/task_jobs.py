@@ -8,7 +8,7 @@ from typing import Any
 
 from quorum.benchmark.task import _measurements, results
 from quorum.benchmark.task.definition import Task
-from quorum.models.local import chosen_machine
+from quorum.models.local import chosen_machine, chosen_products
 from quorum.storage import tables
 from quorum.studies.score import _combining
 from quorum.studies.score._training_inputs import Files, read_competing, read_passages, read_rows
@@ -22,8 +22,7 @@ def build_result(task: Task, files: Files, score: Mapping[str, Any], precision: 
         {Path(path).stem.removeprefix("seed"): _measurements.read(path) for path in files[name]}
         for name in ("trials", "controls", "base")
     )
-    device = chosen_machine(tables.read_table(files["precision"]))["device"]
+    table = tables.read_table(files["precision"])
+    machine = {"precision": precision, "device": chosen_machine(table)["device"], "products": chosen_products(table)}
     rows = [] if score["definition"] else read_rows(files)
-    return _combining.combine(
-        task, score, rows, trials, controls, next(iter(base.values()), None), {"precision": precision, "device": device}
-    )
+    return _combining.combine(task, score, rows, trials, controls, next(iter(base.values()), None), machine)

@@ -1,0 +1,52 @@
+"""Either library of products gives what PyTorch's own layers give."""
+
+from copy import deepcopy
+
+import pytest
+import torch
+from transformers import Conv1D
+
+from quorum.models import products
+
+
+@pytest.fixture(autouse=True)
+def _forget_the_choice(monkeypatch):
+    monkeypatch.setattr(products, "_chosen", [])
+
+
+@pytest.mark.parametrize("library", [products.DEFAULT, products.ONEDNN])
+@pytest.mark.parametrize("is_frozen", [True, False])
+def test_a_network_has_the_same_outputs_and_gradients_with_either_library(library, is_frozen):
+    if library == products.ONEDNN and not torch.backends.mkldnn.is_available():
+        pytest.skip("this build of PyTorch has no oneDNN")
+    torch.manual_seed(0)
+    plain = torch.nn.Sequential(torch.nn.Linear(130, 170), Conv1D(150, 170), torch.nn.Linear(150, 110, bias=False))
+    fast = deepcopy(plain.requires_grad_(not is_frozen))
+    products.speed_up(fast)
+    products.use(library)
+    # A slice, as the decoder passes its last states.
+    x, upstream = torch.randn(3, 50, 130, requires_grad=True)[:, 7:], torch.randn(3, 43, 110)
+
+    def run(network):
+        output = network(x)
+        return output, *torch.autograd.grad(output, [x, *(() if is_frozen else network.parameters())], upstream)
+
+    with torch.profiler.profile() as profile:
+        computed = run(fast)
+    torch.testing.assert_close(computed, run(plain), atol=1e-4, rtol=1e-4)
+    assert any("mkldnn" in event.name for event in profile.events()) == (library == products.ONEDNN)
+
+
+@pytest.mark.parametrize(
+    ("rate", "expected"), [(2.3, products.ONEDNN), (1.1, products.DEFAULT), (0.6, products.DEFAULT)]
+)
+def test_onednn_is_chosen_only_where_it_is_clearly_faster(monkeypatch, rate, expected):
+    monkeypatch.setattr(
+        products, "measure_rate", lambda product, _: 1 if product is torch.nn.functional.linear else rate
+    )
+    assert products.choose() == expected
+
+
+def test_a_build_without_onednn_has_the_default(monkeypatch):
+    monkeypatch.setattr(torch.ops, "mkldnn", object())
+    assert products.choose() == products.DEFAULT
