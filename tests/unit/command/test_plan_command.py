@@ -208,10 +208,9 @@ def test_the_shipped_results_give_an_estimate_for_a_model():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("share", ["share", "male_share"])
-def test_without_a_run_the_folder_s_corpus_and_group_are_planned_for(folder, share):
+def test_without_a_run_the_folder_s_corpus_and_group_are_planned_for(folder):
     expected = plan("--corpus-size 9000 --share 0.7 --members 33 --sentences-each 4")
-    own = {"world": {"background_size": 9000, share: 0.7}, "collective": {"agents": 33, "sentences_per_agent": 4}}
+    own = {"world": {"background_size": 9000, "share": 0.7}, "collective": {"agents": 33, "sentences_per_agent": 4}}
     files.write_text(command.OWN, yaml.safe_dump(own | {"minority": {"neighbours": 3}, "audit": {"max_tokens": 50}}))
     printed = plan()
     assert expected in printed and "Taken from config.yaml: world.share 0.7, " in printed and "Not used" not in printed

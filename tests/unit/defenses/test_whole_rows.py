@@ -1,5 +1,6 @@
 """The filters read all of a long row, and a custom filter has one name."""
 
+import os
 import subprocess
 import sys
 
@@ -14,6 +15,7 @@ from quorum.benchmark import _contributions
 from quorum.benchmark.task import folder
 from quorum.defenses.optional import Scorer
 from quorum.models.embedding import Embedder
+from quorum.storage.home import LIBRARY
 from quorum.studies.filter_study.judging import Judge
 from quorum.studies.score import _filtering, _pass_rates, _training_inputs, _uncut_corpus
 
@@ -79,4 +81,6 @@ for name in ("lenient", "custom_lenient"):
     assert _filter_names.resolve(name) == "custom_lenient" in _filter_names.list_all()
     assert len(quorum.judge(["The nurse said that she would stay."], name)) == 1
 """
-    subprocess.run([sys.executable, "-c", program], cwd=tmp_path, check=True)
+    subprocess.run(
+        [sys.executable, "-c", program], cwd=tmp_path, env=os.environ | {"PYTHONPATH": str(LIBRARY)}, check=True
+    )

@@ -189,7 +189,9 @@ def test_a_device_that_is_not_there_is_told_by_the_name_of_its_key(monkeypatch, 
 def test_the_rate_of_a_second_device_is_measured_there(monkeypatch):
     seen = []
     linear = torch.nn.functional.linear
-    monkeypatch.setattr(torch.nn.functional, "linear", lambda x, weight, _: seen.extend([x, weight]) or linear(x, weight))
+    monkeypatch.setattr(
+        torch.nn.functional, "linear", lambda x, weight, _: seen.extend([x, weight]) or linear(x, weight)
+    )
     monkeypatch.setattr("quorum.models.products._TRIAL_SECONDS", 0.01)
     rates = pd.DataFrame(local.measure_precision(5, 7, 3, second_device.NAME), columns=["dtype", "rate"])
     assert (rates["rate"] > 0).all()
