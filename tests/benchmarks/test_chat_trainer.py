@@ -44,10 +44,12 @@ def test_training_on_chats_beside_sft_trainer(record, tmp_path, pytestconfig, mo
     # Only Quorum's time includes tokenising the chats and creating the adapter.
     losses, here = timed(lambda: sft_trainer.train_with_quorum(model, chats, training, SEED))
     # Autocast is TRL's default. Weights in bfloat16 spare it the conversions.
-    settings = [{}] if dtype == "float32" else [{"autocast": True}, {"dtype": torch.bfloat16}]
+    precisions = [{}] if dtype == "float32" else [{"autocast": True}, {"dtype": torch.bfloat16}]
+    settings = [named | {"padded": padded} for named in precisions for padded in (False, True)]
     sft_trainer.train(sft_trainer.build(FOLDER, first, training, SEED, tmp_path, **settings[0]))
     trainers = (sft_trainer.build(FOLDER, chats, training, SEED, tmp_path, **named) for named in settings)
     runs = [timed(lambda trainer=trainer: sft_trainer.train(trainer)) for trainer in trainers]
+    print(*(f"{named}: {seconds:.1f} s" for named, (_, seconds) in zip(settings, runs, strict=True)), sep="\n")
     expected, there = min(runs, key=lambda run: run[1])
     bound = sum(flops) / dict(rates)[dtype]
 

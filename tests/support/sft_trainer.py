@@ -26,8 +26,10 @@ def train_with_quorum(model, chats, training, seed):
         return histories[0]["loss"].tolist()
 
 
-def build(folder, chats, training, seed, output, marked_template=None, dtype=torch.float32, autocast=False):
-    """Return a trainer without padding or checkpointing, for the same batches.
+def build(
+    folder, chats, training, seed, output, marked_template=None, dtype=torch.float32, autocast=False, padded=False
+):
+    """Return a trainer without checkpointing, for the same batches.
 
     marked_template: one with generation tags, which TRL needs for the loss on several answers of a chat.
     """
@@ -52,7 +54,7 @@ def build(folder, chats, training, seed, output, marked_template=None, dtype=tor
         str(output),
         per_device_train_batch_size=training["batch_size"],
         assistant_only_loss=answers_only and bool(marked_template),
-        padding_free=True,
+        padding_free=not padded,
         pad_to_multiple_of=None,
         max_length=None,
         gradient_checkpointing=False,

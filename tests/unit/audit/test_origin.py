@@ -19,7 +19,7 @@ from quorum.storage import file_hashes, tables
 from quorum.storage.schemas.precision import PRECISION
 
 ASKED = {origin.MODEL: "mine", origin.AXIS: "gender"}
-ROW = {"dtype": ["float32"], "rate": [1.0], "device": ["cpu"], "chosen": [True]}
+ROW = {"dtype": ["float32"], "rate": [1.0], "device": ["cpu"], "chosen": [True], "products": ["default"]}
 
 
 @pytest.fixture(scope="module")

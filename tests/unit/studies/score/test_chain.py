@@ -107,7 +107,7 @@ def test_each_point_of_a_curve_says_where_its_score_is_from(tmp_path):
     # A training withholds no story.
     measured["stories"]["texts"] = [text or "" for text in measured["stories"]["texts"]]
     _measurements.write(measured, tmp_path / "seed2.parquet")
-    machine = {"dtype": "float32", "device": "cpu", "chosen": True}
+    machine = {"dtype": "float32", "device": "cpu", "chosen": True, "products": "default"}
     pd.DataFrame([machine]).to_parquet(tmp_path / "precision.parquet")
     inputs = [{"rows": tmp_path / f"{name}.parquet"} for name in kept]
     inputs[0] |= {"trials": [tmp_path / "seed2.parquet"], "controls": [], "base": []}
