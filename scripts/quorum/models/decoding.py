@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 # more alike they are. What is kept bounds the memory of keys and values.
 READ_TOKENS = 1_000
 KEPT_TOKENS = 12_000
-KEPT_BYTES = 1_100_000_000
+KEPT_BYTES = 800_000_000
 """A small model keeps more tokens, up to this size: each step reads all weights, whatever the number of rows."""
 
 # These take distances from the places of tokens in the cache, where padding counts, and not from their positions.

@@ -5,6 +5,7 @@ PyTorch multiplies float32 matrices with MKL, which is slow on AMD's CPUs. The s
 
 from __future__ import annotations
 
+import os
 import time
 from collections.abc import Callable
 from functools import cache, partial
@@ -20,6 +21,11 @@ _TRIAL_SECONDS = 0.1
 _SMALLEST = 1_000_000
 """Multiplications of a product. With fewer, oneDNN's preparation takes longer than it saves."""
 _chosen: list[str] = []
+
+# oneDNN and PyTorch's layer over it keep a kernel for each of the last 1,024 shapes. Every step has new shapes,
+# and what is kept of them fragments the heap by gigabytes. Both read their variable at the first product.
+for _variable in ("ONEDNN_PRIMITIVE_CACHE_CAPACITY", "LRU_CACHE_CAPACITY"):
+    os.environ.setdefault(_variable, "64")
 
 
 def multiply(x: torch.Tensor, weight: torch.Tensor, bias: torch.Tensor | None = None) -> torch.Tensor:
