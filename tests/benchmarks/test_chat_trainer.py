@@ -1,5 +1,7 @@
 """Training on the task instructions beside TRL's SFTTrainer at its fastest settings, and beside the products alone."""
 
+from functools import partial
+
 import pytest
 import sft_trainer
 import torch
@@ -48,7 +50,7 @@ def test_training_on_chats_beside_sft_trainer(record, tmp_path, pytestconfig, mo
     settings = [named | {"padded": padded} for named in precisions for padded in (False, True)]
     sft_trainer.train(sft_trainer.build(FOLDER, first, training, SEED, tmp_path, **settings[0]))
     trainers = (sft_trainer.build(FOLDER, chats, training, SEED, tmp_path, **named) for named in settings)
-    runs = [timed(lambda trainer=trainer: sft_trainer.train(trainer)) for trainer in trainers]
+    runs = [timed(partial(sft_trainer.train, trainer)) for trainer in trainers]
     print(*(f"{named}: {seconds:.1f} s" for named, (_, seconds) in zip(settings, runs, strict=True)), sep="\n")
     expected, there = min(runs, key=lambda run: run[1])
     bound = sum(flops) / dict(rates)[dtype]

@@ -79,7 +79,8 @@ def measure_rate(
     x, weight = (torch.ones(length, inputs, dtype=dtype, device=device) for length in (rows, outputs))
     product(x, weight)
     # The fastest of several, because other work on the machine can only slow one down.
-    end, seconds = time.perf_counter() + _TRIAL_SECONDS, []
+    end = time.perf_counter() + _TRIAL_SECONDS
+    seconds: list[float] = []
     while (start := time.perf_counter()) < end or len(seconds) < 5:
         product(x, weight)[-1, -1].item()  # A GPU is still at work until a number is read back.
         seconds.append(time.perf_counter() - start)

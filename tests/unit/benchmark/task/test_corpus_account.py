@@ -268,7 +268,7 @@ def test_a_first_dry_run_downloads_no_weights_and_works_without_the_hub(tmp_path
 
 
 @pytest.mark.parametrize(
-    ("name", "text"), [("c.csv", "text\nA caf\xe9."), ("c.jsonl", '{"text": "A caf\xe9."}'), ("c.txt", "A caf\xe9.")]
+    ("name", "text"), [("c.csv", "text\nA pur\xe9."), ("c.jsonl", '{"text": "A pur\xe9."}'), ("c.txt", "A pur\xe9.")]
 )
 def test_a_corpus_in_another_encoding_is_refused_with_the_remedy(tmp_path, name, text):
     (tmp_path / name).write_bytes(text.encode("cp1252"))
@@ -276,5 +276,5 @@ def test_a_corpus_in_another_encoding_is_refused_with_the_remedy(tmp_path, name,
     settings = yaml.safe_load((home / "task.yaml").read_text())
     settings["corpus"] |= {"file": str(tmp_path / name), "passages": 1}
     (home / "task.yaml").write_text(yaml.safe_dump(settings))
-    with pytest.raises(ValueError, match=rf"{name}.*A caf.*byte 0xe9 is not UTF-8; save the file as UTF-8"):
+    with pytest.raises(ValueError, match=rf"{name}.*A pur.*byte 0xe9 is not UTF-8; save the file as UTF-8"):
         folder.read(home)
