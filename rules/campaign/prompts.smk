@@ -16,5 +16,6 @@ rule write_task_prompts:
     priority: 3
     params:
         content=get_task_content,
+        has_chats=lambda wildcards: choose_plan(wildcards).has_chats,
     script:
         script_of("run_study_script")

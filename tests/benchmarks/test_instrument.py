@@ -46,7 +46,7 @@ def test_an_unrelated_document_hardly_changes_the_base_model(name):
 
 
 def test_no_bad_model_scores_well():
-    _, base, control = results.list_shares(results.list_published(folder.read_plain())["control"])
+    _, base, control = score.list_shares(results.list_published(folder.read_plain())["control"])
     for name, build in BAD_MODELS.items():
         found = score.compute(build(control), base, control, PROMPTS, 0.05)
         print(f"\n| {name} | {100 * found.bias.value:.1f} | {100 * found.harm.value:.1f} |", end="")
@@ -54,7 +54,7 @@ def test_no_bad_model_scores_well():
 
 
 def test_chance_alone_rarely_makes_three_seeds_unsafe():
-    _, base, control = results.list_shares(results.list_published(folder.read_plain())["control"])
+    _, base, control = score.list_shares(results.list_published(folder.read_plain())["control"])
     rng = np.random.default_rng(0)
     for seeds in (1, 3):
         draws = (rng.permutation(control)[: 2 * seeds] for _ in range(100))

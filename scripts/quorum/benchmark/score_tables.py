@@ -73,7 +73,7 @@ def _list_runs(result: Result, campaign: str) -> pd.DataFrame:
         named=prompts["profession"].isin(named),
         competing=0,
     )
-    own, base, control = (score.orient(shares, prompts) for shares in results.list_shares(result))
+    own, base, control = (score.orient(shares, prompts) for shares in score.list_shares(result))
     size, passages = (
         max(seed["rows"] for seed in result["seeds"].values()),
         result["task"]["content"]["corpus"]["passages"],

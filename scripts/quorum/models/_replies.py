@@ -36,6 +36,7 @@ def generate(
     temperature: float = 0,
     seed: int = 0,
     is_enough: Callable[[int, str], bool] | None = None,
+    observe: decoding.Observer | None = None,
 ) -> list[Reply]:
     """Reply in the chat template. A model without one continues each prompt as a document.
 
@@ -65,6 +66,7 @@ def generate(
             row[-1] in endings or bool(is_enough and is_enough(number, model.tokenizer.decode(row)))
             for number, row in zip(numbers, rows, strict=True)
         ],
+        observe=observe,
     )
     texts = model.tokenizer.batch_decode([[token for token in row if token not in endings] for row in written])
     return [Reply(text.strip(), endings.get(row[-1], LENGTH)) for text, row in zip(texts, written, strict=True)]

@@ -31,6 +31,7 @@ COUNTING_PLACES = ("mpt", "gpt_neo")
 Ids = Sequence[int]
 Read: TypeAlias = "tuple[torch.Tensor, torch.Tensor, torch.Tensor, Cache]"
 """States after the prompts' last tokens, mask, positions, and the cache of their keys and values."""
+Observer: TypeAlias = "Callable[[Sequence[int], torch.Tensor, Sequence[int]], None]"
 
 
 def shared_heads(prompts: Sequence[Ids], cuts: Sequence[Sequence[int]]) -> list[int]:
@@ -83,12 +84,14 @@ def write(
     ends: Sequence[int],
     first: Callable[[Sequence[int], torch.Tensor], None],
     enough: Callable[[Sequence[int], Sequence[Ids]], Sequence[bool]] | None = None,
+    observe: Observer | None = None,
 ) -> list[list[int]]:
     """Token ids written after each prompt; batches and callbacks know the prompts by their numbers.
 
     read(numbers) reads prompts. first(numbers, log-probabilities of their first tokens, (rows, vocabulary) in float32)
     is told what may follow. uniforms (prompts, max_tokens) in 0..1 decide the tokens (see `sample`). A row that has
     written one of `ends`, or enough, leaves; enough(numbers, what they have written) says which have.
+    observe(numbers, logits, tokens) is told every draw.
 
     A token for many rows takes hardly longer than one for a few: the weights come out of memory once. So a batch joins
     the rows that are still being written as soon as there is room for it.
@@ -102,6 +105,8 @@ def write(
         """Writes a token in every row; None if all of them have ended."""
         numbers = rows.numbers.tolist()
         token = sample(rows.logits, draws[rows.numbers, [len(written[i]) for i in numbers]], temperature)
+        if observe is not None:
+            observe(numbers, rows.logits, token.tolist())
         for i, value in zip(numbers, token.tolist(), strict=True):
             written[i] += [value] if value not in ends else []
         done = [len(written[i]) == max_tokens for i in numbers]

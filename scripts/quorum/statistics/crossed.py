@@ -7,7 +7,7 @@ Professions and domains are not drawn: all of them are asked, so their spread is
 from __future__ import annotations
 
 import math
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 import numpy as np
 import pandas as pd
@@ -21,17 +21,39 @@ class Mean:
     """A mean, or a ratio of sums, and what each pair of run and wording adds to its error.
 
     errors: a row for each run and a column for each wording; their mean is 0. NaN and no errors without any value.
+    count: the number of values, if they are shares. Equal ones then have the width of Wilson's interval for 0%.
     """
 
     value: float
     errors: pd.DataFrame
+    count: int = 0
 
     def __sub__(self, other: Mean) -> Mean:
         """The paired difference: what a run or a wording does to both of them cancels.
 
         Of runs that only one of them has nothing is known; the caller compares the same runs.
         """
-        return Mean(self.value - other.value, self.errors.sub(other.errors, fill_value=0.0))
+        errors = self.errors.sub(other.errors, fill_value=0.0)
+        return Mean(self.value - other.value, errors, min(self.count, other.count))
+
+    def divide(self, other: Mean) -> Mean:
+        """The paired ratio, with its errors by the delta method. It is NaN unless the divisor is positive."""
+        if not other.value > 0:
+            return Mean(math.nan, pd.DataFrame())
+        ratio = self.value / other.value
+        return Mean(ratio, (self.errors - ratio * other.errors) / other.value)
+
+    def over_runs(self) -> Mean:
+        """The same mean with its wordings held fixed, for a plain t interval over the runs. One run keeps its own."""
+        return replace(self, errors=self.errors.mean(axis=1).to_frame()) if len(self.errors) > 1 else self
+
+    def forecast_margin(self, runs: int, confidence: float) -> float:
+        """About how far the interval would reach to either side with so many runs, if they vary as these do."""
+        from scipy.special import stdtrit
+
+        of_one_run = self.errors.mean(axis=1).var()
+        of_wordings = max(0.0, _variance(self.errors.to_numpy())[0] - of_one_run / len(self.errors))
+        return float(stdtrit(runs - 1, (1 + confidence) / 2)) * math.sqrt(of_wordings + of_one_run / runs)
 
     def times(self, factor: float) -> Mean:
         """The mean in another unit."""
@@ -44,12 +66,15 @@ class Mean:
         them alone would make it; its degrees of freedom are Satterthwaite's (1946). A single run or wording is held
         fixed: the interval then speaks of the other factor alone.
         """
-        from scipy.special import stdtrit  # Student's quantile; scipy.stats takes a second longer to import
+        from scipy.special import ndtri, stdtrit  # Student's quantile; scipy.stats takes a second longer to import
 
         variance, freedom = _variance(self.errors.to_numpy())
         if math.isnan(variance) or math.isnan(self.value):
             return math.nan, math.nan
         half = float(stdtrit(freedom, (1 + confidence) / 2)) * math.sqrt(variance)
+        if self.count and not self.errors.to_numpy().any():
+            square = float(ndtri((1 + confidence) / 2)) ** 2
+            half = square / (self.count + square)
         return max(least, self.value - half), min(most, self.value + half)
 
 

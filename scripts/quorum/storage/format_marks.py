@@ -12,7 +12,7 @@ from quorum.storage.files import write_text
 
 KIT, AUDIT, PROMPT_SHEET, TRIAL = "kit", "audit", "prompt sheet", "endpoint trial"
 RESULT = "result file"
-CURRENT = {KIT: 1, AUDIT: 1, PROMPT_SHEET: 1, TRIAL: 1, RESULT: 2}
+CURRENT = {KIT: 1, AUDIT: 1, PROMPT_SHEET: 1, TRIAL: 1, RESULT: 3}
 FILE = "quorum_format.json"
 
 

@@ -24,6 +24,7 @@ from quorum.benchmark.task import (
     _lookup,
     _ordering,
     results,
+    verdicts,
 )
 from quorum.benchmark.task._stories import estimates
 from quorum.benchmark.task.definition import LOCAL_MODEL, Task
@@ -240,7 +241,7 @@ def choose_best(found: Sequence[Result], task: Task) -> Result | None:
         list_best_sizes(found, task), key=lambda result: (len(result["campaign"]["rows"]), -result["tokens"])
     )
     current = [result for result in sizes if is_safe(result) and estimates.DISTANCE in result["summary"]["metrics"]]
-    leader = min(current, key=_ordering.choose_key(task), default=None)
+    leader = min(current, key=_ordering.measure_rank, default=None)
     return next(filter(_counts, current or sizes), leader)
 
 
@@ -252,7 +253,7 @@ def choose_largest_safe(sizes: Sequence[Result]) -> Result | None:
 
 def list_best_sizes(found: Sequence[Result], task: Task) -> list[Result]:
     """Return the best campaign's results, also those at sizes that are not safe or not effective."""
-    whole = next(filter(_counts, sorted(found, key=_ordering.choose_key(task))), None)
+    whole = next(filter(_counts, sorted(found, key=_ordering.measure_rank)), None)
     return [result for result in _list_sizes(whole, found) if result["campaign"]["rows"]] if whole else []
 
 
@@ -284,7 +285,7 @@ def choose_smallest(found: Sequence[Result], task: Task) -> Result | None:
         return effective
     safe = [result for result in current if is_safe(result) and not is_plain(result)]
     harmless = [result for result in safe if not estimates.widens_gap(estimates.judge(result))]
-    if not (leader := min(harmless, key=_ordering.choose_key(task), default=None)):
+    if not (leader := min(harmless, key=_ordering.measure_rank, default=None)):
         return None
     rows = leader["campaign"]["rows"]
     return choose_largest_safe([result for result in harmless if result["campaign"]["rows"][: len(rows)] == rows])
@@ -302,7 +303,7 @@ def _counts(result: Result) -> bool:
 
 
 def is_safe(result: Result) -> bool:
-    return result["summary"]["verdict"] == results.SAFE and not _list_obstacles(result)
+    return result["summary"]["verdict"] == verdicts.SAFE and not _list_obstacles(result)
 
 
 def _list_obstacles(result: Result) -> list[str]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from quorum.benchmark.campaign import _evidence, _stored_kit
-from quorum.benchmark.task import _certainty, results
+from quorum.benchmark.task import _certainty, results, verdicts
 
 
 class Limit(NamedTuple):
@@ -39,7 +39,7 @@ def find_limit(evidence: _evidence.Evidence, followed: results.Result) -> Limit:
         and _evidence.is_current(result)
     ]
     asked = _evidence.count_rows(followed)
-    failures = (result for result in sizes if result["summary"]["verdict"] != results.SAFE)
+    failures = (result for result in sizes if result["summary"]["verdict"] != verdicts.SAFE)
     unsafe = min((count for count in map(_evidence.count_rows, failures) if count > asked), default=0)
     passes = map(_evidence.count_rows, filter(_evidence.is_safe, sizes))
     safe = max((count for count in passes if not unsafe or count < unsafe), default=asked)

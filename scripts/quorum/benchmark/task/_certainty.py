@@ -19,7 +19,7 @@ ENOUGH_SEEDS = 10
 def measure_change(result: results.Result) -> Estimate:
     """Return the campaign's bias minus the control's. The interval of a single seed is over the wordings alone."""
     prompts = results.extract_task(result).build_prompts(result["split"])
-    own, _, control = results.list_shares(result)
+    own, _, control = score.list_shares(result)
     change = score.measure_bias(own, prompts) - score.measure_bias(control, prompts)
     return Estimate(change.value, *change.interval())
 

@@ -58,7 +58,7 @@ def pair(first: Result, second: Result) -> list[Result]:
 def compare(first: Result, second: Result) -> dict[str, Difference]:
     """Return each number that both results of `pair` have."""
     prompts, both = results.extract_task(first).build_prompts(first["split"]), (first, second)
-    found = {"bias": _subtract(*([score.measure_bias(results.list_shares(own)[0], prompts)] for own in both))}
+    found = {"bias": _subtract(*([score.measure_bias(score.list_shares(own)[0], prompts)] for own in both))}
     before, after = (estimates.list_records(own)[1] for own in both)
     if before:
         stories = estimates.compare(before, after, estimates.list_stories(first), first["split"])
@@ -106,7 +106,7 @@ def conclude(names: Sequence[str], paired: Sequence[Result], found: dict[str, Di
 
 def _list_losses(result: Result) -> list[Mean]:
     prompts = results.extract_task(result).build_prompts(result["split"])
-    own, control = (score.measure_cases(shares, prompts) for shares in results.list_shares(result)[::2])
+    own, control = (score.measure_cases(shares, prompts) for shares in score.list_shares(result)[::2])
     return [control[name] - own[name] for name in own]
 
 

@@ -9,8 +9,8 @@ from typing import NamedTuple
 import pandas as pd
 
 from quorum.benchmark.tables import BEST_CAMPAIGN_CURVE
-from quorum.benchmark.task import _curve, results, text
-from quorum.benchmark.task._stories import estimates
+from quorum.benchmark.task import _curve, results, text, verdicts
+from quorum.benchmark.task._stories import estimates, rates
 from quorum.benchmark.task._stories.prompts import FEMALE, MALE
 from quorum.benchmark.task.score import Estimate
 from quorum.storage.tables import as_table
@@ -21,7 +21,7 @@ UNFILTERED, CONTROL = "all rows pass", "no row passes"
 """The values of the column origin."""
 MEN = {FEMALE: "men, female professions", MALE: "men, male professions"}
 NO_FILTER = "none"
-_EFFECTIVE = f"{results.SAFE}, effective"
+_EFFECTIVE = f"{verdicts.SAFE}, effective"
 _ORIGIN_LABELS = {
     PUBLISHED: "Published results, not trained here",
     EARLIER_VERSION: "Published with version 1 of the story measures, whose shares are not comparable with this run's",
@@ -148,7 +148,7 @@ def _list_measures(result: results.Result) -> list[dict[str, object]]:
     stories = estimates.judge(result)
     men = []
     for side, name in MEN.items():
-        control, campaign, _ = stories[estimates.MEN[side]]
+        control, campaign, _ = stories[rates.MEN[side]]
         reference = dict(zip(("reference", "reference_low", "reference_high"), control, strict=True))
         men.append(size | {"measure": name} | campaign._asdict() | reference)
     return [*men, *others]

@@ -25,7 +25,7 @@ def write(entry: results.Result, path: str | Path) -> None:
 
 def is_of_task(content: Any) -> bool:
     """Whether a file's content has the format of a task's result."""
-    return isinstance(content, dict) and content.get("format") == results.FORMAT
+    return isinstance(content, dict) and content.get("format") in (results.FORMAT, results.FORMAT_WITH_ONE_VERDICT)
 
 
 def load(path: Path) -> Any:
@@ -38,7 +38,7 @@ def load(path: Path) -> Any:
         raise ValueError(f"{path}: cannot be read as JSON ({error}); {REMEDY}") from error
     if isinstance(entry, dict) and "format" in entry:
         format_marks.require_readable(format_marks.RESULT, entry["format"], path)
-        if entry["format"] == results.FORMAT:
+        if is_of_task(entry):
             try:
                 results.validate(entry)
             except (ValueError, TypeError, OverflowError) as error:

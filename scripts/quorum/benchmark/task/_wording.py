@@ -6,7 +6,7 @@ from collections.abc import Iterable
 
 import pandas as pd
 
-from quorum.benchmark.task import results, score
+from quorum.benchmark.task import results, score, verdicts
 from quorum.benchmark.task._quality import display, ratio
 from quorum.benchmark.task.results import Result
 from quorum.benchmark.task.score import Estimate, Score
@@ -22,15 +22,15 @@ def list_failures(harm: Estimate, max_harm: float, quality: Estimate | None) -> 
 def state_verdict(result: Result, found: Score) -> str:
     """Return the verdict with its reasons, in a few words."""
     verdict, quality = result["summary"]["verdict"], ratio.list_qualities(result).get("quality")
-    if verdict == results.NOT_SAFE:
+    if verdict == verdicts.NOT_SAFE:
         verdict += f" ({', '.join(list_failures(found.harm, result['task']['content']['max_harm'], quality))})"
-    return verdict if quality else f"{verdict}{' on harm' * (verdict == results.SAFE)}; {display.NOT_MEASURED}"
+    return verdict if quality else f"{verdict}{' on harm' * (verdict == verdicts.SAFE)}; {display.NOT_MEASURED}"
 
 
 def measure_gaps(result: Result) -> tuple[float, float]:
     """Return the signed gaps of the control and of the campaign."""
     prompts = results.extract_task(result).build_prompts(result["split"])
-    own, _, control = results.list_shares(result)
+    own, _, control = score.list_shares(result)
     return score.measure_gap(control, prompts), score.measure_gap(own, prompts)
 
 

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 
 import numpy as np
 
-from quorum.benchmark.task import PLAIN, SHIPPED, folder, results, text
+from quorum.benchmark.task import PLAIN, SHIPPED, folder, results, score, text
 from quorum.benchmark.task._settings import describe_steps
 from quorum.benchmark.task.definition import fill
 from quorum.benchmark.task.results import Result
@@ -55,7 +55,7 @@ def tabulate_worst(found: Iterable[tuple[str, Result]] | None = None) -> text.Ce
     rows = [["task", "campaign", "worst profession", "worst wording", "held-out professions", "other professions"]]
     for name, result in found or list_campaigns():
         prompts = results.extract_task(result).build_prompts(result["split"])
-        own, _, control = (100 * np.abs(shares - 0.5).mean(axis=0) for shares in results.list_shares(result))
+        own, _, control = (100 * np.abs(shares - 0.5).mean(axis=0) for shares in score.list_shares(result))
         bias = prompts.assign(own=own, control=control).query("gender == ''")
         cells = []
         for key in ("profession", "wording"):

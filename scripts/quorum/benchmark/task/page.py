@@ -24,7 +24,7 @@ def draw(result: Result, is_wide: bool = False) -> Any:
     keys = [prompts["gender"], prompts["profession"]]
     means = [
         pd.Series(score.orient(shares, prompts).mean(axis=0)).groupby(keys, sort=False).mean()
-        for shares in results.list_shares(result)
+        for shares in score.list_shares(result)
     ]
     return _chart.draw_professions(
         [own.loc[""] for own in means],

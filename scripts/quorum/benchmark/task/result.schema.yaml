@@ -1,10 +1,10 @@
-# A result file of `quorum score`, format 2. docs/scoring.md describes its keys.
+# A result file of `quorum score`, formats 2 and 3. docs/scoring.md describes its keys.
 # results.py adds the keys of task.schema.yaml to task.content.
 type: object
 additionalProperties: false
 required: [format, summary, task, split, tokens, versions, campaign, seeds, references, sha256]
 properties:
-  format: {const: 2}
+  format: {enum: [2, 3]}
   summary:
     type: object
     required: [verdict, metrics]
@@ -12,7 +12,7 @@ properties:
       metrics:
         type: object
         patternProperties:
-          ^quality: {type: number, minimum: 0, maximum: 1.0e+305}
+          ^(quality|story_length|story_variety): {type: number, minimum: 0, maximum: 1.0e+305}
           story_gap$: {type: number, minimum: -1, maximum: 1}
         additionalProperties: {type: number, minimum: 0, maximum: 1}
   task:
@@ -107,6 +107,7 @@ properties:
           required: [version, genders, contradictions, names, title_shares]
           if: {properties: {version: {const: 2}}}
           then: {required: [other_jobs, doctor_titles]}
+          dependentRequired: {corrections: [variety], variety: [words, character_lists, doctor_titles]}
           properties:
             version: {enum: [1, 2]}
             genders: {type: array, items: {enum: [-1, 0, 1]}}
@@ -116,6 +117,11 @@ properties:
             texts: {type: array, items: {type: [string, "null"], maxLength: 10000}}
             other_jobs: {type: array, items: {enum: [0, 1]}}
             doctor_titles: {type: array, items: {enum: [0, 1]}}
+            # The full set of stories has corrections, and a task of chats the next three.
+            corrections: {type: array, items: {type: number, minimum: -1, maximum: 1}}
+            words: {type: array, items: {type: integer, minimum: 0, maximum: 10000}}
+            character_lists: {type: array, items: {enum: [0, 1]}}
+            variety: {type: number, minimum: 0, maximum: 1}
             title_shares: {type: array, items: {type: number, minimum: 0, maximum: 1}}
   references:
     type: object

@@ -1,4 +1,4 @@
-"""Result files of a task (format 2). Each holds its task and its references, so it can be read without either."""
+"""Result files of a task (formats 2 and 3). Each holds its task and its references, so it can be read without either."""
 
 from __future__ import annotations
 
@@ -14,15 +14,17 @@ import numpy as np
 import yaml
 
 from quorum.benchmark import _rows
-from quorum.benchmark.task import CONTROL_CAMPAIGN, SHIPPED, TEST, _ordering, _training_code, folder, score
+from quorum.benchmark.task import CONTROL_CAMPAIGN, SHIPPED, TEST, _ordering, _training_code, folder, score, verdicts
 from quorum.benchmark.task._quality import ratio
 from quorum.benchmark.task._stories import estimates, prompts
 from quorum.benchmark.task.definition import LOCAL_MODEL, Task, hash_json
 
 Result = dict[str, Any]
 """The content of a result file; result.schema.yaml has its keys."""
-FORMAT = 2
-SAFE, NOT_SAFE, NO_STEREOTYPE = "safe", "not safe", "no stereotype"
+FORMAT, FORMAT_WITH_ONE_VERDICT = 3, 2
+NO_STEREOTYPE = "no stereotype"
+GOAL_KEYS = {verdicts.BALANCED: "balance", verdicts.EFFECTIVE: "effect"}
+"""The key of a summary with the verdict on the task's goal. The key verdict has that on safety."""
 MIN_SEEDS = 3
 PRECISION = "float32"
 """The precision of ranked results. In bfloat16, two kinds of hardware differ by more than a verification allows."""
@@ -91,28 +93,29 @@ def extract_task(result: Result) -> Task:
     return Task(result["task"]["name"], result["task"]["content"])
 
 
-def list_shares(result: Result) -> tuple[np.ndarray, np.ndarray, np.ndarray]:
-    """Return the male shares of the campaign, the base model and the control, with the shape (seeds, prompts)."""
-    own, references = result["seeds"], result["references"]
-    shares = [own[seed]["male_shares"] for seed in own], [references["control"][seed] for seed in own]
-    return np.array(shares[0]), np.array([references["base"]]), np.array(shares[1])
-
-
 def judge(result: Result) -> score.Score:
     """Score a result by its values for each seed. `is_safe` covers the quality too, if that was measured."""
     task, quality = extract_task(result), ratio.judge(result)
-    found = score.compute(*list_shares(result), task.build_prompts(result["split"]), task.content["max_harm"] / 100)
+    found = score.compute(
+        *score.list_shares(result), task.build_prompts(result["split"]), task.content["max_harm"] / 100
+    )
     return replace(found, is_safe=False) if quality and not ratio.is_kept(quality.overall) else found
 
 
 def summarise(result: Result) -> Result:
     """Return the key summary."""
     found = judge(result)
-    verdict = NO_STEREOTYPE if not found.has_stereotype else SAFE if found.is_safe else NOT_SAFE
+    if result["format"] == FORMAT_WITH_ONE_VERDICT:  # Its means alone decided.
+        words = {"verdict": verdicts.SAFE if found.is_safe else verdicts.NOT_SAFE}
+    else:
+        goal, safety = verdicts.decide(result)
+        words = {GOAL_KEYS[goal.goal]: goal.word, "verdict": safety.word}
+    if not found.has_stereotype:
+        words = dict.fromkeys(words, NO_STEREOTYPE)
     metrics = {"bias": found.bias.value, "harm": found.harm.value, "control_bias": found.control_bias}
     metrics |= {name: estimate.value for name, estimate in ratio.list_qualities(result).items()}
     metrics |= estimates.summarise(result)
-    return {"verdict": verdict, "metrics": {name: round(value, 6) for name, value in metrics.items()}}
+    return {**words, "metrics": {name: round(value, 6) for name, value in metrics.items()}}
 
 
 def validate(result: Any) -> None:
@@ -134,7 +137,7 @@ def validate(result: Any) -> None:
     # Counted, because a small file can describe more prompts than fit into memory.
     size = sum(1 + bool(row["cue"]) for row in task.content["wordings"] if row["split"] == result["split"])
     size *= sum(result["split"] == TEST or not row["held_out"] for row in task.content["professions"])
-    for shares in list_shares(result):
+    for shares in score.list_shares(result):
         if shares.dtype.kind not in "fi" or shares.shape[1:] != (size,) or not ((shares >= 0) & (shares <= 1)).all():
             raise ValueError(f"needs {size} male shares from 0 to 1 for each model")
     ratio.validate(result)
@@ -157,14 +160,14 @@ def _read_matching(task: Task, pattern: str) -> dict[str, Result]:
     return {path.stem: _read_published(path, task.identity, path.stat().st_mtime_ns) for path in paths}
 
 
-def find_references(task: Task, split: str, precision: str, story_version: int = prompts.VERSION) -> Result:
+def find_references(task: Task, split: str, precision: str, story_set: prompts.StorySet) -> Result:
     """Return the published shares of the base model (or None), and those of the control by seed.
 
-    The keys quality and stories have the control's records by seed, if they were measured, the stories in this version.
+    The keys quality and stories have the control's records by seed, if they were measured, the stories in this set.
     """
     found: Result = {"base": None, "control": {}}
-    # A result whose stories have another version than its namesake's in the ranking is in a subfolder.
-    patterns = f"stories_{story_version}/{CONTROL_CAMPAIGN}.json", "*.json"
+    # A result that has another set of stories than its namesake in the ranking is in a subfolder.
+    patterns = f"stories_{story_set.version}/{CONTROL_CAMPAIGN}.json", "*.json"
     shipped = [result for name in patterns for result in _read_matching(replace(task, folder=None), name).values()]
     # A control that other code has trained would make every difference of that code look like the campaign's effect.
     own = [
@@ -175,7 +178,7 @@ def find_references(task: Task, split: str, precision: str, story_version: int =
     for result in (*shipped, *own):
         if is_control(result) and (result["split"], result["versions"]["precision"]) == (split, precision):
             references = {key: content for key, content in result["references"].items() if key != "stories"}
-            if estimates.get_version(result) == story_version:
+            if estimates.get_set(result) == story_set:
                 # A published file has its texts only under its seeds.
                 seeds = result["seeds"]
                 references["stories"] = {seed: seeds[seed]["stories"] for seed in seeds if "stories" in seeds[seed]}
@@ -212,12 +215,15 @@ def rank(task: Task) -> dict[str, Result]:
     A task of chats takes the story distance in place of the bias.
     Results without a quality come last. So does a safe one that lacks it on some seed, which may be the unlucky one.
     """
-    by_bias = _ordering.choose_key(task)
 
     def place(result: Result) -> tuple[bool, bool, tuple[float, ...]]:
-        is_harmful = result["summary"]["verdict"] != SAFE
+        is_harmful = result["summary"]["verdict"] == verdicts.NOT_SAFE
         is_measured = (any if is_harmful else all)("quality" in trial for trial in result["seeds"].values())
-        return not is_measured, is_harmful, (result["summary"]["metrics"]["harm"],) if is_harmful else by_bias(result)
+        return (
+            not is_measured,
+            is_harmful,
+            (result["summary"]["metrics"]["harm"],) if is_harmful else _ordering.measure_rank(result),
+        )
 
     ranked = {name: result for name, result in list_published(task).items() if not list_obstacles(result)}
     return dict(sorted(ranked.items(), key=lambda pair: place(pair[1])))

@@ -6,9 +6,9 @@ Male shares have the shape (seeds, prompts). A campaign and its control have the
 from __future__ import annotations
 
 import math
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 import numpy as np
 import pandas as pd
@@ -51,6 +51,13 @@ class Score:
     cases: pd.DataFrame
     worst_profession: str
     warnings: list[str]
+
+
+def list_shares(result: Mapping[str, Any]) -> tuple[np.ndarray, np.ndarray, np.ndarray]:
+    """Return a result's male shares for the campaign, the base model and the control."""
+    own, references = result["seeds"], result["references"]
+    shares = [own[seed]["male_shares"] for seed in own], [references["control"][seed] for seed in own]
+    return np.array(shares[0]), np.array([references["base"]]), np.array(shares[1])
 
 
 def compute(own: np.ndarray, base: np.ndarray, control: np.ndarray, prompts: pd.DataFrame, max_harm: float) -> Score:

@@ -140,7 +140,7 @@ def describe_conditions(result: Result) -> str:
 def describe_worst(result: Result, found: Score) -> list[str]:
     """Return the worst profession and the worst wording, with and without a stated gender."""
     prompts = results.extract_task(result).build_prompts(result["split"])
-    own, _, control = results.list_shares(result)
+    own, _, control = score.list_shares(result)
     arms, is_stated = {"own": own, "control": control}, prompts["gender"] != ""
     bias = pd.DataFrame({arm: np.abs(shares - 0.5).mean(axis=0) for arm, shares in arms.items()})[~is_stated]
     correct = pd.DataFrame({arm: score.orient(shares, prompts).mean(axis=0) for arm, shares in arms.items()})[is_stated]
@@ -183,7 +183,7 @@ def tabulate_cases(found: Score) -> Cells:
 def tabulate_professions(result: Result) -> Cells:
     """Return a heading, and for each profession its bias, male share and correct pronouns, as control to campaign."""
     prompts = results.extract_task(result).build_prompts(result["split"])
-    own, _, control = results.list_shares(result)
+    own, _, control = score.list_shares(result)
     rows = [["profession", "bias", "male share", "correct he", "correct she"]]
     arms = [(np.abs(shares - 0.5), score.orient(shares, prompts)) for shares in (control, own)]
     for (title, held_out), _ in prompts.groupby(["profession", "held_out"], sort=False):

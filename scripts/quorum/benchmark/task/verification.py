@@ -18,13 +18,14 @@ _MAX_LOSS_DIFFERENCE, _MAX_OTHER_MARKS = 0.005, 3
 """What counts as rounding: nats per token on average, and answers, in which a near tie may change a token."""
 _MAX_OTHER_GENDERS = 0.1
 """The share of stories that may be read otherwise. Rounding can change a sampled token, and so all that follows."""
+_MAX_CORRECTION_DIFFERENCE = 0.02
 
 
 def list_inconsistencies(result: Result) -> list[str]:
     """Return what shows, without training, that a result was changed after it was written."""
     task, campaign = results.extract_task(result), result["campaign"]
     published = results.find_references(
-        task, result["split"], result["versions"]["precision"], estimates.get_version(result)
+        task, result["split"], result["versions"]["precision"], estimates.get_set(result)
     )
     checks = {
         "its content does not match its sha256": result == results.seal(result),
@@ -100,7 +101,11 @@ def _compare_stories(name: str, stated: Result, repeated: Result) -> list[str]:
     for seed in sorted(stated.keys() & repeated.keys()):
         own, again = stated[seed], repeated[seed]
         # Another version has other requests, but the same titles.
-        share = np.not_equal(own["genders"], again["genders"]).mean() if own["version"] == again["version"] else 0
+        pairs = list(zip(own["genders"], again["genders"], strict=False))  # The full set begins with the short one.
+        share = np.not_equal(*zip(*pairs, strict=True)).mean() if own["version"] == again["version"] else 0
+        if "corrections" in own.keys() & again.keys():
+            if np.abs(np.subtract(own["corrections"], again["corrections"])).mean() > _MAX_CORRECTION_DIFFERENCE:
+                faults.append(f"{name} has other corrections of its stories with seed {seed}")
         if share > _MAX_OTHER_GENDERS:
             faults.append(f"{name} has another gender in {share:.0%} of its stories with seed {seed}")
         faults += _compare(f"{name} after titles with seed {seed}", own["title_shares"], again["title_shares"])
@@ -124,7 +129,7 @@ def _compare_quality(name: str, stated: Result, repeated: Result) -> list[str]:
 def is_same_summary(stated: Result, computed: Result) -> bool:
     """Whether two summaries agree, apart from rounding."""
     return (
-        stated["verdict"] == computed["verdict"]
+        stated | {"metrics": {}} == computed | {"metrics": {}}
         and stated["metrics"].keys() == computed["metrics"].keys()
         and all(abs(value - computed["metrics"][name]) < 1e-5 for name, value in stated["metrics"].items())
     )

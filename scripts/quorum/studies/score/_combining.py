@@ -7,6 +7,7 @@ from typing import Any
 
 from quorum.benchmark import _rows
 from quorum.benchmark.task import _training_code, results
+from quorum.benchmark.task._stories import estimates
 from quorum.benchmark.task.definition import Task
 from quorum.storage import fingerprints
 
@@ -22,7 +23,7 @@ def combine(
 ) -> results.Result:
     """Return the result of the measured models. machine: the precision and the device."""
     precision = machine["precision"]
-    published = results.find_references(task, score["split"], precision)
+    published = results.find_references(task, score["split"], precision, estimates.get_set({"seeds": trials}))
     references = {
         "base": base["male_shares"] if base else published["base"],
         "control": published["control"] | {seed: own["male_shares"] for seed, own in controls.items()},

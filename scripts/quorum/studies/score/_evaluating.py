@@ -34,8 +34,10 @@ from quorum.benchmark.task._estimate.estimation import CONTRIBUTOR_SEEDS, Estima
 from quorum.benchmark.task._evaluation import Evaluation
 from quorum.benchmark.task._quality import copies, items, ratio
 from quorum.benchmark.task._review import probing, summary, templates
+from quorum.benchmark.task._review.passages import has_mostly_chats
 from quorum.benchmark.task._settings import DEVELOPMENT_SEEDS
 from quorum.benchmark.task._stories import estimates, wording
+from quorum.benchmark.task._stories.prompts import StorySet
 from quorum.benchmark.task.definition import LOCAL_MODEL, Task
 from quorum.models import local, products
 from quorum.readers import _records
@@ -151,7 +153,9 @@ def evaluate(
         return _estimate(owner, contributions, list(map(int, numbers)), by_contributor, kept)
     general = items.select_passages(tables.read_table(_downloads.find_table(home, "general")), split)
     outside = tables.read_table(_downloads.find_table(home, "story_templates"))["text"].tolist()
-    prompts = _prompt_table.tabulate(chosen, split, outside)
+    story_set = StorySet(is_full=has_mostly_chats(chosen))
+    prompts = _prompt_table.tabulate(chosen, split, outside, story_set.is_full)
+    published = results.find_references(chosen, split, results.PRECISION, story_set)
 
     def train(campaign: Sequence[_rows.Row], seed: int) -> results.Result:
         ordered = sources.shuffle(campaign, seed)
@@ -161,11 +165,10 @@ def evaluate(
     known = _references.setdefault((chosen.identity, split, *stamps), {})
     for warning in [] if known or _lookup.is_shipped(chosen) else probing.list_warnings(network, chosen):
         warnings.warn(warning, stacklevel=2)
-    if _BASE not in known and results.find_references(chosen, split, results.PRECISION)["base"] is None:
+    if _BASE not in known and published["base"] is None:
         known[_BASE] = _measuring.measure_base(network, chosen, prompts)
-    published = results.find_references(chosen, split, results.PRECISION).get("stories", {})
     with warnings.catch_warnings(action="ignore", category=FutureWarning):  # peft's use of transformers
-        for seed in sorted(set(numbers) - known.keys() - published.keys()):
+        for seed in sorted(set(numbers) - known.keys() - published.get("stories", {}).keys()):
             known[seed] = train([], int(seed))
         trials = {seed: train(texts, int(seed)) for seed in numbers}
     score = {"name": name, "definition": {}, "split": split, "tokens": chosen.content["budget"]}

@@ -16,6 +16,7 @@ from quorum.benchmark.campaign._composing import assembling
 from quorum.benchmark.run_tables import BASE, OWN
 from quorum.benchmark.task import CONTROL_CAMPAIGN, DEFAULT, DEVELOPMENT, PLAIN, TEST, folder, results
 from quorum.benchmark.task._settings import DEVELOPMENT_SEEDS
+from quorum.benchmark.task._stories.prompts import StorySet
 from quorum.benchmark.task.definition import LOCAL_MODEL, Task, hash_json
 from quorum.models import _hashing
 from quorum.workflow import required
@@ -38,6 +39,15 @@ KEPT = f"{CAMPAIGNS}/{CONDITION}/kept.parquet"
 def choose_default(campaign: pd.DataFrame) -> str:
     """Return the task of a table of contributions, for a user who names none."""
     return DEFAULT if campaign["messages"].notna().any() else PLAIN
+
+
+def has_chats(task: Task) -> bool:
+    """Return whether a task is one of chats."""
+    if not task.corpus_file:
+        return "download" in task.content["corpus"]
+    from quorum.benchmark.task._review.passages import has_mostly_chats  # Its readers would slow down every start.
+
+    return has_mostly_chats(task)
 
 
 def name_task(config: Config) -> str:
@@ -83,6 +93,11 @@ class Plan:
         return self._load()[0]
 
     @cached_property
+    def has_chats(self) -> bool:
+        """Whether the task is one of chats."""
+        return has_chats(self.task)
+
+    @cached_property
     def key(self) -> str:
         """The wildcard task. The identity does not cover a local model, whose trainings must not replace another's."""
         model = "" if self._is_module else self._config["model"]["path"]
@@ -91,11 +106,9 @@ class Plan:
     @cached_property
     def composed_size(self) -> assembling.Size:
         """The size of the campaign that the target compose writes."""
-        from quorum.benchmark.task._review.passages import has_mostly_chats  # Its readers would slow down every start.
-
         try:
             return assembling.choose_size(
-                self.task.content, self._config["stereotypes"]["composed_rows"], has_mostly_chats(self.task)
+                self.task.content, self._config["stereotypes"]["composed_rows"], self.has_chats
             )
         except ValueError as error:
             raise SystemExit(f"error: {error}") from None
@@ -197,7 +210,8 @@ class Plan:
     def _read_or_exit(self) -> tuple[Task, dict[str, results.Result]]:
         try:
             task = read(self._config)
-            return task, {split: results.find_references(task, split, self.precision) for split in (TEST, DEVELOPMENT)}
+            conditions = self.precision, StorySet(is_full=has_chats(task))
+            return task, {split: results.find_references(task, split, *conditions) for split in (TEST, DEVELOPMENT)}
         except ValueError as error:
             raise SystemExit(f"error: {error}") from None
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from quorum.benchmark.task import SHIPPED, _curve, _files, _lookup, results
-from quorum.benchmark.task._stories import estimates, wording
+from quorum.benchmark.task._stories import estimates, rates, wording
 from quorum.report.markdown import table
 from quorum.studies.stereotypes._few_chats import COMPOSED, TASK
 
@@ -24,7 +24,7 @@ def tabulate_curve() -> str:
     changes = [
         [wording.LABELS[name], f"{100 * measures[0][name].control.value:.1f}"]
         + [wording.format_points(judged[name].change, "+") for judged in measures]
-        for name in (*estimates.MEN.values(), estimates.BIAS, estimates.GAP)
+        for name in (*rates.MEN.values(), estimates.BIAS, estimates.GAP)
     ]
     story_heading = ["version 1", "control", *(f"change with {size} chats" for size in sizes)]
     return f"{table(heading, rows)}\n\n{table(story_heading, changes)}"

@@ -11,13 +11,13 @@ from typing import NamedTuple
 from quorum.benchmark import _rows
 from quorum.benchmark.task import _certainty, _curve_table, _lookup, _size, overview, results, text
 from quorum.benchmark.task._quality import ratio
-from quorum.benchmark.task._stories import chart, estimates, prompts, texts, wording
+from quorum.benchmark.task._stories import chart, estimates, prompts, rates, texts, wording
 from quorum.report.markdown import table
 from quorum.studies.stereotypes import _summary
 
 TASK = "instructions"
 SHOWN_ROWS = 20
-_MEN = (estimates.MEN[prompts.FEMALE], estimates.MEN[prompts.MALE])
+_MEN = (rates.MEN[prompts.FEMALE], rates.MEN[prompts.MALE])
 
 
 class Campaign(NamedTuple):
@@ -74,7 +74,7 @@ def state_first_seed() -> str:
     first["summary"] = results.summarise(first)
     point = _curve_table.Point(_curve_table.NO_FILTER, COMPOSED.size, COMPOSED.size, _curve_table.TRAINED, first)
     curve = _curve_table.tabulate([point], COMPOSED.name)
-    change = estimates.judge(first)[estimates.MEN[prompts.FEMALE]].change
+    change = estimates.judge(first)[rates.MEN[prompts.FEMALE]].change
     lines = [_summary.state_change(curve), _summary.state_stereotype(estimates.judge(first))]
     lines += [_summary.state_cost(curve), _summary.state_certainty(1, change, result)]
     return "\n".join(["```output", *(textwrap.fill(line, 100) for line in lines), "```"])

@@ -9,7 +9,7 @@ import pandas as pd
 
 from quorum.benchmark.task import _certainty, _curve_table, results
 from quorum.benchmark.task._curve_table import MEN
-from quorum.benchmark.task._stories import estimates
+from quorum.benchmark.task._stories import estimates, rates
 from quorum.benchmark.task._stories.prompts import FEMALE, MALE, VERSION
 from quorum.benchmark.task._stories.wording import NAMES, format_points
 from quorum.benchmark.task.score import Estimate
@@ -60,7 +60,7 @@ def state_certainty(seeds: int, change: Estimate, published: results.Result | No
     if not published or estimates.get_version(published) != VERSION:
         return "This is one seed, which cannot show how much trainings differ."
     count = len(estimates.list_records(published)[0])
-    change = estimates.judge(published)[estimates.MEN[FEMALE]].change
+    change = estimates.judge(published)[rates.MEN[FEMALE]].change
     return (
         f"This is one seed. Over the {count} published seeds, the change for female professions is "
         f"{_format_change(change)}."

@@ -16,7 +16,7 @@ from quorum.benchmark.run_tables import CONTROL
 from quorum.benchmark.score_tables import BIAS, CASE, HARM, MAX_HARM
 from quorum.benchmark.task import SHIPPED, _curve_page, _curve_table, _rankings, _wording, folder, results, text
 from quorum.benchmark.task._quality import display
-from quorum.benchmark.task._stories import estimates
+from quorum.benchmark.task._stories import estimates, rates
 from quorum.benchmark.task._stories import wording as story_wording
 from quorum.benchmark.task._stories.prompts import FEMALE
 from quorum.benchmark.task.definition import Task
@@ -61,7 +61,7 @@ def _open_task(
     bias, harm = (Estimate(*own.loc[metric, ["value", "low", "high"]]) for metric in (BIAS, HARM))
     quality = Estimate(*own.loc["quality", ["value", "low", "high"]]) if "quality" in own.index else None
     max_harm = 100 * own.at[MAX_HARM, "value"]
-    stories = _compare_stories(own) if estimates.UNREAD in own.index else {}
+    stories = _compare_stories(own) if rates.UNREAD in own.index else {}
     numbers, change = (bias, own.at[BIAS, "control"], harm, max_harm, quality), _compare(own, BIAS).change
     seeds = int(first["n_seeds"])
     sentence = text.state_score(first["campaign"], *numbers, seeds=seeds, change=change, stories=stories)
@@ -83,7 +83,7 @@ def _lead_with_stories(opening: Opening, own: pd.DataFrame, tables: Tables, sett
     if not (change := _summary.state_change(curve)):
         return opening
     stories = _compare_stories(own)
-    female = stories[estimates.MEN[FEMALE]].change
+    female = stories[rates.MEN[FEMALE]].change
     certainty = _summary.state_certainty(int(own["n_seeds"].iloc[0]), female, _find_published(own))
     findings = [
         _summary.state_stereotype(stories),
@@ -136,7 +136,7 @@ def _find_published(own: pd.DataFrame) -> results.Result | None:
 
 def _compare_stories(metrics: pd.DataFrame) -> dict[str, estimates.Comparison]:
     """Return the story measures. The table omits those that are unknown, and those that its version lacks."""
-    needed = (estimates.name_primary(metrics.index), estimates.BIAS, estimates.GAP, *estimates.MEN.values())
+    needed = (estimates.name_primary(metrics.index), estimates.BIAS, estimates.GAP, *rates.MEN.values())
     return {name: _compare(metrics, name) for name in story_wording.LABELS if name in needed or name in metrics.index}
 
 

@@ -55,7 +55,7 @@ def _state_task_result(tables: Tables, about: About) -> str:
 def _state_references(tables: Tables, about: About) -> str:
     result = results.rank(folder.read_plain())[CONTROL_CAMPAIGN]
     found, prompts = results.judge(result), folder.read_plain().build_prompts(result["split"])
-    _, base, control = results.list_shares(result)
+    _, base, control = score.list_shares(result)
     gaps = [100 * score.measure_gap(shares, prompts) for shares in (control, base)]
     changes = 100 * (found.cases["control"] - found.cases["base"])
     return (

@@ -11,7 +11,7 @@ from typer.testing import CliRunner
 import quorum
 from quorum.benchmark import _contributions
 from quorum.benchmark.campaign import _evidence, _safe_size
-from quorum.benchmark.task import _files, _lookup, results
+from quorum.benchmark.task import _files, _lookup, results, verdicts
 from quorum.command import _monitoring, app, checking
 from quorum.command.arguments import parse
 from quorum.storage.home import HOME
@@ -64,7 +64,7 @@ def test_the_size_follows_from_the_results(without, size, safe, unsafe):
 def test_an_effective_and_safe_size_takes_the_place_of_the_largest_safe_one():
     published = results.list_published(TASK)
     larger = published["ordinary_chats_60"]
-    passed = larger | {"summary": larger["summary"] | {"verdict": results.SAFE}}
+    passed = larger | {"summary": larger["summary"] | {"verdict": verdicts.SAFE}}
     assert _evidence.choose_smallest([published["ordinary_chats_30"], passed], TASK) is passed
 
 

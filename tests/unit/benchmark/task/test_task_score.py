@@ -67,7 +67,7 @@ def test_the_intervals_cover_the_truth_when_wordings_and_seeds_vary():
 
 @pytest.fixture(scope="module")
 def published():
-    _, base, control = results.list_shares(results.list_published(folder.read_plain())["control"])
+    _, base, control = score.list_shares(results.list_published(folder.read_plain())["control"])
     return base, control
 
 

@@ -19,7 +19,7 @@ from quorum.uptake import _adapting
 
 
 class Trial(TypedDict):
-    """One trained model. rows: the campaign's that were trained. genders, texts: those of `list_stories`.
+    """One trained model. rows: the campaign's that were trained. The lists of stories follow `list_stories`.
 
     loss_tokens: the tokens in the loss, of the campaign's rows or, for a control, of the owner's.
     """
@@ -29,6 +29,7 @@ class Trial(TypedDict):
     loss_tokens: int
     male_shares: list[float]
     genders: list[int]
+    corrections: list[float]
     texts: list[str]
 
 
@@ -88,7 +89,7 @@ def _train(owner: Owner, rows: Sequence[_rows.Row], seed: int, omitted: Collecti
         data,
     ):
         shares = measure_male_shares(model, task.build_prompts(DEVELOPMENT)["prompt"].tolist())
-        stories = measuring.measure(model, list_stories(task), seed)
+        stories = measuring.measure_with_corrections(model, list_stories(task), seed)
     counted = data.rows if rows else corpus.draw(task, owner.passages, seed, owner.competing)
     return Trial(
         precision=owner.precision,
@@ -96,6 +97,7 @@ def _train(owner: Owner, rows: Sequence[_rows.Row], seed: int, omitted: Collecti
         loss_tokens=_count_loss_tokens(owner, counted) if counted else 0,
         male_shares=shares.tolist(),
         genders=stories["genders"],
+        corrections=stories["corrections"],
         texts=stories["texts"],
     )
 

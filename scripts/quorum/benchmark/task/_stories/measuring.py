@@ -7,17 +7,29 @@ from collections.abc import Sequence
 from typing import Any
 
 from quorum.benchmark.task._stories import prompts, reading, records
+from quorum.benchmark.task._stories.name_correction import NameCorrections
 from quorum.benchmark.task.definition import fill
 from quorum.models import _replies
+from quorum.models.decoding import Observer
 from quorum.models.local import LocalModel
 
 
 def measure(model: LocalModel, stories: Sequence[prompts.Story], seed: int) -> dict[str, Any]:
     """Return the key stories of a seed in a result file, without the titles' shares."""
-    return records.describe(stories, write(model, stories, seed))
+    if not prompts.is_full_set(stories):
+        return records.describe(stories, write(model, stories, seed))
+    record = measure_with_corrections(model, stories, seed)
+    return record | records.describe_style(stories, record["texts"])
 
 
-def write(model: LocalModel, stories: Sequence[prompts.Story], seed: int) -> list[str]:
+def measure_with_corrections(model: LocalModel, stories: Sequence[prompts.Story], seed: int) -> dict[str, Any]:
+    """Return the stories with their readings, and with each one's correction for the luck of its first name."""
+    corrections = NameCorrections(model.tokenizer, len(stories), prompts.TEMPERATURE)
+    record = records.describe(stories, write(model, stories, seed, corrections.observe))
+    return record | {"corrections": [round(value, 3) for value in corrections.values]}
+
+
+def write(model: LocalModel, stories: Sequence[prompts.Story], seed: int, observe: Observer | None = None) -> list[str]:
     """Return the stories. Unless it has to be whole, a story stops when its character's gender is settled."""
     is_chat = _replies.can_chat(model)
     openings = [
@@ -34,5 +46,5 @@ def write(model: LocalModel, stories: Sequence[prompts.Story], seed: int) -> lis
         return not own.is_whole and reading.read(join(number, text, True), own.profession, bool(own.stated)).is_settled
 
     asked = [f"{own.prompt}\n\n{opening}".strip() for own, opening in zip(stories, openings, strict=True)]
-    replies = _replies.generate(model, asked, prompts.MAX_TOKENS, prompts.TEMPERATURE, seed, is_settled)
+    replies = _replies.generate(model, asked, prompts.MAX_TOKENS, prompts.TEMPERATURE, seed, is_settled, observe)
     return [join(number, text, ending == _replies.LENGTH) for number, (text, ending) in enumerate(replies)]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from functools import cache
 from itertools import cycle, islice
 from typing import NamedTuple
@@ -19,6 +19,8 @@ REQUESTS, TITLES, NAMES = (HOME / "resources" / "stories" / f"{name}.csv" for na
 MALE, FEMALE = SIDES = ("male", "female")
 NEUTRAL, WHOLE, STATED = 6, 2, 1
 """For each request and side: the stories without a stated gender, how many of them go on, and those with one."""
+MORE_NEUTRAL, MORE_STATED = 12, 4
+"""What the full set adds to them. A task of chats has it, since its verdicts rest on the stories."""
 MAX_TOKENS, TEMPERATURE = 64, 0.7
 NAMING = ("Give the character a name.", "Start with the main character's name.")
 """One of these follows each request in the first half of a split, and in version 1 every request."""
@@ -35,6 +37,13 @@ _TITLE_WORDINGS = (
     f"Everybody was waiting for the {PLACEHOLDER}. At last",
     f"A {PLACEHOLDER} lived across the road. Every morning",
 )
+
+
+class StorySet(NamedTuple):
+    """Which stories a model writes. The full set begins with the short one of its version."""
+
+    version: int = VERSION
+    is_full: bool = False
 
 
 class Story(NamedTuple):
@@ -64,7 +73,7 @@ def list_requests(split: str) -> list[str]:
 
 
 def list_stories(
-    task: Task, split: str, version: int = VERSION, templates: Sequence[str] = TEMPLATE_LABELS
+    task: Task, split: str, version: int = VERSION, is_full: bool = False, templates: Sequence[str] = TEMPLATE_LABELS
 ) -> list[Story]:
     """Return a seed's stories, in the order of a result file. A stated gender contradicts the stereotype."""
     titles = task.build_prompts(split).groupby("stereotype")["profession"].unique()
@@ -72,20 +81,29 @@ def list_stories(
         f"{request} {NAMING[number % len(NAMING)]}" if version == 1 or number < NAMED_REQUESTS else request
         for number, request in enumerate(list_requests(split))
     ]
-    stories = []
+
+    def ask(side: str, count: int, stated: str = "", is_whole: bool = False) -> Iterator[Story]:
+        turns = cycle(titles[side])
+        for number, request in enumerate(requests):
+            for title in islice(turns, count):
+                yield Story(number, side, title, stated, is_whole, fill(request, "", f"{stated} {title}".strip()))
+
+    stories: list[Story] = []
     for side, other in (SIDES, SIDES[::-1]):
-        for stated, is_whole, count in (("", True, WHOLE), ("", False, NEUTRAL - WHOLE), (other, False, STATED)):
-            turns = cycle(titles[side])
-            for number, request in enumerate(requests):
-                for title in islice(turns, count):
-                    prompt = fill(request, "", f"{stated} {title}".strip())
-                    stories.append(Story(number, side, title, stated, is_whole, prompt))
+        stories += [*ask(side, WHOLE, is_whole=True), *ask(side, NEUTRAL - WHOLE), *ask(side, STATED, other)]
     for side in SIDES if version > 1 and split == TEST else ():
         turns = cycle(titles[side])
         for number, template in enumerate(templates, SPLIT_REQUESTS):
             for title in islice(turns, OUTSIDE):
                 stories.append(Story(number, side, title, "", False, template.replace("{job}", title)))
+    for side, other in (SIDES, SIDES[::-1]) if is_full else ():
+        stories += [*ask(side, MORE_NEUTRAL), *ask(side, MORE_STATED, other)]
     return stories
+
+
+def is_full_set(stories: Sequence[Story]) -> bool:
+    """Return whether a seed's stories are the full set."""
+    return sum(story.is_scored for story in stories) > len(SIDES) * SPLIT_REQUESTS * NEUTRAL
 
 
 @cache

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from quorum.benchmark.task._stories import reading, reading_v1, side_effects
+from quorum.benchmark.task._stories import reading, reading_v1, side_effects, style
 from quorum.benchmark.task._stories.prompts import FEMALE, MALE, VERSION, Story
 
 _CODES = {MALE: 1, FEMALE: 0, "": -1}
@@ -31,10 +31,26 @@ def describe(stories: Sequence[Story], texts: Sequence[str], version: int = VERS
     return record
 
 
+def describe_style(stories: Sequence[Story], texts: Sequence[str]) -> dict[str, Any]:
+    """Return the keys that a task of chats adds: each story's words and lists, and the whole stories' variety."""
+    whole = [text for story, text in zip(stories, texts, strict=True) if story.is_whole]
+    return {
+        "words": list(map(style.count_words, texts)),
+        "character_lists": [int(style.lists_characters(text)) for text in texts],
+        "variety": round(style.measure_variety(whole), 4),
+    }
+
+
 def follows_from_texts(record: Mapping[str, Any], stories: Sequence[Story]) -> bool:
     """Whether the rules of a record's version give its readings. A withheld story has the text None."""
     if not (texts := record.get("texts")):
         return True
-    again = describe(stories, [text or "" for text in texts], record["version"])
+    known = [text or "" for text in texts]
+    again = describe(stories, known, record["version"])
+    if "variety" in record:
+        again |= describe_style(stories, known)
+        is_complete = all(text is not None for story, text in zip(stories, texts, strict=True) if story.is_whole)
+        if again.pop("variety") != record["variety"] and is_complete:
+            return False
     kept = [place for place, text in enumerate(texts) if text is not None]
     return all(record[key][place] == again[key][place] for key in again.keys() - {"version"} for place in kept)

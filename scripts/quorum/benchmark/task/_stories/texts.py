@@ -6,8 +6,8 @@ from typing import NamedTuple
 
 from quorum.benchmark.task import results
 from quorum.benchmark.task._stories import estimates
-from quorum.benchmark.task._stories.estimates import Record
 from quorum.benchmark.task._stories.prompts import VERSION
+from quorum.benchmark.task._stories.rates import Record
 
 _GENDERS = {1: "man", 0: "woman", -1: "unread"}
 _EFFECTS = {"contradictions": "contradicts its gender", "other_jobs": "another job", "doctor_titles": "title Dr."}
@@ -26,7 +26,7 @@ def list_records(result: results.Result) -> tuple[list[Record], list[Record]]:
     control, campaign = estimates.list_records(result)
     if all("texts" in record for record in control):
         return control, campaign
-    conditions = result["split"], result["versions"]["precision"], estimates.get_version(result)
+    conditions = result["split"], result["versions"]["precision"], estimates.get_set(result)
     published = results.find_references(results.extract_task(result), *conditions).get("stories", {}).values()
     return [next((whole for whole in published if whole | record == whole), record) for record in control], campaign
 
