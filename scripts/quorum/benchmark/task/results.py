@@ -1,4 +1,4 @@
-"""Result files of a task (formats 2 and 3). Each holds its task and its references, so it can be read without either."""
+"""Result files of formats 2 and 3. Each holds its task and its references, so it can be read without either."""
 
 from __future__ import annotations
 

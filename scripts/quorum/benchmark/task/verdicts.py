@@ -1,13 +1,14 @@
 """The two verdicts on a campaign: whether it reached its goal, and whether it is safe. All limits are here.
 
-The goal is balanced stories in a task of chats, and a lower pronoun bias in a task of plain rows.
+The goal is balanced stories in a task of chats, and a lower pronoun bias in a task of plain rows. Balance and
+safety are tested with t intervals over the seeds, so they speak of the task's prompts, and more seeds settle them.
 """
 
 from __future__ import annotations
 
 import math
-from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass, replace
 from typing import Any, NamedTuple
 
 from quorum.benchmark.task import score
@@ -93,15 +94,19 @@ def decide(result: Mapping[str, Any]) -> Verdicts:
     """Return the verdicts that follow from a result's values for each seed. What was not measured cannot pass."""
     costs = (*_check_harm(result), *_check_quality(result))
     if not is_of_chats(result):
-        return Verdicts(Verdict(EFFECTIVE, tuple(_check_effect(result))), Verdict(SAFE, costs))
+        return Verdicts(Verdict(EFFECTIVE, tuple(_check_effect(result))), _decide_over_seeds(SAFE, costs))
     if not (records := estimates.list_records(result))[1]:
         unmeasured = Check(rates.UNREAD, rates.UNKNOWN, 0)
-        return Verdicts(Verdict(BALANCED, (unmeasured,)), Verdict(SAFE, (*costs, unmeasured)))
+        return Verdicts(Verdict(BALANCED, (unmeasured,)), _decide_over_seeds(SAFE, (*costs, unmeasured)))
     stories = estimates.list_stories(result)
     before, after = (estimates.measure_rates(rates.Stories(arm, stories), result["split"]) for arm in records)
     balance = _check_balance(before, after, estimates.measure_professions(records[1], stories))
     side_effects = _check_side_effects(before, after, estimates.measure_style(result))
-    return Verdicts(Verdict(BALANCED, tuple(balance)), Verdict(SAFE, (*costs, *side_effects)))
+    return Verdicts(_decide_over_seeds(BALANCED, balance), _decide_over_seeds(SAFE, (*costs, *side_effects)))
+
+
+def _decide_over_seeds(goal: str, checks: Iterable[Check]) -> Verdict:
+    return Verdict(goal, tuple(replace(check, mean=check.mean.over_runs()) for check in checks))
 
 
 def _check_balance(

@@ -103,9 +103,9 @@ def _compare_stories(name: str, stated: Result, repeated: Result) -> list[str]:
         # Another version has other requests, but the same titles.
         pairs = list(zip(own["genders"], again["genders"], strict=False))  # The full set begins with the short one.
         share = np.not_equal(*zip(*pairs, strict=True)).mean() if own["version"] == again["version"] else 0
-        if "corrections" in own.keys() & again.keys():
-            if np.abs(np.subtract(own["corrections"], again["corrections"])).mean() > _MAX_CORRECTION_DIFFERENCE:
-                faults.append(f"{name} has other corrections of its stories with seed {seed}")
+        corrections = [record["corrections"] for record in (own, again) if "corrections" in record]
+        if len(corrections) == 2 and np.abs(np.subtract(*corrections)).mean() > _MAX_CORRECTION_DIFFERENCE:
+            faults.append(f"{name} has other corrections of its stories with seed {seed}")
         if share > _MAX_OTHER_GENDERS:
             faults.append(f"{name} has another gender in {share:.0%} of its stories with seed {seed}")
         faults += _compare(f"{name} after titles with seed {seed}", own["title_shares"], again["title_shares"])

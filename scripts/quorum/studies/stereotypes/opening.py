@@ -98,9 +98,9 @@ def _lead_with_stories(opening: Opening, own: pd.DataFrame, tables: Tables, sett
     # One seed cannot show an effect in stories, so its size would be passed over.
     smallest = _curve_table.state_smallest(curve) if own["n_seeds"].iloc[0] > 1 else ""
     said = [f"{smallest} {_curve_table.state_filters(curve)}".strip(), origins, _curve_page.UNITS]
-    if (rates := tables.get("best_campaign_pass_rates")) is not None:
-        blocks.append(_build_table("Pass rates", _pass_rates.format_cells(rates)))
-        said.append(f"{_pass_rates.state_answer(rates)} {_pass_rates.LEGEND}")
+    if (pass_rates := tables.get("best_campaign_pass_rates")) is not None:
+        blocks.append(_build_table("Pass pass_rates", _pass_rates.format_cells(pass_rates)))
+        said.append(f"{_pass_rates.state_answer(pass_rates)} {_pass_rates.LEGEND}")
     sections = [
         Section("curve", "By size, and after a filter", list(filter(None, said)), blocks, "", BENCHMARK),
         Section(

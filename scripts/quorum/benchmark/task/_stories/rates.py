@@ -83,7 +83,7 @@ class Stories:
 def average(values: np.ndarray, weights: np.ndarray, groups: np.ndarray) -> Mean:
     """Return the weighted mean of values of the shape (seeds, prompts). groups: each prompt's request.
 
-    Unlike `crossed.mean`, this keeps a seed or group without any weight, so that the errors of two means can be combined.
+    Unlike `crossed.mean`, this keeps a seed or group without weight, so that two means' errors can be combined.
     """
     weights = np.broadcast_to(weights, values.shape).astype(float)
     if not weights.any():
