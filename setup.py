@@ -43,7 +43,7 @@ setup(
             "resources/paper_reference.csv",
             "resources/targets.csv",
             "resources/axes/*/*",
-            "resources/campaigns/*",
+            "resources/campaigns/**/*",
             "resources/examples/*",
             "resources/lexicons/*",
             "resources/published/**/*",
