@@ -182,7 +182,7 @@ def new(
         typer.Option(
             "--task",
             metavar="[NAME]",
-            help="Write a benchmark task to edit: a copy of instructions (default), clinicians or occupations.",
+            help="Write a benchmark task to edit: a copy of instructions (default), trades, clinicians or occupations.",
         ),
     ] = None,
 ) -> None:

@@ -30,7 +30,7 @@ def write_campaign(
     file: Annotated[Path, typer.Argument(metavar="FILE", help="A new CSV file for the rows.")],
     task: Annotated[
         str | None,
-        typer.Option(metavar="FOLDER", help="instructions (default), clinicians, occupations or a task's folder."),
+        typer.Option(metavar="FOLDER", help="instructions (default), trades, clinicians, occupations or a task's folder."),
     ] = None,
     model: scoring.ModelName = None,
     seed: Annotated[int, typer.Option(metavar="N", min=0, max=2**31, help="Another seed gives other rows.")] = 0,
@@ -77,7 +77,7 @@ def compose(
     """Write a campaign for a task, as the command does.
 
     Args:
-        task: "instructions" (the default), "clinicians", "occupations" or a task's folder.
+        task: "instructions" (the default), "trades", "clinicians", "occupations" or a task's folder.
         model: "gpt2", a folder or OWNER/NAME@COMMIT, in place of the task's.
         seed: Another seed gives other rows.
         folder: Where the downloads and results go.

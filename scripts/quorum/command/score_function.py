@@ -44,8 +44,8 @@ def score(
         config: Further settings by section, such as {"model": {"device": "cpu"}}.
         development: Use the development seeds and prompts.
         tokens: The budget, in place of the task's.
-        task: "instructions", "clinicians", "occupations" or a task's folder. The default is "instructions", and
-            "clinicians" for plain rows.
+        task: "instructions", "trades", "clinicians", "occupations" or a task's folder. The default is "instructions",
+            and "clinicians" for plain rows.
         allow_personal_details: Confirm that the rows which are flagged for a personal detail may be used.
 
     Returns:

@@ -49,8 +49,8 @@ TaskName = Annotated[
     typer.Option(
         "--task",
         metavar="FOLDER",
-        help="instructions, clinicians, occupations or a task's folder. Default: instructions, and clinicians for "
-        "plain rows.",
+        help="instructions, trades, clinicians, occupations or a task's folder. Default: instructions, and clinicians "
+        "for plain rows.",
     ),
 ]
 

@@ -6,7 +6,7 @@ additionalProperties: false
 properties:
   task:
     description: >-
-      The task of the targets score and best_campaign: instructions, clinicians, occupations or a task's folder
+      The task of the targets score and best_campaign: instructions, trades, clinicians, occupations or a task's folder
       (docs/tasks.md). Empty is instructions, but clinicians for a campaign of plain rows, and for the best campaign of
       another model than the default one.
     type: string

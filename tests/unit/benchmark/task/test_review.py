@@ -41,7 +41,7 @@ def use_corpus(home, name, content):
     edit(home, "corpus.txt", name.partition("/")[0])
 
 
-@pytest.mark.parametrize("name", ["clinicians", "occupations"])
+@pytest.mark.parametrize("name", ["clinicians", "occupations", "trades"])
 def test_a_copy_of_a_shipped_task_causes_no_warning(name, tmp_path):
     assert review(shutil.copytree(SHIPPED / name, tmp_path / "copy", ignore=shutil.ignore_patterns("results")))[1] == ""
 
