@@ -49,7 +49,7 @@ class Check:
     @property
     def fails(self) -> bool:
         """Whether the 95% interval lies wholly outside the limits."""
-        low, high = self.mean.interval(self._failing_confidence)
+        low, high = self.mean.interval(self.failing_confidence)
         allowance = self.allowance if self.seeds == 1 else 0
         if self.seeds == 1 and math.isnan(low):
             low = high = self.mean.value
@@ -65,12 +65,13 @@ class Check:
         if self.seeds < 2 or math.isnan(self.mean.value):
             return None
         distance = min(abs(self.mean.value - limit) for limit in (self.least, self.most))
-        confidence = self.confidence if self.is_within else self._failing_confidence
+        confidence = self.confidence if self.is_within else self.failing_confidence
         more = range(self.seeds + 1, MOST_SEEDS + 1)
         return next((seeds for seeds in more if self.mean.forecast_margin(seeds, confidence) < distance), None)
 
     @property
-    def _failing_confidence(self) -> float:
+    def failing_confidence(self) -> float:
+        """That of the interval which must lie outside the limits."""
         return 1 - (1 - CONFIDENCE) / self.family
 
     def _contains(self, low: float, high: float) -> bool:
