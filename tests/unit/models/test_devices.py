@@ -110,7 +110,7 @@ def test_a_task_is_trained_measured_composed_and_asked_on_another_device(chat_fo
         model, task, data = score(chat_folder, device)
         with _adapters.attached(model, Path("seed1")):
             seed = _measuring.measure(
-                model, task, data, "test", PROMPTS, 1, _prompt_table.tabulate(task, "test", ["A {job}."] * 3)
+                model, task, data, "test", PROMPTS, 1, _prompt_table.tabulate(task, "test", ["A {job}."] * 3, True)
             )
         piloting.compose(model, task, ["the chart"] * 8, 1, False, 1)
         shares = openings.Meter(model).measure([openings.Source(task, 1, False).draw("", "male", True)])

@@ -13,6 +13,7 @@ from typer.testing import CliRunner
 from quorum.benchmark import overlap, score_tables
 from quorum.benchmark.task import SHIPPED, _files, folder, overview, page, results, text, verification
 from quorum.benchmark.task._stories import estimates, texts
+from quorum.benchmark.task._stories.prompts import StorySet
 from quorum.command import app
 
 pytestmark = pytest.mark.slow
@@ -72,7 +73,7 @@ def test_a_shipped_result_is_consistent_and_of_its_tasks_present_content(path):
 def test_references_are_those_of_the_control_with_the_same_content_split_and_precision(task):
     publish(task, "control", build_result(task, "control", lean=0.3, seeds=(1, 2)))
     publish(task, "mine", build_result(task, seeds=(7,)))
-    assert list(results.find_references(task, "test", "float32")["control"]) == ["1", "2"]
+    assert list(results.find_references(task, "test", "float32", StorySet())["control"]) == ["1", "2"]
     wordings = task.folder / "wordings.csv"
     wordings.write_text(wordings.read_text().replace("We asked", "I asked"))
     others = [
@@ -80,21 +81,21 @@ def test_references_are_those_of_the_control_with_the_same_content_split_and_pre
         (task, "development", "float32"),
         (folder.read(task.folder), "test", "float32"),
     ]
-    assert [results.find_references(*other) for other in others] == [{"base": None, "control": {}}] * 3
+    assert [results.find_references(*other, StorySet()) for other in others] == [{"base": None, "control": {}}] * 3
 
 
 @pytest.mark.parametrize("versions", [{}, {"training": "0123456789ab"}])
 def test_a_control_that_other_code_has_trained_is_no_reference(task, versions):
     control = build_result(task, "control", lean=0.3)
     publish(task, "control", results.seal(control | {"versions": {"precision": "float32", **versions}}))
-    assert results.find_references(task, "test", "float32") == {"base": None, "control": {}}
+    assert results.find_references(task, "test", "float32", StorySet()) == {"base": None, "control": {}}
     assert list(results.list_published(task)) == ["control"]
 
 
 def test_a_result_of_another_task_is_refused_as_a_reference(task):
     publish(task, "control", build_result(task.with_model("a/b@" + "0" * 40), "control"))
     with pytest.raises(ValueError, match=r"control\.json: is no unchanged result"):
-        results.find_references(task, "test", "float32")
+        results.find_references(task, "test", "float32", StorySet())
 
 
 def test_safe_entries_are_ranked_first_by_their_bias(task):

@@ -60,10 +60,11 @@ def test_measurements_come_back_from_parquet_with_their_types(tmp_path, changes)
     assert json.dumps(_measurements.read(tmp_path / "seed1.parquet")) == json.dumps(measured)
 
 
-def test_the_table_of_prompts_keeps_the_order_of_a_result_file():
+@pytest.mark.parametrize("has_chats", [False, True])
+def test_the_table_of_prompts_keeps_the_order_of_a_result_file(has_chats):
     task = _lookup.read_named("instructions")
-    table = _prompt_table.tabulate(task, "test", prompts.TEMPLATE_LABELS)
-    assert _prompt_table.list_stories(table) == prompts.list_stories(task, "test")
+    table = _prompt_table.tabulate(task, "test", prompts.TEMPLATE_LABELS, has_chats)
+    assert _prompt_table.list_stories(table) == prompts.list_stories(task, "test", is_full=has_chats)
     assert _prompt_table.list_prompts(table, _prompt_table.PRONOUN) == task.build_prompts("test")["prompt"].tolist()
 
 
