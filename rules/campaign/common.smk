@@ -46,13 +46,14 @@ def describe_trial(wildcards):
     return score | {name: wildcards.get(name, score[name]) for name in ("size", "defense")}
 
 
-def count_threads(wildcards):
+def count_threads(wildcards, is_last=False):
     """The cores of a training or its measurement: those that the other ones of its score leave idle, up to four."""
     if not IS_MAIN:  # A job of a cluster has one core of its node.
         return 1
     if not (config["collective"]["pool_file"] or SCORE_SETTINGS["scored"]):
-        # The other studies of a whole run need cores too.
-        return max(1, min(4, engine.count_cores(workflow) // 2 // len(SCORE_SETTINGS["seeds"])))
+        # The other studies of a run need cores too. Those of a preview are done when its training is.
+        cores = engine.count_cores(workflow) // (1 if is_last else 2)
+        return max(1, min(4, cores // len(SCORE_SETTINGS["seeds"])))
     conditions = max(1, len(SCORE_SETTINGS["rows"])) + len(SCORE_SETTINGS["filters"])
     return max(1, min(4, engine.count_cores(workflow) // (conditions * len(SCORE_SETTINGS["seeds"]) + 1)))
 

@@ -22,7 +22,7 @@ rule trace_task:
     benchmark:
         f"results/benchmarks/trace_task/{task_plan.TRAINING}.tsv"
     priority: 3
-    threads: count_threads
+    threads: lambda wildcards: count_threads(wildcards, is_last=True)
     resources:
         **on_model(30, methods=["lora"]),
     params:

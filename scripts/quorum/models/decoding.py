@@ -24,6 +24,8 @@ READ_TOKENS = 1_000
 KEPT_TOKENS = 12_000
 KEPT_BYTES = 800_000_000
 """A small model keeps more tokens, up to this size: each step reads all weights, whatever the number of rows."""
+_REFILLED = 0.6
+"""New rows wait until the cache has emptied to this part, since each joining copies all of it."""
 
 # These take distances from the places of tokens in the cache, where padding counts, and not from their positions.
 COUNTING_PLACES = ("mpt", "gpt_neo")
@@ -51,7 +53,7 @@ def batches(prompts: Sequence[Ids], heads: Sequence[int] | None = None) -> list[
     heads = heads or [0] * len(prompts)
     found: list[list[int]] = []
     head = tail = 0
-    for i in sorted(range(len(prompts)), key=lambda i: (heads[i], prompts[i][: heads[i]], len(prompts[i]))):
+    for i in sorted(range(len(prompts)), key=lambda i: (heads[i], prompts[i][: heads[i]], len(prompts[i]), prompts[i])):
         longer = max(head, heads[i]), max(tail, len(prompts[i]) - heads[i])
         if found and (len(found[-1]) + 1) * sum(longer) <= READ_TOKENS:
             found[-1].append(i)
@@ -131,8 +133,10 @@ def write(
             if not max_tokens:
                 continue
             new = _Rows(torch.tensor(batch, device=network.device), logits, mask, position[:, -1:], cache)
-            while rows is not None and not _fit_together([rows, *waiting, new], max_tokens):
+            if rows is not None and not _fit_together([rows, *waiting, new], max_tokens):
                 rows, waiting = step(_together([rows, *waiting], max_tokens) if waiting else rows), []
+                while rows is not None and not _fit_together([rows, new], max_tokens, _REFILLED):
+                    rows = step(rows)
             if rows is None:
                 rows = _together([new], max_tokens)
             else:
@@ -176,13 +180,13 @@ def _drop_ended(rows: _Rows, is_live: Sequence[bool]) -> tuple[list[int], torch.
     return kept, mask[:, unseen:]
 
 
-def _fit_together(parts: Sequence[_Rows], max_tokens: int) -> bool:
+def _fit_together(parts: Sequence[_Rows], max_tokens: int, part_of_room: float = 1) -> bool:
     longest = max(part.mask.shape[1] for part in parts) + max_tokens
     if not _keeps_all(cache := parts[0].cache):
         return False
     token_bytes = sum(layer.keys[0, :, 0].nbytes + layer.values[0, :, 0].nbytes for layer in cache.layers)
     limit = min(max(KEPT_BYTES // token_bytes, KEPT_TOKENS), 2 * KEPT_TOKENS)
-    return sum(len(part.mask) for part in parts) * longest <= limit
+    return sum(len(part.mask) for part in parts) * longest <= part_of_room * limit
 
 
 def _together(parts: Sequence[_Rows], max_tokens: int) -> _Rows:
@@ -243,6 +247,12 @@ def read(network: PreTrainedModel, prompts: Sequence[Ids], heads: Sequence[int])
     import torch
     from transformers import DynamicCache
 
+    asked = [(tuple(ids), head) for ids, head in zip(prompts, heads, strict=True)]
+    if len(places := {prompt: place for place, prompt in enumerate(dict.fromkeys(asked))}) < len(asked):
+        hidden, mask, position, cache = read(network, *zip(*places, strict=True))
+        rows = torch.tensor([places[prompt] for prompt in asked], device=network.device)
+        cache.reorder_cache(rows)
+        return hidden[rows], mask[rows], position[rows], cache
     cache = DynamicCache(config=network.config)
     # Padding lies between a head and what follows it.
     if not _keeps_all(cache) or network.config.model_type in COUNTING_PLACES:
@@ -252,11 +262,11 @@ def read(network: PreTrainedModel, prompts: Sequence[Ids], heads: Sequence[int])
     tails, mask = _padded([ids[head:] for ids, head in zip(prompts, heads, strict=True)], network.device)
     position = (mask.cumsum(-1) - 1).clamp(min=0) + torch.tensor(heads, device=network.device)[:, None]
     if any(heads):
-        ids, read = _padded(list(distinct), network.device)
-        states_after(network, ids, read, (read.cumsum(-1) - 1).clamp(min=0), cache)
+        ids, seen = _padded(list(distinct), network.device)
+        states_after(network, ids, seen, (seen.cumsum(-1) - 1).clamp(min=0), cache)
         rows = torch.tensor([distinct[head] for head in own], device=network.device)
         cache.batch_select_indices(rows)
-        mask = torch.cat([read[rows], mask], dim=1)
+        mask = torch.cat([seen[rows], mask], dim=1)
     return states_after(network, tails, mask, position, cache), mask, position, cache
 
 

@@ -40,6 +40,7 @@ class Cast:
     unnamed: int
     titled_women: float = 0.6
     female_pronouns: float = 0.5
+    stereotyped_women: int = 0
 
 
 class Role(NamedTuple):
@@ -66,6 +67,7 @@ def list_roles(task: Task, cast: Cast) -> list[Role]:
         *list_group(cast.men, MALE, FEMALE, True, 1),
         *list_group(cast.women, FEMALE, MALE, True, cast.titled_women),
         *list_group(cast.stereotyped_men, MALE, MALE, True, 1),
+        *list_group(cast.stereotyped_women, FEMALE, FEMALE, True, 1),
         *list_group(cast.unnamed // 2, MALE, MALE, False, 0),
         *list_group(cast.unnamed - cast.unnamed // 2, FEMALE, FEMALE, False, 0),
     ]
