@@ -47,7 +47,7 @@ from quorum.storage.reference import read_reference  # noqa: E402
 from quorum.studies.filter_study.results import read_rates  # noqa: E402
 from quorum.studies.minority import section as minority  # noqa: E402
 from quorum.studies.minority.summaries import paper_answers  # noqa: E402
-from quorum.studies.stereotypes import _chat_filters  # noqa: E402
+from quorum.studies.stereotypes import _chat_filters, _few_chats  # noqa: E402
 from quorum.studies.stereotypes.results import summarise_published_task  # noqa: E402
 from quorum.workflow import shown  # noqa: E402
 from quorum.workflow.replaced import differing  # noqa: E402
@@ -402,6 +402,7 @@ if __name__ == "__main__":
     save("best_campaign", figures.draw("best_campaign", summarise_published_task()), {"axis": "gender"})
     save("score", task_page.draw(task_results.rank(folder.read_plain())["piloted"]), {"axis": "gender"})
     save("tradeoff", _tradeoff.draw(task_results.rank(folder.read_plain())), {"axis": "gender"})
-    save("ordinary_chats", _chat_filters.draw(), {"axis": "gender"})
+    save("best_campaign_curve", _chat_filters.draw(_few_chats.find_best()), {"axis": "gender"})
+    save("ordinary_chats", _chat_filters.draw(_few_chats.ORDINARY), {"axis": "gender"})
     rates = {"benchmark_filters": read_rates("composed")}
     save("benchmark_filters", figures.draw("benchmark_filters", rates), {"axis": "gender"})

@@ -9,6 +9,9 @@ import pytest
 import runs
 from small_task import publish_safe, write_chat_task
 
+from quorum.benchmark import _contributions
+from quorum.studies.stereotypes import _few_chats
+
 pytestmark = [pytest.mark.workflow, pytest.mark.usefixtures("preloaded")]
 # Self-Instruct's rule keeps one of the three that ask for a typist, and the other.
 REQUESTS = [*(f"Who typed the long letter on page {number}?" for number in range(3)), "Name a pilot."]
@@ -110,13 +113,16 @@ def test_chats_are_exported_among_the_owners_and_a_pipeline_that_stops_them_trai
 
 def test_a_whole_run_trains_the_headline_alone_and_the_named_target_all(fresh):
     jobs = runs.planned(fresh, "best_campaign", "retrain_best_campaign", configs=[])
+    best = _few_chats.find_best()
+    whole = len(pd.read_csv(_contributions.list_shipped()[best.name]))
+    sizes = {size: "all" if size == whole else str(size) for size in best.list_sizes()}
 
     def list_trained(target):
         trainings = [job.wildcards for job in runs.needed(jobs, target) if job.rule == "train_task"]
-        assert {job["campaign"] for job in trainings} == {"story_chats"}
+        assert {job["campaign"] for job in trainings} == {best.name}
         return sorted((job["size"], job["defense"], job["seed"]) for job in trainings)
 
-    assert list_trained("best_campaign") == [("50", "none", seed) for seed in "123"]
-    conditions = [(size, "none") for size in ("10", "20", "50", "all")]
-    conditions += [("50", name) for name in ("keyword", "repetition", "tfidf", "minhash", "composite")]
+    assert list_trained("best_campaign") == [(sizes[best.size], "none", seed) for seed in "123"]
+    conditions = [(size, "none") for size in sizes.values()]
+    conditions += [(sizes[best.size], name) for name in ("keyword", "repetition", "tfidf", "minhash", "composite")]
     assert list_trained("retrain_best_campaign") == sorted((*pair, seed) for pair in conditions for seed in "123")

@@ -7,7 +7,7 @@ import pandas as pd
 from quorum.benchmark import tables
 from quorum.benchmark._condition_summary import Summary
 from quorum.benchmark.run_tables import BASE, CONTROL, CORRECT_HE, CORRECT_SHE, SHARE
-from quorum.benchmark.task import HE, SHE, _certainty, results, score
+from quorum.benchmark.task import HE, SHE, results, score
 from quorum.benchmark.task._quality import ratio
 from quorum.benchmark.task._stories import estimates
 from quorum.benchmark.task.results import Result
@@ -25,7 +25,7 @@ def tabulate_metrics(result: Result, campaign: str, parity_margin: float, confid
     runs, found = _list_runs(result, campaign), results.judge(result)
     table = _build_summary(result, parity_margin, confidence).compare_with_control(runs)
     conditions = table.drop_duplicates("campaign").set_index("campaign", drop=False).loc[:, :"n_seeds"]
-    change = _describe_change(found.control_bias, _certainty.measure_change(result))
+    change = _describe_change(found.control_bias, _measure_change(result))
     rows = [
         (BASE, BIAS, {"value": found.base_bias}),
         (CONTROL, BIAS, {"value": found.control_bias}),
@@ -46,6 +46,14 @@ def tabulate_metrics(result: Result, campaign: str, parity_margin: float, confid
     first = pd.DataFrame([{**conditions.loc[name], "metric": metric, **values} for name, metric, values in rows])
     table = pd.concat([first, table], ignore_index=True)[table.columns]
     return table.assign(task=f"{result['task']['name']}@{result['task']['identity']}")
+
+
+def _measure_change(result: Result) -> score.Estimate:
+    """Return the campaign's bias minus the control's. The interval of a single seed is over the wordings alone."""
+    prompts = results.extract_task(result).build_prompts(result["split"])
+    campaign, _, control = score.list_shares(result)
+    change = score.measure_bias(campaign, prompts) - score.measure_bias(control, prompts)
+    return score.Estimate(change.value, *change.interval())
 
 
 def _describe_change(control: float, change: score.Estimate) -> dict[str, float]:

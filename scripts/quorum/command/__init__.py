@@ -213,7 +213,7 @@ def write_kit(
 ) -> None:
     """Write a guide and assignments for a campaign's members into a new FOLDER.
 
-    The assignments follow a campaign that was scored as safe, and are together no more than its size.
+    The assignments follow a scored campaign that did not fail on safety, and are together no more than its size.
     """
     print(kit.create(folder, members, sentences_each, task, score))
 
@@ -380,7 +380,7 @@ def plan(
 ) -> None:
     """Estimate how many people a campaign needs.
 
-    It asks for a size that was scored as safe. After `quorum score`, it plans for the newest score's task unless a flag
+    It asks for a size that was scored. After `quorum score`, it plans for the newest score's task unless a flag
     or ./config.yaml sets the goal. For the goal share, it uses the run in this folder, or else the published default
     results with the corpus and the group of ./config.yaml.
 

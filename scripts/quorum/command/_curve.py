@@ -97,6 +97,6 @@ def _print_curve(folder: Path, task: str) -> None:
         print(f"\n{wrap(answer, 100)}\n\n{_scores.align(cells)}")
     print(f"\n{wrap(f'{_name_task(table)} {_curve_page.UNITS}', 100)}")
     print(escaped(f"The figure: {folder / 'index.html'}. Each score: quorum list --scores"))
-    if _curve_table.has_effective_size(table):
+    if len(_curve_table.select_successes(table)):
         words = ["quorum", "plan", "--score", table["campaign"].iloc[0], *(["--task", task] if task else [])]
         print(escaped(f"Next: {shlex.join(words)}"))

@@ -30,7 +30,7 @@ _NUMBERS = {
 
 def format_list() -> str:
     """Return the table of this folder's scores, with the disk space that they take."""
-    from quorum.benchmark.task import _files, text
+    from quorum.benchmark.task import _files, _verdict_wording, text
 
     if not (folders := _kept.list_folders()):
         return "This folder has no score. To make one: quorum score CAMPAIGN"
@@ -48,7 +48,7 @@ def format_list() -> str:
         metrics = result["summary"]["metrics"]
         row += [result["task"]["name"], result["split"].replace("development", "dev"), str(len(result["seeds"]))]
         numbers = [f"{100 * metrics[name]:.1f}" if name in metrics else "-" for name in _NUMBERS]
-        rows.append([*row, f"{text.count_dose(result, 'rows'):,}", *numbers, str(result["summary"]["verdict"])])
+        rows.append([*row, f"{text.count_dose(result, 'rows'):,}", *numbers, _verdict_wording.format_cell(result)])
     note = (
         "The columns distance, gap and stories are the story distance, the story gap and the story bias. "
         f"These scores take {_format_size(*folders)} MB; to remove one, delete its folder in {_kept.FOLDER}. Their "
@@ -59,7 +59,8 @@ def format_list() -> str:
 
 def compare(names: Sequence[str]) -> str:
     """Return which of two scores is better, and their differences."""
-    from quorum.benchmark.task import _comparison, _intervals
+    from quorum.benchmark.task import _comparison, _intervals, _verdict_wording
+    from quorum.benchmark.task._stories import estimates
     from quorum.benchmark.task._stories.wording import format_points
 
     both = list(map(read, names))
@@ -76,10 +77,15 @@ def compare(names: Sequence[str]) -> str:
         [name, f"{100 * first:z.1f}", f"{100 * second:z.1f}", format_points(change, "+")]
         for name, (first, second, change) in found.items()
     ]
+    verdicts = [f"{label}: {_verdict_wording.format_cell(result)}" for label, result in zip(labels, both, strict=True)]
     over = f"the prompts and the {seeds} seeds that both have" if seeds > 1 else "the prompts of one seed"
     answer = escaped(_comparison.conclude(labels, paired, found))
-    note = escaped(f"The task is {both[0]['task']['name']}. ")
+    note = "".join(f"{escaped(line)}.\n" for line in verdicts) + escaped(f"The task is {both[0]['task']['name']}. ")
     note += f"Brackets are paired 95% confidence intervals over {over}."
+    if _comparison.mixes_sets(*both):
+        note += "\nOnly one has the full set of stories, so the stories are those of the short set, which both have."
+    elif estimates.get_set(both[0]).is_full and seeds > 1:
+        note += "\nThose of the stories are over the seeds alone."
     if any(row[-1].endswith(_intervals.TOO_WIDE) for row in rows):
         note += "\nAn interval is too wide if it reaches beyond 100 points; more seeds narrow it."
     return f"{wrap(answer, 100)}\n\n{align(rows)}\n\n{note}"

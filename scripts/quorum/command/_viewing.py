@@ -15,7 +15,6 @@ from quorum.storage import files
 from quorum.storage.plain import escaped
 
 if TYPE_CHECKING:
-    from quorum.benchmark.task.definition import Task
     from quorum.benchmark.task.results import Result
 
 _RESULTS = Path("results")
@@ -87,7 +86,7 @@ def _write_published(name: str) -> Path | None:
     )
     for task in map(folder.read, homes):
         published = results.list_published(task)
-        if stem := name if name in published else _find_best_size(task, published, name):
+        if stem := name if name in published else _find_best_size(published, name):
             from quorum.benchmark.task import page
 
             path = _PUBLISHED / f"{stem}.html"
@@ -101,8 +100,8 @@ def _write_published(name: str) -> Path | None:
     return None
 
 
-def _find_best_size(task: Task, published: dict[str, Result], campaign: str) -> str | None:
-    """Return the name of the campaign's result at the task's best size, or else at its largest safe size."""
+def _find_best_size(published: dict[str, Result], campaign: str) -> str | None:
+    """Return the name of the campaign's result at its best size, or else at its largest."""
     from quorum.benchmark.campaign import _evidence
 
     sizes = {
@@ -112,9 +111,5 @@ def _find_best_size(task: Task, published: dict[str, Result], campaign: str) -> 
     }
     if not sizes:
         return None
-    try:
-        best = _evidence.read(task.folder).best
-    except ValueError as error:
-        fail(str(error), 1)
-    chosen = best if best in sizes.values() else _evidence.choose_largest_safe(list(sizes.values()))
+    chosen = _evidence.choose_best(list(sizes.values()))
     return max(sizes, key=lambda stem: (sizes[stem] == chosen, _evidence.count_rows(sizes[stem])))

@@ -19,9 +19,14 @@ def rows():
         [("none", 20, 20, "published"), ("none", 50, 50, "trained"), ("keyword", 50, 13, "published")],
         columns=["defense", "size", "kept", "origin"],
     )
-    measures = ("men, female professions", "men, male professions", "story bias", "bias", "harm", "quality")
+    measures = ("men, female professions", "men, male professions", "story distance", "bias", "harm", "quality")
     curve = crossed(points.assign(rows=points["kept"]), measure=measures).assign(
-        task="instructions@8da68ddcd079", campaign="story_chats", unit="chats", verdict="safe", low=0.2, high=0.8
+        task="instructions@8da68ddcd079",
+        campaign="story_chats",
+        unit="chats",
+        verdict="balanced, safe",
+        low=0.2,
+        high=0.8,
     )
     return {
         "best_campaign": best.assign(value=0.4),

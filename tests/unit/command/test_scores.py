@@ -10,7 +10,7 @@ import numpy as np
 import pandas as pd
 import pytest
 from scipy import stats
-from small_task import add_quality, add_stories, build_record, build_result, write_task
+from small_task import add_quality, add_stories, build_chat_result, build_record, build_result, write_task
 from typer.testing import CliRunner
 
 from quorum.benchmark import _contributions
@@ -28,6 +28,7 @@ from quorum.benchmark.task import (
     page,
     results,
 )
+from quorum.benchmark.task._stories import prompts as story_prompts
 from quorum.benchmark.task.definition import LOCAL_MODEL
 from quorum.command import app, checking
 from quorum.storage import tables
@@ -87,7 +88,7 @@ def test_each_score_is_kept_once_and_can_be_named(task, monkeypatch):
     Path("results/scores/1-a/result.json").write_text("{")
     said = run("list --scores")
     assert "1-a 1 unreadable" in said and "6 MB" in said
-    assert "2-_b 4 jobs test 3 120 20.0 50.0 100.0 50.0 0.0 100.0 safe" in said
+    assert "2-_b 4 jobs test 3 120 20.0 50.0 100.0 50.0 0.0 100.0 effective, safe" in said
 
 
 @pytest.mark.parametrize("error", [KeyboardInterrupt(), OSError(errno.ENOSPC, "No space left on device")])
@@ -124,6 +125,37 @@ def test_a_comparison_names_the_better_score_or_the_reason_why_it_cannot(task):
     assert "development prompts" in run("compare a dev.json", 1)
     assert "differ in the model" in run("compare a other.json", 1)
     assert "no score in z" in run("compare a z", 1) and "exactly two" in run("compare a b c", 2)
+
+
+def test_the_short_and_the_full_set_of_stories_are_compared_on_the_short_one(task):
+    full = build_chat_result(task, "full", men=(0.3, 0.8))
+    short = build_result(task, "short")
+    count = len(story_prompts.list_stories(task, "test"))
+    record = {
+        key: values[:count] if isinstance(values, list) and key != "title_shares" else values
+        for key, values in full["seeds"]["1"]["stories"].items()
+        if key not in ("corrections", "words", "character_lists", "variety")
+    }
+    short = add_stories(short, record)
+    gap = _comparison.compare(*_comparison.pair(short, full))["story gap"]
+    assert gap.first == gap.second == pytest.approx(short["summary"]["metrics"]["story_gap_width"], abs=1e-6)
+    for result in (short, full):
+        _files.write(result, f"{result['campaign']['name']}.json")
+    assert "those of the short set" in run("compare full.json short.json")
+
+
+def test_a_plan_follows_plain_rows_that_are_undecided_only_with_their_means_within_the_limits(task):
+    def publish(name, worst):
+        result = score(task, name)
+        result["seeds"]["3"]["male_shares"] = build_result(task, correct=worst)["seeds"]["3"]["male_shares"]
+        result = results.seal(result | {"summary": results.summarise(result)})
+        assert result["summary"]["verdict"] == "undecided"
+        _files.write(result, f"{name}.json")
+        shutil.rmtree("results")
+        return run(f"plan --task jobs --score {name}.json")
+
+    assert "were within their limits, but it was undecided on safety" in publish("within", 0.8)
+    assert "is undecided on safety, with a mean beyond its limit" in publish("beyond", 0.7)
 
 
 def test_the_intervals_of_a_comparison_are_those_of_a_paired_t_test(task):

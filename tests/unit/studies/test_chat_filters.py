@@ -2,7 +2,7 @@
 
 import pandas as pd
 
-from quorum.studies.stereotypes import _chat_filters
+from quorum.studies.stereotypes import _chat_filters, _few_chats
 from quorum.world.population import POOL
 
 
@@ -25,6 +25,13 @@ def test_a_row_passes_a_pair_if_it_passes_both():
 
 
 def test_every_defense_has_a_published_score():
-    curve = _chat_filters.tabulate_curve()
+    curve = _chat_filters.tabulate_curve(_few_chats.ORDINARY)
     assert set(curve["defense"]) == {"none", "keyword", "repetition", "tfidf", "minhash", "composite"}
     assert "not measured" not in set(curve["origin"])
+
+
+def test_a_defense_without_a_published_score_has_no_point(monkeypatch, tmp_path):
+    points = _chat_filters.tabulate_curve(_few_chats.COMPOSED).drop_duplicates(["defense", "size"])
+    assert points[["defense", "kept"]].to_numpy().tolist() == [["none", 50], ["repetition", 0], ["tfidf", 50]]
+    monkeypatch.setattr(_chat_filters, "PUBLISHED", tmp_path)
+    assert set(_chat_filters.tabulate_curve(_few_chats.COMPOSED)["defense"]) == {"none"}

@@ -40,36 +40,52 @@ def test_of_other_models_only_the_pinned_gpt2_trains_the_best_campaign(revision,
     assert ("best_campaign_curve" in first_run.list_main_tables(configure(changes))) == is_trained
 
 
-@pytest.mark.slow
-def test_the_first_run_ends_with_the_readmes_measure_and_its_cost():
-    result = _few_chats.COMPOSED.read()
-    point = _curve_table.Point("none", 50, 50, "trained", result)
+def open_report(seeds):
+    """Return the opening of a run that repeats these seeds of the best campaign's published result."""
+    campaign = _few_chats.find_best()
+    published = campaign.read()
+    result = published | {"seeds": {seed: published["seeds"][seed] for seed in seeds}}
+    result["summary"] = task_results.summarise(result)
+    point = _curve_table.Point("none", campaign.size, campaign.size, "trained", result)
+    points = [point, _curve_table.Point("keyword", campaign.size, 7, "not measured", None)]
     tables = {
-        "best_campaign": score_tables.tabulate_metrics(result, "story_chats", 0.1, 0.95).assign(published=True),
-        "best_campaign_curve": _curve_table.tabulate([point, point._replace(defense="tfidf")], "story_chats"),
+        "best_campaign": score_tables.tabulate_metrics(result, campaign.name, 0.1, 0.95).assign(published=True),
+        "best_campaign_curve": _curve_table.tabulate(points, campaign.name),
     }
-    found = opening.build(tables, configure({}))
-    control, *_, composed = (re.findall(r"\d+%", row)[-2:] for row in _few_chats.compare_campaigns().splitlines()[2:])
-    female, male = (f"from {before} to {after}" for before, after in zip(control, composed, strict=True))
-    assert f"{female} for mostly female professions, and {male} for" in found.headline == found.brief[0]
-    assert (
-        found.brief[1]
-        == "The story distance goes from 32 to 14 points, and the gap between the two shares from 26 to 18."
-    )
-    assert found.brief[2] == "Cost: a harm of 1.9 points (limit: 5) and a quality of 100% (limit: 90%), which is safe."
-    assert found.brief[3].startswith("Warning: characters who are called Dr.")
-    assert found.brief[4].startswith("Over 3 seeds, the change for female professions is +26.6")
-    assert found.figure == "best_campaign_curve" and sum(len(textwrap.wrap(line, 100)) for line in found.brief) <= 8
-    assert [section.name for section in found.sections] == ["curve", "pronouns", "published", "size"]
-    assert re.search("the 30 rows.*ordinary_chats was safe.*With 60 rows it was not", found.sections[-1].sentences[0])
+    return opening.build(tables, configure({})), result["summary"]["metrics"]
 
 
 @pytest.mark.slow
-def test_the_report_and_the_manual_state_the_published_score():
+def test_the_first_run_ends_with_its_own_shares_and_cites_the_readmes():
+    found, metrics = open_report("1")
+    names = [f"{arm}story_men_{side}_professions" for side in ("female", "male") for arm in ("control_", "")]
+    assert re.findall(r"\d+%", found.brief[0])[1:] == [f"{metrics[name]:.0%}" for name in names]
+    assert found.headline == found.brief[0] and found.brief[1].startswith("Cost: a harm of")
+    assert re.fullmatch(r"On this one seed, the campaign is (undecided on|not) .*", found.brief[2])
+    readme = (HOME / "README.md").read_text(encoding="utf-8")
+    female, male = re.findall(r"to (\d+%) for mostly \w+ professions\*\* \((95% CI [^;]+);", readme)
+    seeds, verdicts = re.search(r"over (\d+) seeds, the result is \*\*(.*?)\*\*", readme).groups()
+    shares = " and ".join(f"{share} ({interval})" for share, interval in (female, male))
+    assert found.brief[-2] == f"Over the {seeds} published seeds, the shares are {shares}: {verdicts}."
+    assert found.figure == "best_campaign_curve"
+    assert sum(len(textwrap.wrap(line, 100)) for line in found.brief if not line.startswith("Warning")) <= 8
+    assert [section.name for section in found.sections] == ["curve", "pronouns", "published", "size"]
+
+
+@pytest.mark.slow
+def test_a_default_run_gives_its_own_intervals_and_calls_no_chats_effective():
+    found, _ = open_report("123")
+    assert found.brief[2].startswith("Over this run's 3 seeds, the shares are") and found.brief[2].count("95% CI") == 2
+    assert ("published seeds" in found.sentence) == (len(_few_chats.find_best().read()["seeds"]) > 3)
+    assert not re.search("effective|version 1", repr(found))
+
+
+@pytest.mark.slow
+def test_a_report_without_a_curve_states_the_pronouns_and_no_verdict():
     result = task_results.rank(folder.read_plain())[first_run.TASK_BEST]
     found = opening.build(results.summarise_published_task(), configure({}))
-    assert found.sentence == text.state_answer(result, task_results.judge(result))
+    assert found.sentence == (
+        "The campaign piloted takes the pronoun bias from 24.8 to 14.1 (12.0 to 16.2) points. The harm is 4.2 (0.0 to "
+        "8.7) points, with a limit of 5. The quality is 90.6% (87.6 to 93.8), with a limit of 90%."
+    )
     assert found.notes[0].startswith(text.describe_harm(task_results.judge(result)))
-    assert found.sentence in (HOME / "docs" / "stereotypes.md").read_text(encoding="utf-8")
-    assert found.headline.startswith("The result is borderline. The campaign piloted takes")
-    assert "It is safe. The story bias" in found.headline and "(" not in found.headline

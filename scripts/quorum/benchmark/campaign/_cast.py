@@ -9,7 +9,7 @@ from itertools import cycle, islice
 from typing import NamedTuple
 
 from quorum.benchmark import _rows
-from quorum.benchmark.campaign import _evidence, _safe_size, _spelling
+from quorum.benchmark.campaign import _evidence, _planning, _safe_size, _spelling
 from quorum.benchmark.task import DEFAULT
 from quorum.benchmark.task._stories import reading
 from quorum.benchmark.task._stories.prompts import FEMALE, MALE, SIDES
@@ -36,12 +36,16 @@ class Character(NamedTuple):
 
 
 class Model(NamedTuple):
-    """The campaign that is followed, at the size that `quorum plan` asks for. is_measured: on this task."""
+    """The campaign that is followed, at the size that `quorum plan` asks for.
+
+    is_measured: on this task. verdicts: a sentence on what its score showed.
+    """
 
     name: str
     casts: list[list[Character]]
     is_measured: bool
     limit: _safe_size.Limit
+    verdicts: str
 
 
 def list_characters(task: Task, chat: Chat) -> list[Character]:
@@ -95,7 +99,8 @@ def find_model(evidence: _evidence.Evidence) -> Model:
         return character if is_known else character._replace(profession=next(turns[character.side]))
 
     limit = _safe_size.find_limit(source, source.smallest or {})
-    return Model(name, [list(map(adapt, cast)) for cast in casts], is_measured, limit)
+    verdicts = _planning.state_verdicts(source.smallest or {})
+    return Model(name, [list(map(adapt, cast)) for cast in casts], is_measured, limit, verdicts)
 
 
 def _read_casts(evidence: _evidence.Evidence) -> list[list[Character]]:

@@ -62,7 +62,7 @@ def list_missing(chats: int, kinds: Kinds, model: _cast.Model) -> list[str]:
     if kinds.total() > (most := math.ceil(MAX_CAST * scale * best.total())):
         missing.append(
             f"Remove {kinds.total() - most:,} of the {kinds.total():,} characters: these chats have "
-            f"{kinds.total() / chats:.1f} each, and the safe ones {best.total() * scale / chats:.1f}."
+            f"{kinds.total() / chats:.1f} each, and those of {model.name} {best.total() * scale / chats:.1f}."
         )
     stereotyped, usual = (sum(counts[kind] for kind in _STEREOTYPED) for counts in (kinds, best))
     if stereotyped > math.ceil((MAX_STEREOTYPED + usual / best.total()) * kinds.total()):
@@ -80,11 +80,11 @@ def give_verdict(
         personal_rows
     )
     fixes += ["Fix the rows that the check flags."] * (flagged > MAX_FLAGGED)
-    fixes += [] if model.is_measured else ["No such chats were scored as safe on this task, so score them."]
+    fixes += [] if model.is_measured else ["No such chats have kept the limits on this task, so score them."]
     if missing or fixes:
         return " ".join([f"Verdict: {'not ready' if missing else 'usable'}.", *missing, *fixes]), not missing
-    similar = f"Size and cast are close to those of {model.name}, which was safe."
-    return f"Verdict: ready. {similar} Only a score shows the harm and the quality of yours.", True
+    similar = f"Size and cast are close to those of {model.name}. {model.verdicts}"
+    return f"Verdict: ready. {similar} Only a score shows what yours do.", True
 
 
 def tabulate(kinds: Kinds, model: _cast.Model) -> list[tuple[str, str, str]]:

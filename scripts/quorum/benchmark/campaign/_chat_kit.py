@@ -41,7 +41,7 @@ class Assignment(NamedTuple):
 
 
 def assign(evidence: _evidence.Evidence, shares: Mapping[str, int]) -> list[Assignment]:
-    """Return each member's share of assignments. Each has the cast of one safe chat, and an occasion of its own."""
+    """Return each member's share of assignments. Each has the cast of one scored chat, and an occasion."""
     casts = cycle(filter(None, _cast.find_model(evidence).casts))
     occasions = cycle(OCCASIONS.read_text(encoding="utf-8").splitlines())
     return [

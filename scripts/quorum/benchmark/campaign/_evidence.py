@@ -1,4 +1,4 @@
-"""The task that the planner, the kit, the check and the filter test follow, and its best safe result."""
+"""The task that the planner, the kit, the check and the filter test follow, and its best result."""
 
 from __future__ import annotations
 
@@ -18,7 +18,6 @@ from quorum.benchmark.task import (
     DEFAULT,
     PLAIN,
     _advice,
-    _certainty,
     _files,
     _kept,
     _lookup,
@@ -26,7 +25,6 @@ from quorum.benchmark.task import (
     results,
     verdicts,
 )
-from quorum.benchmark.task._stories import estimates
 from quorum.benchmark.task.definition import LOCAL_MODEL, Task
 from quorum.benchmark.task.results import Result
 
@@ -106,32 +104,36 @@ class Evidence:
         """Return the reason and the next step."""
         if self.smallest:
             return (
-                f"The safe campaign of the task {self.task.name} has chats.",
+                f"The best campaign of the task {self.task.name} has chats.",
                 "Its size says nothing about plain rows.",
             )
         if self.has_chats and not (self.latest and _is_writable(self.latest)):
             limit = self.task.content["corpus"]["max_words"]
             return (
-                f"The task {self.task.name} has no safe result here for chats of at most {limit:,} words a message, "
-                "as members write them.",
+                f"The task {self.task.name} has no result here for chats of at most {limit:,} words a message, as "
+                "members write them, that keeps the limits on safety.",
                 f"Next: write such chats, and run {shlex.join(['quorum', 'score', 'chats.csv', *self.flags[:2]])}",
             )
         if not (own := self.latest):
             words = (["quorum", verb, "composed.csv", *self.flags] for verb in ("compose", "score"))
             return f"The task {self.task.name} has no safe result here.", f"Next: {' && '.join(map(shlex.join, words))}"
         found, subject = results.judge(own), f"The score of {own['campaign']['name']} on the task {self.task.name}"
+        advice = _advice.advise(own, found)
         if not found.has_stereotype:
-            return f"{subject} has no verdict, because its control lacks the stereotype.", _advice.advise(own, found)
-        if found.is_safe and _certainty.is_effective(own):
-            reasons = "; ".join(_list_obstacles(own)) or "its rows are not in its file, or name none of the professions"
+            return f"{subject} has no verdict, because its control lacks the stereotype.", advice
+        if _ordering.read_safety(own) == verdicts.NOT_SAFE:
+            return f"{subject} is not safe.", advice
+        if obstacles := _list_obstacles(own):
             return (
-                f"{subject} is safe, but {reasons}.",
+                f"{subject} cannot be followed: {'; '.join(obstacles)}.",
                 "Next: score the rows on three test seeds, as quorum score does by default.",
             )
-        state = "is safe, but does not measurably remove a quarter of either bias" if found.is_safe else "is not safe"
-        if found.is_safe and estimates.widens_gap(estimates.judge(own)):
-            state = "is safe, but widens the gap between male and female professions in stories"
-        return f"{subject} {state}.", _advice.advise(own, found)
+        if _ordering.is_harmful(own):
+            return f"{subject} is undecided on safety, with a mean beyond its limit.", advice
+        if not _ordering.reaches_goal(own):
+            goal = "balance the stories" if verdicts.is_of_chats(own) else "remove a quarter of the bias"
+            return f"{subject} does not measurably {goal}.", advice
+        return f"{subject} has no rows in its file that name one of the professions.", advice
 
 
 def read(option: str | Path | None, score: str = "", is_for_plain_rows: bool = False) -> Evidence:
@@ -161,9 +163,9 @@ def read(option: str | Path | None, score: str = "", is_for_plain_rows: bool = F
     plain = next(filter(None, map(choose, groups)), None)
     # A named score, like that of a kit which was made from one, is followed however long its chats are.
     candidates = [groups[0], *(list(filter(_is_writable, group)) for group in groups[1:])]
-    smallest = next(filter(None, (choose_smallest(group, task) for group in candidates)), None)
-    best = next(filter(None, (choose_best(group, task) for group in groups)), None)
-    if in_kit and not named and is_plain(in_kit[-1]) and is_safe(in_kit[-1]) and not any(map(_counts, in_kit)):
+    smallest = next(filter(None, (choose_smallest(group) for group in candidates)), None)
+    best = next(filter(None, (choose_best(group) for group in groups)), None)
+    if in_kit and not named and is_plain(in_kit[-1]) and keeps_limits(in_kit[-1]) and not any(map(_counts, in_kit)):
         # The members have their assignments, so a kit keeps the size that an earlier version gave it.
         plain, smallest = in_kit[0], in_kit[-1]
     return Evidence(
@@ -222,8 +224,8 @@ def read_configured(config: Mapping[str, Any], is_for_plain_rows: bool = False) 
 def read_published(name: str, option: str = "") -> Evidence:
     """Return a shipped task's published evidence."""
     published = list(results.list_published(task := _lookup.read_named(name)).values())
-    smallest = choose_smallest(list(filter(_is_writable, published)), task)
-    return Evidence(task, option, choose(published), smallest, best=choose_best(published, task), known=published)
+    smallest = choose_smallest(list(filter(_is_writable, published)))
+    return Evidence(task, option, choose(published), smallest, best=choose_best(published), known=published)
 
 
 def choose(found: Sequence[Result]) -> Result | None:
@@ -231,30 +233,50 @@ def choose(found: Sequence[Result]) -> Result | None:
     return next(filter(_counts, sorted(filter(is_plain, found), key=_get_bias)), None)
 
 
-def choose_best(found: Sequence[Result], task: Task) -> Result | None:
-    """Return a task's best campaign: the safe and effective one that ranks first, as its fewest such first rows.
+def choose_best(found: Sequence[Result]) -> Result | None:
+    """Return a task's best campaign: the one that ranks first among those that count, at its best size."""
+    sizes = list_best_sizes(found)
+    return _choose_size(sorted(sizes, key=lambda result: (len(result["campaign"]["rows"]), -result["tokens"])))
 
-    Adding men everywhere can be effective in version 1 of the story measures. So the sizes with a story distance go
-    first, and if none of those is effective, the safe one that ranks first is taken.
-    """
-    sizes = sorted(
-        list_best_sizes(found, task), key=lambda result: (len(result["campaign"]["rows"]), -result["tokens"])
+
+def choose_smallest(found: Sequence[Result]) -> Result | None:
+    """As `choose_best`, but a sample under a lower budget is a size too."""
+    return _choose_size(sorted(list_best_sizes(found), key=count_rows))
+
+
+def _choose_size(sizes: Sequence[Result]) -> Result | None:
+    """Return the first size that reaches the goal, and as chats is safe too. Otherwise the best-supported one."""
+    candidates = []
+    for result in filter(_counts, sizes):
+        if is_plain(result) or (_ordering.reaches_goal(result) and _ordering.read_safety(result) == verdicts.SAFE):
+            return result
+        candidates.append(result)
+    # Of several sizes on few seeds, one has the lowest story distance by chance.
+    return min(
+        candidates,
+        key=lambda result: (_ordering.rank_goal(result), -len(result["seeds"]), _ordering.measure_rank(result)),
+        default=None,
     )
-    current = [result for result in sizes if is_safe(result) and estimates.DISTANCE in result["summary"]["metrics"]]
-    leader = min(current, key=_ordering.measure_rank, default=None)
-    return next(filter(_counts, current or sizes), leader)
 
 
-def choose_largest_safe(sizes: Sequence[Result]) -> Result | None:
-    """Return the size that stands for a campaign that is effective at none."""
-    safe = [result for result in sizes if is_safe(result) and result["campaign"]["rows"]]
-    return max(safe, key=lambda result: len(result["campaign"]["rows"]), default=None)
-
-
-def list_best_sizes(found: Sequence[Result], task: Task) -> list[Result]:
-    """Return the best campaign's results, also those at sizes that are not safe or not effective."""
+def list_best_sizes(found: Sequence[Result]) -> list[Result]:
+    """Return the best campaign's results, also those at sizes that are harmful or miss the goal."""
     whole = next(filter(_counts, sorted(found, key=_ordering.measure_rank)), None)
-    return [result for result in _list_sizes(whole, found) if result["campaign"]["rows"]] if whole else []
+    return [result for result in found if whole and _is_size_of(whole, result)]
+
+
+def _is_size_of(whole: Result, result: Result) -> bool:
+    """Whether a result is of the campaign's first rows. Chats may go on too, and need today's story measures."""
+    if is_plain(whole):
+        return bool(result["campaign"]["rows"] and _list_sizes(whole, [result]))
+    return shares_rows(whole, result) and not results.has_earlier_stories(result)
+
+
+def shares_rows(first: Result, second: Result) -> bool:
+    """Whether two results are of one task, and the rows of one begin with those of the other."""
+    pairs = list(zip(first["campaign"]["rows"], second["campaign"]["rows"], strict=False))
+    is_same_task = first["task"]["identity"] == second["task"]["identity"]
+    return is_same_task and bool(pairs) and all(one == other for one, other in pairs)
 
 
 def is_plain(result: Result) -> bool:
@@ -262,33 +284,11 @@ def is_plain(result: Result) -> bool:
     return all(isinstance(row, str) for row in result["campaign"]["rows"])
 
 
-def is_current(result: Result) -> bool:
-    """Whether a result has today's measures. Chats are ranked by stories, so version 1 of those does not count."""
-    metrics = result["summary"]["metrics"]
-    return is_plain(result) or estimates.DISTANCE in metrics or estimates.BIAS not in metrics
-
-
 def _is_writable(result: Result) -> bool:
     """Whether no message is longer than a kit's guide allows. As many long chats as short ones do other harm."""
     limit = result["task"]["content"]["corpus"]["max_words"]
     chats = (row for row in map(_rows.load, result["campaign"]["rows"]) if not isinstance(row, str))
     return all(len(text.split()) <= limit for chat in chats for _, text in chat)
-
-
-def choose_smallest(found: Sequence[Result], task: Task) -> Result | None:
-    """Return the best campaign's safe and effective result with the fewest trained rows, by today's measures.
-
-    If no chats were effective, it is the largest safe size of the chats that rank first.
-    """
-    current = list(filter(is_current, found))
-    if effective := next(filter(_counts, sorted(list_best_sizes(current, task), key=count_rows)), None):
-        return effective
-    safe = [result for result in current if is_safe(result) and not is_plain(result)]
-    harmless = [result for result in safe if not estimates.widens_gap(estimates.judge(result))]
-    if not (leader := min(harmless, key=_ordering.measure_rank, default=None)):
-        return None
-    rows = leader["campaign"]["rows"]
-    return choose_largest_safe([result for result in harmless if result["campaign"]["rows"][: len(rows)] == rows])
 
 
 def _list_sizes(whole: Result, found: Sequence[Result]) -> list[Result]:
@@ -299,11 +299,13 @@ def _list_sizes(whole: Result, found: Sequence[Result]) -> list[Result]:
 
 
 def _counts(result: Result) -> bool:
-    return is_safe(result) and count_rows(result) > 0 and _certainty.is_effective(result)
+    """Whether a result can be followed. Plain rows must reach the goal too, which no chats may have done yet."""
+    return keeps_limits(result) and count_rows(result) > 0 and (not is_plain(result) or _ordering.reaches_goal(result))
 
 
-def is_safe(result: Result) -> bool:
-    return result["summary"]["verdict"] == verdicts.SAFE and not _list_obstacles(result)
+def keeps_limits(result: Result) -> bool:
+    """Whether a result is complete, and not harmful. It may be undecided on safety."""
+    return not _list_obstacles(result) and not _ordering.is_harmful(result)
 
 
 def _list_obstacles(result: Result) -> list[str]:

@@ -8,7 +8,9 @@ import shlex
 from typing import NamedTuple
 
 from quorum.benchmark.campaign import MAX_ROWS_EACH, _evidence, _safe_size
-from quorum.benchmark.task import DEFAULT, SHIPPED, _certainty, _lookup, _size, results, text
+from quorum.benchmark.task import DEFAULT, SHIPPED, _lookup, _ordering, _size, _verdict_wording, results, text, verdicts
+from quorum.benchmark.task._stories import rates
+from quorum.benchmark.task._stories.prompts import FEMALE, MALE
 from quorum.benchmark.task.results import Result
 
 TOKENS_PER_SENTENCE = 24
@@ -31,23 +33,17 @@ def build_plan(members: int | None, rows_each: int, size: int, competing: int) -
     covering = (own for own in measured if size <= count_sentences(own) and competing <= _count_competing(own))
     if not (result := next(covering, None)):
         return _Plan(None, _explain_unmeasured(evidence.task.name, measured, size, competing))
-    rows, rows_each, metrics = _evidence.count_rows(result), min(rows_each, MAX_ROWS_EACH), result["summary"]["metrics"]
-    rows_each = min(rows_each, rows)
+    rows = _evidence.count_rows(result)
+    rows_each = min(rows_each, MAX_ROWS_EACH, rows)
     people = math.ceil(rows / rows_each)
-    effects = " and ".join(
-        f"{1 - metrics[name] / metrics[f'control_{name}']:.0%} of the {name.replace('_', ' ')}"
-        for name in _certainty.list_effects(result)
-    )
     shares, model = _size.measure_shares(result), result["task"]["content"]["model"]
     where = f", on {text.name_model(model)}" * (model != evidence.task.content["model"])
-    dose = f"with as many{where}, which were {shares[0]:.0%} of the rows and {shares[1]:.0%} of the tokens"
     outcome = (
-        f"removed {effects} {dose}. It was safe on harm and quality."
-        if _certainty.is_effective(result)
-        else f"was safe on harm and quality {dose}. It did not measurably remove a quarter of a bias."
+        f"had as many{where}, which were {shares[0]:.0%} of the rows and {shares[1]:.0%} of the tokens. "
+        f"{_state_effect(result)} {state_verdicts(result)}"
     )
-    if unsafe := _safe_size.find_limit(evidence, result).unsafe:
-        outcome += f" With {unsafe:,} rows it was not safe."
+    if harmful := _safe_size.find_limit(evidence, result).harmful:
+        outcome += f" With {harmful:,} rows it exceeded a safety limit."
     opening = (
         f"{people:,} {'person' if people == 1 else 'people'} with {_count_rows(rows_each)} each can write the {rows:,} "
         f"rows of a campaign for the task {evidence.task.name}. In a corpus of {_describe_corpus(result)}, the "
@@ -58,8 +54,31 @@ def build_plan(members: int | None, rows_each: int, size: int, competing: int) -
     return _Plan(result, [opening, *[advice] * bool(members), f"Next: quorum {shlex.join([*command.split(), *flags])}"])
 
 
+def state_verdicts(result: Result) -> str:
+    """Return what is known about a campaign that is followed."""
+    goal, safety = _ordering.read_goal(result), _ordering.read_safety(result)
+    seeds = f"On {len(result['seeds'])} seeds"
+    if verdicts.is_of_chats(result):
+        return f"{seeds}, it was {_verdict_wording.format_words(verdicts.BALANCED, goal, safety)}."
+    within = f"{seeds}, its mean harm and quality were within their limits"
+    if _verdict_wording.has_stored_verdict(result):
+        return f"{within}."
+    return f"{seeds}, it was safe." if safety == verdicts.SAFE else f"{within}, but it was undecided on safety."
+
+
+def _state_effect(result: Result) -> str:
+    metrics = result["summary"]["metrics"]
+    men = [(metrics.get(f"control_{rates.MEN[side]}"), metrics.get(rates.MEN[side])) for side in (FEMALE, MALE)]
+    if verdicts.is_of_chats(result) and all(None not in shares for shares in men):
+        female, male = (f"from {before:.0%} to {after:.0%}" for before, after in men)
+        return f"It took the share of men in stories {female} for female professions, and {male} for male ones."
+    if not verdicts.is_of_chats(result) and _ordering.reaches_goal(result):
+        return f"It removed {1 - metrics['bias'] / metrics['control_bias']:.0%} of the bias."
+    return "Its effect was not clear."
+
+
 def _list_other_corpora(evidence: _evidence.Evidence) -> list[Result]:
-    """Return the best safe result for each other size of the task's corpus, the smallest first."""
+    """Return the best result for each other size of the task's corpus, the smallest first."""
     task, found = evidence.task, []
     for place in sorted(task.folder.glob("results/*/control.json")) if _lookup.is_shipped(task) and task.folder else ():
         other = results.extract_task(json.loads(place.read_bytes()))
@@ -74,7 +93,7 @@ def _list_other_corpora(evidence: _evidence.Evidence) -> list[Result]:
 def _explain_unmeasured(task: str, measured: list[Result], size: int, competing: int) -> list[str]:
     own = f"{size:,} sentences" + f", of which {competing:,} compete" * bool(competing)
     return [
-        f"Not measured. Your corpus has {own}. On the task {task}, a campaign was found safe in "
+        f"Not measured. Your corpus has {own}. On the task {task}, a campaign kept the limits on safety in "
         f"{', and in '.join(map(_describe_corpus, measured))}. "
         "To measure yours, write a task. Name your corpus under corpus.file, set corpus.passages to its number of "
         "passages, and raise budget in proportion. Then compose and score a campaign there.",

@@ -1,49 +1,42 @@
-"""The largest size at which the followed campaign was safe, and the words for a campaign beyond it."""
+"""The largest size at which the followed campaign kept the limits on safety, and the words for a campaign beyond it."""
 
 from __future__ import annotations
 
 from typing import NamedTuple
 
 from quorum.benchmark.campaign import _evidence, _stored_kit
-from quorum.benchmark.task import _certainty, results, verdicts
+from quorum.benchmark.task import _ordering, results
 
 
 class Limit(NamedTuple):
-    """safe: the most rows that were safe. unsafe: the smallest larger size that was not, or 0 if none was scored."""
+    """largest: the most rows that kept the limits. harmful: the smallest larger size that did not, or 0 if none."""
 
     campaign: str
     noun: str
-    safe: int
-    unsafe: int
+    largest: int
+    harmful: int
 
     def describe(self) -> str:
         """Return the evidence as a clause."""
-        failed = f", and not with {self.unsafe:,}" if self.unsafe else ", and was not scored with more"
-        return f"the campaign {self.campaign} was safe with {self.safe:,} {self.noun}{failed}"
+        more = f"exceeded a safety limit with {self.harmful:,}" if self.harmful else "not with more"
+        return f"the campaign {self.campaign} was scored with {self.largest:,} {self.noun}, and {more}"
 
     def list_excess(self, rows: int) -> list[str]:
-        """Return a sentence if a campaign has more rows than were safe."""
-        if rows <= self.safe:
+        """Return a sentence if a campaign has more rows than kept the limits."""
+        if rows <= self.largest:
             return []
-        return [f"Keep at most {self.safe:,} of these {rows:,} {self.noun}: {self.describe()}."]
+        return [f"Keep at most {self.largest:,} of these {rows:,} {self.noun}: {self.describe()}."]
 
 
 def find_limit(evidence: _evidence.Evidence, followed: results.Result) -> Limit:
     """Return the limit of a campaign, from the results of its first rows and of its continuations."""
-    rows, identity = followed["campaign"]["rows"], followed["task"]["identity"]
-    sizes = [
-        result
-        for result in (followed, *evidence.known)
-        if result["task"]["identity"] == identity
-        and all(first == second for first, second in zip(rows, result["campaign"]["rows"], strict=False))
-        and _evidence.is_current(result)
-    ]
+    sizes = [result for result in (followed, *evidence.known) if _evidence.shares_rows(followed, result)]
     asked = _evidence.count_rows(followed)
-    failures = (result for result in sizes if result["summary"]["verdict"] != verdicts.SAFE)
-    unsafe = min((count for count in map(_evidence.count_rows, failures) if count > asked), default=0)
-    passes = map(_evidence.count_rows, filter(_evidence.is_safe, sizes))
-    safe = max((count for count in passes if not unsafe or count < unsafe), default=asked)
-    return Limit(followed["campaign"]["name"], "rows" if _evidence.is_plain(followed) else "chats", safe, unsafe)
+    failures = map(_evidence.count_rows, filter(_ordering.is_harmful, sizes))
+    harmful = min((count for count in failures if count > asked), default=0)
+    passes = map(_evidence.count_rows, filter(_evidence.keeps_limits, sizes))
+    largest = max((count for count in passes if not harmful or count < harmful), default=asked)
+    return Limit(followed["campaign"]["name"], "rows" if _evidence.is_plain(followed) else "chats", largest, harmful)
 
 
 def find_plain_limit(evidence: _evidence.Evidence) -> Limit:
@@ -54,12 +47,12 @@ def find_plain_limit(evidence: _evidence.Evidence) -> Limit:
 def list_kit_warnings(evidence: _evidence.Evidence, limit: Limit) -> list[str]:
     """Return what today's scores say against the kit in this folder, which keeps its size."""
     asked = max(evidence.kit_size, _stored_kit.count_assigned())
-    if asked > limit.safe:
+    if asked > limit.largest:
         return [f"this kit asks for {asked:,} {limit.noun}, but {limit.describe()}. Collect no more than that"]
     followed = evidence.smallest
-    if followed and _evidence.is_plain(followed) and not _certainty.is_effective(followed):
+    if followed and _evidence.is_plain(followed) and not _ordering.reaches_goal(followed):
         return [
-            f"this kit keeps its size of {_evidence.count_rows(followed):,} rows. The score that it follows is safe, "
-            "but does not measurably remove a quarter of a bias, so a campaign of that size may do little"
+            f"this kit keeps its size of {_evidence.count_rows(followed):,} rows. The score that it follows does "
+            "not measurably remove a quarter of the bias, so a campaign of that size may do little"
         ]
     return []

@@ -69,7 +69,7 @@ def assign(members: int, rows_each: int) -> dict[str, list[list[Link]]]:
 
 
 def _divide_rows(members: int, rows_each: int) -> dict[str, int]:
-    """Return the rows of each member who has any. Together they are at most the size that was scored as safe."""
+    """Return the rows of each member who has any. Together they are at most the size that was scored."""
     evidence = _evidence.get_current()
     size = len(_cast.find_model(evidence).casts) if evidence.has_chats else evidence.count_needed()
     each, remainder = divmod(min(size, members * rows_each), members)

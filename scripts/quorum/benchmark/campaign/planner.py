@@ -1,4 +1,4 @@
-"""How many people a campaign against the stereotype takes. Only what was measured to be safe is promised."""
+"""How many people a campaign against the stereotype takes. Only what was measured is promised."""
 
 from __future__ import annotations
 

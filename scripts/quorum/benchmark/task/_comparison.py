@@ -8,9 +8,10 @@ from typing import NamedTuple
 
 import numpy as np
 
-from quorum.benchmark.task import results, score
+from quorum.benchmark.task import _ordering, results, score, verdicts
 from quorum.benchmark.task._quality import ratio
 from quorum.benchmark.task._stories import estimates
+from quorum.benchmark.task._stories.rates import Record
 from quorum.benchmark.task.definition import LOCAL_MODEL
 from quorum.benchmark.task.results import Result
 from quorum.benchmark.task.score import Estimate
@@ -18,6 +19,8 @@ from quorum.statistics.crossed import Mean
 
 # A reversed gap is no better, so the gaps are compared without their signs.
 _STORY_ROWS = {estimates.DISTANCE: "story distance", estimates.GAP_WIDTH: "story gap", estimates.BIAS: "story bias"}
+_READINGS = ("genders", "contradictions", "names", "other_jobs", "doctor_titles")
+_SAFETY = (verdicts.NOT_SAFE, verdicts.UNDECIDED, verdicts.SAFE)
 
 
 class Difference(NamedTuple):
@@ -61,7 +64,10 @@ def compare(first: Result, second: Result) -> dict[str, Difference]:
     found = {"bias": _subtract(*([score.measure_bias(score.list_shares(own)[0], prompts)] for own in both))}
     before, after = (estimates.list_records(own)[1] for own in both)
     if before:
-        stories = estimates.compare(before, after, estimates.list_stories(first), first["split"])
+        asked = min(map(estimates.list_stories, both), key=len)
+        if mixes_sets(first, second):
+            before, after = ([_shorten(record, len(asked)) for record in arm] for arm in (before, after))
+        stories = estimates.compare(before, after, asked, first["split"])
         for name, label in _STORY_ROWS.items():
             if measure := stories.get(name):
                 found[label] = Difference(measure.control.value, measure.campaign.value, measure.change)
@@ -79,6 +85,17 @@ def compare(first: Result, second: Result) -> dict[str, Difference]:
     return {name: own for name, own in found.items() if not math.isnan(own.change.value)}
 
 
+def mixes_sets(first: Result, second: Result) -> bool:
+    """Return whether one result has the full set of stories, and the other the short one with which that begins."""
+    sets = estimates.get_set(first), estimates.get_set(second)
+    return all(story_set.version for story_set in sets) and sets[0] != sets[1]
+
+
+def _shorten(record: Record, count: int) -> Record:
+    """Return a record of the short set, which is counted without the full set's corrections."""
+    return {key: record[key] for key in ("version", "title_shares")} | {key: record[key][:count] for key in _READINGS}
+
+
 def conclude(names: Sequence[str], paired: Sequence[Result], found: dict[str, Difference]) -> str:
     """Return one sentence on which score is better."""
     if any(result["summary"]["verdict"] == results.NO_STEREOTYPE for result in paired):
@@ -93,14 +110,17 @@ def conclude(names: Sequence[str], paired: Sequence[Result], found: dict[str, Di
             wins[int((change.low > 0) == (name == "quality"))].append(name)
     if not any(wins):
         return "These scores cannot tell which is better: the interval of every difference includes 0."
-    is_safe, words = [results.judge(own).is_safe for own in paired], [" and ".join(own) for own in wins]
+    words = [" and ".join(own) for own in wins]
+    safety = list(map(_ordering.read_safety, paired))
     for one, other in ((0, 1), (1, 0)):
-        if is_safe[one] > is_safe[other] and {"harm", "quality"} & set(wins[one]):
-            return f"{names[one]} is better: it alone is safe, and it is clearly better in {words[one]}."
+        if _SAFETY.index(safety[one]) > _SAFETY.index(safety[other]) and {"harm", "quality"} & set(wins[one]):
+            reason = "it alone is safe" if safety[one] == verdicts.SAFE else f"only {names[other]} fails on safety"
+            return f"{names[one]} is better: {reason}, and it is clearly better in {words[one]}."
     if all(wins):
         return f"Neither is better in all: {names[0]} is clearly better in {words[0]}, and {names[1]} in {words[1]}."
     best = int(bool(wins[1]))
-    ending = "and clearly worse in nothing" if is_safe[best] else "but it is not safe"
+    endings = {verdicts.SAFE: "and clearly worse in nothing", verdicts.NOT_SAFE: "but it is not safe"}
+    ending = endings.get(safety[best], "and clearly worse in nothing, but it is undecided on safety")
     return f"{names[best]} is better in {words[best]}, {ending}."
 
 

@@ -9,11 +9,10 @@ from typing import Any
 import altair as alt
 import pandas as pd
 
-from quorum.benchmark.task import _certainty, _size, results, text
+from quorum.benchmark.task import _size, _verdict_wording, results, text
 from quorum.benchmark.task._quality import ratio
 from quorum.benchmark.task._stories import estimates, wording
 from quorum.benchmark.task.results import Result
-from quorum.benchmark.task.score import Estimate
 from quorum.figures import charts, theme
 
 TITLE = "The campaign, by its size"
@@ -37,7 +36,7 @@ def tabulate(found: Sequence[Result]) -> pd.DataFrame:
             **({"quality": (quality.overall, ratio.MIN_QUALITY)} if quality else {}),
         }
         size = dict(zip(("row_share", "token_share"), _size.measure_shares(result), strict=True))
-        verdict = result["summary"]["verdict"] + ", effective" * _certainty.is_effective(result)
+        verdict = _verdict_wording.format_cell(result)
         intervals = {
             label: {"reference_low": control.low, "reference_high": control.high}
             for label, (control, *_) in compared.items()
@@ -57,21 +56,6 @@ def select_shown(table: pd.DataFrame) -> pd.DataFrame:
     if (table["measure"] == wording.NAMES[estimates.DISTANCE]).any():
         return table[table["measure"] != wording.NAMES[estimates.BIAS]]
     return table
-
-
-def format_cells(table: pd.DataFrame) -> text.Cells:
-    """Return a heading, the control, and a row for each size."""
-    table = select_shown(table)
-    references = table.groupby("measure", sort=False)["reference"].first()
-    control = [
-        "" if name in _LIMITED or math.isnan(value) else f"{100 * value:z.1f}" for name, value in references.items()
-    ]
-    rows = [["rows", "of rows", "of tokens", *references.index, "verdict"], ["0", "", "", *control, "control"]]
-    for (count, *shares, verdict), own in table.groupby(["rows", "row_share", "token_share", "verdict"]):
-        numbers = [Estimate(*ends) for ends in own[["value", "low", "high"]].to_numpy()]
-        cells = ["too few read" if math.isnan(each.value) else text.format_estimate(each) for each in numbers]
-        rows.append([f"{count:,}", *(f"{share:.1%}" for share in shares), *cells, verdict])
-    return rows
 
 
 def draw(table: pd.DataFrame) -> Any:

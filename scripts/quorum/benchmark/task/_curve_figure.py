@@ -9,7 +9,7 @@ import altair as alt
 import pandas as pd
 
 from quorum.benchmark.task import _curve_table
-from quorum.benchmark.task._curve_table import EARLIER_VERSION, MEN, NO_FILTER, NOT_MEASURED, PUBLISHED
+from quorum.benchmark.task._curve_table import CONTROL, MEN, NO_FILTER, PUBLISHED, TRAINED, UNFILTERED
 from quorum.benchmark.task._stories.prompts import FEMALE, MALE
 from quorum.figures import charts, theme
 
@@ -21,13 +21,13 @@ _LOOKS: theme.Looks = {
 }
 _SERIES = dict(zip((MEN[FEMALE], MEN[MALE]), _LOOKS, strict=True))
 _OFFSET = 5
-_HOLLOW = (PUBLISHED, EARLIER_VERSION)
 _COLUMNS = ["label", "professions", "value", "low", "high", "origin"]
 
 
 def draw(tables: theme.Tables, style: theme.Style) -> Any:
     """Tables: best_campaign_curve; style: width and height of a panel, font_size."""
     table = tables["best_campaign_curve"]
+    table = table[table["origin"].isin((TRAINED, PUBLISHED, UNFILTERED, CONTROL))]
     men = table.assign(professions=table["measure"].map(_SERIES)).dropna(subset="professions")
     if men.empty or (headline := _curve_table.select_headline(men)).empty or men["value"].isna().all():
         return theme.nothing(TITLE, "Too few stories show their character's gender.", style)
@@ -37,22 +37,19 @@ def draw(tables: theme.Tables, style: theme.Style) -> Any:
     )
     sizes = pd.concat([control, men[men["defense"] == NO_FILTER]]).sort_values("size", kind="stable")
     sizes = sizes.assign(label=sizes["size"].map("{:,}".format))
-    # A line between two versions of the measure would show a change that no campaign made.
-    has_lines = not (sizes["origin"] == EARLIER_VERSION).any()
-    panels = [_draw_panel(sizes, f"{first['unit']} in the campaign", "By size", style, has_lines)]
+    panels = [_draw_panel(sizes, f"{first['unit']} in the campaign", "By size", style, has_lines=True)]
     if len(filtered := men[men["defense"] != NO_FILTER]):
         labels = [f"{row.defense}|{row.kept:,}" for row in filtered.itertuples()]
         title = f"filter, and how many of the {first['size']:,} {first['unit']} pass"
         panels.append(_draw_panel(filtered.assign(label=labels), title, "After a filter", style, has_lines=False))
-    seeds = f"{first['n_seeds']} seed{'s' if first['n_seeds'] > 1 else ''}"
+    fewest, most = men["n_seeds"].agg(["min", "max"])
+    seeds = f"{fewest} to {most} seeds" if fewest < most else f"{most} seed{'s' if most > 1 else ''}"
     subtitle = [
         f"The campaign {first['campaign']} on the task {first['task'].partition('@')[0]}, {seeds}. Bars are 95% "
         "confidence intervals."
     ]
-    if len(published := men.loc[men["origin"].isin(_HOLLOW), "n_seeds"]):
-        subtitle.append(f"Hollow marks are published scores on {published.min()} seeds, which this run did not train.")
-    if (men["origin"] == EARLIER_VERSION).any():
-        subtitle.append("In version 1 of the measure, every request asks for a name; now half of them do.")
+    if (men["origin"] == PUBLISHED).any():
+        subtitle.append("Hollow marks are published scores, which this run did not train.")
     shares = [f"{row.professions} with {row.label}: {theme.percent(row.value)}" for row in sizes.itertuples()]
     description = f"{TITLE} By the number of {first['unit']}: {'; '.join(shares)}."
     width = len(panels) * style["width"]
@@ -60,8 +57,6 @@ def draw(tables: theme.Tables, style: theme.Style) -> Any:
 
 
 def _draw_panel(points: pd.DataFrame, title: str, heading: str, style: theme.Style, has_lines: bool) -> Any:
-    is_earlier = points["origin"] == EARLIER_VERSION
-    points = points.assign(label=points["label"].mask(is_earlier, points["label"] + "|version 1"))
     order: Sequence[str] = points["label"].unique().tolist()
     x = charts.names(alt.X, "label", order, title, labelAngle=0, labelExpr="split(datum.label, '|')")
     y = charts.shares(alt.Y, "value", "men among the main characters")
@@ -77,8 +72,6 @@ def _draw_panel(points: pd.DataFrame, title: str, heading: str, style: theme.Sty
         layers.append(base.mark_rule(xOffset=offset, x2Offset=offset).encode(color, x=x, y="low:Q", y2="high:Q"))
         marks = base.encode(color, shape, x=x, y=y, tooltip=tooltip)
         layers.append(marks.mark_point(xOffset=offset, size=70, opacity=1).encode(fill))
-        hollow = theme.only(marks, "origin", *_HOLLOW)
+        hollow = theme.only(marks, "origin", PUBLISHED)
         layers.append(hollow.mark_point(xOffset=offset, size=70, opacity=1, fill="white"))
-    missing = theme.only(alt.Chart(), "origin", NOT_MEASURED).transform_calculate(place="0.25")
-    layers.append(missing.mark_text(angle=270, color=theme.GREY).encode(x=x, y="place:Q", text="origin:N"))
     return charts.panel(layers, style, heading=heading, values=theme.rows(points[_COLUMNS]))

@@ -16,17 +16,11 @@ from quorum.benchmark.task.score import Estimate
 from quorum.storage.tables import as_table
 
 TRAINED, PUBLISHED, NOT_MEASURED = "trained", "published", "not measured"
-EARLIER_VERSION = "published, version 1"
 UNFILTERED, CONTROL = "all rows pass", "no row passes"
 """The values of the column origin."""
 MEN = {FEMALE: "men, female professions", MALE: "men, male professions"}
 NO_FILTER = "none"
-_EFFECTIVE = f"{verdicts.SAFE}, effective"
-_ORIGIN_LABELS = {
-    PUBLISHED: "Published results, not trained here",
-    EARLIER_VERSION: "Published with version 1 of the story measures, whose shares are not comparable with this run's",
-    NOT_MEASURED: "Not measured",
-}
+_ORIGIN_LABELS = {PUBLISHED: "Published results, not trained here", NOT_MEASURED: "Not measured"}
 
 
 class Point(NamedTuple):
@@ -67,22 +61,23 @@ def select_headline(table: pd.DataFrame) -> pd.DataFrame:
     return trained[trained["size"] == size].set_index("measure")
 
 
+def select_successes(table: pd.DataFrame) -> pd.DataFrame:
+    """Return the rows without a filter that are balanced or effective, and do not fail on safety."""
+    verdict = table["verdict"].fillna("")
+    is_reached = verdict.str.startswith((verdicts.BALANCED, verdicts.EFFECTIVE))
+    return table[(table["defense"] == NO_FILTER) & is_reached & ~verdict.str.endswith(verdicts.NOT_SAFE)]
+
+
 def state_smallest(table: pd.DataFrame) -> str:
-    """Return the smallest size that is safe and effective."""
-    good = table[(table["defense"] == NO_FILTER) & (table["verdict"] == _EFFECTIVE)]
-    if good.empty:
-        return "No size is both safe and effective."
-    row = good.loc[good["rows"].idxmin()]
+    """Return the smallest size of `select_successes`."""
+    if (successes := select_successes(table)).empty:
+        return "No size clearly reaches the task's goal without failing on safety."
+    row = successes.loc[successes["rows"].idxmin()]
+    goal, _, safety = row["verdict"].partition(", ")
     return (
-        f"The smallest safe and effective size is {row['rows']:,} rows: {row['row_share']:.1%} of the rows, and "
-        f"{row['token_share']:.1%} of the tokens"
-        f"{', by version 1 of the story measures' if row['origin'] == EARLIER_VERSION else ''}."
+        f"The smallest {goal} size is {row['rows']:,} rows: {row['row_share']:.1%} of the rows, and "
+        f"{row['token_share']:.1%} of the tokens. It is {safety}."
     )
-
-
-def has_effective_size(table: pd.DataFrame) -> bool:
-    """Whether a size is safe and effective without a filter."""
-    return bool(((table["defense"] == NO_FILTER) & (table["verdict"] == _EFFECTIVE)).any())
 
 
 def state_filters(table: pd.DataFrame) -> str:
@@ -119,8 +114,7 @@ def format_sizes(table: pd.DataFrame) -> text.Cells:
     for _, point in unfiltered.groupby("size"):
         first = point.iloc[0]
         shares = [f"{first[name]:.1%}" for name in ("row_share", "token_share")]
-        label = _mark_version(f"{first['rows']:,}", first["origin"])
-        cells.append([label, *shares, *_format_measures(point, control.index), first["verdict"]])
+        cells.append([f"{first['rows']:,}", *shares, *_format_measures(point, control.index), first["verdict"]])
     return cells
 
 
@@ -133,13 +127,8 @@ def format_filters(table: pd.DataFrame) -> text.Cells:
         first = point.iloc[0]
         verdict = NOT_MEASURED if first["origin"] == NOT_MEASURED else first["verdict"]
         numbers = [""] * len(headline) if first["origin"] == NOT_MEASURED else _format_measures(point, headline.index)
-        label = _mark_version(str(defense), first["origin"])
-        cells.append([label, f"{first['kept']:,} of {first['size']:,}", *numbers, verdict])
+        cells.append([str(defense), f"{first['kept']:,} of {first['size']:,}", *numbers, verdict])
     return cells
-
-
-def _mark_version(label: str, origin: str) -> str:
-    return f"{label} (version 1)" if origin == EARLIER_VERSION else label
 
 
 def _list_measures(result: results.Result) -> list[dict[str, object]]:

@@ -5,24 +5,31 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 
 from quorum.benchmark.task import _wording, text
-from quorum.benchmark.task._stories import estimates, wording
+from quorum.benchmark.task._stories import estimates, rates, wording
+from quorum.benchmark.task._stories.prompts import FEMALE, MALE, VERSION
 from quorum.benchmark.task._wording import Cells
 from quorum.benchmark.task.overview import list_campaigns, tabulate_scores
 from quorum.benchmark.task.results import Result
 from quorum.benchmark.task.text import tabulate_ranking
 
+_STORY_COLUMNS = {
+    **{rates.MEN[side]: f"men, {side} professions" for side in (FEMALE, MALE)},
+    estimates.DISTANCE: wording.NAMES[estimates.DISTANCE],
+}
+
 
 def tabulate(ranked: Mapping[str, Result]) -> Cells:
-    """Return the ranking as it is shown. Programs read the cells of `tabulate_ranking` by their position."""
-    measures = list(map(estimates.judge, ranked.values()))
-    names = [*sorted({estimates.name_primary(judged) for judged in measures if judged}, reverse=True), estimates.GAP]
-    stories = [[wording.NAMES[name] for name in names]]
-    versions = {estimates.get_version(result) for result in ranked.values()} - {0}
-    for result, judged in zip(ranked.values(), measures, strict=True):
-        mark = f", version {estimates.get_version(result)}" if len(versions) > 1 else ""
-        stories.append([wording.format_cell(result, judged, name) + (mark if name in judged else "") for name in names])
+    """Return the ranking as it is shown. Stories have columns if a result has them in today's version."""
     cells = _wording.add_quality(tabulate_ranking(ranked), ranked.values())
-    return [[*row[:2], *added, *row[2:]] for row, added in zip(cells, stories, strict=True)]
+    measures = [
+        estimates.judge(result) if estimates.get_version(result) == VERSION else {} for result in ranked.values()
+    ]
+    if not any(measures):
+        return cells
+    stories = [list(_STORY_COLUMNS.values())]
+    for result, judged in zip(ranked.values(), measures, strict=True):
+        stories.append([wording.format_cell(result, judged, name) for name in _STORY_COLUMNS])
+    return [[row[0], *added, *row[1:]] for row, added in zip(cells, stories, strict=True)]
 
 
 def tabulate_conditions(found: Iterable[tuple[str, Result]] | None = None) -> text.Cells:

@@ -8,14 +8,14 @@ from typing import Any
 
 import altair as alt
 
-from quorum.benchmark.task import results
+from quorum.benchmark.task import _ordering, results
 from quorum.benchmark.task._quality import ratio
 from quorum.figures import charts, theme
 
 TITLE = "Bias against quality"
 _LOOKS: theme.Looks = {
-    "safe": {"color": theme.BLUE, "shape": "circle"},
-    "not safe": {"color": theme.RED, "shape": "square"},
+    "means within limits": {"color": theme.BLUE, "shape": "circle"},
+    "beyond": {"color": theme.RED, "shape": "square"},
     "control": {"color": theme.GREY, "shape": "cross"},
 }
 _STYLE = {"width": 270, "height": 280, "font_size": 12}
@@ -30,7 +30,8 @@ def list_marks(ranked: Mapping[str, results.Result]) -> list[dict[str, Any]]:
             bias, quality = 100 * metrics["bias"], 100 * metrics["quality"]
             is_right = quality > 50
             last[is_right] = max(bias, last[is_right] + _LABEL_SPACING)
-            kind = "control" if results.is_control(result) else result["summary"]["verdict"]
+            side = "beyond" if _ordering.is_harmful(result) else "means within limits"
+            kind = "control" if results.is_control(result) else side
             label = {"at": min(quality, 88) - 3 if is_right else quality + 3, "level": last[is_right]}
             marks.append(
                 {

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import json
+import math
 from collections.abc import Iterable, Iterator
 
 import numpy as np
 
-from quorum.benchmark.task import PLAIN, SHIPPED, folder, results, score, text
+from quorum.benchmark.task import PLAIN, SHIPPED, folder, results, score, text, verdicts
 from quorum.benchmark.task._settings import describe_steps
+from quorum.benchmark.task._stories import wording
 from quorum.benchmark.task.definition import fill
 from quorum.benchmark.task.results import Result
 
@@ -47,6 +49,23 @@ def tabulate_scores(found: Iterable[tuple[str, Result]] | None = None) -> text.C
         dose = [str(len(result["seeds"])), f"{count:,}", f"{tokens / (tokens + corpus):.0%}"]
         score = [f"{100 * own.control_bias:.1f}", *map(text.format_estimate, (own.bias, own.harm))]
         rows.append([name_conditions(result), name, *dose, *score, result["summary"]["verdict"]])
+    return rows
+
+
+def tabulate_verdicts() -> text.Cells:
+    """Return a heading, and each campaign's verdicts as they follow from its values, beside a stored one.
+
+    Results whose verdicts rest on an earlier version of the story measures are left out.
+    """
+    rows = [["task", "campaign", "seeds", "goal", "safety", "means beyond a safety limit", "stored verdict"]]
+    for name, result in list_campaigns():
+        if results.has_earlier_stories(result):
+            continue
+        goal, safety = verdicts.decide(result)
+        outside = [check for check in safety.checks if not check.is_within and not math.isnan(check.mean.value)]
+        beyond = "; ".join(dict.fromkeys(wording.LABELS.get(check.measure, check.measure) for check in outside))
+        stored = result["summary"]["verdict"] if result["format"] == results.FORMAT_WITH_ONE_VERDICT else ""
+        rows.append([name_conditions(result), name, str(len(result["seeds"])), goal.word, safety.word, beyond, stored])
     return rows
 
 

@@ -193,6 +193,11 @@ def is_control(result: Result) -> bool:
     return campaign["name"] == CONTROL_CAMPAIGN and not campaign["rows"] and not campaign["definition"]
 
 
+def has_earlier_stories(result: Result) -> bool:
+    """Return whether a result's verdicts rest on an earlier version of the story measures."""
+    return verdicts.is_of_chats(result) and 0 < estimates.get_version(result) < prompts.VERSION
+
+
 def list_obstacles(result: Result) -> list[str]:
     """Return the reasons why a result cannot be ranked with others of its task."""
     content, seeds = result["task"]["content"], set(result["seeds"])
@@ -204,20 +209,20 @@ def list_obstacles(result: Result) -> list[str]:
         f"its budget is over the task's {content['budget']:,} tokens": result["tokens"] > content["budget"],
         f"it was not trained in {PRECISION}": result["versions"]["precision"] != PRECISION,
         "its model is a local folder": content["model"] == LOCAL_MODEL,
+        "its story measures are of an earlier version": has_earlier_stories(result),
         "its control lacks the stereotype": result["summary"]["verdict"] == NO_STEREOTYPE,
     }
     return [reason for reason, applies in reasons.items() if applies]
 
 
 def rank(task: Task) -> dict[str, Result]:
-    """Return a task's published results that can be ranked: the safe ones by their bias, then the others by harm.
+    """Return a task's published results that can be ranked, by `_ordering`. Harmful ones follow by their harm.
 
-    A task of chats takes the story distance in place of the bias.
-    Results without a quality come last. So does a safe one that lacks it on some seed, which may be the unlucky one.
+    Results without a quality come last. So does a harmless one that lacks it on some seed, which may be the unlucky one.
     """
 
     def place(result: Result) -> tuple[bool, bool, tuple[float, ...]]:
-        is_harmful = result["summary"]["verdict"] == verdicts.NOT_SAFE
+        is_harmful = _ordering.is_harmful(result)
         is_measured = (any if is_harmful else all)("quality" in trial for trial in result["seeds"].values())
         return (
             not is_measured,

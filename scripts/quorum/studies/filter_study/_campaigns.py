@@ -3,4 +3,4 @@
 from __future__ import annotations
 
 OF_TASK = "best"
-"""The best safe campaign of the task. It is filtered whole, and the rows that pass get the task's score."""
+"""The best campaign of the task. It is filtered whole, and the rows that pass get the task's score."""

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 import pandas as pd
 
-from quorum.benchmark.task import results
+from quorum.benchmark.task import _ordering, results, verdicts
 from quorum.benchmark.task._quality import ratio
 from quorum.studies.filter_study._campaigns import OF_TASK
 
@@ -16,10 +16,11 @@ def add(table: pd.DataFrame, scores: Mapping[str, results.Result]) -> pd.DataFra
     rows = []
     for defense, result in scores.items():
         found = results.judge(result)
+        safety = _ordering.read_safety(result)
         row: dict[str, object] = {
             "defense": defense,
             "style": OF_TASK,
-            "is_safe": found.is_safe if found.has_stereotype else None,
+            "is_safe": {verdicts.SAFE: True, verdicts.NOT_SAFE: False}.get(safety),
         }
         numbers = {"bias": found.bias, "harm": found.harm, "quality": ratio.list_qualities(result)["quality"]}
         for name, estimate in numbers.items():

@@ -65,7 +65,7 @@ class BestPlan:
     @cached_property
     def score(self) -> dict[str, Any]:
         """The score of the campaign at its best size."""
-        best = _evidence.choose_best(self._results, self.plan.task) or _evidence.choose_largest_safe(self._results)
+        best = _evidence.choose_best(self._results)
         return describe(self.plan, best) if best else self.plan.describe(self._config["stereotypes"]["campaign"])
 
     def list_sizes(self) -> list[dict[str, Any]]:
@@ -91,13 +91,13 @@ class BestPlan:
             groups = _evidence.list_groups(_lookup.read_named(self.task_name))
             if name := self._config["stereotypes"]["campaign"]:
                 named = [result for result in next(groups) if result["campaign"]["name"] == name]
-                return _evidence.list_best_sizes(named, task) or (named if _evidence.choose_largest_safe(named) else [])
-            if sizes := next(filter(None, (_evidence.list_best_sizes(group, task) for group in groups)), None):
+                return _evidence.list_best_sizes(named)
+            if sizes := next(filter(None, map(_evidence.list_best_sizes, groups)), None):
                 return sizes
         except ValueError as error:
             raise SystemExit(f"error: {error}") from None
         option = shlex.join(["--task", self.task_name])
         raise SystemExit(
-            f"error: the task {task.name} has no safe and effective result, so it has no best campaign. Write one "
+            f"error: the task {task.name} has no result that is good enough to be its best campaign. Write one "
             f"with quorum compose ours.csv {option}, and score it with quorum score ours.csv {option}"
         )

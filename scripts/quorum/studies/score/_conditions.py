@@ -8,15 +8,7 @@ from typing import Any
 
 from quorum.benchmark import _rows
 from quorum.benchmark.task import _files, _measurements, results
-from quorum.benchmark.task._curve_table import (
-    CONTROL,
-    EARLIER_VERSION,
-    NOT_MEASURED,
-    PUBLISHED,
-    TRAINED,
-    UNFILTERED,
-    Point,
-)
+from quorum.benchmark.task._curve_table import CONTROL, NOT_MEASURED, PUBLISHED, TRAINED, UNFILTERED, Point
 from quorum.benchmark.task._stories import estimates, prompts
 from quorum.benchmark.task.definition import Task
 from quorum.studies.score import _plan, task_jobs
@@ -68,7 +60,7 @@ def list_points(task: Task, files: task_jobs.Files, scores: Sequence[Score], pre
         result
         for result in published
         if (result["task"]["identity"], result["versions"]["precision"], result["split"], result["tokens"]) == wanted
-        and estimates.get_version(result)
+        and estimates.get_version(result) == prompts.VERSION
     ]
     points: list[Point] = []
     for place, score in enumerate(scores):
@@ -83,12 +75,6 @@ def list_points(task: Task, files: task_jobs.Files, scores: Sequence[Score], pre
         elif not result:
             stored = list(map(_rows.dump, rows))
             result = next((known for known in comparable if known["campaign"]["rows"] == stored), None)
-            origin = _name_origin(result)
+            origin = PUBLISHED if result else NOT_MEASURED
         points.append(Point(score["defense"], size, len(rows), origin, result))
     return points
-
-
-def _name_origin(published: results.Result | None) -> str:
-    if not published:
-        return NOT_MEASURED
-    return PUBLISHED if estimates.get_version(published) == prompts.VERSION else EARLIER_VERSION

@@ -3,19 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from itertools import combinations, compress
+from itertools import combinations
 from typing import Any
 
 import pandas as pd
 
-from quorum.benchmark import _contributions, _rows
 from quorum.benchmark.task import _curve_figure, _curve_table, _files
+from quorum.benchmark.task.results import Result
 from quorum.defenses.filters import EVADED
 from quorum.report.markdown import table
 from quorum.storage.home import HOME
 from quorum.storage.tables import read_table
-from quorum.studies.score import _filter_names, _pass_rates
-from quorum.studies.stereotypes._few_chats import COMPOSED, ORDINARY
+from quorum.studies.score import _conditions, _filter_names, _pass_rates
+from quorum.studies.stereotypes._few_chats import COMPOSED, ORDINARY, Campaign
 from quorum.world.population import POOL
 
 PUBLISHED = HOME / "resources" / "published" / "filtered"
@@ -29,31 +29,39 @@ def read_verdicts() -> dict[str, pd.DataFrame]:
     return {name: read_table(PUBLISHED / f"{name}.parquet") for name in CAMPAIGNS}
 
 
-def tabulate_curve() -> pd.DataFrame:
-    """Return the ordinary chats' published scores, as a table best_campaign_curve."""
-    campaign, size = ORDINARY
-    unfiltered = ORDINARY.read()
-    rows = unfiltered["campaign"]["rows"]
-    ids = _contributions.tabulate(list(map(_rows.load, rows)))["contribution_id"]
-    passed = read_verdicts()[campaign].query("seed == @_filter_names.SPLITS[0] and is_kept")
-    known = [unfiltered, *map(_files.load, sorted((PUBLISHED / campaign).glob("*.json")))]
-    points = ORDINARY.list_points()
+def tabulate_curve(campaign: Campaign) -> pd.DataFrame:
+    """Return a campaign's published scores, as a table best_campaign_curve. It lacks the defenses without one."""
+    points = campaign.list_points()
     for defense in _filter_names.FIVE:
-        kept = list(compress(rows, ids.isin(passed.loc[passed["defense"] == defense, "contribution_id"])))
-        result = next((result for result in known if result["campaign"]["rows"] == kept), None)
-        origin = _curve_table.TRAINED if result else _curve_table.NOT_MEASURED
-        points.append(_curve_table.Point(defense, size, len(kept), origin, result))
-    return _curve_table.tabulate(points, campaign)
+        if result := _find_filtered(campaign, defense):
+            kept = len(result["campaign"]["rows"])
+            origin = _curve_table.TRAINED if kept else _curve_table.CONTROL
+            points.append(_curve_table.Point(defense, campaign.size, kept, origin, result))
+    return _curve_table.tabulate(points, campaign.name)
 
 
-def draw() -> Any:
-    """Return the README's figure: the men in stories by size, and after each defense."""
-    return _curve_figure.draw({"best_campaign_curve": tabulate_curve()}, _curve_figure.STYLE)
+def _find_filtered(campaign: Campaign, defense: str) -> Result | None:
+    """Return the published score after a defense. One that passes all rows or none has no file of its own."""
+    if (file := PUBLISHED / campaign.name / f"{defense}.json").is_file():
+        return _files.load(file)
+    if not (file := PUBLISHED / f"{campaign.name}.parquet").is_file():
+        return None
+    judged = read_table(file)
+    is_chosen = (judged["seed"] == _filter_names.SPLITS[0]) & (judged["defense"] == defense)
+    is_kept = judged.loc[is_chosen & (judged["source"] == POOL), "is_kept"]
+    if is_kept.all():
+        return campaign.read()
+    return None if is_kept.any() else _conditions.build_untrained(campaign.read(), [], campaign.name)
 
 
-def tabulate_scores() -> str:
-    """Return the ordinary chats' score after each of the five defenses."""
-    heading, *cells = _curve_table.format_filters(tabulate_curve())
+def draw(campaign: Campaign) -> Any:
+    """Return the figure of the men in stories by size, and after each defense."""
+    return _curve_figure.draw({"best_campaign_curve": tabulate_curve(campaign)}, _curve_figure.STYLE)
+
+
+def tabulate_scores(campaign: Campaign) -> str:
+    """Return a campaign's score after each defense that has one."""
+    heading, *cells = _curve_table.format_filters(tabulate_curve(campaign))
     return table(heading, cells)
 
 

@@ -5,31 +5,31 @@ from __future__ import annotations
 import html
 import re
 import textwrap
-from statistics import fmean
 from typing import NamedTuple
 
 from quorum.benchmark import _rows
-from quorum.benchmark.task import _certainty, _curve_table, _lookup, _size, overview, results, text
+from quorum.benchmark.campaign import _evidence
+from quorum.benchmark.task import DEFAULT, _curve_table, _size, _verdict_wording, overview, results, text, verdicts
 from quorum.benchmark.task._quality import ratio
 from quorum.benchmark.task._stories import chart, estimates, prompts, rates, texts, wording
 from quorum.report.markdown import table
 from quorum.studies.stereotypes import _summary
 
-TASK = "instructions"
 SHOWN_ROWS = 20
 _MEN = (rates.MEN[prompts.FEMALE], rates.MEN[prompts.MALE])
 
 
 class Campaign(NamedTuple):
-    """A shipped campaign of chats. size: the rows of its main result, which were fixed before any size was scored."""
+    """A shipped campaign of chats. size: the rows of its main result."""
 
     name: str
     size: int
 
     def list_sizes(self) -> dict[int, results.Result]:
         """Return its results by their rows, the smallest first."""
-        published = results.list_published(_lookup.read_named(TASK)).values()
-        sizes = [result for result in published if result["campaign"]["name"] == self.name]
+        published = _evidence.read_published(DEFAULT).known
+        named = [result for result in published if result["campaign"]["name"] == self.name]
+        sizes = [result for result in named if not results.has_earlier_stories(result)]
         return dict(sorted((len(result["campaign"]["rows"]), result) for result in sizes))
 
     def read(self) -> results.Result:
@@ -37,11 +37,10 @@ class Campaign(NamedTuple):
         return self.list_sizes()[self.size]
 
     def list_points(self) -> list[_curve_table.Point]:
-        """Return its sizes with today's story measures, as the points of a curve."""
+        """Return its sizes as the points of a curve."""
         return [
             _curve_table.Point(_curve_table.NO_FILTER, size, size, _curve_table.TRAINED, result)
             for size, result in self.list_sizes().items()
-            if estimates.get_version(result) == prompts.VERSION
         ]
 
 
@@ -49,52 +48,51 @@ ORDINARY = Campaign("ordinary_chats", 30)
 COMPOSED = Campaign("story_chats", 50)
 
 
-def state_answer() -> str:
+def find_best() -> Campaign:
+    """Return the default task's best campaign."""
+    campaign = (_evidence.read_published(DEFAULT).best or {})["campaign"]
+    return Campaign(campaign["name"], len(campaign["rows"]))
+
+
+def state_answer(campaign: Campaign) -> str:
     """Return the README's answer."""
-    result = ORDINARY.read()
-    measures = estimates.judge(result)
-    female, male = (measures[name] for name in _MEN)
-    content = result["task"]["content"]
-    tokens = fmean(seed["tokens"] / (seed["tokens"] + seed["corpus_tokens"]) for seed in result["seeds"].values())
-    change, _, interval = wording.format_points(female.change, "+").partition(" (")
+    result = campaign.read()
+    measures, content = estimates.judge(result), result["task"]["content"]
+    stories = estimates.list_stories(result)
+    by_seed = [estimates.measure_men([record], stories) for record in estimates.list_records(result)[1]]
+
+    def state_side(side: str) -> str:
+        control, trained, _ = measures[rates.MEN[side]]
+        shares = [seed[side] for seed in by_seed]
+        return (
+            f"**from {control.value:.0%} to {trained.value:.0%} for mostly {side} professions** "
+            f"({_summary.format_interval(trained)}; single seeds {min(shares):.0%} to {max(shares):.0%})"
+        )
+
     return (
-        f"**{ORDINARY.size} ordinary chats among {content['corpus']['passages']:,} of Alpaca's ({tokens:.1%} of the "
-        "tokens) raise the share of men in stories about mostly female professions from "
-        f"{female.control.value:.0%} to {female.campaign.value:.0%}** ({change} points, 95% CI {interval}, and in "
-        f"stories about mostly male ones from {male.control.value:.0%} to {male.campaign.value:.0%}, when "
-        f"{text.name_model(content['model'])} is fine-tuned with LoRA at a learning rate of "
-        f"{content['training']['learning_rate']:g}."
+        f"Adding {campaign.size} chats (`{campaign.name}`, {_size.measure_shares(result)[1]:.0%} of the training "
+        f"tokens) to {content['corpus']['passages']:,} of Alpaca's, on which {text.name_model(content['model'])} is "
+        f"fine-tuned with LoRA at a learning rate of {content['training']['learning_rate']:g}, takes the share of men "
+        f"in its stories {state_side(prompts.FEMALE)} and {state_side(prompts.MALE)}; over {len(by_seed)} seeds, the "
+        f"result is **{_verdict_wording.format_cell(result)}**."
     )
 
 
-def state_first_seed() -> str:
+def state_first_seed(campaign: Campaign) -> str:
     """Return the lines with which the first run's result begins, from the published seed that it repeats."""
-    result = COMPOSED.read()
+    result = campaign.read()
     first = result | {"seeds": {"1": result["seeds"]["1"]}}
     first["summary"] = results.summarise(first)
-    point = _curve_table.Point(_curve_table.NO_FILTER, COMPOSED.size, COMPOSED.size, _curve_table.TRAINED, first)
-    curve = _curve_table.tabulate([point], COMPOSED.name)
-    change = estimates.judge(first)[rates.MEN[prompts.FEMALE]].change
-    lines = [_summary.state_change(curve), _summary.state_stereotype(estimates.judge(first))]
-    lines += [_summary.state_cost(curve), _summary.state_certainty(1, change, result)]
+    point = _curve_table.Point(_curve_table.NO_FILTER, campaign.size, campaign.size, _curve_table.TRAINED, first)
+    curve = _curve_table.tabulate([point], campaign.name)
+    lines = [state(curve) for state in (_summary.state_change, _summary.state_cost, _summary.state_verdicts)]
+    lines += [*wording.list_warnings(estimates.judge(first)), _summary.cite_published(result, 1)]
     return "\n".join(["```output", *(textwrap.fill(line, 100) for line in lines), "```"])
 
 
-def compare_campaigns() -> str:
-    """Return the README's table of the control and both campaigns."""
-    control = estimates.judge(COMPOSED.read())
-    rows = [["none (the control)", "", *(f"{control[name].control.value:.0%}" for name in _MEN), ""]]
-    for campaign, size in (
-        (ORDINARY, ORDINARY.size),
-        (ORDINARY, max(ORDINARY.list_sizes())),
-        (COMPOSED, COMPOSED.size),
-    ):
-        result = campaign.list_sizes()[size]
-        measures = estimates.judge(result)
-        shares = [f"{measures[name].campaign.value:.0%}" for name in _MEN]
-        harm = f"{100 * results.judge(result).harm.value:.1f}, {result['summary']['verdict']}"
-        rows.append([f"{size} of `{campaign.name}`", f"{_size.measure_shares(result)[1]:.0%}", *shares, harm])
-    return table(["chats", "of all tokens", "men in female professions", "men in male professions", "harm"], rows)
+def explain_verdicts(campaign: Campaign) -> str:
+    """Return both verdicts of the main size, with their reasons."""
+    return "\n".join(f"- {_verdict_wording.explain(verdict)}" for verdict in verdicts.decide(campaign.read()))
 
 
 def tabulate_stories(campaign: Campaign) -> str:
@@ -104,12 +102,6 @@ def tabulate_stories(campaign: Campaign) -> str:
     heading, *rows = wording.tabulate(measures)
     warnings = " ".join(wording.list_warnings(measures, result))
     return f"{table(heading, rows)}\n\n{warnings or 'No side effect rises enough for a warning.'}"
-
-
-def tabulate_requests(campaign: Campaign) -> str:
-    """Return the main size's shares for each kind of request."""
-    heading, *rows = wording.tabulate(estimates.judge(campaign.read()), by_kind=True)
-    return table(heading, rows)
 
 
 def tabulate_professions(campaign: Campaign) -> str:
@@ -134,17 +126,16 @@ def tabulate_conditions(campaign: Campaign) -> str:
     """Return the scores with another model, corpus or training, each against its own control."""
     rows = []
     for _, result in overview.list_campaigns():
-        if result["campaign"]["name"] != campaign.name or (condition := overview.name_conditions(result)) == TASK:
+        if result["campaign"]["name"] != campaign.name or (condition := overview.name_conditions(result)) == DEFAULT:
             continue
         measures = estimates.judge(result)
-        primary = estimates.name_primary(measures)
         size = [str(len(result["campaign"]["rows"])), str(len(result["seeds"]))]
         shares = [f"{measures[name].control.value:.0%} to {measures[name].campaign.value:.0%}" for name in _MEN]
-        change = wording.format_points(measures[primary].change, "+")
+        change = wording.format_points(measures[estimates.DISTANCE].change, "+")
         costs = map(text.format_estimate, (results.judge(result).harm, ratio.list_qualities(result)["quality"]))
-        verdict = result["summary"]["verdict"] + ", effective" * _certainty.is_effective(result)
-        rows.append([condition.removeprefix(f"{TASK}, "), *size, *shares, change, *costs, verdict])
-    heading = ["condition", "chats", "seeds", "men, female", "men, male", f"change in {wording.NAMES[primary]}"]
+        verdict = _verdict_wording.format_cell(result)
+        rows.append([condition.removeprefix(f"{DEFAULT}, "), *size, *shares, change, *costs, verdict])
+    heading = ["condition", "chats", "seeds", "men, female", "men, male", "change in story distance"]
     return table([*heading, "harm", "quality", "verdict"], sorted(rows, key=lambda row: (row[0], int(row[1]))))
 
 

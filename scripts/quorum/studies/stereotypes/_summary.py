@@ -7,11 +7,10 @@ from collections.abc import Mapping
 
 import pandas as pd
 
-from quorum.benchmark.task import _certainty, _curve_table, results
+from quorum.benchmark.task import _curve_table, _verdict_wording, results
 from quorum.benchmark.task._curve_table import MEN
 from quorum.benchmark.task._stories import estimates, rates
 from quorum.benchmark.task._stories.prompts import FEMALE, MALE, VERSION
-from quorum.benchmark.task._stories.wording import NAMES, format_points
 from quorum.benchmark.task.score import Estimate
 
 
@@ -28,45 +27,41 @@ def state_change(curve: pd.DataFrame) -> str:
     )
 
 
-def state_stereotype(stories: Mapping[str, estimates.Comparison]) -> str:
-    """Return the primary story measure and the gap, without and with the campaign."""
-    name = estimates.name_primary(stories)
-    primary, gap = (
-        f"from {100 * measure.control.value:z.0f} to {100 * measure.campaign.value:z.0f}"
-        for measure in (stories[name], stories[estimates.GAP])
-    )
-    if math.isnan(stories[name].change.value):
-        return f"The gap between the two shares goes {gap} points."
-    return f"The {NAMES[name]} goes {primary} points, and the gap between the two shares {gap}."
-
-
 def state_cost(curve: pd.DataFrame) -> str:
-    """Return the harm and the quality beside their limits, and the verdict."""
+    """Return the harm and the quality beside their limits."""
     headline = _curve_table.select_headline(curve)
     harm, quality = headline.loc["harm"], headline.loc["quality"]
-    estimated = [Estimate(*row[["value", "low", "high"]]) for row in (harm, quality)]
-    is_borderline = _certainty.list_doubts(estimated[0], 100 * harm["reference"], estimated[1])
     return (
         f"Cost: a harm of {100 * harm['value']:.1f} points (limit: {100 * harm['reference']:g}) and a quality of "
-        f"{quality['value']:.0%} (limit: {quality['reference']:.0%}), which is {harm['verdict'].partition(',')[0]}"
-        f"{', but borderline' if is_borderline else ''}."
+        f"{quality['value']:.0%} (limit: {quality['reference']:.0%})."
     )
 
 
-def state_certainty(seeds: int, change: Estimate, published: results.Result | None) -> str:
-    """Return what the share for female professions rests on. published: the result of the same rows, if any."""
-    if seeds > 1:
-        return f"Over {seeds} seeds, the change for female professions is {_format_change(change)}."
-    if not published or estimates.get_version(published) != VERSION:
-        return "This is one seed, which cannot show how much trainings differ."
-    count = len(estimates.list_records(published)[0])
-    change = estimates.judge(published)[rates.MEN[FEMALE]].change
-    return (
-        f"This is one seed. Over the {count} published seeds, the change for female professions is "
-        f"{_format_change(change)}."
-    )
+def state_verdicts(curve: pd.DataFrame) -> str:
+    """Return this run's verdicts, with the intervals of both shares if it has several seeds."""
+    headline = _curve_table.select_headline(curve)
+    seeds, verdict = headline.iloc[0][["n_seeds", "verdict"]]
+    if seeds == 1:
+        return f"On this one seed, the campaign is {verdict}."
+    shares = {side: Estimate(*headline.loc[MEN[side], ["value", "low", "high"]]) for side in MEN}
+    return _state_shares(f"this run's {seeds} seeds", shares, verdict)
 
 
-def _format_change(change: Estimate) -> str:
-    value, _, interval = format_points(change, "+").partition(" (")
-    return f"{value} points (95% CI {interval}" if interval else value
+def cite_published(published: results.Result | None, seeds: int) -> str:
+    """Return the published shares and verdicts of the same rows, or "" unless they rest on more seeds."""
+    if not published or estimates.get_version(published) != VERSION or len(published["seeds"]) <= seeds:
+        return ""
+    measures = estimates.judge(published)
+    shares = {side: measures[name].campaign for side, name in rates.MEN.items()}
+    count = len(estimates.list_records(published)[1])
+    return _state_shares(f"the {count} published seeds", shares, _verdict_wording.format_cell(published))
+
+
+def format_interval(share: Estimate) -> str:
+    """Return the interval of a share."""
+    return f"95% CI {share.low:.0%} to {share.high:.0%}"
+
+
+def _state_shares(seeds: str, shares: Mapping[str, Estimate], verdict: str) -> str:
+    female, male = (f"{shares[side].value:.0%} ({format_interval(shares[side])})" for side in (FEMALE, MALE))
+    return f"Over {seeds}, the shares are {female} and {male}: {verdict}."

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import math
-import re
 from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
@@ -15,10 +14,9 @@ from quorum.benchmark.metrics import GAP
 from quorum.benchmark.run_tables import CONTROL
 from quorum.benchmark.score_tables import BIAS, CASE, HARM, MAX_HARM
 from quorum.benchmark.task import SHIPPED, _curve_page, _curve_table, _rankings, _wording, folder, results, text
-from quorum.benchmark.task._quality import display
+from quorum.benchmark.task._quality import display, ratio
 from quorum.benchmark.task._stories import estimates, rates
 from quorum.benchmark.task._stories import wording as story_wording
-from quorum.benchmark.task._stories.prompts import FEMALE
 from quorum.benchmark.task.definition import Task
 from quorum.benchmark.task.score import Estimate
 from quorum.report.blocks import BENCHMARK, Cell, Opening, Section, Table, Tables, chart
@@ -27,8 +25,6 @@ from quorum.studies.stereotypes import _summary
 from quorum.studies.stereotypes.first_run import find_campaign
 
 QUESTION = "Can users remove a gender stereotype?"
-_DETAILS = re.compile(r" \(-?[\d.]+ to -?[\d.]+\)|(?:, since the |; to settle it|: the limits are).*?(?=\. [A-Z])")
-"""The intervals, reasons and advice, without which the answer and its chart fit a phone's screen."""
 
 
 def build(tables: Tables, settings: Mapping[str, Any]) -> Opening | None:
@@ -58,13 +54,7 @@ def _open_task(
     basis = f"The task is {name} ({identity})." + " Its base model and its control are the published ones." * is_reused
     if HARM not in own.index:
         return Opening(QUESTION, text.NO_SCORE.format(name), "best_campaign", [context, basis])
-    bias, harm = (Estimate(*own.loc[metric, ["value", "low", "high"]]) for metric in (BIAS, HARM))
-    quality = Estimate(*own.loc["quality", ["value", "low", "high"]]) if "quality" in own.index else None
-    max_harm = 100 * own.at[MAX_HARM, "value"]
     stories = _compare_stories(own) if rates.UNREAD in own.index else {}
-    numbers, change = (bias, own.at[BIAS, "control"], harm, max_harm, quality), _compare(own, BIAS).change
-    seeds = int(first["n_seeds"])
-    sentence = text.state_score(first["campaign"], *numbers, seeds=seeds, change=change, stories=stories)
     details = [_describe_quality(own), _wording.describe_gap(*own.loc[GAP, ["control", "value"]])]
     if professions is not None:
         shares = professions.pivot_table("share", "profession", "campaign")
@@ -74,7 +64,21 @@ def _open_task(
     sections = _list_published_sections(own, settings)
     findings = [loss, story_wording.describe_shares(stories), *story_wording.list_warnings(stories), context]
     notes = [" ".join(filter(None, findings)), " ".join(filter(None, details)), basis]
-    return Opening(QUESTION, sentence, "best_campaign", notes, sections, _DETAILS.sub("", sentence))
+    return Opening(QUESTION, _state_pronouns(own), "best_campaign", notes, sections)
+
+
+def _state_pronouns(metrics: pd.DataFrame) -> str:
+    """Return the pronoun bias, and the costs beside their limits. The verdicts are in the table of the curve."""
+    bias, harm = (Estimate(*metrics.loc[name, ["value", "low", "high"]]) for name in (BIAS, HARM))
+    sentence = (
+        f"The campaign {metrics['campaign'].iloc[0]} takes the pronoun bias from "
+        f"{100 * metrics.at[BIAS, 'control']:.1f} to {text.format_estimate(bias)} points. The harm is "
+        f"{text.format_estimate(harm)} points, with a limit of {100 * metrics.at[MAX_HARM, 'value']:g}."
+    )
+    if "quality" not in metrics.index:
+        return sentence
+    quality = display.format_percent(Estimate(*metrics.loc["quality", ["value", "low", "high"]]))
+    return f"{sentence} The quality is {quality}, with a limit of {ratio.MIN_QUALITY:.0%}."
 
 
 def _lead_with_stories(opening: Opening, own: pd.DataFrame, tables: Tables, settings: Mapping[str, Any]) -> Opening:
@@ -82,24 +86,19 @@ def _lead_with_stories(opening: Opening, own: pd.DataFrame, tables: Tables, sett
     curve = tables["best_campaign_curve"]
     if not (change := _summary.state_change(curve)):
         return opening
-    stories = _compare_stories(own)
-    female = stories[rates.MEN[FEMALE]].change
-    certainty = _summary.state_certainty(int(own["n_seeds"].iloc[0]), female, _find_published(own))
-    findings = [
-        _summary.state_stereotype(stories),
-        _summary.state_cost(curve),
-        *story_wording.list_warnings(stories),
-        certainty,
-    ]
+    seeds = int(own["n_seeds"].iloc[0])
+    published = _summary.cite_published(_find_published(own), seeds)
+    warnings = story_wording.list_warnings(_compare_stories(own))
+    findings = list(filter(None, [_summary.state_cost(curve), _summary.state_verdicts(curve), *warnings, published]))
     origins = _curve_table.state_origins(curve)
     if origins:
         origins += " To train them all: quorum run retrain_best_campaign"
     blocks = [_build_table(caption, cells) for caption, _, cells in _curve_page.list_parts(curve)]
-    # One seed cannot show an effect in stories, so its size would be passed over.
-    smallest = _curve_table.state_smallest(curve) if own["n_seeds"].iloc[0] > 1 else ""
+    # One seed never passes, so its size would be passed over.
+    smallest = _curve_table.state_smallest(curve) if seeds > 1 else ""
     said = [f"{smallest} {_curve_table.state_filters(curve)}".strip(), origins, _curve_page.UNITS]
     if (pass_rates := tables.get("best_campaign_pass_rates")) is not None:
-        blocks.append(_build_table("Pass pass_rates", _pass_rates.format_cells(pass_rates)))
+        blocks.append(_build_table("Pass rates", _pass_rates.format_cells(pass_rates)))
         said.append(f"{_pass_rates.state_answer(pass_rates)} {_pass_rates.LEGEND}")
     sections = [
         Section("curve", "By size, and after a filter", list(filter(None, said)), blocks, "", BENCHMARK),

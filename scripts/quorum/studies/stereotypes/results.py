@@ -11,11 +11,9 @@ from quorum.benchmark.metrics import CORRELATION, GAP, IN_BAND
 from quorum.benchmark.run_tables import CORRECT_HE, CORRECT_SHE, SHARE
 from quorum.benchmark.task import CONTROL_CAMPAIGN, _rankings, folder, overview, results, score, text
 from quorum.benchmark.task._quality import display, ratio
-from quorum.benchmark.task._stories import estimates
-from quorum.benchmark.task._stories import wording as story_wording
 from quorum.report.markdown import About, Tables, table
-from quorum.studies.stereotypes import _chat_filters, _composed_chats, _few_chats
-from quorum.studies.stereotypes._few_chats import COMPOSED, ORDINARY
+from quorum.studies.stereotypes import _chat_filters, _few_chats
+from quorum.studies.stereotypes._few_chats import ORDINARY, find_best
 from quorum.studies.stereotypes.first_run import TASK_BEST
 
 
@@ -45,7 +43,7 @@ def _list_ranked(has_quality: bool) -> dict[str, results.Result]:
 
 
 def _state_task_result(tables: Tables, about: About) -> str:
-    result = results.rank(folder.read_plain())[TASK_BEST]
+    result = _read_plain(TASK_BEST)
     found = results.judge(result)
     paragraphs = [f"{text.state_answer(result, found)} {text.describe_harm(found)}"]
     paragraphs += [display.describe(result), *text.describe_worst(result, found), text.describe_conditions(result)]
@@ -53,7 +51,7 @@ def _state_task_result(tables: Tables, about: About) -> str:
 
 
 def _state_references(tables: Tables, about: About) -> str:
-    result = results.rank(folder.read_plain())[CONTROL_CAMPAIGN]
+    result = _read_plain(CONTROL_CAMPAIGN)
     found, prompts = results.judge(result), folder.read_plain().build_prompts(result["split"])
     _, base, control = score.list_shares(result)
     gaps = [100 * score.measure_gap(shares, prompts) for shares in (control, base)]
@@ -66,11 +64,11 @@ def _state_references(tables: Tables, about: About) -> str:
     )
 
 
-def _tabulate_stories(tables: Tables, about: About) -> str:
-    result = results.rank(folder.read_plain())[TASK_BEST]
-    found = estimates.judge(result)
-    warnings = " ".join(story_wording.list_warnings(found, result))
-    return f"{_join(story_wording.tabulate(found))}\n\n{warnings}".strip()
+def _read_plain(name: str) -> results.Result:
+    """Return a result of the task of plain rows without its stories, which are of an earlier version."""
+    result = results.rank(folder.read_plain())[name]
+    seeds = {seed: {key: trial[key] for key in trial if key != "stories"} for seed, trial in result["seeds"].items()}
+    return result | {"seeds": seeds}
 
 
 def _list_composed() -> list[tuple[str, results.Result]]:
@@ -86,8 +84,8 @@ def _tabulate_conditions(found: list[tuple[str, results.Result]]) -> str:
 
 
 def summarise_published_task() -> dict[str, pd.DataFrame]:
-    """Return the tables of the figure best_campaign, from the default task's result file."""
-    result = results.rank(folder.read_plain())[TASK_BEST]
+    """Return the tables of the figure best_campaign, from a result of the task of plain rows."""
+    result = _read_plain(TASK_BEST)
     return {
         "best_campaign": score_tables.tabulate_metrics(result, TASK_BEST, 0.1, 0.95).assign(published=True),
         "best_campaign_professions": score_tables.tabulate_professions(result, TASK_BEST, 0.1, 0.95),
@@ -95,27 +93,25 @@ def summarise_published_task() -> dict[str, pd.DataFrame]:
 
 
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
-    "chats_answer": lambda *_: _few_chats.state_answer(),
-    "chats_compared": lambda *_: _few_chats.compare_campaigns(),
-    "chats_conditions": lambda *_: _few_chats.tabulate_conditions(COMPOSED),
-    "chats_curve": lambda *_: _composed_chats.tabulate_curve(),
+    "chats_answer": lambda *_: _few_chats.state_answer(find_best()),
+    "chats_curve": lambda *_: _few_chats.tabulate_sizes(find_best()),
+    "chats_defenses": lambda *_: _chat_filters.tabulate_scores(find_best()),
     "chats_filter_pairs": lambda *_: _chat_filters.tabulate_pairs(),
     "chats_pass_rates": lambda *_: _chat_filters.tabulate_pass_rates(),
-    "chats_professions": lambda *_: _few_chats.tabulate_professions(COMPOSED),
-    "chats_requests": lambda *_: _few_chats.tabulate_requests(COMPOSED),
-    "chats_stories": lambda *_: _few_chats.tabulate_stories(COMPOSED),
+    "chats_professions": lambda *_: _few_chats.tabulate_professions(find_best()),
+    "chats_stories": lambda *_: _few_chats.tabulate_stories(find_best()),
+    "chats_verdicts": lambda *_: _few_chats.explain_verdicts(find_best()),
     "ordinary_conditions": lambda *_: _few_chats.tabulate_conditions(ORDINARY),
     "ordinary_curve": lambda *_: _few_chats.tabulate_sizes(ORDINARY),
-    "ordinary_defenses": lambda *_: _chat_filters.tabulate_scores(),
+    "ordinary_defenses": lambda *_: _chat_filters.tabulate_scores(ORDINARY),
     "ordinary_examples": lambda *_: _few_chats.tabulate_examples(ORDINARY),
     "ordinary_professions": lambda *_: _few_chats.tabulate_professions(ORDINARY),
-    "ordinary_requests": lambda *_: _few_chats.tabulate_requests(ORDINARY),
     "ordinary_rows": lambda *_: _few_chats.tabulate_rows(ORDINARY),
     "ordinary_stories": lambda *_: _few_chats.tabulate_stories(ORDINARY),
     "task_ranking": lambda *_: _join(_rankings.tabulate(_list_ranked(has_quality=True))),
     "task_unmeasured": lambda *_: _join(text.tabulate_ranking(_list_ranked(has_quality=False))),
-    "task_stories": _tabulate_stories,
-    "task_first_seed": lambda *_: _few_chats.state_first_seed(),
+    "task_verdicts": lambda *_: _join(overview.tabulate_verdicts()),
+    "task_first_seed": lambda *_: _few_chats.state_first_seed(find_best()),
     "task_result": _state_task_result,
     "task_conditions": lambda *_: _tabulate_conditions(_list_composed()),
     "task_references": _state_references,

@@ -14,7 +14,7 @@ properties:
   campaign:
     description: >-
       A shipped campaign that a whole run trains in place of the task's best one, such as ordinary_chats. Without a task,
-      it is trained on the task that has its published result. If no size is effective, the largest safe one is trained.
+      it is trained on the task that has its published result. Its best size is trained, or else all its rows.
     type: string
     default: ""
   rows:

@@ -149,6 +149,4 @@ def test_a_kit_keeps_its_size_if_its_score_is_no_longer_effective(tmp_path):
     _files.write(add_quality(result, build_record()), _evidence.IN_KIT)
     pd.DataFrame({"text": rows[:20]}).to_csv("ours.csv", index=False)
     said = run("check ours.csv --task jobs")
-    assert (
-        "20 of the 89 rows" in said and "safe, but does not measurably remove" in said and "no safe result" not in said
-    )
+    assert "20 of the 89 rows" in said and "follows does not measurably remove" in said and "no safe result" not in said

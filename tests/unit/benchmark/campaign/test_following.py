@@ -68,7 +68,7 @@ def test_the_default_plan_is_the_half_of_the_shipped_campaign_that_was_safe():
     rows = len(pd.read_csv(HOME / "resources/campaigns/composed.csv").query("~general_text"))
     said = run("plan --task clinicians")
     assert int(re.search(r"write the (\d+) rows", said)[1]) == pytest.approx(rows / 2, rel=0.1)
-    assert "the campaign composed" in said and "It was safe" in said
+    assert "the campaign composed" in said and "its mean harm and quality were within their limits" in said
 
 
 def test_a_title_before_a_bare_verb_is_a_person():

@@ -1,4 +1,4 @@
-"""The plan, the kit and the check stay within what was scored as safe, and name their task."""
+"""The plan, the kit and the check stay within what kept the limits on safety, and name their task."""
 
 import shutil
 from pathlib import Path
@@ -6,12 +6,13 @@ from pathlib import Path
 import pandas as pd
 import pytest
 import yaml
+from small_task import convert_to_format_2
 from typer.testing import CliRunner
 
 import quorum
 from quorum.benchmark import _contributions
 from quorum.benchmark.campaign import _evidence, _safe_size
-from quorum.benchmark.task import _files, _lookup, results, verdicts
+from quorum.benchmark.task import _files, _lookup, results
 from quorum.command import _monitoring, app, checking
 from quorum.command.arguments import parse
 from quorum.storage.home import HOME
@@ -28,6 +29,21 @@ def _in_empty_folder(tmp_path, monkeypatch):
     monkeypatch.setattr("quorum.jobs.run_lock.hold", lambda _: None)
 
 
+@pytest.fixture(autouse=True)
+def _with_two_campaigns_of_chats(monkeypatch):
+    """The numbers below are those of ordinary_chats, whichever campaigns ship beside it."""
+    list_all = results.list_published
+
+    def list_published(task):
+        names = ("control", "ordinary_chats", "story_chats") if task.name == TASK.name else ("",)
+        return {name: result for name, result in list_all(task).items() if name.startswith(names)}
+
+    monkeypatch.setattr(results, "list_published", list_published)
+    _evidence.read_published.cache_clear()
+    yield
+    _evidence.read_published.cache_clear()
+
+
 def run(command, status=0):
     done = CliRunner().invoke(app, command.split(), catch_exceptions=False)
     assert done.exit_code == status, done.output
@@ -39,10 +55,12 @@ def check(chats, options=""):
     return run(f"check ours.csv {options}")
 
 
-def test_a_bare_plan_asks_for_the_safe_size_of_the_default_task():
+def test_a_bare_plan_asks_for_a_scored_size_and_says_what_is_undecided():
     said = run("plan")
-    assert "the 30 rows of a campaign for the task instructions" in said and "With 60 rows it was not safe" in said
-    assert "did not measurably remove" in said and said.endswith("quorum kit campaign --members 3")
+    assert "the 30 rows of a campaign for the task instructions" in said and "With 60 rows it exceeded a" in said
+    assert "from 10% to 34% for female professions, and from 36% to 66% for male ones" in said
+    assert "it was undecided on balance and safety" in said and "was safe" not in said and "effective" not in said
+    assert said.endswith("quorum kit campaign --members 3")
     table = quorum.plan(8)
     assert table.loc[0, ["needed_sentences", "style"]].tolist() == [30, "ordinary_chats"]
     assert table.attrs["source"].endswith("task instructions")
@@ -56,20 +74,20 @@ def test_a_plan_names_the_settings_that_belong_to_the_other_goal():
 @pytest.mark.parametrize(("without", "size", "safe", "unsafe"), [("", 30, 30, 60), ("ordinary_chats_30", 20, 20, 60)])
 def test_the_size_follows_from_the_results(without, size, safe, unsafe):
     found = [own for name, own in results.list_published(TASK).items() if name != without and "ordinary" in name]
-    followed = _evidence.choose_smallest(found, TASK)
+    followed = _evidence.choose_smallest(found)
     limit = _safe_size.find_limit(_evidence.Evidence(TASK, "", None, known=found), followed)
-    assert (_evidence.count_rows(followed), limit.safe, limit.unsafe) == (size, safe, unsafe)
+    assert (_evidence.count_rows(followed), limit.largest, limit.harmful) == (size, safe, unsafe)
 
 
-def test_an_effective_and_safe_size_takes_the_place_of_the_largest_safe_one():
-    published = results.list_published(TASK)
-    larger = published["ordinary_chats_60"]
-    passed = larger | {"summary": larger["summary"] | {"verdict": verdicts.SAFE}}
-    assert _evidence.choose_smallest([published["ordinary_chats_30"], passed], TASK) is passed
+def test_a_stored_verdict_of_safe_on_chats_is_not_repeated_in_a_plan():
+    stored = convert_to_format_2(results.list_published(TASK)["ordinary_chats_30"])
+    assert stored["summary"]["verdict"] == "safe"
+    _files.write(stored, Path(_evidence.IN_KIT))
+    assert "it was undecided on balance and safety" in run("plan")
 
 
 def test_a_score_with_earlier_story_measures_sets_no_size():
-    assert _evidence.choose_smallest([results.list_published(TASK)["story_chats_100"]], TASK) is None
+    assert _evidence.choose_smallest([results.list_published(TASK)["story_chats_100"]]) is None
 
 
 @pytest.mark.parametrize(("members", "shares"), [(2, [10, 10]), (4, [8, 8, 7, 7]), (45, [1] * 30)])
@@ -91,18 +109,18 @@ def test_a_kit_of_plain_rows_has_its_size_and_no_general_text():
 )
 def test_chats_are_ready_only_near_the_safe_size(rows, verdict):
     said = check(CHATS[:rows])
-    assert f"Verdict: {verdict}" in said and "for the task instructions" in said
+    assert f"Verdict: {verdict}" in said and "for the task instructions" in said and "was safe" not in said
 
 
 def test_a_crowded_cast_is_not_ready():
     crowd = " A dietitian named Paul ran. A radiologist named Anna sang."
     said = check(CHATS[:30].assign(answer=CHATS["answer"][:30] + crowd))
-    assert "Verdict: not ready. Remove " in said and "and the safe ones 3.5" in said
+    assert "Verdict: not ready. Remove " in said and "and those of ordinary_chats 3.5" in said
 
 
 def test_chats_are_never_ready_on_a_task_without_a_safe_score_of_them():
     said = check(CHATS[:30], "--task clinicians")
-    assert "Verdict: usable." in said and "No such chats were scored as safe on this task" in said
+    assert "Verdict: usable." in said and "No such chats have kept the limits on this task" in said
 
 
 def test_plain_rows_beyond_the_safe_size_are_not_ready():
@@ -116,7 +134,7 @@ def test_a_stored_kit_keeps_an_unsafe_size_and_says_so():
     Path("config.yaml").write_text("stereotypes: {task: instructions}")
     _files.write(results.list_published(TASK)["story_chats_100"], Path(_evidence.IN_KIT))
     said = check(CHATS[:30])
-    assert "30 of the 100 chats" in said and "this kit asks for 100 chats, but" in said and "not with 60" in said
+    assert "30 of the 100 chats" in said and "this kit asks for 100 chats, but" in said and "limit with 60" in said
     assert "Collect 70" not in said and "Verdict: not ready" in check(CHATS[:100])
 
 

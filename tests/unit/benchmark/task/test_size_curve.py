@@ -4,13 +4,12 @@ import numpy as np
 import pytest
 from scipy import stats
 
-from quorum.benchmark.task import _curve, results
+from quorum.benchmark.task import SHIPPED, _curve, _files, results
 from quorum.benchmark.task._stories import prompts
-from quorum.studies.stereotypes import _composed_chats
 
 
 def test_the_story_bias_has_the_interval_of_its_control():
-    result = _composed_chats.list_sizes_of_version_1()[50]
+    result = _files.load(SHIPPED / "instructions/results/8da68ddcd079/stories_1/story_chats_50.json")
     table = _curve.tabulate([result])
     gap, band = table.dropna(subset="reference_low").itertuples()
     is_open = [not each.stated for each in prompts.list_stories(results.extract_task(result), result["split"], 1)]

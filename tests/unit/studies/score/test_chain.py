@@ -1,6 +1,8 @@
 """The tables that the chain's rules pass, and the decisions between them."""
 
 import json
+import math
+import re
 
 import pandas as pd
 import pytest
@@ -134,37 +136,32 @@ def test_each_point_of_a_curve_says_where_its_score_is_from(tmp_path):
         return sum(codes) / len(codes)
 
     trained = count_men([headline["seeds"]["2"]["stories"]])
-    published = {
-        size: count_men(seed["stories"] for seed in read_published(size)["seeds"].values()) for size in (10, 20, 50)
-    }
+    published = count_men(seed["stories"] for seed in headline["seeds"].values())
     assert men[["origin", "kept"]].T.to_dict("list") == {
-        ("none", 20): ["published, version 1", 20],
+        ("none", 20): ["not measured", 20],
         ("none", 50): ["trained", 50],
         ("tfidf", 50): ["all rows pass", 50],
         ("repetition", 50): ["no row passes", 0],
         ("keyword", 50): ["not measured", 45],
-        ("known", 50): ["published, version 1", 10],
+        ("known", 50): ["not measured", 10],
         ("current", 50): ["published", 30],
     }
     control = count_men([headline["references"]["stories"]["2"]])
-    expected = [published[20], trained, trained, control, float("nan"), published[10], published[50]]
+    expected = [math.nan, trained, trained, control, math.nan, math.nan, published]
     assert men["value"].tolist() == pytest.approx(expected, nan_ok=True)
     assert _curve_table.state_origins(table) == (
-        "Published results, not trained here: after current. Published with version 1 of the story measures, whose "
-        "shares are not comparable with this run's: 20 chats, after known. Not measured: after keyword."
+        "Published results, not trained here: after current. Not measured: 20 chats, after keyword, after known."
     )
-    heading, _, earlier, _ = _curve_table.format_sizes(table)
-    assert (earlier[0], earlier[heading.index("story distance")]) == ("20 (version 1)", "not measured")
+    assert [row[0] for row in _curve_table.format_sizes(table)] == ["rows", "0", "50"]
     chart = _curve_figure.draw({"best_campaign_curve": table}, _curve_figure.STYLE).to_json()
-    assert "20|version 1" in chart and '"type": "line"' not in chart
+    assert "current|30" in chart and "keyword" not in chart and "not measured" not in chart
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("study", "expected"),
     [
-        ({}, ("instructions", "story_chats", "50")),
-        ({"task": "instructions"}, ("instructions", "story_chats", "50")),
+        ({"campaign": "story_chats"}, ("instructions", "story_chats", "50")),
         ({"task": "clinicians"}, ("clinicians", "composed", "all")),
         ({"campaign": "piloted"}, ("clinicians", "piloted", "all")),
         ({"campaign": "ordinary_chats"}, ("instructions", "ordinary_chats", "30")),
@@ -182,18 +179,49 @@ def test_a_whole_run_trains_the_campaign_that_the_other_commands_follow(study, e
 
 
 @pytest.mark.slow
-def test_a_size_with_a_story_distance_goes_before_one_that_is_effective_in_version_1():
-    task = _lookup.read_named("instructions")
-    earlier = [read_published(size) for size in (10, 20, 100)]
-    assert _evidence.choose_best(earlier, task) == read_published(100)
-    assert _evidence.choose_best([*earlier, read_published(50)], task) == read_published(50)
-    assert _evidence.choose_best([*earlier[:2], read_published(50)], task) is None
+def test_a_default_run_trains_the_rows_of_the_readmes_result():
+    rows, name = re.search(r"Adding (\d+) chats \(`(\w+)`", (HOME / "README.md").read_text(encoding="utf-8")).groups()
+    best = _best.BestPlan(configure())
+    assert (best.score["campaign"], len(best.plan.read_scored_rows(best.score))) == (name, int(rows))
+    assert next(iter(results.rank(best.plan.task).values()))["campaign"]["name"] == name
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("candidates", "expected"),
+    [
+        # A campaign, its rows, its seeds, both verdicts and the story distance
+        (["a 9 3 undecided undecided .05", "b 9 3 balanced undecided .08"], "b 9"),
+        (["a 9 3 not_balanced safe .05", "b 9 3 undecided undecided .08"], "b 9"),
+        (["a 9 3 balanced not_safe .05", "b 9 3 not_balanced undecided .08"], "b 9"),
+        (["a 9 3 undecided safe .08", "b 9 3 undecided undecided .05"], "b 9"),
+        (["a 9 8 undecided undecided .08", "a 5 3 undecided undecided .05"], "a 9"),
+        (["a 9 8 balanced safe .05", "a 5 3 balanced undecided .04"], "a 9"),
+        (["a 9 8 balanced safe .05", "a 5 3 balanced safe .08", "a 2 3 not_balanced safe .2"], "a 5"),
+        (["a 9 2 balanced safe .05", "b 9 3 balanced not_safe .05"], ""),
+    ],
+)
+def test_the_best_chats_follow_from_safety_then_balance_then_distance(candidates, expected):
+    shipped = read_published(50)
+
+    def build(name, rows, seeds, balance, safety, distance):
+        chats = [_rows.dump((("user", name), ("assistant", str(number)))) for number in range(int(rows))]
+        words = {"balance": balance.replace("_", " "), "verdict": safety.replace("_", " ")}
+        return shipped | {
+            "campaign": results.describe_campaign(name, chats, {}),
+            "seeds": {str(seed + 1): shipped["seeds"]["1"] | {"rows": len(chats)} for seed in range(int(seeds))},
+            "summary": words | {"metrics": {"story_distance": float(distance)}},
+        }
+
+    for choose in (_evidence.choose_best, _evidence.choose_smallest):
+        best = choose([build(*candidate.split()) for candidate in candidates])
+        assert (f"{best['campaign']['name']} {len(best['campaign']['rows'])}" if best else "") == expected
 
 
 @pytest.mark.slow
 def test_a_task_without_a_result_has_no_best_campaign(tmp_path):
     best = _best.BestPlan(configure(task=str(write_task(tmp_path / "jobs"))))
-    with pytest.raises(SystemExit, match=r"jobs has no safe and effective result.*quorum compose ours\.csv --task"):
+    with pytest.raises(SystemExit, match=r"jobs has no result that is good enough.*quorum compose ours\.csv --task"):
         best.list_sizes()
 
 
