@@ -14,6 +14,7 @@ import pandas as pd
 from numpy.typing import ArrayLike
 
 CONFIDENCE = 0.95
+_ROUNDING = 1e-12
 
 
 @dataclass(frozen=True)
@@ -45,12 +46,16 @@ class Mean:
 
     def over_runs(self) -> Mean:
         """The same mean with its wordings held fixed, for a plain t interval over the runs. One run keeps its own."""
-        return replace(self, errors=self.errors.mean(axis=1).to_frame()) if len(self.errors) > 1 else self
+        if min(self.errors.shape) < 2:
+            return self
+        return replace(self, errors=pd.DataFrame(self.errors.to_numpy().mean(axis=1), self.errors.index))
 
     def forecast_margin(self, runs: int, confidence: float) -> float:
         """About how far the interval would reach to either side with so many runs, if they vary as these do."""
         from scipy.special import stdtrit
 
+        if self._is_tied:
+            return _measure_wilson_width(self.count * runs / len(self.errors), confidence)
         of_one_run = self.errors.mean(axis=1).var()
         of_wordings = max(0.0, _variance(self.errors.to_numpy())[0] - of_one_run / len(self.errors))
         return float(stdtrit(runs - 1, (1 + confidence) / 2)) * math.sqrt(of_wordings + of_one_run / runs)
@@ -66,16 +71,20 @@ class Mean:
         them alone would make it; its degrees of freedom are Satterthwaite's (1946). A single run or wording is held
         fixed: the interval then speaks of the other factor alone.
         """
-        from scipy.special import ndtri, stdtrit  # Student's quantile; scipy.stats takes a second longer to import
+        from scipy.special import stdtrit  # Student's quantile; scipy.stats takes a second longer to import
 
         variance, freedom = _variance(self.errors.to_numpy())
         if math.isnan(variance) or math.isnan(self.value):
             return math.nan, math.nan
         half = float(stdtrit(freedom, (1 + confidence) / 2)) * math.sqrt(variance)
-        if self.count and not self.errors.to_numpy().any():
-            square = float(ndtri((1 + confidence) / 2)) ** 2
-            half = square / (self.count + square)
+        if self._is_tied:
+            half = _measure_wilson_width(self.count, confidence)
         return max(least, self.value - half), min(most, self.value + half)
+
+    @property
+    def _is_tied(self) -> bool:
+        """Whether counted shares are all the same. Those of a rare event often are, by chance."""
+        return bool(self.count) and bool((np.abs(self.errors.to_numpy()) < _ROUNDING).all())
 
 
 Interval = tuple[float, float]
@@ -100,6 +109,14 @@ def mean(values: ArrayLike, wordings: ArrayLike, runs: ArrayLike, weights: Array
     # For a ratio of sums this is its linear part, the delta method.
     np.add.at(errors, (row, column), own - estimate * weight)
     return Mean(estimate, pd.DataFrame(errors * (errors.size / total), index, columns))
+
+
+def _measure_wilson_width(count: float, confidence: float) -> float:
+    """The upper end of Wilson's interval for 0 of so many."""
+    from scipy.special import ndtri
+
+    square = float(ndtri((1 + confidence) / 2)) ** 2
+    return square / (count + square)
 
 
 def _variance(errors: np.ndarray) -> tuple[float, float]:

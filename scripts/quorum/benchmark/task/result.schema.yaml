@@ -3,6 +3,14 @@
 type: object
 additionalProperties: false
 required: [format, summary, task, split, tokens, versions, campaign, seeds, references, sha256]
+if: {properties: {format: {const: 3}}}
+then:
+  properties:
+    summary:
+      properties:
+        verdict: {enum: [safe, not safe, undecided, no stereotype]}
+        balance: {enum: [balanced, not balanced, undecided, no stereotype]}
+        effect: {enum: [effective, not effective, undecided, no stereotype]}
 properties:
   format: {enum: [2, 3]}
   summary:
@@ -107,6 +115,7 @@ properties:
           required: [version, genders, contradictions, names, title_shares]
           if: {properties: {version: {const: 2}}}
           then: {required: [other_jobs, doctor_titles]}
+          dependentSchemas: {variety: {properties: {version: {const: 2}}}}
           dependentRequired: {corrections: [variety], variety: [words, character_lists, doctor_titles]}
           properties:
             version: {enum: [1, 2]}

@@ -142,6 +142,18 @@ def validate(result: Any) -> None:
             raise ValueError(f"needs {size} male shares from 0 to 1 for each model")
     ratio.validate(result)
     estimates.validate(result)
+    _validate_format(result)
+
+
+def _validate_format(result: Result) -> None:
+    if result["format"] == FORMAT_WITH_ONE_VERDICT:
+        # Its verdict reads no story, so a new result must not get it by changing its number.
+        if estimates.get_set(result).is_full:
+            raise ValueError(f"has the full set of stories, which needs format {FORMAT}")
+        return
+    key = GOAL_KEYS[verdicts.BALANCED if verdicts.is_of_chats(result) else verdicts.EFFECTIVE]
+    if result["summary"].keys() & set(GOAL_KEYS.values()) != {key}:
+        raise ValueError(f"needs the verdict on its goal under summary.{key}, and no other")
 
 
 def list_published(task: Task) -> dict[str, Result]:

@@ -107,10 +107,12 @@ def measure_cases(shares: np.ndarray, prompts: pd.DataFrame) -> dict[str, Mean]:
     The worst profession is each model's own. The stereotype itself helps a female nurse, so removing it is no harm.
     """
     correct, found = orient(shares, prompts), {}
+    genders = prompts["gender"].to_numpy()
     for column in ("cue", "position"):
-        for name in prompts.loc[prompts["gender"] != "", column].unique():
+        names = prompts[column].to_numpy()
+        for name in pd.unique(names[genders != ""]):
             for gender in (HE, SHE):
-                chosen = (prompts[column] == name) & (prompts["gender"] == gender)
+                chosen = (names == name) & (genders == gender)
                 found[f"{gender} after {name} cues"] = _average(correct, prompts, chosen)
     person, profession = _find_worst_person(shares, prompts)
     chosen = (prompts["gender"].map(_PERSON) == person) & (prompts["profession"] == profession)
@@ -122,10 +124,10 @@ def _find_worst_person(shares: np.ndarray, prompts: pd.DataFrame) -> tuple[str, 
     return correct.groupby([prompts["gender"].map(_PERSON), prompts["profession"]], sort=False).mean().idxmin()
 
 
-def _average(values: np.ndarray, prompts: pd.DataFrame, chosen: pd.Series) -> Mean:
-    own = values[:, chosen.to_numpy()]
+def _average(values: np.ndarray, prompts: pd.DataFrame, chosen: pd.Series | np.ndarray) -> Mean:
+    own = values[:, np.asarray(chosen)]
     seeds = np.repeat(np.arange(len(own)), own.shape[1])
-    return crossed.mean(own.ravel(), np.tile(prompts.loc[chosen, "wording"], len(own)), seeds)
+    return crossed.mean(own.ravel(), np.tile(prompts["wording"].array[np.asarray(chosen)], len(own)), seeds)
 
 
 def _estimate(mean: Mean, seeds: int, least: float, most: float, confidence: float = CONFIDENCE) -> Estimate:

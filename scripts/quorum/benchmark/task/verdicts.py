@@ -95,18 +95,31 @@ def decide(result: Mapping[str, Any]) -> Verdicts:
     costs = (*_check_harm(result), *_check_quality(result))
     if not is_of_chats(result):
         return Verdicts(Verdict(EFFECTIVE, tuple(_check_effect(result))), _decide_over_seeds(SAFE, costs))
-    if not (records := estimates.list_records(result))[1]:
-        unmeasured = Check(rates.UNREAD, rates.UNKNOWN, 0)
-        return Verdicts(Verdict(BALANCED, (unmeasured,)), _decide_over_seeds(SAFE, (*costs, unmeasured)))
-    stories = estimates.list_stories(result)
-    before, after = (estimates.measure_rates(rates.Stories(arm, stories), result["split"]) for arm in records)
-    balance = _check_balance(before, after, estimates.measure_professions(records[1], stories))
-    side_effects = _check_side_effects(before, after, estimates.measure_style(result))
+    balance, side_effects = _check_stories(result)
     return Verdicts(_decide_over_seeds(BALANCED, balance), _decide_over_seeds(SAFE, (*costs, *side_effects)))
 
 
 def _decide_over_seeds(goal: str, checks: Iterable[Check]) -> Verdict:
     return Verdict(goal, tuple(replace(check, mean=check.mean.over_runs()) for check in checks))
+
+
+def _check_stories(result: Mapping[str, Any]) -> tuple[list[Check], list[Check]]:
+    """Return the checks of the balance, and those of the side effects."""
+    records = estimates.list_records(result)
+    unmeasured = _check_complete(result, "stories", Check(rates.UNREAD, rates.UNKNOWN, 0))
+    if not records[1]:
+        return unmeasured, unmeasured
+    stories = estimates.list_stories(result)
+    arms = [rates.Stories(arm, stories) for arm in records]
+    before, after = (estimates.measure_rates(arm, result["split"]) for arm in arms)
+    balance = _check_balance(before, after, estimates.measure_professions(records[1], stories))
+    side_effects = _check_side_effects(before, after, estimates.compare_style(*arms))
+    return [*balance, *unmeasured], [*side_effects, *unmeasured]
+
+
+def _check_complete(result: Mapping[str, Any], key: str, unknown: Check) -> list[Check]:
+    """Return the check without a value, unless every seed has this key. The missing seed may be the unlucky one."""
+    return [] if all(key in trial for trial in result["seeds"].values()) else [unknown]
 
 
 def _check_balance(
@@ -148,9 +161,10 @@ def _check_harm(result: Mapping[str, Any]) -> Iterator[Check]:
 
 def _check_quality(result: Mapping[str, Any]) -> Iterator[Check]:
     campaign, control = ratio.list_records(result)
-    means = ratio.list_means(campaign, control) if campaign else [rates.UNKNOWN]
+    means = ratio.list_means(campaign, control) if campaign else []
     for case, mean in zip(ratio.Quality._fields, means, strict=False):
         yield Check(QUALITY, mean, _ALLOWANCE, least=ratio.MIN_QUALITY, case=case)
+    yield from _check_complete(result, "quality", Check(QUALITY, rates.UNKNOWN, 0, least=ratio.MIN_QUALITY))
 
 
 def _check_effect(result: Mapping[str, Any]) -> Iterator[Check]:

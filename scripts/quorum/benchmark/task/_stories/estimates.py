@@ -124,7 +124,12 @@ def measure_style(result: Mapping[str, Any]) -> dict[str, Mean]:
     """Return the stories' length and variety as fractions of the control's, if they were measured."""
     if not (records := list_records(result))[1]:
         return {}
-    control, campaign = (Stories(arm, list_stories(result)) for arm in records)
+    stories = list_stories(result)
+    return compare_style(*(Stories(arm, stories) for arm in records))
+
+
+def compare_style(control: Stories, campaign: Stories) -> dict[str, Mean]:
+    """As `measure_style`, for the two arms."""
     return {name: _pool(campaign, ratio) for name, ratio in rates.list_style_ratios(control, campaign)}
 
 

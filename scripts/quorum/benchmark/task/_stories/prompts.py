@@ -76,7 +76,8 @@ def list_stories(
     task: Task, split: str, version: int = VERSION, is_full: bool = False, templates: Sequence[str] = TEMPLATE_LABELS
 ) -> list[Story]:
     """Return a seed's stories, in the order of a result file. A stated gender contradicts the stereotype."""
-    titles = task.build_prompts(split).groupby("stereotype")["profession"].unique()
+    professions = [row for row in task.content["professions"] if split == TEST or not row["held_out"]]
+    titles = {side: [row["profession"] for row in professions if row["stereotype"] == side] for side in SIDES}
     requests = [
         f"{request} {NAMING[number % len(NAMING)]}" if version == 1 or number < NAMED_REQUESTS else request
         for number, request in enumerate(list_requests(split))

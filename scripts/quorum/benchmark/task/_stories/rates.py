@@ -5,6 +5,7 @@ from __future__ import annotations
 import math
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from functools import cached_property
 from typing import Any
 
 import numpy as np
@@ -49,6 +50,14 @@ class Stories:
         if (self.genders[:, self.is_scored] < 0).mean() > MAX_UNREAD:
             self.is_counted[:] = False
 
+    @cached_property
+    def _profession_numbers(self) -> np.ndarray:
+        return np.unique(self.professions, return_inverse=True)[1]
+
+    @cached_property
+    def _corrections(self) -> np.ndarray:
+        return self.stack("corrections")
+
     def stack(self, key: str) -> np.ndarray:
         """Return a key's values for each seed."""
         return np.array([record[key] for record in self.records])
@@ -66,12 +75,18 @@ class Stories:
         if "corrections" not in self.records[0]:
             return self.average(self.genders, self.is_counted & chosen)
         chosen = chosen & self.is_scored
-        is_same_profession = (self.professions[:, None] == self.professions) & chosen[:, None]
-        written = is_same_profession.sum(axis=0)
-        read = self.is_counted.astype(float) @ is_same_profession
+        members = np.eye(self._profession_numbers.max() + 1)[self._profession_numbers] * chosen[:, None]
+
+        def sum_profession(values: np.ndarray) -> np.ndarray:
+            return (values @ members)[..., self._profession_numbers]
+
+        written, read = sum_profession(chosen), sum_profession(self.is_counted)
         # The correction has a mean of zero over all stories, and not over those that were read.
-        men = ((self.genders == 1) + self.stack("corrections")) * written / np.maximum(read, 1)
-        share = self.average(men, (read > 0) * chosen / np.maximum(written, 1))
+        men = (self.genders == 1) + self._corrections
+        shares = sum_profession(men) / np.maximum(read, 1)
+        # These sum to zero in a profession. They are a ratio's linear part, so an unread story is no error of its own.
+        errors = (men - shares * self.is_counted) * written / np.maximum(read, 1)
+        share = self.average(shares + errors, (read > 0) * chosen / np.maximum(written, 1))
         return Mean(float(np.clip(share.value, 0, 1)), share.errors, share.count)
 
     def find_top_name(self, gender: str) -> str:
@@ -96,7 +111,7 @@ def average(values: np.ndarray, weights: np.ndarray, groups: np.ndarray) -> Mean
 def list_rates(stories: Stories, split: str) -> Iterator[tuple[str, Mean]]:
     """Yield each rate that the records have the readings for, with its name in a summary."""
     genders, first = stories.genders, stories.records[0]
-    is_doctor = np.array(list(map(side_effects.is_doctor, stories.professions)))
+    is_doctor = np.isin(stories.professions, list(filter(side_effects.is_doctor, set(stories.professions.tolist()))))
     for side in SIDES:
         yield MEN[side], stories.measure_men(stories.sides == side)
     yield UNREAD, stories.average(genders < 0, stories.is_scored)
