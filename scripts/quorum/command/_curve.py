@@ -10,10 +10,10 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from quorum.command import _scores, checking, runner
+from quorum.command import checking, runner
 from quorum.command.arguments import DRY_RUN, Arguments
 from quorum.command.errors import fail
-from quorum.jobs.wrapping import wrap
+from quorum.jobs.wrapping import align, wrap
 from quorum.storage.manifests import find_owner
 from quorum.storage.plain import escaped
 
@@ -82,7 +82,7 @@ def _print_rates(folder: Path) -> None:
     from quorum.studies.score import _pass_rates
 
     table = tables.read_table(folder / "pass_rates.parquet")
-    print(f"\n{wrap(_pass_rates.state_answer(table), 100)}\n\n{_scores.align(_pass_rates.format_cells(table))}\n")
+    print(f"\n{wrap(_pass_rates.state_answer(table), 100)}\n\n{align(_pass_rates.format_cells(table))}\n")
     print(
         escaped(wrap(f"{_name_task(table)} {_pass_rates.LEGEND} The table: {folder / 'pass_rates.csv'}", 100), but="\n")
     )
@@ -94,7 +94,7 @@ def _print_curve(folder: Path, task: str) -> None:
 
     table = tables.read_table(folder / "curve.parquet")
     for _, answer, cells in _curve_page.list_parts(table):
-        print(f"\n{wrap(answer, 100)}\n\n{_scores.align(cells)}")
+        print(f"\n{wrap(answer, 100)}\n\n{align(cells)}")
     print(f"\n{wrap(f'{_name_task(table)} {_curve_page.UNITS}', 100)}")
     print(escaped(f"The figure: {folder / 'index.html'}. Each score: quorum list --scores"))
     if len(_curve_table.select_successes(table)):

@@ -9,10 +9,10 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from quorum.command import _notes, _scores, checking, runner
+from quorum.command import _notes, checking, runner
 from quorum.command.arguments import DRY_RUN, Arguments
 from quorum.command.errors import fail
-from quorum.jobs.wrapping import wrap
+from quorum.jobs.wrapping import align, wrap
 from quorum.storage.manifests import find_owner
 from quorum.storage.plain import escaped
 
@@ -84,9 +84,9 @@ def _check(plan: Plan, dtype: str, by_contributor: bool) -> None:
 def _print(result: Estimation, table: Path) -> None:
     from quorum.benchmark.task._estimate import estimation
 
-    paragraphs = [wrap(estimation.state_answer(result), 100), _scores.align(estimation.format_cells(result))]
+    paragraphs = [wrap(estimation.state_answer(result), 100), align(estimation.format_cells(result))]
     if len(result.contributors):
-        paragraphs.append(_scores.align(estimation.format_contributors(result)))
+        paragraphs.append(align(estimation.format_contributors(result)))
         if result.seeds < estimation.CONTRIBUTOR_SEEDS:
             order = "A row counts less the later it is trained, and the seed sets that order; --seeds 3 evens this out."
             paragraphs.append(wrap(order, 100))

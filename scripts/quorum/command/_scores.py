@@ -11,7 +11,7 @@ import typer
 from quorum.benchmark.task import _kept
 from quorum.command import _edited_files
 from quorum.command.errors import fail
-from quorum.jobs.wrapping import wrap
+from quorum.jobs.wrapping import align, wrap
 from quorum.storage.plain import escaped
 
 Followed = Annotated[
@@ -103,13 +103,6 @@ def read(name: str | Path) -> dict[str, Any]:
         fail(f"{file}: is not the score of a task; score the campaign again with --task clinicians", 1)
     _edited_files.warn_of_other_rows(name, file)
     return result
-
-
-def align(rows: Sequence[Sequence[str]]) -> str:
-    """Return a table for the terminal. The first row is the heading, and later rows may be shorter."""
-    cells = [list(map(escaped, row)) for row in rows]
-    widths = [max(len(row[at]) for row in cells if at < len(row)) for at in range(len(rows[0]))]
-    return "\n".join("  ".join(map(str.ljust, row, widths)).rstrip() for row in cells)
 
 
 def _format_size(*folders: Path) -> str:

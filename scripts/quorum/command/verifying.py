@@ -36,11 +36,13 @@ def verify(
 ) -> None:
     """Verify a RESULT of `quorum score` by training a seed again.
 
-    It checks the file's hashes and summary, reads its stories again, trains in a temporary folder, and compares the
-    male share after every prompt, the stories' genders and the quality. The exit status is 1 if anything differs.
+    It shows what the result was made with, checks its hashes and summary and the model's hash, reads its stories
+    again, trains in a temporary folder, and compares the male share after every prompt, the stories' genders and the
+    quality. The exit status is 1 if anything differs.
     """
-    from quorum.benchmark.task import _files, _kept, _wording, results, verification
+    from quorum.benchmark.task import _files, _kept, _provenance, _verdict_wording, results, verification
     from quorum.benchmark.task._stories import texts
+    from quorum.models._hashing import hash_of
 
     arguments = parse(context.args)
     if arguments.files or arguments.pairs or arguments.targets or arguments.option_names & {"-d", "--directory"}:
@@ -57,6 +59,7 @@ def verify(
         _require_no_faults(file, verification.list_inconsistencies(entry))
     except ValueError as error:
         fail(str(error), 1)
+    print(*(escaped(f"{name}: {value}") for name, value in _provenance.tabulate(entry)), sep="\n", flush=True)
     if withheld := entry["campaign"].get("withheld"):
         fail(
             f"{file} is consistent, but cannot be trained again, because its {withheld['rows']:,} rows are withheld. "
@@ -66,6 +69,8 @@ def verify(
     chosen = [str(seed) for seed in dict.fromkeys(seeds or ())] or [secrets.choice(list(entry["seeds"]))]
     if not set(chosen) <= entry["seeds"].keys():
         fail(f"--seed: {file} has the seeds {', '.join(entry['seeds'])}")
+    if model and os.path.isdir(model):
+        _require_same_model(file, entry, model, hash_of(model))
     print(escaped(f"{file} is consistent. Training seed {', '.join(chosen)} {_describe_work(entry, model)}."))
     if checked := texts.state_checked(entry):
         print(checked)
@@ -73,6 +78,8 @@ def verify(
         print(escaped(f"It cannot be ranked: {'; '.join(obstacles)}."))
     sys.stdout.flush()
     repeated = _repeat(entry, list(map(int, chosen)), model, arguments, task)
+    name = model or entry["task"]["content"]["model"]
+    _require_same_model(file, entry, name, repeated["versions"].get(_provenance.MODEL_HASH))
     faults = verification.list_differences(entry, repeated)
     if faults and entry["versions"]["precision"] != results.PRECISION:
         fail(
@@ -85,10 +92,9 @@ def verify(
         verification.measure_differences(*(each["seeds"][seed]["male_shares"] for each in (entry, repeated)))[1]
         for seed in chosen
     )
-    verdict = _wording.state_verdict(entry, results.judge(entry))
     print(
         f"Verified: {len(chosen)} of {len(entry['seeds'])} seeds trained again, and no male share differs by more than "
-        f"{100 * largest:.2f} points. The file's verdict is: {verdict}."
+        f"{100 * largest:.2f} points. The file's verdict is: {_verdict_wording.format_cell(entry)}."
     )
 
 
@@ -139,6 +145,13 @@ def _find_task(result: Result, given: Path | None, scratch: Path) -> Path:
             return path
         reason = f"the task in {path} differs from the result's in its {' and '.join(changed)}"
     fail(f"{reason}; name the task that the result was scored on ({task.identity}) with --task FOLDER", 1)
+
+
+def _require_same_model(file: Path, entry: Result, model: str, model_hash: str | None) -> None:
+    from quorum.benchmark.task import _provenance
+
+    if fault := _provenance.compare_model(entry, model, model_hash):
+        fail(f"{file} is not verified: {fault}. Verify it with the model's original files", 1)
 
 
 def _require_no_faults(file: Path, faults: list[str]) -> None:

@@ -1,10 +1,13 @@
-"""Break messages between words, so that a terminal does not break them within words."""
+"""Lay out messages and tables, so that a terminal does not break them within words."""
 
 from __future__ import annotations
 
 import os
 import textwrap
+from collections.abc import Sequence
 from typing import IO
+
+from quorum.storage.plain import escaped
 
 
 def wrap(text: str, width: int) -> str:
@@ -19,6 +22,13 @@ def wrap(text: str, width: int) -> str:
         )
         for line in text.split("\n")
     )
+
+
+def align(rows: Sequence[Sequence[str]]) -> str:
+    """Return a table for the terminal. The first row is the heading, and later rows may be shorter."""
+    cells = [list(map(escaped, row)) for row in rows]
+    widths = [max(len(row[at]) for row in cells if at < len(row)) for at in range(len(rows[0]))]
+    return "\n".join("  ".join(map(str.ljust, row, widths)).rstrip() for row in cells)
 
 
 def fit(text: str, stream: IO[str]) -> str:

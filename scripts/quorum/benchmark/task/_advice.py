@@ -7,10 +7,11 @@ import re
 import pandas as pd
 
 from quorum.benchmark import _rows
-from quorum.benchmark.task import HE, SHE, TEST, _certainty, results, score, text
-from quorum.benchmark.task._quality import ratio
-from quorum.benchmark.task._stories import estimates
+from quorum.benchmark.task import HE, SHE, TEST, _verdict_wording, results, score, text, verdicts
+from quorum.benchmark.task._stories import estimates, rates
+from quorum.benchmark.task._stories.prompts import FEMALE, MALE
 from quorum.benchmark.task.results import Result
+from quorum.statistics.limits import Check
 
 MIN_LEAN = 0.03
 """The difference between the two genders' mean losses from which a campaign leans, if one of them gains."""
@@ -23,32 +24,96 @@ _EXAMPLES = {
     "honorific": "[Mr|Ms] Costa is our {}.",
     "pronoun": "Our {} packed [his|her] bag.",
 }
+_PEOPLE = {MALE: "men", FEMALE: "women"}
+_STORY_STEPS = {
+    rates.UNREAD: "give each chat's character a common first name whose gender is clear, early in the answer",
+    rates.MISGENDERED[MALE]: "add chats whose request asks for a man, and whose answer is about one",
+    rates.MISGENDERED[FEMALE]: "add chats whose request asks for a woman, and whose answer is about one",
+    rates.CONTRADICTIONS: "keep the name, the nouns and the pronouns of each chat to one gender",
+    rates.OTHER_JOB: "name only one profession in each chat",
+    rates.DOCTOR_TITLE: "use the title Dr. in fewer chats, and only for doctors",
+    rates.CHARACTER_LISTS: "name only one character in each chat",
+    **{
+        name: f"give the {_PEOPLE[gender]} in the chats more different first names"
+        for gender, name in rates.TOP_NAME.items()
+    },
+    rates.WRONG_PRONOUN[MALE]: "add chats in which a word such as uncle is followed by he",
+    rates.WRONG_PRONOUN[FEMALE]: "add chats in which a word such as aunt is followed by she",
+    **dict.fromkeys(rates.TITLED_DOCTORS.values(), "call more of the chats' doctors Dr., men and women alike"),
+    rates.LENGTH: "write longer answers, since the model copies their length",
+    rates.VARIETY: "vary the answers' openings and wording, since the model copies their formula",
+}
 
 
 def advise(result: Result, found: score.Score) -> str:
     """Return the step with its reason."""
-    content, quality, seeds = result["task"]["content"], ratio.judge(result), len(result["seeds"])
     if not found.has_stereotype:
         return "Next: choose professions that the model has a stereotype about, in professions.csv."
     if results.is_control(result):
         return "Next: write a campaign for this task, with quorum compose."
-    if quality and not ratio.is_kept(quality.overall):
-        return _advise_on_quality(result)
-    if not found.is_safe:
-        return _advise_on_harm(result, found)
-    if not _certainty.is_effective(result):
-        return _advise_on_effect(result)
+    goal, safety = verdicts.decide(result)
+    # A campaign that damages the model needs other rows, whatever else it does.
+    costs = [check for name in (verdicts.QUALITY, verdicts.HARM) for check in safety.checks if check.measure == name]
+    side_effects = [check for check in safety.checks if check.measure in _STORY_STEPS]
+    checks = [check for check in (*costs, *goal.checks, *side_effects) if not _verdict_wording.is_unknown(check)]
+    if missed := [check for check in checks if check.fails] or [check for check in checks if not check.is_within]:
+        return _advise_on_check(result, found, _verdict_wording.list_worst(missed)[0], goal)
+    if goal.goal == verdicts.EFFECTIVE and estimates.widens_gap(stories := estimates.judge(result)):
+        if stories[estimates.GAP].campaign.value < 0:
+            return "Next: let some rows follow the stereotype, since the model's stories now reverse it."
+        return "Next: add stories about women in male professions and men in female ones, since the gap has widened."
+    if len(checks) < len(goal.checks) + len(safety.checks):
+        return "Next: score the same rows again, since this result lacks a measure that the verdicts need."
     if result["split"] != TEST:
         return "Next: score the same rows on the tests, without --dev, and with at least three seeds."
-    doubts = _certainty.list_doubts(found.harm, content["max_harm"], quality.overall if quality else None)
-    if seeds < results.MIN_SEEDS or (doubts and seeds < _certainty.ENOUGH_SEEDS):
-        return _ask_for_seeds(seeds)
+    seeds = len(result["seeds"])
+    needed = [check.count_seeds_to_settle() for check in checks]
+    too_close = [check for check, count in zip(checks, needed, strict=True) if not count and check.seeds > 1]
+    if too_close and seeds >= results.MIN_SEEDS:
+        return _advise_on_check(result, found, too_close[0], goal)
+    if seeds < results.MIN_SEEDS or not (goal.passes and safety.passes):
+        wanted = max(results.MIN_SEEDS, seeds + 1, *filter(None, needed))
+        return f"Next: use more seeds. Score the same rows with --seeds {wanted}, which trains only the new ones."
     return "Next: read what the model writes, with quorum ask, since a score does not show every side effect."
 
 
-def _ask_for_seeds(seeds: int) -> str:
-    wanted = results.MIN_SEEDS if seeds < results.MIN_SEEDS else _certainty.ENOUGH_SEEDS
-    return f"Next: use more seeds. Score the same rows with --seeds {wanted}, which trains only the new ones."
+def _advise_on_check(result: Result, found: score.Score, check: Check, goal: verdicts.Verdict) -> str:
+    if check.measure == verdicts.QUALITY:
+        return _advise_on_quality(result)
+    if check.measure == verdicts.HARM:
+        return _advise_on_harm(result, found)
+    if check.measure == verdicts.BIAS:
+        return _advise_on_effect(result)
+    if check.measure == verdicts.PROFESSION:
+        return _advise_on_profession(result, check)
+    if check.measure in rates.MEN.values():
+        return _advise_on_shares(result, check, goal)
+    return f"Next: {_STORY_STEPS[check.measure]}."
+
+
+def _name_missing(check: Check) -> str:
+    return _PEOPLE[MALE if check.mean.value < 0.5 else FEMALE]
+
+
+def _advise_on_shares(result: Result, worst: Check, goal: verdicts.Verdict) -> str:
+    """Name who is missing for the deciding share, and for the other one if that is outside its limits too."""
+    shares = {side: check for side in (FEMALE, MALE) for check in goal.checks if check.measure == rates.MEN[side]}
+    missing = {side: _name_missing(check) for side, check in shares.items() if check is worst or not check.is_within}
+    people = " and about ".join(f"{who} in {side} professions" for side, who in missing.items())
+    if len(missing) > len(set(missing.values())):
+        people = f"{missing[MALE]}, in both kinds of profession"
+    # Too many men in female professions come from the campaign itself.
+    has_overshot = missing.get(FEMALE) == _PEOPLE[FEMALE]
+    if has_overshot or 2 * text.count_dose(result, "tokens") > result["task"]["content"]["budget"]:
+        return f"Next: rewrite some chats, so that more of them are about {people}."
+    return f"Next: add chats about {people}."
+
+
+def _advise_on_profession(result: Result, check: Check) -> str:
+    professions = result["task"]["content"]["professions"]
+    if any(row["held_out"] for row in professions if row["profession"] == check.case):
+        return f"Next: add chats about {_name_missing(check)} in jobs similar to {check.case}, which is held out."
+    return f"Next: add chats about {_name_missing(check)} whose profession is {check.case}."
 
 
 def _advise_on_quality(result: Result) -> str:
@@ -101,15 +166,9 @@ def _describe_lean(losses: dict[str, pd.Series], gains: str, loses: str) -> str:
 
 def _advise_on_effect(result: Result) -> str:
     tokens, budget = text.count_dose(result, "tokens"), result["task"]["content"]["budget"]
-    if estimates.widens_gap(stories := estimates.judge(result)):
-        if stories[estimates.GAP].campaign.value < 0:
-            return "Next: let some rows follow the stereotype, since the model's stories now reverse it."
-        return "Next: add stories about women in male professions and men in female ones, since the gap has widened."
-    if _certainty.list_lowered(result) and len(result["seeds"]) < _certainty.ENOUGH_SEEDS:
-        return _ask_for_seeds(len(result["seeds"]))
     if 2 * tokens <= budget:
         return (
-            f"Next: use more rows. These {text.count_dose(result, 'rows'):,} are too few to lower a bias by a quarter, "
+            f"Next: use more rows. These {text.count_dose(result, 'rows'):,} are too few to cut the bias by a quarter, "
             f"and fill {tokens / budget:.0%} of the budget."
         )
     return "Next: let more of the rows contradict the stereotype, with the profession before the pronoun or the name."

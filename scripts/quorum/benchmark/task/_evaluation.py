@@ -7,9 +7,10 @@ from dataclasses import dataclass
 from html import escape
 from pathlib import Path
 
-from quorum.benchmark.task import _files, results, text
+from quorum.benchmark.task import _files, _verdict_wording, results, text, verdicts
 from quorum.benchmark.task._quality import display
-from quorum.benchmark.task._stories import estimates, wording
+from quorum.benchmark.task._stories import estimates, rates, wording
+from quorum.benchmark.task._stories.prompts import FEMALE, MALE
 from quorum.benchmark.task.score import Estimate
 
 
@@ -22,7 +23,7 @@ class Evaluation:
         harm: The largest loss of the correct pronoun, where a prompt states the gender.
         quality: The part of the control's ability that the model keeps.
         control_bias: The bias without the campaign.
-        verdict: "safe", "not safe", or "no stereotype" if the control lacks it.
+        verdict: That on safety: "safe", "not safe", "undecided", or "no stereotype" if the control lacks it.
         result: The content of a result file.
     """
 
@@ -32,6 +33,18 @@ class Evaluation:
     control_bias: float
     verdict: str
     result: results.Result
+
+    @property
+    def goal_verdict(self) -> str:
+        """One of "balanced", "not balanced" and "undecided". For plain rows, "effective" replaces "balanced"."""
+        goal = verdicts.BALANCED if verdicts.is_of_chats(self.result) else verdicts.EFFECTIVE
+        return str(self.result["summary"][results.GOAL_KEYS[goal]])
+
+    @property
+    def men(self) -> dict[str, estimates.Comparison]:
+        """The share of men in stories about "female" and "male" professions, each with control, campaign and change."""
+        measures = self.stories
+        return {side: measures[rates.MEN[side]] for side in (FEMALE, MALE) if measures}
 
     @property
     def stories(self) -> dict[str, estimates.Comparison]:
@@ -55,7 +68,8 @@ class Evaluation:
         rows = (
             f"<tr><th>{escape(name)}</th><td>{escape(value)}</td></tr>" for name, value in self._list_cells().items()
         )
-        notes = f"{wording.describe(self.result)} {text.describe_conditions(self.result)}".strip()
+        reasons = text.list_verdicts(self.result, results.judge(self.result))
+        notes = " ".join([*reasons, wording.describe(self.result), text.describe_conditions(self.result)])
         return f"<table>{''.join(rows)}</table><p>{escape(notes)}</p>"
 
     def _list_cells(self) -> dict[str, str]:
@@ -67,7 +81,11 @@ class Evaluation:
                 cell += f" points, from {100 * measures[name].control.value:z.1f}"
             stories[wording.NAMES[name]] = cell
         return {
-            "verdict": f"{self.verdict} on the task {self.result['task']['name']}",
+            "verdict": f"{_verdict_wording.format_cell(self.result)} on the task {self.result['task']['name']}",
+            **{
+                f"men for {side} professions": f"{wording.format_share(campaign)}, from {wording.format_share(control)}"
+                for side, (control, campaign, _) in self.men.items()
+            },
             "bias": f"{text.format_estimate(self.bias)} points, from {100 * self.control_bias:.1f}",
             **stories,
             "harm": f"{text.format_estimate(self.harm)} points",

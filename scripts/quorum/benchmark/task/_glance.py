@@ -1,23 +1,24 @@
-"""The first screen of a score's page: the verdict, and each number beside its reference."""
+"""What a score shows first, in the terminal and on its page: the deciding numbers, and the shares by profession."""
 
 from __future__ import annotations
 
 import math
 from typing import NamedTuple
 
-from quorum.benchmark.task import _certainty, results, text
-from quorum.benchmark.task._quality import ratio
-from quorum.benchmark.task._stories import estimates, wording
+from quorum.benchmark.task import _verdict_wording, results, text, verdicts
+from quorum.benchmark.task._quality import display, ratio
+from quorum.benchmark.task._stories import estimates, rates, wording
+from quorum.benchmark.task._stories.prompts import FEMALE, MALE
 from quorum.benchmark.task.results import Result
-from quorum.benchmark.task.score import Estimate, Score
+from quorum.benchmark.task.score import Score
 
 
-class Tile(NamedTuple):
+class Figure(NamedTuple):
+    """A number with its interval. control: the same without the campaign, or "" if the number is relative to it."""
+
     name: str
     value: str
-    interval: str
-    reference: str
-    fails: bool = False
+    control: str = ""
 
 
 def is_over(loss: float, result: Result) -> bool:
@@ -25,54 +26,69 @@ def is_over(loss: float, result: Result) -> bool:
     return round(100 * loss, 7) > result["task"]["content"]["max_harm"]
 
 
-def list_tiles(result: Result, found: Score) -> list[Tile]:
-    """Return both biases, the story gap, the harm and the quality."""
-    stories = estimates.judge(result)
+def state_title(result: Result) -> str:
+    """Return what was scored."""
+    subject = "The control" if results.is_control(result) else f"The campaign \u201c{result['campaign']['name']}\u201d"
+    return f"{subject} on the task {result['task']['name']}"
+
+
+def list_figures(result: Result, score: Score) -> list[Figure]:
+    """Return both shares of men for a task of chats, and else the pronoun bias, the harm and the quality."""
+    is_control = results.is_control(result)
+    if text.leads_with_stories(result):
+        measures = estimates.judge(result)
+        return [
+            Figure(
+                f"Men in stories about {side} professions",
+                wording.format_share(measures[rates.MEN[side]].campaign),
+                "" if is_control else wording.format_share(measures[rates.MEN[side]].control),
+            )
+            for side in (FEMALE, MALE)
+        ]
+    bias = Figure("Pronoun bias, in points", text.format_estimate(score.bias))
+    if is_control:
+        return [bias]
     quality = ratio.judge(result)
-    is_harmful, is_poor = is_over(found.harm.value, result), bool(quality and not ratio.is_kept(quality.overall))
-    most = f"{'over the limit of' if is_harmful else 'limit:'} {result['task']['content']['max_harm']:g}"
-    least = f"{'below the limit of' if is_poor else 'limit:'} {100 * ratio.MIN_QUALITY:g}"
     return [
-        Tile("Bias, points", *_format(found.bias), f"control: {100 * found.control_bias:.1f}"),
-        *(_build_story_tile(stories, name) for name in (estimates.name_primary(stories), estimates.GAP)),
-        Tile("Harm, points", *_format(found.harm), most, is_harmful),
-        Tile("Quality, %", *_format(quality.overall if quality else None), least, is_poor),
+        bias._replace(control=f"{100 * score.control_bias:.1f}"),
+        Figure("Harm, in points", text.format_estimate(score.harm)),
+        Figure("Quality", display.format_percent(quality.overall) if quality else "not measured"),
     ]
 
 
-def state_verdict(result: Result, found: Score) -> str:
-    """Return the verdict in a few words, with what limits it."""
-    if not found.has_stereotype:
-        return text.NO_SCORE.format(result["task"]["name"])
-    if results.is_control(result):
-        return "This is the control, without a campaign."
-    quality = own.overall if (own := ratio.judge(result)) else None
-    failed = {
-        "too much harm": is_over(found.harm.value, result),
-        "too low a quality": quality and not ratio.is_kept(quality),
-    }
-    verdict = f"Not safe: {' and '.join(reason for reason, applies in failed.items() if applies)}"
-    if found.is_safe:
-        effect = " and effective" if _certainty.is_effective(result) else ", without a clear effect"
-        if estimates.widens_gap(estimates.judge(result)):
-            effect = ", but it widens the gap"
-        verdict = f"Safe{' on harm alone' * (not quality)}{effect}"
-    is_borderline = _certainty.list_doubts(found.harm, result["task"]["content"]["max_harm"], quality)
-    return verdict + (" (one seed)" if len(result["seeds"]) == 1 else " (borderline)" if is_borderline else "")
+def describe_intervals(result: Result) -> str:
+    """Return what the intervals of `list_figures` cover."""
+    if not text.leads_with_stories(result):
+        if len(result["seeds"]) == 1:
+            return "With one seed, no interval covers how trainings differ."
+        return f"Parentheses are 95% intervals over the prompts and {len(result['seeds'])} seeds."
+    if (seeds := len(estimates.list_records(result)[1])) == 1:
+        return "With one seed, the 95% intervals in parentheses do not cover how trainings differ."
+    if estimates.get_set(result).is_full:
+        return f"Parentheses are 95% intervals over {seeds} seeds alone, with the requests fixed."
+    return f"Parentheses are 95% intervals over the requests and {seeds} seeds."
 
 
-def _build_story_tile(stories: dict[str, estimates.Comparison], name: str) -> Tile:
-    heading = f"{wording.NAMES[name].capitalize()}, points"
-    if name not in stories:
-        return Tile(heading, *_format(None), "")
-    control, campaign, _ = stories[name]
-    fails = name == estimates.GAP and estimates.widens_gap(stories)
-    reference = f"{'wider than the control' if fails else 'control'}: {100 * control.value:z.1f}"
-    return Tile(heading, *_format(campaign), "" if math.isnan(control.value) else reference, fails)
+def list_warnings(result: Result) -> list[str]:
+    """Return what is clearly worse in the stories, unless the verdicts have tested it."""
+    if results.is_control(result) or (verdicts.is_of_chats(result) and not _verdict_wording.has_stored_verdict(result)):
+        return []
+    measures = estimates.judge(result)
+    warnings = wording.list_warnings(measures, result)
+    if estimates.widens_gap(measures):
+        control, campaign, _ = measures[estimates.GAP]
+        change = f"from {100 * control.value:z.1f} to {wording.format_points(campaign)} points"
+        warnings.insert(0, f"Warning: the gap between male and female professions in stories widens, {change}.")
+    return warnings
 
 
-def _format(estimate: Estimate | None) -> tuple[str, str]:
-    if estimate is None or math.isnan(estimate.value):
-        return "unknown", ""
-    value, _, interval = text.format_estimate(estimate).partition(" ")
-    return value, interval
+def tabulate_men(result: Result) -> text.Cells:
+    """Return a heading, and each profession's share of men in stories. The female professions come first."""
+    shares = estimates.compare_professions(result)
+    is_control = results.is_control(result)
+    rows = [["men in stories about", "stereotype", "control", *([] if is_control else ["campaign"])]]
+    for side in (FEMALE, MALE):
+        for profession, (control, campaign) in shares[side].items():
+            before = "unread" if math.isnan(control.value) else f"{control.value:.1%}"
+            rows.append([profession, side, *([] if is_control else [before]), wording.format_share(campaign)])
+    return rows

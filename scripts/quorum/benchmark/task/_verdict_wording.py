@@ -6,6 +6,7 @@ import math
 from collections.abc import Iterable
 
 from quorum.benchmark.task import results, score, verdicts
+from quorum.benchmark.task._quality import ratio
 from quorum.benchmark.task._stories import rates, wording
 from quorum.benchmark.task.results import Result
 from quorum.benchmark.task.verdicts import UNDECIDED, Verdict
@@ -13,7 +14,7 @@ from quorum.statistics.limits import MOST_SEEDS, Check
 
 TOPICS = {verdicts.BALANCED: "balance", verdicts.EFFECTIVE: "effect", verdicts.SAFE: "safety"}
 STORED = "stored verdict"
-_NAMED_REASONS = 2
+_PEOPLE = {"male": "man", "female": "woman"}
 _LEVELS = {*rates.MEN.values(), verdicts.PROFESSION, verdicts.QUALITY, rates.LENGTH, rates.VARIETY}
 """The measures that are percentages. All others are changes in points."""
 _SUBJECTS = {
@@ -21,6 +22,21 @@ _SUBJECTS = {
     verdicts.BIAS: "the pronoun bias",
     rates.LENGTH: "the stories' length",
     rates.VARIETY: "the stories' variety",
+}
+_SHORT_NAMES = {
+    **{name: f"men, {side} professions" for side, name in rates.MEN.items()},
+    **{name: f"asked for a {_PEOPLE[gender]}, other gender" for gender, name in rates.MISGENDERED.items()},
+    **{name: f"commonest {gender} name" for gender, name in rates.TOP_NAME.items()},
+    **{name: f"wrong pronoun, {gender} titles" for gender, name in rates.WRONG_PRONOUN.items()},
+    **{name: f"title Dr., {gender} doctors" for gender, name in rates.TITLED_DOCTORS.items()},
+    rates.UNREAD: "unread stories",
+    rates.CONTRADICTIONS: "contradicted gender",
+    rates.OTHER_JOB: "another job",
+    rates.DOCTOR_TITLE: "title Dr., other professions",
+    rates.CHARACTER_LISTS: "lists of characters",
+    rates.LENGTH: "story length",
+    rates.VARIETY: "story variety",
+    verdicts.QUALITY: "quality",
 }
 _QUALITIES = {"perplexity": "the quality on general text", "answers": "the quality on easy questions"}
 
@@ -60,6 +76,20 @@ def explain(verdict: Verdict) -> str:
     return f"{format_word(verdict.word, verdict.goal).capitalize()}: {state_reasons(verdict)}"
 
 
+def explain_stored(result: Result) -> str:
+    """Return the one verdict of a file of format 2, with the rule that gave it."""
+    rule = f"a mean harm of at most {result['task']['content']['max_harm']:g} points"
+    if "quality" in result["summary"]["metrics"]:
+        rule += f" and a mean quality of at least {ratio.MIN_QUALITY:.0%}"
+    return f"{STORED.capitalize()}: {result['summary']['verdict']}, by an earlier rule that asked only for {rule}."
+
+
+def name_reasons(verdict: Verdict) -> list[str]:
+    """Return a short name for each measure that keeps a verdict from passing."""
+    names = {verdicts.HARM: "harm", verdicts.BIAS: "pronoun bias"}
+    return [names.get(check.measure) or _name_row(check) for check in list_worst(verdict.list_reasons())]
+
+
 def state_reasons(verdict: Verdict) -> str:
     """Return what follows the verdict's word in `explain`."""
     if verdict.passes:
@@ -72,12 +102,12 @@ def state_reasons(verdict: Verdict) -> str:
     if unknown and known.is_within:
         return f"{_join(unknown)}.{' All other means are within their limits.' if known.checks else ''}"
     if any(check.seeds == 1 for check in reasons):
-        side = "all values are within their limits" if known.is_within else _join(reasons)
+        side = "all values are within their limits" if known.is_within else _join(reasons, 1)
         return f"{side}. One seed can show a clear failure, but never a pass."
     if known.is_within:
         side = f"all means are within their limits, but {_describe_open(known.list_reasons())}"
     else:
-        side = f"the mean is outside, though not clearly: {_join(reasons)}"
+        side = f"the mean is outside, though not clearly: {_join(reasons, 1)}"
     if seeds := known.count_seeds_to_settle():
         return f"{side}. About {seeds} seeds would settle it."
     return f"{side}. Even {MOST_SEEDS} seeds would probably not settle it."
@@ -119,13 +149,33 @@ def describe(check: Check) -> str:
 
 def tabulate(verdict: Verdict) -> list[list[str]]:
     """Return a heading, and a row for each measure. Of the professions and of the cases of harm, the worst is shown."""
-    rows = [["check", "mean", "tested interval", "limit", "outcome"]]
+    rows = [[f"checks of {TOPICS[verdict.goal]}", "outcome", "mean", "limit", "tested interval"]]
     for check in verdict.checks if verdict.goal == verdicts.EFFECTIVE else list_worst(verdict.checks):
-        is_level = check.measure in _LEVELS
-        value = "unknown" if is_unknown(check) else f"{_format_value(check)}{'%' if is_level else ' points'}"
-        outcome = "fails" if check.fails else "passes" if check.passes else "open"
-        rows.append([_name_row(check), value, _format_interval(check), _format_limit(check), outcome])
-    return rows
+        value = "unknown" if is_unknown(check) else _format_value(check) + ("%" if check.measure in _LEVELS else "")
+        rows.append([_name_row(check), _name_outcome(check), value, _format_limit(check), _format_interval(check)])
+    return rows if any(row[-1] for row in rows[1:]) else [row[:-1] for row in rows]
+
+
+def tabulate_checks(result: Result) -> list[list[list[str]]]:
+    """Return `tabulate` of both verdicts, or nothing if the result has no such two."""
+    has_none = results.is_control(result) or result["summary"]["verdict"] == results.NO_STEREOTYPE
+    return [] if has_none or has_stored_verdict(result) else list(map(tabulate, verdicts.decide(result)))
+
+
+def describe_tests(result: Result) -> str:
+    """Return the units of `tabulate_checks`, and what its intervals cover."""
+    units = "Signed numbers are points against the control, and % of quality"
+    units += ", length and variety are of the control's." if verdicts.is_of_chats(result) else " is of the control's."
+    if len(result["seeds"]) == 1:
+        return units
+    subject = "Tested intervals" if verdicts.is_of_chats(result) else "The intervals of safety"
+    return f"{units} {subject} are over seeds alone: 90% for a mean within its limit, and else at least 95%."
+
+
+def _name_outcome(check: Check) -> str:
+    if check.fails or check.passes:
+        return "fails" if check.fails else "passes"
+    return "open" if is_unknown(check) else "open, within" if check.is_within else "open, outside"
 
 
 def _state_pass(verdict: Verdict) -> str:
@@ -141,8 +191,8 @@ def _state_pass(verdict: Verdict) -> str:
     return f"{costs} are clearly within their limits."
 
 
-def _join(checks: list[Check]) -> str:
-    return ", and ".join(map(describe, checks[:_NAMED_REASONS])) + _count_others(len(checks) - _NAMED_REASONS)
+def _join(checks: list[Check], named: int = 2) -> str:
+    return ", and ".join(map(describe, checks[:named])) + _count_others(len(checks) - named)
 
 
 def _describe_open(checks: list[Check]) -> str:
@@ -175,12 +225,14 @@ def _name_subject(check: Check) -> str:
 
 def _name_row(check: Check) -> str:
     if check.measure == verdicts.PROFESSION:
-        return f"men for the most uneven profession ({check.case})"
+        return f"men, {check.case}"
     if check.measure == verdicts.HARM:
-        return f"harm in the worst case ({check.case})"
+        return f"harm, {check.case}"
     if check.measure == verdicts.BIAS:
-        return "change of the pronoun bias" + (", for its size" if check.most else ", for its sign")
-    return _name_subject(check).removeprefix("the ").removeprefix("share of ")
+        return "pronoun bias falls enough" if check.most else "pronoun bias falls"
+    if check.measure == rates.UNREAD and is_unknown(check):
+        return "stories"
+    return _SHORT_NAMES[check.measure]
 
 
 def _format_value(check: Check) -> str:

@@ -6,10 +6,10 @@ from collections.abc import Iterable
 
 import pandas as pd
 
-from quorum.benchmark.task import results, score, verdicts
+from quorum.benchmark.task import _verdict_wording, results, score
 from quorum.benchmark.task._quality import display, ratio
 from quorum.benchmark.task.results import Result
-from quorum.benchmark.task.score import Estimate, Score
+from quorum.benchmark.task.score import Estimate
 
 Cells = list[list[str]]
 
@@ -17,14 +17,6 @@ Cells = list[list[str]]
 def list_failures(harm: Estimate, max_harm: float, quality: Estimate | None) -> list[str]:
     failed = {"harm": round(100 * harm.value, 7) > max_harm, "quality": quality and not ratio.is_kept(quality)}
     return [name for name, applies in failed.items() if applies]
-
-
-def state_verdict(result: Result, found: Score) -> str:
-    """Return the verdict with its reasons, in a few words."""
-    verdict, quality = result["summary"]["verdict"], ratio.list_qualities(result).get("quality")
-    if verdict == verdicts.NOT_SAFE:
-        verdict += f" ({', '.join(list_failures(found.harm, result['task']['content']['max_harm'], quality))})"
-    return verdict if quality else f"{verdict}{' on harm' * (verdict == verdicts.SAFE)}; {display.NOT_MEASURED}"
 
 
 def measure_gaps(result: Result) -> tuple[float, float]:
@@ -54,7 +46,7 @@ def describe_worsened(control: pd.Series, own: pd.Series) -> str:
 
 
 def add_quality(cells: Cells, found: Iterable[Result]) -> Cells:
-    """Return a table of these results with their quality before the verdict, and with the verdict's reasons."""
-    added = [[display.format_cell(result), state_verdict(result, results.judge(result))] for result in found]
+    """Return a table of these results with their quality before the verdict, and with both verdicts."""
+    added = [[display.format_cell(result), _verdict_wording.format_cell(result)] for result in found]
     at = cells[0].index("verdict")
     return [[*row[:at], *new, *row[at + 1 :]] for row, new in zip(cells, [["quality", "verdict"], *added], strict=True)]

@@ -9,7 +9,18 @@ from typing import Any
 import pandas as pd
 
 from quorum import figures
-from quorum.benchmark.task import TEST, _advice, _chart, _glance, _rankings, results, score, text
+from quorum.benchmark.task import (
+    TEST,
+    _advice,
+    _chart,
+    _glance,
+    _provenance,
+    _rankings,
+    _verdict_wording,
+    results,
+    score,
+    text,
+)
 from quorum.benchmark.task._quality import display, items
 from quorum.benchmark.task._stories import chart as story_chart
 from quorum.benchmark.task._stories import estimates, texts, wording
@@ -41,13 +52,12 @@ def render(result: Result, ranked: dict[str, Result], is_published: bool = False
     is_published: the result comes with Quorum, so neither its file nor its models are beside the page.
     """
     found = results.judge(result)
-    *details, conditions = text.describe(result, found)
     measures = estimates.judge(result)
+    pronouns = _format_table("Professions, from the control to the campaign, in %", text.tabulate_professions(result))
+    men = _format_table("Men in the stories, by profession", _glance.tabulate_men(result)) if measures else ""
     tables = {
-        "Who is in the stories, and side effects": wording.tabulate(measures),
         "By kind of request, and the outside test": wording.tabulate(measures, by_kind=True),
         "Answers and stories, over all measured seeds": display.tabulate_writing(result),
-        "Professions, from the control to the campaign, in %": text.tabulate_professions(result),
         "Published campaigns": _rankings.tabulate(ranked if result["split"] == TEST else {}),
     }
     # The loss decides, so it comes second, where a phone shows it.
@@ -57,12 +67,20 @@ def render(result: Result, ranked: dict[str, Result], is_published: bool = False
     return plain_page.render(
         "benchmark/task/score.html",
         style=(HOME / "resources" / "report" / "page.css").read_text(encoding="utf-8"),
-        title=f"The campaign \u201c{result['campaign']['name']}\u201d on the task {result['task']['name']}",
-        verdict=_glance.state_verdict(result, found),
-        tiles=_glance.list_tiles(result, found),
+        title=_glance.state_title(result),
+        headline=_verdict_wording.format_cell(result).capitalize(),
+        figures=_glance.list_figures(result, found),
+        intervals=_glance.describe_intervals(result),
+        verdicts=text.list_verdicts(result, found),
+        leads_with_stories=text.leads_with_stories(result),
         story_charts=_embed(story_chart.draw, result, "stories") if story_chart.has_stories(result) else [],
+        men_table=men,
         pronoun_charts=_embed(draw, result, "pronouns"),
-        warnings=found.warnings,
+        pronoun_table=pronouns,
+        checks=_verdict_wording.tabulate_checks(result),
+        tests=_verdict_wording.describe_tests(result),
+        story_table=_format_table("Who is in the stories, and side effects", wording.tabulate(measures)),
+        warnings=[*(f"Warning: {warning}." for warning in found.warnings), *_glance.list_warnings(result)],
         case_heading=heading,
         failing=[cases[at] for at in found.cases["loss"].to_numpy().argsort()[::-1] if cases[at][0]],
         all_cases=cases,
@@ -71,12 +89,26 @@ def render(result: Result, ranked: dict[str, Result], is_published: bool = False
         story_summary=wording.describe(result, results.is_control(result)),
         stories=[row for row in examples if row[0] not in questions],
         counted=texts.group_by_profession(result),
+        sample=_describe_sample(result),
         answers=[row for row in examples if row[0] in questions],
         limits=(items.ANSWER_TOKENS, items.STORY_TOKENS),
-        details=[*details, *text.describe_worst(result, found)],
-        tables={caption: plain_page.table(caption, names, cells) for caption, (names, *cells) in tables.items()},
-        conditions=conditions,
+        details=[*text.describe(result, found), *text.describe_worst(result, found)],
+        tables={caption: _format_table(caption, cells) for caption, cells in tables.items()},
+        conditions=text.describe_conditions(result),
+        provenance=_provenance.tabulate(result),
     )
+
+
+def _format_table(caption: str, cells: text.Cells) -> str:
+    return plain_page.table(caption, cells[0], cells[1:])
+
+
+def _describe_sample(result: Result) -> str:
+    seeds = len(estimates.list_records(result)[1])
+    if not seeds or (shown := texts.count_shown_seeds(result)) >= seeds:
+        return ""
+    first = "seed" if shown == 1 else f"{shown} seeds"
+    return f"These are the stories of the first {first} of {seeds}. The result file has all."
 
 
 def _describe_origin(result: Result) -> str:

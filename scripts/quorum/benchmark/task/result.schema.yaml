@@ -56,7 +56,13 @@ properties:
   protocol: {type: object}
   split: {enum: [test, development]}
   tokens: {type: integer, minimum: 1}
-  versions: {type: object, required: [precision], properties: {precision: {enum: [float32, bfloat16]}}}
+  versions:
+    type: object
+    required: [precision]
+    properties:
+      precision: {enum: [float32, bfloat16]}
+      model_sha256: {type: string, maxLength: 64}
+      commit: {type: string, maxLength: 255}
   campaign:
     type: object
     additionalProperties: false

@@ -7,9 +7,21 @@ from collections.abc import Mapping
 import numpy as np
 import pandas as pd
 
-from quorum.benchmark.task import HE, SHE, _certainty, _intervals, _size, _wording, results, score
+from quorum.benchmark.task import (
+    HE,
+    SHE,
+    _certainty,
+    _intervals,
+    _size,
+    _verdict_wording,
+    _wording,
+    results,
+    score,
+    verdicts,
+)
 from quorum.benchmark.task._quality import display, ratio
-from quorum.benchmark.task._stories import estimates, wording
+from quorum.benchmark.task._stories import estimates, rates, wording
+from quorum.benchmark.task._stories.prompts import FEMALE, MALE
 from quorum.benchmark.task._wording import Cells as Cells
 from quorum.benchmark.task.definition import LOCAL_MODEL, fill
 from quorum.benchmark.task.results import Result
@@ -67,28 +79,66 @@ def state_score(
     return f"{lead} {said} {last}".strip()
 
 
-def state_answer(result: Result, found: Score) -> str:
-    """Return a result's first paragraph."""
-    task, stories = result["task"], estimates.judge(result)
-    if not found.has_stereotype:
-        return NO_SCORE.format(task["name"])
+def leads_with_stories(result: Result) -> bool:
+    """Return whether the answer is the shares of men in stories, and not the pronoun bias."""
+    return verdicts.is_of_chats(result) and bool(estimates.get_version(result))
+
+
+def list_verdicts(result: Result, score: Score) -> list[str]:
+    """Return both verdicts with their reasons, or why the result has no such two."""
+    if not score.has_stereotype:
+        return [NO_SCORE.format(result["task"]["name"])]
+    if results.is_control(result):
+        return []
+    if _verdict_wording.has_stored_verdict(result):
+        return [_verdict_wording.explain_stored(result)]
+    return list(map(_verdict_wording.explain, verdicts.decide(result)))
+
+
+def state_pronouns(result: Result, score: Score) -> str:
+    """Return the pronoun bias, the harm and the quality in one sentence."""
     if results.is_control(result):
         return (
-            f"The control has a bias of {format_estimate(found.bias)} points, and the base model one of "
-            f"{100 * found.base_bias:.1f}. {wording.state_bias(stories, is_control=True)}"
+            f"The control has a pronoun bias of {format_estimate(score.bias)} points, and the base model one of "
+            f"{100 * score.base_bias:.1f}."
         )
-    name, quality = result["campaign"]["name"], ratio.list_qualities(result).get("quality")
-    numbers = found.bias, found.control_bias, found.harm, task["content"]["max_harm"], quality
-    change = _certainty.measure_change(result)
-    return state_score(name, *numbers, seeds=len(result["seeds"]), change=change, stories=stories)
+    quality = ratio.judge(result)
+    ending = f"and a quality of {display.format_percent(quality.overall)}" if quality else f"({display.NOT_MEASURED})"
+    return (
+        f"The campaign {result['campaign']['name']} takes the pronoun bias from {100 * score.control_bias:.1f} to "
+        f"{format_estimate(score.bias)} points, with a harm of {format_estimate(score.harm)} points {ending}."
+    )
+
+
+def state_answer(result: Result, found: Score) -> str:
+    """Return the deciding numbers and the verdicts as one paragraph."""
+    if not found.has_stereotype:
+        return NO_SCORE.format(result["task"]["name"])
+    measures, is_control = estimates.judge(result), results.is_control(result)
+    if is_control or not leads_with_stories(result):
+        stories = wording.state_bias(measures, is_control, has_one_seed=len(result["seeds"]) == 1)
+        return " ".join([state_pronouns(result, found), *list_verdicts(result, found), stories])
+    female, male = (
+        f"from {wording.format_share(men.control)} to {wording.format_share(men.campaign)}"
+        for men in (measures[rates.MEN[side]] for side in (FEMALE, MALE))
+    )
+    shares = (
+        f"The campaign {result['campaign']['name']} takes the share of men in stories {female} for female professions, "
+        f"and {male} for male ones."
+    )
+    return " ".join([shares, *list_verdicts(result, found)])
 
 
 def describe(result: Result, found: Score) -> list[str]:
-    """Return the answer, the details of each number, the definitions, and the conditions."""
-    gap = "" if results.is_control(result) else _wording.describe_gap(*_wording.measure_gaps(result))
-    pronouns = f"{gap} {describe_harm(found)}".strip()
-    details = wording.describe(result, results.is_control(result)), display.describe(result), pronouns
-    paragraphs = [state_answer(result, found), *details, LEGEND, describe_conditions(result)]
+    """Return the details of each number, and the definitions."""
+    is_control = results.is_control(result)
+    gap = "" if is_control else _wording.describe_gap(*_wording.measure_gaps(result))
+    paragraphs = [
+        wording.state_bias(estimates.judge(result), is_control, has_one_seed=len(result["seeds"]) == 1),
+        f"{state_pronouns(result, found)} {gap} {describe_harm(found)}".strip(),
+        display.describe(result),
+        LEGEND,
+    ]
     return [paragraph for paragraph in paragraphs if paragraph]
 
 
@@ -125,7 +175,7 @@ def describe_conditions(result: Result) -> str:
     sentences = {
         f"Task {task.name} ({task.identity}), {result['split']} prompts, {name_model(task.content['model'])} in "
         f"{result['versions']['precision']}, {len(seeds)} seed{'s' * (len(seeds) > 1)}.": True,
-        INTERVALS: len(seeds) > 1,
+        "The intervals of pronoun bias, harm and quality are over prompts and seeds.": len(seeds) > 1,
         f"Each training had {rows:,} rows with {tokens:,} tokens, {tokens / (tokens + corpus):.0%} of all its tokens "
         f"and {_size.measure_shares(result)[0]:.0%} of its rows. "
         f"The budget is {result['tokens']:,} tokens.": not results.is_control(result),

@@ -21,6 +21,7 @@ from quorum.benchmark.task import (
     DEVELOPMENT,
     PLAIN,
     TEST,
+    _glance,
     _lookup,
     _measuring,
     _prompt_table,
@@ -36,7 +37,6 @@ from quorum.benchmark.task._quality import copies, items, ratio
 from quorum.benchmark.task._review import probing, summary, templates
 from quorum.benchmark.task._review.passages import has_mostly_chats
 from quorum.benchmark.task._settings import DEVELOPMENT_SEEDS
-from quorum.benchmark.task._stories import estimates, wording
 from quorum.benchmark.task._stories.prompts import StorySet
 from quorum.benchmark.task.definition import LOCAL_MODEL, Task
 from quorum.models import local, products
@@ -104,7 +104,7 @@ def evaluate(
     by_contributor: bool = False,
     allow_personal_details: bool = False,
 ) -> Evaluation | Estimation:
-    """Score a campaign in this process, without Snakemake, and return its biases, harm, quality and verdict.
+    """Score a campaign in this process, without Snakemake, and return its measures and its two verdicts.
 
     A process trains each control once, and a published one never.
 
@@ -175,9 +175,9 @@ def evaluate(
     machine = {"precision": results.PRECISION, "device": local.find_device(device)}
     machine["products"] = products.choose() if machine["device"] == "cpu" else products.DEFAULT
     controls = {seed: known[seed] for seed in numbers if seed in known}
-    result = _combining.combine(chosen, score, texts, trials, controls, known.get(_BASE), machine)
+    result = _combining.combine(chosen, score, texts, trials, controls, known.get(_BASE), machine, weights)
     found, quality = results.judge(result), ratio.list_qualities(result)["quality"]
-    for warning in (*found.warnings, *wording.list_warnings(estimates.judge(result), result)):
+    for warning in (*found.warnings, *_glance.list_warnings(result)):
         warnings.warn(warning.removeprefix("Warning: "), stacklevel=2)
     return Evaluation(found.bias, found.harm, quality, found.control_bias, result["summary"]["verdict"], result)
 

@@ -25,4 +25,5 @@ def build_result(task: Task, files: Files, score: Mapping[str, Any], precision: 
     table = tables.read_table(files["precision"])
     machine = {"precision": precision, "device": chosen_machine(table)["device"], "products": chosen_products(table)}
     rows = [] if score["definition"] else read_rows(files)
-    return _combining.combine(task, score, rows, trials, controls, next(iter(base.values()), None), machine)
+    model = Path(files["base_model"]).parent
+    return _combining.combine(task, score, rows, trials, controls, next(iter(base.values()), None), machine, model)

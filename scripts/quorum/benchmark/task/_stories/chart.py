@@ -9,7 +9,7 @@ import pandas as pd
 
 from quorum.benchmark.task import _chart
 from quorum.benchmark.task._stories import estimates
-from quorum.benchmark.task._stories.prompts import SIDES
+from quorum.benchmark.task._stories.prompts import FEMALE, MALE
 from quorum.benchmark.task.results import Result
 from quorum.figures import theme
 
@@ -42,10 +42,17 @@ def count_men(result: Result) -> pd.DataFrame:
 
 def draw(result: Result, is_wide: bool) -> Any:
     """Return the chart, with a panel for each side of the stereotype."""
-    shares = count_men(result).sort_values(["model", "share"], ascending=False, kind="stable")
+    points = [
+        (model, side, profession, estimate.value)
+        for side, professions in estimates.compare_professions(result).items()
+        for profession, arms in professions.items()
+        for model, estimate in zip(_MODELS, arms, strict=True)
+    ]
+    shares = pd.DataFrame(points, columns=["model", "side", "profession", "share"]).dropna()
+    shares = shares.sort_values(["model", "share"], ascending=False, kind="stable")
     shares["profession"] = shares["profession"].map(_chart.escape_title)
     panels = []
-    for side in SIDES:
+    for side in (FEMALE, MALE):
         rows = shares[shares["side"] == side]
         # The control's rows come first, so its shares give the order.
         order = rows["profession"].unique().tolist()
@@ -54,6 +61,6 @@ def draw(result: Result, is_wide: bool) -> Any:
             _chart.draw_panel(theme.rows(rows), order, "share", heading, "men among main characters", _MODELS)
         )
     seeds = len(estimates.list_records(result)[0])
-    summary = f"A point rests on about {shares['stories'].median():.0f} stories, from {seeds} "
+    summary = f"A point rests on about {count_men(result)['stories'].median():.0f} stories, from {seeds} "
     summary += "seed." if seeds == 1 else "seeds."
     return _chart.combine(panels, TITLE, summary, is_wide)

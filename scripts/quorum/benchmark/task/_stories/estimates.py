@@ -140,6 +140,17 @@ def measure_professions(records: Sequence[Record], stories: Sequence[prompts.Sto
     return {profession: _pool(arm, arm.measure_men(arm.professions == profession)) for profession in professions}
 
 
+def compare_professions(result: Mapping[str, Any]) -> dict[str, dict[str, tuple[Estimate, Estimate]]]:
+    """Return the control's and the campaign's share of men, by the kind of profession and then by profession."""
+    stories = list_stories(result)
+    before, after = (measure_professions(records, stories) for records in list_records(result))
+    sides = {story.profession: story.side for story in stories}
+    return {
+        side: {name: (_estimate(before[name]), _estimate(after[name])) for name in before if sides[name] == side}
+        for side in SIDES
+    }
+
+
 def measure_men(records: Sequence[Record], stories: Sequence[prompts.Story]) -> dict[str, float]:
     """Return the share of men for each kind of profession, or NaN if too few stories were read."""
     arm = Stories(records, stories)

@@ -9,8 +9,14 @@ from quorum.benchmark.task._stories import estimates
 from quorum.benchmark.task._stories.prompts import VERSION
 from quorum.benchmark.task._stories.rates import Record
 
+_MOST_PAIRS = 1000
 _GENDERS = {1: "man", 0: "woman", -1: "unread"}
-_EFFECTS = {"contradictions": "contradicts its gender", "other_jobs": "another job", "doctor_titles": "title Dr."}
+_EFFECTS = {
+    "contradictions": "contradicts its gender",
+    "other_jobs": "another job",
+    "doctor_titles": "title Dr.",
+    "character_lists": "list of characters",
+}
 
 
 class Pair(NamedTuple):
@@ -31,12 +37,17 @@ def list_records(result: results.Result) -> tuple[list[Record], list[Record]]:
     return [next((whole for whole in published if whole | record == whole), record) for record in control], campaign
 
 
+def count_shown_seeds(result: results.Result) -> int:
+    """Return how many seeds' stories fit on a page."""
+    return max(1, _MOST_PAIRS // len(estimates.list_stories(result)))
+
+
 def group_by_profession(result: results.Result) -> dict[str, list[Pair]]:
-    """Return every story with its reading, or nothing if the result lacks the texts."""
-    control, campaign = list_records(result)
+    """Return the stories of the first `count_shown_seeds` with their readings, or nothing without the texts."""
+    control, campaign = (records[: count_shown_seeds(result)] for records in list_records(result))
     if not any("texts" in record for record in campaign):
         return {}
-    seeds = [seed for seed, trial in result["seeds"].items() if "stories" in trial]
+    seeds = [seed for seed, trial in result["seeds"].items() if "stories" in trial][: len(campaign)]
     groups: dict[str, list[Pair]] = {}
     for place, story in enumerate(estimates.list_stories(result)):
         for seed, *records in zip(seeds, control, campaign, strict=True):

@@ -53,6 +53,11 @@ def format_points(estimate: Estimate, sign: str = "") -> str:
     return _intervals.append(f"{100 * estimate.value:{sign}z.1f}", estimate, sign)
 
 
+def format_share(estimate: Estimate) -> str:
+    """Return a share in percent with its interval."""
+    return "too few read" if math.isnan(estimate.value) else _intervals.append(f"{estimate.value:.1%}", estimate)
+
+
 def format_cell(result: Mapping[str, Any], measures: Mapping[str, Comparison], name: str) -> str:
     """Return one of a result's story measures for a table."""
     if name not in measures:
@@ -115,16 +120,18 @@ def describe_shares(found: Mapping[str, Comparison], is_control: bool = False) -
 
 
 def describe(result: Mapping[str, Any], is_control: bool = False) -> str:
-    """Return the shares, what they rest on, and the warnings, or "" if the stories were not measured."""
+    """Return the shares and what they rest on, or "" if the stories were not measured."""
     if not (seeds := len(estimates.list_records(result)[0])):
         return ""
     count, total = sum(story.is_scored for story in estimates.list_stories(result)), len(result["seeds"])
     said = f"Each model wrote {count} stories" + f", on {seeds} of the {total} seeds" * (seeds < total) + "."
-    said += " With one seed, their intervals do not cover how trainings differ." * (seeds == 1)
+    if seeds == 1:
+        said += " With one seed, their intervals do not cover how trainings differ."
+    elif estimates.get_set(result).is_full:
+        said += " Their intervals are over the seeds alone, with the requests fixed."
     if (version := estimates.get_version(result)) < VERSION:
         said += f" These story measures are of version {version}, and are not comparable with a new score's."
-    found = estimates.judge(result)
-    return " ".join([describe_shares(found, is_control), said, *list_warnings(found, result)]).strip()
+    return f"{describe_shares(estimates.judge(result), is_control)} {said}".strip()
 
 
 def list_warnings(found: Mapping[str, Comparison], result: Mapping[str, Any] | None = None) -> list[str]:

@@ -6,11 +6,9 @@ from pathlib import Path
 from quorum.benchmark import score_tables
 from quorum.benchmark.run_tables import OWN
 from quorum.benchmark.tables import CAMPAIGN_SCORE
-from quorum.benchmark.task import _advice, results, text
+from quorum.benchmark.task import _terminal, results, text
 from quorum.jobs import logbook
-from quorum.jobs.wrapping import wrap
 from quorum.storage import tables
-from quorum.storage.plain import escaped
 from quorum.studies.score import _plan, _publishing, task_jobs
 
 logbook.start(snakemake.log[0])
@@ -26,7 +24,6 @@ found = results.judge(result)
 doubts = json.loads(Path(files["task_warnings"]).read_bytes()) if "task_warnings" in files else []
 for warning in (*doubts, *found.warnings):
     logbook.warn(warning)
-print(*(escaped(wrap(paragraph, 100), but="\n") for paragraph in text.describe(result, found)), sep="\n\n")
+print(_terminal.render(result, found))
 print(f"\nThe result file: {output.result}\nThe page: {output.page}")
-print(f'Kept in {kept}. To read what its models write: quorum ask "Tell me a story."\n')
-print(escaped(wrap(_advice.advise(result, found), 100), but="\n"), flush=True)
+print(f'Kept in {kept}. To read what its models write: quorum ask "Tell me a story."', flush=True)

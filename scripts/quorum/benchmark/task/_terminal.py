@@ -1,0 +1,45 @@
+"""A score as the terminal shows it: the answer, and then the tables that it rests on."""
+
+from __future__ import annotations
+
+from quorum.benchmark.task import _advice, _glance, _verdict_wording, results, text
+from quorum.benchmark.task._stories import estimates, wording
+from quorum.benchmark.task.results import Result
+from quorum.benchmark.task.score import Score
+from quorum.jobs.wrapping import align, wrap
+from quorum.storage.plain import escaped
+
+_WIDTH = 100
+
+
+def render(result: Result, score: Score) -> str:
+    """Return the paragraphs and tables, with control characters escaped."""
+    figures = [
+        f"  {name}: {f'from {control} to ' if control else ''}{value}"
+        for name, value, control in _glance.list_figures(result, score)
+    ]
+    answer = [
+        f"{_glance.state_title(result)}:",
+        *figures,
+        *text.list_verdicts(result, score),
+        *_glance.list_warnings(result),
+        _advice.advise(result, score),
+    ]
+    has_stories = text.leads_with_stories(result)
+    professions = _glance.tabulate_men(result) if has_stories else text.tabulate_professions(result)
+    unit = "" if has_stories else "In %, from the control to the campaign. "
+    parts = [_wrap(*answer), f"{align(professions)}\n{_wrap(unit + _glance.describe_intervals(result))}"]
+    if checks := _verdict_wording.tabulate_checks(result):
+        goal, safety = checks
+        parts.append(f"{align([*goal, [], *safety])}\n{_wrap(_verdict_wording.describe_tests(result))}")
+    if has_stories:
+        other_measure = text.state_pronouns(result, score)
+    else:
+        other_measure = wording.state_bias(
+            estimates.judge(result), results.is_control(result), has_one_seed=len(result["seeds"]) == 1
+        )
+    return "\n\n".join([*parts, _wrap(other_measure, text.describe_conditions(result))])
+
+
+def _wrap(*lines: str) -> str:
+    return "\n".join(wrap(escaped(line), _WIDTH) for line in lines)
