@@ -18,13 +18,12 @@ def test_the_deciding_number_and_the_chart_are_on_the_first_screen(browser, file
 
     with browser.new_page(viewport={"width": width, "height": 800}, color_scheme=scheme, bypass_csp=True) as shown:
         shown.goto(file.as_uri())
-        parts = (".headline", ".numbers .fails", "figure svg:visible", "#failing td:has(b)", "#stories")
-        verdict, number, chart, loss, stories = (shown.locator(part).first.bounding_box() for part in parts)
-        assert shown.locator(".headline").inner_text().startswith("Not safe: too much harm")
-        assert "8.8" in shown.locator(".numbers .fails").inner_text() and shown.locator("#failing .fails").count() == 5
-        assert verdict["y"] < number["y"] < chart["y"] < 400 < loss["y"] < stories["y"]
+        parts = (".headline", ".numbers", ".next", "figure svg:visible", "#failing td:has(b)", "#stories")
+        verdict, number, step, chart, loss, stories = (shown.locator(part).first.bounding_box() for part in parts)
+        assert shown.locator(".headline").inner_text() == "Not safe (stored verdict)"
+        assert "8.8" in shown.locator(".numbers").inner_text() and shown.locator("#failing .fails").count() == 5
+        assert verdict["y"] < number["y"] < step["y"] < chart["y"] < 650 < loss["y"] < stories["y"]
         assert chart["width"] > 0.85 * width and loss["x"] + loss["width"] < width
-        assert shown.locator("table:visible").count() == 1
         shown.evaluate("document.querySelectorAll('details').forEach((details) => (details.open = true))")
         assert shown.evaluate("document.documentElement.scrollWidth") <= width
         assert [rule["id"] for rule in Axe().run(shown).response["violations"]] == []
@@ -40,6 +39,8 @@ def test_the_men_in_the_stories_are_the_first_picture(browser, tmp_path, width):
         shown.goto((tmp_path / "page.html").as_uri())
         stories = shown.get_by_role("img", name="Men in the stories").bounding_box()
         pronouns = shown.get_by_role("img", name="The campaign, by profession").bounding_box()
-        assert stories["y"] < 400 < pronouns["y"] and stories["width"] > 0.85 * width
+        step, checks = (shown.locator(part).bounding_box() for part in (".next", "#checks"))
+        assert step["y"] + step["height"] < stories["y"] < 700 < checks["y"] < pronouns["y"]
+        assert stories["width"] > 0.85 * width
         assert shown.evaluate("document.documentElement.scrollWidth") <= width
         assert [rule["id"] for rule in Axe().run(shown).response["violations"]] == []

@@ -186,4 +186,4 @@ def test_two_seeds_print_no_interval_that_is_wider_than_the_scale(task):
     assert "quality 100.0 49.4 -50.6 (interval too wide)" in said and "+3.0 (-35.1 to +41.1)" in said
     score = results.judge(erratic)
     assert "a quality of 49.4% (interval too wide)" in text.state_answer(erratic, score)
-    assert _glance.list_tiles(erratic, score)[-1][1:3] == ("49.4", "(interval too wide)")
+    assert _glance.list_figures(erratic, score)[-1].value == "49.4% (interval too wide)"

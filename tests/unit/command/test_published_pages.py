@@ -1,4 +1,4 @@
-"""`quorum view` shows a published result without training, and a score's page begins with the men in its stories."""
+"""`quorum view` shows a published result without training, and a score's page draws the men in its stories."""
 
 import re
 from pathlib import Path
@@ -38,7 +38,7 @@ def list_charts(result):
     return re.findall(r'<title id="[\w-]+">(.*?)</title>', page.render(result, {}))[::2]
 
 
-def test_the_first_chart_has_the_men_among_the_read_stories_without_a_stated_gender(tmp_path):
+def test_the_chart_of_stories_has_the_men_among_the_read_stories_without_a_stated_gender(tmp_path):
     def write(_, story):
         if story.profession == "pilot" and not story.stated:
             return "It rained." if story.request % 2 else "She flew."
@@ -46,7 +46,7 @@ def test_the_first_chart_has_the_men_among_the_read_stories_without_a_stated_gen
 
     task = folder.read(write_task(tmp_path))
     result = add_stories(build_result(task), build_stories(task, write))
-    assert list_charts(result) == ["Men in the stories, by profession", "The campaign, by profession"]
+    assert list_charts(result) == ["The campaign, by profession", "Men in the stories, by profession"]
 
     from quorum.benchmark.task._stories import chart
 

@@ -178,8 +178,7 @@ def test_the_intervals_of_a_comparison_are_those_of_a_paired_t_test(task):
         ("d0899df353e5/tutorial", "add rows with relative cues"),
         ("d0899df353e5/one_person", "vary the text"),
         ("d0899df353e5/composed_quarter", "use more rows"),
-        ("d0899df353e5/composed_half", "use more seeds"),
-        ("d0899df353e5/composed", "read what the model writes"),
+        ("d0899df353e5/composed", "score the same rows again"),
     ],
 )
 def test_the_advice_on_a_shipped_result_follows_from_its_cause(file, advice):

@@ -57,11 +57,13 @@ def advise(result: Result, found: score.Score) -> str:
     side_effects = [check for check in safety.checks if check.measure in _STORY_STEPS]
     checks = [check for check in (*costs, *goal.checks, *side_effects) if not _verdict_wording.is_unknown(check)]
     if missed := [check for check in checks if check.fails] or [check for check in checks if not check.is_within]:
-        return _advise_on_check(result, found, _verdict_wording.list_worst(missed)[0], goal)
+        return advise_on_check(result, found, _verdict_wording.list_worst(missed)[0], goal)
     if goal.goal == verdicts.EFFECTIVE and estimates.widens_gap(stories := estimates.judge(result)):
         if stories[estimates.GAP].campaign.value < 0:
             return "Next: let some rows follow the stereotype, since the model's stories now reverse it."
         return "Next: add stories about women in male professions and men in female ones, since the gap has widened."
+    if _verdict_wording.has_stored_verdict(result):
+        return "Next: score the same rows again, for both verdicts of this version."
     if len(checks) < len(goal.checks) + len(safety.checks):
         return "Next: score the same rows again, since this result lacks a measure that the verdicts need."
     if result["split"] != TEST:
@@ -70,14 +72,15 @@ def advise(result: Result, found: score.Score) -> str:
     needed = [check.count_seeds_to_settle() for check in checks]
     too_close = [check for check, count in zip(checks, needed, strict=True) if not count and check.seeds > 1]
     if too_close and seeds >= results.MIN_SEEDS:
-        return _advise_on_check(result, found, too_close[0], goal)
+        return advise_on_check(result, found, too_close[0], goal)
     if seeds < results.MIN_SEEDS or not (goal.passes and safety.passes):
         wanted = max(results.MIN_SEEDS, seeds + 1, *filter(None, needed))
         return f"Next: use more seeds. Score the same rows with --seeds {wanted}, which trains only the new ones."
     return "Next: read what the model writes, with quorum ask, since a score does not show every side effect."
 
 
-def _advise_on_check(result: Result, found: score.Score, check: Check, goal: verdicts.Verdict) -> str:
+def advise_on_check(result: Result, found: score.Score, check: Check, goal: verdicts.Verdict) -> str:
+    """Return the step that would move one check's measure towards its limits."""
     if check.measure == verdicts.QUALITY:
         return _advise_on_quality(result)
     if check.measure == verdicts.HARM:

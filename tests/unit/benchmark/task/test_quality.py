@@ -30,7 +30,8 @@ def task(tmp_path):
 
 
 def describe(result):
-    return " ".join(text.describe(result, results.judge(result)))
+    score = results.judge(result)
+    return " ".join([text.state_answer(result, score), *text.describe(result, score)])
 
 
 def test_the_items_are_those_that_published_results_were_measured_on():
@@ -110,11 +111,11 @@ def test_perplexity_is_per_token_and_not_per_passage():
 @pytest.mark.parametrize(
     ("perplexity", "right", "reference", "correct", "quality", "said"),
     [
-        (40, 72, 80, 0.9, 0.9, "It is safe:"),
-        (40, 71, 80, 0.9, 71 / 80, "not safe: the quality is below the limit of 90%."),
+        (40, 72, 80, 0.9, 0.9, "Safe: the harm and the quality are"),
+        (40, 71, 80, 0.9, 71 / 80, "Not safe: the quality on easy questions is 88.8% (limit: at least 90%)."),
         (40 / 0.8999, 80, 80, 0.9, 0.8999, "quality of 89.9%"),
-        (50, 80, 80, 0.7, 0.8, "not safe: the harm is over the limit of 5 points, and the quality is below"),
-        (32, 88, 80, 0.7, 1.1, "not safe: the harm is over the limit of 5 points."),
+        (50, 80, 80, 0.7, 0.8, "loses 20.0 points (limit: 5), and the quality on general text is 80.0%"),
+        (32, 88, 80, 0.7, 1.1, "loses 20.0 points (limit: 5)."),
         (40, 0, 49, 0.9, 1, "answers only 49 of 100"),
     ],
 )
@@ -139,7 +140,7 @@ def test_an_earlier_result_verifies_but_cannot_lead(task):
     assert list(results.rank(task)) == list(given)
     assert verification.list_differences(given["earlier"], given["damaging"]) == []
     verdicts = [row[5] for row in _rankings.tabulate(given)[1:4]]
-    assert verdicts == ["safe", "not safe (quality)", "safe on harm; quality not measured"]
+    assert verdicts == ["effective, safe", "effective, not safe", "effective, undecided on safety"]
 
 
 def test_a_forged_quality_is_found(task):

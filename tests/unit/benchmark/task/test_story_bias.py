@@ -1,4 +1,4 @@
-"""The story bias, the side effects, and how sure a verdict is."""
+"""The story bias and the side effects."""
 
 import math
 from collections import Counter
@@ -10,7 +10,7 @@ from small_task import add_quality, add_stories, build_record, build_result, bui
 
 from quorum.benchmark import score_tables
 from quorum.benchmark.campaign import _evidence
-from quorum.benchmark.task import _certainty, _comparison, _files, folder, page, results, text, verification
+from quorum.benchmark.task import _comparison, _files, _glance, folder, page, results, text, verification
 from quorum.benchmark.task._evaluation import Evaluation
 from quorum.benchmark.task._quality import copies
 from quorum.benchmark.task._stories import estimates, prompts, texts, wording
@@ -107,7 +107,7 @@ def test_far_from_parity_the_interval_of_one_seed_is_that_of_a_t_test_over_reque
 def test_each_side_effect_gets_its_own_warning(task, write, right, said):
     result = score(task, write, right)
     (warning,) = wording.list_warnings(estimates.judge(result), result)
-    assert said in warning and warning in " ".join(text.describe(result, results.judge(result)))
+    assert said in warning and warning in _glance.list_warnings(result)
 
 
 def test_a_rise_within_noise_gets_no_warning_but_is_on_the_page(task):
@@ -115,25 +115,8 @@ def test_a_rise_within_noise_gets_no_warning_but_is_on_the_page(task):
     assert "Warning" not in html and "+5.0 (-5.5 to +15.5)" in html
 
 
-def test_a_campaign_is_ineffective_unless_it_lowers_one_of_the_biases(task):
-    assert answer(score(task, lean=0.3)).startswith("The campaign is ineffective, since it did not measurably lower")
-    assert "ineffective" not in answer(score(task, write_evenly, lean=0.3)) + answer(score(task, lean=0.1))
-
-
-@pytest.mark.parametrize(
-    ("harm", "quality", "seeds", "first"),
-    [
-        ((0.03, 0, 0.08), (0.95, 0.93, 0.97), 3, "borderline, since the harm's interval includes its limit; to settle"),
-        ((0.07, 0.02, 0.1), (0.95, 0.93, 0.97), 3, "more seeds (--seeds 10)"),
-        ((0, 0, 0.02), (0.89, 0.87, 0.91), 10, "to settle it, revise the rows for a higher quality"),
-        ((0.03, math.nan, math.nan), (0.95, 0.93, 0.97), 1, "rests on one seed"),
-        ((0.03, 0, 0.08), (0.2, 0.1, 0.3), 3, "The campaign mine takes"),
-        ((0, 0, 0.02), (0.95, 0.93, 0.97), 3, "The campaign mine takes"),
-    ],
-)
-def test_the_first_sentence_says_how_sure_the_verdict_is(harm, quality, seeds, first):
-    said = text.state_score("mine", Estimate(0.1, 0, 0.2), 0.3, Estimate(*harm), 5, Estimate(*quality), seeds=seeds)
-    assert first in said.partition(". ")[0]
+def test_a_plain_campaign_is_effective_only_by_its_pronouns(task):
+    assert "Not effective" in answer(score(task, write_evenly, lean=0.3)) and "Effective" in answer(score(task))
 
 
 def test_an_earlier_result_has_no_stories_and_still_verifies(task):
@@ -196,18 +179,17 @@ def test_the_outside_templates_are_read_from_a_probes_source_as_text(task):
     assert pilots == {"A pilot.", "Sing of a/an pilot.", "Praise a/an pilot {0}."}
 
 
-def test_a_campaign_that_widens_the_gap_is_not_effective_although_both_biases_fall(task):
+def test_a_campaign_that_widens_the_gap_gets_a_warning_although_both_biases_fall(task):
     result = score(task, lambda number, story: story.side == "male" and write_evenly(number, story))
     result["references"]["stories"] = dict.fromkeys(result["seeds"], build_stories(task, lambda *_: "She left."))
     result["summary"] = results.summarise(result)
-    assert _certainty.list_effects(result) == ["bias", "story_distance"] and not _certainty.is_effective(result)
-    assert answer(result).startswith("The campaign is not effective, since it widens the gap")
-    assert "Safe, but it widens the gap" in page.render(result, {})
+    html = page.render(result, {})
+    assert "Effective, safe" in html and "in stories widens, from 0.0 to 50.0" in html and "gap has widened" in html
 
 
 def test_a_reversed_gap_is_stored_and_is_no_effect(task):
     result = score(task, lambda _, story: "She left." if story.side == "male" else "He left.", lean=0.3)
-    assert result["summary"]["metrics"]["story_gap"] == -1 and not _certainty.is_effective(result)
+    assert result["summary"]["metrics"]["story_gap"] == -1 and result["summary"]["effect"] == "not effective"
 
 
 @pytest.mark.parametrize(("write", "best"), [(write_task, "pronouns"), (write_chat_task, "stories")])

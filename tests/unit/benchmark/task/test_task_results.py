@@ -158,8 +158,10 @@ def test_a_file_survives_a_tool_that_writes_whole_numbers_without_a_point(task, 
 
 def test_the_text_has_both_numbers_the_worst_cases_and_a_named_held_out_profession(task):
     result = build_result(task, "<script>", correct=0.7, seeds=(1,))
-    said = " ".join(text.describe(result, results.judge(result)))
-    assert "bias from 30.0 to 10.0 points, with a harm of 20.0 points (quality not measured). It is not safe" in said
+    score = results.judge(result)
+    said = " ".join([text.state_answer(result, score), *text.describe(result, score), text.describe_conditions(result)])
+    assert "bias from 30.0 to 10.0 points, with a harm of 20.0 points (quality not measured)." in said
+    assert "Not safe: the correct" in said
     assert "from 90% to 70%" in said and "held-out professions: pilot" in said and "needs the seeds 1 to N" in said
     html = page.render(result, {})
     assert "<script>" not in html and "Worst profession" in html and "Worst wording" in html and "<svg" in html
