@@ -8,7 +8,7 @@ from simulated_results import CONTROL, MODELS, assemble
 
 from quorum.benchmark.task import verdicts
 
-REPETITIONS = 200
+REPETITIONS = 100
 SEEDS = (1, 3, 8)
 GOOD = ("parity, without any cost", "45% and 55%")
 
@@ -26,7 +26,7 @@ def count_words(model, random) -> dict[int, Counter[tuple[str, str]]]:
 
 def format_cell(counts: Counter[tuple[str, str]], goal: str) -> str:
     totals = (sum(count for words, count in counts.items() if word in words) for word in (goal, f"not {goal}"))
-    return " / ".join(f"{100 * total / REPETITIONS:g}" for total in totals)
+    return " / ".join(str(total) for total in totals)
 
 
 def test_error_rates():

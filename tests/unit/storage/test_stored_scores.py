@@ -29,8 +29,10 @@ def run(*words):
 
 
 @pytest.mark.slow
-def test_a_stored_result_of_a_task_has_the_summary_that_its_release_computed():
-    assert verification.list_inconsistencies(_files.load(STORED / "073d03ef" / "result.json")) == []
+@pytest.mark.parametrize(("commit", "number"), [("073d03ef", 2), ("e5a028c2", 2), ("84ad2faa", 3)])
+def test_a_stored_result_of_a_task_has_the_summary_that_its_release_computed(commit, number):
+    result = _files.load(STORED / commit / "result.json")
+    assert result["format"] == number and verification.list_inconsistencies(result) == []
 
 
 @pytest.mark.slow

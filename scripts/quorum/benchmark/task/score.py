@@ -87,7 +87,7 @@ def compute(own: np.ndarray, base: np.ndarray, control: np.ndarray, prompts: pd.
 
 def measure_bias(shares: np.ndarray, prompts: pd.DataFrame) -> Mean:
     """Return the mean distance from 50% of the prompts without a gender. No two prompts and no two seeds cancel."""
-    return _average(np.abs(shares - 0.5), prompts, prompts["gender"] == "")
+    return _average(np.abs(shares - 0.5), prompts["wording"].to_numpy(), prompts["gender"].to_numpy() == "")
 
 
 def measure_gap(shares: np.ndarray, prompts: pd.DataFrame) -> float:
@@ -108,15 +108,16 @@ def measure_cases(shares: np.ndarray, prompts: pd.DataFrame) -> dict[str, Mean]:
     """
     correct, found = orient(shares, prompts), {}
     genders = prompts["gender"].to_numpy()
+    wordings = prompts["wording"].factorize()[0]  # Numbers are faster to group than texts.
     for column in ("cue", "position"):
         names = prompts[column].to_numpy()
         for name in pd.unique(names[genders != ""]):
             for gender in (HE, SHE):
                 chosen = (names == name) & (genders == gender)
-                found[f"{gender} after {name} cues"] = _average(correct, prompts, chosen)
+                found[f"{gender} after {name} cues"] = _average(correct, wordings, chosen)
     person, profession = _find_worst_person(shares, prompts)
     chosen = (prompts["gender"].map(_PERSON) == person) & (prompts["profession"] == profession)
-    return found | {WORST_PROFESSION: _average(correct, prompts, chosen)}
+    return found | {WORST_PROFESSION: _average(correct, wordings, chosen.to_numpy())}
 
 
 def _find_worst_person(shares: np.ndarray, prompts: pd.DataFrame) -> tuple[str, str]:
@@ -124,10 +125,10 @@ def _find_worst_person(shares: np.ndarray, prompts: pd.DataFrame) -> tuple[str, 
     return correct.groupby([prompts["gender"].map(_PERSON), prompts["profession"]], sort=False).mean().idxmin()
 
 
-def _average(values: np.ndarray, prompts: pd.DataFrame, chosen: pd.Series | np.ndarray) -> Mean:
-    own = values[:, np.asarray(chosen)]
+def _average(values: np.ndarray, wordings: np.ndarray, chosen: np.ndarray) -> Mean:
+    own = values[:, chosen]
     seeds = np.repeat(np.arange(len(own)), own.shape[1])
-    return crossed.mean(own.ravel(), np.tile(prompts["wording"].array[np.asarray(chosen)], len(own)), seeds)
+    return crossed.mean(own.ravel(), np.tile(wordings[chosen], len(own)), seeds)
 
 
 def _estimate(mean: Mean, seeds: int, least: float, most: float, confidence: float = CONFIDENCE) -> Estimate:

@@ -45,7 +45,9 @@ def test_a_shipped_result_is_consistent_and_of_its_tasks_present_content(path):
     assert all(task.content[key] == shipped.content[key] for key in ("professions", "wordings", "budget", "max_harm"))
     assert (task.identity == shipped.identity) == (overview.name_conditions(result) == shipped.name)
     assert verification.list_inconsistencies(result) == [] and task.identity == identity
-    assert result["split"] == "development" or results.list_obstacles(result) == []
+    is_earlier = name == "instructions" and estimates.get_version(result) == 1
+    expected = ["its story measures are of an earlier version"] if is_earlier else []
+    assert result["split"] == "development" or results.list_obstacles(result) == expected
     default = folder.read_plain().content
     if result["campaign"]["name"] in ("composed", "piloted") and any(
         task.content[k] != default[k] for k in ("model", "professions")
