@@ -28,6 +28,7 @@ ROOT = Path(__file__).parents[2]
 sys.path.insert(0, str(ROOT / "scripts"))
 
 import reference_results  # noqa: E402
+import tutorial_outputs  # noqa: E402
 from result_tables import TABLES  # noqa: E402
 
 from quorum import figures  # noqa: E402
@@ -215,6 +216,7 @@ def compare_minority_paper(tables: Tables, about: About) -> str:
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     **TABLES,
     **reference_results.BLOCKS,
+    **tutorial_outputs.BLOCKS,
     **{
         name: block
         for study in STUDIES.values()

@@ -78,8 +78,11 @@ def test_every_block_can_be_written_anew():
 
 WITHOUT_RUN = ["studies", "figures", "icu_ranges", "scan_accuracy"]
 WITHOUT_RUN += ["task_ranking", "task_unmeasured", "task_result", "task_references", "task_conditions"]
-WITHOUT_RUN += ["task_stories", "filter_rates", "filter_scores"]
-WITHOUT_RUN += ["task_first_seed", *(name for name in results.BLOCKS if name.startswith(("chats_", "ordinary_")))]
+WITHOUT_RUN += ["task_verdicts", "filter_rates", "filter_scores"]
+WITHOUT_RUN += [
+    "task_first_seed",
+    *(name for name in results.BLOCKS if name.startswith(("chats_", "ordinary_", "tutorial_"))),
+]
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -219,22 +222,17 @@ def test_the_figure_of_the_answer_leaves_out_campaigns_behind_filters():
 
 def test_the_readme_has_each_headline_figure_in_its_place_and_types_none():
     task = folder.read(folder.locate("instructions"))
-    rows = re.findall(r"\| (\d+) of `(\w+)` \| \d+% \| (\d+%) \| (\d+%) \| (\S+),", PAGES["README.md"])
-    assert len(rows) == 3
-    control = re.search(r"control\) \|  \| (\d+%) \| (\d+%)", PAGES["README.md"]).groups()
-
-    def count_men(records):
-        # Counted from the stories themselves: each side has 120 without a stated gender, and then 20 with one.
-        sides = [[code for own in records for code in own["genders"][start:][:120] if code >= 0] for start in (140, 0)]
-        return tuple(f"{sum(codes) / len(codes):.0%}" for codes in sides)
-
-    for size, campaign, female, male, harm in rows:
-        result = json.loads((task.folder / "results" / task.identity / f"{campaign}_{size}.json").read_bytes())
-        assert (female, male) == count_men([seed["stories"] for seed in result["seeds"].values()])
-        assert control == count_men(result["references"]["stories"].values())
-        assert harm == f"{100 * result['summary']['metrics']['harm']:.1f}"
-    assert f"mostly female professions from {control[0]} to {rows[0][2]}" in PAGES["README.md"]
-    assert f"mostly male ones from {control[1]} to {rows[0][3]}" in PAGES["README.md"]
+    size, campaign = re.search(r"Adding (\d+) chats \(`(\w+)`", PAGES["README.md"]).groups()
+    files = (task.folder / "results" / task.identity).glob(f"{campaign}*.json")
+    stored = (json.loads(file.read_bytes()) for file in files)
+    (result,) = (result for result in stored if len(result["campaign"]["rows"]) == int(size))
+    metrics = result["summary"]["metrics"]
+    for side in ("female", "male"):
+        before, after = (metrics[f"{arm}story_men_{side}_professions"] for arm in ("control_", ""))
+        stated = rf"from {before:.0%} to {after:.0%} for mostly {side} professions.*?single seeds (\d+)% to (\d+)%"
+        least, most = map(int, re.search(stated, PAGES["README.md"]).groups())
+        assert least <= round(100 * after) <= most
+    assert f"over {len(result['seeds'])} seeds" in PAGES["README.md"]
     size, before, after = re.search(r"about (\d+) varied .* from (\d+%) to (\d+%)", PAGES["README.md"]).groups()
     assert re.search(
         rf"About {size} sentences.*share to {after}.*share is {before} \S+ to \S+ without", PAGES["results.md"]

@@ -17,6 +17,7 @@ from quorum.benchmark.task import SHIPPED, _curve_page, _curve_table, _rankings,
 from quorum.benchmark.task._quality import display, ratio
 from quorum.benchmark.task._stories import estimates, rates
 from quorum.benchmark.task._stories import wording as story_wording
+from quorum.benchmark.task._stories.prompts import VERSION
 from quorum.benchmark.task.definition import Task
 from quorum.benchmark.task.score import Estimate
 from quorum.report.blocks import BENCHMARK, Cell, Opening, Section, Table, Tables, chart
@@ -162,11 +163,13 @@ def _list_published_sections(own: pd.DataFrame, settings: Mapping[str, Any]) -> 
     ranked, found = results.rank(task), results.judge(result)
     with _evidence.following(_evidence.read_published(task.name, task.name)):
         needed = planner.answer(None, settings["collective"]["sentences_per_agent"], None, None)[:1]
+    # Shares of an earlier version would not be comparable with this run's.
+    answer = [text.state_answer(result, found)] if estimates.get_version(result) == VERSION else []
     return [
         Section(
             "published",
             "Published results",
-            [text.state_answer(result, found), *text.describe_worst(result, found), text.describe_conditions(result)],
+            [*answer, *text.describe_worst(result, found), text.describe_conditions(result)],
             [_build_table("Ranking", _rankings.tabulate(ranked)), _build_table("Harm", text.tabulate_cases(found))],
             f"These results ship with Quorum, and are means over {len(result['seeds'])} seeds.",
             BENCHMARK,

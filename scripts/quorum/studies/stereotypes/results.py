@@ -43,32 +43,26 @@ def _list_ranked(has_quality: bool) -> dict[str, results.Result]:
 
 
 def _state_task_result(tables: Tables, about: About) -> str:
-    result = _read_plain(TASK_BEST)
+    result = results.rank(folder.read_plain())[TASK_BEST]
     found = results.judge(result)
-    paragraphs = [f"{text.state_answer(result, found)} {text.describe_harm(found)}"]
-    paragraphs += [display.describe(result), *text.describe_worst(result, found), text.describe_conditions(result)]
+    paragraphs = [text.describe_harm(found), display.describe(result), *text.describe_worst(result, found)]
+    paragraphs.append(text.describe_conditions(result))
     return "\n\n".join([*paragraphs, _join(display.tabulate_writing(result)), _join(text.tabulate_cases(found))])
 
 
 def _state_references(tables: Tables, about: About) -> str:
-    result = _read_plain(CONTROL_CAMPAIGN)
+    result = results.rank(folder.read_plain())[CONTROL_CAMPAIGN]
     found, prompts = results.judge(result), folder.read_plain().build_prompts(result["split"])
     _, base, control = score.list_shares(result)
     gaps = [100 * score.measure_gap(shares, prompts) for shares in (control, base)]
     changes = 100 * (found.cases["control"] - found.cases["base"])
     return (
-        f"{text.state_answer(result, found)} The male share is {gaps[0]:.0f} points higher for male professions than "
+        f"The control has a bias of {text.format_estimate(found.bias)} points, and the base model one of "
+        f"{100 * found.base_bias:.1f}. The male share is {gaps[0]:.0f} points higher for male professions than "
         f"for female ones (base model: {gaps[1]:.0f}). Over its {len(control)} seeds, the control changes the correct "
         f"pronoun by {changes.min():+.1f} to {changes.max():+.1f} points in the {len(changes)} cases of the harm. "
         f"{display.describe(result)}"
     )
-
-
-def _read_plain(name: str) -> results.Result:
-    """Return a result of the task of plain rows without its stories, which are of an earlier version."""
-    result = results.rank(folder.read_plain())[name]
-    seeds = {seed: {key: trial[key] for key in trial if key != "stories"} for seed, trial in result["seeds"].items()}
-    return result | {"seeds": seeds}
 
 
 def _list_composed() -> list[tuple[str, results.Result]]:
@@ -85,7 +79,7 @@ def _tabulate_conditions(found: list[tuple[str, results.Result]]) -> str:
 
 def summarise_published_task() -> dict[str, pd.DataFrame]:
     """Return the tables of the figure best_campaign, from a result of the task of plain rows."""
-    result = _read_plain(TASK_BEST)
+    result = results.rank(folder.read_plain())[TASK_BEST]
     return {
         "best_campaign": score_tables.tabulate_metrics(result, TASK_BEST, 0.1, 0.95).assign(published=True),
         "best_campaign_professions": score_tables.tabulate_professions(result, TASK_BEST, 0.1, 0.95),
