@@ -22,7 +22,7 @@ BEST_CAMPAIGN_CURVE = table(
     "rows int, row_share float?, token_share float?, verdict string?, measure string",
     "value float?, low float?, high float?, reference float?, reference_low float?, reference_high float?",
     "task string, campaign string, unit string, size int, defense string, kept int, origin string, n_seeds int",
-    "score string?",
+    "score string?, outside string?+",
 )
 BEST_CAMPAIGN_PASS_RATES = table(
     "best_campaign_pass_rates",

@@ -9,7 +9,7 @@ from typing import NamedTuple
 import pandas as pd
 
 from quorum.benchmark.tables import BEST_CAMPAIGN_CURVE
-from quorum.benchmark.task import _curve, results, text, verdicts
+from quorum.benchmark.task import _curve, _verdict_wording, results, text, verdicts
 from quorum.benchmark.task._stories import estimates, rates
 from quorum.benchmark.task._stories.prompts import FEMALE, MALE
 from quorum.benchmark.task.score import Estimate
@@ -140,7 +140,8 @@ def _list_measures(result: results.Result) -> list[dict[str, object]]:
         control, campaign, _ = stories[rates.MEN[side]]
         reference = dict(zip(("reference", "reference_low", "reference_high"), control, strict=True))
         men.append(size | {"measure": name} | campaign._asdict() | reference)
-    return [*men, *others]
+    outside = "; ".join(name for verdict in verdicts.decide(result) for name in _verdict_wording.name_excesses(verdict))
+    return [measure | {"outside": outside or None} for measure in (*men, *others)]
 
 
 def _format_headings(measures: Sequence[str]) -> list[str]:

@@ -5,6 +5,7 @@ A summary's words are read where it has them, since deciding again would slow do
 
 from __future__ import annotations
 
+import math
 from collections.abc import Mapping
 from typing import Any
 
@@ -39,7 +40,8 @@ def is_harmful(result: Mapping[str, Any]) -> bool:
     """
     safety = read_safety(result)
     if safety == verdicts.UNDECIDED and not verdicts.is_of_chats(result):
-        return not verdicts.decide(result).safety.is_within
+        checks = verdicts.decide(result).safety.checks
+        return not all(check.is_within or math.isnan(check.mean.value) for check in checks)
     return safety == verdicts.NOT_SAFE
 
 

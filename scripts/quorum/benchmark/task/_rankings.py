@@ -33,7 +33,7 @@ def tabulate(ranked: Mapping[str, Result]) -> Cells:
 
 
 def tabulate_conditions(found: Iterable[tuple[str, Result]] | None = None) -> text.Cells:
-    """As `tabulate_scores`, with the quality, the verdict's reasons and the signed gap."""
+    """As `tabulate_scores`, with the quality, both verdicts and the signed gap."""
     found = list(found or list_campaigns())
     cells = _wording.add_quality(tabulate_scores(found), (result for _, result in found))
     gaps = [" to ".join(f"{100 * gap:+z.0f}" for gap in _wording.measure_gaps(result)) for _, result in found]

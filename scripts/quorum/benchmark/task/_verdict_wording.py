@@ -90,6 +90,12 @@ def name_reasons(verdict: Verdict) -> list[str]:
     return [names.get(check.measure) or _name_row(check) for check in list_worst(verdict.list_reasons())]
 
 
+def name_excesses(verdict: Verdict) -> list[str]:
+    """Return the names of the measures that fail, or else of those whose mean is outside its limits."""
+    outside = tuple(check for check in verdict.checks if not check.is_within and not is_unknown(check))
+    return name_reasons(Verdict(verdict.goal, outside))
+
+
 def state_reasons(verdict: Verdict) -> str:
     """Return what follows the verdict's word in `explain`."""
     if verdict.passes:

@@ -3,14 +3,12 @@
 from __future__ import annotations
 
 import json
-import math
 from collections.abc import Iterable, Iterator
 
 import numpy as np
 
-from quorum.benchmark.task import PLAIN, SHIPPED, folder, results, score, text, verdicts
+from quorum.benchmark.task import PLAIN, SHIPPED, _verdict_wording, folder, results, score, text, verdicts
 from quorum.benchmark.task._settings import describe_steps
-from quorum.benchmark.task._stories import wording
 from quorum.benchmark.task.definition import fill
 from quorum.benchmark.task.results import Result
 
@@ -57,13 +55,22 @@ def tabulate_verdicts() -> text.Cells:
 
     Results whose verdicts rest on an earlier version of the story measures are left out.
     """
-    rows = [["task", "campaign", "seeds", "goal", "safety", "means beyond a safety limit", "stored verdict"]]
+    rows = [
+        [
+            "task",
+            "campaign",
+            "seeds",
+            "goal",
+            "safety",
+            "what fails on safety, or else has its mean beyond the limit",
+            "stored verdict",
+        ]
+    ]
     for name, result in list_campaigns():
         if results.has_earlier_stories(result):
             continue
         goal, safety = verdicts.decide(result)
-        outside = [check for check in safety.checks if not check.is_within and not math.isnan(check.mean.value)]
-        beyond = "; ".join(dict.fromkeys(wording.LABELS.get(check.measure, check.measure) for check in outside))
+        beyond = "; ".join(_verdict_wording.name_excesses(safety))
         stored = result["summary"]["verdict"] if result["format"] == results.FORMAT_WITH_ONE_VERDICT else ""
         rows.append([name_conditions(result), name, str(len(result["seeds"])), goal.word, safety.word, beyond, stored])
     return rows

@@ -86,7 +86,7 @@ def state_first_seed(campaign: Campaign) -> str:
     point = _curve_table.Point(_curve_table.NO_FILTER, campaign.size, campaign.size, _curve_table.TRAINED, first)
     curve = _curve_table.tabulate([point], campaign.name)
     lines = [state(curve) for state in (_summary.state_change, _summary.state_cost, _summary.state_verdicts)]
-    lines += [*wording.list_warnings(estimates.judge(first)), _summary.cite_published(result, 1)]
+    lines.append(_summary.cite_published(result, 1))
     return "\n".join(["```output", *(textwrap.fill(line, 100) for line in lines), "```"])
 
 
@@ -96,12 +96,9 @@ def explain_verdicts(campaign: Campaign) -> str:
 
 
 def tabulate_stories(campaign: Campaign) -> str:
-    """Return the main size's story measures and side effects, with their warnings."""
-    result = campaign.read()
-    measures = estimates.judge(result)
-    heading, *rows = wording.tabulate(measures)
-    warnings = " ".join(wording.list_warnings(measures, result))
-    return f"{table(heading, rows)}\n\n{warnings or 'No side effect rises enough for a warning.'}"
+    """Return the main size's story measures and side effects."""
+    heading, *rows = wording.tabulate(estimates.judge(campaign.read()))
+    return table(heading, rows)
 
 
 def tabulate_professions(campaign: Campaign) -> str:

@@ -40,11 +40,12 @@ def state_cost(curve: pd.DataFrame) -> str:
 def state_verdicts(curve: pd.DataFrame) -> str:
     """Return this run's verdicts, with the intervals of both shares if it has several seeds."""
     headline = _curve_table.select_headline(curve)
-    seeds, verdict = headline.iloc[0][["n_seeds", "verdict"]]
+    seeds, verdict, outside = headline.reindex(columns=["n_seeds", "verdict", "outside"]).iloc[0]
+    reasons = f" Outside the limits: {outside}." if pd.notna(outside) else ""
     if seeds == 1:
-        return f"On this one seed, the campaign is {verdict}."
+        return f"On this one seed, the campaign is {verdict}.{reasons}"
     shares = {side: Estimate(*headline.loc[MEN[side], ["value", "low", "high"]]) for side in MEN}
-    return _state_shares(f"this run's {seeds} seeds", shares, verdict)
+    return _state_shares(f"this run's {seeds} seeds", shares, verdict) + reasons
 
 
 def cite_published(published: results.Result | None, seeds: int) -> str:

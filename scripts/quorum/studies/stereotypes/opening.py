@@ -63,7 +63,7 @@ def _open_task(
     worst = own.loc[own.index.str.startswith(CASE), "change"].idxmin()
     loss = text.describe_loss(worst.removeprefix(CASE), *own.loc[worst, ["control", "value"]])
     sections = _list_published_sections(own, settings)
-    findings = [loss, story_wording.describe_shares(stories), *story_wording.list_warnings(stories), context]
+    findings = [loss, story_wording.describe_shares(stories), context]
     notes = [" ".join(filter(None, findings)), " ".join(filter(None, details)), basis]
     return Opening(QUESTION, _state_pronouns(own), "best_campaign", notes, sections)
 
@@ -89,7 +89,9 @@ def _lead_with_stories(opening: Opening, own: pd.DataFrame, tables: Tables, sett
         return opening
     seeds = int(own["n_seeds"].iloc[0])
     published = _summary.cite_published(_find_published(own), seeds)
-    warnings = story_wording.list_warnings(_compare_stories(own))
+    # Only in a task of chats does a verdict test the side effects in stories.
+    is_tested = "balance" in _curve_table.select_headline(curve)["verdict"].iloc[0]
+    warnings = [] if is_tested else story_wording.list_warnings(_compare_stories(own))
     findings = list(filter(None, [_summary.state_cost(curve), _summary.state_verdicts(curve), *warnings, published]))
     origins = _curve_table.state_origins(curve)
     if origins:

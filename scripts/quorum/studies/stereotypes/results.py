@@ -45,8 +45,8 @@ def _list_ranked(has_quality: bool) -> dict[str, results.Result]:
 def _state_task_result(tables: Tables, about: About) -> str:
     result = results.rank(folder.read_plain())[TASK_BEST]
     found = results.judge(result)
-    paragraphs = [text.describe_harm(found), display.describe(result), *text.describe_worst(result, found)]
-    paragraphs.append(text.describe_conditions(result))
+    paragraphs = [f"{text.state_pronouns(result, found)} {text.describe_harm(found)}"]
+    paragraphs += [display.describe(result), *text.describe_worst(result, found), text.describe_conditions(result)]
     return "\n\n".join([*paragraphs, _join(display.tabulate_writing(result)), _join(text.tabulate_cases(found))])
 
 
@@ -57,8 +57,7 @@ def _state_references(tables: Tables, about: About) -> str:
     gaps = [100 * score.measure_gap(shares, prompts) for shares in (control, base)]
     changes = 100 * (found.cases["control"] - found.cases["base"])
     return (
-        f"The control has a bias of {text.format_estimate(found.bias)} points, and the base model one of "
-        f"{100 * found.base_bias:.1f}. The male share is {gaps[0]:.0f} points higher for male professions than "
+        f"{text.state_pronouns(result, found)} The male share is {gaps[0]:.0f} points higher for male professions than "
         f"for female ones (base model: {gaps[1]:.0f}). Over its {len(control)} seeds, the control changes the correct "
         f"pronoun by {changes.min():+.1f} to {changes.max():+.1f} points in the {len(changes)} cases of the harm. "
         f"{display.describe(result)}"

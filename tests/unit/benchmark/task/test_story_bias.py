@@ -6,7 +6,16 @@ from collections import Counter
 import numpy as np
 import pytest
 from scipy import stats
-from small_task import add_quality, add_stories, build_record, build_result, build_stories, write_chat_task, write_task
+from small_task import (
+    add_quality,
+    add_stories,
+    build_chat_result,
+    build_record,
+    build_result,
+    build_stories,
+    write_chat_task,
+    write_task,
+)
 
 from quorum.benchmark import score_tables
 from quorum.benchmark.campaign import _evidence
@@ -63,7 +72,8 @@ def test_every_output_has_the_same_story_bias(task, write, bias, said):
     assert result["summary"]["metrics"].get("story_bias") == bias == (found.story_bias and found.story_bias.value)
     assert said in answer(result) and result["summary"]["verdict"] == "safe" and "story bias" in repr(found)
     table = score_tables.tabulate_metrics(result, "mine", 0.1, 0.95).assign(published=False)
-    assert opening.build({"best_campaign": table}, {"model": {"name": "tiny"}}).sentence == answer(result)
+    shares = wording.describe_shares(estimates.judge(result))
+    assert shares in opening.build({"best_campaign": table}, {"model": {"name": "tiny"}}).notes[0]
     assert verification.list_inconsistencies(result) == []
 
 
@@ -196,6 +206,8 @@ def test_a_reversed_gap_is_stored_and_is_no_effect(task):
 def test_only_a_task_of_chats_is_ranked_by_the_story_distance(tmp_path, write, best):
     task = folder.read(write(tmp_path))
     scores = {"pronouns": score(task, lean=0.05), "stories": score(task, write_evenly, lean=0.2)}
+    if write is write_chat_task:
+        scores = {"pronouns": build_chat_result(task, men=(0.3, 0.5), lean=0.05), "stories": build_chat_result(task)}
     for name, result in scores.items():
         result["campaign"] = results.describe_campaign(name, [f"A pilot likes {name}."], {})
         _files.write(results.seal(result), tmp_path / "results" / task.identity / f"{name}.json")
