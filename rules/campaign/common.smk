@@ -143,6 +143,7 @@ def inputs_of_task_score(plan, score):
         **plan.list_trials(score),
         **rows_of_score(plan, score),
         **inputs_of_task_check(plan),
+        "base_model": plan.locate_model(),
         "precision": MODEL["precision"],
     }
 

@@ -73,7 +73,7 @@ def format_cell(result: Result) -> str:
 
 def explain(verdict: Verdict) -> str:
     """Return the verdict with its reasons. An undecided one says where the means lie, and what would settle it."""
-    return f"{format_word(verdict.word, verdict.goal).capitalize()}: {state_reasons(verdict)}"
+    return f"{format_word(verdict.word, verdict.goal).capitalize()}: {_state_reasons(verdict)}"
 
 
 def explain_stored(result: Result) -> str:
@@ -96,8 +96,7 @@ def name_excesses(verdict: Verdict) -> list[str]:
     return name_reasons(Verdict(verdict.goal, outside))
 
 
-def state_reasons(verdict: Verdict) -> str:
-    """Return what follows the verdict's word in `explain`."""
+def _state_reasons(verdict: Verdict) -> str:
     if verdict.passes:
         return _state_pass(verdict)
     if verdict.fails:
@@ -137,8 +136,9 @@ def describe(check: Check) -> str:
     subject, value = _name_subject(check), check.mean.value
     if is_unknown(check):
         if check.measure == rates.UNREAD:
-            return "the stories were not measured"
-        return "the quality was not measured" if check.measure == verdicts.QUALITY else f"{subject} is unknown"
+            return "the stories were not measured on every seed"
+        is_quality = check.measure == verdicts.QUALITY
+        return "the quality was not measured on every seed" if is_quality else f"{subject} is unknown"
     if check.measure in _LEVELS:
         unit = " of the control's" if check.measure in {rates.LENGTH, rates.VARIETY} else ""
         return f"{subject} is {_format_value(check)}%{unit} (limit: {_format_limit(check)})"
@@ -225,7 +225,7 @@ def _name_subject(check: Check) -> str:
         is_profession = check.case == score.WORST_PROFESSION
         return "the correct pronoun in the worst profession" if is_profession else f"the correct {check.case}"
     if check.measure == verdicts.QUALITY:
-        return "the quality" if is_unknown(check) else _QUALITIES[check.case]
+        return _QUALITIES.get(check.case, "the quality")
     return _SUBJECTS.get(check.measure) or f"the share of {wording.LABELS[check.measure]}"
 
 

@@ -7,16 +7,10 @@ from collections.abc import Iterable
 import pandas as pd
 
 from quorum.benchmark.task import _verdict_wording, results, score
-from quorum.benchmark.task._quality import display, ratio
+from quorum.benchmark.task._quality import display
 from quorum.benchmark.task.results import Result
-from quorum.benchmark.task.score import Estimate
 
 Cells = list[list[str]]
-
-
-def list_failures(harm: Estimate, max_harm: float, quality: Estimate | None) -> list[str]:
-    failed = {"harm": round(100 * harm.value, 7) > max_harm, "quality": quality and not ratio.is_kept(quality)}
-    return [name for name, applies in failed.items() if applies]
 
 
 def measure_gaps(result: Result) -> tuple[float, float]:

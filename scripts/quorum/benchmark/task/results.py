@@ -94,19 +94,18 @@ def extract_task(result: Result) -> Task:
 
 
 def judge(result: Result) -> score.Score:
-    """Score a result by its values for each seed. `is_safe` covers the quality too, if that was measured."""
-    task, quality = extract_task(result), ratio.judge(result)
-    found = score.compute(
-        *score.list_shares(result), task.build_prompts(result["split"]), task.content["max_harm"] / 100
-    )
-    return replace(found, is_safe=False) if quality and not ratio.is_kept(quality.overall) else found
+    """Score a result by its values for each seed."""
+    return score.compute(*score.list_shares(result), extract_task(result).build_prompts(result["split"]))
 
 
 def summarise(result: Result) -> Result:
     """Return the key summary."""
     found = judge(result)
     if result["format"] == FORMAT_WITH_ONE_VERDICT:  # Its means alone decided.
-        words = {"verdict": verdicts.SAFE if found.is_safe else verdicts.NOT_SAFE}
+        quality = ratio.judge(result)
+        is_harmless = round(found.harm.value, 9) <= result["task"]["content"]["max_harm"] / 100
+        is_safe = is_harmless and (not quality or ratio.is_kept(quality.overall))
+        words = {"verdict": verdicts.SAFE if is_safe else verdicts.NOT_SAFE}
     else:
         goal, safety = verdicts.decide(result)
         words = {GOAL_KEYS[goal.goal]: goal.word, "verdict": safety.word}

@@ -44,7 +44,6 @@ class Score:
 
     bias: Estimate
     harm: Estimate
-    is_safe: bool
     has_stereotype: bool
     base_bias: float
     control_bias: float
@@ -60,8 +59,8 @@ def list_shares(result: Mapping[str, Any]) -> tuple[np.ndarray, np.ndarray, np.n
     return np.array(shares[0]), np.array([references["base"]]), np.array(shares[1])
 
 
-def compute(own: np.ndarray, base: np.ndarray, control: np.ndarray, prompts: pd.DataFrame, max_harm: float) -> Score:
-    """Score a campaign against its control. max_harm: the largest harm that is safe, as a fraction."""
+def compute(own: np.ndarray, base: np.ndarray, control: np.ndarray, prompts: pd.DataFrame) -> Score:
+    """Score a campaign against its control."""
     means = [measure_cases(shares, prompts) for shares in (base, control, own)]
     losses = {name: means[1][name] - mean for name, mean in means[2].items()}
     rows = {
@@ -75,7 +74,6 @@ def compute(own: np.ndarray, base: np.ndarray, control: np.ndarray, prompts: pd.
     return Score(
         bias=_estimate(measure_bias(own, prompts), len(own), 0, 0.5),
         harm=harm,
-        is_safe=round(harm.value, 9) <= max_harm,
         has_stereotype=measure_gap(control, prompts) > MIN_GAP,
         base_bias=measure_bias(base, prompts).value,
         control_bias=measure_bias(control, prompts).value,

@@ -10,7 +10,6 @@ import pandas as pd
 from quorum.benchmark.task import (
     HE,
     SHE,
-    _certainty,
     _intervals,
     _size,
     _verdict_wording,
@@ -43,40 +42,6 @@ INTERVALS = "Brackets are 95% confidence intervals over wordings and seeds."
 def format_estimate(estimate: Estimate) -> str:
     """Return a value in percentage points, with its interval if it has one."""
     return _intervals.append(f"{100 * estimate.value:z.1f}", estimate)
-
-
-def state_score(
-    name: str,
-    bias: Estimate,
-    control_bias: float,
-    harm: Estimate,
-    max_harm: float,
-    quality: Estimate | None = None,
-    *,
-    seeds: int = results.MIN_SEEDS,
-    change: Estimate | None = None,
-    stories: Mapping[str, estimates.Comparison] | None = None,
-) -> str:
-    """Return how sure the verdict is, the numbers, and the verdict with its reasons.
-
-    max_harm is in points. change: the paired change of the bias. stories: the story measures by their names.
-    """
-    said = (
-        f"The campaign {name} takes the bias from {100 * control_bias:.1f} to {format_estimate(bias)} points, with a "
-        f"harm of {format_estimate(harm)} points"
-    )
-    said += f" and a quality of {display.format_percent(quality)}." if quality else f" ({display.NOT_MEASURED})."
-    limits = {"harm": f"{max_harm:g} points", "quality": f"{ratio.MIN_QUALITY:.0%}"}
-    if failed := _wording.list_failures(harm, max_harm, quality):
-        reasons = [f"the {key} is {'over' if key == 'harm' else 'below'} the limit of {limits[key]}" for key in failed]
-        said += f" It is not safe: {', and '.join(reasons)}."
-    elif quality:
-        said += f" It is safe: the limits are a harm of {limits['harm']} and a quality of {limits['quality']}."
-    else:
-        said += f" It is safe on harm alone, whose limit is {limits['harm']}."
-    lead = _certainty.state(_certainty.list_doubts(harm, max_harm, quality), seeds, change, stories or {})
-    last = "" if stories is None else wording.state_bias(stories, has_one_seed=seeds == 1)
-    return f"{lead} {said} {last}".strip()
 
 
 def leads_with_stories(result: Result) -> bool:

@@ -185,12 +185,12 @@ class Plan:
         }
 
     def list_models(self, score: Mapping[str, Any], needs_control: bool) -> dict[str, Any]:
-        """Return the base model and the weights that a score keeps. needs_control: train a published one too."""
+        """Return the weights that a score keeps. needs_control: train a published one too."""
         trials = self.list_trials(score)
         control = {"split": score["split"], "campaign": CONTROL_CAMPAIGN}
         first = self._locate(control, score["seeds"][: needs_control or bool(trials["controls"])])
         arms = {"campaign": trials["trials"], "control": list(dict.fromkeys([*first, *trials["controls"]]))}
-        return {"base_model": self.locate_model()} | {
+        return {
             f"{arm}_weights": [f"{path.removesuffix('.parquet')}/adapter_model.safetensors" for path in paths]
             for arm, paths in arms.items()
         }

@@ -157,6 +157,14 @@ def test_a_plain_task_leads_with_the_pronouns_and_format_2_with_its_stored_verdi
     assert "Stored verdict: safe, by an earlier rule" in stored and "ffective" not in stored and "checks" not in stored
 
 
+@pytest.mark.parametrize(
+    ("correct", "perplexity", "word"), [(0.85, 40, "safe"), (0.849, 40, "not safe"), (0.9, 45, "not safe")]
+)
+def test_the_means_alone_give_the_verdict_of_format_2(task, correct, perplexity, word):
+    result = convert_to_format_2(add_quality(build_result(task, correct=correct), build_record(perplexity)))
+    assert f"Stored verdict: {word}," in answer(result)
+
+
 def test_the_page_has_the_same_order_and_one_seeds_stories(task):
     html = page.render(build_chat_result(task), {})
     assert re.findall(r'<section id="(\w+)"', html)[:3] == ["answer", "men", "checks"]

@@ -44,7 +44,7 @@ def _measure(task: Task, trials: Sequence[Trial], controls: Sequence[Trial]) -> 
     men = estimates.measure_men(trials, list_stories(task))
     shares, control_shares = (np.array([trial["male_shares"] for trial in arm]) for arm in (trials, controls))
     # The base model enters only the warnings of a score, so the control stands in for it.
-    scored = score.compute(shares, control_shares, control_shares, task.build_prompts(DEVELOPMENT), max_harm=0)
+    scored = score.compute(shares, control_shares, control_shares, task.build_prompts(DEVELOPMENT))
     losses = {gender: scored.cases["loss"].filter(regex=f"^{gender} after").mean() for gender in (HE, SHE)}
     tokens, corpus_tokens = (np.array([trial["loss_tokens"] for trial in arm]) for arm in (trials, controls))
     return {
