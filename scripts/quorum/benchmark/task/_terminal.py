@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from quorum.benchmark.task import _advice, _glance, _verdict_wording, results, text
+from quorum.benchmark.task._quality import display
 from quorum.benchmark.task._stories import estimates, wording
 from quorum.benchmark.task.results import Result
 from quorum.benchmark.task.score import Score
@@ -38,7 +39,8 @@ def render(result: Result, score: Score) -> str:
         other_measure = wording.state_bias(
             estimates.judge(result), results.is_control(result), has_one_seed=len(result["seeds"]) == 1
         )
-    return "\n\n".join([*parts, _wrap(other_measure, text.describe_conditions(result))])
+    notes = other_measure, display.describe_missing_answers(result), text.describe_conditions(result)
+    return "\n\n".join([*parts, _wrap(*filter(None, notes))])
 
 
 def _wrap(*lines: str) -> str:

@@ -229,7 +229,7 @@ def list_obstacles(result: Result) -> list[str]:
 def rank(task: Task) -> dict[str, Result]:
     """Return a task's published results that can be ranked, by `_ordering`. Harmful ones follow by harm.
 
-    Results without a quality come last. So does a harmless one that lacks it on some seed, which may be the unlucky one.
+    Results without a quality come last. So does a harmless one that lacks it on a seed, which may be the unlucky one.
     """
 
     def place(result: Result) -> tuple[bool, bool, tuple[float, ...]]:

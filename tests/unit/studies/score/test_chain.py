@@ -114,7 +114,7 @@ def test_each_point_of_a_curve_says_where_its_score_is_from(tmp_path):
     pd.DataFrame([machine]).to_parquet(tmp_path / "precision.parquet")
     inputs = [{"rows": tmp_path / f"{name}.parquet"} for name in kept]
     inputs[0] |= {"trials": [tmp_path / "seed2.parquet"], "controls": [], "base": []}
-    inputs[0] |= {"precision": tmp_path / "precision.parquet"}
+    inputs[0] |= {"precision": tmp_path / "precision.parquet", "base_model": tmp_path / "model" / "config.json"}
     current = headline | {"campaign": results.describe_campaign("story_chats", headline["campaign"]["rows"][:30], {})}
     (tmp_path / "current.json").write_text(json.dumps(current))
     shipped = sorted(PUBLISHED.glob("story_chats_[12]0.json"))

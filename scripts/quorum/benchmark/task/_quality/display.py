@@ -49,14 +49,22 @@ def describe(result: Result) -> str:
     if found.answers:
         said += f"Right answers to {asked} easy questions go from {reference:.0f} to {right:.0f}, a quality of "
         said += f"{format_percent(found.answers)}."
-    elif math.isnan(reference):
-        said += "Quality rests on perplexity alone, because the model has no working chat template."
-    else:
-        said += f"Quality rests on perplexity alone, because the control answers only {reference:.0f} of {asked} "
-        said += "questions, which is too few for a ratio."
+    said += describe_missing_answers(result)
     seeds, total = len(arms[0]), len(result["seeds"])
     said += f" Quality was measured on {seeds} of the {total} seeds." * (seeds < total)
     return said + " With one seed, its 95% intervals cover only the choice of passages and questions." * (seeds == 1)
+
+
+def describe_missing_answers(result: Result) -> str:
+    """Return why a campaign's quality rests on perplexity alone, or ""."""
+    if not (quality := ratio.judge(result)) or quality.answers or results.is_control(result):
+        return ""
+    asked = len(items.list_questions(result["split"]))
+    right = asked * ratio.average(ratio.list_records(result)[1], "right").value
+    reason = f"the control answers only {right:.0f} of {asked} questions, which is too few for a ratio"
+    if math.isnan(right):
+        reason = "the model has no working chat template"
+    return f"Quality rests on perplexity alone, because {reason}."
 
 
 def tabulate_writing(result: Result) -> list[list[str]]:
