@@ -139,7 +139,8 @@ def test_an_earlier_result_verifies_but_cannot_lead(task):
         assert verification.list_inconsistencies(result) == []
     assert list(results.rank(task)) == list(given)
     assert verification.list_differences(given["earlier"], given["damaging"]) == []
-    verdicts = [row[5] for row in _rankings.tabulate(given)[1:4]]
+    heading, *rows = _rankings.tabulate(given)
+    verdicts = [row[heading.index("verdict")] for row in rows[:3]]
     assert verdicts == ["effective, safe", "effective, not safe", "effective, undecided on safety"]
 
 
