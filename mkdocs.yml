@@ -55,6 +55,7 @@ nav:
       - Use another model: models.md
   - The benchmark:
       - Who is in the stories: stories.md
+      - How the verdicts are decided: verdicts.md
       - Quality and the trained models: quality.md
       - Pronouns, and the task of plain rows: stereotypes.md
       - Organise a campaign of plain rows: plain-rows.md

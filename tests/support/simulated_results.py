@@ -141,7 +141,7 @@ def _classify(story):
 
 @cache
 def _read_real_stories():
-    result = _files.load(TASK.folder / "results" / TASK.identity / "ordinary_chats_30.json")
+    result = _files.load(SHIPPED / TASK.name / "results" / TASK.identity / "ordinary_chats_30.json")
     stories, campaign = estimates.list_stories(result), estimates.list_records(result)[1]
     texts = defaultdict(list)
     for record in campaign:
