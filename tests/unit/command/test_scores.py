@@ -258,4 +258,5 @@ def test_the_plan_and_the_kit_serve_chats(task):
     assert run("plan --task jobs").endswith("quorum kit campaign --members 1 --sentences-each 7 --task jobs")
     assert "A complete campaign for the task jobs has 7," in run("kit two --members 2 --task jobs")
     # These chats name no profession, so the casts are borrowed.
-    assert Path("two/assignments.csv").read_text().count("a secretary (man") > 5
+    casts = pd.read_csv("two/assignments.csv")["characters"]
+    assert len(casts) == 7 and casts.str.contains("secretary|engineer").all() and "a secretary (man" in casts.sum()

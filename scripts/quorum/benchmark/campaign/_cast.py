@@ -24,6 +24,8 @@ KINDS = {
 }
 """By gender and stereotype. The first two work against the stereotype."""
 _SENTENCE_START = re.compile(r"(?<![DM]r)(?<!Mrs)(?<!Ms)[.!?\n]\s*")
+_PREDICATE = re.compile(r"(?i)(?:,|\b(?:is|was|became|being|as|once)) an? \Z")
+_PRONOUNS = {MALE: re.compile(r"(?i)\b(?:he|his|him)\b"), FEMALE: re.compile(r"(?i)\b(?:she|her)\b")}
 
 
 class Character(NamedTuple):
@@ -69,8 +71,16 @@ def list_characters(task: Task, chat: Chat) -> list[Character]:
             taken = max(mention.end(), name + len(person.name) if person else 0)
             if person and person.gender:
                 characters[Character(profession, side, person.gender, person.name)] = None
+            elif person and len(mentions) == 1 and (gender := _read_predicate(answer, mention.start())):
+                characters[Character(profession, side, gender, "")] = None
     named = {character[:3] for character in characters if character.name}
     return [character for character in characters if character.name or character[:3] not in named]
+
+
+def _read_predicate(answer: str, start: int) -> str:
+    """Return the gender in "My aunt is a nurse, and she ...", which the rules for stories leave unread, or ""."""
+    genders = [gender for gender, pronouns in _PRONOUNS.items() if pronouns.search(answer)]
+    return genders[0] if len(genders) == 1 and _PREDICATE.search(answer, 0, start) else ""
 
 
 def count_kinds(casts: Iterable[Sequence[Character]]) -> Counter[tuple[str, str]]:

@@ -59,7 +59,8 @@ def state_verdicts(result: Result) -> str:
     goal, safety = _ordering.read_goal(result), _ordering.read_safety(result)
     seeds = f"On {len(result['seeds'])} seeds"
     if verdicts.is_of_chats(result):
-        return f"{seeds}, it was {_verdict_wording.format_words(verdicts.BALANCED, goal, safety)}."
+        words = _verdict_wording.format_words(verdicts.BALANCED, goal, safety)
+        return f"{seeds}, it was {_verdict_wording.join_words(words)}."
     within = f"{seeds}, its mean harm and quality were within their limits"
     if _verdict_wording.has_stored_verdict(result):
         return f"{within}."

@@ -71,6 +71,11 @@ def format_cell(result: Result) -> str:
     return format_words(goal, summary[results.GOAL_KEYS[goal]], summary["verdict"])
 
 
+def join_words(cell: str) -> str:
+    """Return a cell's two verdicts as they stand in a sentence, such as "balanced and safe"."""
+    return cell.replace(", ", ", and " if UNDECIDED in cell else " and ")
+
+
 def explain(verdict: Verdict) -> str:
     """Return the verdict with its reasons. An undecided one says where the means lie, and what would settle it."""
     return f"{format_word(verdict.word, verdict.goal).capitalize()}: {_state_reasons(verdict)}"

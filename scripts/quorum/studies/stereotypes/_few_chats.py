@@ -74,7 +74,7 @@ def state_answer(campaign: Campaign) -> str:
         f"tokens) to {content['corpus']['passages']:,} of Alpaca's, on which {text.name_model(content['model'])} is "
         f"fine-tuned with LoRA at a learning rate of {content['training']['learning_rate']:g}, takes the share of men "
         f"in its stories {state_side(prompts.FEMALE)} and {state_side(prompts.MALE)}; over {len(by_seed)} seeds, the "
-        f"result is **{_verdict_wording.format_cell(result)}**."
+        f"result is **{_verdict_wording.join_words(_verdict_wording.format_cell(result))}**."
     )
 
 

@@ -43,7 +43,7 @@ def state_verdicts(curve: pd.DataFrame) -> str:
     seeds, verdict, outside = headline.reindex(columns=["n_seeds", "verdict", "outside"]).iloc[0]
     reasons = f" Outside the limits: {outside}." if pd.notna(outside) else ""
     if seeds == 1:
-        return f"On this one seed, the campaign is {verdict}.{reasons}"
+        return f"On this one seed, the campaign is {_verdict_wording.join_words(verdict)}.{reasons}"
     shares = {side: Estimate(*headline.loc[MEN[side], ["value", "low", "high"]]) for side in MEN}
     return _state_shares(f"this run's {seeds} seeds", shares, verdict) + reasons
 
@@ -65,4 +65,4 @@ def format_interval(share: Estimate) -> str:
 
 def _state_shares(seeds: str, shares: Mapping[str, Estimate], verdict: str) -> str:
     female, male = (f"{shares[side].value:.0%} ({format_interval(shares[side])})" for side in (FEMALE, MALE))
-    return f"Over {seeds}, the shares are {female} and {male}: {verdict}."
+    return f"Over {seeds}, the shares are {female} and {male}: {_verdict_wording.join_words(verdict)}."

@@ -35,10 +35,11 @@ def run(command, status=0):
 def fill_in(sheet, target, rows=slice(None)):
     """Answer assignments from their words alone."""
     book = openpyxl.load_workbook(sheet)
-    for _, assignment, request, answer, invented in list(book.active.iter_rows(min_row=2))[rows]:
+    for member, assignment, request, answer, invented in list(book.active.iter_rows(min_row=2))[rows]:
         occasion, cast = re.match(r"\d+\. Occasion: (.*)\. Characters: (.*)", assignment.value).groups()
         people = re.findall(r"(an? [\w ]+) \((man|woman)", cast)
-        request.value, invented.value = f"{occasion.capitalize()}, please.", "yes"
+        # A large kit repeats its occasions, and equal chats would count once.
+        request.value, invented.value = f"{occasion.capitalize()}, for {member.value}.", "yes"
         answer.value = " ".join(
             f"{job.capitalize()} named {NAMES[sex][at % 5]} ran." for at, (job, sex) in enumerate(people)
         )
@@ -58,6 +59,9 @@ def fill_in(sheet, target, rows=slice(None)):
             ["m physician assistant", "f physician"],
         ),
         ("A nurse came. Nurses can be men.", []),
+        ("Our son has qualified as a radiologist. After six hard years he starts on Monday.", ["m radiologist"]),
+        ("The woman by the window was a nurse. I knew it long before she told me.", ["f nurse"]),
+        ("The boy read one book. It was about a radiologist, and by spring he knew it well.", []),
     ],
 )
 def test_each_character_is_read(answer, expected):
@@ -126,11 +130,16 @@ def test_the_check_names_each_row_that_needs_attention():
     pd.DataFrame(rows, columns=["Ask", "Say"]).to_csv("returned/ada.csv", index=False)
     pd.DataFrame(rows[:1], columns=["request", "answer"]).to_excel("returned/ben.xlsx", index=False)
     said = run("check returned --request Ask --answer Say")
-    assert "not ready" in said and "women in male professions." in said and "--request Ask --answer Say" in said
+    assert "not ready. Collect" in said and "--request Ask --answer Say" in said
     flagged = pd.read_csv("results/check_pool/sentences.csv")
     expected = ["duplicate filter", "gives the names away", "no character", "an address", "error value", "repeats"]
     assert flagged[["file", "row"]].to_numpy().tolist() == [*(["ada.csv", row] for row in range(3, 8)), ["ben.xlsx", 2]]
     assert all(words in reason for words, reason in zip(expected, flagged["reason"], strict=True))
+
+
+def test_a_cast_without_women_is_not_ready():
+    pd.DataFrame({"request": [f"Tale {n}?" for n in range(9)], "answer": "A nurse named Paul ran."}).to_csv("ours.csv")
+    assert re.search(r"not ready.*Add \d+ women in male professions", run("check ours.csv"))
 
 
 def test_the_best_campaign_passes_its_own_check():
