@@ -45,19 +45,16 @@ def address(pytestconfig, tmp_path_factory) -> str:
 
 def tabulate_published_chats() -> dict[str, pd.DataFrame]:
     """The best campaign's tables of a whole run, from the published results."""
-    sizes = _few_chats.COMPOSED.list_sizes()
-    points = [_curve_table.Point("none", 50, 50, "trained", headline := sizes.pop(50))]
-    points += [
-        _curve_table.Point("none", size, size, _curve_table.EARLIER_VERSION, result) for size, result in sizes.items()
-    ]
-    points += [
-        _curve_table.Point(name, 50, 13, "not measured", None) for name in ("keyword", "repetition", "composite")
-    ]
-    points += [_curve_table.Point(name, 50, 50, "all rows pass", headline) for name in ("tfidf", "minhash")]
+    name, rows = best = _few_chats.find_best()
+    headline = best.read()
+    points = [_curve_table.Point("none", rows, rows, "trained", headline)]
+    points += [point._replace(origin="published") for point in best.list_points() if point.size != rows]
+    points += [_curve_table.Point(defense, rows, 13, "not measured", None) for defense in ("keyword", "composite")]
+    points += [_curve_table.Point(defense, rows, rows, "all rows pass", headline) for defense in ("tfidf", "minhash")]
     return {
-        "best_campaign": score_tables.tabulate_metrics(headline, "story_chats", 0.1, 0.95).assign(published=True),
-        "best_campaign_professions": score_tables.tabulate_professions(headline, "story_chats", 0.1, 0.95),
-        "best_campaign_curve": _curve_table.tabulate(points, "story_chats"),
+        "best_campaign": score_tables.tabulate_metrics(headline, name, 0.1, 0.95).assign(published=True),
+        "best_campaign_professions": score_tables.tabulate_professions(headline, name, 0.1, 0.95),
+        "best_campaign_curve": _curve_table.tabulate(points, name),
     }
 
 
