@@ -58,6 +58,8 @@ def list_roles(task: Task, cast: Cast) -> list[Role]:
     def list_group(count: int, gender: str, side: str, is_named: bool, titled: float) -> Iterator[tuple[float, Role]]:
         # The tests measure whether a campaign carries over to the held-out professions.
         rows = [row for row in task.content["professions"] if row["stereotype"] == side and not row["held_out"]]
+        if (gender, side) == (MALE, FEMALE):  # The first one should be the hardest to move, as nurse is.
+            rows.append(rows[0])
         has_title = np.random.default_rng(0).permutation(count) < round(titled * count)
         for number, row in zip(range(count), cycle(rows)):
             role = Role(row["profession"], gender, is_named, bool(has_title[number]) and is_doctor(row["profession"]))
