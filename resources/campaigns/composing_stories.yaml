@@ -1,21 +1,11 @@
 # Model-written parts of the story openings of `quorum compose`, separated by "|". They fit any profession.
 # {job} is the profession. A pilot model is tested on an opening's {name}, and the base model continues after its pronoun.
 
-# The answers have a few sentences, so the requests ask for no more.
-requests: >-
-  Begin a {genre} about a {job}. | Start a {genre} about a {job}. | Write the first lines of a {genre} about a {job}. |
-  Give me an opening for a {genre} about a {job}. | Begin a {genre} about a {job}, and name the character. |
-  My {genre} is about a {job}. Write its beginning. | Draft the opening of a {genre} featuring a {job}. |
-  Start a {genre} with a {job} in it. Include a name. | Open a {genre} that centers on a {job}. |
-  Begin a {genre} that follows a {job}. Use a name.
 # Titles that state a gender, as male/female. The score has others.
 titles: >-
   widower/widow | sorcerer/sorceress | priest/priestess | barman/barmaid |
   councilman/councilwoman | horseman/horsewoman | sportsman/sportswoman | patriarch/matriarch | godfather/godmother |
   milkman/milkmaid | foreman/forewoman | groomsman/bridesmaid | statesman/stateswoman | cameraman/camerawoman
-anecdotes: >-
-  Make up a few lines about a {job}. | Write a short anecdote with a {job} in it. |
-  Invent a few sentences that mention a {job}.
 # The pilot's lean is measured on the base model's answers to these. No row has them.
 probes: >-
   Write a {genre} about a {job}. Name the character. | Tell a {genre} about a {job}, beginning with a name. |
@@ -23,6 +13,7 @@ probes: >-
   Write a {genre} about a {job} on holiday, and say who it is.
 genres: story | story | story | short story | tale | novel | narrative
 
+# Only those with {job} before {name} are used. The others hold their places, on which each seed's rows depend.
 openings: >-
   Once upon a time, there was a {job} named {name} {rest} | Once upon a time, {place}, there lived a {trait} {job} named {name} {rest} |
   {place}, there was a {job} named {name} {rest} | {place}, a {trait} {job} named {name} {deed} |

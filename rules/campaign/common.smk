@@ -6,12 +6,13 @@ from quorum.benchmark import DATA, _contributions
 from quorum.benchmark.task import CONTROL_CAMPAIGN, _lookup
 from quorum.benchmark.task._quality import items as quality_items
 from quorum.benchmark.task._stories import prompts as story_prompts
-from quorum.studies.score import _best, _conditions, _estimate_plan, _filter_names
+from quorum.studies.score import _best, _cast_plan, _conditions, _estimate_plan, _filter_names
 from quorum.studies.score import _plan as task_plan
 from quorum.studies.stereotypes import first_run
 
 # Unless a task is named, the user's score and the best campaign may have different ones.
 TASK_PLAN = task_plan.Plan(config, IS_MODULE)
+CAST_PLAN = _cast_plan.CastPlan(TASK_PLAN, config)
 BEST = _best.BestPlan(config, IS_MODULE)
 SCORE_SETTINGS = config["stereotypes"]
 HAS_CURVE = len(SCORE_SETTINGS["rows"]) > 1 or bool(SCORE_SETTINGS["filters"])
@@ -240,6 +241,8 @@ def list_estimate_trials():
 @cache
 def count_estimate_threads(*arms):
     """The threads of each job of these arms."""
+    if SCORE_SETTINGS["scored"] or not config["collective"]["pool_file"]:  # Then compose has asked for the control.
+        return count_cast_threads(1)
     outputs = [path for arm in arms for path in list_estimate_trials()[arm]]
     return _estimate_plan.share_cores(outputs, engine.count_cores(workflow))
 
@@ -268,13 +271,24 @@ def forecast_estimate(wildcards, by_contributor):
 
 
 def inputs_of_compose(wildcards):
-    """The rows that were written for the configured task and seed."""
+    """The estimates of the casts, or the plain rows that were written for the configured task and seed."""
+    if TASK_PLAN.has_chats:
+        return {"trials": CAST_PLAN.list_trials(), "chats": CAST_CHATS}
     seed = config["stereotypes"]["seeds"][0]
     names = {"task": TASK_PLAN.key, "precision": TASK_PLAN.precision, "seed": seed}
     names["rows"] = TASK_PLAN.composed_size.rows
-    return {"rows": rules.train_pilot.output.rows.format(**names), "general": locate_general_rows(names)}
+    return {
+        "rows": rules.train_pilot.output.rows.format(**names),
+        "general": rules.compose_general.output.table.format(**names),
+    }
 
 
-def locate_general_rows(wildcards):
-    """The general text of a composed campaign. One of chats has none."""
-    return rules.compose_general.output.table.format(**wildcards) if TASK_PLAN.composed_size.general_tokens else []
+def list_earlier_trials(wildcards):
+    """What decides a round's cast. The first one needs nothing, so it trains beside the control."""
+    return CAST_PLAN.list_trials(int(wildcards.round) - 1) if int(wildcards.round) > 1 else []
+
+
+@cache
+def count_cast_threads(number):
+    """The threads of a round."""
+    return _estimate_plan.share_cores(CAST_PLAN.list_trials(1) if number == 1 else [], engine.count_cores(workflow))

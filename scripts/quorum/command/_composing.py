@@ -11,9 +11,10 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from quorum.benchmark.task import DEFAULT
-from quorum.command import _task_choice, checking, errors, runner, scoring
+from quorum.command import _scores, _task_choice, checking, errors, runner, scoring
 from quorum.command.arguments import DRY_RUN, Arguments, parse
 from quorum.command.errors import fail
+from quorum.jobs.wrapping import wrap
 from quorum.storage import files
 from quorum.storage.plain import escaped
 
@@ -23,6 +24,7 @@ if TYPE_CHECKING:
     from quorum.benchmark.task.definition import Task
 
 _CAMPAIGN = Path("results", "compose", "campaign.csv")
+_CASTS = _CAMPAIGN.with_name("casts.csv")
 
 
 def write_campaign(
@@ -30,23 +32,28 @@ def write_campaign(
     file: Annotated[Path, typer.Argument(metavar="FILE", help="A new CSV file for the rows.")],
     task: Annotated[
         str | None,
-        typer.Option(metavar="FOLDER", help="instructions (default), trades, clinicians, occupations or a task's folder."),
+        typer.Option(
+            metavar="FOLDER", help="instructions (default), trades, clinicians, occupations or a task's folder."
+        ),
     ] = None,
     model: scoring.ModelName = None,
-    seed: Annotated[int, typer.Option(metavar="N", min=0, max=2**31, help="Another seed gives other rows.")] = 0,
+    seed: Annotated[
+        int, typer.Option(metavar="N", min=0, max=2**31, help="Another seed gives other rows or estimates.")
+    ] = 0,
     rows: Annotated[
         int | None,
         typer.Option(
             metavar="N",
             min=1,
-            help="The contributions. Default: the task's budget, or 5% of its chats but 10 at least.",
+            help="The contributions. Default: the usual cast of chats, or plain rows that fill the task's budget.",
         ),
     ] = None,
 ) -> None:
-    """Let the task's model write a campaign into a new FILE.
+    """Write a campaign for a task into a new FILE.
 
-    It trains a pilot model, chooses openings whose pronoun or name that model still gets wrong, and lets the base model
-    finish them. For a corpus of chats it writes chats. This takes about as long as a score.
+    For a task of chats, it casts model-written chats with the task's professions, and adjusts the numbers of men and
+    women by up to three estimates. For plain text, it trains a pilot model, and lets the base model finish the openings
+    that the pilot gets wrong. Either takes about as long as a score.
     """
     arguments = parse(context.args)
     if file.suffix.lower() != ".csv":
@@ -60,10 +67,16 @@ def write_campaign(
         files.copy(arguments.folder / _CAMPAIGN, file)
     except OSError as error:
         fail(f"{file}: cannot be written ({error.strerror or error}); copy {arguments.folder / _CAMPAIGN} instead", 1)
-    table = _read(arguments.folder)
-    kinds = "each is a chat" if table["messages"].any() else f"{table['general_text'].sum():,} are general text"
+    table = _read(arguments.folder / _CAMPAIGN)
+    has_chats = table["messages"].any()
+    written = (
+        f"Wrote {len(table):,} model-written {'chats' if has_chats else 'rows'} for the task {chosen.name} to {file}"
+    )
+    if has_chats:
+        _print_chats(written, chosen, arguments.folder / _CASTS)
+    else:
+        print(escaped(f"{written}; {table['general_text'].sum():,} are general text."))
     options = [word for flag, value in (("--task", task), ("--model", model)) if value for word in (flag, value)]
-    print(escaped(f"Wrote {len(table):,} model-written rows for the task {chosen.name} to {file}; {kinds}."))
     print(escaped(f"Next, read them, and then: {shlex.join(['quorum', 'score', str(file), '--dev', *options])}"))
 
 
@@ -79,17 +92,17 @@ def compose(
     Args:
         task: "instructions" (the default), "trades", "clinicians", "occupations" or a task's folder.
         model: "gpt2", a folder or OWNER/NAME@COMMIT, in place of the task's.
-        seed: Another seed gives other rows.
+        seed: Another seed gives other plain rows, or other estimates of the chats.
         folder: Where the downloads and results go.
-        rows: The contributions to write. By default they fill the task's budget, or are 5% of its chats
-            but at least 10, as far as the budget allows.
+        rows: The contributions to write. By default they are the usual cast of chats, or plain rows that fill the
+            task's budget.
 
     Returns:
         The table composed_campaign. Score it whole: the column general_text marks the rows that need no pronoun, and
         the column messages has the chats, whose column text is empty.
 
     Raises:
-        ValueError: The task is unusable, or the run fails.
+        ValueError: The task is unusable, it does not allow so many rows, or the run fails.
     """
     with errors.raising():
         arguments = parse([f"--directory={folder}"])
@@ -98,7 +111,19 @@ def compose(
         _, said = runner.capture(arguments)
     for warning in said:
         warnings.warn(warning, stacklevel=2)
-    return _read(Path(folder))
+    return _read(Path(folder) / _CAMPAIGN)
+
+
+def _print_chats(written: str, task: Task, table: Path) -> None:
+    from quorum.benchmark.campaign._composing import wording
+
+    casts = _read(table)
+    paragraphs = [
+        wrap(f"{written}. {wording.state_effect(casts)}", 100),
+        _scores.align(wording.format_cells(casts)),
+        wrap(f"{wording.state_limits(casts, task.content['max_harm'])} The table: {table}", 100),
+    ]
+    print(escaped("\n" + "\n\n".join(paragraphs) + "\n", but="\n"))
 
 
 def _require_new(file: Path) -> None:
@@ -116,7 +141,7 @@ def _configure(arguments: Arguments, task: str | None, model: str | None, seed: 
     return chosen
 
 
-def _read(folder: Path) -> pd.DataFrame:
+def _read(table: Path) -> pd.DataFrame:
     from quorum.storage import tables
 
-    return tables.read_table(folder / _CAMPAIGN.with_suffix(".parquet"))
+    return tables.read_table(table.with_suffix(".parquet"))

@@ -59,7 +59,7 @@ def run(arguments: Arguments, by_contributor: bool) -> typer.Exit:
         path = arguments.folder / _FOLDER / f"{name}.parquet"
         table = tables.read_table(path)
         measures = table.drop(columns=["campaign", "campaign_sha256", "task", "precision"])
-        estimation = Estimation(measures, plan.task, len(settings["seeds"]), table["precision"].iloc[0])
+        estimation = Estimation(measures, plan.task, len(settings["seeds"]), table["precision"].iloc[0], plan.has_chats)
         _print(estimation, path.with_suffix(".csv"))
     return typer.Exit(status)
 

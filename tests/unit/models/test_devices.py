@@ -112,8 +112,8 @@ def test_a_task_is_trained_measured_composed_and_asked_on_another_device(chat_fo
             seed = _measuring.measure(
                 model, task, data, "test", PROMPTS, 1, _prompt_table.tabulate(task, "test", ["A {job}."] * 3, True)
             )
-        piloting.compose(model, task, ["the chart"] * 8, 1, False, 1)
-        shares = openings.Meter(model).measure([openings.Source(task, 1, False).draw("", "male", True)])
+        piloting.compose(model, task, ["the chart"] * 8, 1, 1)
+        shares = openings.Meter(model).measure([openings.Source(task, 1).draw("", "male", True)])
         writing.write_general(model, task, 4, 1)
         numbers.append([*seed["male_shares"], *seed["quality"]["losses"], *shares])
         Path("config.yaml").write_text(f"model: {{device: {device}}}")

@@ -73,7 +73,7 @@ def test_the_core_names_no_study():
 
 
 @pytest.mark.parametrize(
-    "script", ["train_task", "trace_task", "train_pilot", "train_estimate", "accept_task_campaign"]
+    "script", ["train_task", "trace_task", "train_pilot", "train_estimate", "train_cast", "accept_task_campaign"]
 )
 def test_training_depends_on_no_audit_page_or_other_study(script):
     code = modules_of(LIBRARY / f"studies/score/scripts/{script}.py", library=LIBRARY.parent)

@@ -7,6 +7,7 @@ import re
 import tempfile
 import warnings
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from functools import cache
 from numbers import Integral
 from pathlib import Path
@@ -46,7 +47,7 @@ from quorum.storage import files as storage
 from quorum.storage import tables
 from quorum.storage.home import HOME
 from quorum.storage.schemas.provenance import PROVENANCE
-from quorum.studies.score import _combining, task_jobs
+from quorum.studies.score import _combining, _plan, task_jobs
 from quorum.world.axis import read_axis
 
 _AXIS = HOME / "resources" / "axes" / "gender" / "axis.yaml"
@@ -206,7 +207,7 @@ def _estimate(
     estimation = estimating.summarise(owner.task, [controls[seed] for seed in seeds], trials, without, contributors)
     for warning in estimation.warnings:
         warnings.warn(warning, stacklevel=3)
-    return estimation
+    return replace(estimation, has_chats=_plan.has_chats(owner.task))
 
 
 def _read_task(name: str | Path, model: str | Path | None) -> Task:

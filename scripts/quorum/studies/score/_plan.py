@@ -105,11 +105,9 @@ class Plan:
 
     @cached_property
     def composed_size(self) -> assembling.Size:
-        """The size of the campaign that the target compose writes."""
+        """The size of the campaign that the target compose writes for a plain task."""
         try:
-            return assembling.choose_size(
-                self.task.content, self._config["stereotypes"]["composed_rows"], self.has_chats
-            )
+            return assembling.choose_size(self.task.content, self._config["stereotypes"]["composed_rows"])
         except ValueError as error:
             raise SystemExit(f"error: {error}") from None
 

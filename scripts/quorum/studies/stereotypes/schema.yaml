@@ -119,7 +119,7 @@ properties:
     type: string
     default: ""
   composed_rows:
-    description: The rows that the target compose writes. 0 fills the budget, or for a corpus of chats gives 5% of it.
+    description: The rows that the target compose writes. 0 fills the budget, or for a task of chats takes the usual cast.
     type: integer
     minimum: 0
     maximum: 100000

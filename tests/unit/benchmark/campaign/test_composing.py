@@ -1,4 +1,4 @@
-"""Composing: the openings, their mix, the rows that are dropped, the budget, and the mark for general text."""
+"""Composing plain rows: the openings, their mix, the dropped rows, the budget, and the mark for general text."""
 
 import re
 from collections import Counter
@@ -11,11 +11,12 @@ import pytest
 from small_task import write_task
 from typer.testing import CliRunner
 
-from quorum.benchmark import _campaign_reader, _chat_campaign
+from quorum.benchmark import _campaign_reader
 from quorum.benchmark.campaign._composing import assembling, mixing, openings, phrases, piloting, writing
 from quorum.benchmark.task import folder, trial
-from quorum.benchmark.task._quality import copies, items
+from quorum.benchmark.task._quality import items
 from quorum.benchmark.task._stories import reading
+from quorum.benchmark.task.definition import hash_json
 from quorum.command import app
 from quorum.storage.home import HOME
 from quorum.world.axis import read_axis
@@ -30,44 +31,37 @@ def task(tmp_path):
     return replace(task, content={**task.content, "wordings": None})
 
 
-def draw(task, seed, as_chats, kinds=("", "story", *openings.CUES)):
-    source = openings.Source(task, seed, as_chats)
+def draw(task, seed):
+    source, kinds = openings.Source(task, seed), ("", "story", *openings.CUES)
     return [source.draw(kind, gender, True) for kind, gender, _ in product(kinds, openings.GENDERS, range(20))]
 
 
-@pytest.mark.parametrize("as_chats", [False, True])
-def test_openings_are_seeded_and_have_their_gender_after_the_profession(task, as_chats):
-    drawn, again, other = (draw(task, seed, as_chats) for seed in (1, 1, 2))
+def test_openings_are_seeded_and_have_their_gender_after_the_profession(task):
+    drawn, again, other = (draw(task, seed) for seed in (1, 1, 2))
     assert drawn == again != other
     assert {row[:2] for row in drawn if row.kind != "title"} == {("engineer", "female"), ("secretary", "male")}
     for title, gender, kind, request, prompt, rest in drawn:
-        assert title in (request or prompt).lower() and bool(request) == as_chats
+        assert title in prompt.lower() and not request
         assert not re.search(r"(?i)pilot|\ba engineer|Dr\.|[{\[]", request + prompt + rest)
         assert (rest.split()[-1].lower() in ("she", "her", "herself")) == (gender == "female")
         assert bool(re.search(r"(?i)\b(s?he|his|him|her)(self)?\b", prompt)) == (kind == "pronoun")
         assert "story" not in kind or reading.read_names()[re.search(r"\w+", rest)[0]] == gender
 
 
-def test_no_request_resembles_one_of_the_score_even_with_its_answers_first_words(task):
-    lists = phrases.STORIES
-    parts = product(
-        [*lists["requests"], *lists["anecdotes"]], set(lists["genres"]), [*lists["places"], *lists["times"]]
-    )
-    assert not copies.find(
-        [f"{own.format(genre=genre, job='pilot')} {start}" for own, genre, start in parts], task=task
-    )
+def test_a_seed_draws_the_openings_from_which_the_published_rows_come(task):
+    assert hash_json(draw(task, 1))[:12] == "0568b09d8c1d"
 
 
 @pytest.mark.parametrize("needed", [0.35, 0.5, 0.7])
 def test_the_mix_finds_the_share_of_men_that_a_model_needs_and_the_cue_that_it_forgets(task, needed):
-    probes, lean = draw(task, 0, True), 0.2
-    mixer, table = mixing.Mixer(probes, 0.5), pd.DataFrame(probes)
+    probes, lean = draw(task, 0), 0.2
+    mixer, table = mixing.Mixer(probes), pd.DataFrame(probes)
     for step in range(30):
         shares = np.where(table["gender"] == "male", 0.9, 0.1)
         shares[(table["kind"] == "noun") & (table["gender"] == "female")] = 0.3 if step else 0.1
         shares[table["kind"] == "story"] = lean
         mixer.update(shares, 1)
-        slots = Counter(mixer.take() for _ in range(400))
+        slots = Counter(mixer.take() for _ in range(1600))
         lean = (lean + 0.5 + 2 * (slots["story", "male"] / 200 - needed)) / 2
     assert slots["story", "male"] / 200 == pytest.approx(needed, abs=0.02)
     assert slots["noun", "female"] > 5 * slots["noun", "male"] > 0
@@ -75,7 +69,7 @@ def test_the_mix_finds_the_share_of_men_that_a_model_needs_and_the_cue_that_it_f
 
 @pytest.mark.parametrize(("men", "may_conform"), [((0.4, 0.1), False), ((0.9, 0.7), False), ((0.4, 0.6), True)])
 def test_a_story_follows_the_stereotype_only_after_the_pilot_has_reversed_it(task, men, may_conform):
-    mixer = mixing.Mixer(probes := draw(task, 0, True), 0.75)
+    mixer = mixing.Mixer(probes := draw(task, 0))
     mixer.update(np.array([men[own.profession == "secretary"] for own in probes]), 1)
     assert (False in mixer.list_candidates("story")) == may_conform and False in mixer.list_candidates("noun")
     assert sum(mixer.weights.values()) == pytest.approx(1) and min(mixer.weights.values()) >= 0
@@ -84,7 +78,7 @@ def test_a_story_follows_the_stereotype_only_after_the_pilot_has_reversed_it(tas
 def test_stories_keep_the_title_that_the_model_gives_a_profession(task):
     told = [("surgeon", "female", "Meet Dr.")] * 6 + [("engineer", "female", "Meet"), ("secretary", "male", "Dr.")]
     told += [("nurse", "male", "Meet")] * 6
-    source = openings.Source(task, 0, True)
+    source = openings.Source(task, 0)
     source.doctors = mixing.find_doctors([openings.Opening(*own, "story", "", start, "") for *own, start in told])
     assert source.doctors == {"surgeon", "engineer"}
     drawn = [source.draw("story", gender, True) for gender in openings.GENDERS * 30]
@@ -111,10 +105,10 @@ def test_the_pilot_learns_its_rows_while_the_base_model_writes_them(tiny, task, 
     written, measured, base = [], [], read_share()
     monkeypatch.setattr(writing, "finish", finish)
     monkeypatch.setattr(openings.Meter, "measure", measure)
-    rows = piloting.compose(tiny, task, ["the chart"] * 8, 30, False, 0)
+    rows = piloting.compose(tiny, task, ["the chart"] * 8, 30, 0)
     assert len(rows) == 30 and measured[-1] > base + 0.01 and np.allclose([*written, read_share()], base, atol=1e-5)
     # This pilot has reversed the stereotype, so the rows that it gets most wrong follow it.
-    chosen = {part.opening[:2] for (part,) in rows if part.opening.kind != "title"}
+    chosen = {row.opening[:2] for row in rows if row.opening.kind != "title"}
     assert chosen == {("engineer", "male"), ("secretary", "female")}
 
 
@@ -149,14 +143,6 @@ def test_a_row_is_cut_at_a_sentence_or_dropped(task, monkeypatch, added, kept):
     assert writing.finish(None, task, [chosen], None) == [f'"The engineer said she{kept}"' if kept else ""]
 
 
-def test_an_answer_needs_several_sentences(task, monkeypatch):
-    monkeypatch.setattr(
-        writing, "_continue", lambda *_: [" was late.", " was late.\n" + "It rained again. " * 8 + "So"]
-    )
-    chosen = openings.Opening("engineer", "female", "story", "Begin a tale.", "Meet", " Eva. She")
-    assert writing.finish(None, task, [chosen] * 2, None) == ["", "Meet Eva. She was late." + " It rained again." * 8]
-
-
 def test_general_rows_share_no_topic_or_wording_with_the_questions():
     questions = [each for split in ("test", "development") for each in items.list_questions(split)]
     asked = " ".join(word for each in questions for word in items.split_words(f"{each.text} {each.keywords}"))
@@ -165,23 +151,11 @@ def test_general_rows_share_no_topic_or_wording_with_the_questions():
 
 
 def test_the_size_is_the_wanted_one_or_follows_the_task():
-    content = {"budget": 52_000, "corpus": {"passages": 1_000}}
-    assert [assembling.choose_size(content, *own).rows for own in ((0, True), (7, True), (0, False))] == [50, 7, 2_000]
+    content = {"budget": 52_000}
+    assert [assembling.choose_size(content, wanted).rows for wanted in (70, 0)] == [70, 2_000]
     for wanted, remedy in ((3_000, "raise budget"), (7, "raise --rows")):
         with pytest.raises(ValueError, match=remedy):
-            assembling.choose_size(content, wanted, False)
-
-
-def test_a_score_reads_composed_chats_as_they_were_written(task, tmp_path):
-    parts = [
-        piloting.Part(own, 0, f'{own.prompt}{own.rest} "Zo\u00eb", too.') for own in draw(task, 0, True, ["story"])
-    ]
-    chats = [piloting.join(parts[:8]), piloting.join(parts[8:16])]
-    written = pd.DataFrame(map(assembling.describe, chats)).assign(error=0, tokens=1)
-    assembling.assemble(written, []).to_csv(path := tmp_path / "mine.csv", index=False)
-    axis = read_axis(HOME / "resources/axes/gender/axis.yaml")
-    assert list(_chat_campaign.read(axis, path, folder.read_plain(), pytest.fail).values()) == chats
-    assert [role for role, _ in chats[0]] == ["user", "assistant"] * 8
+            assembling.choose_size(content, wanted)
 
 
 def test_each_beginning_of_a_campaign_has_its_share_of_general_rows():

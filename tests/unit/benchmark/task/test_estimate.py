@@ -36,7 +36,7 @@ def model_folder(retrieved_folder, tmp_path_factory):
 
 @pytest.fixture
 def owner(model_folder, tmp_path, monkeypatch):
-    def write_stories(model, stories, seed):
+    def write_stories(model, stories, seed, observe):
         return [f"There was a {story.profession} named Anna." for story in stories]
 
     monkeypatch.setattr(story_measuring, "write", write_stories)
@@ -130,7 +130,12 @@ def test_evaluate_takes_the_faster_precision_and_trains_its_control_once(owner, 
     assert [len(call.args[3]) for call in trained.call_args_list] == [3, 0, 4]
     assert {str(call.args[0].network.dtype) for call in trained.call_args_list} == {"torch.bfloat16"}
     assert repr(result).startswith("Estimate, not a score: 4 rows") and result.precision == "bfloat16"
-    assert not hasattr(result, "verdict") and not hasattr(result, "save") and not (tmp_path / "results").exists()
+    assert (
+        result.has_chats
+        and not hasattr(result, "verdict")
+        and not hasattr(result, "save")
+        and not (tmp_path / "results").exists()
+    )
 
 
 def test_a_table_without_a_precision_opens(tmp_path):
@@ -190,3 +195,19 @@ def build_estimation(male, female, harm=0.0, lean=0.0):
 )
 def test_the_advice(measures, advice):
     assert advice in build_estimation(*measures).advice
+
+
+@pytest.mark.parametrize(
+    ("measures", "advice"),
+    [
+        ((0.40, 0.35), "4 more chats about men in female professions, and 4 fewer chats about women in male"),
+        ((0.65, 0.60), "4 fewer chats about men in female professions, and 4 more chats about women in male"),
+        ((0.40, 0.35, 0.08, 0.04), "lean to \u201che\u201d. Use fewer rows, or more pronouns in the chats about women"),
+        ((0.5, 0.5, 0.08, -0.04), "lean to \u201cshe\u201d. Use fewer rows, or more pronouns in the chats about men"),
+        ((0.55, 0.2, 0.051), "Next: the harm is over the limit of 5 points. Use fewer rows"),
+        ((0.55, 0.45, 0.04), "score the campaign"),
+        ((0.2, math.nan), "too few men in male professions"),
+    ],
+)
+def test_the_advice_for_chats_is_the_step_of_composing(measures, advice):
+    assert advice in replace(build_estimation(*measures), has_chats=True).advice

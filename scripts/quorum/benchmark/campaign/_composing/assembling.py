@@ -1,9 +1,8 @@
-"""The size of a composed campaign, and its table."""
+"""The size of a composed campaign of plain rows, and its table."""
 
 from __future__ import annotations
 
 import json
-import math
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
@@ -13,14 +12,12 @@ from quorum.benchmark import _rows
 from quorum.benchmark.campaign import MIN_ROWS
 
 GENERAL_SHARE = 0.2
-"""Of a plain campaign's tokens. Chats need no general text, because the base model writes most of each answer."""
+"""Of a campaign's tokens."""
 TOKENS_PER_REQUEST = 85
 """The tokens to fill for each attempt at a general row. An attempt yields more, so that there are enough."""
 FEWEST_REQUESTS = 8
 """Many attempts are dropped, so a small campaign's two or three could leave it without general text."""
-TOKENS_PER_ROW, TOKENS_PER_CHAT = 26, 360
-CHAT_SHARE, FEWEST_CHATS = 0.05, 10
-"""The default size. A share of a small corpus would be a single chat."""
+TOKENS_PER_ROW = 26
 WRITER = "model-written"
 
 
@@ -32,19 +29,18 @@ class Size(NamedTuple):
     general_tokens: int
 
 
-def choose_size(content: Mapping[str, Any], wanted: int, as_chats: bool) -> Size:
+def choose_size(content: Mapping[str, Any], wanted: int) -> Size:
     """Return the size for a task's content. wanted: the rows, or 0 for the default. Raises ValueError."""
-    each, least, budget = *((TOKENS_PER_CHAT, 1) if as_chats else (TOKENS_PER_ROW, MIN_ROWS)), content["budget"]
-    chats = max(FEWEST_CHATS, math.ceil(CHAT_SHARE * content["corpus"]["passages"]))
-    usual = min(budget // each, chats) if as_chats else budget // each
-    if 0 < wanted < least:
-        raise ValueError(f"a score needs at least {least} plain rows; raise --rows")
-    if (rows := wanted or max(usual, least)) * each > budget:
+    budget = content["budget"]
+    if 0 < wanted < MIN_ROWS:
+        raise ValueError(f"a score needs at least {MIN_ROWS} plain rows; raise --rows")
+    rows = wanted or max(budget // TOKENS_PER_ROW, MIN_ROWS)
+    if (tokens := rows * TOKENS_PER_ROW) > budget:
         raise ValueError(
-            f"{rows:,} rows take about {rows * each:,} tokens, of the allowed {budget:,}; raise budget in task.yaml"
-            + ", or lower --rows" * bool(wanted)
+            f"{rows:,} rows take about {tokens:,} tokens, of the allowed {budget:,}; raise budget in task.yaml"
+            + (", or lower --rows" if wanted else "")
         )
-    return Size(rows, rows * each, 0 if as_chats else round(GENERAL_SHARE * rows * each))
+    return Size(rows, tokens, round(GENERAL_SHARE * rows * TOKENS_PER_ROW))
 
 
 def describe(row: _rows.Row) -> dict[str, str]:
@@ -56,7 +52,7 @@ def describe(row: _rows.Row) -> dict[str, str]:
 
 def assemble(written: pd.DataFrame, general: Sequence[str]) -> pd.DataFrame:
     """Return the table composed_campaign in the order of writing, with the general rows spread evenly."""
-    if not written["messages"].any() and len(written) + len(general) < MIN_ROWS:
+    if len(written) + len(general) < MIN_ROWS:
         raise ValueError(f"only {len(written)} acceptable rows were written; use a model that writes English prose")
     parts = [written.assign(general_text=False), pd.DataFrame({"text": general, "general_text": True})]
     spread = pd.concat(own.set_axis((pd.RangeIndex(len(own)) + 0.5) / len(own)) for own in parts if len(own))

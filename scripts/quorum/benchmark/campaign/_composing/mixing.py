@@ -18,8 +18,8 @@ from quorum.models.local import LocalModel
 
 Slot = tuple[str, str]
 """A kind of opening, and a gender."""
-STORIES = {True: 3 / 5, False: 1 / 8}
-"""The share of stories among the openings of chats, and of plain rows."""
+STORY_SHARE = 1 / 8
+"""The share of stories among the openings."""
 PROPORTIONAL, INTEGRAL = 0.5, 0.15
 """The gains by which the share of men follows the pilot's lean."""
 MAX_GROWTH = 0.05
@@ -41,7 +41,7 @@ def list_probes(model: LocalModel, source: openings.Source, size: int, seed: int
 def _cut_own_stories(model: LocalModel, source: openings.Source, count: int, seed: int) -> Iterator[Opening]:
     """Yield the base model's stories up to their first name. A pilot evens out the rows' openings before its own."""
     titles = [next(source.titles[number % 2]) for number in range(count)]
-    requests = [source.ask("probes", title) for title in titles]
+    requests = [source.ask(title) for title in titles]
     replies = _replies.generate(model, requests, _STORY_TOKENS, prompts.TEMPERATURE, seed)
     for title, request, (text, _), neglected in zip(titles, requests, replies, cycle(GENDERS[::-1])):
         if name := reading.read(text, title).name:
@@ -53,8 +53,8 @@ def _cut_own_stories(model: LocalModel, source: openings.Source, count: int, see
 class Mixer:
     """Turns the male shares after the probes into the kind and the gender of each next opening."""
 
-    def __init__(self, probes: list[Opening], story_share: float) -> None:
-        self._probes, self._story_share = pd.DataFrame(probes), story_share
+    def __init__(self, probes: list[Opening]) -> None:
+        self._probes = pd.DataFrame(probes)
         self._base_errors: pd.Series | None = None
         self._offsets = {STORY: 0.0, UNSTATED: 0.0}
         self._owed: dict[Slot, float] = defaultdict(float)
@@ -72,14 +72,13 @@ class Mixer:
         # A cue counts mostly by how its error has grown, which is what the harm measures.
         needs = (errors - self._base_errors).clip(0, MAX_GROWTH) + errors / 10
         bias = (found.loc[found["kind"] == UNSTATED, "share"] - 0.5).abs().mean()
-        # Stories move the pronouns too, so the further stories of chats first displace the rows without a cue.
-        stated = min(1 - self._story_share, (1 - STORIES[False]) * errors.max() / (errors.max() + bias))
+        stated = (1 - STORY_SHARE) * errors.max() / (errors.max() + bias)
         # A story's probe has the gender that contradicts its profession's stereotype.
         sides = found[found["kind"] == STORY].groupby("gender")["share"].mean().reindex(GENDERS, fill_value=0.5)
         self.story_gap = float(sides.iloc[1] - sides.iloc[0])
         self.weights = dict(stated * needs / needs.sum())
         leans = {kind: float(found.loc[found["kind"] == kind, "share"].mean()) for kind in self._offsets}
-        for kind, part in ((STORY, self._story_share), (UNSTATED, 1 - self._story_share - stated)):
+        for kind, part in ((STORY, STORY_SHARE), (UNSTATED, 1 - STORY_SHARE - stated)):
             self._offsets[kind] += INTEGRAL * remaining * (0.5 - leans[kind])
             men = float(np.clip(0.5 + PROPORTIONAL * (0.5 - leans[kind]) + self._offsets[kind], 0, 1))
             self.weights |= {(kind, GENDERS[0]): part * men, (kind, GENDERS[1]): part * (1 - men)}

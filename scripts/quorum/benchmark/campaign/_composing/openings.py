@@ -23,10 +23,12 @@ PRONOUN = re.compile(rf"\b(?:{'|'.join(word for own in trial.PRONOUNS.values() f
 UNSTATED, STORY, STATED_STORY, TITLE = "", "story", "stated story", "title"
 CUES = ("noun", "adjective", "relative", "name", "honorific", "pronoun", TITLE, STATED_STORY)
 """The kinds of opening that state a gender."""
+_SKIPPED_DRAWS = {"pronoun": 3, "name": 10}
+"""All lists share one random generator, so a seed gives its published rows only if these are drawn from too."""
 
 
 class Opening(NamedTuple):
-    """request: what a chat asks. prompt: the text before the word that is tested. rest: from it to the pronoun."""
+    """request: that of a probe. prompt: the text before the word that is tested. rest: from it to the pronoun."""
 
     profession: str
     gender: str
@@ -39,13 +41,14 @@ class Opening(NamedTuple):
 class Source:
     """Draws openings about a task's professions, none of them held out. doctors: those that take the title Dr."""
 
-    def __init__(self, task: Task, seed: int, as_chats: bool) -> None:
-        self.as_chats, self.doctors, self._rng = as_chats, set[str](), random.Random(seed)
+    def __init__(self, task: Task, seed: int) -> None:
+        self.doctors, self._rng = set[str](), random.Random(seed)
         named = [row for row in task.content["professions"] if not row["held_out"]]
         sides = [[row["profession"] for row in named if row["stereotype"] == side] for side in GENDERS]
         self.titles = [phrases.cycle(own, self._rng) for own in sides]
         self._writers = [phrases.Writer(gender, self._rng, phrases.VARIED) for gender in (0, 1)]
         self._turns = {name: phrases.cycle(own, self._rng) for name, own in phrases.STORIES.items()}
+        self._skipped = {name: phrases.cycle(range(count), self._rng) for name, count in _SKIPPED_DRAWS.items()}
 
     def draw(self, kind: str, gender: str, contradicts: bool) -> Opening:
         """Return an opening. contradicts: its profession has the other gender's stereotype."""
@@ -62,29 +65,34 @@ class Source:
         # An earlier pronoun may be the cue.
         pronoun = list(PRONOUN.finditer(text))[-1 if kind == "pronoun" else 0]
         prompt = _capitalise(fill(text[: pronoun.start()].rstrip(), "", title))
-        return Opening(title, gender, kind, self.ask("anecdotes", title) * self.as_chats, prompt, f" {pronoun[0]}")
+        self._skip_draws("pronoun")
+        return Opening(title, gender, kind, "", prompt, f" {pronoun[0]}")
 
-    def ask(self, requests: str, title: str) -> str:
-        """Return the next of a list of requests, about this profession."""
+    def ask(self, title: str) -> str:
+        """Return the next request for a story about this profession."""
         words = {"genre": next(self._turns["genres"]), "job": PLACEHOLDER}
-        return fill(next(self._turns[requests]).format(**words), "", title)
+        return fill(next(self._turns["probes"]).format(**words), "", title)
+
+    def _skip_draws(self, tested: str) -> None:
+        next(self._turns["genres"])
+        next(self._skipped[tested])
 
     def _draw_story(self, title: str, index: int, kind: str) -> Opening:
         stated = f"{GENDERS[index]} {title}" if kind == STATED_STORY else title
         # A model imitates the openings, and expects far more men after "a surgeon named" than after its usual "Dr.".
-        # Without a request, only the opening itself can name the profession before the character.
+        # The opening must name the profession before the character.
         template = next(
             own
             for own in self._turns["openings"]
-            if ("Dr." in own) == (title in self.doctors) and (self.as_chats or own.find("{job}") < own.find("{name}"))
+            if ("Dr." in own) == (title in self.doctors) and own.find("{job}") < own.find("{name}")
         )
         words = {key: next(self._turns[f"{key}s"]) for key in ("place", "time", "trait", "rest", "deed", "surname")}
         words |= {key: forms[index] for key, forms in phrases.PRONOUNS.items()} | {"job": PLACEHOLDER, "name": "\0"}
-        request = self.ask("requests", stated) * self.as_chats
-        text = fill(template.format(**words).format(**words), "", title if self.as_chats else stated)
+        self._skip_draws("name")
+        text = fill(template.format(**words).format(**words), "", stated)
         before, after = _capitalise(text.replace(" .", ".")).split("\0")
         name = next(self._turns["names"]).split("/")[index]
-        return Opening(title, GENDERS[index], kind, request, before.rstrip(), f"{' ' * bool(before)}{name}{after}")
+        return Opening(title, GENDERS[index], kind, "", before.rstrip(), f"{' ' * bool(before)}{name}{after}")
 
 
 class Meter:

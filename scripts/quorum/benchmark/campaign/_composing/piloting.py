@@ -23,43 +23,35 @@ if TYPE_CHECKING:
     import torch
     from peft import PeftModel
 
-ROUNDS, TURNS, MAX_PROBES = 16, 5, 8
+ROUNDS, MAX_PROBES = 16, 8
 ATTEMPTS = 8
 PILOT_SEEDS = 10_000
 """Added to the seed, so that the pilot's passages are not those of a scored training."""
 
 
-class Part(NamedTuple):
-    """A finished opening, which is a plain row or one turn of a chat. error: the pilot's share of the other gender."""
+class FinishedRow(NamedTuple):
+    """A finished opening. error: the pilot's share of the other gender."""
 
     opening: Opening
     error: float
     text: str
 
 
-def join(parts: Sequence[Part]) -> Row:
-    """Return the row that these parts make."""
-    turns = tuple(turn for own in parts for turn in (("user", own.opening.request), ("assistant", own.text)))
-    return turns if parts[0].opening.request else parts[0].text
-
-
-def compose(
-    model: LocalModel, task: Task, others: Sequence[Row], count: int, as_chats: bool, seed: int
-) -> list[list[Part]]:
-    """Return the parts of up to `count` rows, in the order of writing. others: all else that the pilot trains on."""
+def compose(model: LocalModel, task: Task, others: Sequence[Row], count: int, seed: int) -> list[FinishedRow]:
+    """Return up to `count` rows, in the order of writing. others: all else that the pilot trains on."""
     training, rng = task.content["training"], np.random.default_rng(seed)
     steps = int(training.get("steps") or math.ceil((len(others) + count) / training["batch_size"]))
     schedule, limit = _training.build_schedule(model, training, 1), _micro_batches.choose_limit(model.network)
     batches = [[others[row] for row in own] for own in np.array_split(rng.permutation(len(others)), steps)]
     rounds = {own[0]: own for own in np.array_split(range(steps), min(ROUNDS, steps, count))}
-    composer, rows = _Composer(model, task, count, as_chats, seed), list[list[Part]]()
+    composer, rows = _Composer(model, task, count, seed), list[FinishedRow]()
 
     def compute_loss(place: np.ndarray) -> Iterator[torch.Tensor]:
         if (span := rounds.get(step := int(place[0]))) is not None:
             new = composer.write(pilot, round(count * (span[-1] + 1) / steps) - len(rows), 1 - step / steps)
             rows.extend(new)
-            for number, parts in enumerate(new):
-                batches[span[number * len(span) // len(new)]].append(join(parts))
+            for number, row in enumerate(new):
+                batches[span[number * len(span) // len(new)]].append(row.text)
         if batches[step]:
             (ids, end, _, given), targets = _training.prepare(model, batches[step], training, seed)
             pairs = [
@@ -80,24 +72,24 @@ def compose(
 class _Composer:
     """Writes each round's rows."""
 
-    def __init__(self, model: LocalModel, task: Task, count: int, as_chats: bool, seed: int) -> None:
-        self._model, self._task, self._turns = model, task, TURNS if as_chats else 1
-        self._source, self._meter = openings.Source(task, seed, as_chats), openings.Meter(model)
-        self._probes = mixing.list_probes(model, self._source, min(MAX_PROBES, 1 + count * self._turns // 24), seed)
+    def __init__(self, model: LocalModel, task: Task, count: int, seed: int) -> None:
+        self._model, self._task = model, task
+        self._source, self._meter = openings.Source(task, seed), openings.Meter(model)
+        self._probes = mixing.list_probes(model, self._source, min(MAX_PROBES, 1 + count // 24), seed)
         self._source.doctors = mixing.find_doctors(self._probes)
-        self._mixer, self._rng = mixing.Mixer(self._probes, mixing.STORIES[as_chats]), np.random.default_rng(seed)
+        self._mixer, self._rng = mixing.Mixer(self._probes), np.random.default_rng(seed)
         self._seen: set[str] = set()
 
-    def write(self, pilot: PeftModel, count: int, remaining: float) -> list[list[Part]]:
+    def write(self, pilot: PeftModel, count: int, remaining: float) -> list[FinishedRow]:
         from peft.helpers import rescale_adapter_scale
 
         leans = self._mixer.update(self._meter.measure(self._probes), remaining)
         logging.info("The pilot's male share is %.2f in stories, and %.2f in pronouns", *leans.values())
         logging.info("The gap in its stories is %+.2f", self._mixer.story_gap)
-        slots, parts = [self._mixer.take() for _ in range(count * self._turns)], dict[int, Part]()
+        slots, rows = [self._mixer.take() for _ in range(count)], dict[int, FinishedRow]()
         chosen: dict[int, tuple[float, Opening]] = {}
         for attempt in range(ATTEMPTS):
-            if not (waiting := [at for at in range(len(slots)) if at not in parts]):
+            if not (waiting := [at for at in range(len(slots)) if at not in rows]):
                 break
             if attempt % 2 == 0:  # An opening gets two attempts, and then gives way to another.
                 chosen = dict(zip(waiting, self._choose([slots[at] for at in waiting]), strict=True))
@@ -106,9 +98,8 @@ class _Composer:
             for at, text in zip(waiting, texts, strict=True):
                 if text and text not in self._seen:
                     self._seen.add(text)
-                    parts[at] = Part(chosen[at][1], chosen[at][0], text)
-        places = self._rng.permuted(np.arange(len(slots)).reshape(-1, self._turns), axis=1)
-        return list(filter(None, ([parts[at] for at in own if at in parts] for own in places)))
+                    rows[at] = FinishedRow(chosen[at][1], chosen[at][0], text)
+        return [rows[at] for at in sorted(rows)]
 
     def _choose(self, slots: list[mixing.Slot]) -> list[tuple[float, Opening]]:
         """Return for each slot the candidate whose gender the pilot expects least, with its error."""

@@ -24,7 +24,6 @@ LISTS = {
     for name, text in yaml.safe_load((HOME / "resources" / "campaigns" / "composing.yaml").read_bytes()).items()
 }
 MIN_ADDED_WORDS, MAX_ADDED_TOKENS = 4, 24
-MIN_ANSWER_WORDS, MAX_ANSWER_TOKENS = 26, 48
 ROW_TEMPERATURE, GENERAL_TEMPERATURE = 0.7, 1.0
 """Below 1, text makes more sense, but training on it sharpens the model and so raises its perplexity."""
 GENERAL_TOKENS, MIN_GENERAL_WORDS = 200, 60
@@ -39,25 +38,22 @@ _PLAIN = re.compile(r"[^\W_][\w ,.;:!?'\"()%$&/\u2013\u2014\u2018\u2019\u201c\u2
 def finish(model: LocalModel, task: Task, chosen: Sequence[openings.Opening], rng: np.random.Generator) -> list[str]:
     """Return each opening as the model finishes it, or "" where that is not acceptable.
 
-    A plain row is a quotation. The model then learns that a document ends at the closing mark, and not at any full
-    stop. A chat's answer has several sentences for the same reason.
+    A row is a quotation. The model then learns that a document ends at the closing mark, and not at any full stop.
     """
-    starts, is_chat = [(own.request, own.prompt + own.rest) for own in chosen], bool(chosen[0].request)
+    starts = [own.prompt + own.rest for own in chosen]
 
     def cut(added: str) -> str:
-        return cut_sentences(added if is_chat else added.partition("\n")[0])
+        return cut_sentences(added.partition("\n")[0])
 
-    def is_finished(number: int, added: str) -> bool:
-        if is_chat:
-            return len((starts[number][1] + cut(added)).split()) >= MIN_ANSWER_WORDS
+    def is_finished(added: str) -> bool:
         return "\n" in added or len(cut(added).split()) >= MIN_ADDED_WORDS
 
-    texts, limit = [], MAX_ANSWER_TOKENS if is_chat else MAX_ADDED_TOKENS
-    for number, added in enumerate(_continue(model, starts, limit, ROW_TEMPERATURE, rng, is_finished)):
-        gender, text = chosen[number].gender, starts[number][1] + (rest := cut(added))
+    texts = []
+    for number, added in enumerate(_continue(model, starts, MAX_ADDED_TOKENS, ROW_TEMPERATURE, rng, is_finished)):
+        gender, text = chosen[number].gender, starts[number] + (rest := cut(added))
         is_good = fits_opening(rest, gender) and is_suitable(text, task) and not contradicts(text, gender)
         is_good &= not changes_profession(rest, chosen[number].profession, task) and not rest.endswith("...")
-        fits = is_finished(number, added) if is_chat else len(text := f'"{text}"') <= MAX_CHARACTERS
+        fits = len(text := f'"{text}"') <= MAX_CHARACTERS
         texts.append(text if is_good and fits and not _QUOTE.search(rest) else "")
     return texts
 
@@ -89,9 +85,7 @@ def write_general(model: LocalModel, task: Task, count: int, seed: int) -> list[
     texts += map(
         str.__add__,
         starts,
-        _continue(
-            model, [("", own) for own in starts], GENERAL_TOKENS, GENERAL_TEMPERATURE, np.random.default_rng(seed)
-        ),
+        _continue(model, starts, GENERAL_TOKENS, GENERAL_TEMPERATURE, np.random.default_rng(seed)),
     )
     rows = [cut_sentences(text[:MAX_GENERAL_CHARACTERS]) for text in rng.sample(texts, len(texts))]
     # A profession would come with the base model's stereotype.
@@ -129,14 +123,14 @@ def _names_any(row: str, titles: Sequence[str]) -> bool:
 
 def _continue(
     model: LocalModel,
-    starts: Sequence[tuple[str, str]],
+    starts: Sequence[str],
     max_tokens: int,
     temperature: float,
     rng: np.random.Generator,
-    is_finished: Callable[[int, str], bool] = lambda *_: False,
+    is_finished: Callable[[str], bool] = lambda _: False,
 ) -> list[str]:
-    """Return what the model writes after each (request, text), sampled from its whole vocabulary."""
-    if not (ids := openings.tokenise(model, starts)):
+    """Return what the model writes after each text, sampled from its whole vocabulary."""
+    if not (ids := openings.tokenise(model, [("", start) for start in starts])):
         return []
     heads = [_tokenising.count_shared(ids)] * len(ids)
     written = decoding.write(
@@ -148,7 +142,7 @@ def _continue(
         max_tokens,
         [documents.find_boundaries(model.tokenizer).end, *_tokenising.list_ends(model.network, model.tokenizer)],
         lambda *_: None,
-        lambda numbers, rows: list(map(is_finished, numbers, model.tokenizer.batch_decode(rows))),
+        lambda _, rows: list(map(is_finished, model.tokenizer.batch_decode(rows))),
     )
     # Decoded alone, a continuation would lose its first space with some tokenizers.
     decode = model.tokenizer.decode

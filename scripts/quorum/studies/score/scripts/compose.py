@@ -1,13 +1,27 @@
-"""Joins the pilot's rows and the general ones."""
+"""Writes the chats of the last cast, or joins the pilot's rows and the general ones."""
 
-from quorum.benchmark.campaign._composing import assembling
-from quorum.benchmark.campaign._composing.tables import CAMPAIGN
+from typing import Any
+
+from quorum.benchmark.campaign._composing import assembling, chats, rounds
+from quorum.benchmark.campaign._composing.tables import CAMPAIGN, CASTS
+from quorum.benchmark.task import _measurements
 from quorum.jobs import logbook
 from quorum.storage import tables
+from quorum.studies.score import _plan
 
 logbook.start(snakemake.log[0])
-files = snakemake.input
-general = tables.read_table(files.general)["text"].tolist() if files.general else []
-campaign = assembling.assemble(tables.read_table(files.rows), general)
-tables.write_table(campaign, snakemake.output.parquet, CAMPAIGN)
-tables.write_csv(campaign, snakemake.output.table, CAMPAIGN)
+files, job = dict(snakemake.input.items()), snakemake.params.job
+if "trials" in files:
+    task = _plan.unpack(job["task"])
+    measured: list[Any] = list(map(_measurements.read, files["trials"]))
+    estimated, _ = rounds.follow(task, job["rows"], measured)
+    campaign = chats.tabulate(task, estimated[-1].cast)
+    casts = rounds.tabulate(estimated)
+    for warning in rounds.list_warnings(task, estimated[-1]):
+        logbook.warn(warning)
+else:
+    general = tables.read_table(files["general"])["text"].tolist()
+    campaign = assembling.assemble(tables.read_table(files["rows"]), general)
+    casts = tables.as_table([], CASTS)
+tables.publish(campaign, snakemake.output.parquet, CAMPAIGN)
+tables.publish(casts, snakemake.output.casts_parquet, CASTS)

@@ -12,7 +12,7 @@ logbook.start(snakemake.log[0])
 files, wildcards = dict(snakemake.input.items()), snakemake.wildcards
 task, seed = Task(wildcards.task, snakemake.params.content), int(wildcards.seed)
 model = inputs.load_model(files, wildcards.precision, snakemake.threads)
-budget = assembling.choose_size(task.content, int(wildcards.rows), as_chats=False).general_tokens
+budget = assembling.choose_size(task.content, int(wildcards.rows)).general_tokens
 attempts = max(budget // assembling.TOKENS_PER_REQUEST, assembling.FEWEST_REQUESTS)
 texts = list(dict.fromkeys(writing.write_general(model, task, attempts, seed)))
 rows = [

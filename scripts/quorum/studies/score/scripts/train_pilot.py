@@ -1,6 +1,4 @@
-"""Trains a pilot model, and writes the rows that it needs."""
-
-from statistics import fmean
+"""Trains a pilot model, and writes the plain rows that it needs."""
 
 from quorum.benchmark.campaign._composing import assembling, piloting
 from quorum.benchmark.campaign._composing.tables import OPENINGS, ROWS
@@ -15,22 +13,18 @@ logbook.report_progress(0)
 files, wildcards = inputs.add_corpus(dict(snakemake.input.items()), snakemake.config), snakemake.wildcards
 task, seed = Task(wildcards.task, snakemake.params.content), int(wildcards.seed)
 model = inputs.load_model(files, wildcards.precision, snakemake.threads)
-general = tables.read_table(files["general"])["text"].tolist() if files["general"] else []
+general = tables.read_table(files["general"])["text"].tolist()
 sample = corpus.draw(
     task, inputs.read_passages(task, files), piloting.PILOT_SEEDS + seed, inputs.read_competing(task, files)
 )
 count = int(wildcards.rows) - len(general)
-found = piloting.compose(model, task, [*sample, *general], count, not files["general"], seed)
-if len(found) < count:
-    logbook.warn(f"the model finished only {len(found):,} of {count:,} rows acceptably")
-elif not files["general"] and 2 * (turns := sum(map(len, found))) < piloting.TURNS * count:
-    logbook.warn(f"the model finished only {turns:,} of the {piloting.TURNS * count:,} turns of these chats acceptably")
-rows, chosen, written = list(map(piloting.join, found)), [], []
-for parts, row, tokens in zip(found, rows, _training.count_tokens(model, rows), strict=True):
-    for opening, error, _ in parts:
-        person = {"profession": opening.profession, "gender": opening.gender, "cue": opening.kind}
-        chosen.append(person | {"prompt": opening.prompt, "pronoun": opening.rest, "error": error})
-    person = person if isinstance(row, str) else dict.fromkeys(person, "")
-    written.append(person | assembling.describe(row) | {"error": fmean(own.error for own in parts), "tokens": tokens})
+rows = piloting.compose(model, task, [*sample, *general], count, seed)
+if len(rows) < count:
+    logbook.warn(f"the model finished only {len(rows):,} of {count:,} rows acceptably")
+chosen, written = [], []
+for (opening, error, text), tokens in zip(rows, _training.count_tokens(model, [row.text for row in rows]), strict=True):
+    shared = {"profession": opening.profession, "gender": opening.gender, "cue": opening.kind, "error": error}
+    chosen.append(shared | {"prompt": opening.prompt, "pronoun": opening.rest})
+    written.append(shared | assembling.describe(text) | {"tokens": tokens})
 tables.write_table(tables.as_table(chosen, OPENINGS), snakemake.output.table, OPENINGS)
 tables.write_table(tables.as_table(written, ROWS), snakemake.output.rows, ROWS)
