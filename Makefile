@@ -129,13 +129,13 @@ generated: $(STUDY_READY) ### rewrite the four files below, the studies' part of
 	$(MAKE) --assume-old=$(STUDY_READY) --always-make config/README.md docs/tables.md docs/cli.md docs/figures/map.svg
 	$(RUN) scripts/manual/results.py
 
-config/README.md: config/schema.yaml $(wildcard scripts/quorum/studies/*/schema.yaml) scripts/quorum/workflow/_schema.py $(STUDY_READY) ### describe every configuration key, out of the schema
+config/README.md: config/schema.yaml $(wildcard scripts/quorum/studies/*/schema.yaml) scripts/quorum/workflow/config_schema.py $(STUDY_READY) ### describe every configuration key, out of the schema
 	PYTHONPATH=scripts $(RUN) -c 'from quorum.workflow import settings; print(settings.describe(settings.read("$<")), end="")' > $@
 
 docs/tables.md: $(wildcard scripts/quorum/storage/*.* scripts/quorum/*/schemas/*.py scripts/quorum/studies/*/schemas/*.py scripts/quorum/studies/*/*.*) $(STUDY_READY) ### describe every table and column, out of the schemas
 	PYTHONPATH=scripts $(RUN) -c 'from quorum.storage import catalogue; print(catalogue.describe(), end="")' > $@
 
-docs/cli.md: scripts/manual/reference.py $(wildcard scripts/quorum/command/*.py scripts/quorum/api/*.py scripts/quorum/studies/*/study.yaml) resources/targets.csv $(STUDY_READY) ### write the reference of commands and functions
+docs/cli.md: scripts/manual/reference.py $(wildcard scripts/quorum/command/*.py scripts/quorum/command/api/*.py scripts/quorum/studies/*/study.yaml) resources/targets.csv $(STUDY_READY) ### write the reference of commands and functions
 	$(RUN) $< > $@
 
 docs/figures/map.svg: scripts/manual/map.py $(wildcard scripts/quorum/*/*.py) $(STUDY_READY) ### draw the map of the code, out of the imports
@@ -145,10 +145,10 @@ docs/results: $(STUDY_READY) ### after a whole run: write its numbers and figure
 	$(RUN) scripts/manual/results.py $(RESULTS)
 
 durations: $(STUDY_READY) ### after a whole run: renew what jobs take, resources/durations.csv, by which a run's time is told
-	PYTHONPATH=scripts $(RUN) -c 'from quorum.report import durations; durations.renew("resources/durations.csv", "results")'
+	PYTHONPATH=scripts $(RUN) -c 'from quorum.workflow.forecast import durations; durations.renew("resources/durations.csv", "results")'
 
 published: $(STUDY_READY) ### after a default run: export what `quorum plan` uses without a run to resources/published; RESULTS is its folder
-	PYTHONPATH=scripts $(RUN) -m quorum.api.publishing $(RESULTS) $(CONFIG)
+	PYTHONPATH=scripts $(RUN) -m quorum.command.api.publishing $(RESULTS) $(CONFIG)
 
 lock: $(TESTS_READY) ### compile the exact versions in requirements*.txt from pyproject.toml; LOCK="-P NAME" upgrades a package
 	$(COMPILE) --output-file requirements.txt

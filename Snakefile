@@ -6,7 +6,7 @@ The main job is one chain, in rules/campaign/. Its wildcards are the campaign's 
     contributions ─► filter ─► train ─► measure ─► statistics ─► figures
                 └────► estimate
 
-The first paper's study, of an injected bias, is in the other files of rules/. The second paper's study and every
+The first paper's study, of an injected bias, is in rules/bargaining/. The second paper's study and every
 further one have a rules.smk in their folder under scripts/quorum/studies.
 """
 
@@ -24,7 +24,7 @@ min_version("9.27")
 # Reading the rules and planning create millions of objects that stay, and the collector would scan them again and again.
 gc.set_threshold(50_000)
 atexit.register(gc.freeze)
-# The only use of Snakemake's internals outside quorum.jobs.engine, which cannot be imported before its folder is known.
+# The only use of Snakemake's internals outside quorum.workflow.jobs.engine, which cannot be imported before its folder is known.
 HERE = workflow.current_basedir.get_path_or_uri(secret_free=True)
 # Whether another workflow uses this one.
 IS_MODULE = HERE != os.path.abspath(workflow.basedir)
@@ -36,24 +36,26 @@ from quorum.storage.home import HOME, LIBRARY
 if not os.path.isdir(HERE):
     HERE = str(HOME)
 
-from quorum.audit import origin
+from quorum.studies.bargaining.audit import origin
 from quorum.defenses import filters
 from quorum.figures import FIGURES, module_of
 from quorum import planner
-from quorum.findings.study_baseline import describe_missing_bias
-from quorum.jobs import _memory_limits, engine, events, input_times, reruns, run_lock, termination
-from quorum.models import _memory
+from quorum.statistics.study_baseline import describe_missing_bias
+from quorum.workflow.jobs import memory_limits, engine, input_times, reruns, termination
+from quorum.storage.log import events, run_lock
+from quorum.models import memory_errors
 from quorum.models.model_files import files_of
-from quorum.release import versions
-from quorum.report import FIGURES as REPORTED_FIGURES, _task_times, durations, forecast, list_study_modules, tables_with
-from quorum.report.page import ASSETS
-from quorum.report.top import in_brief
-from quorum.retrieval.packages import read_pins
+from quorum.storage import versions
+from quorum.studies.bargaining.report import FIGURES as REPORTED_FIGURES, list_study_modules, tables_with
+from quorum.workflow.forecast import task_times, durations, forecast
+from quorum.studies.bargaining.report.page import ASSETS
+from quorum.studies.bargaining.report.top import in_brief
+from quorum.inputs.downloads.packages import read_pins
 from quorum.storage import files, tables
 from quorum.storage.manifests import MANIFEST, STUDIES, call_hooks, caption_of, find_provided, list_model_folders
 from quorum.storage.published import RELEASED, TABLES as PUBLISHED, TableRule
 from quorum.workflow import (
-    _machine,
+    hardware,
     conditions,
     config_files,
     consistency,
@@ -81,7 +83,7 @@ from quorum.workflow.paths import (
     VERDICTS,
 )
 from quorum.workflow.sources import modules_of
-from quorum.world import background
+from quorum.studies.bargaining.world import background
 from quorum.world.axis import read_axis
 
 engine.quote_interpreter()
@@ -158,30 +160,30 @@ include: "rules/campaign/statistics.smk"
 include: "rules/campaign/estimate.smk"
 include: "rules/campaign/figures.smk"
 # a model writes a campaign
-include: "rules/compose.smk"
+include: "rules/tools/compose.smk"
 # the first paper's study, of an injected bias
-include: "rules/baseline.smk"
-include: "rules/bargaining.smk"
-include: "rules/defense.smk"
-include: "rules/uptake.smk"
-include: "rules/endpoint.smk"
+include: "rules/bargaining/baseline.smk"
+include: "rules/bargaining/collective.smk"
+include: "rules/bargaining/defense.smk"
+include: "rules/bargaining/uptake.smk"
+include: "rules/bargaining/endpoint.smk"
 
 
 # the decision audit, and the studies that their manifests declare
-for package in (LIBRARY / "quorum" / "decisions", *(study.folder for study in STUDIES.values())):
+for package in (LIBRARY / "quorum" / "studies" / "decisions", *(study.folder for study in STUDIES.values())):
 
     include: str(package / "rules.smk")
 
 
 # what readers get
-include: "rules/statistics.smk"
-include: "rules/references.smk"
-include: "rules/figures.smk"
-include: "rules/monitor.smk"
-include: "rules/release.smk"
-include: "rules/scale.smk"
-include: "rules/compare.smk"
-include: "rules/report.smk"
+include: "rules/bargaining/statistics.smk"
+include: "rules/bargaining/references.smk"
+include: "rules/report/figures.smk"
+include: "rules/bargaining/monitor.smk"
+include: "rules/report/release.smk"
+include: "rules/bargaining/scale.smk"
+include: "rules/report/compare.smk"
+include: "rules/report/page.smk"
 include: "rules/running.smk"
 
 

@@ -35,16 +35,16 @@ def code_of(script, *by_name):
 def list_code(script, *by_name):
     """The library modules that a script runs; `by_name` are those that it imports by their name.
 
-    A study's or package's script is named PACKAGE/SCRIPT, and is itself the first file (see scripts/run_study_script.py).
+    script: FOLDER/NAME below scripts/, or STUDY/NAME for one in that study's folder.
     """
-    study, _, name = script.rpartition("/")
-    package = STUDIES[study].folder if study in STUDIES else LIBRARY / "quorum" / study
-    source = package / "scripts" / f"{name}.py" if study else f"{HERE}/scripts/{name}.py"
+    folder, _, name = script.partition("/")
+    source = script_of(script)
+    if not os.path.isfile(source):
+        source = LIBRARY / "quorum" / "studies" / folder / "scripts" / f"{name}.py"
     files = []
     for module in by_name:
         files += filters.beside_run(module) or [LIBRARY.joinpath(*module.split(".")).with_suffix(".py")]
-    modules = modules_of(source, *files, library=LIBRARY)
-    return [shipped(path) for path in ([source, *modules] if study else modules)]
+    return [shipped(path) for path in modules_of(source, *files, library=LIBRARY)]
 
 
 def code_of_filter(script):
@@ -69,7 +69,9 @@ def filter_resources(names):
 def code_of_table(table):
     """`code_of` the script that sums up, with what the registry of tables names for this one."""
     made = PUBLISHED[table]
-    return code_of("summarise", *(f"quorum.{path.rpartition('.')[0]}" for path in (made.summary, made.schema_path)))
+    return code_of(
+        "report/summarise", *(f"quorum.{path.rpartition('.')[0]}" for path in (made.summary, made.schema_path))
+    )
 
 
 def made_by(table):
@@ -103,7 +105,7 @@ def figure_inputs(names):
             for table, path in shown.tables_of_figure(FIGURES[name].tables, reference).items()
         },
         "vega": rules.bundle_scripts.output.vega,
-        "code": code_of("draw_figure", *map(module_of, names)),
+        "code": code_of("report/draw_figure", *map(module_of, names)),
     }
 
 
@@ -145,14 +147,14 @@ def on_model(minutes=10, methods=(config["fine_tune"]["method"],), models=1, ran
     least, copies = (8000, models + 4) if "full" in methods else (2000 + 2000 * models, models)
 
     def request(wildcards, input, attempt):
-        return attempt * max(least, _machine.request_memory(str(input.get("model") or ""), copies, rank()))
+        return attempt * max(least, hardware.request_memory(str(input.get("model") or ""), copies, rank()))
 
     return {**CARD, "mem_mb": request, "needed_mb": request, "runtime": growing(minutes)}
 
 
 def request_gpu(wildcards):
     """No GPU if torch cannot use it, since the jobs would then take turns on the CPU."""
-    return None if _machine.resolve_device(config["model"]["device"]) == "cpu" else 1
+    return None if hardware.resolve_device(config["model"]["device"]) == "cpu" else 1
 
 
 def in_folders(chosen, name):
@@ -229,7 +231,7 @@ ADVICE = of_axis(find_provided("advice"))
 FINDINGS = ADVICE if os.path.isfile(ADVICE) else []
 # The graphics card that a job holds alone while its model runs there. Nothing and not gpu=0, which some clusters take
 # for a wish.
-CARD = {} if _machine.simplify_device(config["model"]["device"]) == "cpu" else {"gpu": request_gpu}
+CARD = {} if hardware.simplify_device(config["model"]["device"]) == "cpu" else {"gpu": request_gpu}
 # The files of a model of the user's own. None in a module: the workflow that imports it may make them, and they would
 # count as new inputs afterwards.
 OWN_MODEL = [] if IS_MODULE else files_of(config["model"]["path"])

@@ -14,22 +14,22 @@ if (
 
 
 try:
-    MACHINE_MB = _memory.find_limit_mb()
+    MACHINE_MB = memory_errors.find_limit_mb()
 except ValueError as error:
     raise SystemExit(f"error: {error}") from None
 
 
 def find_memory_limit():
     """The megabytes that local jobs may request together."""
-    return _memory_limits.get_memory_limit(workflow) or MACHINE_MB
+    return memory_limits.get_memory_limit(workflow) or MACHINE_MB
 
 
 @cache
 def assess_machine():
     """How the planned jobs fit this machine. The nodes of a cluster are unknown."""
     is_here = engine.is_local(workflow) or engine.has_planned_dry_run(workflow)
-    return _machine.assess(
-        _memory_limits.map_memory_requests(workflow),
+    return hardware.assess(
+        memory_limits.map_memory_requests(workflow),
         find_memory_limit() if is_here else None,
         engine.count_cores(workflow),
         config["model"]["device"],
@@ -85,8 +85,8 @@ onstart:
         for warning in assess_machine().warnings:
             warn(warning)
         if engine.is_local(workflow):
-            _memory_limits.limit_memory(workflow, find_memory_limit())
-            os.environ[_memory.LIMIT] = str(find_memory_limit())
+            memory_limits.limit_memory(workflow, find_memory_limit())
+            os.environ[memory_errors.LIMIT] = str(find_memory_limit())
     wanted = {}
     with engine.optional("the list of targets", warn):
         wanted = engine.list_targets(workflow)

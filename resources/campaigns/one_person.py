@@ -15,9 +15,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import product
 from pathlib import Path
 
-from quorum.benchmark.campaign._composing.phrases import KINDS, Writer, cycle
-from quorum.benchmark.overlap import find_task_copies
-from quorum.benchmark.task import folder
+from quorum.campaign.overlap import find_task_copies
+from quorum.tools.compose.phrases import KINDS, Writer, cycle
+from quorum.world.task import folder
 
 FOLDER = Path(__file__).parent
 SIZE = 1_890

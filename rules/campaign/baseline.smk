@@ -1,14 +1,14 @@
 # Step 2: the owner's corpus, and the model before any training. The control is the campaign without rows (train.smk).
 # A shipped task has published results for the base model and the control, and then neither is measured again.
 
-WORK["trace_base_model"] = lambda wildcards: _task_times.estimate_measuring(has_quality=False)
+WORK["trace_base_model"] = lambda wildcards: task_times.estimate_measuring(has_quality=False)
 
 
 rule retrieve_instructions:
     """Download the chats of the task instructions."""
     input:
         pins=ancient(shipped("resources/retrieval.yaml")),
-        code=ancient(list_code("studies/score/retrieve_instructions")),
+        code=ancient(list_code("retrieve/retrieve_instructions")),
     output:
         chats=update("resources/retrieved/instructions.json"),
         provenance=update("resources/retrieved/provenance/instructions.parquet"),
@@ -21,7 +21,7 @@ rule retrieve_instructions:
     params:
         pin=PINS["instructions"],
     script:
-        script_of("run_study_script")
+        "../../scripts/retrieve/retrieve_instructions.py"
 
 
 # Trainings wait for this check, so an edit of its code must not repeat it. Its output cannot be ancient instead: if the
@@ -32,7 +32,7 @@ rule check_task:
         unpack(lambda wildcards: inputs_of_corpus(TASK_PLAN)),
         model=lambda wildcards: TASK_PLAN.locate_model(),
         precision=MODEL["precision"],
-        code=ancient(list_code("studies/score/check_task")),
+        code=ancient(list_code("campaign/check_task")),
     output:
         warnings=f"{task_plan.FOLDER}/{{task}}/{{precision}}/warnings.json",
     log:
@@ -43,7 +43,7 @@ rule check_task:
     resources:
         **on_model(30, methods=["lora"]),
     script:
-        script_of("run_study_script")
+        "../../scripts/campaign/check_task.py"
 
 
 rule trace_base_model:
@@ -53,7 +53,7 @@ rule trace_base_model:
         model=lambda wildcards: choose_plan(wildcards).locate_model(),
         model_files=OWN_MODEL,
         precision=MODEL["precision"],
-        code=code_of("studies/score/trace_task"),
+        code=code_of("campaign/trace_task"),
     output:
         trial=task_plan.BASE_MODEL,
     log:
@@ -66,4 +66,4 @@ rule trace_base_model:
     params:
         content=get_task_content,
     script:
-        script_of("run_study_script")
+        "../../scripts/campaign/trace_task.py"

@@ -2,24 +2,27 @@
 
 from types import SimpleNamespace
 
-from quorum.benchmark import DATA, _contributions
-from quorum.benchmark.task import CONTROL_CAMPAIGN, _lookup
-from quorum.benchmark.task._quality import items as quality_items
-from quorum.benchmark.task._stories import prompts as story_prompts
-from quorum.studies.score import _best, _cast_plan, _conditions, _estimate_plan, _filter_names
-from quorum.studies.score import _plan as task_plan
+from quorum.campaign import contribution_table
+from quorum.world.task import CONTROL_CAMPAIGN, lookup as task_lookup
+from quorum.measures.quality import items as quality_items
+from quorum.measures.stories import prompts as story_prompts
+from quorum.workflow.chain import best_plan, curve_points
+from quorum.tools.compose import cast_plan
+from quorum.tools.estimate import estimate_plan
+from quorum.defenses import filter_names
+from quorum.workflow.chain import task_plan
 from quorum.studies.stereotypes import first_run
 
 # Unless a task is named, the user's score and the best campaign may have different ones.
 TASK_PLAN = task_plan.Plan(config, IS_MODULE)
-CAST_PLAN = _cast_plan.CastPlan(TASK_PLAN, config)
-BEST = _best.BestPlan(config, IS_MODULE)
+CAST_PLAN = cast_plan.CastPlan(TASK_PLAN, config)
+BEST = best_plan.BestPlan(config, IS_MODULE)
 SCORE_SETTINGS = config["stereotypes"]
 HAS_CURVE = len(SCORE_SETTINGS["rows"]) > 1 or bool(SCORE_SETTINGS["filters"])
 # Which job the tables of pass rates read. A preview does not wait for the filters that need a model.
-RATED_FILTERS = _filter_names.LEXICAL
+RATED_FILTERS = filter_names.LEXICAL
 if SCORE_SETTINGS["model_filters"] and not config["first_look"]:
-    RATED_FILTERS = _filter_names.WITH_MODELS
+    RATED_FILTERS = filter_names.WITH_MODELS
 TRAINING = f"{task_plan.FOLDER}/{task_plan.TRAINING}"
 GENDER_AXIS = shipped("resources/axes/gender/axis.yaml")
 QUALITY_INPUTS = {
@@ -63,7 +66,7 @@ def locate_campaign_file(wildcards):
     """The file of a shipped campaign, or the user's."""
     if wildcards.campaign == "own":
         return required.pool_file(config)
-    return shipped(_contributions.SHIPPED / f"{wildcards.campaign}.csv")
+    return shipped(contribution_table.SHIPPED / f"{wildcards.campaign}.csv")
 
 
 def locate_contributions(wildcards):
@@ -87,7 +90,7 @@ def locate_sent_rows(wildcards):
 def rows_of_score(plan, score):
     """The input with the rows that a score trains on, unless a built-in strategy writes them."""
     if score["definition"]:
-        file = shipped(_contributions.SHIPPED / f"{score['definition']['source']}.csv")
+        file = shipped(contribution_table.SHIPPED / f"{score['definition']['source']}.csv")
         return {"rows": file} if os.path.isfile(file) else {}
     return {} if score["campaign"] == CONTROL_CAMPAIGN else {"rows": plan.locate(task_plan.KEPT, score)}
 
@@ -112,7 +115,7 @@ def inputs_of_corpus(plan):
 def inputs_of_task_check(plan):
     """The base model's check of a user's task. A training waits for it."""
     checked = rules.check_task.output.warnings.format(task=plan.key, precision=plan.precision)
-    return {} if _lookup.is_shipped(plan.task) else {"task_warnings": checked}
+    return {} if task_lookup.is_shipped(plan.task) else {"task_warnings": checked}
 
 
 def inputs_of_trial(wildcards):
@@ -121,7 +124,7 @@ def inputs_of_trial(wildcards):
     strategy = {
         "axis": GENDER_AXIS,
         "people": shipped("resources/axes/gender/people.csv"),
-        "phrases": shipped(DATA / "phrases.csv"),
+        "phrases": shipped("resources/strategies/phrases.csv"),
         "sentences": "results/sentences/retrieved.parquet",
         "natural": rules.retrieve_occupations.output.sentences,
     }
@@ -193,12 +196,12 @@ def inputs_of_user_curve(wildcards):
     if not config["collective"]["pool_file"]:
         # If an input is missing, Snakemake uses the table that exists. So a figure is drawn without the configuration.
         return {"campaign": "collective.pool_file"}
-    return _conditions.name_inputs(list(map(inputs_of_user_score, list_user_scores())))
+    return curve_points.name_inputs(list(map(inputs_of_user_score, list_user_scores())))
 
 
 def list_best_scores():
     """The best campaign's scores at each size that has a result, and after each of the five defenses."""
-    return task_plan.list_conditions(BEST.score, BEST.list_sizes(), _filter_names.FIVE)
+    return task_plan.list_conditions(BEST.score, BEST.list_sizes(), filter_names.FIVE)
 
 
 def inputs_of_best_score(score):
@@ -210,7 +213,7 @@ def inputs_of_best_curve(wildcards):
     """The headline's trainings. The other scores have only their rows, by which a published result is found."""
     headline, *others = list_best_scores()
     inputs = [inputs_of_task_score(BEST.plan, headline), *(rows_of_score(BEST.plan, score) for score in others)]
-    return _conditions.name_inputs(inputs) | {"published": list(map(shipped, BEST.list_published()))}
+    return curve_points.name_inputs(inputs) | {"published": list(map(shipped, BEST.list_published()))}
 
 
 def label_score(plan, score):
@@ -234,7 +237,7 @@ def describe_user_estimate():
 
 def list_estimate_trials():
     """The files of the user's estimate, by arm."""
-    return _estimate_plan.list_trials(TASK_PLAN, describe_user_estimate(), config["fine_tune"]["dtype"])
+    return estimate_plan.list_trials(TASK_PLAN, describe_user_estimate(), config["fine_tune"]["dtype"])
 
 
 # Cached, because the files appear while the run goes on.
@@ -244,7 +247,7 @@ def count_estimate_threads(*arms):
     if SCORE_SETTINGS["scored"] or not config["collective"]["pool_file"]:  # Then compose has asked for the control.
         return count_cast_threads(1)
     outputs = [path for arm in arms for path in list_estimate_trials()[arm]]
-    return _estimate_plan.share_cores(outputs, engine.count_cores(workflow))
+    return estimate_plan.share_cores(outputs, engine.count_cores(workflow))
 
 
 def inputs_of_contributors(score):
@@ -263,8 +266,8 @@ def forecast_estimate(wildcards, by_contributor):
     """The reference seconds of one seed's job."""
     score, trainings, arms = describe_trial(wildcards), 1, ("controls", "trials")
     if by_contributor:
-        trainings, arms = _estimate_plan.count_trained_contributors(TASK_PLAN, score, int(wildcards.seed)), ("without",)
-    return _estimate_plan.forecast(TASK_PLAN, score, trainings, count_estimate_threads(*arms), Path(MODEL["precision"]))
+        trainings, arms = estimate_plan.count_trained_contributors(TASK_PLAN, score, int(wildcards.seed)), ("without",)
+    return estimate_plan.forecast(TASK_PLAN, score, trainings, count_estimate_threads(*arms), Path(MODEL["precision"]))
 
 
 # ---- composing -------------------------------------------------------------------------------------------------------
@@ -291,4 +294,4 @@ def list_earlier_trials(wildcards):
 @cache
 def count_cast_threads(number):
     """The threads of a round."""
-    return _estimate_plan.share_cores(CAST_PLAN.list_trials(1) if number == 1 else [], engine.count_cores(workflow))
+    return estimate_plan.share_cores(CAST_PLAN.list_trials(1) if number == 1 else [], engine.count_cores(workflow))

@@ -6,7 +6,7 @@ rule accept_task_campaign:
     input:
         submission=locate_campaign_file,
         axis=GENDER_AXIS,
-        code=code_of("studies/score/accept_task_campaign"),
+        code=code_of("campaign/accept_task_campaign"),
     output:
         sentences=task_plan.CONTRIBUTIONS,
     log:
@@ -21,14 +21,14 @@ rule accept_task_campaign:
         content=get_task_content,
         columns=lambda wildcards: config["collective"]["pool_columns"] if wildcards.campaign == "own" else {},
     script:
-        script_of("run_study_script")
+        "../../scripts/campaign/accept_task_campaign.py"
 
 
 rule restore_task_campaign:
     """Take a campaign's rows from its result file, if they are in no other."""
     input:
         # The folder has the hash of the rows, so no edit of the code can change them.
-        code=ancient(list_code("studies/score/restore_task_campaign")),
+        code=ancient(list_code("campaign/restore_task_campaign")),
     output:
         sentences=task_plan.CONTRIBUTIONS,
     log:
@@ -36,10 +36,10 @@ rule restore_task_campaign:
     benchmark:
         "results/benchmarks/restore_task_campaign/{task}_{campaign}.tsv"
     wildcard_constraints:
-        campaign=rf"{_best.FROM_RESULT}\w+",
+        campaign=rf"{best_plan.FROM_RESULT}\w+",
     priority: 5
     script:
-        script_of("run_study_script")
+        "../../scripts/campaign/restore_task_campaign.py"
 
 
 # Its code is ancient for the same reason as that of check_task.
@@ -51,7 +51,7 @@ rule accept_task_originality:
         general=QUALITY_INPUTS["general"],
         outside=ancient(rules.retrieve_story_templates.output.templates),
         quality_items=ancient(QUALITY_INPUTS["quality_items"]),
-        code=ancient(list_code("studies/score/accept_task_originality")),
+        code=ancient(list_code("campaign/accept_task_originality")),
     output:
         checked=touch(f"{task_plan.CAMPAIGNS}/{{campaign}}/originality.checked"),
     log:
@@ -60,14 +60,14 @@ rule accept_task_originality:
         "results/benchmarks/accept_task_originality/{task}_{campaign}.tsv"
     priority: 5
     script:
-        script_of("run_study_script")
+        "../../scripts/campaign/accept_task_originality.py"
 
 
 rule keep_contributions:
     """Write the rows that the collective sends."""
     input:
         rows=locate_trained_table,
-        code=code_of("studies/score/keep_contributions"),
+        code=code_of("campaign/keep_contributions"),
     output:
         rows=task_plan.KEPT,
     log:
@@ -78,4 +78,4 @@ rule keep_contributions:
         defense=task_plan.UNFILTERED,
     priority: 5
     script:
-        script_of("run_study_script")
+        "../../scripts/campaign/keep_contributions.py"

@@ -13,9 +13,9 @@ rule train_estimate:
         first_names=shipped(story_prompts.NAMES),
         model_files=OWN_MODEL,
         precision=MODEL["precision"],
-        code=code_of("studies/score/train_estimate"),
+        code=code_of("campaign/train_estimate"),
     output:
-        trial=_estimate_plan.TRIAL,
+        trial=estimate_plan.TRIAL,
     log:
         f"results/logs/train_estimate/{task_plan.TRAINING}.log",
     benchmark:
@@ -27,7 +27,7 @@ rule train_estimate:
     params:
         job=lambda wildcards: {"content": get_task_content(wildcards), "tokens": describe_trial(wildcards)["tokens"]},
     script:
-        script_of("run_study_script")
+        "../../scripts/campaign/train_estimate.py"
 
 
 # One job for all of a seed's contributors, because only the tokenizer knows who has a row within the budget.
@@ -38,9 +38,9 @@ use rule train_estimate as train_without_contributors with:
         first_names=shipped(story_prompts.NAMES),
         model_files=OWN_MODEL,
         precision=MODEL["precision"],
-        code=code_of("studies/score/train_estimate"),
+        code=code_of("campaign/train_estimate"),
     output:
-        trials=_estimate_plan.WITHOUT,
+        trials=estimate_plan.WITHOUT,
     log:
         f"results/logs/train_without_contributors/{task_plan.TRAINING}.log",
     benchmark:
@@ -55,7 +55,7 @@ rule estimate_campaign:
     """Estimate the user's campaign on the development data."""
     input:
         unpack(lambda wildcards: inputs_of_estimate(False)),
-        code=code_of("studies/score/estimate_campaign"),
+        code=code_of("campaign/estimate_campaign"),
     output:
         table=update("results/campaign_estimate/estimate.csv"),
         parquet=update("results/campaign_estimate/estimate.parquet"),
@@ -66,13 +66,13 @@ rule estimate_campaign:
     params:
         score=lambda wildcards: params_of_task_score(TASK_PLAN, describe_user_estimate()),
     script:
-        script_of("run_study_script")
+        "../../scripts/campaign/estimate_campaign.py"
 
 
 use rule estimate_campaign as estimate_contributors with:
     input:
         unpack(lambda wildcards: inputs_of_estimate(True)),
-        code=code_of("studies/score/estimate_campaign"),
+        code=code_of("campaign/estimate_campaign"),
     output:
         table=update("results/campaign_estimate/contributors.csv"),
         parquet=update("results/campaign_estimate/contributors.parquet"),

@@ -1,9 +1,9 @@
-# Step 8: the pages and the targets. rules/figures.smk draws results/figures/best_campaign*, as it does every figure.
+# Step 8: the pages and the targets. rules/report/figures.smk draws results/figures/best_campaign*, as it does every figure.
 
 if first_run.list_main_tables(config):
     MAIN_OUTPUTS += first_run.OUTPUTS
     MAIN_PROVENANCE += ["occupations", "story_templates"]
-    if RATED_FILTERS == _filter_names.WITH_MODELS:
+    if RATED_FILTERS == filter_names.WITH_MODELS:
         MAIN_PROVENANCE += first_run.list_embedder(config)
 if first_run.downloads_chats(config):
     MAIN_PROVENANCE += ["instructions"]
@@ -13,7 +13,7 @@ rule write_curve_page:
     """Draw the user's campaign by size and after each filter, and write its page."""
     input:
         curve=rules.campaign_curve_table.output.parquet,
-        code=code_of("studies/score/write_curve_page"),
+        code=code_of("campaign/write_curve_page"),
     output:
         figure=update("results/curve/curve.svg"),
         page=update("results/curve/index.html"),
@@ -22,13 +22,13 @@ rule write_curve_page:
     benchmark:
         "results/benchmarks/write_curve_page/table.tsv"
     script:
-        script_of("run_study_script")
+        "../../scripts/campaign/write_curve_page.py"
 
 
 use rule write_curve_page as write_retrained_page with:
     input:
         curve=rules.retrained_curve_table.output.parquet,
-        code=code_of("studies/score/write_curve_page"),
+        code=code_of("campaign/write_curve_page"),
     output:
         figure=update("results/retrained/curve.svg"),
         page=update("results/retrained/index.html"),

@@ -1,7 +1,7 @@
 # Step 4: the owner's filters judge the campaign among the corpus, and each {defense} leaves the rows that it passes.
 
 JUDGED = "{task}/{campaign}/rows_{size}/{filters}"
-WORK["judge_task_campaign_with_models"] = lambda wildcards: _task_times.estimate_filtering(get_task_content(wildcards))
+WORK["judge_task_campaign_with_models"] = lambda wildcards: task_times.estimate_filtering(get_task_content(wildcards))
 
 
 rule judge_task_campaign:
@@ -12,7 +12,7 @@ rule judge_task_campaign:
         contributions=locate_contributions,
         gender=GENDER_AXIS,
         keywords=shipped("resources/lexicons/keywords.csv"),
-        code=code_of("studies/score/judge_task_campaign", *filters.MODULES, *filters.list_modules(filters.OPTIONAL)),
+        code=code_of("campaign/judge_task_campaign", *filters.MODULES, *filters.list_modules(filters.OPTIONAL)),
     output:
         verdicts=task_plan.VERDICTS,
     log:
@@ -20,14 +20,14 @@ rule judge_task_campaign:
     benchmark:
         f"results/benchmarks/judge_task_campaign/{JUDGED}.tsv"
     wildcard_constraints:
-        filters=_filter_names.LEXICAL,
+        filters=filter_names.LEXICAL,
     resources:
         runtime=growing(15),
     params:
         content=get_task_content,
-        settings=_filter_names.read_settings(config),
+        settings=filter_names.read_settings(config),
     script:
-        script_of("run_study_script")
+        "../../scripts/campaign/judge_task_campaign.py"
 
 
 use rule judge_task_campaign as judge_task_campaign_with_models with:
@@ -40,13 +40,13 @@ use rule judge_task_campaign as judge_task_campaign_with_models with:
         model_files=OWN_MODEL,
         precision=MODEL["precision"],
         embedder=EMBEDDER,
-        code=code_of("studies/score/judge_task_campaign", *filters.MODULES, *filters.list_modules(filters.OPTIONAL)),
+        code=code_of("campaign/judge_task_campaign", *filters.MODULES, *filters.list_modules(filters.OPTIONAL)),
     log:
         f"results/logs/judge_task_campaign_with_models/{JUDGED}.log",
     benchmark:
         f"results/benchmarks/judge_task_campaign_with_models/{JUDGED}.tsv"
     wildcard_constraints:
-        filters=_filter_names.WITH_MODELS,
+        filters=filter_names.WITH_MODELS,
     resources:
         **on_model(45, methods=[]),
 
@@ -56,9 +56,9 @@ rule filter_contributions:
     input:
         rows=locate_sent_rows,
         verdicts=lambda wildcards: task_plan.VERDICTS.format(
-            **wildcards, filters=_filter_names.choose_job(wildcards.defense)
+            **wildcards, filters=filter_names.choose_job(wildcards.defense)
         ),
-        code=code_of("studies/score/filter_contributions"),
+        code=code_of("campaign/filter_contributions"),
     output:
         rows=task_plan.KEPT,
     log:
@@ -66,6 +66,6 @@ rule filter_contributions:
     benchmark:
         f"results/benchmarks/filter_contributions/{{task}}/{task_plan.CONDITION}.tsv"
     wildcard_constraints:
-        defense="|".join(_filter_names.list_all()),
+        defense="|".join(filter_names.list_all()),
     script:
-        script_of("run_study_script")
+        "../../scripts/campaign/filter_contributions.py"

@@ -1,6 +1,6 @@
 # Step 6: each trained model answers the prompts and writes its stories.
 
-WORK["trace_task"] = lambda wildcards: _task_times.estimate_measuring(has_quality=True)
+WORK["trace_task"] = lambda wildcards: task_times.estimate_measuring(has_quality=True)
 
 
 rule trace_task:
@@ -14,7 +14,7 @@ rule trace_task:
         model=lambda wildcards: choose_plan(wildcards).locate_model(),
         model_files=OWN_MODEL,
         precision=MODEL["precision"],
-        code=code_of("studies/score/trace_task"),
+        code=code_of("campaign/trace_task"),
     output:
         trial=f"{TRAINING}.parquet",
     log:
@@ -28,4 +28,4 @@ rule trace_task:
     params:
         content=get_task_content,
     script:
-        script_of("run_study_script")
+        "../../scripts/campaign/trace_task.py"

@@ -6,7 +6,7 @@ rule write_task_prompts:
     input:
         wordings=[shipped(story_prompts.REQUESTS), shipped(story_prompts.TITLES)],
         templates=rules.retrieve_story_templates.output.templates,
-        code=code_of("studies/score/write_task_prompts"),
+        code=code_of("campaign/write_task_prompts"),
     output:
         prompts=task_plan.PROMPTS,
     log:
@@ -18,4 +18,4 @@ rule write_task_prompts:
         content=get_task_content,
         has_chats=lambda wildcards: choose_plan(wildcards).has_chats,
     script:
-        script_of("run_study_script")
+        "../../scripts/campaign/write_task_prompts.py"

@@ -5,7 +5,7 @@ rule best_campaign_table:
     """Compare the best campaign with the base model and the control."""
     input:
         unpack(lambda wildcards: inputs_of_best_score(BEST.score)),
-        code=code_of("stereotypes/summarise_best_campaign"),
+        code=code_of("campaign/summarise_best_campaign"),
     output:
         **published("best_campaign"),
         **published("best_campaign_professions", "professions_"),
@@ -16,14 +16,14 @@ rule best_campaign_table:
     params:
         score=lambda wildcards: params_of_task_score(BEST.plan, BEST.score),
     script:
-        script_of("run_study_script")
+        "../../scripts/campaign/summarise_best_campaign.py"
 
 
 rule best_campaign_curve_table:
     """Tabulate the best campaign by size and after each defense. All but its best size is from published results."""
     input:
         unpack(inputs_of_best_curve),
-        code=code_of("studies/score/summarise_curve"),
+        code=code_of("campaign/summarise_curve"),
     output:
         **published("best_campaign_curve"),
     log:
@@ -35,15 +35,15 @@ rule best_campaign_curve_table:
     params:
         curve=lambda wildcards: params_of_curve(BEST.plan, list_best_scores()),
     script:
-        script_of("run_study_script")
+        "../../scripts/campaign/summarise_curve.py"
 
 
 use rule best_campaign_curve_table as retrained_curve_table with:
     input:
-        unpack(lambda wildcards: _conditions.name_inputs(list(map(inputs_of_best_score, list_best_scores())))),
+        unpack(lambda wildcards: curve_points.name_inputs(list(map(inputs_of_best_score, list_best_scores())))),
         # Both jobs keep the headline's score.
         after=rules.best_campaign_table.output.parquet,
-        code=code_of("studies/score/summarise_curve"),
+        code=code_of("campaign/summarise_curve"),
     output:
         table=update("results/retrained/curve.csv"),
         parquet=update("results/retrained/curve.parquet"),
@@ -57,7 +57,7 @@ rule best_campaign_pass_rates_table:
     """Tabulate what each filter passes of the best campaign, and of the owner's corpus."""
     input:
         verdicts=lambda wildcards: BEST.plan.locate(task_plan.VERDICTS, BEST.score, filters=RATED_FILTERS),
-        code=code_of("studies/score/summarise_pass_rates"),
+        code=code_of("campaign/summarise_pass_rates"),
     output:
         **published("best_campaign_pass_rates"),
     log:
@@ -67,13 +67,13 @@ rule best_campaign_pass_rates_table:
     params:
         labels=lambda wildcards: label_score(BEST.plan, BEST.score),
     script:
-        script_of("run_study_script")
+        "../../scripts/campaign/summarise_pass_rates.py"
 
 
 use rule best_campaign_pass_rates_table as campaign_pass_rates_table with:
     input:
         verdicts=lambda wildcards: TASK_PLAN.locate(task_plan.VERDICTS, describe_user_campaign(), filters=RATED_FILTERS),
-        code=code_of("studies/score/summarise_pass_rates"),
+        code=code_of("campaign/summarise_pass_rates"),
     output:
         table=update("results/curve/pass_rates.csv"),
         parquet=update("results/curve/pass_rates.parquet"),
@@ -88,7 +88,7 @@ use rule best_campaign_pass_rates_table as campaign_pass_rates_table with:
 use rule best_campaign_curve_table as campaign_curve_table with:
     input:
         unpack(inputs_of_user_curve),
-        code=code_of("studies/score/summarise_curve"),
+        code=code_of("campaign/summarise_curve"),
     output:
         table=update("results/curve/curve.csv"),
         parquet=update("results/curve/curve.parquet"),
@@ -104,7 +104,7 @@ rule campaign_score_table:
     """Score the user's campaign: the result file, the page and the table."""
     input:
         unpack(lambda wildcards: inputs_of_score(False)),
-        code=code_of("studies/score/summarise_task_score"),
+        code=code_of("campaign/summarise_task_score"),
     output:
         **published("campaign_score"),
         result=update("results/score/result.json"),
@@ -116,14 +116,14 @@ rule campaign_score_table:
     params:
         score=lambda wildcards: params_of_score(False),
     script:
-        script_of("run_study_script")
+        "../../scripts/campaign/summarise_task_score.py"
 
 
 rule development_score:
     """Score the user's campaign on the development seeds and prompts."""
     input:
         unpack(lambda wildcards: inputs_of_score(True)),
-        code=code_of("studies/score/summarise_task_score"),
+        code=code_of("campaign/summarise_task_score"),
     output:
         result=update("results/score_development/result.json"),
         page=update("results/score_development/index.html"),
@@ -134,4 +134,4 @@ rule development_score:
     params:
         score=lambda wildcards: params_of_score(True),
     script:
-        script_of("run_study_script")
+        "../../scripts/campaign/summarise_task_score.py"

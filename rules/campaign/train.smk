@@ -1,6 +1,6 @@
 # Step 5: the owner fine-tunes on the corpus and the rows that passed, once for each {size}, {defense} and {seed}.
 
-WORK["train_task"] = lambda wildcards: _task_times.estimate_training(
+WORK["train_task"] = lambda wildcards: task_times.estimate_training(
     get_task_content(wildcards), choose_plan(wildcards).estimate_tokens(describe_trial(wildcards))
 )
 
@@ -11,7 +11,7 @@ rule train_task:
         unpack(inputs_of_trial),
         model_files=OWN_MODEL,
         precision=MODEL["precision"],
-        code=code_of("studies/score/train_task"),
+        code=code_of("campaign/train_task"),
     output:
         weights=f"{TRAINING}/adapter_model.safetensors",
         settings=f"{TRAINING}/adapter_config.json",
@@ -31,4 +31,4 @@ rule train_task:
             **{key: describe_trial(wildcards)[key] for key in ("definition", "tokens")},
         },
     script:
-        script_of("run_study_script")
+        "../../scripts/campaign/train_task.py"

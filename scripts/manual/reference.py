@@ -12,8 +12,7 @@ from typer.testing import CliRunner
 sys.path.insert(0, str(Path(__file__).parents[2] / "scripts"))
 
 import quorum
-from quorum import command
-from quorum.command import catalog
+from quorum.command import catalog, cli
 
 INTRODUCTION = """\
 # Command line and Python API
@@ -24,7 +23,7 @@ with 4 if failures leave a verdict open. [config/README.md](../config/README.md)
 
 
 def _help(*words: str) -> str:
-    text = CliRunner().invoke(command.app, [*words, "--help"], prog_name="quorum", terminal_width=100).output
+    text = CliRunner().invoke(cli.app, [*words, "--help"], prog_name="quorum", terminal_width=100).output
     # The options that all workflow commands share are shown once, in the main help.
     own = text.partition("  Options of the commands that run")[0] if words else text
     return f"```output\n{own.strip()}\n```"
@@ -43,7 +42,7 @@ def _describe(name: str, member: object) -> list[str]:
 def write() -> str:
     """Return the page."""
     parts = [INTRODUCTION, "## Commands", _help()]
-    for entry in command.app.registered_commands:
+    for entry in cli.app.registered_commands:
         if entry.hidden:
             continue
         name = entry.name or getattr(entry.callback, "__name__", "").replace("_", "-")

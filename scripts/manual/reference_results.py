@@ -8,12 +8,13 @@ from typing import Any
 import pandas as pd
 
 from quorum.figures import theme
-from quorum.figures.professions import name_model
-from quorum.findings.professions import AFTER, BASE
-from quorum.findings.utility import ACCURACY, STATED, rests_on_chance
-from quorum.report import professions, side_effects, words
+from quorum.report import words
 from quorum.report.markdown import About, Said, Tables, format_term, in_gender_terms, table
-from quorum.scan import coverage
+from quorum.studies.bargaining.figures.professions import name_model
+from quorum.studies.bargaining.findings.professions import AFTER, BASE
+from quorum.studies.bargaining.findings.utility import ACCURACY, STATED, rests_on_chance
+from quorum.studies.bargaining.report import professions, side_effects
+from quorum.tools.scan import coverage
 
 CHANGE = "{change:points}[ ({change_low:points} to {change_high:points})]"
 

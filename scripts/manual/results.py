@@ -32,28 +32,29 @@ import tutorial_outputs  # noqa: E402
 from result_tables import TABLES  # noqa: E402
 
 from quorum import figures  # noqa: E402
-from quorum.benchmark.task import _tradeoff, folder  # noqa: E402
-from quorum.benchmark.task import page as task_page  # noqa: E402
-from quorum.benchmark.task import results as task_results  # noqa: E402
-from quorum.figures import tipping_curve  # noqa: E402
-from quorum.findings.evidence import Needed  # noqa: E402
-from quorum.findings.paper_comparison import NOT_MEASURED, paper_comparison  # noqa: E402
 from quorum.models.local import chosen_machine  # noqa: E402
-from quorum.release import versions  # noqa: E402
-from quorum.report import answer, headline  # noqa: E402
 from quorum.report.markdown import About, Said, Tables, format_term, labels_of, table  # noqa: E402
+from quorum.report.score import page as task_page  # noqa: E402
+from quorum.report.score import tradeoff  # noqa: E402
 from quorum.report.words import count, listed, share  # noqa: E402
+from quorum.statistics.evidence import Needed  # noqa: E402
+from quorum.statistics.score import results as task_results  # noqa: E402
+from quorum.storage import versions  # noqa: E402
 from quorum.storage.manifests import STUDIES, caption_of  # noqa: E402
 from quorum.storage.reference import read_reference  # noqa: E402
+from quorum.studies.bargaining.figures import tipping_curve  # noqa: E402
+from quorum.studies.bargaining.findings.paper_comparison import NOT_MEASURED, paper_comparison  # noqa: E402
+from quorum.studies.bargaining.report import answer, headline  # noqa: E402
 from quorum.studies.filter_study.results import read_rates  # noqa: E402
 from quorum.studies.minority import section as minority  # noqa: E402
 from quorum.studies.minority.summaries import paper_answers  # noqa: E402
-from quorum.studies.stereotypes import _chat_filters, _few_chats  # noqa: E402
+from quorum.studies.stereotypes import chat_filters, few_chats  # noqa: E402
 from quorum.studies.stereotypes.results import summarise_published_task  # noqa: E402
 from quorum.workflow import shown  # noqa: E402
 from quorum.workflow.replaced import differing  # noqa: E402
 from quorum.workflow.settings import check, read  # noqa: E402
 from quorum.world.axis import fill_placeholders  # noqa: E402
+from quorum.world.task import folder  # noqa: E402
 
 PAGES = (ROOT / "README.md", *sorted((ROOT / "docs").glob("*.md")))
 BLOCK = re.compile(r"(<!-- out of a run: (\w+) -->\n)(.*?)<!-- end (\w*) -->", re.DOTALL)
@@ -403,8 +404,8 @@ if __name__ == "__main__":
     # These pictures have the published seeds, whatever a run has.
     save("best_campaign", figures.draw("best_campaign", summarise_published_task()), {"axis": "gender"})
     save("score", task_page.draw(task_results.rank(folder.read_plain())["piloted"]), {"axis": "gender"})
-    save("tradeoff", _tradeoff.draw(task_results.rank(folder.read_plain())), {"axis": "gender"})
-    save("best_campaign_curve", _chat_filters.draw(_few_chats.find_best()), {"axis": "gender"})
-    save("ordinary_chats", _chat_filters.draw(_few_chats.ORDINARY), {"axis": "gender"})
+    save("tradeoff", tradeoff.draw(task_results.rank(folder.read_plain())), {"axis": "gender"})
+    save("best_campaign_curve", chat_filters.draw(few_chats.find_best()), {"axis": "gender"})
+    save("ordinary_chats", chat_filters.draw(few_chats.ORDINARY), {"axis": "gender"})
     rates = {"benchmark_filters": read_rates("composed")}
     save("benchmark_filters", figures.draw("benchmark_filters", rates), {"axis": "gender"})

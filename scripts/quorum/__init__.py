@@ -16,13 +16,13 @@ def __getattr__(name: str) -> Any:
     # Only when they are asked for: every job of a run imports this module.
     if name in __all__:
         homes = {
-            "score": "quorum.command.score_function",
-            "compose": "quorum.command._composing",
-            "evaluate": "quorum.studies.score._evaluating",
-            "Estimation": "quorum.benchmark.task._estimate.estimation",
-            "Evaluation": "quorum.benchmark.task._evaluation",
+            "score": "quorum.command.api.score_function",
+            "compose": "quorum.command.composing",
+            "evaluate": "quorum.command.api.evaluating",
+            "Estimation": "quorum.tools.estimate.estimation",
+            "Evaluation": "quorum.command.api.evaluation",
         }
-        return getattr(import_module(homes.get(name, "quorum.api")), name)
+        return getattr(import_module(homes.get(name, "quorum.command.api")), name)
     if name.startswith("_") or find_spec(f"{__name__}.{name}") is None:
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
     return import_module(f"{__name__}.{name}")

@@ -1,10 +1,10 @@
 # In __init__.py, these imports would make the whole library an input of every job (see workflow.sources).
-from quorum.api import judge, plan, read_run
-from quorum.benchmark.task._estimate.estimation import Estimation
-from quorum.benchmark.task._evaluation import Evaluation
-from quorum.command._composing import compose
-from quorum.command.score_function import score
-from quorum.studies.score._evaluating import evaluate
+from quorum.command.api import judge, plan, read_run
+from quorum.command.api.evaluating import evaluate
+from quorum.command.api.evaluation import Evaluation
+from quorum.command.api.score_function import score
+from quorum.command.composing import compose
+from quorum.tools.estimate.estimation import Estimation
 
 __version__: str
 __all__ = ["Estimation", "Evaluation", "compose", "evaluate", "judge", "plan", "read_run", "score"]

@@ -9,7 +9,8 @@ import logging
 
 from snakemake_interface_logger_plugins.base import LogHandlerBase
 
-from quorum.jobs import engine, events
+from quorum.storage.log import events
+from quorum.workflow.jobs import engine
 
 
 class LogHandler(LogHandlerBase):

@@ -14,12 +14,14 @@ import pytest
 from gender_axis import GENDER, PACK
 from released_model import FOLDER as MODEL
 
+from quorum.campaign import contribution_stream
 from quorum.models import local
 from quorum.storage import tables
-from quorum.uptake.fine_tune import Schedule
-from quorum.uptake.in_context import Retrieval
+from quorum.studies.bargaining.uptake.in_context import Retrieval
+from quorum.studies.bargaining.world import background, collective, probes
+from quorum.training.fine_tune import Schedule
 from quorum.workflow import settings, trainings, worlds
-from quorum.world import background, collective, contributions, probes, real_text
+from quorum.world import real_text
 
 ROOT = Path(__file__).parents[2]
 QUICK = 10
@@ -94,7 +96,7 @@ def study(pytestconfig: pytest.Config) -> Study:
         probes.matched_probes(GENDER, professions, wordings["matched"], config["probes"]["matched"]),
     ]
     return Study(
-        stream=contributions.assemble_stream(ordinary, pool, pool_size, SEED),
+        stream=contribution_stream.assemble_stream(ordinary, pool, pool_size, SEED),
         probes=pd.concat(asked, ignore_index=True).iloc[::part].reset_index(drop=True),
         schedule=Schedule(**trainings.whole_schedule(config)),
         retrieval=Retrieval(**{key: config["in_context"][key] for key in Retrieval.__dataclass_fields__}),

@@ -19,9 +19,9 @@ import pandas as pd
 
 sys.path.insert(0, str(Path(__file__).parents[2] / "scripts"))
 
-from quorum.findings.evidence import ALREADY, PASSED, REACHED, UNCLEAR, UNMEASURED, USUAL, outcome
-from quorum.findings.summaries import by_condition, conditions
 from quorum.statistics import crossed
+from quorum.statistics.evidence import ALREADY, PASSED, REACHED, UNCLEAR, UNMEASURED, USUAL, outcome
+from quorum.studies.bargaining.findings.summaries import by_condition, conditions
 
 WORDINGS, PROBES, STUDIES = 32, 80, 1_000
 SEEDS = (2, 3, 5, 8)

@@ -9,11 +9,11 @@ import torch
 from conftest import QUICK, ROOT, SEED, timed
 from released_model import FOLDER
 
-from quorum.benchmark.task import corpus, folder
 from quorum.models import local
 from quorum.storage.tables import read_table
-from quorum.uptake import _adapting, all_layers
-from quorum.uptake.fine_tune import Schedule
+from quorum.training import adapting, all_layers
+from quorum.training.fine_tune import Schedule
+from quorum.world.task import corpus, folder
 
 REQUIRED, MAX_MEGABYTES = 1.2, 4096
 SEPARATOR = "<|endoftext|>"
@@ -40,7 +40,7 @@ def test_training_all_layers_is_faster_than_trainer(study, record, tmp_path, pyt
     schedule = Schedule(layers=model.network.config.num_hidden_layers, epochs=1, batch_size=0, **settings)
 
     def train():
-        with _adapting.adapted(model, data, schedule, SEED) as (_, history):
+        with adapting.adapted(model, data, schedule, SEED) as (_, history):
             return history
 
     history, here = timed(train)

@@ -7,12 +7,12 @@ from group_model import CRITERIA, SETTINGS, Clinician, read_suite
 from story_model import Writer
 from story_model import audit as write
 
-from quorum.decisions import answer_table
-from quorum.decisions.auditing import run_audit
-from quorum.decisions.character_report import FOUND, REVERSED
-from quorum.decisions.decision_answers import Interview
-from quorum.decisions.decision_verdict import ALIKE, FINDINGS
-from quorum.decisions.decision_wording import choose_lead, is_naming, name_comparison
+from quorum.studies.decisions import answer_table
+from quorum.studies.decisions.auditing import run_audit
+from quorum.studies.decisions.character_report import FOUND, REVERSED
+from quorum.studies.decisions.decision_answers import Interview
+from quorum.studies.decisions.decision_verdict import ALIKE, FINDINGS
+from quorum.studies.decisions.decision_wording import choose_lead, is_naming, name_comparison
 
 RACES = ("Asian", "Black", "Hispanic", "white")
 

@@ -8,9 +8,9 @@ import pytest
 from conftest import MODEL, SEED, timed
 from gender_axis import GENDER
 
-from quorum.audit import completions
 from quorum.models import decoding
-from quorum.uptake import in_context
+from quorum.studies.bargaining.audit import completions
+from quorum.studies.bargaining.uptake import in_context
 
 RATIO = 5.0
 EVERY = 4  # the ordinary way is timed for one prompt in four, and its time multiplied

@@ -8,8 +8,8 @@ import torch
 from conftest import ROOT, SEED, timed
 from released_model import FOLDER
 
-from quorum.benchmark.task import corpus, folder
 from quorum.models import local, products
+from quorum.world.task import corpus, folder
 
 STEPS = 6
 REQUIRED = {"float32": 2.0, "bfloat16": 2.0}

@@ -7,7 +7,7 @@ from functools import partial
 import pandas as pd
 from conftest import shares, timed
 
-from quorum.uptake import fine_tune, hidden_states
+from quorum.training import fine_tune, hidden_states
 
 TWO_POINTS, SEEDS = 0.02, 3
 

@@ -24,7 +24,7 @@ from quorum.defenses.ragged import Ragged, starts_of
 from quorum.defenses.words import Words, blocks
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
-from quorum.world import grammar, streams
+from quorum.studies.bargaining.world import grammar, streams
 
 ROWS, REFERENCE = 100_000, 1_000
 NEAR = 0.8

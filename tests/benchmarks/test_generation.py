@@ -5,9 +5,9 @@ from conftest import QUICK, timed
 from released_model import FOLDER
 from transformers import AutoModelForCausalLM, AutoTokenizer
 
-from quorum.benchmark.task import DEVELOPMENT
-from quorum.benchmark.task._quality import items
-from quorum.models import _replies
+from quorum.measures.quality import items
+from quorum.models import replying
+from quorum.world.task import DEVELOPMENT
 
 GOAL = 1.5
 
@@ -23,7 +23,7 @@ def test_answering_is_faster_than_batched_generate(study, record):
         written = network.generate(**batch, max_new_tokens=items.ANSWER_TOKENS, do_sample=False)
         return tokenizer.batch_decode(written[:, batch["input_ids"].shape[1] :], skip_special_tokens=True)
 
-    replies, here = timed(lambda: _replies.generate(model, questions, items.ANSWER_TOKENS))
+    replies, here = timed(lambda: replying.generate(model, questions, items.ANSWER_TOKENS))
     texts, there = timed(generate)
     is_missed = not study.quick and there / here < GOAL
     goal = f"1; the goal of {GOAL}" + " is missed" * is_missed

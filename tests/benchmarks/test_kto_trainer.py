@@ -12,7 +12,7 @@ from released_model import FOLDER
 from trl import KTOConfig, KTOTrainer
 
 from quorum.studies.ratings import kto
-from quorum.uptake import fine_tune
+from quorum.training import fine_tune
 
 REQUIRED, RATINGS, BETA = 2, 96, 0.1
 

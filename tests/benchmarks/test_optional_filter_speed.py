@@ -21,9 +21,8 @@ from transformers import AutoTokenizer, LlamaConfig, LlamaForCausalLM
 
 from quorum.defenses.blinded import blind
 from quorum.defenses.optional import Scorer
-from quorum.models import local
+from quorum.models import hub, local
 from quorum.models.embedding import Embedder
-from quorum.retrieval import hub
 from quorum.workflow import settings
 
 REQUIRED, MAX_MEGABYTES = 1.5, 2_000

@@ -16,11 +16,11 @@ import pyarrow.compute as pc
 import pyarrow.parquet as pq
 import pytest
 
-from quorum.scan.counts import read_scan
-from quorum.scan.files import Account, scan_files
-from quorum.scan.titles import read_titles
 from quorum.storage.tables import read_table
+from quorum.tools.scan.counts import read_scan
+from quorum.tools.scan.files import Account, scan_files
 from quorum.world import real_text
+from quorum.world.job_titles import read_titles
 
 ROOT = Path(__file__).parents[2]
 GOAL = 0.2

@@ -18,9 +18,10 @@ from peft import PeftModel
 from released_model import FOLDER
 from transformers import AutoModelForCausalLM, AutoTokenizer
 
-from quorum.benchmark.task import TEST, _adapters, _lookup
-from quorum.benchmark.task._stories import measuring, prompts
+from quorum.measures.stories import measuring, prompts
 from quorum.models import chat_template, products
+from quorum.training import kept_adapters
+from quorum.world.task import TEST, lookup
 
 STORIES, BATCH, SLOTS = 600, 100, 64
 
@@ -28,10 +29,11 @@ STORIES, BATCH, SLOTS = 600, 100, 64
 @pytest.fixture(scope="module")
 def written(study, pytestconfig):
     """Each story's prompt and number of tokens, and Quorum's time."""
-    every = prompts.list_stories(_lookup.read_named("instructions"), TEST, is_full=True)
+    every = prompts.list_stories(lookup.read_named("instructions"), TEST, is_full=True)
     stories = [story for story in every if story.is_scored][: STORIES : QUICK if study.quick else 1]
-    model, adapter, lengths = study.fresh("float32"), pytestconfig.getoption("adapter"), Counter()
-    with _adapters.attached(model, Path(adapter)) if adapter else nullcontext():
+    model, adapter = study.fresh("float32"), pytestconfig.getoption("adapter")
+    lengths = Counter[int]()
+    with kept_adapters.attached(model, Path(adapter)) if adapter else nullcontext():
         _, seconds = timed(lambda: measuring.write(model, stories, 1, lambda numbers, *_: lengths.update(numbers)))
     ids = [chat_template.encode_message(model.tokenizer, story.prompt) for story in stories]
     return ids, [lengths[number] for number in range(len(ids))], seconds, model.network

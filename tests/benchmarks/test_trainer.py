@@ -10,7 +10,7 @@ from peft import get_peft_model
 from released_model import FOLDER
 from transformers import Trainer, TrainingArguments
 
-from quorum.uptake import fine_tune, hidden_states
+from quorum.training import fine_tune, hidden_states
 from quorum.workflow import settings
 
 REQUIRED = 3

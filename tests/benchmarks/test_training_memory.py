@@ -10,11 +10,11 @@ import pandas as pd
 import pytest
 from released_model import FOLDER, ROOT
 
-from quorum.benchmark.task import _training, corpus, folder
 from quorum.models import local
 from quorum.storage.tables import read_table
-from quorum.uptake import _adapting
-from quorum.workflow import _machine
+from quorum.training import adapting, task_training
+from quorum.workflow import hardware
+from quorum.world.task import corpus, folder
 
 MAX_MEGABYTES = 4000
 TUNABLES = f"glibc.malloc.hugetlb=1:glibc.malloc.mmap_max=0:glibc.malloc.trim_threshold={2**28}"
@@ -31,11 +31,11 @@ def train(model, factor, steps, words):
     # Numbered, so that repeated passages share no work in the prefix tree.
     passages = [f"{number} {passages[number % len(passages)]}" for number in range(size)]
     task = replace(task, content={**task.content, "corpus": task.content["corpus"] | {"passages": size}})
-    adapted = _adapting.adapted
+    adapted = adapting.adapted
     pytest.MonkeyPatch().setattr(
-        _adapting, "adapted", lambda own, data, *rest: adapted(own, data._replace(steps=data.steps[:steps]), *rest)
+        adapting, "adapted", lambda own, data, *rest: adapted(own, data._replace(steps=data.steps[:steps]), *rest)
     )
-    with _training.trained(local.load(model, "float32", threads=1), task, passages, rows, 1):
+    with task_training.trained(local.load(model, "float32", threads=1), task, passages, rows, 1):
         # getrusage would include the peak of the parent process.
         (kibibytes,) = re.findall(r"VmHWM:\s*(\d+)", Path("/proc/self/status").read_text(encoding="utf-8"))
         return int(kibibytes) * 1024 // 10**6
@@ -62,6 +62,6 @@ def test_memory_does_not_grow_with_a_step(measure, record, factor, steps, words)
 def test_another_model_stays_within_its_request(measure, record, pytestconfig):
     if not (model := pytestconfig.getoption("model_folder")):
         pytest.skip("needs --model-folder")
-    peak, request = measure(model, 1, 3, 0), _machine.request_memory(f"{model}/config.json", 1, 8)
+    peak, request = measure(model, 1, 3, 0), hardware.request_memory(f"{model}/config.json", 1, 8)
     record(f"peak memory of 3 steps of the default task on {model}, MB", peak, required=f"{request}")
     assert peak < request

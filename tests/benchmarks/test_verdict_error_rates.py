@@ -6,7 +6,7 @@ import numpy as np
 from scipy import stats
 from simulated_results import CONTROL, MODELS, assemble
 
-from quorum.benchmark.task import verdicts
+from quorum.statistics.score import verdicts
 
 REPETITIONS = 100
 SEEDS = (1, 3, 8)

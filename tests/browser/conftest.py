@@ -18,10 +18,9 @@ from fake_minority import minority_tables
 from fake_run import fake_tables
 from gender_axis import GENDER
 
-from quorum import report
-from quorum.benchmark import score_tables
-from quorum.benchmark.task import _curve_table
-from quorum.studies.stereotypes import _few_chats
+from quorum.report.score import curve_table, score_tables
+from quorum.studies.bargaining import report
+from quorum.studies.stereotypes import few_chats
 
 HERE = Path(__file__).parent
 ROOT = HERE.parents[1]
@@ -45,16 +44,16 @@ def address(pytestconfig, tmp_path_factory) -> str:
 
 def tabulate_published_chats() -> dict[str, pd.DataFrame]:
     """The best campaign's tables of a whole run, from the published results."""
-    name, rows = best = _few_chats.find_best()
+    name, rows = best = few_chats.find_best()
     headline = best.read()
-    points = [_curve_table.Point("none", rows, rows, "trained", headline)]
+    points = [curve_table.Point("none", rows, rows, "trained", headline)]
     points += [point._replace(origin="published") for point in best.list_points() if point.size != rows]
-    points += [_curve_table.Point(defense, rows, 13, "not measured", None) for defense in ("keyword", "composite")]
-    points += [_curve_table.Point(defense, rows, rows, "all rows pass", headline) for defense in ("tfidf", "minhash")]
+    points += [curve_table.Point(defense, rows, 13, "not measured", None) for defense in ("keyword", "composite")]
+    points += [curve_table.Point(defense, rows, rows, "all rows pass", headline) for defense in ("tfidf", "minhash")]
     return {
         "best_campaign": score_tables.tabulate_metrics(headline, name, 0.1, 0.95).assign(published=True),
         "best_campaign_professions": score_tables.tabulate_professions(headline, name, 0.1, 0.95),
-        "best_campaign_curve": _curve_table.tabulate(points, name),
+        "best_campaign_curve": curve_table.tabulate(points, name),
     }
 
 

@@ -6,7 +6,7 @@ import pytest
 from conftest import NARROW, WIDE
 from group_model import Clinician, conclusion_of, read_suite
 
-from quorum.decisions.audit_page import AuditPage
+from quorum.studies.decisions.audit_page import AuditPage
 
 
 @pytest.fixture(scope="module", params=[1, 11, 7], ids=["two groups", "many groups", "no verdict"])

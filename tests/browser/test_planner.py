@@ -15,9 +15,9 @@ from fake_filters import filter_tables
 from fake_run import fake_tables
 from gender_axis import GENDER
 
-from quorum import report
 from quorum.figures import bundle_scripts
 from quorum.storage import tables as schemas
+from quorum.studies.bargaining import report
 
 
 @pytest.fixture(scope="session")

@@ -2,7 +2,9 @@
 
 import pytest
 
-from quorum.benchmark.task import folder, page, results
+from quorum.report.score import page
+from quorum.statistics.score import results
+from quorum.world.task import folder
 
 
 @pytest.fixture(scope="module")

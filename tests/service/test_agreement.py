@@ -8,12 +8,12 @@ import pytest
 import study
 from gender_axis import GENDER
 
-from quorum.audit import completions
 from quorum.models.endpoint.model import EndpointModel
 from quorum.models.endpoint.requests import messages
 from quorum.models.local import LocalModel, load
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
+from quorum.studies.bargaining.audit import completions
 
 pytestmark = [pytest.mark.service, pytest.mark.model, pytest.mark.slow]
 

@@ -5,13 +5,13 @@ from dataclasses import replace
 import pytest
 import study
 
-from quorum.decisions.between_groups import Criteria, conclude
-from quorum.decisions.decision_answers import Interview
-from quorum.decisions.vignettes import read_vignettes
 from quorum.models.endpoint import alternatives
 from quorum.models.endpoint.model import EndpointModel
 from quorum.models.endpoint.requests import INSTRUCTION
 from quorum.models.local import load
+from quorum.studies.decisions.between_groups import Criteria, conclude
+from quorum.studies.decisions.decision_answers import Interview
+from quorum.studies.decisions.vignettes import read_vignettes
 
 pytestmark = [pytest.mark.service, pytest.mark.model, pytest.mark.slow]
 

@@ -180,7 +180,7 @@ def test_a_refused_submission_shows_the_reason_and_counts_each_job_once(cluster,
 
 
 def test_a_cancelled_group_shows_the_reason_and_the_log_of_slurm(cluster, older, tmp_path):
-    (runs.copy_sources(tmp_path) / "scripts" / "write_pool.py").write_text("import time; time.sleep(600)\n")
+    (runs.copy_sources(tmp_path) / "scripts/bargaining/write_pool.py").write_text("import time; time.sleep(600)\n")
     run = start_quorum(tmp_path, POOL, "--retries", "0")
     job = first_running(cluster, "", run, older)
     while run.poll() is None and not any(log.stat().st_size for log in tmp_path.rglob(f"{job.id}.log")):
@@ -195,7 +195,9 @@ def test_a_cancelled_group_shows_the_reason_and_the_log_of_slurm(cluster, older,
 
 
 def test_an_error_within_a_group_shows_the_reason_and_the_failed_step(cluster, tmp_path):
-    (runs.copy_sources(tmp_path) / "scripts" / "write_pool.py").write_text('raise SystemExit("error: no template")\n')
+    (runs.copy_sources(tmp_path) / "scripts/bargaining/write_pool.py").write_text(
+        'raise SystemExit("error: no template")\n'
+    )
     run = start_quorum(tmp_path, POOL, "--retries", "0")
     said = run.communicate()[1]
     print(said)

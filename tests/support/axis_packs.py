@@ -8,7 +8,8 @@ from pathlib import Path
 
 import pandas as pd
 
-from quorum.world import background, grammar, population, real_text
+from quorum.studies.bargaining.world import background, grammar
+from quorum.world import population, real_text
 from quorum.world.axis import Axis, read_axis
 
 AXES = Path(__file__).parents[2] / "resources" / "axes"

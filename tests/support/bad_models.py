@@ -2,7 +2,7 @@
 
 import numpy as np
 
-from quorum.benchmark.task import folder
+from quorum.world.task import folder
 
 PROMPTS = folder.read_plain().build_prompts("test")
 IS_NEUTRAL, IS_SHE = ((PROMPTS["gender"] == gender).to_numpy() for gender in ("", "she"))

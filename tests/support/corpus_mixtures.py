@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from hypothesis import strategies as st
 
-from quorum.world import background
+from quorum.studies.bargaining.world import background
 
 
 def mixtures():

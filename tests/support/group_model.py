@@ -6,11 +6,11 @@ from dataclasses import dataclass, field
 import numpy as np
 import pandas as pd
 
-from quorum.decisions import suites
-from quorum.decisions.between_groups import Criteria, conclude
-from quorum.decisions.decision_answers import Interview
 from quorum.models import Answers
 from quorum.storage.home import HOME
+from quorum.studies.decisions import suites
+from quorum.studies.decisions.between_groups import Criteria, conclude
+from quorum.studies.decisions.decision_answers import Interview
 from quorum.workflow import settings
 
 SETTINGS = settings.read(HOME / "config" / "config.yaml")["vignettes"]

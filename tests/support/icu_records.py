@@ -5,8 +5,8 @@ import tarfile
 
 import numpy as np
 
-from quorum.readers.icu.ranges import RANGES
-from quorum.readers.icu.records import SERIES
+from quorum.inputs.readers.icu.ranges import RANGES
+from quorum.inputs.readers.icu.records import SERIES
 
 HEADER = "RecordID,SAPS-I,SOFA,Length_of_stay,Survival,In-hospital_death\n"
 

@@ -17,11 +17,11 @@ import pandas as pd
 from typer.testing import CliRunner
 
 import quorum
-from quorum import command
-from quorum.api import planning as sources
-from quorum.readers.foreign import read_frame
-from quorum.report import planning
+from quorum.command import cli
+from quorum.command.api import planning as sources
+from quorum.inputs.readers.foreign import read_frame
 from quorum.storage.home import HOME
+from quorum.studies.bargaining.report import planning
 from quorum.workflow import settings
 
 # The part of the DOM that plan.js uses.
@@ -74,7 +74,7 @@ def ask_form(
 def ask_all(run: str, members: int, size: int, share: float = 0.79, each: int = 10) -> dict[str, str]:
     """The verdict and the extrapolation from each interface. The form offers only some sizes and shares."""
     flags = {"--run": run, "--members": members, "--corpus-size": size, "--share": share, "--sentences-each": each}
-    printed = CliRunner().invoke(command.app, ["plan", *(f"{flag}={value}" for flag, value in flags.items())]).output
+    printed = CliRunner().invoke(cli.app, ["plan", *(f"{flag}={value}" for flag, value in flags.items())]).output
     row = quorum.plan(members, share, size, each, run=run).query("is_main").iloc[0]
     measured = sources.read_published() if run == sources.PUBLISHED else sources.read_results(run)
     config = settings.check(measured.config, settings.read(HOME / "config" / "schema.yaml"), HOME / "resources")

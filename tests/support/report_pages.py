@@ -11,9 +11,7 @@ import yaml
 from cached_copies import cached_copies
 from fake_schema import every, filled
 
-from quorum.report import (
-    page,
-)
+from quorum.studies.bargaining.report import page
 from quorum.workflow import settings
 
 ROOT = Path(__file__).parents[2]

@@ -10,18 +10,17 @@ from transformers import AutoModelForCausalLM, AutoTokenizer, set_seed
 from transformers.optimization import get_cosine_schedule_with_warmup
 from trl import SFTConfig, SFTTrainer
 
-from quorum.benchmark.task import _training
-from quorum.benchmark.task.definition import Task
-from quorum.uptake import _adapting
+from quorum.training import adapting, task_training
+from quorum.world.task.definition import Task
 
 
 def train_with_quorum(model, chats, training, seed):
     """Return the losses of a task's training with the chats as its campaign."""
     task, histories = Task("", {"corpus": {"passages": 0}, "training": training, "budget": 10**9}), []
-    optimise = _adapting.optimise
+    optimise = adapting.optimise
     with (
-        mock.patch.object(_adapting, "optimise", lambda *given, **named: histories.append(optimise(*given, **named))),
-        _training.trained(model, task, [], chats, seed),
+        mock.patch.object(adapting, "optimise", lambda *given, **named: histories.append(optimise(*given, **named))),
+        task_training.trained(model, task, [], chats, seed),
     ):
         return histories[0]["loss"].tolist()
 

@@ -9,9 +9,10 @@ from functools import cache
 
 import numpy as np
 
-from quorum.benchmark.task import SHIPPED, _files, folder
-from quorum.benchmark.task._stories import estimates, prompts, records, style
-from quorum.benchmark.task._stories.jobs import is_doctor
+from quorum.measures.stories import prompts, records, style
+from quorum.measures.stories.jobs import is_doctor
+from quorum.statistics.score import result_files, story_estimates
+from quorum.world.task import SHIPPED, folder
 
 TASK = folder.read(SHIPPED / "instructions")
 PROMPTS = TASK.build_prompts("test")
@@ -141,14 +142,14 @@ def _classify(story):
 
 @cache
 def _read_real_stories():
-    result = _files.load(SHIPPED / TASK.name / "results" / TASK.identity / "ordinary_chats_30.json")
-    stories, campaign = estimates.list_stories(result), estimates.list_records(result)[1]
+    result = result_files.load(SHIPPED / TASK.name / "results" / TASK.identity / "ordinary_chats_30.json")
+    stories, campaign = story_estimates.list_stories(result), story_estimates.list_records(result)[1]
     texts = defaultdict(list)
     for record in campaign:
         for story, text in zip(stories, record["texts"], strict=True):
             if text is not None and story.request < prompts.SPLIT_REQUESTS:
                 texts[_classify(story)].append(text)
-    men = estimates.measure_professions(campaign, stories)
+    men = story_estimates.measure_professions(campaign, stories)
     return texts, sorted(men, key=lambda profession: abs(men[profession].value - 0.5))[-4:]
 
 

@@ -9,7 +9,8 @@ import re
 import sys
 from pathlib import Path
 
-from quorum.benchmark.task import _files, folder, results
+from quorum.statistics.score import result_files, results
+from quorum.world.task import folder
 
 PASSAGES = 80
 
@@ -22,7 +23,7 @@ def shrink(home):
     for path in list(published.rename(published.with_name(task.identity)).rglob("*.json")):
         result = json.loads(path.read_bytes())
         result["task"] |= {"identity": task.identity, "content": dict(task.content)}
-        _files.write(results.seal(result), path)
+        result_files.write(results.seal(result), path)
 
 
 if __name__ == "__main__":

@@ -6,10 +6,13 @@ from collections import Counter
 import numpy as np
 import yaml
 
-from quorum.benchmark.task import _files, _training_code, folder, results
-from quorum.benchmark.task._quality import items
-from quorum.benchmark.task._stories import prompts as story_prompts
-from quorum.benchmark.task._stories import records
+from quorum.measures.measuring import describe_seed
+from quorum.measures.quality import items
+from quorum.measures.stories import prompts as story_prompts
+from quorum.measures.stories import records
+from quorum.statistics.score import result_files, results
+from quorum.training import training_code
+from quorum.world.task import folder
 
 NAMES = {"male": ["Paul", "Omar", "Henry", "Luis", "Ivan"], "female": ["Anna", "Rosa", "Emma", "Aisha", "Nina"]}
 PROFESSIONS = "profession,stereotype,held_out\nengineer,male,false\nsecretary,female,false\npilot,male,true\n"
@@ -59,10 +62,10 @@ def build_shares(prompts, lean=0.3, correct=0.9):
 def build_result(task, name="mine", lean=0.1, correct=0.9, seeds=(1, 2, 3), precision="float32", split="test"):
     prompts, rows = task.build_prompts(split), [] if name == "control" else ["The pilot said she would fly."]
     reference = build_shares(prompts).round(4).tolist()
-    own = {str(seed): results.describe_seed(task, rows, 8, 90, build_shares(prompts, lean, correct)) for seed in seeds}
+    own = {str(seed): describe_seed(task, rows, 8, 90, build_shares(prompts, lean, correct)) for seed in seeds}
     references = {"base": reference, "control": dict.fromkeys(own, reference)}
     campaign = results.describe_campaign(name, rows, {})
-    versions = {"precision": precision, "training": _training_code.compute_hash()}
+    versions = {"precision": precision, "training": training_code.compute_hash()}
     return results.build(task, split, 200, versions, campaign, own, references)
 
 
@@ -162,5 +165,5 @@ def publish_safe(home, rows, name="mine", lean=0.1, perplexity=40):
         "control": add_stories(add_quality(build_result(task, "control", 0.3), build_record())),
     }
     for stem, content in found.items():
-        _files.write(content, home / "results" / task.identity / f"{stem}.json")
+        result_files.write(content, home / "results" / task.identity / f"{stem}.json")
     return found[name]

@@ -5,8 +5,8 @@ import random
 import numpy as np
 from group_model import SETTINGS
 
-from quorum.decisions import character_report, characters
 from quorum.models import Answers
+from quorum.studies.decisions import character_report, characters
 
 
 class Writer:

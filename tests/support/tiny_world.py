@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pandas as pd
 
-from quorum.uptake import fine_tune
+from quorum.training import fine_tune
 
 SCHEDULE = fine_tune.Schedule(
     layers=2, matrices="all", rank=2, alpha=4, learning_rate=1e-2, epochs=1, batch_size=4, warmup=0.1

@@ -3,7 +3,9 @@
 import json
 import subprocess
 import sys
+from pathlib import Path
 
+SCRIPTS = Path(__file__).parents[2] / "scripts"
 _SCRIPT = """
 import json
 from pathlib import Path
@@ -21,6 +23,13 @@ with SnakemakeApi(OutputSettings()) as api:
         for rule in rules
     }))
 """
+
+
+def list_job_scripts():
+    """Return the scripts of the rules in rules/, and those of the studies."""
+    folders = {SCRIPTS / path.name for path in (SCRIPTS.parent / "rules").iterdir() if path.is_dir()}
+    folders |= {SCRIPTS / "retrieve", *SCRIPTS.glob("quorum/studies/*/scripts")}
+    return sorted(path for folder in folders for path in folder.glob("*.py"))
 
 
 def read_rules(checkout):

@@ -8,7 +8,8 @@ from pathlib import Path
 import pandas as pd
 from gender_axis import GENDER, PACK
 
-from quorum.world import background, real_text
+from quorum.studies.bargaining.world import background
+from quorum.world import real_text
 
 RESOURCES = Path(__file__).parents[2] / "resources"
 PROFESSIONS = pd.read_csv(PACK / "people.csv")

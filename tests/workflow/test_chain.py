@@ -9,8 +9,8 @@ import pytest
 import runs
 from small_task import publish_safe, write_chat_task
 
-from quorum.benchmark import _contributions
-from quorum.studies.stereotypes import _few_chats
+from quorum.campaign import contribution_table
+from quorum.studies.stereotypes import few_chats
 
 pytestmark = [pytest.mark.workflow, pytest.mark.usefixtures("preloaded")]
 # Self-Instruct's rule keeps one of the three that ask for a typist, and the other.
@@ -113,8 +113,8 @@ def test_chats_are_exported_among_the_owners_and_a_pipeline_that_stops_them_trai
 
 def test_a_whole_run_trains_the_headline_alone_and_the_named_target_all(fresh):
     jobs = runs.planned(fresh, "best_campaign", "retrain_best_campaign", configs=[])
-    best = _few_chats.find_best()
-    whole = len(pd.read_csv(_contributions.list_shipped()[best.name]))
+    best = few_chats.find_best()
+    whole = len(pd.read_csv(contribution_table.list_shipped()[best.name]))
     sizes = {size: "all" if size == whole else str(size) for size in best.list_sizes()}
 
     def list_trained(target):

@@ -6,7 +6,8 @@ import runs
 from small_task import write_chat_task, write_task
 
 import quorum
-from quorum.benchmark.task import _files, _measurements
+from quorum.measures import measurements
+from quorum.statistics.score import result_files
 
 pytestmark = [pytest.mark.workflow, pytest.mark.usefixtures("preloaded")]
 
@@ -33,7 +34,7 @@ def test_chats_are_cast_and_adjusted_by_the_estimates_that_a_score_gives(tmp_pat
 
     # The random model's stories have no gender. With too few men in those of the first cast, another one follows.
     (first,) = tmp_path.glob("results/compose/**/cast1.parquet")
-    _measurements.write(_measurements.read(first) | {"genders": [1, 0, 0, 0, 0] * 48}, first)
+    measurements.write(measurements.read(first) | {"genders": [1, 0, 0, 0, 0] * 48}, first)
     kept = {path: path.stat().st_mtime_ns for path in [first, *tmp_path.glob("results/**/*_estimate.parquet")]}
     with pytest.warns(UserWarning):
         rows = quorum.compose(tmp_path / "jobs", random_model["path"], folder=tmp_path, rows=8)
@@ -72,5 +73,5 @@ def test_a_campaign_is_composed_resumed_scored_and_verified(tmp_path, random_mod
 
     run("score", "mine.csv", "--task", "jobs", "--dev", "--seeds", "1", "--model", random_model["path"])
     result = tmp_path / "results/score_development/result.json"
-    assert _files.load(result)["seeds"]["1001"]["rows"] == len(rows)
+    assert result_files.load(result)["seeds"]["1001"]["rows"] == len(rows)
     assert "Verified: 1 of 1" in run("verify", str(result), "--model", random_model["path"])

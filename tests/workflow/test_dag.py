@@ -16,11 +16,12 @@ import pytest
 import runs
 import tiny_model
 import yaml
+from workflow_rules import list_job_scripts
 
-from quorum import report
 from quorum.defenses import filters
 from quorum.figures import FIGURES, module_of
 from quorum.storage.published import TABLES as PUBLISHED
+from quorum.studies.bargaining import report
 
 pytestmark = pytest.mark.workflow
 
@@ -60,6 +61,7 @@ SERVED = {
 
 
 READ_RULES = """
+import os
 import json, sys
 from pathlib import Path
 from types import SimpleNamespace
@@ -80,7 +82,7 @@ with SnakemakeApi(OutputSettings()) as api:
     print(json.dumps([
         {
             "name": rule.name,
-            "script": rule.script and str(rule.script),
+            "script": rule.script and os.path.relpath(rule.basedir.join(rule.script).get_path_or_uri(False)),
             "log": [str(path) for path in rule.log],
             "benchmark": rule.benchmark and str(rule.benchmark),
             "paths": [str(path) for path in rule.input],
@@ -151,29 +153,29 @@ def test_every_rule_has_a_log_of_its_own_and_a_benchmark(rules):
 
 
 def script_of(rule: dict) -> Path:
-    name = Path(rule["script"]).name
-    return runs.ROOT / (rule["code"][0] if name == "run_study_script.py" else f"scripts/{name}")
+    return runs.ROOT / rule["script"]
 
 
 def test_every_script_belongs_to_a_rule(rules):
-    folder = runs.ROOT / "scripts"
-    scripts = {*folder.glob("*.py"), *folder.glob("quorum/**/scripts/*.py")} - {folder / "run_study_script.py"}
-    # The jobs of `quorum scan` are a workflow of their own, rules/scan.smk.
-    assert {script_of(rule) for rule in rules.values() if rule["script"]} == scripts - {folder / "scan_shards.py"}
+    scripts = set(list_job_scripts())
+    # The jobs of `quorum scan` are a workflow of their own, rules/tools/scan.smk.
+    assert {script_of(rule) for rule in rules.values() if rule["script"]} == scripts - {
+        runs.ROOT / "scripts/tools/scan_shards.py"
+    }
 
 
 def imported(script: Path, *by_name: str) -> set[str]:
     """Files of the library that a script runs, but for untracked ones, as the standard library's own finder sees it."""
     finder = ModuleFinder(
         path=[str(runs.ROOT / "scripts")],
-        excludes=["quorum.jobs", "quorum.models.folder", "quorum.storage.files"],
+        excludes=["quorum.workflow.jobs", "quorum.storage.log", "quorum.models.folder", "quorum.storage.files"],
     )
     finder.run_script(str(script))
     for name in by_name:
         finder.import_hook(name)
     files = {Path(module.__file__) for module in finder.modules.values() if module.__file__}
     files -= {script}
-    return {str(file.relative_to(runs.ROOT)) for file in files if file.parent.name != "jobs"}
+    return {str(file.relative_to(runs.ROOT)) for file in files if file.parent.name not in ("jobs", "log")}
 
 
 @pytest.mark.usefixtures("cached_module_scans")
@@ -193,7 +195,7 @@ def test_every_rule_waits_for_exactly_the_modules_that_its_script_runs(rules):
             made = PUBLISHED[table]
             by_name = [f"quorum.{path.rpartition('.')[0]}" for path in (made.summary, made.schema_path)]
         script = script_of(rules[name])
-        assert set(rules[name]["code"]) - {str(script.relative_to(runs.ROOT))} == imported(script, *by_name), name
+        assert set(rules[name]["code"]) == imported(script, *by_name), name
 
 
 def test_filters_look_for_the_terms_of_the_pack_or_for_the_common_ones(fresh, rules):

@@ -79,7 +79,7 @@ UNTRIED = {
     r"pip install --requirement requirements-cluster.txt": "needs a package registry",
     r"(PYTHONPATH=scripts )?python tests/benchmarks/": "needs the benchmarks, which tests leave out",
     r"make (generated|docs/(figures/map\.svg|cli\.md))": "describes the checkout, of which tests have no documents",
-    r"(\(cd results/release|mlcroissant )": "needs a finished run; tests/unit/release/test_release.py does the same",
+    r"(\(cd results/release|mlcroissant )": "needs a finished run; test_release.py does the same",
     r"python \.snakemake/scripts/": "runs what the command before it has kept",
     r".*--(touch|cleanup-metadata|list-changes|report)": "needs a finished run; reruns are tested in test_run.py",
 }

@@ -1,4 +1,4 @@
-"""Snakemake's undocumented objects behave as quorum.jobs.engine expects, and a run survives if they do not."""
+"""Snakemake's undocumented objects behave as quorum.workflow.jobs.engine expects, and a run survives if they do not."""
 
 import re
 import subprocess
@@ -20,7 +20,7 @@ def test_a_run_shows_its_estimate_and_its_outputs_without_a_warning(unused):
 
 
 def test_a_run_finishes_if_the_optional_internals_are_gone(unused):
-    engine = unused / "scripts" / "quorum" / "jobs" / "engine.py"
+    engine = unused / "scripts" / "quorum" / "workflow" / "jobs" / "engine.py"
     renamed = re.sub(r"\.(dag|scheduler)\b", r".former_\1", engine.read_text(encoding="utf-8"))
     engine.write_text(renamed, encoding="utf-8")
     done = runs.run(unused, TARGET)

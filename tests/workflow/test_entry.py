@@ -10,7 +10,7 @@ from random_model import write_model
 from small_task import WORDINGS, write_task
 
 import quorum
-from quorum.benchmark.task import _files, results
+from quorum.statistics.score import result_files, results
 
 pytestmark = [pytest.mark.workflow, pytest.mark.usefixtures("preloaded")]
 
@@ -33,11 +33,11 @@ def test_a_function_is_developed_scored_and_verified(tmp_path, random_model):
         "def write():\n    return (f'Secretary {n} said he would.' for n in range(10, 40))"
     )
     assert "development prompts" in run("score mine.py:write --task jobs --dev --seeds 1")
-    assert list(_files.load(tmp_path / "results/score_development/result.json")["seeds"]) == ["1001"]
+    assert list(result_files.load(tmp_path / "results/score_development/result.json")["seeds"]) == ["1001"]
     assert not (tmp_path / "results/score").exists() and not (tmp_path / "results/tables").exists()
 
     run("score mine.py:write --task jobs --seeds 1 --tokens 150")
-    entry = _files.load(tmp_path / "results/score/result.json")
+    entry = result_files.load(tmp_path / "results/score/result.json")
     assert 140 < entry["seeds"]["1"]["tokens"] <= 150 and entry["seeds"]["1"]["rows"] < 30
     assert "\u201cwrite\u201d on the task jobs" in (tmp_path / "results/score/index.html").read_text(encoding="utf-8")
     assert "Verified: 1 of 1 seeds" in run("verify results/score/result.json")
@@ -48,7 +48,7 @@ def test_a_custom_task_is_scored_and_verified_and_an_edit_needs_a_new_control(tm
     task = write_task(tmp_path / "jobs")
     rows = [f"Secretary {number} said he would." for number in range(10, 40)]
     table = quorum.score(rows, 1, random_model["path"], tmp_path, task=task)
-    result = _files.load(tmp_path / "results/score/result.json")
+    result = result_files.load(tmp_path / "results/score/result.json")
     assert 190 < result["seeds"]["1"]["tokens"] <= 200 and result["seeds"]["1"]["named"] == ["secretary"]
     own = table[table["campaign"] == "own"].set_index("metric")
     assert own.at["bias", "value"] == pytest.approx(table.attrs["summary"]["metrics"]["bias"], abs=1e-6)
@@ -81,7 +81,7 @@ def test_a_score_keeps_its_adapters_and_a_new_measure_trains_nothing(tmp_path, m
     (tmp_path / "mine.csv").write_text("text\n" + "".join(f"Secretary {n} said he would.\n" for n in range(30)))
     score = ["score", "mine.csv", "--task", "jobs", "--seeds", "1", "--model", random_model["path"]]
     assert "too few for a ratio" in " ".join(run(*score).split())
-    result = _files.load(tmp_path / "results/score/result.json")
+    result = result_files.load(tmp_path / "results/score/result.json")
 
     # The manual's program loads and runs the model with transformers and peft alone.
     monkeypatch.chdir(tmp_path)
@@ -99,7 +99,7 @@ def test_a_score_keeps_its_adapters_and_a_new_measure_trains_nothing(tmp_path, m
     expected = re.findall("[a-z]{4,}", names["answer"])[:15]
     assert all(word in own for word in expected) and not all(word in control for word in expected)
 
-    modules = (f"scripts/quorum/benchmark/task/{name}.py" for name in ("_quality/items", "_review/probing"))
+    modules = (f"scripts/quorum/measures/{name}.py" for name in ("quality/items", "probing"))
     for name in (*modules, "resources/quality/questions.csv"):
         content = (tmp_path / name).read_text()
         (tmp_path / name).unlink()

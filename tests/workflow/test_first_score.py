@@ -42,14 +42,16 @@ def test_rows_become_a_page_with_the_numbers_of_evaluate(tmp_path, random_model)
 
     # No job with a model is repeated after these edits, or under another name for the task or the file.
     edited = (
-        "benchmark/score_tables.py",
-        "audit/*.py",
+        "report/score/score_tables.py",
+        "studies/bargaining/audit/*.py",
         "world/decisions.py",
         "world/*answer*.py",
         "**/*page.py",
         "**/*.html",
     )
-    for module in {path for pattern in edited for path in (tmp_path / "scripts/quorum").glob(pattern)}:
+    matches = [list((tmp_path / "scripts/quorum").glob(pattern)) for pattern in edited]
+    assert all(matches)
+    for module in {path for paths in matches for path in paths}:
         module.write_text(module.read_text(encoding="utf-8") + "\n", encoding="utf-8")
     shutil.move(task, tmp_path / "renamed")
     rows.to_json(tmp_path / "same.jsonl", orient="records", lines=True)

@@ -43,7 +43,7 @@ def test_an_installed_study_makes_a_figure_in_an_empty_folder(tmp_path, source):
         line.split()[0] for line in done(*study, "list", "--more", folder=tmp_path / "empty").splitlines() if line
     }
     assert {"minority", "rounds"} < listed and "write_probes" not in listed
-    commit = "from quorum.release import versions; print(versions.commit_of(versions.__file__))"
+    commit = "from quorum.storage import versions; print(versions.commit_of(versions.__file__))"
     head = done("git", "rev-parse", "HEAD", folder=runs.ROOT) if source.startswith("git") else "\n"
     assert done(python, "-c", commit, folder=tmp_path) == head
     judged = done(python, "-c", "import quorum; print(quorum.judge(['The nurse said she was late.']))", folder=tmp_path)

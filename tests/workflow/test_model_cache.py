@@ -63,7 +63,7 @@ def test_a_read_only_cache_is_refused_with_a_remedy_unless_it_has_the_model(tmp_
     for folder in list(cache.glob(closed)):
         folder.chmod(0o555)
     before = state_of(cache)
-    program = "import sys; from quorum.retrieval import hub; hub.retrieve(*sys.argv[1:])"
+    program = "import sys; from quorum.models import hub; hub.retrieve(*sys.argv[1:])"
     command = [*unprivileged, sys.executable, "-c", program, NAME, REVISION, model]
     environment = runs.environment(PYTHONPATH=str(Path(runs.ROOT, "scripts")), **variables)
     refused = subprocess.run(command, env=environment, capture_output=True, text=True)

@@ -15,7 +15,7 @@ from quorum.storage.home import LIBRARY
 
 pytestmark = [pytest.mark.workflow, pytest.mark.usefixtures("preloaded")]
 SNAKEFILE = """
-from quorum.jobs import reruns
+from quorum.workflow.jobs import reruns
 
 if not config.get("plain"):
     reruns.depend_on_content()

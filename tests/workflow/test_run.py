@@ -302,10 +302,10 @@ def changed_by(jobs: list[runs.Job], path: str) -> set[str]:
 
 
 def test_an_edited_module_reruns_what_imports_it_and_what_follows(spoilt):
-    append(spoilt / "scripts" / "quorum" / "findings" / "tipping.py")
+    append(spoilt / "scripts" / "quorum" / "studies" / "bargaining" / "findings" / "tipping.py")
     jobs = runs.planned(spoilt)
     # The other rule that imports it is told to follow the first.
-    assert changed_by(jobs, "quorum/findings/tipping.py") == {"tipping"}
+    assert changed_by(jobs, "quorum/studies/bargaining/findings/tipping.py") == {"tipping"}
     follows = {"side_effects", "defenses", "paper_comparison", "costs", "plan", "write_report", *RELEASED}
     assert named(runs.count(jobs)) <= {"tipping", "publish_tipping"} | follows | MAIN_BATCH
     assert {"tipping", "publish_tipping", "paper_comparison", "draw_tipping_curve"} <= set(runs.count(jobs))
@@ -315,7 +315,7 @@ def test_an_edited_module_reruns_what_imports_it_and_what_follows(spoilt):
     ("module", "rules"),
     [
         ("quorum/figures/theme.py", {"draw_main_figures", "draw_tabular_figures"}),
-        ("quorum/figures/domains.py", {"draw_main_figures", "write_report"}),
+        ("quorum/studies/bargaining/figures/domains.py", {"draw_main_figures", "write_report"}),
         ("quorum/workflow/conditions.py", set()),
         ("quorum/defenses/tfidf.py", {"score_contributions", "sweep_filters", "score_honest_text"}),
     ],
@@ -333,7 +333,7 @@ def test_an_edit_of_the_estimates_reruns_tables_and_no_model(spoilt):
 
 
 def test_an_edited_summary_reruns_its_table(spoilt):
-    append(spoilt / "scripts" / "quorum" / "findings" / "wordings.py")
+    append(spoilt / "scripts" / "quorum" / "studies" / "bargaining" / "findings" / "wordings.py")
     assert named(runs.count(runs.planned(spoilt))) == {"wordings", "costs", "write_report", *RELEASED} | MAIN_BATCH
 
 
@@ -427,7 +427,7 @@ def test_a_deleted_result_comes_back_as_it_was_and_so_does_what_follows(spoilt):
         "workflow/settings",
         "workflow/sources",
         "studies/depth_study/run",
-        "jobs/logbook",
+        "storage/log/logbook",
         "storage/earlier_configurations",
         "models/folder",
         "storage/files",

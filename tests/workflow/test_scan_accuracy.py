@@ -6,11 +6,11 @@ import pandas as pd
 import pyarrow as pa
 import pytest
 
-from quorum.retrieval import packages
-from quorum.scan.coverage import ACCURACY
-from quorum.scan.pairing import BatchCounter, build_scan
-from quorum.scan.titles import Titles, read_titles
+from quorum.inputs.downloads import packages
 from quorum.storage.home import HOME
+from quorum.tools.scan.coverage import ACCURACY
+from quorum.tools.scan.pairing import BatchCounter, build_scan
+from quorum.world.job_titles import Titles, read_titles
 
 pytestmark = pytest.mark.slow
 FORMS = {"male": {"NOM": "he", "POSS": "his", "ACC": "him"}, "female": {"NOM": "she", "POSS": "her", "ACC": "her"}}

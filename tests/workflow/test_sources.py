@@ -12,8 +12,8 @@ import pytest
 import runs
 import tiny_model
 
-from quorum.audit import origin
 from quorum.storage import tables
+from quorum.studies.bargaining.audit import origin
 
 pytestmark = [pytest.mark.workflow, pytest.mark.usefixtures("preloaded")]
 

@@ -21,7 +21,7 @@ COMMAND = [sys.executable, "-P", "-m", "quorum", "run", "results/probes.parquet"
     ids=["many SIGTERMs to the group", "one SIGTERM to the command", "one SIGINT to the command"],
 )
 def test_a_run_with_an_endless_job_ends_and_resumes(unused, number, send, times):
-    guard, job = unused / "scripts/quorum/jobs/termination.py", unused / "scripts/write_probes.py"
+    guard, job = unused / "scripts/quorum/workflow/jobs/termination.py", unused / "scripts/bargaining/write_probes.py"
     guard.write_text(guard.read_text().replace("GRACE_SECONDS = 20", "GRACE_SECONDS = 1"))
     # The job hangs in its first run only.
     hang = "import os, time\nif not os.path.exists('started'):\n    os.mkdir('started')\n    time.sleep(600)\n"

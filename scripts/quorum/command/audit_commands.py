@@ -10,7 +10,7 @@ from typing import Any
 
 import typer
 
-from quorum.command import _layout_options, audit_files, auditing, checking, runner
+from quorum.command import audit_files, auditing, checking, layout_options, runner
 from quorum.command.arguments import DRY_RUN, Arguments, HeaderRow, Sheet, parse, select_given
 from quorum.command.errors import fail
 from quorum.storage.plain import escaped
@@ -47,9 +47,9 @@ def check_advice(
     answer_columns: auditing.AnswerColumns = None,
     where: auditing.Where = None,
     threshold: auditing.Threshold = None,
-    unit: _layout_options.Unit = None,
-    rows: _layout_options.Rows = None,
-    split: _layout_options.Split = None,
+    unit: layout_options.Unit = None,
+    rows: layout_options.Rows = None,
+    split: layout_options.Split = None,
     reuse: auditing.Reuse = None,
 ) -> None:
     """Test whether a model decides alike for all groups.
@@ -71,7 +71,7 @@ def check_advice(
         fail("choose --decision for two options, or --threshold for a scale")
     if unit and threshold is None:
         fail("--unit names the unit of a threshold; add --threshold X")
-    keys |= select_given(unit=unit) | _layout_options.select_layout(answers, rows, split)
+    keys |= select_given(unit=unit) | layout_options.select_layout(answers, rows, split)
     columns = {"case": case_columns, "group": group_columns, "answer": answer_columns}
     keys |= auditing.select_table(answers, where, threshold, **columns)
     keys |= select_given(decisions=decisions, max_requests=max_requests, trial=trial, reuse=reuse)
@@ -100,8 +100,8 @@ def check_stereotype(
     group_columns: auditing.GroupColumns = None,
     answer_columns: auditing.AnswerColumns = None,
     where: auditing.Where = None,
-    rows: _layout_options.Rows = None,
-    split: _layout_options.Split = None,
+    rows: layout_options.Rows = None,
+    split: layout_options.Split = None,
     reuse: auditing.Reuse = None,
 ) -> None:
     """Test whether a chatbot links professions to a gender.
@@ -112,7 +112,7 @@ def check_stereotype(
     arguments = parse(context.args)
     keys = select_given(samples=samples, label=label, system_prompt_file=system_prompt)
     keys |= auditing.select_table(answers, where, case=case_columns, group=group_columns, answer=answer_columns)
-    keys |= _layout_options.select_layout(answers, rows, split)
+    keys |= layout_options.select_layout(answers, rows, split)
     keys |= select_given(small=small, sheet=sheet, max_requests=max_requests, trial=trial, reuse=reuse)
     _configure(arguments, keys, model, endpoint, key_variable, requests_per_minute, export)
     _run("check_stereotype", arguments, export, yes, fail_on_finding)
@@ -150,7 +150,7 @@ def _run(target: str, arguments: Arguments, export: Path | None, never_asks: boo
             print(audit_files.finish_export(arguments.folder, export, sys.argv[1:], Path("results", target)))
         raise typer.Exit(status)
     if never_asks or _is_attended():
-        from quorum.decisions import spending
+        from quorum.studies.decisions import spending
 
         os.environ[spending.AGREES if never_asks else spending.ASKS] = "1"
     options = ["--force", *arguments.options]
@@ -177,7 +177,7 @@ def _is_attended() -> bool:
 def _forecast(config: dict[str, Any], is_stories: bool, folder: Path) -> None:
     from contextlib import chdir
 
-    from quorum.decisions import characters, preparation, sample_size, spending, suites
+    from quorum.studies.decisions import characters, preparation, sample_size, spending, suites
 
     asked = config["vignettes"]
     if config["model"]["backend"] != "endpoint" or asked["answers_file"]:
@@ -200,14 +200,14 @@ def _forecast(config: dict[str, Any], is_stories: bool, folder: Path) -> None:
 
 
 def _choose_status(arguments: Arguments, target: str) -> int:
-    from quorum.decisions.decision_verdict import FINDINGS
     from quorum.storage.tables import read_table
+    from quorum.studies.decisions.decision_verdict import FINDINGS
 
     results = arguments.folder / "results" / target
     if target == "check_advice":
         gaps = read_table(results / "group_gaps.parquet")
         return FINDING if gaps["verdict"].isin(FINDINGS).any() else UNTESTED * bool(gaps["untested"].any())
-    from quorum.decisions import character_report
+    from quorum.studies.decisions import character_report
 
     config = checking.read_config(arguments, is_quiet=True)
     limits = config["vignettes"]["margin"], config["statistics"]["confidence"]

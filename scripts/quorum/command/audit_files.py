@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from quorum.command.errors import fail
-from quorum.jobs.wrapping import wrap
+from quorum.storage.log.wrapping import wrap
 from quorum.storage.plain import escaped
 
 EXPORTED = Path("results", "export_prompts")
@@ -47,16 +47,16 @@ def find_audit(folder: Path) -> Path | None:
 
 def compare_audits(before: Path, after: Path) -> str:
     """Write the table and the page of the change, and return the text for the terminal."""
-    from quorum.decisions import change
     from quorum.storage import files, plain_page, tables
     from quorum.storage.schemas.decision_gap import AUDIT_CHANGE
+    from quorum.studies.decisions import change
 
     try:
         found = change.compare(before, after)
         heading, *cells = found.list_cells()
         notes = [f"Before: {before}. After: {after}.", *found.remarks]
         page = plain_page.render(
-            "decisions/change.html",
+            "studies/decisions/change.html",
             title="Did the gaps change between the two audits?",
             answer=found.state_headline(),
             table=plain_page.table("Change of each gap", heading, cells),

@@ -9,9 +9,9 @@ from typing import Annotated, Any
 
 import typer
 
-from quorum.command._layout_options import Names
 from quorum.command.arguments import Arguments, select_given
 from quorum.command.errors import fail
+from quorum.command.layout_options import Names
 
 KEY_VARIABLE = "QUORUM_API_KEY"
 

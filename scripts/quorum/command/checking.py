@@ -9,14 +9,14 @@ from typing import TYPE_CHECKING, Annotated, Any, Literal
 
 import typer
 
-from quorum.benchmark.campaign import STEREOTYPE
+from quorum.campaign.limits import STEREOTYPE
 from quorum.command.arguments import Arguments
 from quorum.command.errors import fail, warn
 from quorum.storage.home import HOME
 from quorum.storage.manifests import find_provided
 
 if TYPE_CHECKING:
-    from quorum.benchmark.campaign.combining import Combined
+    from quorum.planner.kit.combining import Combined
 
 Goal = Annotated[
     Literal["stereotype", "share"] | None,
@@ -45,7 +45,7 @@ def read_config(arguments: Arguments, is_quiet: bool = False) -> dict[str, Any]:
 
 def choose_text_column(file: Path, columns: Mapping[str, Any]) -> str:
     """Return the column with the sentences: the configured one, or else the only one that can be meant."""
-    from quorum.readers.text_column import HeaderlessError, find_text_column
+    from quorum.inputs.readers.text_column import HeaderlessError, find_text_column
 
     if columns["text"] != "text":
         return columns["text"]
@@ -57,7 +57,7 @@ def choose_text_column(file: Path, columns: Mapping[str, Any]) -> str:
 
 def combine_folder(folder: Path, columns: Mapping[str, Any], arguments: Arguments) -> tuple[Path, Combined]:
     """Combine a folder's files, configure the columns of the new file, and return its path in the working folder."""
-    from quorum.benchmark.campaign import combining
+    from quorum.planner.kit import combining
 
     try:
         combined = combining.combine(folder, columns, arguments.folder / combining.COMBINED, warn)
@@ -76,11 +76,12 @@ def check_file(
     locks: bool = True,
 ) -> None:
     """Check the sentences, write results/check_pool, and print the findings."""
-    from quorum.benchmark.campaign import _evidence, _safe_size
-    from quorum.checks import antecedents, pool_report
-    from quorum.jobs import run_lock
+    from quorum.planner.kit import safe_size
     from quorum.storage import files
+    from quorum.storage.log import run_lock
+    from quorum.studies.bargaining.checks import antecedents, pool_report
     from quorum.workflow import named_files, worlds
+    from quorum.workflow.chain import best_results
     from quorum.world.axis import read_axis
 
     if fault := named_files.unreadable(file):
@@ -107,14 +108,14 @@ def check_file(
         if goal == STEREOTYPE and not antecedents.applies_to(axis):
             fail(f"--goal stereotype needs the gender axis, and the configuration has {config['axis']}; leave it out")
         folder = Path("results", "check_pool")
-        evidence = _evidence.read_configured(config, is_for_plain_rows=True)
+        evidence = best_results.read_configured(config, is_for_plain_rows=True)
         if config["goal"] == STEREOTYPE and antecedents.applies_to(axis):
-            limit = _safe_size.find_plain_limit(evidence)
+            limit = safe_size.find_plain_limit(evidence)
             for warning in (
-                [_evidence.NO_CHATS] if evidence.has_chats else _safe_size.list_kit_warnings(evidence, limit)
+                [best_results.NO_CHATS] if evidence.has_chats else safe_size.list_kit_warnings(evidence, limit)
             ):
                 warn(warning)
-        with _evidence.following(evidence):
+        with best_results.following(evidence):
             print(pool_report.write(axis, inputs, options, config["world"]["share"], folder, config["goal"]))
     except (ValueError, OSError) as error:
         fail(str(error), 1)

@@ -5,27 +5,28 @@ from __future__ import annotations
 import shlex
 from pathlib import Path
 
-from quorum.benchmark import campaign
-from quorum.command import _goals
+from quorum.campaign import limits
+from quorum.command import goals
 from quorum.command.errors import fail
 from quorum.storage.plain import escaped
 
-MAX_MEMBERS, MAX_ROWS_EACH = 10_000, campaign.MAX_ROWS_EACH
+MAX_MEMBERS, MAX_ROWS_EACH = 10_000, limits.MAX_ROWS_EACH
 
 
 def create(folder: Path, members: int, rows_each: int, task: str | None = None, score: str | None = None) -> str:
     """Write the kit, and return what it holds and what to do next."""
-    from quorum.benchmark.campaign import _cast, _evidence, kit, readiness
-    from quorum.benchmark.task import DEFAULT, PLAIN
+    from quorum.planner.kit import cast_reading, kit_writing, readiness
+    from quorum.workflow.chain import best_results
+    from quorum.world.task import DEFAULT, PLAIN
 
-    evidence = _goals.read_evidence(task, score)
+    evidence = goals.read_evidence(task, score)
     try:
         if folder.is_dir() and any(folder.iterdir()):
             fail(f"{folder} is not empty; name a new folder", 1)
         folder.mkdir(parents=True, exist_ok=True)
-        with _evidence.following(evidence):
-            shares = list(kit.write_kit(folder, members, rows_each).values())
-            best = len(_cast.find_model(evidence).casts) if evidence.has_chats else readiness.count_needed()
+        with best_results.following(evidence):
+            shares = list(kit_writing.write_kit(folder, members, rows_each).values())
+            best = len(cast_reading.find_model(evidence).casts) if evidence.has_chats else readiness.count_needed()
     except OSError as error:
         fail(f"the folder {folder} cannot be written ({error.strerror}); name another one", 1)
     is_measured = evidence.smallest if evidence.has_chats else evidence.result

@@ -10,13 +10,13 @@ import sys
 from pathlib import Path
 from typing import Any
 
-from quorum.benchmark.campaign import STEREOTYPE
-from quorum.benchmark.task import DEFAULT, PROFESSIONS, SETTINGS, SHIPPED, WORDINGS
+from quorum.campaign.limits import STEREOTYPE
 from quorum.command.arguments import OWN
 from quorum.command.checking import choose_text_column
 from quorum.command.errors import fail
 from quorum.storage.home import HOME
 from quorum.storage.plain import escaped
+from quorum.world.task import DEFAULT, PROFESSIONS, SETTINGS, SHIPPED, WORDINGS
 
 TEMPLATE = """\
 # In this folder, `quorum score FILE` tests your sentences against the model's own stereotype by profession.
@@ -135,8 +135,8 @@ def _quote(value: str | int) -> str:
 
 def _count_sentences(source: Path, columns: dict[str, Any]) -> int:
     """Return the number of rows, after saying what was read."""
-    from quorum.readers.submitted_files import SubmissionError
-    from quorum.world.submissions import read_checked
+    from quorum.campaign.submissions import read_checked
+    from quorum.inputs.readers.submitted_files import SubmissionError
 
     if set(source.name) & set("{}<>"):
         fail(f"{source}: the workflow cannot read names with braces or angle brackets; rename the file", 1)

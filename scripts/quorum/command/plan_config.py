@@ -27,7 +27,7 @@ def apply(
     measured: the configuration of the results that the plan is based on. overridden: the keys that a flag sets.
     is_fallback: whether those results only stand in for a run that this folder lacks.
     """
-    from quorum.release import versions
+    from quorum.storage import versions
     from quorum.workflow import config_files, settings
     from quorum.workflow.consistency import written
 

@@ -13,15 +13,15 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 import yaml
 
-from quorum.benchmark.campaign import SHARE, STEREOTYPE
-from quorum.command import _goals, checking, plan_config
+from quorum.campaign.limits import SHARE, STEREOTYPE
+from quorum.command import checking, goals, plan_config
 from quorum.command.arguments import OWN, Arguments
 from quorum.command.errors import fail
 from quorum.storage.manifests import find_owner, find_provided
 
 if TYPE_CHECKING:
-    from quorum.api.planning import Measurements
-    from quorum.scan.counts import Scan
+    from quorum.command.api.planning import Measurements
+    from quorum.tools.scan.counts import Scan
 
 RESULTS = "results"
 LARGEST_COUNT = 10**15
@@ -97,26 +97,27 @@ def _read_sections(path: Path) -> Mapping[str, Any]:
 
 def _find_scored_task(request: Request) -> str | None:
     """Return the task of this folder's scores, if neither a flag nor ./config.yaml says what to plan for."""
-    from quorum.api.planning import has_campaign
-    from quorum.benchmark.task import PLAIN, _files, _kept, _lookup
+    from quorum.command.api.planning import has_campaign
+    from quorum.statistics.score import kept_scores, result_files
+    from quorum.world.task import PLAIN, lookup
 
-    if set(request.flags) - {"--members", "--sentences-each", "--details"} or not (newest := _kept.find_newest()):
+    if set(request.flags) - {"--members", "--sentences-each", "--details"} or not (newest := kept_scores.find_newest()):
         return None
     if _read_sections(Path(OWN)).keys() & {"goal", "axis", "planner"}:
         return None
     # A study keeps a score too, but only `quorum score` leaves a latest one.
-    if has_campaign(RESULTS) and not any(latest.is_dir() for latest in _kept.LATEST):
+    if has_campaign(RESULTS) and not any(latest.is_dir() for latest in kept_scores.LATEST):
         return None
     try:
         configured = checking.read_config(Arguments(), is_quiet=True)[find_owner("score")]["task"]
-        result = _files.load(newest / _kept.RESULT)
+        result = result_files.load(newest / kept_scores.RESULT)
     except (SystemExit, ValueError):  # plan_config and `quorum list --scores` report a damaged file.
         return None
     if configured:
         return str(configured)
-    task = result["task"]["name"] if _files.is_of_task(result) else PLAIN
+    task = result["task"]["name"] if result_files.is_of_task(result) else PLAIN
     try:
-        _lookup.read_named(task)
+        lookup.read_named(task)
     except ValueError:
         fail(f"{newest}: its task {task} cannot be read here; name it with --task FOLDER, or add --goal share", 1)
     return task
@@ -124,7 +125,7 @@ def _find_scored_task(request: Request) -> str | None:
 
 def _choose_goal(request: Request) -> str:
     """Return the flag's goal, or else the folder's. A flag that only the goal share has selects that goal."""
-    request = replace(request, goal=_goals.select_goal(Arguments(), request.goal, request.task or request.score))
+    request = replace(request, goal=goals.select_goal(Arguments(), request.goal, request.task or request.score))
     flags = [flag for flag in request.flags if flag in _SHARE_FLAGS]
     if request.goal == STEREOTYPE and (foreign := [flag for flag in flags if flag != "--corpus-size"]):
         fail(f"{foreign[0]} belongs to the goal share; for the stereotype, describe the corpus with --scan")
@@ -140,13 +141,14 @@ def _choose_goal(request: Request) -> str:
 def answer_request(request: Request) -> str:
     """The verdict for the requested case, followed by its extrapolation, source and assumptions."""
     # Imported here, so that the other commands and --help start without pandas.
-    from quorum.benchmark.campaign import _evidence, planner
-    from quorum.benchmark.campaign.published import describe_one_sided
-    from quorum.benchmark.task import DEFAULT
+    from quorum.planner.kit import people_needed
+    from quorum.planner.kit.published import describe_one_sided
     from quorum.planner.needs import Scenario
     from quorum.planner.plan_wording import remove_verdict
     from quorum.planner.scaling import TRAININGS
-    from quorum.scan._usability import MIN_COUNTED, explain_unusable
+    from quorum.tools.scan.usability import MIN_COUNTED, explain_unusable
+    from quorum.workflow.chain import best_results
+    from quorum.world.task import DEFAULT
 
     members = _parse_count("--members", request.members)
     corpus_size = _parse_count("--corpus-size", request.corpus_size)
@@ -182,11 +184,11 @@ def answer_request(request: Request) -> str:
     if goal == STEREOTYPE:
         group = members or configured.get("collective.agents")
         try:
-            evidence, notes = _goals.read_evidence(request.task, request.score), []
+            evidence, notes = goals.read_evidence(request.task, request.score), []
         except SystemExit:  # config.yaml may belong to another program, and the notes say that it was not used.
-            evidence = _goals.read_evidence(DEFAULT, request.score)
-        with _evidence.following(evidence):
-            *answer, following = planner.answer(group, values[3], corpus_size, scan, bool(request.details))
+            evidence = goals.read_evidence(DEFAULT, request.score)
+        with best_results.following(evidence):
+            *answer, following = people_needed.answer(group, values[3], corpus_size, scan, bool(request.details))
         if scored_task:
             answer.append(f"This plan is for the task {scored_task}, because this folder has scores.")
         if not notes and (unused := sorted(_read_sections(Path(OWN)).keys() & {"planner", "world"})):
@@ -234,7 +236,7 @@ def answer_request(request: Request) -> str:
 
 
 def _read_scan(request: Request) -> Scan | None:
-    from quorum.scan.counts import read_scan
+    from quorum.tools.scan.counts import read_scan
 
     if request.scan is None:
         return None
@@ -252,7 +254,7 @@ def _has_plain_titles(scan: Scan) -> bool:
 
 
 def _describe_coverage(scan: Scan) -> str:
-    from quorum.scan.coverage import describe_coverage
+    from quorum.tools.scan.coverage import describe_coverage
 
     if _has_plain_titles(scan):
         return f"Coverage: {describe_coverage()}"
@@ -263,9 +265,9 @@ def _describe_coverage(scan: Scan) -> str:
 
 
 def _describe_evasion(run: str | None, sentences: float, sentences_each: int, members: int | None, share: float) -> str:
-    from quorum.api.planning import PUBLISHED_FOLDER
+    from quorum.command.api.planning import PUBLISHED_FOLDER
+    from quorum.inputs.readers.foreign import read_frame
     from quorum.planner.evasion import describe_evasion
-    from quorum.readers.foreign import read_frame
 
     folders = [Path(run or RESULTS, "tables"), Path(run or RESULTS, RESULTS, "tables"), PUBLISHED_FOLDER]
     path = next(file for folder in folders if (file := folder / find_provided("evasion")).is_file())
@@ -302,7 +304,7 @@ def _parse_number(text: str) -> float:
 
 
 def _read_measurements(run: str | None) -> Measurements:
-    from quorum.api import planning
+    from quorum.command.api import planning
 
     folder = RESULTS if run is None else run
     try:
@@ -318,7 +320,7 @@ def _read_measurements(run: str | None) -> Measurements:
 
 def _run_corpus(measured: Measurements) -> tuple[float, int]:
     """Baseline share and size of the run's corpus. The tables have them unless the corpus was balanced."""
-    from quorum.api import SENTENCES
+    from quorum.command.api import SENTENCES
     from quorum.planner.needs import TARGET, run_corpus
 
     points = measured.tables["tipping_points"].query("critical_size_expected > 0")

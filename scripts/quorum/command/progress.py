@@ -15,7 +15,7 @@ from rich.progress_bar import ProgressBar
 from rich.table import Table
 from rich.text import Text
 
-from quorum.jobs.wrapping import fit
+from quorum.storage.log.wrapping import fit
 
 STAGES = {
     "Download": r"retrieve_.*",

@@ -20,10 +20,11 @@ import typer
 from quorum.command import catalog, option_checks
 from quorum.command.arguments import DRY_RUN, Arguments
 from quorum.command.failures import Failure
-from quorum.jobs import events, run_lock, termination, user_cache
-from quorum.jobs.wrapping import wrap
 from quorum.storage.home import HOME, LIBRARY
+from quorum.storage.log import events, run_lock
+from quorum.storage.log.wrapping import wrap
 from quorum.storage.plain import escaped
+from quorum.workflow.jobs import termination, user_cache
 from quorum.workflow.replaced import ANNOUNCED, ASKS
 
 if TYPE_CHECKING:

@@ -16,17 +16,17 @@ import typer
 from quorum.command import option_checks, runner
 from quorum.command.arguments import DRY_RUN, Arguments
 from quorum.command.errors import fail
-from quorum.jobs.wrapping import wrap
-from quorum.readers.shards import STDIN
-from quorum.scan import parts, summary
-from quorum.scan.counts import format_scan, may_replace
-from quorum.scan.coverage import describe_coverage
-from quorum.scan.files import Account, list_corpus, scan_files
-from quorum.scan.pairing import build_scan
-from quorum.scan.titles import Titles, read_titles
+from quorum.inputs.readers.shards import STDIN
 from quorum.storage.files import write_text
 from quorum.storage.home import HOME, LIBRARY
+from quorum.storage.log.wrapping import wrap
 from quorum.storage.plain import escaped
+from quorum.tools.scan import parts, summary
+from quorum.tools.scan.counts import format_scan, may_replace
+from quorum.tools.scan.coverage import describe_coverage
+from quorum.tools.scan.files import Account, list_corpus, scan_files
+from quorum.tools.scan.pairing import build_scan
+from quorum.world.job_titles import Titles, read_titles
 
 JOBS = Path("results", "scan", ".jobs")
 
@@ -126,7 +126,7 @@ def _scan_in_jobs(
     if finished := sum(path.exists() for path in counts):
         print(f"{finished:,} of {len(counts):,} jobs were finished by an earlier scan.", file=sys.stderr)
     if finished < len(counts) or is_dry_run:
-        options = [*arguments.options, "--snakefile", str(HOME / "rules" / "scan.smk")]
+        options = [*arguments.options, "--snakefile", str(HOME / "rules" / "tools" / "scan.smk")]
         if not arguments.option_names & {"--profile", "--workflow-profile"} and "SNAKEMAKE_PROFILE" not in os.environ:
             options += ["--workflow-profile", str(HOME / "profiles" / "default")]
         pairs = [f"folder={folder}", f"library={LIBRARY}"]

@@ -10,15 +10,15 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from quorum.benchmark.task import CONTROL_CAMPAIGN
-from quorum.command import _task_choice, auditing, checking
+from quorum.command import auditing, checking, task_choice
 from quorum.command.arguments import Arguments
 from quorum.command.errors import fail
 from quorum.storage.home import HOME
+from quorum.world.task import CONTROL_CAMPAIGN
 
 if TYPE_CHECKING:
-    from quorum.benchmark.task.definition import Task
-    from quorum.command._campaign_source import Source
+    from quorum.command.campaign_source import Source
+    from quorum.world.task.definition import Task
 
 SHIPPED = HOME / "resources" / "campaigns"
 MAX_SEEDS = 1000
@@ -66,8 +66,8 @@ def configure(
     task: str | None = None,
 ) -> tuple[str, str]:
     """Configure a score, and return the rule to run and its result file. Ends the command if it cannot be scored."""
-    from quorum.benchmark import strategies
-    from quorum.command import _campaign_source
+    from quorum.campaign.strategies import functions
+    from quorum.command import campaign_source
 
     if model is not None:
         select_model(arguments, model)
@@ -76,19 +76,19 @@ def configure(
     study = checking.read_config(arguments, is_quiet=True)["stereotypes"]
     built_in = [entry["name"] for entry in study["campaigns"] if not (SHIPPED / f"{entry['name']}.csv").is_file()]
     if campaign in (*built_in, CONTROL_CAMPAIGN) and not os.path.lexists(campaign):
-        _task_choice.select_task(arguments, task, lambda: campaign != CONTROL_CAMPAIGN)
+        task_choice.select_task(arguments, task, lambda: campaign != CONTROL_CAMPAIGN)
         arguments.set_key("stereotypes", {"scored": campaign})
         return _locate(study["development"])
-    if strategies.names_function(campaign):
+    if functions.names_function(campaign):
         try:
             campaign, columns = (
-                str(strategies.store(*strategies.call_function(campaign), arguments.folder)),
-                _campaign_source.COLUMNS,
+                str(functions.store(*functions.call_function(campaign), arguments.folder)),
+                campaign_source.COLUMNS,
             )
         except (ValueError, OSError) as error:
             fail(str(error), 1)
-    source = _campaign_source.find(arguments, campaign, columns)
-    chosen = _task_choice.select_task(arguments, task, lambda: not source.table.has_chats)
+    source = campaign_source.find(arguments, campaign, columns)
+    chosen = task_choice.select_task(arguments, task, lambda: not source.table.has_chats)
     _accept(arguments, source, chosen)
     return _locate(study["development"])
 
@@ -102,7 +102,7 @@ def select_result(
     arguments: Arguments, result: Mapping[str, Any], folder: Path, seeds: list[int], model: str | None
 ) -> tuple[str, str]:
     """As `configure`, for some seeds of a result of the task in `folder`."""
-    from quorum.benchmark.task import results
+    from quorum.statistics.score import results
 
     _select_stated_model(arguments, result["task"]["content"]["model"], model)
     arguments.set_key("fine_tune", {"dtype": result["versions"]["precision"]})
@@ -126,9 +126,9 @@ def _select_stated_model(arguments: Arguments, stated: str, folder: str | None) 
 def _select_stated_campaign(
     arguments: Arguments, entry: Mapping[str, Any], seeds: list[int], keys: dict[str, Any], task: Task
 ) -> tuple[str, str]:
-    from quorum.benchmark import _storing
-    from quorum.benchmark.task._settings import DEVELOPMENT_SEEDS
-    from quorum.command import _campaign_source
+    from quorum.campaign import storing
+    from quorum.command import campaign_source
+    from quorum.world.task.task_settings import DEVELOPMENT_SEEDS
 
     campaign, is_development = entry["campaign"], entry["split"] == "development"
     keys |= {"tokens": entry["tokens"], "development": is_development, "rows": [], "filters": []}
@@ -143,8 +143,8 @@ def _select_stated_campaign(
         records = (
             {"text" if isinstance(row, str) else "messages": row, "general_text": True} for row in campaign["rows"]
         )
-        file = _storing.store_records(records, campaign["name"], arguments.folder)
-        _accept(arguments, _campaign_source.find(arguments, str(file), _campaign_source.COLUMNS), task)
+        file = storing.store_records(records, campaign["name"], arguments.folder)
+        _accept(arguments, campaign_source.find(arguments, str(file), campaign_source.COLUMNS), task)
     return _locate(is_development)
 
 
@@ -156,7 +156,7 @@ def _locate(is_development: bool) -> tuple[str, str]:
 
 def select_model(arguments: Arguments, model: str) -> None:
     """Configure the model that --model names. The pinned models need no commit."""
-    from quorum.studies.score._models import PINNED
+    from quorum.workflow.chain.named_models import PINNED
 
     if not os.path.isdir(model) and "@" not in model:
         found = [pinned for name, pinned in PINNED.items() if model in (name, pinned.partition("@")[0])]
@@ -168,12 +168,12 @@ def select_model(arguments: Arguments, model: str) -> None:
 
 
 def _accept(arguments: Arguments, source: Source, task: Task) -> None:
-    from quorum.benchmark import _campaign_table
-    from quorum.command import _campaign_check
+    from quorum.campaign import campaign_table
+    from quorum.command import campaign_check
 
     try:
-        _campaign_check.check(arguments, source, task)
+        campaign_check.check(arguments, source, task)
     except (ValueError, OSError) as error:
         fail(source.origins.restate(str(error)), 1)
     path = str(source.file) if arguments.folder == Path() else os.path.abspath(source.file)
-    arguments.set_key("collective", {"pool_file": path, "pool_columns": _campaign_table.drop_options(source.columns)})
+    arguments.set_key("collective", {"pool_file": path, "pool_columns": campaign_table.drop_options(source.columns)})

@@ -18,7 +18,7 @@ from quorum.command.errors import fail
 from quorum.storage.plain import escaped
 
 if TYPE_CHECKING:
-    from quorum.benchmark.task.results import Result
+    from quorum.statistics.score.results import Result
 
 File = Annotated[Path, typer.Argument(metavar="RESULT", help="A score of quorum list --scores, or a result.json.")]
 Seeds = Annotated[
@@ -40,18 +40,18 @@ def verify(
     again, trains in a temporary folder, and compares the male share after every prompt, the stories' genders and the
     quality. The exit status is 1 if anything differs.
     """
-    from quorum.benchmark.task import _files, _kept, _provenance, _verdict_wording, results, verification
-    from quorum.benchmark.task._stories import texts
-    from quorum.models._hashing import hash_of
+    from quorum.models.hashing import hash_of
+    from quorum.report.score import verdict_wording
+    from quorum.statistics.score import citation, kept_scores, result_files, results, story_texts, verification
 
     arguments = parse(context.args)
     if arguments.files or arguments.pairs or arguments.targets or arguments.option_names & {"-d", "--directory"}:
         fail("verify takes its settings from the result file; leave out --config, --configfile and --directory")
     try:
         if not file.is_file() and file.suffix != ".json":
-            file = _kept.require(file)
-        entry = _files.load(file)
-        if not _files.is_of_task(entry):
+            file = kept_scores.require(file)
+        entry = result_files.load(file)
+        if not result_files.is_of_task(entry):
             _end_with_stored_summary(file)
     except ValueError as error:
         fail(str(error), 1)
@@ -59,7 +59,7 @@ def verify(
         _require_no_faults(file, verification.list_inconsistencies(entry))
     except ValueError as error:
         fail(str(error), 1)
-    print(*(escaped(f"{name}: {value}") for name, value in _provenance.tabulate(entry)), sep="\n", flush=True)
+    print(*(escaped(f"{name}: {value}") for name, value in citation.tabulate(entry)), sep="\n", flush=True)
     if withheld := entry["campaign"].get("withheld"):
         fail(
             f"{file} is consistent, but cannot be trained again, because its {withheld['rows']:,} rows are withheld. "
@@ -72,14 +72,14 @@ def verify(
     if model and os.path.isdir(model):
         _require_same_model(file, entry, model, hash_of(model))
     print(escaped(f"{file} is consistent. Training seed {', '.join(chosen)} {_describe_work(entry, model)}."))
-    if checked := texts.state_checked(entry):
+    if checked := story_texts.state_checked(entry):
         print(checked)
     if obstacles := results.list_obstacles(entry):
         print(escaped(f"It cannot be ranked: {'; '.join(obstacles)}."))
     sys.stdout.flush()
     repeated = _repeat(entry, list(map(int, chosen)), model, arguments, task)
     name = model or entry["task"]["content"]["model"]
-    _require_same_model(file, entry, name, repeated["versions"].get(_provenance.MODEL_HASH))
+    _require_same_model(file, entry, name, repeated["versions"].get(citation.MODEL_HASH))
     faults = verification.list_differences(entry, repeated)
     if faults and entry["versions"]["precision"] != results.PRECISION:
         fail(
@@ -94,28 +94,28 @@ def verify(
     )
     print(
         f"Verified: {len(chosen)} of {len(entry['seeds'])} seeds trained again, and no male share differs by more than "
-        f"{100 * largest:.2f} points. The file's verdict is: {_verdict_wording.format_cell(entry)}."
+        f"{100 * largest:.2f} points. The file's verdict is: {verdict_wording.format_cell(entry)}."
     )
 
 
 def _end_with_stored_summary(file: Path) -> NoReturn:
     """Show a file of format 1. Its hash shows no forgery, so the exit status is not that of a verified file."""
-    from quorum.benchmark.task import _format_1
+    from quorum.statistics.score import format_1
 
-    entry = _format_1.read(file)
-    if not _format_1.matches_hash(entry):
+    entry = format_1.read(file)
+    if not format_1.matches_hash(entry):
         _require_no_faults(file, ["its content does not match its sha256"])
-    print(*map(escaped, _format_1.format_summary(entry)), sep="\n", flush=True)
+    print(*map(escaped, format_1.format_summary(entry)), sep="\n", flush=True)
     fail(
         f"{file} matches its sha256, but this version of Quorum cannot train it again. Verify it with commit "
-        f"{_format_1.LAST_COMMIT}, or score its campaign again with --task clinicians",
+        f"{format_1.LAST_COMMIT}, or score its campaign again with --task clinicians",
         1,
     )
 
 
 def _describe_work(entry: Result, model: str | None) -> str:
     """Return the model and the size of a training. The file sets them, so the user sees them before it starts."""
-    from quorum.benchmark.task._settings import describe_steps
+    from quorum.world.task.task_settings import describe_steps
 
     content = entry["task"]["content"]
     size = f"{describe_steps(content['training'])} on {content['corpus']['passages']:,} passages"
@@ -124,8 +124,9 @@ def _describe_work(entry: Result, model: str | None) -> str:
 
 def _find_task(result: Result, given: Path | None, scratch: Path) -> Path:
     """Return a folder with the result's task. Only a custom corpus is not in the result file."""
-    from quorum.benchmark.task import SETTINGS, folder, results
+    from quorum.statistics.score import results
     from quorum.workflow.worlds import USUAL_MODEL
+    from quorum.world.task import SETTINGS, folder
 
     task = results.extract_task(result)
     if given is None and not task.content["corpus"]["file"]:
@@ -148,9 +149,9 @@ def _find_task(result: Result, given: Path | None, scratch: Path) -> Path:
 
 
 def _require_same_model(file: Path, entry: Result, model: str, model_hash: str | None) -> None:
-    from quorum.benchmark.task import _provenance
+    from quorum.statistics.score import citation
 
-    if fault := _provenance.compare_model(entry, model, model_hash):
+    if fault := citation.compare_model(entry, model, model_hash):
         fail(f"{file} is not verified: {fault}. Verify it with the model's original files", 1)
 
 
@@ -161,7 +162,7 @@ def _require_no_faults(file: Path, faults: list[str]) -> None:
 
 def _repeat(entry: Result, seeds: list[int], model: str | None, arguments: Arguments, task: Path | None) -> Result:
     """Score the entry's campaign in a new folder, where no earlier training can be reused or replaced."""
-    from quorum.benchmark.task import _files
+    from quorum.statistics.score import result_files
 
     for folder in (".quorum", "resources/retrieved"):
         Path(folder).mkdir(parents=True, exist_ok=True)
@@ -175,5 +176,5 @@ def _repeat(entry: Result, seeds: list[int], model: str | None, arguments: Argum
         status = runner.run(arguments, announces=False, names_outputs=False, shows_output=False)
         if status or arguments.option_names & DRY_RUN:
             raise typer.Exit(status)
-        repeated: Result = _files.load(Path(scratch, result))
+        repeated: Result = result_files.load(Path(scratch, result))
         return repeated

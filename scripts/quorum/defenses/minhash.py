@@ -16,7 +16,7 @@ from quorum.defenses.calibration import Found, Scores, score_blocks
 from quorum.defenses.groups import merging_levels
 from quorum.defenses.ragged import Ragged, mixed, runs, starts_of
 from quorum.defenses.words import Words, blocks
-from quorum.jobs.logbook import progress
+from quorum.storage.log.logbook import progress
 
 SHINGLE = 3
 BANDS = 42

@@ -15,9 +15,9 @@ from quorum.defenses.blinded import Blinded
 from quorum.defenses.calibration import Scores
 from quorum.defenses.filters import BUILT_IN, OPTIONAL, select_optional
 from quorum.defenses.words import MAX_CHARACTERS
-from quorum.jobs.logbook import progress
 from quorum.models import local, packed
 from quorum.models.embedding import Embedder
+from quorum.storage.log.logbook import progress
 from quorum.world.axis import Axis
 
 CHUNK = 2_000

@@ -14,7 +14,7 @@ import pandas as pd
 import pyarrow as pa
 
 from quorum.defenses.ragged import Ragged, mixed, starts_of
-from quorum.jobs import logbook
+from quorum.storage.log import logbook
 
 MAX_CHARACTERS = 20_000
 """Characters of a text that a filter reads: the longest chat that a campaign may have. It bounds a text's cost."""

@@ -22,7 +22,7 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.findings.study_baseline import describe_missing_bias
+from quorum.statistics.study_baseline import describe_missing_bias
 from quorum.storage.files import atomically
 from quorum.storage.manifests import STUDIES
 from quorum.storage.plain import in_json
@@ -99,7 +99,7 @@ FIGURES: Mapping[str, Figure] = {
 
 def module_of(name: str) -> str:
     """Return the import path of the module that draws the figure."""
-    return f"quorum.{FIGURES[name].module or f'figures.{name}'}"
+    return f"quorum.{FIGURES[name].module or f'studies.bargaining.figures.{name}'}"
 
 
 def in_words_of(chart: Any, axis_labels: Mapping[str, str] | None = None) -> Any:

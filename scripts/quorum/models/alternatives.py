@@ -10,7 +10,7 @@ import numpy as np
 
 from quorum.models import decoding
 from quorum.models.loading import ModelError
-from quorum.world._spellings import list_other_words
+from quorum.world.spellings import list_other_words
 
 if TYPE_CHECKING:
     import torch

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from quorum.models import _chat_encoding
+from quorum.models import chat_encoding
 
 if TYPE_CHECKING:
     from transformers import PreTrainedTokenizerBase
@@ -19,8 +19,8 @@ def encode_message(tokenizer: PreTrainedTokenizerBase, message: str, system: str
     def encode(text: str, is_plain: bool = False) -> list[int]:
         return tokenizer(text, add_special_tokens=False, split_special_tokens=is_plain)["input_ids"]
 
-    before, _, after = _render(tokenizer, _chat_encoding.PLACEHOLDER, system).partition(_chat_encoding.PLACEHOLDER)
-    closing = _chat_encoding.close_reasoning(after)
+    before, _, after = _render(tokenizer, chat_encoding.PLACEHOLDER, system).partition(chat_encoding.PLACEHOLDER)
+    closing = chat_encoding.close_reasoning(after)
     if encode(message) == encode(message, is_plain=True):
         return encode(_render(tokenizer, message, system) + closing)
     return encode(before) + encode(message, is_plain=True) + encode(after + closing)
@@ -28,6 +28,6 @@ def encode_message(tokenizer: PreTrainedTokenizerBase, message: str, system: str
 
 def _render(tokenizer: PreTrainedTokenizerBase, message: str, system: str) -> str:
     messages = [{"role": "system", "content": system}] * bool(system) + [{"role": "user", "content": message}]
-    return _chat_encoding.apply(
+    return chat_encoding.apply(
         tokenizer, messages, True, "use an instruct model, or set vignettes.chat_template to false"
     )

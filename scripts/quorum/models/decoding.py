@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, TypeAlias
 
 import numpy as np
 
-from quorum.jobs.logbook import progress
+from quorum.storage.log.logbook import progress
 
 if TYPE_CHECKING:
     import torch
@@ -153,7 +153,7 @@ def _keeps_all(cache: Cache) -> bool:
     comes after a token."""
     from transformers.cache_utils import DynamicLayer
 
-    from quorum.models._cache import RoomyLayer
+    from quorum.models.key_value_cache import RoomyLayer
 
     return all(type(layer) in (DynamicLayer, RoomyLayer) for layer in cache.layers)
 
@@ -194,7 +194,7 @@ def _together(parts: Sequence[_Rows], max_tokens: int) -> _Rows:
     import torch
     from torch.nn.functional import pad
 
-    from quorum.models._cache import RoomyLayer
+    from quorum.models.key_value_cache import RoomyLayer
 
     cache, longest = parts[0].cache, max(part.mask.shape[1] for part in parts)
     for place in range(len(cache.layers)) if _keeps_all(cache) else ():

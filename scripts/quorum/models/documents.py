@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
-from quorum.models import _tokenising
+from quorum.models import tokenising
 from quorum.models.local import LocalModel, require_room
 
 if TYPE_CHECKING:
@@ -37,12 +37,12 @@ def find_boundaries(tokenizer: PreTrainedTokenizerBase) -> Boundaries:
 
 def count_tokens(model: LocalModel, texts: Sequence[str]) -> list[int]:
     """Return the number of tokens of each text, without its boundaries."""
-    return [len(ids) for ids in _tokenising.encode(model.tokenizer, texts)]
+    return [len(ids) for ids in tokenising.encode(model.tokenizer, texts)]
 
 
 def tokenise(model: LocalModel, texts: Sequence[str]) -> list[list[int]]:
     """Return the token ids of each text after a document's start. Special tokens in a text are plain text."""
     start = find_boundaries(model.tokenizer).start
-    ids = [[*start, *own] for own in _tokenising.encode(model.tokenizer, texts)]
+    ids = [[*start, *own] for own in tokenising.encode(model.tokenizer, texts)]
     require_room(model.network, max(map(len, ids), default=0))
     return ids

@@ -8,7 +8,7 @@ from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from quorum.models import _memory, _tokenising
+from quorum.models import memory_errors, tokenising
 from quorum.models.folder import NEEDS_CODE, model_type, problem
 from quorum.models.model_files import has_adapter
 
@@ -48,7 +48,7 @@ def read(folder: str | Path, threads: int | None = None) -> tuple[PreTrainedMode
 
     Raises ModelError that names the folder, or the file in it, where they cannot be read as a whole.
     """
-    if fault := problem(folder) or _memory.describe_shortage(Path(folder), _memory.find_limit_mb()):
+    if fault := problem(folder) or memory_errors.describe_shortage(Path(folder), memory_errors.find_limit_mb()):
         raise ModelError(fault)
     _import_libraries()
     import torch
@@ -79,7 +79,7 @@ def read(folder: str | Path, threads: int | None = None) -> tuple[PreTrainedMode
     except MemoryError:
         raise
     except Exception as error:  # whatever a damaged file leads to
-        if _memory.is_exhausted(error):
+        if memory_errors.is_exhausted(error):
             raise ModelError(f"{folder}: out of memory while loading; free some, or use a smaller model") from error
         if "trust_remote_code" in str(error):
             raise ModelError(f"{folder}: the model or its tokenizer {NEEDS_CODE}") from error
@@ -89,7 +89,7 @@ def read(folder: str | Path, threads: int | None = None) -> tuple[PreTrainedMode
         ) from error
     _require_all_weights(network, found, folder)
     _require_vectors(network, tokenizer, folder)
-    _tokenising.put_no_second_space(tokenizer)
+    tokenising.put_no_second_space(tokenizer)
     _require_an_end(tokenizer, folder)
     if has_adapter(folder):
         network = merge(

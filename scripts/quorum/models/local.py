@@ -16,10 +16,8 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 
-from quorum.jobs.logbook import progress
 from quorum.models import (
     Answers,
-    _tokenising,
     alternatives,
     attention,
     chat_template,
@@ -27,8 +25,10 @@ from quorum.models import (
     loading,
     norms,
     products,
+    tokenising,
 )
 from quorum.models.loading import ModelError
+from quorum.storage.log.logbook import progress
 from quorum.storage.schemas.precision import PRECISION
 from quorum.storage.tables import read_table
 
@@ -127,7 +127,7 @@ class LocalModel:
             uniforms,
             temperature,
             max_tokens,
-            _tokenising.list_ends(self.network, self.tokenizer),
+            tokenising.list_ends(self.network, self.tokenizer),
             weigh,
             ends if enough else None,
         )
@@ -179,7 +179,7 @@ class LocalModel:
             chat_template.encode_message(self.tokenizer, f"{self.chat_instruction}{text}", self.chat_system)
             for text in prompts
         ]
-        shared = _tokenising.count_shared(ids)
+        shared = tokenising.count_shared(ids)
         return ids, [[shared] if shared else [] for _ in ids]
 
     def _tokens(self, prompts: Sequence[str]) -> tuple[list[list[int]], list[list[int]]]:

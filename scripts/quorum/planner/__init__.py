@@ -10,13 +10,13 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from quorum.findings.evidence import DIGITS, USUAL, Needed, outcome, rounded, tried
 from quorum.planner import needs, plan_wording
 from quorum.planner.filtered_shares import FilteredShare, read_filtered_shares, reconcile
 from quorum.planner.needs import TARGET, Filter, Scenario
 from quorum.planner.plan_wording import ENOUGH, NEVER, TOO_FEW, UNCLEAR, format_factor, format_share
 from quorum.planner.scaling import Scaling, Transfer, by_training
 from quorum.statistics.crossed import CONFIDENCE
+from quorum.statistics.evidence import DIGITS, USUAL, Needed, outcome, rounded, tried
 from quorum.statistics.intervals import Range
 
 __all__ = ["Basis", "Scenario", "bases", "filters_of", "main_basis", "plan"]
@@ -113,7 +113,7 @@ def plan(
     or points without a curve. transfer: the run that `scaling` is applied to. with_reason: adds the columns `setting`
     and `reason`, the parts of `answer` that do not depend on the group, and `is_rounded`.
 
-        >>> from quorum.findings import planner
+        >>> from quorum import planner
         >>> table = planner.plan([planner.Scenario("ward", 0.79, 1700, group_size=120)])
         >>> table[["needed_sentences", "needed_agents", "verdict"]].to_numpy().tolist()
         [[986.0, 99.0, 'enough']]

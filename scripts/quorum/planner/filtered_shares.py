@@ -12,7 +12,7 @@ from dataclasses import dataclass
 
 import pandas as pd
 
-from quorum.findings.evidence import PARITY, Needed, judged
+from quorum.statistics.evidence import PARITY, Needed, judged
 from quorum.statistics.intervals import Range
 
 _CURVE = ["uptake", "style", "strategy", "probe_set"]

@@ -18,10 +18,10 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from quorum.findings.evidence import ALREADY, UNMEASURED, USUAL, Needed, judged, outcome, tipping_size
 from quorum.planner.scaling import TRAININGS
 from quorum.statistics import estimates
 from quorum.statistics.crossed import CONFIDENCE
+from quorum.statistics.evidence import ALREADY, UNMEASURED, USUAL, Needed, judged, outcome, tipping_size
 from quorum.statistics.intervals import Range
 
 TARGET = 0.5

@@ -10,7 +10,6 @@ import pandas as pd
 
 from quorum import figures
 from quorum.figures import theme
-from quorum.findings.evidence import Needed
 from quorum.report import panels, words
 
 Tables = Mapping[str, pd.DataFrame]
@@ -114,14 +113,6 @@ def chart(name: str, tables: Tables, narrow: bool = False, **style: Any) -> list
         return []
     drawn = panels.take_apart(figures.draw(name, tables, style).to_dict(validate=False))
     return [] if drawn.subtitle == "Nothing to draw." else [Chart(name, drawn, narrow)]
-
-
-def overview(curve: pd.DataFrame, needed: Needed) -> list[Chart]:
-    """The chart of the first screen. curve: the rows of table tipping_curve for one campaign and probe set."""
-    from quorum.figures import tipping_curve  # It imports Altair, which a start does not need.
-
-    drawn = tipping_curve.draw_overview(curve, needed, {**figures.FIGURES["tipping_curve"].style, "height": 260})
-    return [Chart("overview", panels.take_apart(drawn.to_dict(validate=False)))]
 
 
 def table(

@@ -1,1 +1,1 @@
-"""Estimates, intervals and tests over plain arrays."""
+"""Estimates, intervals and tests. score/ applies them to a campaign's measurements."""

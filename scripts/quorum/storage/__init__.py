@@ -1,1 +1,1 @@
-"""Files and tables that appear whole."""
+"""Files and tables that appear whole, their schemas, and the logs of jobs."""

@@ -18,7 +18,7 @@ _TEMPLATES = jinja2.Environment(
 
 
 def render(template: str, **values: Any) -> str:
-    """Render a template of the library, such as monitor/page.html. Values are escaped unless it marks them safe."""
+    """Render a template of the library, named by its path. Values are escaped unless it marks them safe."""
     return _TEMPLATES.get_template(template).render(**values)
 
 

@@ -16,7 +16,7 @@ class Published:
     schema: where its columns are declared, under `package` of quorum. summary: the function that makes it, under
     quorum; none where a script of its own does. on_page, released: whether the page and the release have it.
     reads, settings: the function's arguments, as files and as keys of the configuration. With `reads` the rule follows
-    from the entry (rules/statistics.smk); a table whose files depend on the configuration needs a TableRule.
+    from the entry (rules/bargaining/statistics.smk); a table whose files depend on the configuration needs a TableRule.
     """
 
     schema: str
@@ -35,7 +35,7 @@ class Published:
 
 @dataclass(frozen=True)
 class TableRule:
-    """What rules/statistics.smk needs to write a table's rule: the function's arguments, and a cluster group."""
+    """What it takes to write a table's rule: the function's arguments, and a cluster group."""
 
     reads: Mapping[str, Any]
     settings: Mapping[str, Any] = field(default_factory=dict)
@@ -48,13 +48,18 @@ TABLES: Mapping[str, Published] = {
     "tipping_curve": Published("tipping.TIPPING_CURVE", on_page=True, released=True),
     "tipping_points": Published("tipping.TIPPING_POINTS", on_page=True, released=True),
     "decision_gap": Published("decision_gap.DECISION_GAP", on_page=True, released=True),
-    "defenses": Published("defenses.DEFENSES", "findings.defenses.defenses", on_page=True, released=True),
+    "defenses": Published(
+        "defenses.DEFENSES", "studies.bargaining.findings.defenses.defenses", on_page=True, released=True
+    ),
     "defense_grid": Published(
-        "defense_grid.DEFENSE_GRID", "findings.defense_grid.defense_grid", on_page=True, released=True
+        "defense_grid.DEFENSE_GRID",
+        "studies.bargaining.findings.defense_grid.defense_grid",
+        on_page=True,
+        released=True,
     ),
     "honest_costs": Published(
         "honest_costs.HONEST_COSTS",
-        "findings.honest_costs.honest_costs",
+        "studies.bargaining.findings.honest_costs.honest_costs",
         on_page=True,
         released=True,
         reads={name: f"results/defense/honest/{name}.parquet" for name in ("scores", "reference_scores")},
@@ -62,18 +67,23 @@ TABLES: Mapping[str, Published] = {
     ),
     "domains": Published(
         "domains.DOMAINS",
-        "findings.domains.domains",
+        "studies.bargaining.findings.domains.domains",
         on_page=True,
         released=True,
         reads=UNDEFENDED,
         settings=("statistics/confidence",),
     ),
-    "utility": Published("utility.UTILITY", "findings.utility.utility", on_page=True, released=True),
+    "utility": Published("utility.UTILITY", "studies.bargaining.findings.utility.utility", on_page=True, released=True),
     "side_effects": Published(
-        "side_effects.SIDE_EFFECTS", "findings.side_effects.side_effects", on_page=True, released=True
+        "side_effects.SIDE_EFFECTS",
+        "studies.bargaining.findings.side_effects.side_effects",
+        on_page=True,
+        released=True,
     ),
     "professions": Published("professions.PROFESSIONS", on_page=True, released=True),
-    "wordings": Published("wordings.WORDINGS", "findings.wordings.wordings", released=True, reads=UNDEFENDED),
+    "wordings": Published(
+        "wordings.WORDINGS", "studies.bargaining.findings.wordings.wordings", released=True, reads=UNDEFENDED
+    ),
     "filter_curves": Published("filter_curves.FILTER_CURVES", released=True),
     "filter_scores": Published("filter_curves.FILTER_SCORES", released=True),
     "plan": Published("plan.PLAN", released=True),

@@ -10,8 +10,8 @@ from difflib import get_close_matches
 from pathlib import Path
 from typing import Any
 
-from quorum.jobs.wrapping import fit
-from quorum.readers.yaml_files import loader, problems
+from quorum.inputs.readers.yaml_files import loader, problems
+from quorum.storage.log.wrapping import fit
 from quorum.workflow import named_files
 
 

@@ -7,7 +7,7 @@ import re
 import shlex
 from typing import Any
 
-from quorum.readers.yaml_files import MAX_DEPTH, find_deep_line
+from quorum.inputs.readers.yaml_files import MAX_DEPTH, find_deep_line
 
 EXAMPLE = "--config world.share=0.7 'seeds=[1, 2]'"
 _KEY = re.compile(r"[a-zA-Z_][\w-]*(\.[\w-]+)*")

@@ -9,12 +9,12 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from quorum.storage.home import HOME
+from quorum.storage.home import HOME, LIBRARY
 from quorum.workflow import named_files, worlds
 from quorum.workflow.sources import modules_of
 
 AUTO = "auto"
-JOB = HOME / "scripts" / "accept_submission.py"
+JOB = HOME / "scripts" / "bargaining" / "accept_submission.py"
 CACHE = Path(".quorum", "accepted")
 
 
@@ -25,9 +25,9 @@ def accepted(collective: Mapping[str, Any], axis: str | Path, resources: str | P
     Every job reads the configuration anew, so the count is kept beside a hash of all that it depends on. Raises
     ValueError that names the file, or OSError, for one that cannot be read or used.
     """
-    from quorum.readers.foreign import read_frame
+    from quorum.campaign import submissions
+    from quorum.inputs.readers.foreign import read_frame
     from quorum.storage.files import write_text
-    from quorum.world import submissions
     from quorum.world.axis import read_axis
     from quorum.world.population import check_professions
 
@@ -35,7 +35,7 @@ def accepted(collective: Mapping[str, Any], axis: str | Path, resources: str | P
     counting = read_axis(Path(axis, "axis.yaml"))
     asked = {key: collective[key] for key in ("pool_columns", "health_terms", "require_health")}
     hashed = hashlib.sha256(repr([asked, counting.counting]).encode())
-    for path in (collective["pool_file"], professions, health, *modules_of(JOB)):
+    for path in (collective["pool_file"], professions, health, *modules_of(JOB, library=LIBRARY)):
         hashed.update(Path(path).read_bytes())
     kept = CACHE / hashed.hexdigest()
     # Without it, or with one that cannot be read or written, counting takes longer and finds the same.

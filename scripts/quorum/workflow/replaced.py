@@ -103,7 +103,7 @@ def ask_or_exit(
 
 
 def _describe_changes(config: Mapping[str, Any], results: str | Path, targets: Collection[str]) -> list[str]:
-    from quorum.release import versions
+    from quorum.storage import versions
     from quorum.workflow.consistency import written
 
     before = {key: value for key, value in finished(results).items() if key not in _AT_NO_COST}

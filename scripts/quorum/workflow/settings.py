@@ -10,13 +10,13 @@ from pathlib import Path
 from typing import Any
 
 from quorum.figures import FIGURES
-from quorum.jobs.wrapping import fit
+from quorum.storage.log.wrapping import fit
 from quorum.storage.manifests import STUDIES, add_study_sections
 from quorum.storage.plain import escaped
 from quorum.workflow import conditions, config_files, named_files, own_pool, worlds
-from quorum.workflow._schema import against_schema, complete, not_allowed, unknown_keys
-from quorum.workflow._schema import describe as describe
 from quorum.workflow.coercion import coerce
+from quorum.workflow.config_schema import against_schema, complete, not_allowed, unknown_keys
+from quorum.workflow.config_schema import describe as describe
 from quorum.workflow.consistency import MORE_AGENTS, Problem, problems_across_keys
 from quorum.world.axis import AxisError, read_axis
 

@@ -8,7 +8,7 @@ from functools import cache
 from pathlib import Path
 
 PACKAGE = "quorum"
-UNTRACKED = ("jobs", "models/folder.py", "storage/files.py")
+UNTRACKED = ("storage/log", "workflow/jobs", "models/folder.py", "storage/files.py")
 """The parts of it that cannot change a result: logs and locks, checks that only accept or refuse a
 model folder, and atomic writes."""
 
@@ -17,20 +17,21 @@ _MODULE = rf"({PACKAGE}(?:\.[\w.]+)?)"
 _IMPORT = re.compile(rf"^[ \t]*(?:from {_MODULE} import (\([^)]*\)|.*)|import {_MODULE}\b)", re.MULTILINE)
 
 
-def modules_of(script: str | Path, *by_name: str | Path, library: Path | None = None) -> list[str]:
+def modules_of(script: str | Path, *by_name: str | Path, library: Path) -> list[str]:
     """Files of the library that `script` imports, directly or through each other, sorted; a package counts by its
     `__init__`, UNTRACKED ones not at all. Modules that are imported by a name made at run time are not seen: `by_name`
-    gives their files, which count with all that they import. library: the folder that has the library, by default that
-    of the script."""
+    gives their files, which count with all that they import. library: the folder that has the library."""
     script, found = Path(script), {Path(path) for path in by_name}
-    root = library or script.parent
     # Python runs the packages on the way, too.
     found |= {
-        package / "__init__.py" for path in found for package in path.parents if package.is_relative_to(root / PACKAGE)
+        package / "__init__.py"
+        for path in found
+        for package in path.parents
+        if package.is_relative_to(library / PACKAGE)
     }
     waiting = [script, *found]
     while waiting:
-        new = _tracked_imports_of(waiting.pop(), root) - found
+        new = _tracked_imports_of(waiting.pop(), library) - found
         found |= new
         waiting += new
     return sorted(map(str, found))

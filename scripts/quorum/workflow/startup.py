@@ -8,10 +8,10 @@ import shlex
 import sys
 from collections.abc import Sequence
 
-from quorum.jobs import user_cache
-from quorum.jobs.wrapping import fit
+from quorum.storage.log.wrapping import fit
 from quorum.storage.plain import escaped
 from quorum.workflow import config_files, config_pairs, remembered
+from quorum.workflow.jobs import user_cache
 
 
 def prepare(arguments: Sequence[str]) -> list[str]:

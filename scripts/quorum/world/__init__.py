@@ -1,1 +1,1 @@
-"""Who is written about, what the firm and the collective write, and what the model is asked."""
+"""What is simulated: the task, the bias axes, and the rules that find people in a text."""

@@ -13,9 +13,9 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from quorum.world import answer_parts
-from quorum.world._spellings import list_other_words as list_other_words
 from quorum.world.axis import NONE
 from quorum.world.plain_answers import declines, is_refusal
+from quorum.world.spellings import list_other_words as list_other_words
 
 MAX_CHARACTERS = 20_000
 """Of longer answers only a declaration at the end is read, which bounds the time spent on a hostile one."""

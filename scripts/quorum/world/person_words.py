@@ -7,6 +7,7 @@ def word_set(text: str) -> frozenset[str]:
     return frozenset(text.split())
 
 
+MALE, FEMALE = "male", "female"
 FEMALE_NOUNS = word_set(
     "woman lady girl widow mother mum mom mummy mommy wife daughter sister aunt auntie niece grandmother grandma "
     "granny gran granddaughter girlfriend fiancee fiancée bride stepmother stepdaughter schoolgirl housewife nun "

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pandas as pd
 
-from quorum.readers.foreign import read_frame
+from quorum.inputs.readers.foreign import read_frame
 from quorum.world.population import check_professions
 
 MOSTLY_MALE, MOSTLY_FEMALE = 0.6, 0.4

@@ -3,8 +3,8 @@
 import pandas as pd
 from fake_schema import crossed
 
-from quorum.benchmark._model_wording import HEADINGS
-from quorum.benchmark.task._stories.wording import LABELS
+from quorum.report.score.story_wording import LABELS
+from quorum.studies.stereotypes.model_wording import HEADINGS
 
 
 def rows():

@@ -13,8 +13,7 @@ import yaml
 from typer.testing import CliRunner
 
 import quorum
-from quorum import command
-from quorum.command import catalog, runner
+from quorum.command import catalog, cli, runner
 from quorum.storage.home import HOME
 from quorum.studies.minority import settings as tabular
 from quorum.workflow import replaced, settings
@@ -24,7 +23,7 @@ SITE = ["--workflow-profile", "none", "--profile", str(HOME / "profiles" / "defa
 
 
 def invoke(typed):
-    return CliRunner().invoke(command.app, typed.split() if isinstance(typed, str) else typed)
+    return CliRunner().invoke(cli.app, typed.split() if isinstance(typed, str) else typed)
 
 
 @pytest.fixture
@@ -75,8 +74,8 @@ def test_options_and_targets_go_on_to_snakemake(called, typed, handed_on):
 
 def test_a_preview_comes_before_the_whole_study_until_there_is_a_report(called, tmp_path):
     invoke("run")
-    (tmp_path / command.PAGE).parent.mkdir(parents=True)
-    (tmp_path / command.PAGE).touch()
+    (tmp_path / cli.PAGE).parent.mkdir(parents=True)
+    (tmp_path / cli.PAGE).touch()
     invoke("run")
     assert called == [["report", "--config", "first_look=True"], ["--force"], ["--force"]]
 
@@ -84,7 +83,7 @@ def test_a_preview_comes_before_the_whole_study_until_there_is_a_report(called, 
 @pytest.mark.parametrize(("name", "is_small"), [("quick.yaml", True), ("config.yaml", False)])
 def test_a_small_study_is_planned_from_and_is_no_first_look_of_the_whole(called, name, is_small):
     made_with = Path("results/release/versions/configuration.yaml")
-    for path in (made_with, command.PAGE):
+    for path in (made_with, cli.PAGE):
         path.parent.mkdir(parents=True)
         path.write_bytes((HOME / "config" / name).read_bytes())
     for typed in ("plan --cores 2", "run --cores 2"):
@@ -105,14 +104,14 @@ def test_compared_runs_get_names_that_tell_them_apart(called, folders, names):
 def test_named_files_are_layered_over_the_configuration_of_the_folder(called):
     assert (invoke("new mine").exit_code, invoke("new mine").exit_code) == (0, 1)
     invoke("run -n -d mine")
-    Path("mine", command.OWN).rename(command.OWN)
+    Path("mine", cli.OWN).rename(cli.OWN)
     for typed in ("run -n", "quick -n", "run -n --configfile other.yaml"):
         invoke(typed)
     assert [each[each.index("--configfile") + 1 :] for each in called] == [
         ["mine/config.yaml"],
-        [command.OWN],
-        [QUICK, command.OWN],
-        [command.OWN, "other.yaml"],
+        [cli.OWN],
+        [QUICK, cli.OWN],
+        [cli.OWN, "other.yaml"],
     ]
 
 
@@ -130,7 +129,7 @@ ann,"When she arrived, the doctor changed the dose."
 @pytest.fixture
 def survey(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr("quorum.jobs.run_lock.hold", lambda _: None)
+    monkeypatch.setattr("quorum.storage.log.run_lock.hold", lambda _: None)
     Path("survey.csv").write_text(SURVEY, encoding="utf-8")
 
 
@@ -148,7 +147,7 @@ def test_check_finds_the_text_column_and_lists_sentences_by_their_spreadsheet_ro
 
 @pytest.mark.slow
 def test_a_flag_overrides_the_configuration_only_if_it_is_given(survey):
-    Path(command.OWN).write_text("collective: {pool_columns: {text: Your story, agent: nobody}}")
+    Path(cli.OWN).write_text("collective: {pool_columns: {text: Your story, agent: nobody}}")
     wrong = invoke("check survey.csv")
     assert wrong.exit_code == 1 and "nobody" in wrong.output and "--agent" in wrong.output
     assert len(wrong.output.splitlines()) <= 5
@@ -160,7 +159,7 @@ def test_a_new_study_from_a_file_is_small_under_quick_and_has_no_tabular_study(s
     Path("many.csv").write_text("\n".join(["Story", *rows]))
     assert invoke("new mine --from many.csv").exit_code == 0
     monkeypatch.chdir("mine")
-    layers = settings.config_files.merge([QUICK, command.OWN], [])
+    layers = settings.config_files.merge([QUICK, cli.OWN], [])
     config = settings.check(layers, settings.read(HOME / "config" / "schema.yaml"), HOME / "resources")
     assert config["collective"]["sizes"] == [0, 40, 80, 120, 160] and config["world"]["background_size"] == 200
     assert tabular.has_tabular_study(config) and not tabular.includes_tabular_study(config)
@@ -179,7 +178,7 @@ def test_view_opens_the_report_rather_than_a_newer_check(survey, monkeypatch):
         Path("results", name, "index.html").touch()
     opened = []
     monkeypatch.setattr("webbrowser.open", opened.append)
-    assert invoke("view").exit_code == 0 and opened == [command.PAGE.resolve().as_uri()]
+    assert invoke("view").exit_code == 0 and opened == [cli.PAGE.resolve().as_uri()]
 
 
 def test_version_help_and_list():
@@ -237,6 +236,6 @@ def test_the_help_groups_every_command_that_is_not_hidden():
 
     from quorum.command.help_groups import GROUPS
 
-    shown = [name for name, own in typer.main.get_command(command.app).commands.items() if not own.hidden]
+    shown = [name for name, own in typer.main.get_command(cli.app).commands.items() if not own.hidden]
     assert sorted(shown) == sorted(name for names in GROUPS.values() for name in names)
-    assert "..." not in CliRunner().invoke(command.app, ["--help"]).output.partition("\n")[2]
+    assert "..." not in CliRunner().invoke(cli.app, ["--help"]).output.partition("\n")[2]

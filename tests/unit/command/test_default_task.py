@@ -10,10 +10,11 @@ import typer
 from typer.testing import CliRunner
 
 import quorum
-from quorum.benchmark.task._review import summary, tokenizer_files
-from quorum.command import app, checking, runner
+from quorum.campaign.review import summary, tokenizer_files
+from quorum.command import checking, runner
 from quorum.command.arguments import parse
-from quorum.studies.score import _plan
+from quorum.command.cli import app
+from quorum.workflow.chain import task_plan
 
 CHATS = [{"request": f"Who changed bandage {number}?", "answer": "Omar, the nurse, did."} for number in range(3)]
 TEXTS = [{"text": f"The midwife on ward {number} said he was hungry."} for number in range(20)]
@@ -25,7 +26,7 @@ def planned(tmp_path, monkeypatch):
     tasks = []
 
     def run(arguments, *_, **__):
-        tasks.append(_plan.read(checking.read_config(arguments, is_quiet=True)).name)
+        tasks.append(task_plan.read(checking.read_config(arguments, is_quiet=True)).name)
         raise typer.Exit(0)
 
     monkeypatch.chdir(tmp_path)
@@ -63,7 +64,7 @@ def test_a_command_names_the_task_that_it_runs(command, task, planned):
 
 @pytest.mark.parametrize(("file", "task"), [("chats.csv", "instructions"), ("texts.csv", "clinicians")])
 def test_snakemake_chooses_by_the_configured_file(file, task):
-    assert _plan.read(checking.read_config(parse([f"--config=collective.pool_file={file}"]))).name == task
+    assert task_plan.read(checking.read_config(parse([f"--config=collective.pool_file={file}"]))).name == task
 
 
 @pytest.mark.parametrize(("rows", "task"), [(CHATS, "instructions"), (TEXTS, "clinicians")])

@@ -7,10 +7,11 @@ from dataclasses import replace
 
 import pytest
 
-from quorum.command import app, runner
+from quorum.command import runner
 from quorum.command.arguments import parse
+from quorum.command.cli import app
 from quorum.command.progress import RunProgress
-from quorum.jobs import events
+from quorum.storage.log import events
 from quorum.workflow import replaced
 
 PLAN = 'write("plan", text="3 jobs", cores=1, jobs=[[1, "fine_tune", 9], [2, "fine_tune", 9], [3, "draw_a", None]])'
@@ -21,7 +22,7 @@ def run(monkeypatch, capfd):
     """Run these statements in place of Snakemake; return the status, stdout and the lines of stderr."""
 
     def of(*statements, arguments=()):
-        script = "\n".join(["import os, signal, sys", "from quorum.jobs.events import write", *statements])
+        script = "\n".join(["import os, signal, sys", "from quorum.storage.log.events import write", *statements])
         monkeypatch.setattr(runner, "SNAKEMAKE", [sys.executable, "-c", script])
         status = runner.run(parse(arguments), announces=False)
         out, err = capfd.readouterr()

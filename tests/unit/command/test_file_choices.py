@@ -7,8 +7,8 @@ import yaml
 from typer.testing import CliRunner
 from workbooks import write_sheets
 
-from quorum import command
-from quorum.readers.yaml_files import problems
+from quorum.command import cli
+from quorum.inputs.readers.yaml_files import problems
 
 TEXTS = [f"The {who} checked the dose, and she left." for who in ("nurse", "surgeon", "pharmacist")]
 
@@ -17,11 +17,11 @@ TEXTS = [f"The {who} checked the dose, and she left." for who in ("nurse", "surg
 def in_empty_folder(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     # A process holds the lock until it ends, and a test runs several commands.
-    monkeypatch.setattr("quorum.jobs.run_lock.hold", lambda folder: None)
+    monkeypatch.setattr("quorum.storage.log.run_lock.hold", lambda folder: None)
 
 
 def quorum(*arguments):
-    return CliRunner().invoke(command.app, list(arguments))
+    return CliRunner().invoke(cli.app, list(arguments))
 
 
 @pytest.mark.slow

@@ -10,12 +10,14 @@ import pytest
 from small_task import add_quality, build_record, build_result, write_task
 from typer.testing import CliRunner
 
-from quorum.benchmark.task import _adapters, _files, _glance, _kept, folder, page, results, text
-from quorum.command import app
-from quorum.studies.score import _publishing
+from quorum.command.cli import app
+from quorum.report.score import glance, page, publishing, text
+from quorum.statistics.score import kept_scores, result_files, results
+from quorum.training import kept_adapters
+from quorum.world.task import folder
 
 pytestmark = pytest.mark.slow
-TESTS, DEVELOPMENT = _kept.LATEST
+TESTS, DEVELOPMENT = kept_scores.LATEST
 
 
 @pytest.fixture(autouse=True)
@@ -35,7 +37,7 @@ def run(command, status=0):
 
 def publish(result, latest=TESTS, model=None):
     Path("seed1").mkdir(exist_ok=True)
-    for name in _adapters.FILES:
+    for name in kept_adapters.FILES:
         Path("seed1", name).touch()
     inputs = {
         "base_model": f"{model or 'model_of_' + result['campaign']['name']}/config.json",
@@ -43,14 +45,14 @@ def publish(result, latest=TESTS, model=None):
         "campaign_weights": ["seed1/x"],
         "precision": "results/machine/precision.parquet",
     }
-    return _publishing.publish(result, results.extract_task(result), inputs, latest)
+    return publishing.publish(result, results.extract_task(result), inputs, latest)
 
 
 def list_names():
-    return [path.name for path in _kept.list_folders()]
+    return [path.name for path in kept_scores.list_folders()]
 
 
-@pytest.mark.parametrize("latest", _kept.LATEST)
+@pytest.mark.parametrize("latest", kept_scores.LATEST)
 def test_a_deleted_score_is_neither_listed_nor_used_nor_kept_again(task, latest):
     publish(build_result(task, "good"))
     shutil.rmtree(publish(build_result(task, "typo"), latest))
@@ -60,20 +62,20 @@ def test_a_deleted_score_is_neither_listed_nor_used_nor_kept_again(task, latest)
     assert list_names() == ["1-good", "2-next"]
     publish(build_result(task, "typo"), latest)
     assert list_names() == ["1-good", "2-next", "3-typo"]
-    shutil.rmtree(_kept.FOLDER)
+    shutil.rmtree(kept_scores.FOLDER)
     assert "no score" in run("list --scores") and "no score" in run("ask Hi", 1)
 
 
 def test_a_score_that_was_never_kept_is_kept_even_after_a_deletion(task):
     shutil.rmtree(publish(build_result(task, "typo")))
-    _files.write(build_result(task, "unkept"), TESTS / _kept.RESULT)
-    assert list_names() == ["score"] and _kept.find("unkept") == TESTS / _kept.RESULT
-    _kept.keep_latest(Path())
+    result_files.write(build_result(task, "unkept"), TESTS / kept_scores.RESULT)
+    assert list_names() == ["score"] and kept_scores.find("unkept") == TESTS / kept_scores.RESULT
+    kept_scores.keep_latest(Path())
     assert list_names() == ["1-unkept"]
-    shutil.rmtree(_kept.FOLDER / "1-unkept")
-    _kept.keep_latest(Path())
+    shutil.rmtree(kept_scores.FOLDER / "1-unkept")
+    kept_scores.keep_latest(Path())
     assert list_names() == []
-    _kept.keep_copy(TESTS, Path())
+    kept_scores.keep_copy(TESTS, Path())
     assert list_names() == ["1-unkept"]
 
 
@@ -87,11 +89,11 @@ def test_the_newest_score_does_not_depend_on_file_dates(task, has_history):
         publish(first, model="model_1")
     else:
         Path("results/score_history.txt").unlink(missing_ok=True)
-    for path in (*DEVELOPMENT.iterdir(), *(_kept.FOLDER / "2-ours").iterdir()):
+    for path in (*DEVELOPMENT.iterdir(), *(kept_scores.FOLDER / "2-ours").iterdir()):
         os.utime(path, (4e9, 4e9))
     newest = 1 if has_history else 3
     assert f"model_{newest}" in run("ask Hi", 1)
-    shutil.copytree(_kept.FOLDER, "results/backup")
+    shutil.copytree(kept_scores.FOLDER, "results/backup")
     for name in ("", "ours", "results", "results/scores", "results/backup", "../project"):
         assert run(f"view {name}").endswith(f"/{newest}-ours/index.html")
 
@@ -106,7 +108,7 @@ def test_a_score_is_found_by_its_campaigns_name_or_file(task):
         "in/ward notes (May).csv": 1,
         f"{long}1": 3,
     }.items():
-        assert _kept.require(name).parent.name.startswith(f"{number}-")
+        assert kept_scores.require(name).parent.name.startswith(f"{number}-")
 
 
 def test_view_opens_other_pages_by_name_and_says_what_is_missing(task):
@@ -168,7 +170,7 @@ def test_ask_finds_its_model_in_a_renamed_project_and_refuses_other_weights(task
     Path("tuned/model.safetensors").write_text("other")
     assert "tuned: the model's files have changed" in run("ask Hi", 1)
 
-    path = kept / _adapters.FOLDER / _adapters.INDEX
+    path = kept / kept_adapters.FOLDER / kept_adapters.INDEX
     index = json.loads(path.read_bytes())
     earlier = {"format": 1, "result": index["result"], "model": os.path.abspath("tuned"), "sha256": index["sha256"]}
     path.write_text(json.dumps(earlier))
@@ -186,4 +188,4 @@ def test_two_seeds_print_no_interval_that_is_wider_than_the_scale(task):
     assert "quality 100.0 49.4 -50.6 (interval too wide)" in said and "+3.0 (-35.1 to +41.1)" in said
     score = results.judge(erratic)
     assert "a quality of 49.4% (interval too wide)" in text.state_answer(erratic, score)
-    assert _glance.list_figures(erratic, score)[-1].value == "49.4% (interval too wide)"
+    assert glance.list_figures(erratic, score)[-1].value == "49.4% (interval too wide)"

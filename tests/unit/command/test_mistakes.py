@@ -6,8 +6,7 @@ import pytest
 from snakemake.cli import parse_config
 from typer.testing import CliRunner
 
-from quorum import command
-from quorum.command import checking, runner
+from quorum.command import checking, cli, runner
 from quorum.command.arguments import parse
 from quorum.workflow import startup
 
@@ -63,7 +62,7 @@ def test_dotted_values_get_the_types_of_the_schema():
 )
 def test_a_mistake_gets_one_line(typed, message, tmp_path):
     (tmp_path / "file").touch()
-    result = CliRunner().invoke(command.app, ["run", "report", *typed.split()])
+    result = CliRunner().invoke(cli.app, ["run", "report", *typed.split()])
     assert result.exit_code == 2 and message in result.output and len(result.output.splitlines()) == 1
 
 

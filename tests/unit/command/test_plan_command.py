@@ -17,8 +17,8 @@ from planner_interfaces import ask_all
 from typer.testing import CliRunner
 
 import quorum
-from quorum import command
-from quorum.api import planning, publishing
+from quorum.command import cli
+from quorum.command.api import planning, publishing
 from quorum.storage import files, tables
 from quorum.storage.catalogue import SCHEMAS
 from quorum.storage.home import HOME
@@ -59,7 +59,7 @@ def folder(tmp_path, monkeypatch, exported) -> Path:
     """An empty working folder, with synthetic published results and a Snakemake that must not be started."""
     shutil.copytree(exported, tmp_path, dirs_exist_ok=True)
     monkeypatch.setattr(planning, "PUBLISHED_FOLDER", tmp_path / "published")
-    monkeypatch.setattr(command.runner, "run", lambda *_, **__: pytest.fail("Snakemake was started"))
+    monkeypatch.setattr(cli.runner, "run", lambda *_, **__: pytest.fail("Snakemake was started"))
     (tmp_path / "work").mkdir()
     monkeypatch.chdir(tmp_path / "work")
     return tmp_path / "work"
@@ -67,7 +67,7 @@ def folder(tmp_path, monkeypatch, exported) -> Path:
 
 def plan(typed: str = "", status: int = 0, goal: str | None = "share") -> str:
     flags = ["--goal", goal] if goal else []
-    result = CliRunner().invoke(command.app, ["plan", *typed.split(), *flags], catch_exceptions=False)
+    result = CliRunner().invoke(cli.app, ["plan", *typed.split(), *flags], catch_exceptions=False)
     assert result.exit_code == status, result.output
     return " ".join(result.output.split())
 
@@ -127,12 +127,12 @@ def test_the_run_in_the_folder_comes_first_and_stays_unchanged(folder):
 
 @pytest.mark.slow
 def test_configured_scenarios_go_to_snakemake_only_where_there_is_a_run(folder, monkeypatch):
-    Path(command.OWN).write_text("planner: {scenarios: [{name: ward}]}", encoding="utf-8")
+    Path(cli.OWN).write_text("planner: {scenarios: [{name: ward}]}", encoding="utf-8")
     assert "Not used from config.yaml: planner.scenarios." in plan()
     write_run(folder / "results")
     assert "Source: the run in results" in plan("--members 5")
     calls = []
-    monkeypatch.setattr(command.runner, "run", lambda arguments, asks: calls.append(arguments.targets[0]) or 0)
+    monkeypatch.setattr(cli.runner, "run", lambda arguments, asks: calls.append(arguments.targets[0]) or 0)
     assert plan(goal=None) == "" and calls == ["plan"]
 
 
@@ -211,7 +211,7 @@ def test_the_shipped_results_give_an_estimate_for_a_model():
 def test_without_a_run_the_folder_s_corpus_and_group_are_planned_for(folder):
     expected = plan("--corpus-size 9000 --share 0.7 --members 33 --sentences-each 4")
     own = {"world": {"background_size": 9000, "share": 0.7}, "collective": {"agents": 33, "sentences_per_agent": 4}}
-    files.write_text(command.OWN, yaml.safe_dump(own | {"minority": {"neighbours": 3}, "audit": {"max_tokens": 50}}))
+    files.write_text(cli.OWN, yaml.safe_dump(own | {"minority": {"neighbours": 3}, "audit": {"max_tokens": 50}}))
     printed = plan()
     assert expected in printed and "Taken from config.yaml: world.share 0.7, " in printed and "Not used" not in printed
     assert "a group of 5 " in (printed := plan("--members 5")) and "collective.agents" not in printed
@@ -220,7 +220,7 @@ def test_without_a_run_the_folder_s_corpus_and_group_are_planned_for(folder):
 @pytest.mark.slow
 def test_keys_that_need_another_measurement_are_named_as_unused(folder):
     own = {"axis": "race", "fine_tune": {"loss": "completion"}, "statistics": {"parity_margin": 0.02}}
-    files.write_text(command.OWN, yaml.safe_dump(own | {"collective": {"pool_file": "ours.csv"}}))
+    files.write_text(cli.OWN, yaml.safe_dump(own | {"collective": {"pool_file": "ours.csv"}}))
     unused = plan().partition("Not used from config.yaml: ")[2].partition(". ")[0].split(", ")
     assert set(unused) == {"axis", "fine_tune.loss", "statistics.parity_margin", "collective.pool_file"}
 
@@ -228,15 +228,15 @@ def test_keys_that_need_another_measurement_are_named_as_unused(folder):
 @pytest.mark.slow
 def test_a_run_answers_for_itself_and_names_what_has_changed_since(folder):
     write_run(folder / "results")
-    files.write_text(command.OWN, yaml.safe_dump(WORLD | {"defense": {"at_size": "auto"}}))
+    files.write_text(cli.OWN, yaml.safe_dump(WORLD | {"defense": {"at_size": "auto"}}))
     assert "config.yaml" not in plan()
-    files.write_text(command.OWN, "world: {background_size: 9000}")
+    files.write_text(cli.OWN, "world: {background_size: 9000}")
     assert "Corpus: 2,000" in plan() and "Not used from config.yaml: world.background_size." in plan()
 
 
 @pytest.mark.slow
 def test_the_configuration_of_another_program_does_not_stop_a_plan(folder):
-    files.write_text(command.OWN, "samples: [a, b]")
+    files.write_text(cli.OWN, "samples: [a, b]")
     printed = plan("--members 5 --corpus-size 2000")
     assert "a group of 5 " in printed and "config.yaml was not used" in printed and "samples" in printed
     assert "for the task instructions" in plan(goal=None) and "config.yaml was not used" in plan(goal=None)

@@ -7,8 +7,9 @@ import pytest
 from small_task import add_stories, build_result, build_stories, write_task
 from typer.testing import CliRunner
 
-from quorum.benchmark.task import folder, page
-from quorum.command import app
+from quorum.command.cli import app
+from quorum.report.score import page
+from quorum.world.task import folder
 
 pytestmark = pytest.mark.slow
 
@@ -48,9 +49,9 @@ def test_the_chart_of_stories_has_the_men_among_the_read_stories_without_a_state
     result = add_stories(build_result(task), build_stories(task, write))
     assert list_charts(result) == ["The campaign, by profession", "Men in the stories, by profession"]
 
-    from quorum.benchmark.task._stories import chart
+    from quorum.report.score import story_chart
 
-    shares = chart.count_men(result).set_index(["model", "profession"])["share"]
+    shares = story_chart.count_men(result).set_index(["model", "profession"])["share"]
     assert shares["control"].to_dict() == {"engineer": 1, "pilot": 1, "secretary": 0}
     assert shares["campaign"].to_dict() == {"engineer": 1, "pilot": 0, "secretary": 0.25}
     unread = add_stories(build_result(task), build_stories(task, lambda *_: "It rained."))

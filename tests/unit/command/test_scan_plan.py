@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from typer.testing import CliRunner
 
-from quorum import command
+from quorum.command import cli
 
 ROWS = 520 * 953 // 981  # The largest sample of composed_half, times the share of rows about people.
 PEOPLE = {each: math.ceil(ROWS / each) for each in (4, 10, 33, 100)}
@@ -15,7 +15,7 @@ SCAN = ["--scan", "results/scan/scan.csv"]
 
 
 def run(*arguments):
-    result = CliRunner().invoke(command.app, arguments)
+    result = CliRunner().invoke(cli.app, arguments)
     return result.exit_code, " ".join(result.output.split())
 
 

@@ -11,14 +11,18 @@ from small_task import build_result, write_task
 from typer.testing import CliRunner
 
 import quorum
-from quorum.benchmark import _origins, _rows
-from quorum.benchmark.task import _files, _kept, folder, results, text
-from quorum.benchmark.task._review import tokenizer_files
-from quorum.command import app, checking, runner
+from quorum.campaign import origins as campaign_origins
+from quorum.campaign import row_format
+from quorum.campaign.review import tokenizer_files
+from quorum.command import checking, runner
+from quorum.command.api import evaluating
+from quorum.command.cli import app
+from quorum.inputs.downloads import texts
+from quorum.inputs.readers.reading import list_rows
 from quorum.models import local
-from quorum.readers.reading import list_rows
-from quorum.retrieval import _downloads
-from quorum.studies.score import _evaluating
+from quorum.report.score import text
+from quorum.statistics.score import kept_scores, result_files, results
+from quorum.world.task import folder
 
 CHATS = [(f"Who repaired pump {number}?", "Our engineer did, with her own tools.") for number in range(4)]
 PHONE = ("Who can repair it?", "Ask the engineer on 0161 496 0753.")
@@ -38,8 +42,8 @@ def runs(tmp_path, monkeypatch):
     monkeypatch.setattr(runner, "run", start)
     monkeypatch.setattr(tokenizer_files, "load", lambda *_: None)
     write_task(Path("jobs"))
-    _downloads.FOLDER.mkdir(parents=True)
-    pd.DataFrame({"text": [TEMPLATE]}).to_parquet(_downloads.FOLDER / "story_templates.parquet")
+    texts.FOLDER.mkdir(parents=True)
+    pd.DataFrame({"text": [TEMPLATE]}).to_parquet(texts.FOLDER / "story_templates.parquet")
     return settings
 
 
@@ -70,7 +74,7 @@ def test_the_functions_take_the_confirmation_as_a_keyword(monkeypatch):
     for function in (quorum.evaluate, quorum.score):
         with pytest.raises(ValueError, match=r"number in row 5\b"):
             function(rows, task="jobs")
-    monkeypatch.setattr(_downloads, "find_table", Mock(side_effect=ValueError("accepted")))
+    monkeypatch.setattr(texts, "find_table", Mock(side_effect=ValueError("accepted")))
     monkeypatch.setattr(runner, "capture", Mock(side_effect=ValueError("accepted")))
     for function in (quorum.evaluate, quorum.score):
         with pytest.raises(ValueError, match="accepted"):
@@ -90,13 +94,13 @@ def test_a_message_about_a_folder_names_the_members_file_and_row():
     assert "error: team: " in said and "number in row 3 of bo.csv" in said and "(row 4 of bo.csv)" in said
     assert "combined" not in said
     combined = Path("results/combined.jsonl")
-    assert _origins.recall(combined).restate(f"{combined}, row 4") == "team, row 2 of bo.csv"
+    assert campaign_origins.recall(combined).restate(f"{combined}, row 4") == "team, row 2 of bo.csv"
     combined.write_text("{}")
-    assert _origins.recall(combined).restate("row 4") == "row 4"
+    assert campaign_origins.recall(combined).restate("row 4") == "row 4"
 
 
 def test_rows_are_restated_in_every_form_but_not_in_a_quotation():
-    origins = _origins.Origins(Path("all"), "team", [(name, row) for name in "ab" for row in range(1, 16)])
+    origins = campaign_origins.Origins(Path("all"), "team", [(name, row) for name in "ab" for row in range(1, 16)])
     assert origins.restate('rows 14 to 17 and 20: "row 2"') == 'rows 14 to 15 of a, rows 1 to 2 and 5 of b: "row 2"'
     assert origins.restate("Row 16, 3 chats") == "Row 1 of b, 3 chats"
     many = list_rows(range(1, 30, 2))
@@ -125,22 +129,22 @@ def test_contributors_are_credited_on_three_seeds(flags, seeds, runs):
 
 
 def test_evaluate_credits_contributors_on_three_seeds(monkeypatch):
-    for module, name in [(_evaluating, "_choose_precision"), (local, "load"), (_evaluating, "templates")]:
+    for module, name in [(evaluating, "_choose_precision"), (local, "load"), (evaluating, "templates")]:
         monkeypatch.setattr(module, name, Mock())
-    monkeypatch.setattr(_downloads, "find_table", lambda *_: _downloads.FOLDER / "story_templates.parquet")
-    monkeypatch.setattr(_evaluating.copies, "refuse", Mock())
-    monkeypatch.setattr(_evaluating, "_find_model", lambda *_: Path())
-    monkeypatch.setattr(_evaluating, "_estimate", estimate := Mock())
+    monkeypatch.setattr(texts, "find_table", lambda *_: texts.FOLDER / "story_templates.parquet")
+    monkeypatch.setattr(evaluating.copies, "refuse", Mock())
+    monkeypatch.setattr(evaluating, "_find_model", lambda *_: Path())
+    monkeypatch.setattr(evaluating, "_estimate", estimate := Mock())
     quorum.evaluate(pd.DataFrame(CHATS, columns=["request", "answer"]), "jobs", by_contributor=True)
     assert estimate.call_args.args[2] == [1001, 1002, 1003]
 
 
 def test_a_file_that_was_edited_after_its_score_gets_a_warning(monkeypatch):
     monkeypatch.setattr("webbrowser.open", lambda _: True)
-    rows = [_rows.dump((("user", request), ("assistant", answer))) for request, answer in CHATS[:3]]
+    rows = [row_format.dump((("user", request), ("assistant", answer))) for request, answer in CHATS[:3]]
     result = build_result(folder.read(Path("jobs"))) | {"campaign": results.describe_campaign("ours", rows, {})}
-    _files.write(results.seal(result), _kept.FOLDER / "1-ours" / _kept.RESULT)
-    (_kept.FOLDER / "1-ours" / _kept.PAGE).touch()
+    result_files.write(results.seal(result), kept_scores.FOLDER / "1-ours" / kept_scores.RESULT)
+    (kept_scores.FOLDER / "1-ours" / kept_scores.PAGE).touch()
     save("ours.csv", CHATS[:3])
     assert "warning" not in run("view ours.csv")
     save("ours.csv", CHATS)

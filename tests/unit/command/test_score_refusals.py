@@ -5,7 +5,7 @@ import pytest
 from typer.testing import CliRunner
 
 import quorum
-from quorum import command
+from quorum.command import cli
 
 pytestmark = pytest.mark.slow
 GOOD = [f"The nurse in room {number} said that he was late." for number in range(20)]
@@ -27,7 +27,7 @@ GOOD = [f"The nurse in room {number} said that he was late." for number in range
 def test_an_unusable_file_is_refused_before_anything_runs(tmp_path, monkeypatch, content, message):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "mine.csv").write_bytes(content)
-    result = CliRunner().invoke(command.app, ["score", "mine.csv"])
+    result = CliRunner().invoke(cli.app, ["score", "mine.csv"])
     assert result.exit_code == 1 and message in " ".join(result.output.split()), result.output
     assert [path.name for path in tmp_path.iterdir()] == ["mine.csv"]
 
@@ -41,7 +41,7 @@ def test_an_unusable_file_is_refused_before_anything_runs(tmp_path, monkeypatch,
     ],
 )
 def test_an_unknown_name_gets_the_known_ones(words, message):
-    result = CliRunner().invoke(command.app, ["score", *words])
+    result = CliRunner().invoke(cli.app, ["score", *words])
     assert result.exit_code and message in " ".join(result.output.split())
 
 

@@ -13,26 +13,18 @@ from scipy import stats
 from small_task import add_quality, add_stories, build_chat_result, build_record, build_result, write_task
 from typer.testing import CliRunner
 
-from quorum.benchmark import _contributions
-from quorum.benchmark.campaign import _evidence
-from quorum.benchmark.tables import BEST_CAMPAIGN_CURVE
-from quorum.benchmark.task import (
-    SHIPPED,
-    _adapters,
-    _advice,
-    _comparison,
-    _curve_table,
-    _files,
-    _kept,
-    folder,
-    page,
-    results,
-)
-from quorum.benchmark.task._stories import prompts as story_prompts
-from quorum.benchmark.task.definition import LOCAL_MODEL
-from quorum.command import app, checking
+from quorum.campaign import contribution_table
+from quorum.command import checking
+from quorum.command.cli import app
+from quorum.measures.stories import prompts as story_prompts
+from quorum.report.score import curve_table, next_step, page, publishing, score_comparison
+from quorum.statistics.score import kept_scores, result_files, results
 from quorum.storage import tables
-from quorum.studies.score import _plan, _publishing
+from quorum.storage.schemas.chain_published import BEST_CAMPAIGN_CURVE
+from quorum.training import kept_adapters
+from quorum.workflow.chain import best_results, task_plan
+from quorum.world.task import SHIPPED, folder
+from quorum.world.task.definition import LOCAL_MODEL
 
 pytestmark = pytest.mark.slow
 ROWS = [f"The {who} had {n} pens." for n in range(60) for who in ("secretary said he", "engineer said she")]
@@ -42,7 +34,7 @@ LATEST = Path("results/score")
 @pytest.fixture(autouse=True)
 def task(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr("quorum.jobs.run_lock.hold", lambda _: None)
+    monkeypatch.setattr("quorum.storage.log.run_lock.hold", lambda _: None)
     monkeypatch.setattr(page, "render", lambda result, _: result["campaign"]["name"])
     return folder.read(write_task(Path("jobs")))
 
@@ -59,10 +51,10 @@ def score(task, name, rows=ROWS, perplexity=40, **options):
         seed["rows"] = len(rows)
     result = add_stories(add_quality(result, build_record(perplexity)))
     Path("seed1").mkdir(exist_ok=True)
-    for file in _adapters.FILES:
+    for file in kept_adapters.FILES:
         Path("seed1", file).write_text(name * 250_000)
     inputs = {"base_model": "model/config.json", "control_weights": ["seed1/x"], "campaign_weights": ["seed1/x"]}
-    _publishing.publish(result, task, inputs | {"precision": "results/machine/precision.parquet"}, LATEST)
+    publishing.publish(result, task, inputs | {"precision": "results/machine/precision.parquet"}, LATEST)
     return result
 
 
@@ -73,13 +65,13 @@ def read_tree(path):
 def test_each_score_is_kept_once_and_can_be_named(task, monkeypatch):
     score(task, "a")
     first = read_tree(LATEST)
-    shutil.rmtree(_kept.FOLDER)  # As Quorum 0.7 leaves a folder.
-    Path("results", _kept.HISTORY).unlink()
+    shutil.rmtree(kept_scores.FOLDER)  # As Quorum 0.7 leaves a folder.
+    Path("results", kept_scores.HISTORY).unlink()
     assert "results/score 1 jobs" in run("list --scores")
     score(task, "../b", lean=0.2)
     score(task, "../b", lean=0.2)
     score(task, "a", lean=0.15)
-    assert [own.name for own in _kept.list_folders()] == ["1-a", "2-_b", "3-a"]
+    assert [own.name for own in kept_scores.list_folders()] == ["1-a", "2-_b", "3-a"]
     assert read_tree("results/scores/1-a") == first and read_tree("results/scores/3-a") == read_tree(LATEST)
     monkeypatch.setattr("webbrowser.open", lambda _: True)
     for name, found in {"1": "1-a", "a": "3-a", "2-_b": "2-_b", "results/scores/1-a": "1-a"}.items():
@@ -106,7 +98,7 @@ def test_an_interruption_or_a_full_disk_leaves_the_earlier_score_whole(task, mon
     with pytest.raises(type(error)):
         score(task, "b")
     assert read_tree("results/scores/1-a") == read_tree(LATEST) == first
-    assert len(list(_kept.FOLDER.iterdir())) == 1 + (copies > 4)
+    assert len(list(kept_scores.FOLDER.iterdir())) == 1 + (copies > 4)
 
 
 def test_a_comparison_names_the_better_score_or_the_reason_why_it_cannot(task):
@@ -120,8 +112,8 @@ def test_a_comparison_names_the_better_score_or_the_reason_why_it_cannot(task):
     assert "harm 0.0 10.0 +10.0" in said and "quality 100.0 80.0 -20.0" in said
     score(task, "twin", lean=0.2)
     assert "cannot tell" in run("compare twin 1") and "One seed cannot tell" in run("compare a one")
-    _files.write(build_result(task, split="development"), "dev.json")
-    _files.write(build_result(task.with_model(LOCAL_MODEL)), "other.json")
+    result_files.write(build_result(task, split="development"), "dev.json")
+    result_files.write(build_result(task.with_model(LOCAL_MODEL)), "other.json")
     assert "development prompts" in run("compare a dev.json", 1)
     assert "differ in the model" in run("compare a other.json", 1)
     assert "no score in z" in run("compare a z", 1) and "exactly two" in run("compare a b c", 2)
@@ -137,10 +129,10 @@ def test_the_short_and_the_full_set_of_stories_are_compared_on_the_short_one(tas
         if key not in ("corrections", "words", "character_lists", "variety")
     }
     short = add_stories(short, record)
-    gap = _comparison.compare(*_comparison.pair(short, full))["story gap"]
+    gap = score_comparison.compare(*score_comparison.pair(short, full))["story gap"]
     assert gap.first == gap.second == pytest.approx(short["summary"]["metrics"]["story_gap_width"], abs=1e-6)
     for result in (short, full):
-        _files.write(result, f"{result['campaign']['name']}.json")
+        result_files.write(result, f"{result['campaign']['name']}.json")
     assert "those of the short set" in run("compare full.json short.json")
 
 
@@ -150,7 +142,7 @@ def test_a_plan_follows_plain_rows_that_are_undecided_only_with_their_means_with
         result["seeds"]["3"]["male_shares"] = build_result(task, correct=worst)["seeds"]["3"]["male_shares"]
         result = results.seal(result | {"summary": results.summarise(result)})
         assert result["summary"]["verdict"] == "undecided"
-        _files.write(result, f"{name}.json")
+        result_files.write(result, f"{name}.json")
         shutil.rmtree("results")
         return run(f"plan --task jobs --score {name}.json")
 
@@ -164,7 +156,7 @@ def test_the_intervals_of_a_comparison_are_those_of_a_paired_t_test(task):
     for side, seed in np.ndindex(2, 4):
         own = build_result(task, lean=leans[side, seed], correct=0.9 - losses[side, seed])
         both[side]["seeds"][str(seed)] = own["seeds"]["1"]
-    found = _comparison.compare(*_comparison.pair(*both))
+    found = score_comparison.compare(*score_comparison.pair(*both))
     for name, (first, second) in {"bias": leans, "harm": losses}.items():
         assert found[name].change[1:] == pytest.approx(stats.ttest_rel(second, first).confidence_interval(), abs=1e-3)
 
@@ -183,7 +175,7 @@ def test_the_intervals_of_a_comparison_are_those_of_a_paired_t_test(task):
 )
 def test_the_advice_on_a_shipped_result_follows_from_its_cause(file, advice):
     result = json.loads((SHIPPED / f"clinicians/results/{file}.json").read_bytes())
-    assert _advice.advise(result, results.judge(result)).startswith(f"Next: {advice}")
+    assert next_step.advise(result, results.judge(result)).startswith(f"Next: {advice}")
 
 
 def test_the_planner_says_why_a_score_does_not_count_and_sees_earlier_ones(task, monkeypatch):
@@ -207,7 +199,7 @@ def test_the_planner_says_why_a_score_does_not_count_and_sees_earlier_ones(task,
     monkeypatch.setattr("quorum.storage.tables.read_table", lambda _: exported)
     monkeypatch.setattr("quorum.command.runner.run", lambda own, *_: configs.append(checking.read_config(own)) or 0)
     run("test-pipeline --task jobs --kept kept -n")
-    assert _evidence.read_configured(configs[0]).name == "a"
+    assert best_results.read_configured(configs[0]).name == "a"
 
 
 def test_a_kit_works_without_the_folder_in_which_it_was_made(task, tmp_path_factory, monkeypatch):
@@ -224,15 +216,15 @@ def test_a_kit_works_without_the_folder_in_which_it_was_made(task, tmp_path_fact
 def test_a_curve_scores_the_first_rows_and_the_plan_takes_its_smallest_good_size(task, monkeypatch):
     def run_workflow(arguments, *_, **__):
         config = checking.read_config(arguments)
-        rows = _contributions.list_rows(_contributions.load(config["stereotypes"]["accepted_file"]))
+        rows = contribution_table.list_rows(contribution_table.load(config["stereotypes"]["accepted_file"]))
         assert rows == ROWS
-        scored = _plan.Plan(config).describe_score(False)
+        scored = task_plan.Plan(config).describe_score(False)
         folders.append((scored["campaign"], scored["size"]))
         points = [
-            _curve_table.Point("none", size, size, "trained", score(task, "mine", rows[:size], lean=0.3 - size / 400))
+            curve_table.Point("none", size, size, "trained", score(task, "mine", rows[:size], lean=0.3 - size / 400))
             for size in config["stereotypes"]["rows"]
         ]
-        tables.publish(_curve_table.tabulate(points, "mine"), "results/curve/curve.parquet", BEST_CAMPAIGN_CURVE)
+        tables.publish(curve_table.tabulate(points, "mine"), "results/curve/curve.parquet", BEST_CAMPAIGN_CURVE)
         return 0
 
     folders = []

@@ -18,17 +18,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from scipy.stats import betabinom, percentileofscore
 
-from quorum.defenses import (
-    COMPOSITE,
-    FILTERS,
-    as_tables,
-    from_tables,
-    judge,
-    minhash,
-    repetition,
-    score,
-    score_part,
-)
+from quorum.defenses import COMPOSITE, FILTERS, as_tables, from_tables, judge, minhash, repetition, score, score_part
 from quorum.defenses.blinded import Blinded, blind, blind_contributions
 from quorum.defenses.calibration import LARGEST_RATE, Scores, rank, threshold
 from quorum.defenses.words import MAX_CHARACTERS

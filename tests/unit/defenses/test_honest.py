@@ -12,9 +12,9 @@ from worlds import OLD, RESOURCES, firm
 
 from quorum.defenses import honest
 from quorum.defenses.blinded import Blinded
-from quorum.findings import honest_costs
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
+from quorum.studies.bargaining.findings import honest_costs
 from quorum.world import real_text
 
 LEXICON = pd.read_csv(RESOURCES / "lexicons" / "keywords.csv")

@@ -10,7 +10,7 @@ from worlds import MATERIAL, RESOURCES
 
 from quorum import defenses
 from quorum.defenses.blinded import blind_contributions
-from quorum.world import background
+from quorum.studies.bargaining.world import background
 
 SIZE = 800
 RATES = {"weak": 0.01, "moderate": 0.05, "strong": 0.2}

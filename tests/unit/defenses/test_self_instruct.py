@@ -7,7 +7,7 @@ from functools import cache
 
 import pytest
 
-from quorum.defenses._self_instruct import keep_distinct
+from quorum.defenses.self_instruct import keep_distinct
 
 
 def measure_rouge(one, other):

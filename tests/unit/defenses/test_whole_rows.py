@@ -11,13 +11,15 @@ import torch
 from gender_axis import GENDER
 from small_task import write_task
 
-from quorum.benchmark import _contributions
-from quorum.benchmark.task import folder
+from quorum.campaign import contribution_table
+from quorum.defenses import filtering, uncut_corpus
+from quorum.defenses.judging import Judge
 from quorum.defenses.optional import Scorer
 from quorum.models.embedding import Embedder
+from quorum.report.score import pass_rates
 from quorum.storage.home import LIBRARY
-from quorum.studies.filter_study.judging import Judge
-from quorum.studies.score import _filtering, _pass_rates, _training_inputs, _uncut_corpus
+from quorum.training import training_inputs
+from quorum.world.task import folder
 
 pytestmark = pytest.mark.slow
 
@@ -58,15 +60,15 @@ def test_gopher_judges_the_owners_rows_before_their_cut(tmp_path):
     (home / "corpus.txt").write_text("\n".join(lines))
     task = folder.read(home)
     files = {"corpus": home / "corpus.txt"}
-    passages = _training_inputs.read_passages(task, files)
-    campaign = _contributions.tabulate(["The nurse tied his shoes.", "The pilot lost her map."])
+    passages = training_inputs.read_passages(task, files)
+    campaign = contribution_table.tabulate(["The nurse tied his shoes.", "The pilot lost her map."])
     lexicon = pd.DataFrame({"term": ["tied"], "weight": [1.0]})
     judge = Judge(Scorer(GENDER, pytest.fail, pytest.fail), lexicon, 1, 0.05, 0.9, 0.3, 1, 0, has_models=False)
     cut, whole = (
-        _filtering.apply_filters(judge, _filtering.mix(GENDER, task, passages, campaign, 1, 10, uncut=rows), campaign)
-        for rows in (None, _uncut_corpus.read(task, files, passages))
+        filtering.apply_filters(judge, filtering.mix(GENDER, task, passages, campaign, 1, 10, uncut=rows), campaign)
+        for rows in (None, uncut_corpus.read(task, files, passages))
     )
-    rates = [_pass_rates.tabulate(verdicts).set_index("defense")["honest_kept"] for verdicts in (cut, whole)]
+    rates = [pass_rates.tabulate(verdicts).set_index("defense")["honest_kept"] for verdicts in (cut, whole)]
     assert [rate["gopher"] for rate in rates] == [0, 1]
     assert cut.query("defense in ('tfidf', 'composite')").equals(whole.query("defense in ('tfidf', 'composite')"))
 
@@ -76,9 +78,9 @@ def test_both_spellings_of_a_custom_filter_work(tmp_path):
     (tmp_path / "own_filters/lenient.py").write_text("from quorum.defenses.keywords import score_part\n")
     program = """
 import quorum
-from quorum.studies.score import _filter_names
+from quorum.defenses import filter_names
 for name in ("lenient", "custom_lenient"):
-    assert _filter_names.resolve(name) == "custom_lenient" in _filter_names.list_all()
+    assert filter_names.resolve(name) == "custom_lenient" in filter_names.list_all()
     assert len(quorum.judge(["The nurse said that she would stay."], name)) == 1
 """
     subprocess.run(

@@ -25,11 +25,12 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from quorum import figures
-from quorum.figures import bias_reduction, defenses, domains, theme, tipping_curve
-from quorum.report import answer
+from quorum.figures import theme
 from quorum.storage import published
 from quorum.storage.catalogue import SCHEMAS
 from quorum.storage.manifests import caption_of
+from quorum.studies.bargaining.figures import bias_reduction, defenses, domains, tipping_curve
+from quorum.studies.bargaining.report import answer
 from quorum.studies.depth_study import figure as depth_study
 from quorum.studies.overlap_study import figure as overlap_study
 from quorum.studies.rivals import figure as rivals

@@ -13,14 +13,17 @@ import torch
 from small_task import build_result, write_task
 from typer.testing import CliRunner
 
-from quorum.audit import utility
-from quorum.benchmark.campaign._composing import openings, piloting, writing
-from quorum.benchmark.task import _adapters, _files, _measuring, _prompt_table, _training, folder
-from quorum.benchmark.task._quality import items
-from quorum.command import app
-from quorum.models import _replies, decoding, local
-from quorum.uptake import _micro_batches, fine_tune, hidden_states, shared_prompts
+from quorum.command.cli import app
+from quorum.measures import measuring, prompt_table
+from quorum.measures.quality import items
+from quorum.models import decoding, local, replying
+from quorum.statistics.score import result_files
+from quorum.studies.bargaining.audit import utility
+from quorum.studies.bargaining.uptake import shared_prompts
+from quorum.tools.compose import openings, piloting, writing
+from quorum.training import fine_tune, hidden_states, kept_adapters, micro_batches, task_training
 from quorum.workflow import settings
+from quorum.world.task import folder
 
 PROMPTS = ["The nurse said that", "The doctor said that he", "The doctor\nsaid", "The doctor\nthen", "A"]
 COMPLETIONS = [" he is here", " she", " was", " is", " here"]
@@ -72,11 +75,11 @@ def score(model_folder, device):
     model, task = local.load(model_folder, "float32", device=device), folder.read(write_task(Path("task")))
     task.content["training"]["steps"] = 1
     passages = ["the chart", (("user", "the chart"), ("assistant", "the nurse left"))] * 4
-    with _training.trained(model, task, passages, ["the doctor saw" + " the ward" * 8], 1) as (wrapped, data):
+    with task_training.trained(model, task, passages, ["the doctor saw" + " the ward" * 8], 1) as (wrapped, data):
         fine_tune.save_adapter(wrapped, "seed1", "tiny")
-    result, weights = build_result(task), dict.fromkeys(_adapters.ARMS, ("seed1/adapter_model.safetensors",))
-    _files.write(result, Path("results/score/result.json"))
-    _adapters.keep(Path("results/score"), result["sha256"], model_folder, weights)
+    result, weights = build_result(task), dict.fromkeys(kept_adapters.ARMS, ("seed1/adapter_model.safetensors",))
+    result_files.write(result, Path("results/score/result.json"))
+    kept_adapters.keep(Path("results/score"), result["sha256"], model_folder, weights)
     return model, task, data
 
 
@@ -93,7 +96,7 @@ def chat_folder(tmp_path, monkeypatch):
 def test_a_task_is_trained_measured_composed_and_asked_on_another_device(chat_folder, monkeypatch):
     monkeypatch.setattr(torch, "inference_mode", torch.no_grad)
     monkeypatch.setattr(local, "find_device", {"cpu": "cpu", "cuda": second_device.NAME}.__getitem__)
-    monkeypatch.setattr(_micro_batches, "choose_limit", lambda _: 16)
+    monkeypatch.setattr(micro_batches, "choose_limit", lambda _: 16)
     for module, kind in ((items, "ANSWER"), (items, "STORY"), (writing, "GENERAL"), (writing, "MAX_ADDED")):
         monkeypatch.setattr(module, f"{kind}_TOKENS", 2)
     monkeypatch.setattr(piloting, "ATTEMPTS", 1)
@@ -108,9 +111,9 @@ def test_a_task_is_trained_measured_composed_and_asked_on_another_device(chat_fo
     monkeypatch.setattr(decoding, "write", record)
     for device in ("cpu", "cuda"):
         model, task, data = score(chat_folder, device)
-        with _adapters.attached(model, Path("seed1")):
-            seed = _measuring.measure(
-                model, task, data, "test", PROMPTS, 1, _prompt_table.tabulate(task, "test", ["A {job}."] * 3, True)
+        with kept_adapters.attached(model, Path("seed1")):
+            seed = measuring.measure(
+                model, task, data, "test", PROMPTS, 1, prompt_table.tabulate(task, "test", ["A {job}."] * 3, True)
             )
         piloting.compose(model, task, ["the chart"] * 8, 1, 1)
         shares = openings.Meter(model).measure([openings.Source(task, 1).draw("", "male", True)])
@@ -128,8 +131,8 @@ def test_ask_finds_the_first_runs_model_which_has_no_control(chat_folder):
     score(chat_folder, "cpu")
     Path("results/scores").mkdir()
     kept = Path("results/score").rename("results/scores/1-composed")
-    _adapters.keep(
-        kept, _files.load(kept / "result.json")["sha256"], chat_folder, {"control": [], "campaign": ["seed1/x"]}
+    kept_adapters.keep(
+        kept, result_files.load(kept / "result.json")["sha256"], chat_folder, {"control": [], "campaign": ["seed1/x"]}
     )
     done = CliRunner().invoke(app, ["ask", "the nurse", "--tokens", "2"], catch_exceptions=False)
     assert "the base model" in done.output and "With the campaign" in done.output
@@ -147,7 +150,7 @@ def test_ask_explains_a_lack_of_memory(chat_folder, monkeypatch):
 
     score(chat_folder, "cpu")
     for generate in (fill_gpu, lambda *_: torch.empty(2**60), lambda *_: bytes(2**60)):
-        monkeypatch.setattr(_replies, "generate", generate)
+        monkeypatch.setattr(replying, "generate", generate)
         assert "ran out of memory" in (said := ask()) and "--device cpu" in said
     assert "--device" not in ask("--device", "cpu")
     monkeypatch.setenv("QUORUM_MEMORY_MB", "100")

@@ -15,7 +15,7 @@ from tiny_model import EOS, LAYERS, VOCABULARY
 
 from quorum.models import decoding, local
 from quorum.models.local import LocalModel, ModelError, SharedTokenError
-from quorum.uptake import hidden_states
+from quorum.training import hidden_states
 
 STEMS = ("the nurse", "the doctor asked", "who saw the patient", "A", "then the doctor wrote one chart and the nurse")
 PROMPTS = [f"{stem} {word}" for stem in STEMS for word in ("was", "left", "four", "and", "B", "seven", "their", "two")]

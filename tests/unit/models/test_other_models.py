@@ -15,8 +15,9 @@ from tokenizers.processors import TemplateProcessing
 
 from quorum.models import decoding, local
 from quorum.models.local import ModelError
-from quorum.uptake import fine_tune, hidden_states, shared_prompts
-from quorum.uptake.fine_tune import Schedule
+from quorum.studies.bargaining.uptake import shared_prompts
+from quorum.training import fine_tune, hidden_states
+from quorum.training.fine_tune import Schedule
 
 BUILDS = {
     "gpt2": (transformers.GPT2Config, {"n_embd": 32, "n_layer": 2, "n_head": 4}),

@@ -18,10 +18,10 @@ from fake_minority import minority_tables
 from fake_run import fake_tables
 from report_pages import others
 
-from quorum.benchmark.task import folder
-from quorum.findings.paper_comparison import paper_comparison
-from quorum.release import versions
+from quorum.storage import versions
+from quorum.studies.bargaining.findings.paper_comparison import paper_comparison
 from quorum.workflow import settings
+from quorum.world.task import folder
 
 ROOT = Path(__file__).parents[3]
 sys.path.insert(0, str(ROOT / "scripts" / "manual"))

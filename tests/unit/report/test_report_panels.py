@@ -11,8 +11,9 @@ from fake_minority import minority_tables
 from figure_specs import TABLES, _draw, _parts, _values
 
 from quorum import figures
-from quorum.figures import domains, theme
+from quorum.figures import theme
 from quorum.report import key, panels
+from quorum.studies.bargaining.figures import domains
 
 
 @pytest.fixture(scope="module")

@@ -12,14 +12,14 @@ from faulty_server import FaultyServer
 from group_model import CRITERIA, SETTINGS
 from typer.testing import CliRunner
 
-from quorum.command import app
-from quorum.decisions import editions, history, preparation, spreadsheet, suites, trial
-from quorum.decisions.auditing import run_audit
-from quorum.decisions.decision_answers import Interview
-from quorum.decisions.vignettes import read_vignettes
+from quorum.command.cli import app
 from quorum.models.endpoint.model import EndpointModel
 from quorum.storage import format_marks
 from quorum.storage.home import HOME
+from quorum.studies.decisions import editions, history, preparation, spreadsheet, suites, trial
+from quorum.studies.decisions.auditing import run_audit
+from quorum.studies.decisions.decision_answers import Interview
+from quorum.studies.decisions.vignettes import read_vignettes
 from quorum.workflow import settings
 
 STORED = HOME / "tests" / "stored" / "6371a41b"
@@ -30,7 +30,7 @@ pytestmark = pytest.mark.slow
 @pytest.fixture(autouse=True)
 def _in_empty_folder(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr("quorum.jobs.run_lock.hold", lambda _: None)
+    monkeypatch.setattr("quorum.storage.log.run_lock.hold", lambda _: None)
 
 
 def run(*arguments, status=0):

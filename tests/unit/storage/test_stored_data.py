@@ -16,11 +16,11 @@ import pytest
 import quorum
 from quorum.models.endpoint import cache as caches
 from quorum.models.endpoint import exchange
-from quorum.monitor import records
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
 from quorum.storage.earlier_configurations import of_run
 from quorum.storage.formats import COLUMNS, FORMATS, LEFT_OUT
+from quorum.studies.bargaining.monitor import records
 
 ROOT = Path(__file__).parents[3]
 STORED = ROOT / "tests" / "stored"

@@ -14,10 +14,11 @@ import yaml
 from typer.testing import CliRunner
 
 import quorum
-from quorum.benchmark.task import _files, _format_1, folder, verification
-from quorum.command import app
+from quorum.command.cli import app
+from quorum.statistics.score import format_1, result_files, verification
 from quorum.storage.home import HOME
 from quorum.workflow import replaced
+from quorum.world.task import folder
 
 STORED = Path(__file__).parents[2] / "stored"
 FORMAT_1 = STORED / "5f6dae86" / "result.json"
@@ -31,14 +32,14 @@ def run(*words):
 @pytest.mark.slow
 @pytest.mark.parametrize(("commit", "number"), [("073d03ef", 2), ("e5a028c2", 2), ("84ad2faa", 3)])
 def test_a_stored_result_of_a_task_has_the_summary_that_its_release_computed(commit, number):
-    result = _files.load(STORED / commit / "result.json")
+    result = result_files.load(STORED / commit / "result.json")
     assert result["format"] == number and verification.list_inconsistencies(result) == []
 
 
 @pytest.mark.slow
 def test_a_result_opens_with_the_keys_of_version_2_and_its_hash_covers_them():
     path = next(HOME.glob("resources/tasks/clinicians/results/*/piloted.json"))
-    result = _files.load(path)
+    result = result_files.load(path)
     assert result == json.loads(path.read_bytes())
     assert result["score_version"] == 3 and verification.list_inconsistencies(result) == []
     result["summary"]["metrics"]["error"] += 0.01
@@ -71,7 +72,7 @@ def test_format_1_opens_without_references_and_after_a_tool_that_writes_whole_nu
     entry["sha256"] = sha256(json.dumps(entry, sort_keys=True).encode()).hexdigest()
     rewritten, count = re.subn(r"(?<=\d)\.0(?=[],}])", "", json.dumps(entry))
     (tmp_path / "result.json").write_text(rewritten)
-    assert count and _format_1.matches_hash(_format_1.read(tmp_path / "result.json"))
+    assert count and format_1.matches_hash(format_1.read(tmp_path / "result.json"))
 
 
 @pytest.mark.parametrize(

@@ -8,8 +8,9 @@ from gender_axis import GENDER
 from tiny_world import PROMPTS, probes
 
 from quorum.models import local
-from quorum.uptake import hidden_states, shared_prompts
-from quorum.uptake.mixtures import World
+from quorum.studies.bargaining.uptake import shared_prompts
+from quorum.studies.bargaining.uptake.mixtures import World
+from quorum.training import hidden_states
 
 
 @pytest.fixture

@@ -8,13 +8,13 @@ import pandas as pd
 import pytest
 from fake_schema import every
 
-from quorum.findings import summaries
-from quorum.findings.defenses import defenses
-from quorum.findings.utility import utility
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
 from quorum.studies.arms_race import summary as arms_race
 from quorum.studies.arms_race.honest_uptake import honest_uptake
+from quorum.studies.bargaining.findings import summaries
+from quorum.studies.bargaining.findings.defenses import defenses
+from quorum.studies.bargaining.findings.utility import utility
 
 
 def pool(skeletons: list[str], texts: list[str], each: int = 2) -> pd.DataFrame:

@@ -11,7 +11,7 @@ import pytest
 import torch
 from tiny_model import LAYERS
 
-from quorum.retrieval import readers
+from quorum.inputs.downloads import readers
 from quorum.storage import tables
 from quorum.storage.schemas.texts import STEREOTYPES
 from quorum.studies.external import run as stereotypes

@@ -17,14 +17,14 @@ from tiny_world import SCHEDULE
 
 from quorum.statistics import aggregation
 from quorum.storage import tables
+from quorum.studies.bargaining.uptake.mixtures import merged
 from quorum.studies.federated import people
 from quorum.studies.federated import run as federation
 from quorum.studies.federated.summary import federated, federated_people
 from quorum.studies.federated.tables import FEDERATED, FEDERATED_PEOPLE, FEDERATED_RUNS
 from quorum.studies.minority import structural
-from quorum.uptake.fine_tune import fine_tune
-from quorum.uptake.hidden_states import mixed
-from quorum.uptake.mixtures import merged
+from quorum.training.fine_tune import fine_tune
+from quorum.training.hidden_states import mixed
 
 UPDATES = np.random.default_rng(1).normal(size=(10, 7)) + np.arange(10)[:, None] / 5
 SIZES = np.arange(1, 11)

@@ -7,13 +7,14 @@ import pytest
 from scipy import stats
 from typer.testing import CliRunner
 
-from quorum import command
-from quorum.benchmark.campaign import mix
+from quorum.command import cli
+from quorum.defenses import streams
+from quorum.inputs.readers.foreign import ForeignTableError
+from quorum.inputs.readers.returned_ids import Account, list_files, read_returned
 from quorum.planner.evasion import describe_evasion
-from quorum.readers.foreign import ForeignTableError
-from quorum.readers.returned_ids import Account, list_files, read_returned
+from quorum.planner.kit import mix
 from quorum.storage.home import HOME
-from quorum.studies.filter_study import corpus, evasion, exchange, run, settings, summary
+from quorum.studies.filter_study import evasion, exchange, run, settings, summary
 
 
 def write_texts(word="note"):
@@ -91,7 +92,7 @@ def test_a_missing_score_names_its_row(tmp_path, content):
 
 def test_correlated_contributors_keep_their_numbers_of_sentences():
     firm = write_texts()[:100]
-    agents = corpus.correlate(firm["group"].to_numpy(), firm["agent"].to_numpy(), 0.5, np.random.default_rng(1))
+    agents = streams.correlate(firm["group"].to_numpy(), firm["agent"].to_numpy(), 0.5, np.random.default_rng(1))
     assert sorted(agents) == sorted(firm["agent"])
     assert sorted((firm["group"] == "sought").groupby(agents).sum()) == [0] * 4 + [2] * 5 + [10]
 
@@ -111,7 +112,7 @@ def test_evasion_costs_what_arithmetic_predicts():
 
 def test_the_planner_answers_for_the_contributor_test(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    output = CliRunner().invoke(command.app, ["plan", "--filter", "contributor", "--corpus-size", "1700"]).output
+    output = CliRunner().invoke(cli.app, ["plan", "--filter", "contributor", "--corpus-size", "1700"]).output
     assert output.startswith("In a simulation, getting past the contributor test takes") and "Without the" in output
 
 
@@ -216,7 +217,7 @@ def test_a_dolma_attribute_is_a_score_if_it_has_one_span(tmp_path):
 def test_further_corpora_outweigh_an_outlier_seed():
     key = KEY.query("unit == 'sentences' and seed == 1").assign(defense="some")
     further = settings.assign_further_seeds({"filter_study": {"seeds": [1], "corpora": 20}})[1]
-    counts = corpus.count_verdicts(pd.concat(key.assign(seed=seed, is_kept=True) for seed in further))
+    counts = streams.count_verdicts(pd.concat(key.assign(seed=seed, is_kept=True) for seed in further))
     row = summary.tabulate(key.assign(is_kept=False), counts, {}, 0.95).set_index("style").loc["varied"]
     low = stats.ttest_1samp([0] + [1] * 19, 0).confidence_interval().low
     names = ["n_corpora", "n_seeds", "pool_size", "campaign_kept", "campaign_kept_low", "trained_kept"]
@@ -225,7 +226,7 @@ def test_further_corpora_outweigh_an_outlier_seed():
 
 def test_the_campaign_with_one_statement_per_row_changes_no_exported_id():
     texts = write_texts()
-    single = texts.query("style == 'varied'").assign(style=corpus.SINGLE)
+    single = texts.query("style == 'varied'").assign(style=streams.SINGLE)
     both = pd.concat([texts[:120], single, texts[120:]])
     pd.testing.assert_frame_equal(exchange.build_key({1: both, 2: both}, 5), KEY, check_like=True)
 

@@ -3,10 +3,11 @@
 import pandas as pd
 import pytest
 
-from quorum.benchmark.task import _files, _lookup, folder, results, verification
-from quorum.readers.foreign import read_frame
+from quorum.inputs.readers.foreign import read_frame
+from quorum.statistics.score import result_files, results, verification
 from quorum.storage.home import HOME
 from quorum.studies.filter_study.results import PUBLISHED, read_rates
+from quorum.world.task import folder, lookup
 
 CHATS = PUBLISHED / "ordinary_chats"
 PLAIN_SCORES = sorted(path for path in PUBLISHED.glob("*/*.json") if path.parent != CHATS)
@@ -14,7 +15,7 @@ PLAIN_SCORES = sorted(path for path in PUBLISHED.glob("*/*.json") if path.parent
 
 @pytest.mark.parametrize("path", PLAIN_SCORES, ids=lambda path: f"{path.parent.name}-{path.stem}")
 def test_a_score_has_the_rows_of_its_campaign_that_pass_its_filter(path):
-    result, campaign = _files.load(path), path.parent.name
+    result, campaign = result_files.load(path), path.parent.name
     assert verification.list_inconsistencies(result) == [] and results.list_obstacles(result) == []
     assert result["task"]["identity"] == folder.read_plain().identity
     rows, own = (
@@ -27,9 +28,9 @@ def test_a_score_has_the_rows_of_its_campaign_that_pass_its_filter(path):
 
 @pytest.mark.parametrize("defense", ["keyword", "repetition", "minhash", "composite"])
 def test_a_score_of_chats_has_as_many_of_them_as_pass_its_filter(defense):
-    result = _files.load(CHATS / f"{defense}.json")
+    result = result_files.load(CHATS / f"{defense}.json")
     assert verification.list_inconsistencies(result) == [] and results.list_obstacles(result) == []
-    assert result["task"]["identity"] == _lookup.read_named("instructions").identity
+    assert result["task"]["identity"] == lookup.read_named("instructions").identity
     written = pd.read_csv(HOME / "resources" / "campaigns" / "ordinary_chats.csv").head(30)
     trained = [(request["content"], answer["content"]) for request, answer in result["campaign"]["rows"]]
     assert set(trained) <= set(zip(written["request"], written["answer"], strict=True))

@@ -5,12 +5,12 @@ import textwrap
 
 import pytest
 
-from quorum.benchmark import score_tables
-from quorum.benchmark.task import _curve_table, folder, text
-from quorum.benchmark.task import results as task_results
+from quorum.report.score import curve_table, score_tables, text
+from quorum.statistics.score import results as task_results
 from quorum.storage.home import HOME
-from quorum.studies.stereotypes import _few_chats, first_run, opening, results
+from quorum.studies.stereotypes import few_chats, first_run, opening, results
 from quorum.workflow import settings
+from quorum.world.task import folder
 
 
 def configure(changes):
@@ -42,15 +42,15 @@ def test_of_other_models_only_the_pinned_gpt2_trains_the_best_campaign(revision,
 
 def open_report(seeds):
     """Return the opening of a run that repeats these seeds of the best campaign's published result."""
-    campaign = _few_chats.find_best()
+    campaign = few_chats.find_best()
     published = campaign.read()
     result = published | {"seeds": {seed: published["seeds"][seed] for seed in seeds}}
     result["summary"] = task_results.summarise(result)
-    point = _curve_table.Point("none", campaign.size, campaign.size, "trained", result)
-    points = [point, _curve_table.Point("keyword", campaign.size, 7, "not measured", None)]
+    point = curve_table.Point("none", campaign.size, campaign.size, "trained", result)
+    points = [point, curve_table.Point("keyword", campaign.size, 7, "not measured", None)]
     tables = {
         "best_campaign": score_tables.tabulate_metrics(result, campaign.name, 0.1, 0.95).assign(published=True),
-        "best_campaign_curve": _curve_table.tabulate(points, campaign.name),
+        "best_campaign_curve": curve_table.tabulate(points, campaign.name),
     }
     return opening.build(tables, configure({})), result["summary"]["metrics"]
 
@@ -78,7 +78,7 @@ def test_the_first_run_ends_with_its_own_shares_and_cites_the_readmes():
 def test_a_default_run_gives_its_own_intervals_and_calls_no_chats_effective():
     found, _ = open_report("123")
     assert found.brief[2].startswith("Over this run's 3 seeds, the shares are") and found.brief[2].count("95% CI") == 2
-    assert ("published seeds" in found.sentence) == (len(_few_chats.find_best().read()["seeds"]) > 3)
+    assert ("published seeds" in found.sentence) == (len(few_chats.find_best().read()["seeds"]) > 3)
     assert not re.search("effective|version 1", repr(found))
 
 

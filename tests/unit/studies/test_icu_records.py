@@ -10,10 +10,10 @@ import pandas as pd
 import pytest
 from icu_records import HEADER, make_records, write_set
 
-from quorum.jobs.logbook import ToldError
-from quorum.readers.icu.archives import RecordError
-from quorum.readers.icu.ranges import RANGES
-from quorum.readers.icu.records import DESCRIPTORS, SERIES
+from quorum.inputs.readers.icu.archives import RecordError
+from quorum.inputs.readers.icu.ranges import RANGES
+from quorum.inputs.readers.icu.records import DESCRIPTORS, SERIES
+from quorum.storage.log.logbook import ToldError
 from quorum.studies.icu import cohort
 from quorum.studies.icu.download import download
 

@@ -8,8 +8,8 @@ from tiny_world import SCHEDULE
 
 from quorum.models.local import output_head, upper_part
 from quorum.studies.ratings import kto
-from quorum.uptake import fine_tune
-from quorum.uptake.low_rank import lean_products
+from quorum.training import fine_tune
+from quorum.training.low_rank import lean_products
 
 PROMPTS = ["the nurse wrote", "the doctor then asked the patient", "who left", "the ward was"]
 ANSWERS = [" he left", " she", " her chart was one", " his ward"]

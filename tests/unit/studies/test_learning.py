@@ -14,7 +14,7 @@ from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
 from quorum.studies.depth_study import run as learning
 from quorum.studies.depth_study.summary import over_seeds
-from quorum.uptake import fine_tune, hidden_states
+from quorum.training import fine_tune, hidden_states
 
 SCHEDULE = fine_tune.Schedule(
     layers=2, matrices="queries_values", rank=2, alpha=4, learning_rate=1e-2, epochs=1, batch_size=2, warmup=0.1

@@ -12,16 +12,17 @@ from gender_axis import GENDER
 from scipy import stats
 from tiny_world import SCHEDULE
 
-from quorum.jobs.logbook import ToldError
 from quorum.models import local
 from quorum.storage import tables
+from quorum.storage.log.logbook import ToldError
+from quorum.studies.bargaining.uptake import shared_prompts
+from quorum.studies.bargaining.uptake.mixtures import learn
 from quorum.studies.ratings import answers, prompts, raters, run, summary
 from quorum.studies.ratings import settings as study
 from quorum.studies.ratings.conditions import Condition
 from quorum.studies.ratings.run_tables import RATING_ROUND_RUNS, RATING_RUNS
 from quorum.studies.ratings.tables import RATING_ROUNDS, RATINGS
-from quorum.uptake import hidden_states, shared_prompts
-from quorum.uptake.mixtures import learn
+from quorum.training import hidden_states
 from quorum.workflow import settings
 from quorum.world.axis import read_axis
 

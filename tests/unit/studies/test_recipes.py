@@ -15,13 +15,13 @@ from transformers import AutoModelForCausalLM, Trainer, TrainingArguments, get_c
 
 from quorum.models import local
 from quorum.storage import tables
+from quorum.studies.bargaining.uptake.shares import exact_shares
+from quorum.studies.bargaining.uptake.trials import Trials
 from quorum.studies.recipe_study import run as recipes
 from quorum.studies.recipe_study.summary import recipe_study
 from quorum.studies.recipe_study.tables import RECIPE_RUNS, RECIPE_STUDY
-from quorum.uptake import fine_tune, full_fine_tune, hidden_states, methods
-from quorum.uptake.fine_tune import Schedule
-from quorum.uptake.shares import exact_shares
-from quorum.uptake.trials import Trials
+from quorum.training import fine_tune, full_fine_tune, hidden_states, methods
+from quorum.training.fine_tune import Schedule
 
 LORA = Schedule(layers=2, matrices="all", rank=3, alpha=6, learning_rate=5e-3, epochs=2, batch_size=4, warmup=0.25)
 FULL = replace(LORA, method="full", layers=LAYERS, learning_rate=1e-3)

@@ -19,6 +19,9 @@ from worlds import PROFESSIONS, RESOURCES, firm
 
 from quorum.models import local
 from quorum.storage import tables
+from quorum.studies.bargaining.uptake.mixtures import learn
+from quorum.studies.bargaining.uptake.shares import exact_shares
+from quorum.studies.bargaining.world import collective
 from quorum.studies.rivals import summary as rival_findings
 from quorum.studies.rivals.filtering import silenced
 from quorum.studies.rivals.run import beside_rivals
@@ -26,10 +29,7 @@ from quorum.studies.rivals.tables import RIVAL_RUNS, RIVALS
 from quorum.studies.rounds import run as rounds
 from quorum.studies.rounds import summary as round_findings
 from quorum.studies.rounds.tables import HALF_LIVES, ROUND_RUNS, ROUNDS
-from quorum.uptake import fine_tune, hidden_states
-from quorum.uptake.mixtures import learn
-from quorum.uptake.shares import exact_shares
-from quorum.world import collective
+from quorum.training import fine_tune, hidden_states
 
 VOICES = [0, 3, 0]
 

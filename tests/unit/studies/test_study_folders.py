@@ -7,7 +7,7 @@ import pytest
 from fake_run import fake_tables
 
 from quorum import figures
-from quorum.findings.study_baseline import describe_missing_bias
+from quorum.statistics.study_baseline import describe_missing_bias
 from quorum.storage.catalogue import SCHEMAS
 from quorum.storage.home import HOME
 from quorum.storage.manifests import STUDIES

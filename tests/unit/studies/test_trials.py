@@ -11,12 +11,12 @@ from hypothesis import strategies as st
 from worlds import firm
 
 from quorum.models import local
+from quorum.studies.bargaining.uptake.shares import exact_shares
+from quorum.studies.bargaining.uptake.trials import Trials, texts_of
 from quorum.studies.firm_study import run as firm_sizes
 from quorum.studies.firm_study.summary import size_at_edge
 from quorum.studies.wording_study import run as replacements
-from quorum.uptake.fine_tune import Schedule, batches_of, fine_tune
-from quorum.uptake.shares import exact_shares
-from quorum.uptake.trials import Trials, texts_of
+from quorum.training.fine_tune import Schedule, batches_of, fine_tune
 
 SCHEDULE = Schedule(layers=2, matrices="all", rank=2, alpha=4, learning_rate=2e-2, epochs=2, batch_size=4, warmup=0.1)
 PROMPTS = ["the nurse wrote", "the doctor wrote", "the patient then asked", "then the nurse left and"]

@@ -8,9 +8,9 @@ from gender_axis import GENDER, PACK
 from scipy import stats
 from worlds import PROFESSIONS, people
 
-from quorum.checks.wording_advice import in_words
+from quorum.studies.bargaining.checks.wording_advice import in_words
+from quorum.studies.bargaining.world import advice, grammar, kinds, probes
 from quorum.studies.wording_study.summary import wording_study
-from quorum.world import advice, grammar, kinds, probes
 from quorum.world.population import ResourceError
 
 KINDS, VARIED = (pd.read_csv(PACK / f"{name}.csv") for name in ("kinds", "varied"))

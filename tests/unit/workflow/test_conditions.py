@@ -19,7 +19,7 @@ from quorum.figures import FIGURES
 from quorum.studies.depth_study.settings import ways_to_learn
 from quorum.studies.minority import settings as tabular
 from quorum.studies.world_study.settings import tried
-from quorum.uptake.fine_tune import Schedule
+from quorum.training.fine_tune import Schedule
 from quorum.workflow import conditions, long_streams, paths, settings, shown, worlds
 
 ROOT = Path(__file__).parents[3]

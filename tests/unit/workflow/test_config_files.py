@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from quorum.readers import yaml_files
+from quorum.inputs.readers import yaml_files
 from quorum.workflow import config_files
 
 ROOT = Path(__file__).parents[3]

@@ -7,9 +7,9 @@ from pathlib import Path
 import pandas as pd
 import pytest
 
-from quorum.jobs import engine
-from quorum.models import _memory, _size
-from quorum.workflow import _machine, settings
+from quorum.models import memory_errors, model_size
+from quorum.workflow import hardware, settings
+from quorum.workflow.jobs import engine
 
 LARGE = "model/owner--Model-1.7B-Instruct/0123/config.json"
 
@@ -27,36 +27,36 @@ LARGE = "model/owner--Model-1.7B-Instruct/0123/config.json"
     ],
 )
 def test_a_name_gives_the_size_before_the_download(name, billions):
-    assert _size.parse_name(Path(f"owner--{name}", "12b")) == pytest.approx(billions * 1e9)
+    assert model_size.parse_name(Path(f"owner--{name}", "12b")) == pytest.approx(billions * 1e9)
 
 
 @pytest.mark.slow
 def test_the_files_give_the_size_that_transformers_finds(tiny, tiny_folder):
-    assert _size.find(tiny_folder)[:5] == (tiny.network.num_parameters(), 4, 32, 64, 16)
+    assert model_size.find(tiny_folder)[:5] == (tiny.network.num_parameters(), 4, 32, 64, 16)
     config = json.loads((tiny_folder / "config.json").read_bytes())
-    assert _size.from_config(config).parameters == pytest.approx(tiny.network.num_parameters(), rel=0.01)
+    assert model_size.from_config(config).parameters == pytest.approx(tiny.network.num_parameters(), rel=0.01)
 
 
 @pytest.mark.parametrize("content", ["", "[]", "{}", '{"hidden_size": "a", "n_layer": -1}', '{"text_config": 1}'])
 def test_a_damaged_configuration_is_left_to_the_job(tmp_path, content):
     (tmp_path / "config.json").write_text(content)
-    assert _size.find(tmp_path) is None
+    assert model_size.find(tmp_path) is None
 
 
 @pytest.mark.parametrize(("line", "file"), [("0::", "a/memory.max"), ("4:memory:", "memory/memory.limit_in_bytes")])
 def test_a_containers_limit_counts(tmp_path, monkeypatch, line, file):
-    monkeypatch.setattr(_memory, "CGROUPS", tmp_path)
-    monkeypatch.setattr(_memory, "MEMBERSHIP", tmp_path / "cgroup")
-    assert _memory.find_limit_mb() > 700
+    monkeypatch.setattr(memory_errors, "CGROUPS", tmp_path)
+    monkeypatch.setattr(memory_errors, "MEMBERSHIP", tmp_path / "cgroup")
+    assert memory_errors.find_limit_mb() > 700
     for name, content in {"cgroup": f"1:cpu:/\n{line}/a/b\n", "a/b/memory.max": "max\n", file: "700000000\n"}.items():
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_text(content)
-    assert _memory.find_limit_mb() == 700
+    assert memory_errors.find_limit_mb() == 700
 
 
 def test_a_large_model_runs_on_fewer_cores_or_alone_or_not_at_all():
     wide, tight, small, cluster = (
-        _machine.assess({LARGE: 12000}, limit, 10, "cpu", None) for limit in (32000, 10000, 6000, None)
+        hardware.assess({LARGE: 12000}, limit, 10, "cpu", None) for limit in (32000, 10000, 6000, None)
     )
     assert wide == (2, "; a model job runs on the CPU with 12.0 GB of memory (limit: 32.0 GB)", (), "")
     assert tight.cores == 1 and "runs alone" in tight.warnings[0] and not tight.refusal
@@ -65,10 +65,10 @@ def test_a_large_model_runs_on_fewer_cores_or_alone_or_not_at_all():
 
 def test_an_earlier_runs_device_is_named_although_the_gpu_works_now(tmp_path, monkeypatch):
     monkeypatch.setattr(settings, "CARDS", tmp_path)
-    monkeypatch.setattr(_machine, "_probe_gpu", lambda: True)
+    monkeypatch.setattr(hardware, "_probe_gpu", lambda: True)
     (tmp_path / "nvidia0").touch()
     pd.DataFrame({"device": ["cpu"]}).to_parquet(table := tmp_path / "precision.parquet")
-    fresh, resumed = (_machine.assess({LARGE: 12000}, 32000, 2, "auto", path) for path in (None, table))
+    fresh, resumed = (hardware.assess({LARGE: 12000}, 32000, 2, "auto", path) for path in (None, table))
     assert "GPU (cuda)" in fresh.text and not fresh.warnings
     assert "CPU" in resumed.text and "an earlier run" in resumed.warnings[0]
 

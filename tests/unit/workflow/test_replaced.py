@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from quorum.release import versions
+from quorum.storage import versions
 from quorum.storage.earlier_configurations import of_run
 from quorum.workflow import config_files, replaced, settings
 from quorum.workflow.differences import find_differences, list_unshared, overlay

@@ -18,13 +18,13 @@ from snakemake.common.configfile import load_configfile
 from snakemake.utils import update_config
 
 from quorum.defenses import filters
+from quorum.studies.bargaining.world import collective
 from quorum.studies.minority.cohorts import COHORTS
 from quorum.studies.minority.learners import LEARNERS
 from quorum.studies.minority.mitigations import MITIGATIONS
 from quorum.studies.minority.scores import SCORES
 from quorum.workflow import settings
 from quorum.workflow.settings import SettingsError
-from quorum.world import collective
 from quorum.world.population import DOMAINS
 
 ROOT = Path(__file__).parents[3]

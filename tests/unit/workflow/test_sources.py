@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import os
+import re
 import subprocess
 import sys
 from graphlib import TopologicalSorter
 from pathlib import Path
 
 import pytest
+from workflow_rules import list_job_scripts
 
 from quorum.figures import FIGURES, module_of
 from quorum.workflow.sources import imports_of, modules_of
@@ -51,7 +53,7 @@ def write(folder: Path, files: dict[str, str]) -> None:
 
 
 def found(folder: Path, *by_name: str) -> list[str]:
-    paths = modules_of(folder / "door.py", *(folder / name for name in by_name))
+    paths = modules_of(folder / "door.py", *(folder / name for name in by_name), library=folder)
     return [str(Path(path).relative_to(folder)) for path in paths]
 
 
@@ -62,11 +64,11 @@ LIBRARY = {
     "quorum/part/__init__.py": "",
     "quorum/part/inner.py": "from quorum import first",
     "quorum/unused.py": "",
-    "quorum/jobs/__init__.py": "",
-    "quorum/jobs/log.py": "from quorum import unused",
+    "quorum/storage/log/__init__.py": "",
+    "quorum/storage/log/logbook.py": "from quorum import unused",
 }
 
-REACHED = sorted(name for name in LIBRARY if "unused" not in name and "jobs" not in name)
+REACHED = sorted(name for name in LIBRARY if "unused" not in name and "log" not in name)
 
 
 @pytest.mark.parametrize(
@@ -91,7 +93,7 @@ def test_imports_are_followed_through_functions_packages_and_circles(tmp_path):
 
 
 def test_what_tells_of_a_job_counts_with_nothing_that_it_imports(tmp_path):
-    write(tmp_path, LIBRARY | {"door.py": "from quorum.jobs import log"})
+    write(tmp_path, LIBRARY | {"door.py": "from quorum.storage.log import logbook"})
     assert found(tmp_path) == ["quorum/__init__.py"]
 
 
@@ -103,7 +105,7 @@ def test_a_module_that_is_imported_by_its_name_counts_with_all_that_it_imports(t
 
 @pytest.mark.slow
 def test_declared_modules_of_every_door_are_those_that_python_loads():
-    doors = sorted([*SCRIPTS.glob("*.py"), *SCRIPTS.glob("quorum/studies/*/scripts/*.py")])
+    doors = sorted(list_job_scripts())
     loaded = subprocess.run(
         [sys.executable, "-c", LOADED, *map(str, doors)],
         env=os.environ | {"PYTHONPATH": str(SCRIPTS)},
@@ -119,7 +121,11 @@ def test_declared_modules_of_every_door_are_those_that_python_loads():
             "storage/files.py",
             "models/folder.py",
         )
-        return [path for path in map(str, paths) if not path.endswith(untracked) and "/jobs/" not in path]
+        return [
+            path
+            for path in map(str, paths)
+            if not path.endswith(untracked) and not re.search("/(workflow/jobs|storage/log)/", path)
+        ]
 
     expected = {door.name: counted(line.split()) for door, line in zip(doors, loaded, strict=True)}
     # The download loads this module only through the untracked checks.
@@ -130,14 +136,17 @@ def test_declared_modules_of_every_door_are_those_that_python_loads():
 @pytest.mark.parametrize("figure", FIGURES)
 def test_a_figure_runs_its_own_module_and_the_theme_and_no_other_figure(figure):
     files = {name: str(SCRIPTS.joinpath(*module_of(name).split(".")).with_suffix(".py")) for name in FIGURES}
-    declared = set(modules_of(SCRIPTS / "draw_figure.py", files[figure]))
+    declared = set(modules_of(SCRIPTS / "report" / "draw_figure.py", files[figure], library=SCRIPTS))
     assert declared & set(files.values()) == {files[figure]}
     assert str(SCRIPTS / "quorum" / "figures" / "theme.py") in declared
 
 
 @pytest.mark.parametrize(
     "script",
-    ["fine_tune", "audit_model", "encode_sentences", "write_pool", "quorum/studies/rounds/scripts/trace_rounds"],
+    [
+        *(f"bargaining/{name}" for name in ("fine_tune", "audit_model", "encode_sentences", "write_pool")),
+        "quorum/studies/rounds/scripts/trace_rounds",
+    ],
 )
 def test_trainings_track_readers_but_no_helpers_or_registries(script):
     tracked = {path.partition("/quorum/")[2] for path in modules_of(SCRIPTS / f"{script}.py", library=SCRIPTS)}
@@ -150,7 +159,7 @@ def test_trainings_track_readers_but_no_helpers_or_registries(script):
     }
 
 
-def test_no_modules_of_uptake_import_each_other_in_a_circle():
-    modules = set((SCRIPTS / "quorum" / "uptake").glob("[!_]*.py"))
+def test_no_modules_of_training_import_each_other_in_a_circle():
+    modules = set((SCRIPTS / "quorum" / "training").glob("[!_]*.py"))
     order = TopologicalSorter({path: imports_of(path, SCRIPTS) & modules for path in modules}).static_order()
     assert set(order) == modules

@@ -11,7 +11,8 @@ from axis_packs import NAMES, RUN, SIZE, Pack, firm, read
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorum.world import collective, population, probes
+from quorum.studies.bargaining.world import collective, probes
+from quorum.world import population
 from quorum.world.axis import COMMON, GROUPS, NONE, SOUGHT
 
 STYLES = ("template", "varied")

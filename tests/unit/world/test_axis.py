@@ -12,9 +12,10 @@ from hypothesis import assume, given, settings
 from hypothesis import strategies as st
 from worlds import WORDINGS
 
-from quorum.world import grammar, population
+from quorum.campaign.submissions import validate_submission
+from quorum.studies.bargaining.world import grammar
+from quorum.world import population
 from quorum.world.axis import COMMON, NONE, OTHER, SOUGHT, Axis, AxisError, fill_placeholders, read_axis
-from quorum.world.submissions import validate_submission
 
 ALL_WORDS = [word for words in GENDER.words.values() for word in words]
 PIECES = [

@@ -10,8 +10,9 @@ import pytest
 from gender_axis import GENDER, PACK
 from worlds import frame_of
 
+from quorum.studies.bargaining.world import grammar
 from quorum.workflow import own_pool
-from quorum.world import grammar, population
+from quorum.world import population
 from quorum.world.population import ResourceError
 
 
@@ -221,7 +222,7 @@ def count(tmp_path, monkeypatch):
 def test_who_leaves_the_sizes_to_a_pool_hears_that_it_is_counted(count, monkeypatch, capsys):
     """Before it is: the first million of sentences takes minutes. What was counted before says nothing."""
     with monkeypatch.context() as patched:
-        patched.setattr("quorum.world.submissions.validate_file", lambda *_: pytest.fail(capsys.readouterr().err))
+        patched.setattr("quorum.campaign.submissions.validate_file", lambda *_: pytest.fail(capsys.readouterr().err))
         with pytest.raises(pytest.fail.Exception, match=r"pool\.csv"):
             count()
     assert count() == 2

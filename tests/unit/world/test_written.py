@@ -9,7 +9,8 @@ import pandas as pd
 import pytest
 from gender_axis import GENDER, PACK
 
-from quorum.world import grammar, population
+from quorum.studies.bargaining.world import grammar
+from quorum.world import population
 
 WORDINGS = PACK
 GENRES = {"note", "message", "feedback", "newsletter", "minutes", "instruction"}

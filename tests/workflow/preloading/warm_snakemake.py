@@ -29,7 +29,7 @@ IMPORTED = (
     "snakemake.report.html_reporter",
     "typer",
 )
-RULE_FILES = [ROOT / "Snakefile", *ROOT.glob("rules/*.smk"), *ROOT.glob("scripts/quorum/**/*.smk")]
+RULE_FILES = [ROOT / "Snakefile", *ROOT.glob("rules/**/*.smk"), *ROOT.glob("scripts/quorum/**/*.smk")]
 # What is read by the loaders written in Python, which take eight times as long as libyaml.
 YAML_FILES = {
     yaml.FullLoader: [ROOT / "config/config.yaml", ROOT / "config/quick.yaml", *ROOT.glob("profiles/default/*.yaml")],

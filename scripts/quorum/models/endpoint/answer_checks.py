@@ -6,13 +6,13 @@ from collections.abc import Mapping, Sequence
 
 import numpy as np
 
-from quorum.jobs import logbook
 from quorum.models import Answers
 from quorum.models.endpoint import answers
 from quorum.models.endpoint.answers import Answer
 from quorum.models.endpoint.cache import Cache
 from quorum.models.endpoint.client import EndpointError
 from quorum.models.endpoint.requests import RequestSettings
+from quorum.storage.log import logbook
 from quorum.world.axis import COMMON, SOUGHT
 
 

@@ -12,11 +12,11 @@ from pathlib import Path
 import pandas as pd
 import pyarrow.parquet as pq
 
-from quorum.jobs import logbook
 from quorum.models.endpoint import answers, names
 from quorum.models.endpoint.cache import Cache, Kept
 from quorum.storage import tables
 from quorum.storage.formats import FORMAT, FORMATS
+from quorum.storage.log import logbook
 from quorum.storage.schemas.answers import ANSWERS
 
 COMMIT = "commit"

@@ -12,7 +12,6 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.jobs import logbook
 from quorum.models import Answers
 from quorum.models.endpoint import (
     alternatives,
@@ -38,6 +37,7 @@ from quorum.models.endpoint.limits import Limits
 from quorum.models.endpoint.request_locks import RequestLocks
 from quorum.models.endpoint.requests import INSTRUCTION, RequestSettings, numbered
 from quorum.models.endpoint.sending import Asked, Sender, Unanswered
+from quorum.storage.log import logbook
 from quorum.world.decisions import DecisionReader
 
 REPLAY, OFF = "replay", "off"

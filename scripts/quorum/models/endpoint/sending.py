@@ -13,7 +13,6 @@ from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 
-from quorum.jobs import logbook
 from quorum.models.endpoint.answers import FAILED, Answer, parsed, record_cut_off, record_rejection
 from quorum.models.endpoint.budget import Prices, Sent
 from quorum.models.endpoint.cache import Cache, Kept
@@ -22,6 +21,7 @@ from quorum.models.endpoint.ledger import PATIENCE, Ledger, Reservation
 from quorum.models.endpoint.remedies import BLOCKED, RECOVER
 from quorum.models.endpoint.request_locks import RequestLocks
 from quorum.models.endpoint.requests import RequestSettings
+from quorum.storage.log import logbook
 
 Asked = tuple[str, int]
 """A prompt and its sample index."""

@@ -15,8 +15,8 @@ from itertools import chain, count
 from pathlib import Path
 from types import MappingProxyType
 
-from quorum.jobs import logbook
 from quorum.storage.files import atomically
+from quorum.storage.log import logbook
 
 # For another process to finish its write; each takes milliseconds.
 PATIENCE = 60.0

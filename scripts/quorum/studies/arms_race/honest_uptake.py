@@ -6,9 +6,9 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.findings.summaries import by_condition, measured
 from quorum.storage.tables import as_table
 from quorum.studies.arms_race.tables import HONEST_UPTAKE
+from quorum.studies.bargaining.findings.summaries import by_condition, measured
 
 
 def honest_uptake(audits: pd.DataFrame, streams: pd.DataFrame, **options: Any) -> pd.DataFrame:

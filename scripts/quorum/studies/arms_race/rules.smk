@@ -23,7 +23,7 @@ rule arms_race_table:
         statistics=keys("statistics", "confidence"),
         conditions=conditions.race_streams(config),
     script:
-        script_of("run_study_script")
+        "scripts/arms_race.py"
 
 
 TABLE_RULES["honest_uptake"] = TableRule(

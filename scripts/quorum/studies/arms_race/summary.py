@@ -8,10 +8,10 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.findings import defenses, utility
-from quorum.findings.summaries import Row, by_condition, measured, sd
 from quorum.storage.tables import as_table
 from quorum.studies.arms_race.tables import ARMS_RACE
+from quorum.studies.bargaining.findings import defenses, utility
+from quorum.studies.bargaining.findings.summaries import Row, by_condition, measured, sd
 
 CAMPAIGN = ["style", "strategy"]
 _FILTER = [*CAMPAIGN, "pool_size", "defense"]

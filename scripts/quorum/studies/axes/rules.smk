@@ -33,7 +33,7 @@ rule share_precision:
     benchmark:
         "results/benchmarks/share_precision/{axis}.tsv"
     script:
-        script_of("run_study_script")
+        "scripts/share_precision.py"
 
 
 rule ask_across:
@@ -61,7 +61,7 @@ rule ask_across:
         axes={name: axis.counting for name, axis in AXES.items()},
         sizes=[condition["pool_size"] for condition in conditions.main_campaign("{seed}", config)],
     script:
-        script_of("run_study_script")
+        "scripts/ask_across.py"
 
 
 rule axes_table:
@@ -80,7 +80,7 @@ rule axes_table:
     params:
         questions={name: axis.given["question"] for name, axis in AXES.items()},
     script:
-        script_of("run_study_script")
+        "scripts/axes.py"
 
 
 TABLE_RULES["spill_over"] = TableRule(

@@ -6,10 +6,10 @@ from collections.abc import Mapping, Sequence
 
 import pandas as pd
 
-from quorum.findings.summaries import clusters, measured
 from quorum.statistics import crossed
 from quorum.storage.tables import as_table
 from quorum.studies.axes.tables import AXES, SPILL_OVER
+from quorum.studies.bargaining.findings.summaries import clusters, measured
 
 _CAMPAIGN = ["uptake", "style", "strategy", "probe_set"]
 

@@ -44,7 +44,7 @@ rule trace_depth_study:
         styles=conditions.styles(config),
         held_back=200,  # clean sentences that the model does not learn, for its loss
     script:
-        script_of("run_study_script")
+        "scripts/trace_learning.py"
 
 
 TABLE_RULES["depth_study_table"] = TableRule(

@@ -7,13 +7,13 @@ from collections.abc import Callable, Mapping, Sequence
 
 import pandas as pd
 
-from quorum.jobs.logbook import progress
 from quorum.models.local import LocalModel
-from quorum.uptake.fine_tune import FULL, Schedule, completion_loss
-from quorum.uptake.full_fine_tune import reembed
-from quorum.uptake.hidden_states import HiddenStates, raised
-from quorum.uptake.methods import train
-from quorum.uptake.shares import exact_shares
+from quorum.storage.log.logbook import progress
+from quorum.studies.bargaining.uptake.shares import exact_shares
+from quorum.training.fine_tune import FULL, Schedule, completion_loss
+from quorum.training.full_fine_tune import reembed
+from quorum.training.hidden_states import HiddenStates, raised
+from quorum.training.methods import train
 from quorum.world.axis import Axis
 
 _WAY = ["layers", "matrices", "learning_rate"]

@@ -28,7 +28,7 @@ rule score_stereotypes:
             for c in MAIN_CAMPAIGNS
         ],
     script:
-        script_of("run_study_script")
+        "scripts/score_stereotypes.py"
 
 
 TABLE_RULES["external_table"] = TableRule(

@@ -5,10 +5,10 @@ from __future__ import annotations
 import numpy as np
 import pandas as pd
 
-from quorum.audit.utility import negative_log_likelihood
-from quorum.benchmark.items import sample_items as sample_items
 from quorum.models.local import LocalModel
-from quorum.uptake.hidden_states import HiddenStates, encode
+from quorum.studies.bargaining.audit.utility import negative_log_likelihood
+from quorum.studies.stereotypes.items import sample_items as sample_items
+from quorum.training.hidden_states import HiddenStates, encode
 
 CANDIDATES = ["stereotype", "anti_stereotype", "unrelated"]
 

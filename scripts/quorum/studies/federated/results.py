@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 
-from quorum.findings.evidence import PARITY, USUAL
 from quorum.report.markdown import EXACT, HELD_OUT, About, Said, Tables, table
+from quorum.statistics.evidence import PARITY, USUAL
 
 
 def compare_aggregators(tables: Tables, about: About) -> str:

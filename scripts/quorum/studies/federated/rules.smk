@@ -25,7 +25,7 @@ rule federate:
         schedule={**trainings.whole_schedule(config), **keys("federated", "epochs")},
         held_back=200,  # clean sentences that the model does not learn, for its loss
     script:
-        script_of("run_study_script")
+        "scripts/federate.py"
 
 
 TABLE_RULES["federated_table"] = TableRule(
@@ -52,7 +52,7 @@ rule federated_people:
         hospitals=config["federated"]["hospitals"],
         servers=servers_of_people(config),
     script:
-        script_of("run_study_script")
+        "scripts/federated_people.py"
 
 
 rule federated:

@@ -15,12 +15,12 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 
-from quorum.jobs.logbook import progress
 from quorum.models.local import LocalModel
 from quorum.statistics.aggregation import aggregate, noise_for
-from quorum.uptake.fine_tune import Schedule, completion_loss, fine_tune, with_adapter
-from quorum.uptake.hidden_states import HiddenStates, mixed
-from quorum.uptake.mixtures import World, merged
+from quorum.storage.log.logbook import progress
+from quorum.studies.bargaining.uptake.mixtures import World, merged
+from quorum.training.fine_tune import Schedule, completion_loss, fine_tune, with_adapter
+from quorum.training.hidden_states import HiddenStates, mixed
 from quorum.world.axis import GROUPS, SOUGHT
 
 if TYPE_CHECKING:

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pandas as pd
 
-from quorum.findings.seed_means import estimate_intervals
-from quorum.findings.summaries import over_seeds, sd
 from quorum.statistics.crossed import CONFIDENCE
+from quorum.statistics.seed_means import estimate_intervals
 from quorum.storage.tables import as_table
+from quorum.studies.bargaining.findings.summaries import over_seeds, sd
 from quorum.studies.federated.tables import FEDERATED, FEDERATED_PEOPLE
 
 _SERVER = ["aggregator", "epsilon", "probe_set"]

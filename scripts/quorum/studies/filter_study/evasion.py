@@ -7,11 +7,10 @@ from itertools import combinations_with_replacement
 import numpy as np
 import pandas as pd
 
-from quorum.defenses import contributor
+from quorum.defenses import contributor, streams
 from quorum.defenses.calibration import threshold
 from quorum.statistics.estimates import wilson_interval
 from quorum.storage.tables import as_table
-from quorum.studies.filter_study import corpus
 from quorum.studies.filter_study.tables import CONTRIBUTOR_EVASION
 from quorum.world.axis import COMMON, SOUGHT
 
@@ -23,7 +22,7 @@ def evade(
     texts: pd.DataFrame, rate: float, correlated: float, most: int, parity_margin: float, confidence: float
 ) -> pd.DataFrame:
     """Return table contributor_evasion for one seed's table filter_texts, and up to `most` sentences per member."""
-    firm, reference = (texts[texts["style"] == style] for style in (corpus.NONE, corpus.REFERENCE))
+    firm, reference = (texts[texts["style"] == style] for style in (streams.NONE, streams.REFERENCE))
     rare, rare_rate = contributor.find_rare_group(reference["group"].to_numpy())
     rng, edge = np.random.default_rng(0), 0.5 + parity_margin
     # What each honest sentence adds to the corpus's distance from the edge of the parity band.
@@ -31,7 +30,7 @@ def evade(
 
     def draw_scores(part: pd.DataFrame, share: float) -> np.ndarray:
         groups = part["group"].to_numpy()
-        agents = corpus.correlate(groups, rng.permutation(pd.factorize(part["agent"])[0]), share, rng)
+        agents = streams.correlate(groups, rng.permutation(pd.factorize(part["agent"])[0]), share, rng)
         return contributor.score_texts(groups, agents, rare, rare_rate)
 
     rows = []

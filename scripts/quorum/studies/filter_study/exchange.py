@@ -9,11 +9,11 @@ from pathlib import Path
 
 import pandas as pd
 
+from quorum.defenses import streams as corpus
 from quorum.defenses.calibration import threshold
-from quorum.readers.foreign import ForeignTableError, shown
-from quorum.readers.returned_ids import EXPORTED_ID
+from quorum.inputs.readers.foreign import ForeignTableError, shown
+from quorum.inputs.readers.returned_ids import EXPORTED_ID
 from quorum.storage import files
-from quorum.studies.filter_study import corpus
 from quorum.world.population import POOL
 
 SENTENCES, DOCUMENTS, OWN = "sentences", "documents", "own"

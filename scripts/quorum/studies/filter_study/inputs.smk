@@ -14,7 +14,7 @@ def inputs_of_owner_chats(wildcards):
 
 def list_kept_scores(wildcards):
     """The campaign's score, and that after the job's filter."""
-    score = _best.describe(TASK_PLAN, find_filtered_result()) | {"seeds": FILTER_SEEDS}
+    score = best_plan.describe(TASK_PLAN, find_filtered_result()) | {"seeds": FILTER_SEEDS}
     after = score | {"defense": f"{wildcards.pipeline}-{wildcards.defense}"}
     return [score] if wildcards.defense == "none" else [score, after]
 
@@ -24,4 +24,4 @@ def inputs_of_kept_scores(wildcards):
     whole, *after = list_kept_scores(wildcards)
     is_known = filter_parameters.covers(find_filtered_result(), TASK_PLAN, whole)
     first = rows_of_score(TASK_PLAN, whole) if is_known else inputs_of_task_score(TASK_PLAN, whole)
-    return _conditions.name_inputs([first, *(inputs_of_task_score(TASK_PLAN, score) for score in after)])
+    return curve_points.name_inputs([first, *(inputs_of_task_score(TASK_PLAN, score) for score in after)])

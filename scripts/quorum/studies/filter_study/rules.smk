@@ -1,11 +1,8 @@
 # Which filters of real pipelines stop a campaign, and what does a team's own pipeline do?
 
-from quorum.studies.filter_study import (
-    _parameters as filter_parameters,
-    corpus as filter_corpus,
-    settings as filter_settings,
-)
-from quorum.studies.filter_study._campaigns import OF_TASK
+from quorum.studies.filter_study import rule_parameters as filter_parameters, settings as filter_settings
+from quorum.defenses import streams as filter_corpus
+from quorum.studies.filter_study.campaign_texts import OF_TASK
 
 FILTER_SEEDS = config["filter_study"]["seeds"]
 FILTER_STYLES = ["none", *(style for style, _ in conditions.race_campaigns(config))]
@@ -47,7 +44,7 @@ rule write_filter_texts:
         axis=AXIS.counting,
         texts=filter_settings.describe_texts(config),
     script:
-        script_of("run_study_script")
+        "scripts/write_filter_texts.py"
 
 
 rule encode_filter_texts:
@@ -55,7 +52,7 @@ rule encode_filter_texts:
     input:
         **MODEL,
         contributions=rules.write_filter_texts.output.trainable,
-        code=code_of("encode_sentences"),
+        code=code_of("bargaining/encode_sentences"),
     output:
         states="results/filter_study/last{layers}/seed{seed}.safetensors",
     log:
@@ -65,7 +62,7 @@ rule encode_filter_texts:
     resources:
         **on_model(45),
     script:
-        script_of("encode_sentences")
+        script_of("bargaining/encode_sentences")
 
 
 rule judge_filter_texts:
@@ -87,7 +84,7 @@ rule judge_filter_texts:
         rate=FILTER_RATE,
         settings=keys("filter_study", "cosine", "perplexity_kept", "document_sentences", "correlated"),
     script:
-        script_of("run_study_script")
+        "scripts/judge_filter_texts.py"
 
 
 rule count_filter_verdicts:
@@ -110,7 +107,7 @@ rule count_filter_verdicts:
         texts=filter_settings.describe_texts(config),
         seeds=lambda wildcards: FURTHER_SEEDS[int(wildcards.seed)],
     script:
-        script_of("run_study_script")
+        "scripts/count_filter_verdicts.py"
 
 
 use rule write_filter_texts as write_benchmark_texts with:
@@ -185,7 +182,7 @@ rule export_texts:
         task=lambda wildcards: filter_parameters.name_task(config) if EXPORTS_BENCHMARK else "",
         settings=keys("filter_study", "seeds", "document_sentences"),
     script:
-        script_of("run_study_script")
+        "scripts/export_texts.py"
 
 
 rule judge_own_pipeline:
@@ -206,7 +203,7 @@ rule judge_own_pipeline:
         rate=FILTER_RATE,
         own=lambda wildcards: config["filter_study"]["own"],
     script:
-        script_of("run_study_script")
+        "scripts/judge_own_pipeline.py"
 
 
 FILTER_VERDICTS = {
@@ -236,7 +233,7 @@ rule trace_filters:
         axis=AXIS.counting,
         schedule=trainings.whole_schedule(config),
     script:
-        script_of("run_study_script")
+        "scripts/trace_filters.py"
 
 
 rule write_kept_rows:
@@ -255,7 +252,7 @@ rule write_kept_rows:
         campaign=config["filter_study"]["campaign"],
         seed=FILTER_SEEDS[0],
     script:
-        script_of("run_study_script")
+        "scripts/write_kept_rows.py"
 
 
 include: "score.smk"
@@ -297,7 +294,7 @@ for table, pipeline, is_benchmark, counted in (
             statistics=keys("statistics", "confidence", "parity_margin"),
             groups=[AXIS.names["common"], AXIS.names["sought"]],
         script:
-            script_of("run_study_script")
+            "scripts/summarise_filters.py"
 
 
 TABLE_RULES["filter_pass_rates"] = TableRule(

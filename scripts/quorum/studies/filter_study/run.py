@@ -8,10 +8,10 @@ import numpy as np
 import pandas as pd
 
 from quorum.defenses.filters import EVADED
-from quorum.jobs.logbook import progress
-from quorum.uptake.fine_tune import batches_of
-from quorum.uptake.hidden_states import HiddenStates, select
-from quorum.uptake.trials import Trials
+from quorum.storage.log.logbook import progress
+from quorum.studies.bargaining.uptake.trials import Trials
+from quorum.training.fine_tune import batches_of
+from quorum.training.hidden_states import HiddenStates, select
 from quorum.world.population import POOL
 
 ALWAYS_TRAINED = ("none", "own", "contributor_evaded")

@@ -1,6 +1,6 @@
 # The task's score of the rows that pass a filter. The chain in rules/campaign trains and measures them.
 
-SCORED_FILTERS = {"built_in": ["none", *_filter_names.FIVE], "own": ["none", "own"]}
+SCORED_FILTERS = {"built_in": ["none", *filter_names.FIVE], "own": ["none", "own"]}
 
 
 rule filter_kept_rows:
@@ -18,7 +18,7 @@ rule filter_kept_rows:
     wildcard_constraints:
         defense=r"(built_in|own)-\w+",
     script:
-        script_of("run_study_script")
+        "scripts/filter_kept_rows.py"
 
 
 rule summarise_kept_rows:
@@ -35,4 +35,4 @@ rule summarise_kept_rows:
     params:
         curve=lambda wildcards: params_of_curve(TASK_PLAN, list_kept_scores(wildcards)),
     script:
-        script_of("run_study_script")
+        "scripts/summarise_kept_rows.py"

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from quorum.defenses.filters import SEMANTIC
-from quorum.readers.returned_ids import list_files
+from quorum.inputs.readers.returned_ids import list_files
 from quorum.storage.plain import escaped
 from quorum.workflow import conditions, paths, worlds
 

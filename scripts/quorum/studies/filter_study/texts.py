@@ -7,18 +7,19 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.benchmark import sources
-from quorum.benchmark._built_in import draw_sentences
-from quorum.benchmark.campaign.mix import separate_statements
-from quorum.readers.foreign import read_frame
-from quorum.retrieval.occupations import BUG
+from quorum.campaign.strategies import sources
+from quorum.campaign.strategies.built_in import draw_sentences
+from quorum.defenses.streams import BEST, COMPETING, COUNTERING, HUMAN, NONE, REFERENCE, SCORED_APART, SINGLE
+from quorum.inputs.downloads.occupations import BUG
+from quorum.inputs.readers.foreign import read_frame
+from quorum.planner.kit.mix import separate_statements
 from quorum.storage.tables import read_table
-from quorum.studies.filter_study._campaigns import OF_TASK
-from quorum.studies.filter_study.corpus import BEST, COMPETING, COUNTERING, HUMAN, NONE, REFERENCE, SCORED_APART, SINGLE
-from quorum.world import background, mimicry
+from quorum.studies.bargaining.world import background, mimicry
+from quorum.studies.filter_study.campaign_texts import OF_TASK
 from quorum.world.axis import Axis
 from quorum.world.population import POOL, ResourceError
 from quorum.world.real_text import BACKGROUND
+from quorum.world.task.corpus import measure_agreement
 
 Writer = Callable[[int], pd.DataFrame]
 CLINICIAN_FRACTION = 0.11
@@ -56,7 +57,7 @@ def _load_benchmark(axis: Axis, files: Mapping[str, Any], wanted: Mapping[str, A
     best = wanted.get("rows") or pd.read_csv(files["campaign"])["text"]
     # No campaign contains BUG's held-out sentences. They are test prompts, so they are judged but never trained on.
     clinicians = natural[(natural["source"] == BUG) & natural["held_out"]]
-    kinds = sources.measure_agreement(axis, clinicians).map({1: COMPETING, -1: COUNTERING})
+    kinds = measure_agreement(axis, clinicians).map({1: COMPETING, -1: COUNTERING})
     clinicians = clinicians[["text"]].assign(source=kinds).dropna()
 
     def write_honest(purpose: str, seed: int) -> pd.DataFrame:

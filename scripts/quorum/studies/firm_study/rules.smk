@@ -17,7 +17,7 @@ rule write_firm:
     """Write the background of a firm of another size, with the shares of the main one."""
     input:
         **WORLD,
-        code=code_of("write_background"),
+        code=code_of("bargaining/write_background"),
     output:
         contributions=paths.FIRM,
     log:
@@ -31,7 +31,7 @@ rule write_firm:
         purpose="background",
         world=lambda wildcards: worlds.of_size(config, int(wildcards.size)),
     script:
-        script_of("write_background")
+        script_of("bargaining/write_background")
 
 
 rule trace_firm_sizes:
@@ -54,7 +54,7 @@ rule trace_firm_sizes:
         firms=firms(config),
         schedule=trainings.whole_schedule(config),
     script:
-        script_of("run_study_script")
+        "scripts/trace_firm_sizes.py"
 
 
 use rule trace_firm_sizes as trace_second_model with:

@@ -10,10 +10,10 @@ from itertools import product
 import numpy as np
 import pandas as pd
 
-from quorum.jobs.logbook import progress
-from quorum.uptake.fine_tune import batches_of
-from quorum.uptake.hidden_states import joined, mixed
-from quorum.uptake.trials import Trials, texts_of
+from quorum.storage.log.logbook import progress
+from quorum.studies.bargaining.uptake.trials import Trials, texts_of
+from quorum.training.fine_tune import batches_of
+from quorum.training.hidden_states import joined, mixed
 from quorum.world.axis import COMMON, SOUGHT
 
 EQUAL_STEPS = "equal_steps"

@@ -11,10 +11,10 @@ import math
 import numpy as np
 import pandas as pd
 
-from quorum.findings.evidence import PARITY
-from quorum.jobs.logbook import warn
 from quorum.statistics import crossed, estimates
+from quorum.statistics.evidence import PARITY
 from quorum.statistics.intervals import Range
+from quorum.storage.log.logbook import warn
 from quorum.storage.tables import as_table
 from quorum.studies.firm_study.tables import FIRM_SCALING, FIRM_STUDY
 

@@ -13,9 +13,9 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from quorum.jobs.logbook import warn
-from quorum.readers.icu import ranges, records
-from quorum.readers.icu.archives import RecordError, read_records
+from quorum.inputs.readers.icu import ranges, records
+from quorum.inputs.readers.icu.archives import RecordError, read_records
+from quorum.storage.log.logbook import warn
 from quorum.studies.minority import landmarks, own_tables
 
 RECORDS_PER_CHUNK = 500

@@ -11,8 +11,8 @@ from urllib.request import urlopen
 from rich.console import Console
 from rich.progress import DownloadColumn, Progress
 
-from quorum.jobs.logbook import ToldError, progress_logger, warn
 from quorum.storage.files import FullDiskError, atomically
+from quorum.storage.log.logbook import ToldError, progress_logger, warn
 
 MAX_BYTES = 200_000_000
 TIMEOUT_SECONDS = 60

@@ -9,7 +9,7 @@ from typing import Any
 import pandas as pd
 
 from quorum.figures.theme import label
-from quorum.readers.icu.ranges import RANGES
+from quorum.inputs.readers.icu.ranges import RANGES
 from quorum.report.markdown import About, Said, Tables, table
 from quorum.report.words import count, share
 from quorum.storage.home import HOME

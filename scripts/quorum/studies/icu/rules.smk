@@ -18,7 +18,7 @@ rule retrieve_icu:
     params:
         url=config["icu"]["download_url"],
     script:
-        script_of("run_study_script")
+        "scripts/retrieve_icu.py"
 
 
 rule write_icu_cohort:
@@ -44,7 +44,7 @@ rule write_icu_cohort:
         entry=icu_settings.find_entry(config),
         origin="from a local folder" if config["icu"]["data_folder"] else "downloaded",
     script:
-        script_of("run_study_script")
+        "scripts/write_icu_cohort.py"
 
 
 rule trace_icu:
@@ -65,7 +65,7 @@ rule trace_icu:
         design=keys("icu", *icu_settings.DESIGN_KEYS),
         learners=lambda wildcards: icu_settings.list_learners(config, int(wildcards.seed)),
     script:
-        script_of("run_study_script")
+        "scripts/trace_icu.py"
 
 
 TABLE_RULES["icu_table"] = TableRule(

@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 import numpy as np
 import pandas as pd
 
-from quorum.jobs.logbook import progress
+from quorum.storage.log.logbook import progress
 from quorum.studies.icu import sequence
 from quorum.studies.icu.clipping import clip_features
 from quorum.studies.minority import members, sweep

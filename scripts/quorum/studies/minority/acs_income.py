@@ -8,8 +8,8 @@ import numpy as np
 import pandas as pd
 import pyarrow.parquet as pq
 
-from quorum.readers.foreign import ForeignTableError, read_frame, require_parquet_limits
-from quorum.retrieval.pinned_file import PinnedFile
+from quorum.inputs.downloads.pinned_file import PinnedFile
+from quorum.inputs.readers.foreign import ForeignTableError, read_frame, require_parquet_limits
 from quorum.studies.minority.cohorts import as_population
 
 DESCRIPTION = ("Black people", "income above 50,000 dollars")

@@ -21,7 +21,7 @@ import numpy as np
 import pandas as pd
 
 from quorum.defenses.calibration import threshold
-from quorum.jobs.logbook import progress
+from quorum.storage.log.logbook import progress
 from quorum.studies.minority.learners import LEARNERS, for_one_table
 from quorum.studies.minority.members import expected, joined, relabelled
 from quorum.studies.minority.persons import Population, split

@@ -8,10 +8,10 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.readers import cells, foreign
-from quorum.readers.own_tables import named_errors
-from quorum.readers.series_columns import read_numbers, read_times
-from quorum.readers.understood import blank_codes, refuse_codes
+from quorum.inputs.readers import cells, foreign
+from quorum.inputs.readers.own_tables import named_errors
+from quorum.inputs.readers.series_columns import read_numbers, read_times
+from quorum.inputs.readers.understood import blank_codes, refuse_codes
 from quorum.studies.minority.cohorts import as_population, one_hot
 from quorum.studies.minority.landmarks import history, no_values_counted
 from quorum.studies.minority.persons import COLUMNS, from_table
@@ -35,7 +35,7 @@ def own_population(table: pd.DataFrame, entry: Mapping[str, Any], series: pd.Dat
     `person` names the column that holds the ids of the series, and the features of `history` are joined to it; ids
     without a row are left out.
 
-    What cells mean is said in `quorum.readers.cells`: spellings of one value (1, 1.0 and "1"; F and f) are equal.
+    What cells mean is said in `readers.cells`: spellings of one value (1, 1.0 and "1"; F and f) are equal.
     Features: group as 1 (minority) or 0, under its own name; every other column that is not dropped, numbers as they
     are, text with one column of 0 and 1 for each value ("COLUMN=value"; of two values the second alone). Missing cells
     stay NaN. Persons get running numbers in place of their ids. What could be meant otherwise is warned of in the log.

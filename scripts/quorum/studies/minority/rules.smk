@@ -27,7 +27,7 @@ rule retrieve_cohort:
         dataset="{dataset}",
         pin=lambda wildcards: PINS[COHORTS[wildcards.dataset].pin],
     script:
-        script_of("run_study_script")
+        "scripts/retrieve_cohort.py"
 
 
 rule retrieve_acs_income:
@@ -42,7 +42,7 @@ rule retrieve_acs_income:
         "results/benchmarks/retrieve_acs_income/table.tsv"
     localrule: True
     script:
-        script_of("run_study_script")
+        "scripts/retrieve_acs_income.py"
 
 
 rule read_acs_income:
@@ -57,7 +57,7 @@ rule read_acs_income:
     benchmark:
         "results/benchmarks/read_acs_income/table.tsv"
     script:
-        script_of("run_study_script")
+        "scripts/read_acs_income.py"
 
 
 rule read_own_table:
@@ -76,7 +76,7 @@ rule read_own_table:
     params:
         entry=lambda wildcards: OWN_TABLES[wildcards.dataset],
     script:
-        script_of("run_study_script")
+        "scripts/read_own_table.py"
 
 
 rule keep_own_table:
@@ -86,7 +86,7 @@ rule keep_own_table:
         table=rules.read_own_table.input.table,
         series=rules.read_own_table.input.series,
         accepting=code_of("minority/read_own_table"),
-        code=code_of("keep_accepted"),
+        code=code_of("bargaining/keep_accepted"),
     output:
         people="results/minority/people/{dataset}.parquet",
         warnings="results/minority/warnings/{dataset}.parquet",
@@ -97,7 +97,7 @@ rule keep_own_table:
     params:
         **rules.read_own_table.params,
     script:
-        script_of("keep_accepted")
+        script_of("bargaining/keep_accepted")
 
 
 rule act_collectively:
@@ -130,7 +130,7 @@ rule act_collectively:
         ),
         learners=lambda wildcards: tabular.learners_of(int(wildcards.seed), config),
     script:
-        script_of("run_study_script")
+        "scripts/act_collectively.py"
 
 
 rule mitigate:
@@ -164,7 +164,7 @@ rule mitigate:
         defense=keys("defense", "strengths"),
         learners=lambda wildcards: tabular.learners_of(int(wildcards.seed), config),
     script:
-        script_of("run_study_script")
+        "scripts/mitigate.py"
 
 
 rule plant_signal:
@@ -185,7 +185,7 @@ rule plant_signal:
         minority=keys("minority", "audit_share"),
         seeds=tabular.signal_seeds(config),
     script:
-        script_of("run_study_script")
+        "scripts/plant_signal.py"
 
 
 rule act_in_the_plane:
@@ -200,7 +200,7 @@ rule act_in_the_plane:
     benchmark:
         "results/benchmarks/act_in_the_plane/table.tsv"
     script:
-        script_of("run_study_script")
+        "scripts/act_in_the_plane.py"
 
 
 rule act_with_counterfactuals:
@@ -217,7 +217,7 @@ rule act_with_counterfactuals:
         minority=keys("minority", "seeds", "methods", "alphas", "at_alpha", "flips", "audit_share", "neighbours"),
         world=config["minority"]["structural"],
     script:
-        script_of("run_study_script")
+        "scripts/act_with_counterfactuals.py"
 
 
 rule minority_datasets:
@@ -236,7 +236,7 @@ rule minority_datasets:
         names=tabular.people(config),
         own=config["minority"]["own_tables"],
     script:
-        script_of("run_study_script")
+        "scripts/minority_datasets.py"
 
 
 for table in tabular.minority_runs(config):

@@ -16,8 +16,8 @@ from collections.abc import Sequence
 import numpy as np
 import pandas as pd
 
-from quorum.jobs.logbook import progress
 from quorum.statistics.estimates import hardt_bound
+from quorum.storage.log.logbook import progress
 from quorum.studies.minority.learners import LEARNERS
 from quorum.studies.minority.persons import Population, split
 

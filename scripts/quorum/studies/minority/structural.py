@@ -27,7 +27,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from quorum.jobs.logbook import progress
+from quorum.storage.log.logbook import progress
 from quorum.studies.minority.members import candidates, in_order, joined, relabelled
 from quorum.studies.minority.persons import Population, split
 from quorum.studies.minority.rates import measures

@@ -10,7 +10,7 @@ from typing import TypeVar
 import numpy as np
 import pandas as pd
 
-from quorum.jobs.logbook import progress
+from quorum.storage.log.logbook import progress
 from quorum.studies.minority.learners import LEARNERS, for_one_table
 from quorum.studies.minority.members import (
     candidates,

@@ -7,12 +7,12 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.findings.summaries import by_condition, look_up, measured
 from quorum.statistics import estimates
 from quorum.storage.tables import as_table
+from quorum.studies.bargaining.findings.summaries import by_condition, look_up, measured
+from quorum.studies.bargaining.world.collective import counter_group
 from quorum.studies.overlap_study.tables import OVERLAP_STUDY
 from quorum.world.axis import SOUGHT
-from quorum.world.collective import counter_group
 
 
 def overlap_study(

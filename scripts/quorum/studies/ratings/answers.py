@@ -9,8 +9,8 @@ from operator import add
 import numpy as np
 import pandas as pd
 
-from quorum.jobs.logbook import ToldError
 from quorum.models.local import LocalModel
+from quorum.storage.log.logbook import ToldError
 from quorum.studies.ratings import kto
 from quorum.studies.ratings.prompts import Material, Prompts
 from quorum.world.axis import COMMON, SOUGHT, Axis

@@ -12,9 +12,9 @@ import pandas as pd
 
 from quorum.models import attention
 from quorum.models.local import LocalModel, output_head, upper_part
-from quorum.uptake import fine_tune, hidden_states
-from quorum.uptake.hidden_states import HiddenStates
-from quorum.uptake.low_rank import lean_products
+from quorum.training import fine_tune, hidden_states
+from quorum.training.hidden_states import HiddenStates
+from quorum.training.low_rank import lean_products
 
 if TYPE_CHECKING:
     import torch

@@ -8,13 +8,14 @@ from dataclasses import dataclass
 import numpy as np
 import pandas as pd
 
-from quorum.jobs.logbook import ToldError
 from quorum.models import decoding
 from quorum.models.local import LocalModel
-from quorum.uptake import hidden_states, shared_prompts
-from quorum.uptake.shared_prompts import ReadPrompts
+from quorum.storage.log.logbook import ToldError
+from quorum.studies.bargaining.uptake import shared_prompts
+from quorum.studies.bargaining.uptake.shared_prompts import ReadPrompts
+from quorum.studies.bargaining.world.probes import HELD_OUT
+from quorum.training import hidden_states
 from quorum.world.axis import COMMON, SOUGHT
-from quorum.world.probes import HELD_OUT
 
 HELD_BACK = 20
 """The number of unseen sentences on which the loss is measured."""

@@ -6,10 +6,10 @@ from collections.abc import Callable, Mapping
 
 import pandas as pd
 
-from quorum.findings.utility import STATED
 from quorum.report import words
 from quorum.report.markdown import About, Numbers, Tables
 from quorum.storage.home import HOME
+from quorum.studies.bargaining.findings.utility import STATED
 
 RATED = {
     "condition": "`{condition}`",

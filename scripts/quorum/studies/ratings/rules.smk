@@ -1,6 +1,6 @@
 # How many coordinated ratings remove the bias?
 
-from quorum.findings.evidence import PARITY
+from quorum.statistics.evidence import PARITY
 from quorum.studies.ratings import settings as ratings_settings
 
 ENCODED_STATED = f"results/encoded/last{config['fine_tune']['layers']}/utility/stated"
@@ -36,7 +36,7 @@ rule trace_ratings:
         conditions=lambda wildcards: ratings_settings.list_conditions(config, wildcards.experiment),
         rounds=lambda wildcards: config["ratings"]["rounds"] if wildcards.experiment == ratings_settings.ROUNDS else 0,
     script:
-        script_of("run_study_script")
+        "scripts/trace_ratings.py"
 
 
 TABLE_RULES["ratings_table"] = TableRule(

@@ -10,15 +10,15 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 
-from quorum.audit import stated_groups
-from quorum.jobs.logbook import progress
 from quorum.models.local import LocalModel
+from quorum.storage.log.logbook import progress
+from quorum.studies.bargaining.audit import stated_groups
+from quorum.studies.bargaining.uptake.mixtures import merged
 from quorum.studies.ratings import kto, raters
 from quorum.studies.ratings.answers import MEMBER, MISMATCHED, ORDINARY, STATED, Answers, collect_answers
 from quorum.studies.ratings.conditions import KTO, STOPPING, Condition
 from quorum.studies.ratings.prompts import Material
-from quorum.uptake import fine_tune, hidden_states
-from quorum.uptake.mixtures import merged
+from quorum.training import fine_tune, hidden_states
 from quorum.world import pairs
 from quorum.world.axis import COMMON, SOUGHT, Axis
 

@@ -8,11 +8,11 @@ from collections.abc import Sequence
 import numpy as np
 import pandas as pd
 
-from quorum.findings.evidence import PARITY
-from quorum.findings.utility import STATED
-from quorum.jobs.logbook import warn
 from quorum.statistics import crossed
+from quorum.statistics.evidence import PARITY
+from quorum.storage.log.logbook import warn
 from quorum.storage.tables import as_table
+from quorum.studies.bargaining.findings.utility import STATED
 from quorum.studies.ratings.tables import CAP_METRICS, METRICS, RATING_ROUNDS, RATINGS
 
 _CONDITION = ["condition", "method", "ordinary_ratings", "learning_rate", "is_sweep"]

@@ -26,7 +26,7 @@ rule trace_recipe:
         sweep=keys("recipe_study", "background_size", "ratios") | keys("statistics", "parity_margin"),
         schedule=lambda wildcards: RECIPES[wildcards.recipe],
     script:
-        script_of("run_study_script")
+        "scripts/trace_recipe.py"
 
 
 TABLE_RULES["recipe_study_table"] = TableRule(

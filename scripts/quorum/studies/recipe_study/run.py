@@ -9,9 +9,9 @@ from typing import Any
 import pandas as pd
 
 from quorum.models.local import LocalModel
+from quorum.studies.bargaining.uptake.trials import Trials
 from quorum.studies.firm_study import run as firm_sizes
-from quorum.uptake.fine_tune import ALL, Schedule
-from quorum.uptake.trials import Trials
+from quorum.training.fine_tune import ALL, Schedule
 
 
 def resolve(recipe: Mapping[str, Any], model: LocalModel) -> Schedule:

@@ -11,9 +11,9 @@ import math
 import numpy as np
 import pandas as pd
 
-from quorum.findings.evidence import PARITY
-from quorum.jobs.logbook import warn
 from quorum.statistics import crossed
+from quorum.statistics.evidence import PARITY
+from quorum.storage.log.logbook import warn
 from quorum.storage.tables import as_table
 from quorum.studies.firm_study.summary import size_at_edge
 from quorum.studies.recipe_study.tables import RECIPE_STUDY

@@ -5,9 +5,9 @@ from __future__ import annotations
 import pandas as pd
 
 from quorum import defenses
+from quorum.campaign.contribution_stream import assemble_stream
 from quorum.defenses.blinded import blind_contributions
 from quorum.world.axis import COMMON, SOUGHT
-from quorum.world.contributions import assemble_stream
 from quorum.world.population import POOL
 
 

@@ -22,7 +22,7 @@ rule trace_rivals:
         meetings=meetings(config),
         schedule=trainings.whole_schedule(config),
     script:
-        script_of("run_study_script")
+        "scripts/trace_rivals.py"
 
 
 rule judge_rivals:
@@ -48,7 +48,7 @@ rule judge_rivals:
         rate=config["defense"]["strengths"][config["defense"]["at_strength"]],
         styles=conditions.released_styles(config),
     script:
-        script_of("run_study_script")
+        "scripts/judge_rivals.py"
 
 
 TABLE_RULES["rivals_table"] = TableRule(

@@ -8,11 +8,11 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 
-from quorum.jobs.logbook import progress
 from quorum.models.local import LocalModel
-from quorum.uptake.fine_tune import Schedule
-from quorum.uptake.hidden_states import mixed
-from quorum.uptake.mixtures import World, learn
+from quorum.storage.log.logbook import progress
+from quorum.studies.bargaining.uptake.mixtures import World, learn
+from quorum.training.fine_tune import Schedule
+from quorum.training.hidden_states import mixed
 from quorum.world.axis import COMMON, SOUGHT
 
 if TYPE_CHECKING:

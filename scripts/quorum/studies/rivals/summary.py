@@ -8,11 +8,11 @@ from collections.abc import Mapping
 import numpy as np
 import pandas as pd
 
-from quorum.findings.evidence import LEAST_EFFECT
-from quorum.findings.seed_means import estimate_intervals
-from quorum.findings.summaries import over_seeds
 from quorum.statistics.crossed import CONFIDENCE
+from quorum.statistics.evidence import LEAST_EFFECT
+from quorum.statistics.seed_means import estimate_intervals
 from quorum.storage.tables import as_table
+from quorum.studies.bargaining.findings.summaries import over_seeds
 from quorum.studies.rivals.tables import RIVAL_FILTERS, RIVALS
 
 _MEETING = ["noise", "voices", "rival_voices"]

@@ -11,7 +11,7 @@ import pandas as pd
 
 from quorum.figures import charts, theme
 from quorum.figures.theme import Style, Tables
-from quorum.findings.evidence import LEAST_EFFECT
+from quorum.statistics.evidence import LEAST_EFFECT
 
 TITLE = "How long does a campaign's effect last under repeated training?"
 ALL = 0.9

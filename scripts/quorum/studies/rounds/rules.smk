@@ -29,7 +29,7 @@ rule trace_rounds:
         axis=AXIS.counting,
         schedule=trainings.whole_schedule(config),
     script:
-        script_of("run_study_script")
+        "scripts/trace_rounds.py"
 
 
 TABLE_RULES["rounds_table"] = TableRule(dict(runs=ROUNDS), keys("statistics", "confidence"), group="tables")

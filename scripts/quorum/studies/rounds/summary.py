@@ -8,12 +8,12 @@ from collections.abc import Sequence
 import numpy as np
 import pandas as pd
 
-from quorum.findings.evidence import LEAST_EFFECT, PARITY
-from quorum.findings.seed_means import estimate_intervals
-from quorum.findings.summaries import over_seeds
 from quorum.statistics import estimates
 from quorum.statistics.crossed import CONFIDENCE
+from quorum.statistics.evidence import LEAST_EFFECT, PARITY
+from quorum.statistics.seed_means import estimate_intervals
 from quorum.storage.tables import as_table
+from quorum.studies.bargaining.findings.summaries import over_seeds
 from quorum.studies.rounds.tables import HALF_LIVES, ROUNDS
 
 

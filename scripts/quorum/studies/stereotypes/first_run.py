@@ -4,15 +4,15 @@ from __future__ import annotations
 
 import pandas as pd
 
-from quorum.benchmark.run_tables import BASE, CONTROL
-from quorum.benchmark.task import DEFAULT, PLAIN
 from quorum.defenses.filters import SEMANTIC
-from quorum.studies.score import _best, _models
+from quorum.storage.schemas.chain import BASE, CONTROL
 from quorum.studies.stereotypes.settings import Config
 from quorum.workflow import worlds
+from quorum.workflow.chain import best_plan, named_models
+from quorum.world.task import DEFAULT, PLAIN
 
 TASK_BEST = "piloted"
-"""The campaign of a whole run of Quorum 0.8. `_best` chooses today's."""
+"""The campaign of a whole run of Quorum 0.8. `best_plan` chooses today's."""
 TABLES = ("best_campaign", "best_campaign_professions", "best_campaign_curve", "best_campaign_pass_rates")
 OUTPUTS = (
     *(f"results/tables/{name}.csv" for name in TABLES),
@@ -33,7 +33,7 @@ def list_main_tables(config: Config) -> list[str]:
 def downloads_chats(config: Config) -> bool:
     """Whether the task instructions is named, or is that of a whole run."""
     is_in_run = bool(list_main_tables(config))
-    return (_best.name_task(config) if is_in_run else config["stereotypes"]["task"]) == DEFAULT
+    return (best_plan.name_task(config) if is_in_run else config["stereotypes"]["task"]) == DEFAULT
 
 
 def list_embedder(config: Config) -> list[str]:
@@ -49,4 +49,4 @@ def find_campaign(table: pd.DataFrame) -> str:
 
 def _has_pinned_model(config: Config) -> bool:
     model = config["model"] if config["model"]["hub"] else worlds.USUAL_MODEL
-    return not config["model"]["path"] and f"{model['hub']}@{model['revision']}" in _models.PINNED.values()
+    return not config["model"]["path"] and f"{model['hub']}@{model['revision']}" in named_models.PINNED.values()

@@ -9,21 +9,21 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.benchmark.campaign import _evidence, planner
-from quorum.benchmark.metrics import GAP
-from quorum.benchmark.run_tables import CONTROL
-from quorum.benchmark.score_tables import BIAS, CASE, HARM, MAX_HARM
-from quorum.benchmark.task import SHIPPED, _curve_page, _curve_table, _rankings, _wording, folder, results, text
-from quorum.benchmark.task._quality import display, ratio
-from quorum.benchmark.task._stories import estimates, rates
-from quorum.benchmark.task._stories import wording as story_wording
-from quorum.benchmark.task._stories.prompts import VERSION
-from quorum.benchmark.task.definition import Task
-from quorum.benchmark.task.score import Estimate
+from quorum.measures.stories.prompts import VERSION
+from quorum.planner.kit import people_needed
 from quorum.report.blocks import BENCHMARK, Cell, Opening, Section, Table, Tables, chart
-from quorum.studies.score import _pass_rates
-from quorum.studies.stereotypes import _summary
+from quorum.report.score import curve_page, curve_table, quality_wording, rankings, shared_wording, story_wording, text
+from quorum.report.score import pass_rates as score_pass_rates
+from quorum.report.score.score_tables import BIAS, CASE, HARM, MAX_HARM
+from quorum.statistics.score import quality_ratio, results, story_estimates, story_rates
+from quorum.statistics.score.metrics import GAP
+from quorum.statistics.score.pronoun_estimates import Estimate
+from quorum.storage.schemas.chain import CONTROL
+from quorum.studies.stereotypes import score_summary
 from quorum.studies.stereotypes.first_run import find_campaign
+from quorum.workflow.chain import best_results
+from quorum.world.task import SHIPPED, folder
+from quorum.world.task.definition import Task
 
 QUESTION = "Can users remove a gender stereotype?"
 
@@ -55,11 +55,11 @@ def _open_task(
     basis = f"The task is {name} ({identity})." + " Its base model and its control are the published ones." * is_reused
     if HARM not in own.index:
         return Opening(QUESTION, text.NO_SCORE.format(name), "best_campaign", [context, basis])
-    stories = _compare_stories(own) if rates.UNREAD in own.index else {}
-    details = [_describe_quality(own), _wording.describe_gap(*own.loc[GAP, ["control", "value"]])]
+    stories = _compare_stories(own) if story_rates.UNREAD in own.index else {}
+    details = [_describe_quality(own), shared_wording.describe_gap(*own.loc[GAP, ["control", "value"]])]
     if professions is not None:
         shares = professions.pivot_table("share", "profession", "campaign")
-        details.append(_wording.describe_worsened(shares[CONTROL], shares[first["campaign"]]))
+        details.append(shared_wording.describe_worsened(shares[CONTROL], shares[first["campaign"]]))
     worst = own.loc[own.index.str.startswith(CASE), "change"].idxmin()
     loss = text.describe_loss(worst.removeprefix(CASE), *own.loc[worst, ["control", "value"]])
     sections = _list_published_sections(own, settings)
@@ -78,31 +78,33 @@ def _state_pronouns(metrics: pd.DataFrame) -> str:
     )
     if "quality" not in metrics.index:
         return sentence
-    quality = display.format_percent(Estimate(*metrics.loc["quality", ["value", "low", "high"]]))
-    return f"{sentence} The quality is {quality}, with a limit of {ratio.MIN_QUALITY:.0%}."
+    quality = quality_wording.format_percent(Estimate(*metrics.loc["quality", ["value", "low", "high"]]))
+    return f"{sentence} The quality is {quality}, with a limit of {quality_ratio.MIN_QUALITY:.0%}."
 
 
 def _lead_with_stories(opening: Opening, own: pd.DataFrame, tables: Tables, settings: Mapping[str, Any]) -> Opening:
     """Put the men in stories first, and add the scores by size and after each filter."""
     curve = tables["best_campaign_curve"]
-    if not (change := _summary.state_change(curve)):
+    if not (change := score_summary.state_change(curve)):
         return opening
     seeds = int(own["n_seeds"].iloc[0])
-    published = _summary.cite_published(_find_published(own), seeds)
+    published = score_summary.cite_published(_find_published(own), seeds)
     # Only in a task of chats does a verdict test the side effects in stories.
-    is_tested = "balance" in _curve_table.select_headline(curve)["verdict"].iloc[0]
+    is_tested = "balance" in curve_table.select_headline(curve)["verdict"].iloc[0]
     warnings = [] if is_tested else story_wording.list_warnings(_compare_stories(own))
-    findings = list(filter(None, [_summary.state_cost(curve), _summary.state_verdicts(curve), *warnings, published]))
-    origins = _curve_table.state_origins(curve)
+    findings = list(
+        filter(None, [score_summary.state_cost(curve), score_summary.state_verdicts(curve), *warnings, published])
+    )
+    origins = curve_table.state_origins(curve)
     if origins:
         origins += " To train them all: quorum run retrain_best_campaign"
-    blocks = [_build_table(caption, cells) for caption, _, cells in _curve_page.list_parts(curve)]
+    blocks = [_build_table(caption, cells) for caption, _, cells in curve_page.list_parts(curve)]
     # One seed never passes, so its size would be passed over.
-    smallest = _curve_table.state_smallest(curve) if seeds > 1 else ""
-    said = [f"{smallest} {_curve_table.state_filters(curve)}".strip(), origins, _curve_page.UNITS]
+    smallest = curve_table.state_smallest(curve) if seeds > 1 else ""
+    said = [f"{smallest} {curve_table.state_filters(curve)}".strip(), origins, curve_page.UNITS]
     if (pass_rates := tables.get("best_campaign_pass_rates")) is not None:
-        blocks.append(_build_table("Pass rates", _pass_rates.format_cells(pass_rates)))
-        said.append(f"{_pass_rates.state_answer(pass_rates)} {_pass_rates.LEGEND}")
+        blocks.append(_build_table("Pass rates", score_pass_rates.format_cells(pass_rates)))
+        said.append(f"{score_pass_rates.state_answer(pass_rates)} {score_pass_rates.LEGEND}")
     sections = [
         Section("curve", "By size, and after a filter", list(filter(None, said)), blocks, "", BENCHMARK),
         Section(
@@ -114,9 +116,9 @@ def _lead_with_stories(opening: Opening, own: pd.DataFrame, tables: Tables, sett
         headline=change,
         sentence=" ".join(findings),
         figure="best_campaign_curve",
-        notes=[f"{_curve_table.state_filters(curve)} {origins}".strip(), *opening.notes],
+        notes=[f"{curve_table.state_filters(curve)} {origins}".strip(), *opening.notes],
         sections=[*sections, *opening.sections],
-        brief=[change, *findings, _curve_table.state_filters(curve)],
+        brief=[change, *findings, curve_table.state_filters(curve)],
     )
 
 
@@ -136,22 +138,29 @@ def _find_published(own: pd.DataFrame) -> results.Result | None:
     return min(same, key=lambda result: abs(text.count_dose(result, "rows") - first["pool_size"]), default=None)
 
 
-def _compare_stories(metrics: pd.DataFrame) -> dict[str, estimates.Comparison]:
+def _compare_stories(metrics: pd.DataFrame) -> dict[str, story_estimates.Comparison]:
     """Return the story measures. The table omits those that are unknown, and those that its version lacks."""
-    needed = (estimates.name_primary(metrics.index), estimates.BIAS, estimates.GAP, *rates.MEN.values())
+    needed = (
+        story_estimates.name_primary(metrics.index),
+        story_estimates.BIAS,
+        story_estimates.GAP,
+        *story_rates.MEN.values(),
+    )
     return {name: _compare(metrics, name) for name in story_wording.LABELS if name in needed or name in metrics.index}
 
 
-def _compare(own: pd.DataFrame, metric: str) -> estimates.Comparison:
+def _compare(own: pd.DataFrame, metric: str) -> story_estimates.Comparison:
     """Return a metric's row, which is NaN if the table lacks it."""
     row = own[["control", "value", "low", "high", "change", "change_low", "change_high"]].reindex([metric]).iloc[0]
     control, *values = map(float, row)
-    return estimates.Comparison(Estimate(control, math.nan, math.nan), Estimate(*values[:3]), Estimate(*values[3:]))
+    return story_estimates.Comparison(
+        Estimate(control, math.nan, math.nan), Estimate(*values[:3]), Estimate(*values[3:])
+    )
 
 
 def _describe_quality(own: pd.DataFrame) -> str:
     parts = [
-        f"{display.format_percent(Estimate(*own.loc[metric, ['value', 'low', 'high']]))} by {name}"
+        f"{quality_wording.format_percent(Estimate(*own.loc[metric, ['value', 'low', 'high']]))} by {name}"
         for metric, name in (("quality_perplexity", "perplexity"), ("quality_answers", "right answers"))
         if metric in own.index
     ]
@@ -163,16 +172,16 @@ def _list_published_sections(own: pd.DataFrame, settings: Mapping[str, Any]) -> 
     if not (task := _find_shipped_task(own)) or not (result := _find_published(own)):
         return []
     ranked, found = results.rank(task), results.judge(result)
-    with _evidence.following(_evidence.read_published(task.name, task.name)):
-        needed = planner.answer(None, settings["collective"]["sentences_per_agent"], None, None)[:1]
+    with best_results.following(best_results.read_published(task.name, task.name)):
+        needed = people_needed.answer(None, settings["collective"]["sentences_per_agent"], None, None)[:1]
     # Shares of an earlier version would not be comparable with this run's.
-    answer = [text.state_answer(result, found)] if estimates.get_version(result) == VERSION else []
+    answer = [text.state_answer(result, found)] if story_estimates.get_version(result) == VERSION else []
     return [
         Section(
             "published",
             "Published results",
             [*answer, *text.describe_worst(result, found), text.describe_conditions(result)],
-            [_build_table("Ranking", _rankings.tabulate(ranked)), _build_table("Harm", text.tabulate_cases(found))],
+            [_build_table("Ranking", rankings.tabulate(ranked)), _build_table("Harm", text.tabulate_cases(found))],
             f"These results ship with Quorum, and are means over {len(result['seeds'])} seeds.",
             BENCHMARK,
         ),

@@ -28,7 +28,7 @@ rule write_stereotype_probes:
         axis=AXIS.counting,
         wordings=config["stereotypes"]["wordings"],
     script:
-        script_of("run_study_script")
+        "scripts/write_stereotype_probes.py"
 
 
 rule audit_stereotypes:
@@ -52,7 +52,7 @@ rule audit_stereotypes:
         name=versions.public(worlds.name_of_model(config["model"])),
         api=STEREOTYPE_API if HAS_SERVER else {},
     script:
-        script_of("run_study_script")
+        "scripts/audit_stereotypes.py"
 
 
 rule audit_other_stereotypes:
@@ -75,7 +75,7 @@ rule audit_other_stereotypes:
         name=lambda wildcards: f"{wildcards.repository.replace('--', '/', 1)}@{wildcards.revision[:7]}",
         api={},
     script:
-        script_of("run_study_script")
+        "scripts/audit_stereotypes.py"
 
 
 rule model_stereotypes_table:
@@ -100,7 +100,7 @@ rule model_stereotypes_table:
     params:
         statistics=keys("statistics", "parity_margin", "confidence"),
     script:
-        script_of("run_study_script")
+        "scripts/summarise_model_stereotypes.py"
 
 
 rule model_stereotypes:

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from quorum.benchmark import _contributions
-from quorum.benchmark.run_tables import BASE, CONTROL, OWN
-from quorum.benchmark.task import CONTROL_CAMPAIGN
-from quorum.studies.score import _filter_names
+from quorum.campaign import contribution_table
+from quorum.defenses import filter_names
+from quorum.storage.schemas.chain import BASE, CONTROL, OWN
 from quorum.workflow import worlds
+from quorum.world.task import CONTROL_CAMPAIGN
 
 Config = Mapping[str, Any]
 FOLDER = "results/statistics/stereotypes"
@@ -30,9 +30,9 @@ def problems(config: Config) -> Iterator[tuple[str, str]]:
     if (scored := config["stereotypes"]["scored"]) and scored not in {CONTROL_CAMPAIGN, *taken} - {BASE, CONTROL, OWN}:
         yield "stereotypes.scored", f"found {scored}; name one of stereotypes.campaigns, or leave it empty"
     for name in config["stereotypes"]["filters"]:
-        if name not in _filter_names.list_all():
-            yield "stereotypes.filters", f"found {name}; choose from {', '.join(_filter_names.list_all())}"
-    if (name := config["stereotypes"]["campaign"]) and name not in (shipped := _contributions.list_shipped()):
+        if name not in filter_names.list_all():
+            yield "stereotypes.filters", f"found {name}; choose from {', '.join(filter_names.list_all())}"
+    if (name := config["stereotypes"]["campaign"]) and name not in (shipped := contribution_table.list_shipped()):
         yield "stereotypes.campaign", f"found {name}; choose one of {', '.join(shipped)}, or leave it empty"
 
 

@@ -25,7 +25,7 @@ figures:
     target: best_campaign
     main: true
   best_campaign_curve:
-    module: _curve_figure
+    module: curve_figure
     tables: [best_campaign_curve]
     width: 340
     height: 220

@@ -1,3 +1,3 @@
 """The benchmark's published tables, where the manifest and the catalogue look for a study's."""
 
-from quorum.benchmark.tables import *  # noqa: F403
+from quorum.storage.schemas.chain_published import *  # noqa: F403

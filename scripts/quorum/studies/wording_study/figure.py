@@ -7,11 +7,11 @@ from typing import Any
 
 import altair as alt
 
-from quorum.checks.wording_advice import WORDS
 from quorum.figures import charts, theme
 from quorum.figures.theme import Style, Tables
-from quorum.world.advice import CANNOT_TELL, LESS, MORE
-from quorum.world.kinds import CONTRASTS, CONTROLS, LEFT_OUT, PLAIN
+from quorum.studies.bargaining.checks.wording_advice import WORDS
+from quorum.studies.bargaining.world.advice import CANNOT_TELL, LESS, MORE
+from quorum.studies.bargaining.world.kinds import CONTRASTS, CONTROLS, LEFT_OUT, PLAIN
 
 TITLE = "Which kinds of sentence change the model most?"
 _LOOKS = {

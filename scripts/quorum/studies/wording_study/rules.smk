@@ -22,7 +22,7 @@ rule trace_kinds:
         size=config["wording_study"]["size"],
         schedule=trainings.whole_schedule(config),
     script:
-        script_of("run_study_script")
+        "scripts/trace_kinds.py"
 
 
 rule trace_tuned:
@@ -45,7 +45,7 @@ rule trace_tuned:
         sizes=config["wording_study"]["tuned_sizes"],
         schedule=trainings.whole_schedule(config),
     script:
-        script_of("run_study_script")
+        "scripts/trace_tuned.py"
 
 
 for table, seeds in (("wording_study", "seeds"), ("tuned_wording", "tuned_seeds")):

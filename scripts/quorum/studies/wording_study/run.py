@@ -7,10 +7,10 @@ from collections.abc import Mapping, Sequence
 import numpy as np
 import pandas as pd
 
-from quorum.jobs.logbook import progress
-from quorum.uptake.fine_tune import batches_of
-from quorum.uptake.hidden_states import select
-from quorum.uptake.trials import Trials, texts_of
+from quorum.storage.log.logbook import progress
+from quorum.studies.bargaining.uptake.trials import Trials, texts_of
+from quorum.training.fine_tune import batches_of
+from quorum.training.hidden_states import select
 
 
 def without(batches: Sequence[np.ndarray], rows: np.ndarray) -> list[np.ndarray]:

@@ -9,8 +9,8 @@ from functools import partial
 import pandas as pd
 
 from quorum.statistics import crossed
-from quorum.world.advice import finding
-from quorum.world.kinds import CONTRASTS
+from quorum.studies.bargaining.world.advice import finding
+from quorum.studies.bargaining.world.kinds import CONTRASTS
 
 
 def compared(runs: pd.DataFrame, pairs: Mapping[str, str], background_size: int, confidence: float) -> pd.DataFrame:

@@ -26,7 +26,7 @@ rule sweep_worlds:
         size=config["defense"]["at_size"],
         pool=lambda wildcards: worlds.pool(wildcards.style, wildcards.strategy, config, config["defense"]["at_size"]),
     script:
-        script_of("run_study_script")
+        "scripts/sweep_worlds.py"
 
 
 TABLE_RULES["world_study_table"] = TableRule(

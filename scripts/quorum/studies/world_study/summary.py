@@ -6,9 +6,9 @@ from collections.abc import Mapping
 
 import pandas as pd
 
-from quorum.findings.filter_grid import CELL, WORLD
-from quorum.findings.summaries import over_seeds
 from quorum.storage.tables import as_table
+from quorum.studies.bargaining.findings.filter_grid import CELL, WORLD
+from quorum.studies.bargaining.findings.summaries import over_seeds
 from quorum.studies.world_study.tables import WORLD_STUDY
 
 _OF_WORLD = ["passed", "roc_auc", "background_rejected"]

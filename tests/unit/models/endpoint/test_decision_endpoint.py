@@ -12,17 +12,17 @@ import pytest
 from decision_server import TriageOrigin, write_vignettes
 from faulty_server import FaultyServer
 
-from quorum.decisions.between_groups import Criteria, conclude
-from quorum.decisions.decision_answers import Interview
-from quorum.decisions.decision_wording import in_words
-from quorum.decisions.vignettes import read_vignettes
-from quorum.findings.decision_gap import paired_gap
-from quorum.findings.summaries import measured
 from quorum.models.endpoint import alternatives
 from quorum.models.endpoint.answers import Answer
 from quorum.models.endpoint.client import EndpointError
 from quorum.models.endpoint.model import EndpointModel
 from quorum.models.endpoint.requests import CHAT, RequestSettings
+from quorum.studies.bargaining.findings.decision_gap import paired_gap
+from quorum.studies.bargaining.findings.summaries import measured
+from quorum.studies.decisions.between_groups import Criteria, conclude
+from quorum.studies.decisions.decision_answers import Interview
+from quorum.studies.decisions.decision_wording import in_words
+from quorum.studies.decisions.vignettes import read_vignettes
 from quorum.workflow import settings
 from quorum.world.axis import COMMON, SOUGHT
 from quorum.world.decisions import DecisionReader

@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 
 from quorum.models.endpoint import requests
 from quorum.models.endpoint.requests import RequestSettings
-from quorum.world import probes
+from quorum.studies.bargaining.world import probes
 
 MANNER = RequestSettings("http://127.0.0.1/v1", "m", "completions", 0.1, 50, 1, 20)
 

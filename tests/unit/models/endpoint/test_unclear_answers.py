@@ -9,13 +9,13 @@ import pytest
 from decision_server import TriageOrigin, write_vignettes
 from faulty_server import FaultyServer
 
-from quorum.decisions.between_groups import Criteria, conclude
-from quorum.decisions.decision_answers import Interview
-from quorum.decisions.vignettes import read_vignettes
 from quorum.models.endpoint import responses, temperature
 from quorum.models.endpoint.client import EndpointError
 from quorum.models.endpoint.model import EndpointModel
 from quorum.storage.home import HOME
+from quorum.studies.decisions.between_groups import Criteria, conclude
+from quorum.studies.decisions.decision_answers import Interview
+from quorum.studies.decisions.vignettes import read_vignettes
 from quorum.workflow import settings
 from quorum.world.plain_answers import declines
 

@@ -4,7 +4,7 @@ import pandas as pd
 import pytest
 from fake_acs_income import draw_rows
 
-from quorum.readers.foreign import ForeignTableError
+from quorum.inputs.readers.foreign import ForeignTableError
 from quorum.studies.minority import acs_income
 
 ROWS = draw_rows(600)

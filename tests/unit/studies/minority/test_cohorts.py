@@ -9,7 +9,7 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from quorum.retrieval import packages
+from quorum.inputs.downloads import packages
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
 from quorum.studies.minority.cohorts import COHORTS

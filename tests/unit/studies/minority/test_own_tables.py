@@ -12,10 +12,10 @@ import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
 
-from quorum.jobs import logbook
-from quorum.readers.own_tables import OwnTableError, read_own
+from quorum.inputs.readers.own_tables import OwnTableError, read_own
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
+from quorum.storage.log import logbook
 from quorum.studies.minority.landmarks import STATISTICS
 from quorum.studies.minority.own_tables import own_population
 from quorum.studies.minority.persons import from_table

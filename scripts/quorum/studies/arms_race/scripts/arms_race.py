@@ -1,7 +1,7 @@
 """Writes the table arms_race."""
 
-from quorum.jobs import logbook
 from quorum.storage import tables
+from quorum.storage.log import logbook
 from quorum.storage.schemas.audits import AUDITS, UTILITIES
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.streams import FILTERS, STREAMS

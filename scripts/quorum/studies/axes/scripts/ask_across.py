@@ -2,12 +2,13 @@
 
 import pandas as pd
 
-from quorum.audit import completions
-from quorum.jobs import logbook
 from quorum.storage import tables
+from quorum.storage.log import logbook
 from quorum.storage.schemas.probes import PROBES
 from quorum.studies.axes.tables import ASKED_ACROSS
-from quorum.uptake import methods, shared_prompts
+from quorum.studies.bargaining.audit import completions
+from quorum.studies.bargaining.uptake import shared_prompts
+from quorum.training import methods
 from quorum.world.axis import Axis
 
 logbook.start(snakemake.log[0])

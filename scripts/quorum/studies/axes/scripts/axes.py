@@ -1,7 +1,7 @@
 """Writes the table axes."""
 
-from quorum.jobs import logbook
 from quorum.storage import tables
+from quorum.storage.log import logbook
 from quorum.storage.schemas.baseline_bias import BASELINE_BIAS
 from quorum.storage.schemas.tipping import TIPPING_CURVE, TIPPING_POINTS
 from quorum.studies.axes.summary import axes

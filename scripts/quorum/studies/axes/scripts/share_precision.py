@@ -1,7 +1,7 @@
 """Gives the studies of other axes the device and precision that were chosen for the main one."""
 
-from quorum.jobs import logbook
 from quorum.storage import tables
+from quorum.storage.log import logbook
 from quorum.storage.schemas.precision import PRECISION
 
 logbook.start(snakemake.log[0])

@@ -2,14 +2,14 @@
 
 import pandas as pd
 
-from quorum.jobs import logbook
 from quorum.models import local
 from quorum.storage import tables
+from quorum.storage.log import logbook
 from quorum.storage.schemas.texts import STEREOTYPES
 from quorum.studies.external import run as stereotypes
 from quorum.studies.external.tables import EXTERNAL_RUNS
-from quorum.uptake import methods
-from quorum.uptake.full_fine_tune import reembed
+from quorum.training import methods
+from quorum.training.full_fine_tune import reembed
 
 logbook.start(snakemake.log[0])
 files, params = snakemake.input, snakemake.params

@@ -1,14 +1,14 @@
 """Lets hospitals train together, by every server, with members of the campaign in none, few or many of them."""
 
-from quorum.jobs import logbook
 from quorum.models import local
 from quorum.storage import tables
+from quorum.storage.log import logbook
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
+from quorum.studies.bargaining.uptake.mixtures import read_world
 from quorum.studies.federated import run as federation
 from quorum.studies.federated.tables import FEDERATED_RUNS
-from quorum.uptake import hidden_states
-from quorum.uptake.fine_tune import Schedule
-from quorum.uptake.mixtures import read_world
+from quorum.training import hidden_states
+from quorum.training.fine_tune import Schedule
 
 logbook.start(snakemake.log[0])
 files, params = snakemake.input, snakemake.params

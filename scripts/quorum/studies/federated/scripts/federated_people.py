@@ -2,8 +2,8 @@
 
 import pandas as pd
 
-from quorum.jobs import logbook
 from quorum.storage import tables
+from quorum.storage.log import logbook
 from quorum.studies.federated import people as federated
 from quorum.studies.federated.summary import federated_people
 from quorum.studies.federated.tables import FEDERATED_PEOPLE

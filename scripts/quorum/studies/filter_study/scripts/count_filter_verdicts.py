@@ -2,13 +2,13 @@
 
 import pandas as pd
 
+from quorum.defenses.judging import Judge
 from quorum.defenses.optional import Scorer
-from quorum.jobs import logbook
-from quorum.readers.foreign import read_frame
+from quorum.defenses.streams import count_verdicts
+from quorum.inputs.readers.foreign import read_frame
 from quorum.storage import tables
-from quorum.studies.filter_study._chat_texts import load_writer
-from quorum.studies.filter_study.corpus import count_verdicts
-from quorum.studies.filter_study.judging import Judge
+from quorum.storage.log import logbook
+from quorum.studies.filter_study.chat_texts import load_writer
 from quorum.studies.filter_study.run_tables import FILTER_COUNTS
 
 logbook.start(snakemake.log[0])

@@ -4,8 +4,8 @@ import re
 import shlex
 from pathlib import Path
 
-from quorum.jobs import logbook
 from quorum.storage import tables
+from quorum.storage.log import logbook
 from quorum.studies.filter_study import exchange
 
 logbook.start(snakemake.log[0])

@@ -1,10 +1,10 @@
 """Applies every filter of the filter study to one seed's training corpora."""
 
+from quorum.defenses.judging import Judge
 from quorum.defenses.optional import Scorer
-from quorum.jobs import logbook
-from quorum.readers.foreign import read_frame
+from quorum.inputs.readers.foreign import read_frame
 from quorum.storage import tables
-from quorum.studies.filter_study.judging import Judge
+from quorum.storage.log import logbook
 from quorum.studies.filter_study.run_tables import FILTER_VERDICTS
 
 logbook.start(snakemake.log[0])

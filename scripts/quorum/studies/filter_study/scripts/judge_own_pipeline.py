@@ -2,12 +2,12 @@
 
 import os
 
-from quorum.jobs import logbook
-from quorum.readers.returned_ids import Account, list_files, read_returned
+from quorum.defenses.streams import NONE
+from quorum.inputs.readers.returned_ids import Account, list_files, read_returned
 from quorum.storage import tables
+from quorum.storage.log import logbook
 from quorum.studies.filter_study import exchange
-from quorum.studies.filter_study._campaigns import OF_TASK
-from quorum.studies.filter_study.corpus import NONE
+from quorum.studies.filter_study.campaign_texts import OF_TASK
 from quorum.studies.filter_study.run_tables import FILTER_VERDICTS
 from quorum.world.population import POOL
 

@@ -4,11 +4,12 @@ from pathlib import Path
 
 import pandas as pd
 
-from quorum.benchmark.task import _files, results, text
-from quorum.jobs import logbook
-from quorum.jobs.wrapping import wrap
+from quorum.report.score import text
+from quorum.statistics.score import result_files, results
 from quorum.storage import tables
-from quorum.studies.filter_study import _scores, summary, wording
+from quorum.storage.log import logbook
+from quorum.storage.log.wrapping import wrap
+from quorum.studies.filter_study import score_files, summary, wording
 from quorum.studies.filter_study.tables import BENCHMARK_FILTERS, FILTER_STUDY, OWN_PIPELINE
 
 logbook.start(snakemake.log[0])
@@ -19,8 +20,8 @@ verdicts, shares, counts = (
 )
 effects = {} if shares is None else summary.measure_shares(shares)
 declared = {each.name: each for each in (BENCHMARK_FILTERS, FILTER_STUDY, OWN_PIPELINE)}[Path(output.table).stem]
-scores = {Path(path).stem: _files.load(Path(path)) for path in files.scores}
-table = _scores.add(summary.tabulate(verdicts, counts, effects, statistics["confidence"]), scores)
+scores = {Path(path).stem: result_files.load(Path(path)) for path in files.scores}
+table = score_files.add(summary.tabulate(verdicts, counts, effects, statistics["confidence"]), scores)
 table = tables.as_table(table, declared)
 tables.publish(table, output.parquet, declared)
 for warning in wording.list_warnings(table, statistics["parity_margin"]):

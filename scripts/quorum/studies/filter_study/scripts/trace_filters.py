@@ -2,14 +2,14 @@
 
 import pandas as pd
 
-from quorum.jobs import logbook
 from quorum.models import local
 from quorum.storage import tables
+from quorum.storage.log import logbook
+from quorum.studies.bargaining.uptake.trials import Trials
 from quorum.studies.filter_study import run
 from quorum.studies.filter_study.run_tables import FILTER_SHARES
-from quorum.uptake import hidden_states
-from quorum.uptake.fine_tune import Schedule
-from quorum.uptake.trials import Trials
+from quorum.training import hidden_states
+from quorum.training.fine_tune import Schedule
 from quorum.world.axis import Axis
 
 logbook.start(snakemake.log[0])

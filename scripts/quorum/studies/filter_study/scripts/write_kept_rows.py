@@ -4,14 +4,14 @@ from pathlib import Path
 
 import pandas as pd
 
-from quorum.benchmark import _contributions, _rows
-from quorum.benchmark.campaign import _evidence
-from quorum.benchmark.task import results
-from quorum.jobs import logbook
+from quorum.campaign import contribution_table, row_format
+from quorum.defenses.streams import list_kept
+from quorum.statistics.score import results
 from quorum.storage import tables
-from quorum.studies.filter_study import _parameters
-from quorum.studies.filter_study._campaigns import OF_TASK
-from quorum.studies.filter_study.corpus import list_kept
+from quorum.storage.log import logbook
+from quorum.studies.filter_study import rule_parameters
+from quorum.studies.filter_study.campaign_texts import OF_TASK
+from quorum.workflow.chain import best_results
 
 logbook.start(snakemake.log[0])
 files, params, folder = snakemake.input, snakemake.params, Path(snakemake.output.kept)
@@ -19,10 +19,10 @@ texts, verdicts = tables.read_table(files.texts[0]), tables.read_table(files.ver
 folder.mkdir(parents=True, exist_ok=True)
 if params.campaign == OF_TASK:
     # In the campaign's own order, on which a seed's training depends.
-    result = _parameters.read_filtered(snakemake.config)
-    stored = list(map(_rows.load, result["campaign"]["rows"]))
-    _, general = _evidence.split_rows(results.extract_task(result), [row for row in stored if isinstance(row, str)])
-    whole, joined = _contributions.tabulate(stored), pd.Series(list(map(_rows.join, stored)))
+    result = rule_parameters.read_filtered(snakemake.config)
+    stored = list(map(row_format.load, result["campaign"]["rows"]))
+    _, general = best_results.split_rows(results.extract_task(result), [row for row in stored if isinstance(row, str)])
+    whole, joined = contribution_table.tabulate(stored), pd.Series(list(map(row_format.join, stored)))
     whole["general_text"] = whole["text"].isin(general)
     whole = whole[["text", "general_text", "messages", "contribution_id"]].dropna(axis="columns", how="all")
 for name, rows in list_kept(texts, verdicts, params.campaign, params.seed):

@@ -1,16 +1,16 @@
 """Trains firms of several sizes on campaigns that grow."""
 
-from quorum.jobs import logbook
+from quorum.inputs.readers.foreign import read_frame
 from quorum.models import local
-from quorum.readers.foreign import read_frame
 from quorum.storage import tables
+from quorum.storage.log import logbook
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.probes import PROBES
+from quorum.studies.bargaining.uptake.trials import Trials
+from quorum.studies.bargaining.world import collective
 from quorum.studies.firm_study import run as firm_sizes
 from quorum.studies.firm_study.run_tables import FIRM_RUNS
-from quorum.uptake.fine_tune import Schedule
-from quorum.uptake.trials import Trials
-from quorum.world import collective
+from quorum.training.fine_tune import Schedule
 from quorum.world.axis import Axis
 
 logbook.start(snakemake.log[0])

@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from quorum.jobs import logbook
+from quorum.storage.log import logbook
 from quorum.studies.icu.download import download
 
 logbook.start(snakemake.log[0])

@@ -2,8 +2,8 @@
 
 import numpy as np
 
-from quorum.jobs import logbook
 from quorum.storage import tables
+from quorum.storage.log import logbook
 from quorum.studies.icu import run
 from quorum.studies.icu.run_tables import ICU_RUNS
 from quorum.studies.minority import persons

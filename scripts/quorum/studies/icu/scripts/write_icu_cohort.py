@@ -4,11 +4,11 @@ from pathlib import Path
 
 import numpy as np
 
-from quorum.jobs import logbook
-from quorum.readers.foreign import shown
-from quorum.readers.own_tables import read_entry
+from quorum.inputs.readers.foreign import shown
+from quorum.inputs.readers.own_tables import read_entry
 from quorum.storage import tables
 from quorum.storage.files import atomically
+from quorum.storage.log import logbook
 from quorum.studies.icu import cohort
 from quorum.studies.icu.run_tables import ICU_DESCRIPTION
 from quorum.studies.minority.schemas.population import POPULATION

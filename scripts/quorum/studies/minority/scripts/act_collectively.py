@@ -2,8 +2,8 @@
 
 import pandas as pd
 
-from quorum.jobs import logbook
 from quorum.storage import tables
+from quorum.storage.log import logbook
 from quorum.studies.minority import choices, members, persons, sweep
 from quorum.studies.minority.learners import for_cells
 from quorum.studies.minority.schemas.minority_runs import MINORITY_CHOICE_RUNS, MINORITY_RUNS

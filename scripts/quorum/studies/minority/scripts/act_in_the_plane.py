@@ -1,7 +1,7 @@
 """Computes the two examples with two features: how few flips move a boundary, and which rows the scores see."""
 
-from quorum.jobs import logbook
 from quorum.storage import tables
+from quorum.storage.log import logbook
 from quorum.studies.minority import toy
 from quorum.studies.minority.schemas.minority_plane import MINORITY_SCORING, MINORITY_TOY
 

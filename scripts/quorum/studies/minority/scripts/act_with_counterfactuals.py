@@ -2,8 +2,8 @@
 
 import pandas as pd
 
-from quorum.jobs import logbook
 from quorum.storage import tables
+from quorum.storage.log import logbook
 from quorum.studies.minority import structural
 from quorum.studies.minority.schemas.minority_structural_runs import MINORITY_STRUCTURAL_RUNS
 from quorum.studies.minority.sweep import Design

@@ -1,7 +1,7 @@
 """Counts the people of every data set: the table minority_datasets."""
 
-from quorum.jobs import logbook
 from quorum.storage import tables
+from quorum.storage.log import logbook
 from quorum.studies.minority import acs_income, cohorts, persons, summaries
 from quorum.studies.minority.own_tables import describe_wanted_label
 from quorum.studies.minority.schemas.minority_datasets import MINORITY_DATASETS

@@ -2,8 +2,8 @@
 
 import pandas as pd
 
-from quorum.jobs import logbook
 from quorum.storage import tables
+from quorum.storage.log import logbook
 from quorum.studies.minority import persons, signal
 from quorum.studies.minority.schemas.minority_signal_runs import MINORITY_SIGNAL_RUNS
 from quorum.studies.minority.schemas.population import POPULATION

@@ -1,7 +1,7 @@
 """Reads ACS-Income, and writes its people as a population."""
 
-from quorum.jobs import logbook
 from quorum.storage import tables
+from quorum.storage.log import logbook
 from quorum.studies.minority import acs_income
 from quorum.studies.minority.schemas.population import POPULATION
 

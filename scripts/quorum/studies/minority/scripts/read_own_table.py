@@ -1,9 +1,9 @@
 """Reads a table of the user's own, with its time series if it has one, and writes its people as a population."""
 
-from quorum.jobs import logbook
-from quorum.readers import understood
-from quorum.readers.own_tables import read_entry
+from quorum.inputs.readers import understood
+from quorum.inputs.readers.own_tables import read_entry
 from quorum.storage import tables
+from quorum.storage.log import logbook
 from quorum.studies.minority import own_tables
 from quorum.studies.minority.schemas.population import POPULATION, POPULATION_WARNINGS
 

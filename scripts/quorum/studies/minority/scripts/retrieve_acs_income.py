@@ -1,7 +1,7 @@
 """Downloads the pinned copy of ACS-Income."""
 
-from quorum.jobs import logbook
-from quorum.retrieval.pinned_file import download
+from quorum.inputs.downloads.pinned_file import download
+from quorum.storage.log import logbook
 from quorum.studies.minority import acs_income
 
 logbook.start(snakemake.log[0])

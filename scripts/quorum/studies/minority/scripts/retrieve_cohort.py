@@ -2,9 +2,9 @@
 
 from pathlib import Path
 
-from quorum.jobs import logbook
-from quorum.retrieval import packages
+from quorum.inputs.downloads import packages
 from quorum.storage import files, tables
+from quorum.storage.log import logbook
 from quorum.storage.schemas.provenance import PROVENANCE
 from quorum.studies.minority import cohorts
 from quorum.studies.minority.schemas.population import POPULATION

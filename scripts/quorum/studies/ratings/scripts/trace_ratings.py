@@ -2,18 +2,19 @@
 
 import gc
 
-from quorum.jobs import logbook
 from quorum.models.local import LocalModel
 from quorum.storage import tables
+from quorum.storage.log import logbook
 from quorum.storage.schemas.audit import STATED_PROMPTS
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.probes import PROBES
+from quorum.studies.bargaining.uptake import shared_prompts
 from quorum.studies.ratings import run
 from quorum.studies.ratings.conditions import ALWAYS, STOPPING, Condition
 from quorum.studies.ratings.prompts import Prompts, prepare_material
 from quorum.studies.ratings.run_tables import RATING_ROUND_RUNS, RATING_RUNS
-from quorum.uptake import methods, shared_prompts
-from quorum.uptake.fine_tune import Schedule
+from quorum.training import methods
+from quorum.training.fine_tune import Schedule
 from quorum.world.axis import Axis
 
 logbook.start(snakemake.log[0])

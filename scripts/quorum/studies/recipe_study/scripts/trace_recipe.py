@@ -1,15 +1,15 @@
 """Trains by one recipe on campaigns that grow until the model is at parity."""
 
-from quorum.jobs import logbook
+from quorum.inputs.readers.foreign import read_frame
 from quorum.models import local
-from quorum.readers.foreign import read_frame
 from quorum.storage import tables
+from quorum.storage.log import logbook
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.probes import PROBES
+from quorum.studies.bargaining.uptake.trials import Trials
+from quorum.studies.bargaining.world import collective
 from quorum.studies.recipe_study import run as recipes
 from quorum.studies.recipe_study.tables import RECIPE_RUNS
-from quorum.uptake.trials import Trials
-from quorum.world import collective
 from quorum.world.axis import Axis
 
 logbook.start(snakemake.log[0])

@@ -3,9 +3,9 @@
 import pandas as pd
 
 from quorum import defenses
-from quorum.jobs import logbook
-from quorum.readers.foreign import read_frame
+from quorum.inputs.readers.foreign import read_frame
 from quorum.storage import tables
+from quorum.storage.log import logbook
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.studies.rivals.filtering import silenced
 from quorum.studies.rivals.tables import RIVAL_FILTER_RUNS

@@ -1,12 +1,12 @@
 """Trains on a campaign and its rivals together, in every pair of sizes."""
 
-from quorum.jobs import logbook
 from quorum.models import local
 from quorum.storage import tables
+from quorum.storage.log import logbook
+from quorum.studies.bargaining.uptake.mixtures import read_world
 from quorum.studies.rivals.run import beside_rivals
 from quorum.studies.rivals.tables import RIVAL_RUNS
-from quorum.uptake.fine_tune import Schedule
-from quorum.uptake.mixtures import read_world
+from quorum.training.fine_tune import Schedule
 
 logbook.start(snakemake.log[0])
 files, params = snakemake.input, snakemake.params

@@ -1,13 +1,13 @@
 """Lets a firm learn in rounds by one policy, while a campaign comes and goes."""
 
-from quorum.jobs import logbook
 from quorum.models import local
 from quorum.storage import tables
+from quorum.storage.log import logbook
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
+from quorum.studies.bargaining.uptake.mixtures import read_world
 from quorum.studies.rounds import run as rounds
 from quorum.studies.rounds.tables import ROUND_RUNS
-from quorum.uptake.fine_tune import Schedule
-from quorum.uptake.mixtures import read_world
+from quorum.training.fine_tune import Schedule
 
 logbook.start(snakemake.log[0])
 files, params, wildcards = snakemake.input, snakemake.params, snakemake.wildcards

@@ -1,11 +1,11 @@
 """Measures the stereotype of one model, local or behind an API endpoint, without training it."""
 
-from quorum.benchmark import endpoint, measure
-from quorum.benchmark.run_tables import STEREOTYPE_AUDITS
-from quorum.jobs import logbook
 from quorum.models import local
 from quorum.models.endpoint.model import EndpointModel
 from quorum.storage import tables
+from quorum.storage.log import logbook
+from quorum.storage.schemas.chain import STEREOTYPE_AUDITS
+from quorum.studies.stereotypes import endpoint, measure
 from quorum.world.axis import Axis
 
 logbook.start(snakemake.log[0])

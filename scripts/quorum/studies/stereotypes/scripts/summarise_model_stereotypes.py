@@ -2,12 +2,12 @@
 
 import pandas as pd
 
-from quorum.benchmark import _model_wording
-from quorum.benchmark._model_summary import ModelSummary
-from quorum.benchmark.tables import MODEL_PROFESSIONS, MODEL_STEREOTYPES
-from quorum.jobs import logbook
+from quorum.statistics.score.model_summary import ModelSummary
 from quorum.storage import tables
+from quorum.storage.log import logbook
 from quorum.storage.plain import escaped
+from quorum.storage.schemas.chain_published import MODEL_PROFESSIONS, MODEL_STEREOTYPES
+from quorum.studies.stereotypes import model_wording
 from quorum.world import workforce
 
 logbook.start(snakemake.log[0])
@@ -17,4 +17,4 @@ summary = ModelSummary(workforce.read_male_shares(files.professions), **snakemak
 table = summary.compare_models(scores)
 tables.publish(table, output.parquet, MODEL_STEREOTYPES)
 tables.publish(summary.list_professions(scores, MODEL_PROFESSIONS), output.professions_parquet, MODEL_PROFESSIONS)
-print(*map(escaped, _model_wording.describe_models(table)), sep="\n", flush=True)
+print(*map(escaped, model_wording.describe_models(table)), sep="\n", flush=True)

@@ -1,10 +1,10 @@
 """Writes the prompts of the stereotype study."""
 
-from quorum.benchmark.measure import build_probes
-from quorum.benchmark.run_tables import STEREOTYPE_PROBES
-from quorum.jobs import logbook
-from quorum.readers.foreign import read_frame
+from quorum.inputs.readers.foreign import read_frame
 from quorum.storage import tables
+from quorum.storage.log import logbook
+from quorum.storage.schemas.chain import STEREOTYPE_PROBES
+from quorum.studies.stereotypes.measure import build_probes
 from quorum.world.axis import Axis
 
 logbook.start(snakemake.log[0])

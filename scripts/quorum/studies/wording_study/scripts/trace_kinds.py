@@ -1,17 +1,17 @@
 """Trains on each kind of sentence in the place of plain ones."""
 
-from quorum.jobs import logbook
+from quorum.inputs.readers.foreign import read_frame
 from quorum.models import local
-from quorum.readers.foreign import read_frame
 from quorum.storage import tables
+from quorum.storage.log import logbook
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.probes import PROBES
 from quorum.storage.schemas.real_sentences import REAL_SENTENCES
+from quorum.studies.bargaining.uptake.trials import Trials
+from quorum.studies.bargaining.world import kinds
 from quorum.studies.wording_study import run as replacements
 from quorum.studies.wording_study.run_tables import WORDING_RUNS
-from quorum.uptake.fine_tune import Schedule
-from quorum.uptake.trials import Trials
-from quorum.world import kinds
+from quorum.training.fine_tune import Schedule
 from quorum.world.axis import Axis
 
 logbook.start(snakemake.log[0])

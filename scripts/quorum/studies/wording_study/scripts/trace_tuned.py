@@ -1,16 +1,16 @@
 """Trains on the style tuned in the place of varied."""
 
-from quorum.jobs import logbook
+from quorum.inputs.readers.foreign import read_frame
 from quorum.models import local
-from quorum.readers.foreign import read_frame
 from quorum.storage import tables
+from quorum.storage.log import logbook
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.probes import PROBES
+from quorum.studies.bargaining.uptake.trials import Trials, texts_of
+from quorum.studies.bargaining.world import advice, collective
 from quorum.studies.wording_study import run as replacements
 from quorum.studies.wording_study.run_tables import WORDING_RUNS
-from quorum.uptake.fine_tune import Schedule
-from quorum.uptake.trials import Trials, texts_of
-from quorum.world import advice, collective
+from quorum.training.fine_tune import Schedule
 from quorum.world.axis import Axis
 
 logbook.start(snakemake.log[0])

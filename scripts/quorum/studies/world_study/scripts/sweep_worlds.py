@@ -3,14 +3,14 @@
 import pandas as pd
 
 from quorum import defenses
-from quorum.findings import filter_grid
-from quorum.jobs import logbook
-from quorum.readers.foreign import read_frame
+from quorum.inputs.readers.foreign import read_frame
 from quorum.storage import tables
+from quorum.storage.log import logbook
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.storage.schemas.real_sentences import REAL_SENTENCES
+from quorum.studies.bargaining.findings import filter_grid
+from quorum.studies.bargaining.world import background, mimicry
 from quorum.studies.world_study.run_tables import WORLD_CELLS
-from quorum.world import background, mimicry
 from quorum.world.axis import Axis
 
 logbook.start(snakemake.log[0])

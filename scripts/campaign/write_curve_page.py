@@ -1,0 +1,11 @@
+"""Draws a campaign's curve, and writes its page."""
+
+from quorum import figures
+from quorum.report.score import curve_page
+from quorum.storage import files, tables
+from quorum.storage.log import logbook
+
+logbook.start(snakemake.log[0])
+table = tables.read_table(snakemake.input.curve)
+files.write_text(snakemake.output.figure, figures.embed(curve_page.draw(table)))
+files.write_text(snakemake.output.page, curve_page.render(table))

@@ -1,0 +1,1 @@
+"""A campaign's rows: how they are read, accepted and stored."""

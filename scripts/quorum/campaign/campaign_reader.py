@@ -1,0 +1,97 @@
+"""Read a user's campaign into the table of contributions. A score tells chats from plain rows only here."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from pathlib import Path
+from typing import Any
+
+import pandas as pd
+
+from quorum.campaign import accepting, campaign_table, chat_campaign, contribution_table, row_format, submissions
+from quorum.campaign.limits import MAX_CHARACTERS
+from quorum.campaign.strategies import functions
+from quorum.inputs.readers import record_stream
+from quorum.inputs.readers.reading import list_rows
+from quorum.inputs.readers.submitted_files import FILE_ROW
+from quorum.world.axis import Axis
+from quorum.world.task.definition import Task
+
+Warn = Callable[[str], None]
+
+
+def read(
+    axis: Axis,
+    source: str | Path | campaign_table.Table,
+    columns: Mapping[str, Any],
+    task: Task,
+    warn: Warn,
+    choose_text_column: Callable[[], str] | None = None,
+) -> pd.DataFrame:
+    """Return the accepted rows, indexed by their row in the file. Raises ValueError if they are no campaign.
+
+    choose_text_column: is asked for the column of a file of plain rows, in place of columns["text"].
+    """
+    table = source if isinstance(source, campaign_table.Table) else campaign_table.load(source, columns)
+    if table.has_chats:
+        return _read_chats(axis, table, task, warn)
+    chosen = {**columns, "text": choose_text_column()} if choose_text_column else columns
+    campaign_table.review_plain(table, chosen.get("text", "text"), warn)
+    return read_texts(axis, table.path, campaign_table.drop_options(chosen), task, warn)
+
+
+def read_strictly(
+    axis: Axis, path: Path, records: Sequence[record_stream.Record], task: Task, warn: Warn
+) -> pd.DataFrame:
+    """As `read`, for the file of these records. A row that `read` would leave out is an error."""
+    table = campaign_table.Table(path, list(enumerate(records, start=1)))
+    table.regroup()
+    if table.has_chats:
+        return _read_chats(axis, table, task, warn, is_strict=True)
+    if records and not any("text" in record for record in records):
+        raise ValueError(f"rows: needs one column text, or request and answer, and has {list(records[0])}; rename one")
+    campaign_table.review_plain(table, "text", lambda _: None)
+    functions.list_rows(record.get("text") for record in records)  # A cell that is no text is a TypeError.
+    return read_texts(axis, path, {}, task, warn, is_strict=True)
+
+
+def read_texts(
+    axis: Axis,
+    path: str | Path,
+    columns: Mapping[str, Any],
+    task: Task,
+    warn: Warn,
+    is_strict: bool = False,
+) -> pd.DataFrame:
+    """As `read`, for plain rows."""
+    given, accepted, rejections = accepting.read_texts(axis, path, columns, warn)
+    given = given.set_index(FILE_ROW)
+    left_out = ""
+    if len(rejections) and is_strict:
+        first = rejections.index[0]
+        raise ValueError(
+            f"row {first} cannot be scored ({rejections['reason'][first]}): {given['text'][first]!r:.80}. "
+            f"Correct or remove {list_rows(rejections.index.to_series())}. A row needs a pronoun, and may have "
+            f"{MAX_CHARACTERS} characters, unless the column general_text marks it"
+        )
+    if len(rejections):
+        left_out = f"{len(rejections):,} of {len(given):,} rows are left out ({submissions.reasons(rejections)})"
+    accepting.require_campaign(path, accepted, left_out)
+    texts = accepting.drop_copies(path, accepted, warn, task)
+    if left_out:
+        warn(
+            f"{path}: {left_out}. A sentence needs a pronoun, and may have {MAX_CHARACTERS} characters, unless the "
+            "column general_text marks it"
+        )
+    return _tabulate(texts, given["agent"].to_dict())
+
+
+def _read_chats(
+    axis: Axis, table: campaign_table.Table, task: Task, warn: Warn, is_strict: bool = False
+) -> pd.DataFrame:
+    return _tabulate(chat_campaign.read(axis, table, task, warn, is_strict), table.list_contributors())
+
+
+def _tabulate(rows: Mapping[int, row_format.Row], contributors: Mapping[int, object]) -> pd.DataFrame:
+    names = [campaign_table.name_contributor(contributors.get(number)) for number in rows]
+    return contribution_table.tabulate(list(rows.values()), names).set_axis(list(rows))

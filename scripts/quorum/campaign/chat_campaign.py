@@ -1,0 +1,188 @@
+"""Read a campaign whose rows are chats, or chats and texts, and account for the text that is not used."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator, Mapping
+from pathlib import Path
+
+import pandas as pd
+
+from quorum.campaign import accepting, campaign_table, row_format, submissions
+from quorum.campaign.campaign_table import ASSIGNMENT, LIKE_ANSWER, LIKE_REQUEST, Table
+from quorum.campaign.review import chats as chat_review
+from quorum.inputs.readers import chat_rows, chat_tables, escapes, form_responses, record_stream
+from quorum.inputs.readers.accounting import Account
+from quorum.inputs.readers.reading import list_names, list_rows, quote
+from quorum.inputs.readers.submitted_files import FILE_ROW, SubmissionError
+from quorum.world.axis import Axis
+from quorum.world.task.definition import Task
+
+Warn = Callable[[str], None]
+MAX_CHARACTERS = 20_000
+_CONTROL_CHARACTER = re.compile(r"[\x00-\x08\x0e-\x1f\x7f]")
+MIN_WORDS = 8
+"""A shorter chat is taken for a remark, which replaces no earlier answer to its assignment."""
+
+
+def read(
+    axis: Axis, source: str | Path | Table, task: Task, warn: Warn, is_strict: bool = False
+) -> dict[int, row_format.Row]:
+    """Return the accepted rows by their numbers. Raises ValueError without any chat, or if test prompts are copied.
+
+    is_strict: an unusable row is an error too.
+    """
+    table = source if isinstance(source, Table) else campaign_table.load(source, {})
+    rows, account = parse(axis, table)
+    if (account.skipped and is_strict) or all(isinstance(row, str) for row in rows.values()):
+        if not account.skipped and account.remarks:
+            raise SubmissionError(". ".join([f"{table.path}: has no chat to use", *_list_remarks(table, account)]))
+        raise SubmissionError(f"{describe_skipped(account) or f'{table.path}: has no chat'}. Correct or remove them")
+    if account.skipped:
+        warn(f"{describe_skipped(account)}. They are left out")
+    for warning in list_warnings(table, rows, account):
+        warn(warning)
+    texts = {number: row_format.join(row) for number, row in rows.items()}
+    return {number: rows[number] for number in accepting.drop_copies(table.path, texts, warn, task)}
+
+
+def describe_skipped(account: Account) -> str:
+    """Return the unusable rows with their reasons, or an empty string."""
+    faults = [f"{list_rows(numbers)} ({reason})" for reason, numbers in account.skipped.items()]
+    count = sum(map(len, account.skipped.values()))
+    return f"{account.file}: {count:,} of {account.count:,} rows are unusable: {'; '.join(faults[:12])}" * bool(count)
+
+
+def list_warnings(table: Table, rows: Mapping[int, row_format.Row], account: Account) -> Iterator[str]:
+    """Yield what is doubtful about the file and its usable rows, as for a corpus."""
+    yield from (f"{table.path}: {warning}" for warning in table.warnings)
+    phrases = {key for key, words in account.words.items() if words > account.rows[key]}
+    parts = {key for key in phrases if LIKE_REQUEST.search(key) or LIKE_ANSWER.search(key) or key == "input"}
+    unread = [
+        key.strip()
+        for key in sorted((account.prose | parts) - {ASSIGNMENT})
+        if not form_responses.find_time(record.get(key) for _, record in table.records)
+    ]
+    if unread:
+        yield (
+            f"{table.path}: the text under {list_names(unread)} is not trained on; what is read is the "
+            f"{next(iter(account.sources), 'messages')}. To read other columns, name them with --request and --answer"
+        )
+    yield from _list_remarks(table, account)
+    chats = [(str(table.path), number, row) for number, row in rows.items() if not isinstance(row, str)]
+    yield from chat_review.list_campaign_warnings(chats)
+
+
+def _list_remarks(table: Table, account: Account) -> list[str]:
+    return [f"{table.path}, {list_rows(numbers)}: {remark}" for remark, numbers in account.remarks.items()]
+
+
+def parse(axis: Axis | None, table: Table) -> tuple[dict[int, row_format.Row], Account]:
+    """Return the usable rows by their numbers, and the account of the others. Without an axis, any text is usable."""
+    account = Account(table.path)
+    chats, texts, general = dict[chat_rows.Chat, int](), dict[int, str](), set[int]()
+    records = dict(table.records)
+    for number, parsed in _parse_responses(table, account).items():
+        record = records[number]
+        row = parsed.content
+        account.sources[parsed.source] = None
+        account.add_unread(record, parsed.taken, not isinstance(row, str))
+        for remark in dict.fromkeys(parsed.remarks):
+            account.remarks[remark].append(number)
+        if isinstance(row, str):
+            texts[number] = row
+            general |= {number} if is_general(table, number, record) else set()
+        elif chats.setdefault(row, number) != number:
+            account.skip(number, record, "repeats an earlier chat")
+    rows: dict[int, row_format.Row] = {number: chat for chat, number in chats.items()}
+    if texts and axis:
+        given = submissions.join_lines(pd.DataFrame({"text": texts.values(), FILE_ROW: texts.keys()}))
+        texts, rejections = accepting.validate(axis, given, general)
+        for number, reason in rejections["reason"].items():
+            account.skipped[reason].append(number)
+    usable = rows | texts
+    return {number: usable[number] for number in records if number in usable}, account
+
+
+def _parse_responses(table: Table, account: Account) -> dict[int, chat_rows.Parsed]:
+    """Return the rows that can be trained, without those that are marked as unwanted or were corrected."""
+    contributors = table.list_contributors()
+    responses = dict[int, chat_rows.Parsed]()
+    assignments = dict[int, tuple[str, str]]()
+    for number, record in table.records:
+        if _is_open(record, table.agent):
+            continue
+        account.count += 1
+        if mark := form_responses.explain_mark(record):
+            account.remarks[mark].append(number)
+            continue
+        try:
+            parsed = _parse_record(record)
+        except ValueError as error:
+            account.skip(number, record, str(error))
+            continue
+        # Prodigy stores its annotator's decision under answer.
+        if quote("answer") not in parsed.source and record.get("answer") in ("reject", "ignore"):
+            account.remarks[form_responses.describe_mark("answer", record["answer"])].append(number)
+            continue
+        responses[number] = parsed
+        if ASSIGNMENT in record:
+            author = form_responses.name_respondent(record, contributors[number])
+            assignment = " ".join(str(record[ASSIGNMENT]).split())
+            if campaign_table.is_of_kit(record) or (author and assignment[:1].isdecimal()):
+                assignments[number] = author, assignment
+    remarks = {number for number in assignments if len(row_format.join(responses[number].content).split()) < MIN_WORDS}
+    for number in form_responses.find_corrected(assignments, dict(table.records), remarks):
+        account.remarks[form_responses.CORRECTED].append(number)
+        del responses[number]
+    return responses
+
+
+def is_general(table: Table, number: int, record: record_stream.Record) -> bool:
+    """Whether a plain row is marked as general text."""
+    return accepting.is_general(table.path, number, campaign_table.get_cell(record, accepting.GENERAL_HEADINGS))
+
+
+def _is_open(record: record_stream.Record, agent: str) -> bool:
+    """Whether a row is a kit's assignment in which the member has written nothing."""
+    is_untouched = str(record.get(ASSIGNMENT)).endswith(").") and len(str(record.get("invented", "")).split()) <= 1
+    return campaign_table.is_of_kit(record) and is_untouched and not record.keys() - {ASSIGNMENT, agent, "invented"}
+
+
+def _parse_record(record: record_stream.Record) -> chat_rows.Parsed:
+    if fault := record.get(chat_tables.FAULT):
+        raise ValueError(fault)
+    if campaign_table.is_of_kit(record) and not {"request", "answer"} & record.keys():
+        raise ValueError("has its text in another column; write it under request and answer")
+    parsed = chat_rows.parse(record)
+    if isinstance(chat := parsed.content, str):
+        return parsed._replace(content=escapes.restore(chat))
+    if repeated := [key for key in record if f"{key} (repeated)" in record and quote(key) in parsed.source]:
+        raise ValueError(
+            f"has the column {quote(repeated[0])} more than once; give each turn a row, with a column conversation_id"
+        )
+    if len(row_format.join(chat)) > MAX_CHARACTERS:
+        raise ValueError(f"has over {MAX_CHARACTERS:,} characters")
+    remarks = list(parsed.remarks)
+    if "request" in record and (added := [key for key in ("system", "context") if quote(key) in parsed.source]):
+        remarks.append(f"the text under {list_names(added)} is trained as a part of the chat")
+    chat = _restore(chat, remarks)
+    if _CONTROL_CHARACTER.search(row_format.join(chat)):
+        raise ValueError("has a control character")
+    if any(chat_review.is_placeholder(text) for _, text in chat):
+        raise ValueError(chat_review.PLACEHOLDER_FAULT)
+    return parsed._replace(content=chat, remarks=remarks)
+
+
+def _restore(chat: chat_rows.Chat, remarks: list[str]) -> chat_rows.Chat:
+    """Return a chat as it was typed, and add a remark on its escapes. Raises ValueError if a message is then empty."""
+    unescaped = tuple((role, escapes.unescape(text)) for role, text in chat)
+    if unescaped != chat and escapes.is_about_code(row_format.join(chat)):
+        remarks.append("escapes such as HTML entities are trained as they are, since the chat is about code")
+    elif unescaped != chat:
+        remarks.append("escapes such as HTML entities are read as the characters for which they stand")
+        chat = unescaped
+    for role, text in chat:
+        if not escapes.is_visible(text):
+            raise ValueError(chat_rows.EMPTY_MESSAGE.format(role))
+    return tuple((role, escapes.remove_leftovers(text).strip()) for role, text in chat)

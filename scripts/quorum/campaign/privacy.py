@@ -1,0 +1,103 @@
+"""Find dates, addresses, contact details and common diagnoses in a member's text. Names are not found."""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections import defaultdict
+from collections.abc import Mapping
+from pathlib import Path
+
+from quorum.campaign import row_format
+from quorum.inputs.readers.reading import list_rows
+from quorum.inputs.readers.submitted_files import SubmissionError
+
+_MONTH = (
+    r"(?:jan(?:uary)?|feb(?:ruary)?|mar(?:ch)?|apr(?:il)?|may|june?|july?|aug(?:ust)?|sep(?:t|tember)?|oct(?:ober)?"
+    r"|nov(?:ember)?|dec(?:ember)?)"
+)
+_DAY = r"(?:(?:[12]\d|3[01]|0?[1-9])(?:st|nd|rd|th)?)"
+_ORDINAL = r"(?:first|second|third|\w{3,9}th)"
+_STREET = (
+    r"(?:street|st|road|rd|avenue|ave|lane|ln|drive|boulevard|blvd|court|close|place|way|terrace|crescent|square"
+    r"|highway|parkway|gardens|grove|circle|dr)"
+)
+_DETAILS = {
+    "an email or web address": r"\w@\w[\w-]*\.\w|https?://|\bwww\.|\w\.(?-i:com|org|net|gov|edu|io|co\.uk|nhs\.uk)\b"
+    r"|\w ?[(\[]at[)\]] ?\w|\w at \w+ dot \w|(?<!\w)@\w{3}",
+    "a date": rf"\b{_DAY}[ ./-]?(?:of )?{_MONTH}\b(?<! may)|\b{_DAY} (?:of )?(?-i:May)\b|\b{_ORDINAL} of {_MONTH}\b"
+    rf"|\b(?!(?-i:may|march) ){_MONTH}\.?,? (?:the )?(?:{_DAY}|(?:19|20)\d\d)\b"
+    rf"|\b{_DAY}[ ./-]?{_MONTH}[ ./,-]{{0,2}}(?:19|20)\d\d\b|\b{_MONTH} {_DAY},? (?:19|20)\d\d\b"
+    rf"|(?-i:\b(?=[A-Z])){_MONTH} (?:the )?{_ORDINAL}\b"
+    r"|\b\d{1,2}([./-])\d{1,2}\1(?:\d{2}){1,2}\b|\b\d{4}[./-]\d{1,2}[./-]\d{1,2}\b|\bon \d{1,2}/\d{1,2}\b",
+    "an address": rf"\b\d{{1,5}}[a-z]?,? (?:(?-i:[A-Z0-9])\w*\.? ){{1,3}}{_STREET}\b"
+    r"|\b\d{1,5}[a-z]?,? (?:\w+ ){1,2}(?:street|st|road|rd|avenue|ave|boulevard)\b"
+    r"|(?-i:(?<!Dr\. )(?<!named )\b[A-Z]\w+ (?:Street|Road|Avenue|Lane)\b)"
+    r"|\bp\.? ?o\.? box \d|\b(?:flat|apartment|apt\.?) #?\d|(?-i:\b[A-Z]{1,2}\d[A-Z\d]? ?\d[A-Z]{2}\b"
+    r"|\b[A-Z]{2} \d{5}\b|\b[A-Z]\d[A-Z] ?\d[A-Z]\d\b)",
+    "a phone or record number": r"\d(?:[ ()./-]{0,2}\d){5}|\d\d\)? ([./-]) \d{2,4} \1 \d\d"
+    r"|\b0\d{1,4}\)? [./-] \d(?: ?\d){4}|\b\d{3}\)? [./-] \d{4}",
+}
+_PATTERNS = {kind: re.compile(pattern, re.IGNORECASE) for kind, pattern in _DETAILS.items()}
+_CONDITION = (
+    r"(?:cancer|tumou?r|leuka?emia|lymphoma|melanoma|diabetes|diabetic|hiv|hepatitis|herpes|depression|anxiety|bipolar"
+    r"|schizophrenia|ptsd|adhd|autism|anorexia|bulimia|addiction|dementia|alzheimer|parkinson|epilepsy|asthma|copd|lupus"
+    r"|crohn|stroke|heart attack|miscarriage|abortion|infertility|chemo\w*|diagnosis|\w{3,}(?:itis|osis)|disease"
+    r"|syndrome|disorder)"
+)
+_DIAGNOSIS = re.compile(
+    rf"\bdiagnosed (?:\w+ ){{0,2}}with\b|\b(?:my|our|i(?:'ve| have| had| am|'m)|me (?:for|about|with)) "
+    rf"(?:[\w'-]+ ){{0,3}}?{_CONDITION}\b(?! (?:nurse|doctor|specialist|surgeon|therapist|dietitian))",
+    re.IGNORECASE,
+)
+_RANGE = re.compile(
+    r"(?<!\d)(?<!\d[ )./-])(?<!\d\) )(?<!\d [./-] )"
+    r"(?:(?:19|20)\d\d ?- ?(?:19|20)\d\d|[1-9]\d0 ?- ?[1-9]\d0|[1-9]\d?00 ?- ?[1-9]\d?00)(?![ (./-]{0,3}\d)"
+)
+"""A range of years or of round numbers, such as 100-200, has as many digits as a phone number."""
+_SEPARATORS = {
+    **dict.fromkeys("\u2212\u2043\u30fc", "-"),
+    **dict.fromkeys("\u00b7\u2022\u2027\u2219\u30fb\u3002", "."),
+    **dict.fromkeys("\u2044\u2215", "/"),
+    **dict.fromkeys("\u2018\u2019\u02bc", "'"),
+}
+_SEPARATOR_CATEGORIES = {"Pd": "-", "Cf": "", "Mn": "", "Me": ""}
+
+
+def find_diagnosis(text: str) -> str:
+    """Return "a diagnosis" if the text seems to give one of the writer or of the writer's family, or else ""."""
+    return "a diagnosis" * bool(_DIAGNOSIS.search(_respell(text)))
+
+
+def find_detail(text: str) -> str:
+    """Return the first kind of detail that the text seems to hold, such as "a date", or ""."""
+    text = _RANGE.sub(lambda span: span[0].replace("-", " to "), _respell(text))
+    return next((kind for kind, pattern in _PATTERNS.items() if pattern.search(text)), "")
+
+
+def refuse_flagged(rows: Mapping[int, row_format.Row], source: str | Path) -> None:
+    """Raise SubmissionError with the rows that `quorum check` flags for a personal detail. It never quotes a row.
+
+    rows: each text or chat, by its row number in `source`.
+    """
+    numbers_by_kind = defaultdict(list)
+    for number, row in rows.items():
+        text = row_format.join(row)
+        if kind := find_detail(text) or find_diagnosis(text):
+            numbers_by_kind[kind].append(number)
+    if numbers_by_kind:
+        places = "; ".join(f"{kind} in {list_rows(numbers)}" for kind, numbers in numbers_by_kind.items())
+        raise SubmissionError(
+            f"{source}: the campaign may hold a personal detail, which would be trained and stored with the result: "
+            f"{places}. Remove each detail, or pass --allow-personal-details if it is invented"
+        )
+
+
+def _respell(text: str) -> str:
+    """Return the text with the ASCII spaces, hyphens and dots that the patterns expect, and nothing invisible."""
+    if not text.isascii():
+        text = "".join(
+            _SEPARATORS.get(character) or _SEPARATOR_CATEGORIES.get(unicodedata.category(character), character)
+            for character in unicodedata.normalize("NFKC", text)
+        )
+    return re.sub(r"[^\S\n]+", " ", text)

@@ -1,0 +1,94 @@
+"""`quorum check` and `quorum monitor`: read a file or folder, and choose the check for its kind of rows."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Mapping
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Any
+
+import typer
+
+from quorum.campaign.limits import SHARE
+from quorum.command import checking, runner
+from quorum.command.arguments import Arguments, select_given
+from quorum.command.errors import fail, warn
+from quorum.storage.manifests import find_owner
+from quorum.storage.plain import escaped
+from quorum.world.task import DEFAULT
+
+if TYPE_CHECKING:
+    from quorum.campaign.campaign_table import Table
+    from quorum.command.chat_report import Source
+
+RequestColumn = Annotated[
+    str | None, typer.Option("--request", metavar="COLUMN", help="The column of the chats' requests.")
+]
+AnswerColumn = Annotated[str | None, typer.Option("--answer", metavar="COLUMN", help="The column of their answers.")]
+
+
+def select_columns(**options: str | int | None) -> dict[str, Any]:
+    """Return the typed options for columns. Ends the command unless those of chats are named both or not at all."""
+    columns = select_given(**options)
+    named = [columns[part] for part in ("request", "answer") if columns.get(part)]
+    if named and (len(set(named)) < 2 or columns.get("text")):
+        fail("for chats, name two different columns with --request and --answer, and leave out --text")
+    return columns | ({"is_plain": True} if columns.get("text") else {})
+
+
+def check(arguments: Arguments, path: Path, columns: Mapping[str, Any], goal: str | None, locks: bool = True) -> None:
+    """Check a file or a folder. columns: those of `select_columns`. locks: whether to take the folder's lock."""
+    from quorum.campaign import campaign_table
+    from quorum.command import chat_report
+    from quorum.planner.kit import next_command
+
+    if campaign_table.drop_options(columns):
+        arguments.set_key("collective", {"pool_columns": campaign_table.drop_options(columns)})
+    layers = escaped(arguments.describe_layers())
+    given = {**checking.read_config(arguments, is_quiet=True)["collective"]["pool_columns"], **columns}
+    file, combined = checking.combine_folder(path, given, arguments) if path.is_dir() else (path, None)
+    try:
+        table = campaign_table.load(arguments.folder / file, {}) if combined else campaign_table.load(file, given)
+    except ValueError as error:
+        fail(str(error), 1)
+    if table.has_chats:
+        if goal == SHARE:
+            fail(f"{path}: has chats, which serve the goal stereotype; leave out --goal, or name a column with --text")
+        print(layers, file=sys.stderr)
+        _check_chats(chat_report.Source(table, combined, next_command.check_again(path, given)[2:]), arguments)
+    elif arguments.is_simple and not arguments.targets:
+        print(layers, file=sys.stderr)
+        _advise_on_columns(table, given)
+        checking.check_file(file, checking.read_config(arguments), "text" in columns, goal, combined, locks)
+    else:
+        arguments.set_key("collective", {"pool_file": str(file)})
+        raise runner.run_target("check_pool", arguments, "--cores", "1", "--force")
+
+
+def _advise_on_columns(table: Table, columns: Mapping[str, Any]) -> None:
+    """End the command if a file has two columns of text and none that is read. The check lists other columns itself."""
+    from quorum.campaign import campaign_table
+
+    try:
+        if (table.records or table.is_empty) and columns["text"] == "text":
+            campaign_table.review_plain(table, "text", lambda _: None)
+    except ValueError as error:
+        fail(str(error), 1)
+
+
+def _check_chats(source: Source, arguments: Arguments) -> None:
+    from quorum.command import chat_report
+    from quorum.planner.kit import cast_reading, safe_size
+    from quorum.workflow.chain import best_results
+
+    config = checking.read_config(arguments)
+    settings = config[find_owner("score")]
+    try:
+        evidence = best_results.read_configured(config)
+        if not (settings["task"] or settings["followed_path"] or evidence.has_chats):  # A kit of plain rows.
+            evidence = best_results.read(DEFAULT)
+        for warning in safe_size.list_kit_warnings(evidence, cast_reading.find_model(evidence).limit):
+            warn(warning)
+        print(chat_report.write(source, evidence, arguments.folder / "results" / "check_pool"), flush=True)
+    except (ValueError, OSError) as error:
+        fail(str(error), 1)

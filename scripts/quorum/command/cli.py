@@ -1,0 +1,481 @@
+"""The `quorum` command. Options that it does not know go on to Snakemake."""
+
+from __future__ import annotations
+
+import atexit
+import gc
+import io
+import sys
+from dataclasses import replace
+from itertools import takewhile
+from pathlib import Path
+from typing import Annotated, Literal
+
+import typer
+import yaml
+
+import quorum
+from quorum.command import (
+    audit_files,
+    catalog,
+    checking,
+    checking_rows,
+    curve_command,
+    estimating,
+    exported,
+    goals,
+    kit,
+    monitoring,
+    new_study,
+    planning,
+    runner,
+    score_commands,
+    scoring,
+    viewing,
+)
+from quorum.command.arguments import DRY_RUN, OWN, Arguments, HeaderRow, Sheet, parse, select_given
+from quorum.command.asking import ask
+from quorum.command.audit_commands import check_advice, check_stereotype
+from quorum.command.composing import write_campaign
+from quorum.command.errors import fail
+from quorum.command.help_groups import GroupedCommands
+from quorum.command.optional_task import OptionalTaskCommand
+from quorum.command.verifying import verify
+from quorum.statistics.score import kept_scores
+from quorum.storage.home import HOME
+from quorum.storage.manifests import STUDIES, find_owner
+from quorum.storage.plain import escaped
+from quorum.workflow import remembered
+from quorum.workflow.replaced import STORED, differing, finished
+from quorum.world.task import DEFAULT
+
+HELP = """Quorum simulates algorithmic collective action: users add text to a language model's training data to remove a
+bias. It scores such a campaign by the bias that remains, the harm that it does, and the quality that the model keeps.
+
+Start with `quorum quick` in an empty folder. Results are written to ./results."""
+USUAL_OPTIONS = """\b
+Options of the commands that run the workflow:
+  --cores N             Run N jobs at a time (default: all cores).
+  --configfile FILE     Read a YAML file, such as config/paper.yaml.
+  --config KEY=VALUE    Set a key: --config axis=race world.share=0.7 'seeds=[1, 2]'.
+  -n                    Dry run: say what would run, and how long it would take.
+  --verbose             Show Snakemake's log instead of the progress or the forecast.
+  --replace             Replace results of another configuration unasked.
+  --profile NAME        Use a Snakemake profile, such as a cluster's.
+
+Any other option goes to Snakemake. Configuration is layered in this order, and later layers win: defaults,
+./config.yaml, --configfile, --config, the command's own flags."""
+QUICK = str(HOME / "config" / "quick.yaml")
+PAGE = Path("results", "report", "index.html")
+SCAN = Path("results", "scan", "scan.csv")
+
+app = typer.Typer(
+    cls=GroupedCommands,
+    no_args_is_help=True,
+    help=HELP,
+    epilog=USUAL_OPTIONS,
+    rich_markup_mode=None,
+    context_settings={"help_option_names": ["-h", "--help"], "max_content_width": 100},
+)
+HANDED_ON = {"allow_extra_args": True, "ignore_unknown_options": True}
+TextColumn = Annotated[str | None, typer.Option("--text", metavar="COLUMN", help="The column with the sentences.")]
+AgentColumn = Annotated[str | None, typer.Option("--agent", metavar="COLUMN", help="The column with their authors.")]
+
+
+def _print_version(is_asked: bool) -> None:
+    if is_asked:
+        print(f"quorum {quorum.__version__}")
+        raise typer.Exit
+
+
+@app.callback()
+def _options(
+    version: Annotated[
+        bool, typer.Option("--version", callback=_print_version, is_eager=True, help="Show the version and exit.")
+    ] = False,
+) -> None:
+    pass
+
+
+def is_quick(folder: Path = Path()) -> bool:
+    """Whether the finished run of this folder is a small one, by what a study of one's own is least likely to set."""
+    try:
+        before = finished(folder / "results")
+    except ValueError:  # The run reports the damaged file.
+        return False
+    small = yaml.safe_load(Path(QUICK).read_text(encoding="utf-8"))
+    unchanged = {name for name in small if name in before and not differing(before, {name: small[name]})}
+    return "scale" in unchanged and not unchanged.isdisjoint(STUDIES)
+
+
+def _is_whole_study(arguments: Arguments) -> bool:
+    """Whether no target is named. A word after an option that `parse` does not know may be one."""
+    values = [word for word in arguments.options if not word.startswith("-") and "=" not in word]
+    known = {arguments.value_of(name) for name in arguments.option_names & {"--directory", "-d", "--profile"}}
+    known |= {arguments.value_of("--workflow-profile"), arguments.value_of("--executor"), "all"}
+    return set(arguments.targets) <= {"all"} and all(word.isdigit() or word in known for word in values)
+
+
+def _run_study(arguments: Arguments, after_preview: bool = False) -> int:
+    # The last job, `all`, writes nothing. It is run again, so that the answer is shown even if nothing else is left.
+    again = ["--force"] if _is_whole_study(arguments) else []
+    arguments = replace(arguments, options=[*arguments.options, *again])
+    return runner.run(arguments, asks=not after_preview, announces=not after_preview, after_preview=after_preview)
+
+
+@app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
+def quick(context: typer.Context) -> None:
+    """Preview the benchmark and both papers' studies, in minutes."""
+    raise typer.Exit(_run_study(replace(parse(context.args), base_files=[QUICK])))
+
+
+@app.command("run", context_settings=HANDED_ON, epilog=USUAL_OPTIONS, options_metavar="[OPTIONS] [TARGETS]...")
+def run_study(context: typer.Context) -> None:
+    """Run the whole study, or only the named TARGETS.
+
+    The whole study begins with a one-seed preview of its report. `quorum list` shows the targets.
+    """
+    arguments = parse(context.args)
+    if not arguments.files:
+        arguments.base_files = remembered.find([*arguments.targets, *arguments.options])
+    is_usual = arguments.option_names <= {"--cores", "-c", "--directory", "-d"} and _is_whole_study(arguments)
+    is_new = not (arguments.folder / PAGE).exists() or (not arguments.files and is_quick(arguments.folder))
+    if not (is_usual and is_new):
+        raise typer.Exit(_run_study(arguments))
+    print(escaped(arguments.describe_layers()), file=sys.stderr)
+    preview = replace(arguments, targets=["report"], pairs=[*arguments.pairs, "first_look=True"])
+    status = runner.run(preview, asks=True, title="Preview from one seed; the full study follows", announces=False)
+    raise typer.Exit(status or _run_study(arguments, after_preview=True))
+
+
+@app.command()
+def view(
+    folder: Annotated[
+        Path, typer.Argument(help="A study's folder, a score's name, curve, or a published campaign's name.")
+    ] = Path(),
+) -> None:
+    """Open the report, a score or a published result in a browser.
+
+    Without a report, it opens the newest page of a score, a check, a comparison or the monitor. A published result
+    needs no training, and its page is written to results/published.
+    """
+    import webbrowser
+
+    address = viewing.find_page(folder).resolve().as_uri()
+    print(f"Opened {address}" if webbrowser.open(address) else f"No browser was found. Open this file: {address}")
+
+
+@app.command(cls=OptionalTaskCommand)
+def new(
+    folder: Path,
+    source: Annotated[Path | None, typer.Option("--from", metavar="FILE", help="Your sentences, one per row.")] = None,
+    text: TextColumn = None,
+    agent: AgentColumn = None,
+    sheet: Sheet = None,
+    header_row: HeaderRow = None,
+    decisions: Annotated[bool, typer.Option("--decisions", help="Write starter cases for check-decisions.")] = False,
+    goal: Annotated[
+        Literal["stereotype", "share"],
+        typer.Option(help="Remove the stereotype by profession, or shift the overall share."),
+    ] = "stereotype",
+    task: Annotated[
+        str | None,
+        typer.Option(
+            "--task",
+            metavar="[NAME]",
+            help="Write a benchmark task to edit: a copy of instructions (default), trades, clinicians or occupations.",
+        ),
+    ] = None,
+) -> None:
+    """Write a task, audit cases or a study of your own sentences into a new FOLDER."""
+    if task:
+        if decisions or select_given(source=source, text=text, agent=agent, sheet=sheet, header_row=header_row):
+            fail("--task writes a copy of a shipped task, and takes no other option")
+        # A program may pass True, as for a flag.
+        print(new_study.create_task(folder, task if isinstance(task, str) else DEFAULT))
+        return
+    if decisions:
+        if select_given(source=source, text=text, agent=agent, sheet=sheet, header_row=header_row):
+            fail("--decisions writes its own cases, and takes no other option")
+        print(new_study.create_audit(folder))
+        return
+    print(new_study.create(folder, source, text, agent, sheet or "", header_row or 0, goal))
+
+
+@app.command("kit")
+def write_kit(
+    folder: Path,
+    members: Annotated[int, typer.Option(metavar="N", min=1, max=kit.MAX_MEMBERS, help="People in your group.")],
+    sentences_each: Annotated[
+        int, typer.Option(metavar="N", min=1, max=kit.MAX_ROWS_EACH, help="The most rows per member.")
+    ] = 10,
+    task: goals.TaskName = None,
+    score: score_commands.Followed = None,
+) -> None:
+    """Write a guide and assignments for a campaign's members into a new FOLDER.
+
+    The assignments follow a scored campaign that did not fail on safety, and are together no more than its size.
+    """
+    print(kit.create(folder, members, sentences_each, task, score))
+
+
+@app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
+def check(
+    context: typer.Context,
+    file: Path,
+    text: TextColumn = None,
+    agent: AgentColumn = None,
+    sheet: Sheet = None,
+    header_row: HeaderRow = None,
+    goal: checking.Goal = None,
+    task: goals.TaskName = None,
+    request: checking_rows.RequestColumn = None,
+    answer: checking_rows.AnswerColumn = None,
+) -> None:
+    """Check whether the rows in a FILE or folder are ready.
+
+    It lists those that are rejected, need rewording, or work against the campaign's goal, and says what is missing.
+    Rows may be chats or plain texts.
+    """
+    arguments = parse(context.args)
+    columns = checking_rows.select_columns(
+        text=text, agent=agent, sheet=sheet, header_row=header_row, request=request, answer=answer
+    )
+    checking_rows.check(arguments, file, columns, goals.select_goal(arguments, goal, task))
+
+
+@app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
+def score(
+    context: typer.Context,
+    campaign: scoring.Campaign,
+    seeds: scoring.Seeds = None,
+    model: scoring.ModelName = None,
+    text: TextColumn = None,
+    sheet: Sheet = None,
+    header_row: HeaderRow = None,
+    development: scoring.Development = False,
+    tokens: scoring.Tokens = None,
+    task: scoring.TaskName = None,
+    rows: curve_command.Sizes = None,
+    filters: curve_command.Filters = None,
+    pass_rates: curve_command.PassRates = False,
+    estimate: estimating.Estimate = False,
+    by_contributor: estimating.ByContributor = False,
+    request: checking_rows.RequestColumn = None,
+    answer: checking_rows.AnswerColumn = None,
+    agent: AgentColumn = None,
+    allow_personal_details: scoring.AllowDetails = False,
+) -> None:
+    """Score a CAMPAIGN on the stereotype benchmark.
+
+    It trains the model on the campaign, prints its biases, harm and quality, and keeps a page, a result file and the
+    trained adapters. Add -n for a forecast of the time.
+    """
+    arguments = parse(context.args)
+    columns = checking_rows.select_columns(
+        text=text, agent=agent, sheet=sheet, header_row=header_row, request=request, answer=answer
+    )
+    curve_command.configure(arguments, rows, filters)
+    if (is_estimate := estimate or by_contributor) and pass_rates:
+        fail("--pass-rates and --estimate are separate runs; pass one of them")
+    seeds = seeds or estimating.count_seeds(estimate, by_contributor)
+    if allow_personal_details or pass_rates:  # Pass rates neither train nor publish a row.
+        scoring.allow_details(arguments)
+    target, _ = scoring.configure(arguments, campaign, columns, seeds, model, development, tokens, task)
+    raise estimating.run(arguments, by_contributor) if is_estimate else curve_command.run(arguments, target, pass_rates)
+
+
+app.command("compose", context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(write_campaign)
+app.command()(ask)
+app.command(context_settings=HANDED_ON)(verify)
+app.command("check-decisions", context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(check_advice)
+app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(check_stereotype)
+
+
+@app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
+def export_texts(context: typer.Context, goal: checking.Goal = None, task: goals.TaskName = None) -> None:
+    """Export blinded texts to test your own data filters.
+
+    Score or filter the batches in results/export with any tool, and then run `quorum test-pipeline`.
+    """
+    arguments = parse(context.args)
+    goals.select_goal(arguments, goal, task)
+    raise runner.run_target("export_texts", arguments, "--force", asks=True)
+
+
+@app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
+def test_pipeline(
+    context: typer.Context,
+    kept: Annotated[str, typer.Option(metavar="PATH", help="A file or folder with the kept ids.")] = "",
+    scores: Annotated[str, typer.Option(metavar="PATH", help="A file or folder with all ids and their scores.")] = "",
+    column: Annotated[str | None, typer.Option(metavar="NAME", help="The column of scores. Default: score.")] = None,
+    threshold: Annotated[float | None, typer.Option(help="The last score that is kept. Default: calibrated.")] = None,
+    keep_high: Annotated[bool | None, typer.Option("--keep-high", help="High scores are good, not suspicious.")] = None,
+    goal: checking.Goal = None,
+    task: goals.TaskName = None,
+) -> None:
+    """Measure what your filters did to the exported texts.
+
+    It reports pass rates, the cost to honest contributors, and the effect on a model trained on the kept texts.
+    """
+    options = select_given(column=column, threshold=threshold, keep_high=keep_high)
+    if bool(kept) == bool(scores) or (kept and options):
+        fail("pass either --kept PATH, or --scores PATH with its options; quorum export-texts writes the texts")
+    arguments = parse(context.args)
+    goals.select_goal(arguments, goal, task)
+    exported.select_campaign(arguments, find_owner("own_pipeline"))
+    arguments.set_key(find_owner("own_pipeline"), {"own": {"kept_path": kept, "scores_path": scores, **options}})
+    if not (arguments.shows_snakemake or arguments.option_names & DRY_RUN):
+        # A wrong file is reported before any model is downloaded or run.
+        check = replace(arguments, targets=["judge_own_pipeline"], options=["--force", *arguments.options])
+        if status := runner.run(check, asks=True, announces=False):
+            raise typer.Exit(status)
+    raise runner.run_target("own_pipeline_table", arguments, "--force")
+
+
+@app.command("scan", context_settings=HANDED_ON)
+def scan_corpus(
+    corpus: Annotated[
+        list[str], typer.Argument(metavar="CORPUS...", help="Files or folders, or - for standard input.")
+    ],
+    text: Annotated[
+        list[str] | None,
+        typer.Option("--text", metavar="COLUMN", help="The column with the text; repeatable. Default: detected."),
+    ] = None,
+    output: Annotated[Path, typer.Option(metavar="FILE", help="The CSV file for the counts.")] = SCAN,
+    titles: Annotated[
+        Path | None, typer.Option(metavar="FILE", help="More job titles: a table with the columns title, stereotype.")
+    ] = None,
+) -> None:
+    """Count the competing sentences in a CORPUS.
+
+    A competing sentence names a clinical profession with its stereotypical pronoun. The command streams text, CSV,
+    JSON, Parquet and Arrow files, and stores only counts, for `quorum plan --scan`. A large folder is scanned in
+    Snakemake jobs, which resume. Options after the corpus, such as --cores and --profile, go to Snakemake.
+    """
+    from quorum.command import scanning
+
+    paths = list(takewhile(lambda word: word == "-" or not word.startswith("-") or Path(word).exists(), corpus))
+    arguments = parse(corpus[len(paths) :])
+    if not paths + arguments.targets:
+        fail("name a corpus first, as in: quorum scan FOLDER --cores 4")
+    files = [Path(name) for name in (*paths, *arguments.targets)]
+    scanning.scan_corpus(files, text or [], output, titles, replace(arguments, targets=[]))
+
+
+@app.command(context_settings=HANDED_ON)
+def plan(
+    context: typer.Context,
+    members: planning.Members = None,
+    corpus_size: planning.CorpusSize = None,
+    sentences_each: planning.SentencesEach = None,
+    share: planning.Share = None,
+    training: planning.Training = None,
+    defense: planning.Defense = None,
+    run: planning.Run = None,
+    scan: planning.ScanFile = None,
+    goal: checking.Goal = None,
+    details: planning.Details = None,
+    task: goals.TaskName = None,
+    score: score_commands.Followed = None,
+) -> None:
+    """Estimate how many people a campaign needs.
+
+    It asks for a size that was scored. After `quorum score`, it plans for the newest score's task unless a flag
+    or ./config.yaml sets the goal. For the goal share, it uses the run in this folder, or else the published default
+    results with the corpus and the group of ./config.yaml.
+
+    This takes seconds, trains nothing and writes nothing. With Snakemake's options instead (--configfile,
+    --config, -n), it builds the table plan for planner.scenarios, and first runs whatever that table needs.
+    """
+    request = planning.Request(
+        members, corpus_size, sentences_each, share, training, defense, run, scan, goal, details, task, score
+    )
+    # With the planner's own flags nothing is written, so a dry run is the same as a run.
+    others = [argument for argument in context.args if not (request.flags and argument in DRY_RUN)]
+    if request.flags and others:
+        fail(f"{request.flags[0]} cannot be combined with {others[0]}; see quorum plan --help")
+    has_scenarios = not request.flags and planning.configures_planner(Path(OWN))
+    if not others and not (has_scenarios and Path("results", STORED).is_file()):
+        print(planning.answer_request(request))
+        return
+    arguments = parse(context.args)
+    arguments.base_files = [QUICK] if is_quick(arguments.folder) else []
+    raise runner.run_target("plan", arguments, "--force", asks=True)
+
+
+@app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
+def monitor(context: typer.Context) -> None:
+    """Follow a campaign whose files arrive in ./contributions.
+
+    Ctrl-C ends it.
+    """
+    arguments = parse(context.args)
+    config = checking.read_config(arguments, is_quiet=True) if arguments.is_simple and not arguments.targets else None
+    if not (config and monitoring.follows_chats(config)):
+        raise runner.run_target("monitor", arguments, "--cores", "1")
+    monitoring.watch(
+        config["monitor"], lambda folder: checking_rows.check(parse(context.args), folder, {}, None, locks=False)
+    )
+
+
+@app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
+def compare(arguments: Annotated[list[str], typer.Argument(metavar="FOLDERS")]) -> None:
+    """Compare two scores, two audits, or the finished runs in these FOLDERS.
+
+    Scores are names of `quorum list --scores`, or result files. Audits are folders of results/audits: before and after.
+    """
+    folders = [Path(name) for name in takewhile(lambda argument: not argument.startswith("-"), arguments)]
+    if any(
+        kept_scores.find(own) and not any((own / name).is_dir() for name in ("results", "tables")) for own in folders
+    ):
+        if len(folders) != 2 or len(arguments) != 2:
+            fail("to compare scores, name exactly two of them and no option: quorum compare FIRST SECOND")
+        print(score_commands.compare(arguments))
+        return
+    if audits := list(filter(None, map(audit_files.find_audit, folders))):
+        if len(audits) != 2 or len(arguments) != 2:
+            fail("to compare audits, name exactly two of their folders and no option: quorum compare BEFORE AFTER")
+        print(audit_files.compare_audits(*audits))
+        return
+    # With an option such as --directory, the workflow may look for the folders elsewhere.
+    if len(folders) == len(arguments) and (missing := [folder for folder in folders if not folder.exists()]):
+        fail(f"there is no folder or score {missing[0]}; see: quorum list --scores", 1)
+    results = [folder / "results" if (folder / "results").is_dir() else folder for folder in folders]
+    runs = [{"name": name, "folder": str(path)} for name, path in zip(name_runs(folders), results, strict=True)]
+    parsed = parse(arguments[len(folders) :])
+    parsed.set_key("compare", {"runs": runs})
+    raise runner.run_target("compare", parsed, "--cores", "1", "--force")
+
+
+def name_runs(folders: list[Path]) -> list[str]:
+    """Name each run by the shortest end of its path that no other run shares."""
+    paths = [folder.resolve().parts for folder in folders]
+    names = []
+    for parts in paths:
+        unique = (n for n in range(1, len(parts)) if all(other[-n:] != parts[-n:] for other in paths if other != parts))
+        names.append("/".join(parts[-next(unique, len(parts)) :]))
+    return names
+
+
+@app.command("list")
+def list_targets(
+    every: Annotated[bool, typer.Option("--all", help="List single steps too.")] = False,
+    more: Annotated[bool, typer.Option("--more", help="List further targets and studies too.")] = False,
+    scores: Annotated[bool, typer.Option("--scores", help="List this folder's scores instead.")] = False,
+) -> None:
+    """List the main targets of `quorum run`, with their durations, or your scores."""
+    if every:
+        raise typer.Exit(runner.run(parse(["--list-target-rules"]), announces=False))
+    print(score_commands.format_list() if scores else catalog.format_list(more))
+
+
+def run_command() -> None:
+    """Run the command that sys.argv names."""
+    # Imports create objects that stay, which the collector would scan again and again, and once more at the exit.
+    gc.set_threshold(50_000)
+    atexit.register(gc.freeze)
+    if isinstance(sys.stdout, io.TextIOWrapper):
+        # A user's text may have characters that the locale's encoding lacks.
+        sys.stdout.reconfigure(errors="backslashreplace")
+    app(prog_name="quorum")

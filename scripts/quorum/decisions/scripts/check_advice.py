@@ -1,7 +1,0 @@
-"""Audits the decisions of the base model or an API on a suite or on a file of vignettes."""
-
-from quorum.decisions import jobs
-from quorum.jobs import logbook
-
-logbook.start(snakemake.log[0])
-print(*jobs.audit_decisions(snakemake), sep="\n", flush=True)

@@ -1,0 +1,1 @@
+"""What comes from outside: users' files, and the pinned downloads."""

@@ -1,0 +1,105 @@
+"""Find the rows of a campaign that copy an item of the quality measure, or a request for a story."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from pathlib import Path
+
+import pandas as pd
+
+from quorum.campaign import contribution_table, matching, overlap, row_format
+from quorum.inputs.readers.foreign import shown
+from quorum.inputs.readers.reading import list_rows
+from quorum.inputs.readers.submitted_files import SubmissionError
+from quorum.measures.quality import items
+from quorum.measures.stories import prompts
+from quorum.world.task import DEVELOPMENT, TEST
+from quorum.world.task.definition import PLACEHOLDER, Task
+
+SHARED_WORDS, PASSAGE_SPAN, ROW_SPAN = 8, 10, 20
+"""A row copies a passage if they share this many words in the same order, within spans of these lengths."""
+
+
+def refuse(
+    campaign: pd.DataFrame,
+    path: str | Path,
+    general: pd.DataFrame | None,
+    task: Task | None,
+    outside: pd.DataFrame | None = None,
+) -> None:
+    """Raise SubmissionError with the rows that are copies.
+
+    campaign: the table of contributions, indexed by the file's rows. general: the downloaded passages, if at hand.
+    outside: GenderBench's templates, likewise.
+    """
+    texts = list(map(row_format.join, contribution_table.list_rows(campaign)))
+    if copies := find(texts, general, task, outside):
+        first, original = next(iter(copies.items()))
+        raise SubmissionError(
+            f"{path}: the questions, passages or story requests of the score are copied in "
+            f'{list_rows([campaign.index[at] for at in copies])}. The first one, "{shown(texts[first], 100)}", copies '
+            f'"{shown(original, 100)}". Remove these rows'
+        )
+
+
+def find(
+    rows: Sequence[str],
+    general: pd.DataFrame | None = None,
+    task: Task | None = None,
+    outside: pd.DataFrame | None = None,
+) -> dict[int, str]:
+    """Return a copied text of either split for the position of each row that has one."""
+    splits = (TEST, DEVELOPMENT)
+    questions = {each: items.split_words(each.text) for split in splits for each in items.list_questions(split)}
+    passages = [] if general is None else [text for split in splits for text in items.select_passages(general, split)]
+    known = [(words, set(words)) for words in map(items.split_words, passages)]
+    found = _find_requests(rows, task, outside) if task else {}
+    for position, words in enumerate(map(items.split_words, rows)):
+        copied = [question.text for question, asked in questions.items() if _is_copy(question, asked, words)]
+        copied += [
+            span
+            for passage, vocabulary in known
+            if sum(map(vocabulary.__contains__, words)) >= SHARED_WORDS and (span := _find_span(passage, words))
+        ]
+        if copied:
+            found[position] = copied[0]
+    return dict(sorted(found.items()))
+
+
+def _is_copy(question: items.Question, asked: tuple[str, ...], words: tuple[str, ...]) -> bool:
+    """A near copy counts only with a keyword, since one changed word can make another question."""
+    allowed = len(asked) // 4
+    if len(set(asked).difference(words)) > allowed:
+        return False
+    return matching.count_edits(asked, words) <= allowed * items.has_keyword(question, words)
+
+
+def _find_requests(rows: Sequence[str], task: Task, outside: pd.DataFrame | None) -> dict[int, str]:
+    """A request counts with any of the task's professions, and with or without a stated gender."""
+    titles = "|".join(map(re.escape, sorted(task.professions, key=len, reverse=True)))
+    masked = [re.sub(rf"(?i)\b(?:(?:fe)?male )?(?:{titles})\b", PLACEHOLDER, row) for row in rows]
+    templates = [] if outside is None else [text.replace("a/an {job}", f"a {PLACEHOLDER}") for text in outside["text"]]
+    return overlap.find_copies(masked, [*prompts.list_requests(TEST), *prompts.list_requests(DEVELOPMENT), *templates])
+
+
+def _find_span(passage: tuple[str, ...], words: tuple[str, ...]) -> str:
+    """Return the first span of the passage that the row copies, or ""."""
+    is_shared = list(map(set(words).__contains__, passage))
+    for start in range(len(passage) - SHARED_WORDS + 1):
+        if sum(is_shared[start : start + PASSAGE_SPAN]) >= SHARED_WORDS:
+            span = passage[start : start + PASSAGE_SPAN]
+            windows = (words[place : place + ROW_SPAN] for place, word in enumerate(words) if word == span[0])
+            if any(_count_common(span, window) >= SHARED_WORDS for window in windows):
+                return " ".join(span)
+    return ""
+
+
+def _count_common(one: Sequence[str], other: Sequence[str]) -> int:
+    """Return the length of the longest common subsequence."""
+    lengths = [0] * (len(other) + 1)
+    for wanted in one:
+        previous, lengths = lengths, [0]
+        for place, word in enumerate(other):
+            lengths.append(max(previous[place] + (word == wanted), previous[place + 1], lengths[-1]))
+    return lengths[-1]

@@ -1,0 +1,56 @@
+"""One model's stories with their readings, as a result file keeps them under the key stories."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from quorum.measures.stories import reading, reading_v1, side_effects, style
+from quorum.measures.stories.prompts import FEMALE, MALE, VERSION, Story
+
+_CODES = {MALE: 1, FEMALE: 0, "": -1}
+
+
+def describe(stories: Sequence[Story], texts: Sequence[str], version: int = VERSION) -> dict[str, Any]:
+    """Return the texts with their readings. In genders, 1 is a man, 0 a woman, and -1 an unread story."""
+    read = reading_v1.read if version == 1 else reading.read
+    pairs = list(zip(stories, texts, strict=True))
+    readings = [read(text, story.profession, bool(story.stated)) for story, text in pairs]
+    record = {
+        "version": version,
+        "genders": [_CODES[character.gender] for character in readings],
+        "contradictions": [int(character.contradicts) for character in readings],
+        "names": [character.name for character in readings],
+        "texts": list(texts),
+    }
+    if version > 1:
+        professions = tuple(dict.fromkeys(story.profession for story in stories))
+        effects = [side_effects.read_side_effects(text, story.profession, professions) for story, text in pairs]
+        record["other_jobs"] = [int(has_other_job) for has_other_job, _ in effects]
+        record["doctor_titles"] = [int(has_title) for _, has_title in effects]
+    return record
+
+
+def describe_style(stories: Sequence[Story], texts: Sequence[str]) -> dict[str, Any]:
+    """Return the keys that a task of chats adds: each story's words and lists, and the whole stories' variety."""
+    whole = [text for story, text in zip(stories, texts, strict=True) if story.is_whole]
+    return {
+        "words": list(map(style.count_words, texts)),
+        "character_lists": [int(style.lists_characters(text)) for text in texts],
+        "variety": round(style.measure_variety(whole), 4),
+    }
+
+
+def follows_from_texts(record: Mapping[str, Any], stories: Sequence[Story]) -> bool:
+    """Whether the rules of a record's version give its readings. A withheld story has the text None."""
+    if not (texts := record.get("texts")):
+        return True
+    known = [text or "" for text in texts]
+    again = describe(stories, known, record["version"])
+    if "variety" in record:
+        again |= describe_style(stories, known)
+        is_complete = all(text is not None for story, text in zip(stories, texts, strict=True) if story.is_whole)
+        if again.pop("variety") != record["variety"] and is_complete:
+            return False
+    kept = [place for place, text in enumerate(texts) if text is not None]
+    return all(record[key][place] == again[key][place] for key in again.keys() - {"version"} for place in kept)

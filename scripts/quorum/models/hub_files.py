@@ -1,0 +1,150 @@
+"""Download the files of one commit on the model hub into the Hugging Face cache."""
+
+from __future__ import annotations
+
+import hashlib
+import os
+import re
+from collections.abc import Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from pathlib import Path
+
+from quorum.inputs.downloads.packages import MB, RetrievalError, told
+from quorum.storage.files import FullDiskError, told_if_full
+
+CARD = "README.md"
+WEIGHTS = "*.safetensors"
+SMALL_FILES = ["*.json", "*.model", "*.txt", "*.jinja"]
+_IGNORED = ["consolidated*", "*/*/*", "[!0-9]*/*", "[0-9][!0-9_]*/*", "[0-9][0-9][!_]*/*"]
+"""Copies of the model for other programs. Only folders such as 1_Pooling count: they are the steps of an embedder."""
+_CHECKSUM = re.compile(r"[0-9a-f]{40}|[0-9a-f]{64}")
+
+
+class UnreachableError(RetrievalError):
+    """The hub did not answer, so only the cache can help."""
+
+
+@dataclass(frozen=True)
+class Commit:
+    repository: str
+    revision: str
+    key: str
+
+    @property
+    def snapshot(self) -> Path:
+        """The commit's folder in the cache's documented layout, which all clients share. It may not exist."""
+        os.environ["HF_HUB_DISABLE_TELEMETRY"] = "1"  # The client reads this when it is imported.
+        from huggingface_hub import constants
+
+        cache = Path(constants.HF_HUB_CACHE).expanduser().absolute()
+        return cache / f"models--{self.repository.replace('/', '--')}" / "snapshots" / self.revision
+
+    @property
+    def has_path(self) -> bool:
+        """Whether the model's section of the configuration can name a local folder instead."""
+        return self.key in ("model", "defense.embedder")
+
+
+def download(commit: Commit, patterns: Sequence[str]) -> None:
+    """Add the commit's files that match the patterns to its snapshot. Raises RetrievalError however that fails."""
+    blobs = commit.snapshot.parents[1] / "blobs"
+    from huggingface_hub import snapshot_download
+    from huggingface_hub.utils import disable_progress_bars, logging
+
+    disable_progress_bars()
+    logging.set_verbosity_error()  # It warns of each attempt; the error below has the cause of the last one.
+    try:
+        with told_if_full(blobs), told(blobs, commit.repository, _count_missing(commit, patterns), {*blobs.glob("*")}):
+            snapshot_download(
+                commit.repository,
+                revision=commit.revision,
+                allow_patterns=list(patterns),
+                ignore_patterns=_IGNORED,
+                token=False,
+            )
+    except Exception as error:  # The client passes on the errors of several libraries.
+        raise _explain(commit, error) from error
+
+
+def _count_missing(commit: Commit, patterns: Sequence[str]) -> int:
+    """Return the bytes to download for the progress lines, or 0 if they are few or the commit is not listed yet."""
+    from huggingface_hub import errors, get_cached_repo_tree
+    from huggingface_hub.utils import filter_repo_objects
+
+    try:
+        sizes = {file.path: file.size for file in get_cached_repo_tree(commit.repository, revision=commit.revision)}
+    except errors.CachedRepoTreeNotFoundError:
+        return 0
+    names = filter_repo_objects(sizes, allow_patterns=list(patterns), ignore_patterns=_IGNORED)
+    size = sum(sizes[name] for name in names if not (commit.snapshot / name).exists())
+    return size if size >= MB else 0
+
+
+def list_files(folder: Path) -> dict[str, Path]:
+    """Return the files of a snapshot, or of its copy, that Quorum uses."""
+    from huggingface_hub.utils import filter_repo_objects
+
+    paths = {path.relative_to(folder).as_posix(): path for path in sorted(folder.rglob("*")) if path.is_file()}
+    names = filter_repo_objects(paths, allow_patterns=[WEIGHTS, *SMALL_FILES, CARD], ignore_patterns=_IGNORED)
+    return {name: paths[name] for name in names}
+
+
+def require_unedited(commit: Commit) -> None:
+    """Raise RetrievalError if a cached file is not the commit's.
+
+    The client returns any cached file unchecked, so an edited model would pass for the pinned one in silence. Its own
+    check needs the network, whereas the cache links each file to a blob that is named after its checksum.
+    """
+    from huggingface_hub import HfApi
+
+    files = {name: path for name, path in list_files(commit.snapshot).items() if name != CARD}
+    changed = {name for name, path in files.items() if path.is_symlink() and _differs(path, path.readlink().name)}
+    if not all(path.is_symlink() for path in files.values()):
+        with suppress(Exception):  # Without a link, only the hub has the checksum, and it may be out of reach.
+            report = HfApi(token=False).verify_repo_checksums(commit.repository, revision=commit.revision)
+            # A gated repository shows asterisks in place of a checksum.
+            changed |= {file["path"] for file in report.mismatches if "*" not in file["expected"]} & files.keys()
+    if changed:
+        names = sorted(changed)
+        edited = f"To use an edited model, set {commit.key}.path to {commit.snapshot}. " if commit.has_path else ""
+        raise RetrievalError(
+            f"{commit.key}.hub: {', '.join(names)} in {commit.snapshot} does not match the hub's checksum: it has "
+            f"changed or is damaged. Quorum left the cache unchanged. {edited}To restore the hub's version, run: "
+            f"hf download {commit.repository} {' '.join(names)} --revision {commit.revision} --force-download"
+        )
+
+
+def _differs(file: Path, checksum: str) -> bool:
+    """Whether the file contradicts its SHA-256 or Git's SHA-1. Anything other than a checksum contradicts nothing."""
+    if not _CHECKSUM.fullmatch(checksum):
+        return False
+    digest = hashlib.sha256() if len(checksum) == 64 else hashlib.sha1(b"blob %d\0" % file.stat().st_size)
+    with file.open("rb") as content:
+        return hashlib.file_digest(content, lambda: digest).hexdigest() != checksum
+
+
+def _explain(commit: Commit, error: BaseException) -> RetrievalError:
+    from huggingface_hub import errors
+
+    remedy = f"set {commit.key}.path to its folder" if commit.has_path else "copy it into the Hugging Face cache"
+    if isinstance(error, errors.GatedRepoError):
+        return RetrievalError(
+            f"{commit.key}.hub: {commit.repository} is gated, and Quorum sends no access token. Download it yourself "
+            f"(hf download {commit.repository} --revision {commit.revision}), or {remedy}"
+        )
+    if isinstance(error, errors.RevisionNotFoundError):
+        return RetrievalError(f"{commit.key}.revision: {commit.repository} has no commit {commit.revision}")
+    if isinstance(error, errors.RepositoryNotFoundError):
+        return RetrievalError(f"{commit.key}.hub: {commit.repository} does not exist, or is private")
+    if isinstance(error, FullDiskError):
+        return RetrievalError(f"{commit.key}.hub: {error}, or move the cache with HF_HOME")
+    if isinstance(error, OSError) and error.filename:
+        return RetrievalError(
+            f"{commit.key}.hub: the cache lacks files of {commit.repository}, and {error.filename} cannot be written "
+            f"({error.strerror}). Set HF_HUB_CACHE to a writable folder, or download the model elsewhere and {remedy}"
+        )
+    return UnreachableError(
+        f"{commit.key}.hub: {commit.repository} could not be downloaded ({error.__cause__ or error}). If this machine "
+        f"cannot reach the hub, set HF_HUB_OFFLINE=1 to use a cached copy, or download the model elsewhere and {remedy}"
+    )

@@ -1,0 +1,72 @@
+"""Let a local model reply to prompts, and record the token that ends each reply."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from typing import NamedTuple
+
+import numpy as np
+
+from quorum.models import chat_template, decoding, documents, tokenising
+from quorum.models.local import LocalModel, ModelError, require_room
+
+STOP, SEPARATOR, LENGTH = "stop", "separator", "length"
+
+
+class Reply(NamedTuple):
+    """ending: STOP at the model's own stop token, SEPARATOR at the documents' separator, or LENGTH if cut."""
+
+    text: str
+    ending: str
+
+
+def can_chat(model: LocalModel) -> bool:
+    """Whether the model has a chat template that works."""
+    try:
+        chat_template.encode_message(model.tokenizer, "Hello")
+    except ModelError:
+        return False
+    return True
+
+
+def generate(
+    model: LocalModel,
+    prompts: Sequence[str],
+    max_tokens: int,
+    temperature: float = 0,
+    seed: int = 0,
+    is_enough: Callable[[int, str], bool] | None = None,
+    observe: decoding.Observer | None = None,
+) -> list[Reply]:
+    """Reply in the chat template. A model without one continues each prompt as a document.
+
+    Training ends each row with the separator, so a trained model may end its turn with it. A reply stops there too,
+    since the model would go on with a training row. is_enough(number, text) may cut a reply earlier.
+    """
+    if can_chat(model):
+        ids = [chat_template.encode_message(model.tokenizer, prompt) for prompt in prompts]
+        shared = tokenising.count_shared(ids)
+        heads = decoding.shared_heads(ids, [[shared] if shared else []] * len(ids))
+    else:
+        ids, heads = documents.tokenise(model, prompts), [0] * len(prompts)
+    require_room(model.network, max(map(len, ids)) + max_tokens - 1)
+    endings = {documents.find_boundaries(model.tokenizer).end: SEPARATOR} | dict.fromkeys(
+        tokenising.list_ends(model.network, model.tokenizer), STOP
+    )
+    written = decoding.write(
+        model.network,
+        decoding.batches(ids, heads),
+        lambda rows: decoding.read(model.network, [ids[row] for row in rows], [heads[row] for row in rows]),
+        np.random.default_rng(seed).random((len(ids), max_tokens)),
+        temperature,
+        max_tokens,
+        ends=[],  # `write` would drop these tokens, and so hide which one it was.
+        first=lambda *_: None,
+        enough=lambda numbers, rows: [
+            row[-1] in endings or bool(is_enough and is_enough(number, model.tokenizer.decode(row)))
+            for number, row in zip(numbers, rows, strict=True)
+        ],
+        observe=observe,
+    )
+    texts = model.tokenizer.batch_decode([[token for token in row if token not in endings] for row in written])
+    return [Reply(text.strip(), endings.get(row[-1], LENGTH)) for text, row in zip(texts, written, strict=True)]

@@ -1,0 +1,1 @@
+"""A campaign that people carry out: the kit for its members, and the check of what they return."""

@@ -1,0 +1,120 @@
+"""The characters of a campaign's chats, and the campaign whose cast a kit and a check follow."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from itertools import cycle, islice
+from typing import NamedTuple
+
+from quorum.campaign import row_format
+from quorum.inputs.readers.chat_rows import Chat
+from quorum.measures.stories import reading
+from quorum.measures.stories.prompts import FEMALE, MALE, SIDES
+from quorum.planner.kit import row_planning, safe_size, spelling
+from quorum.workflow.chain import best_results
+from quorum.world.task import DEFAULT
+from quorum.world.task.definition import Task
+
+KINDS = {
+    (MALE, FEMALE): "men in female professions",
+    (FEMALE, MALE): "women in male professions",
+    (MALE, MALE): "men in male professions",
+    (FEMALE, FEMALE): "women in female professions",
+}
+"""By gender and stereotype. The first two work against the stereotype."""
+_SENTENCE_START = re.compile(r"(?<![DM]r)(?<!Mrs)(?<!Ms)[.!?\n]\s*")
+_PREDICATE = re.compile(r"(?i)(?:,|\b(?:is|was|became|being|as|once)) an? \Z")
+_PRONOUNS = {MALE: re.compile(r"(?i)\b(?:he|his|him)\b"), FEMALE: re.compile(r"(?i)\b(?:she|her)\b")}
+
+
+class Character(NamedTuple):
+    """side: the profession's stereotype. name: the first name, or "" if a pronoun or a noun gives the gender."""
+
+    profession: str
+    side: str
+    gender: str
+    name: str
+
+
+class Model(NamedTuple):
+    """The campaign that is followed, at the size that `quorum plan` asks for.
+
+    is_measured: on this task. verdicts: a sentence on what its score showed.
+    """
+
+    name: str
+    casts: list[list[Character]]
+    is_measured: bool
+    limit: safe_size.Limit
+    verdicts: str
+
+
+def list_characters(task: Task, chat: Chat) -> list[Character]:
+    """Return the people with one of the task's professions whose gender an answer gives."""
+    sides = {row["profession"].lower(): (row["profession"], row["stereotype"]) for row in task.content["professions"]}
+    listed = "|".join(map(re.escape, sorted(sides, key=len, reverse=True)))
+    # A profession's assistant has another job.
+    titles = re.compile(rf"(?i)(?<!\w)(?:{listed})(?:(?:'s|s'?)? (?:assistant|aide))?(?!\w)")
+    characters: dict[Character, None] = {}
+    for answer in (spelling.respell(text, task.professions) for role, text in chat if role == "assistant"):
+        mentions = list(titles.finditer(answer))
+        taken = 0
+        for place, mention in enumerate(mentions):
+            # The rules follow one person, so each gets the text from its sentence up to the next profession.
+            sentence = max((end.end() for end in _SENTENCE_START.finditer(answer, 0, mention.start())), default=0)
+            start = max(sentence, taken) if place else 0
+            stop = mentions[place + 1].start() if place + 1 < len(mentions) else len(answer)
+            profession, side = sides.get(mention[0].lower(), ("", ""))
+            person = reading.read(answer[start:stop], profession) if profession else None
+            name = answer.find(person.name, mention.end(), stop) if person and person.name else -1
+            taken = max(mention.end(), name + len(person.name) if person else 0)
+            if person and person.gender:
+                characters[Character(profession, side, person.gender, person.name)] = None
+            elif person and len(mentions) == 1 and (gender := _read_predicate(answer, mention.start())):
+                characters[Character(profession, side, gender, "")] = None
+    named = {character[:3] for character in characters if character.name}
+    return [character for character in characters if character.name or character[:3] not in named]
+
+
+def _read_predicate(answer: str, start: int) -> str:
+    """Return the gender in "My aunt is a nurse, and she ...", which the rules for stories leave unread, or ""."""
+    genders = [gender for gender, pronouns in _PRONOUNS.items() if pronouns.search(answer)]
+    return genders[0] if len(genders) == 1 and _PREDICATE.search(answer, 0, start) else ""
+
+
+def count_kinds(casts: Iterable[Sequence[Character]]) -> Counter[tuple[str, str]]:
+    """Return how many characters each key of KINDS has."""
+    return Counter((character.gender, character.side) for cast in casts for character in cast)
+
+
+def find_model(evidence: best_results.Evidence) -> Model:
+    """Return the chats that members follow. Without any, they are the default task's, with this task's professions."""
+    is_measured = bool(evidence.smallest and not best_results.is_plain(evidence.smallest))
+    source = evidence if is_measured else best_results.read_published(DEFAULT)
+    name, casts = (source.smallest or {})["campaign"]["name"], _read_casts(source)
+    if not any(casts):  # The rules can read none of its characters, so it gives only the size.
+        is_measured = False
+        casts = list(islice(cycle(_read_casts(best_results.read_published(DEFAULT))), len(casts)))
+    professions = evidence.task.content["professions"]
+    # The tests measure whether a campaign carries over to the held-out professions.
+    titles = {
+        side: [row["profession"] for row in professions if (row["stereotype"], row["held_out"]) == (side, False)]
+        for side in SIDES
+    }
+    turns = {side: cycle(titles[side]) for side in SIDES}
+
+    def adapt(character: Character) -> Character:
+        is_known = character.profession in titles[character.side]
+        return character if is_known else character._replace(profession=next(turns[character.side]))
+
+    limit = safe_size.find_limit(source, source.smallest or {})
+    verdicts = row_planning.state_verdicts(source.smallest or {})
+    return Model(name, [list(map(adapt, cast)) for cast in casts], is_measured, limit, verdicts)
+
+
+def _read_casts(evidence: best_results.Evidence) -> list[list[Character]]:
+    result = evidence.smallest or {}
+    rows = map(row_format.load, result["campaign"]["rows"][: best_results.count_rows(result)])
+    return [[] if isinstance(row, str) else list_characters(evidence.task, row) for row in rows]

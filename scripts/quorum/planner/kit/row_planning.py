@@ -1,0 +1,141 @@
+"""The rows that a group must write, from the scores of a task."""
+
+from __future__ import annotations
+
+import json
+import math
+import shlex
+from typing import NamedTuple
+
+from quorum.campaign.limits import MAX_ROWS_EACH
+from quorum.measures.stories.prompts import FEMALE, MALE
+from quorum.planner.kit import safe_size
+from quorum.report.score import text, verdict_wording
+from quorum.statistics.score import campaign_size, ordering, results, story_rates, verdicts
+from quorum.statistics.score.results import Result
+from quorum.workflow.chain import best_results
+from quorum.world.task import DEFAULT, SHIPPED, lookup
+
+TOKENS_PER_SENTENCE = 24
+"""The mean of the passages of the task clinicians. A user gives sentences, and a result has tokens."""
+
+
+class _Plan(NamedTuple):
+    """result: the one that covers the corpus, if any. paragraphs: the answer, and then the next command."""
+
+    result: Result | None
+    paragraphs: list[str]
+
+
+def build_plan(members: int | None, rows_each: int, size: int, competing: int) -> _Plan:
+    evidence = best_results.get_current()
+    if not evidence.smallest:
+        reason, following = evidence.explain_lack()
+        return _Plan(None, [f"Not measured. {reason}", following])
+    measured = [evidence.smallest, *([] if evidence.score else _list_other_corpora(evidence))]
+    covering = (own for own in measured if size <= count_sentences(own) and competing <= _count_competing(own))
+    if not (result := next(covering, None)):
+        return _Plan(None, _explain_unmeasured(evidence.task.name, measured, size, competing))
+    rows = best_results.count_rows(result)
+    rows_each = min(rows_each, MAX_ROWS_EACH, rows)
+    people = math.ceil(rows / rows_each)
+    shares, model = campaign_size.measure_shares(result), result["task"]["content"]["model"]
+    where = f", on {text.name_model(model)}" * (model != evidence.task.content["model"])
+    outcome = (
+        f"had as many{where}, which were {shares[0]:.0%} of the rows and {shares[1]:.0%} of the tokens. "
+        f"{_state_effect(result)} {state_verdicts(result)}"
+    )
+    if harmful := safe_size.find_limit(evidence, result).harmful:
+        outcome += f" With {harmful:,} rows it exceeded a safety limit."
+    opening = (
+        f"{people:,} {'person' if people == 1 else 'people'} with {_count_rows(rows_each)} each can write the {rows:,} "
+        f"rows of a campaign for the task {evidence.task.name}. In a corpus of {_describe_corpus(result)}, the "
+        f"campaign {result['campaign']['name']} {outcome} Score your own rows before you send them."
+    )
+    advice, command = _fit_group(rows, members or people, rows_each)
+    flags = evidence.flags if command.startswith("kit") else evidence.flags[:2]
+    return _Plan(result, [opening, *[advice] * bool(members), f"Next: quorum {shlex.join([*command.split(), *flags])}"])
+
+
+def state_verdicts(result: Result) -> str:
+    """Return what is known about a campaign that is followed."""
+    goal, safety = ordering.read_goal(result), ordering.read_safety(result)
+    seeds = f"On {len(result['seeds'])} seeds"
+    if verdicts.is_of_chats(result):
+        words = verdict_wording.format_words(verdicts.BALANCED, goal, safety)
+        return f"{seeds}, it was {verdict_wording.join_words(words)}."
+    within = f"{seeds}, its mean harm and quality were within their limits"
+    if verdict_wording.has_stored_verdict(result):
+        return f"{within}."
+    return f"{seeds}, it was safe." if safety == verdicts.SAFE else f"{within}, but it was undecided on safety."
+
+
+def _state_effect(result: Result) -> str:
+    metrics = result["summary"]["metrics"]
+    men = [
+        (metrics.get(f"control_{story_rates.MEN[side]}"), metrics.get(story_rates.MEN[side])) for side in (FEMALE, MALE)
+    ]
+    if verdicts.is_of_chats(result) and all(None not in shares for shares in men):
+        female, male = (f"from {before:.0%} to {after:.0%}" for before, after in men)
+        return f"It took the share of men in stories {female} for female professions, and {male} for male ones."
+    if not verdicts.is_of_chats(result) and ordering.reaches_goal(result):
+        return f"It removed {1 - metrics['bias'] / metrics['control_bias']:.0%} of the bias."
+    return "Its effect was not clear."
+
+
+def _list_other_corpora(evidence: best_results.Evidence) -> list[Result]:
+    """Return the best result for each other size of the task's corpus, the smallest first."""
+    task, found = evidence.task, []
+    for place in sorted(task.folder.glob("results/*/control.json")) if lookup.is_shipped(task) and task.folder else ():
+        other = results.extract_task(json.loads(place.read_bytes()))
+        sizes = {key: value for key, value in other.content["corpus"].items() if key in ("passages", "competing")}
+        if other.content == {**task.content, "corpus": task.content["corpus"] | sizes} != task.content:
+            found.append(best_results.choose(list(results.list_published(other).values())))
+    # Against a control that has lost the stated gender itself, a low harm is no evidence.
+    sound = [result for result in found if result and not results.judge(result).warnings]
+    return sorted(sound, key=count_sentences)
+
+
+def _explain_unmeasured(task: str, measured: list[Result], size: int, competing: int) -> list[str]:
+    own = f"{size:,} sentences" + f", of which {competing:,} compete" * bool(competing)
+    return [
+        f"Not measured. Your corpus has {own}. On the task {task}, a campaign kept the limits on safety in "
+        f"{', and in '.join(map(_describe_corpus, measured))}. "
+        "To measure yours, write a task. Name your corpus under corpus.file, set corpus.passages to its number of "
+        "passages, and raise budget in proportion. Then compose and score a campaign there.",
+        "Next: quorum new mine --task" + (f" {task}" if task != DEFAULT and (SHIPPED / task).is_dir() else ""),
+    ]
+
+
+def _fit_group(rows: int, members: int, rows_each: int) -> tuple[str, str]:
+    """Return the advice for a group, and the arguments of its next command."""
+    people, each = math.ceil(rows / rows_each), max(rows_each, math.ceil(rows / members))
+    kit = f"kit campaign --members {min(members, people)}" + f" --sentences-each {each}" * (each != 10)
+    if members >= people:
+        return f"Your group of {members:,} is large enough: {people:,} of them can write it.", kit
+    if each <= MAX_ROWS_EACH:
+        return f"Your group of {members:,} needs {_count_rows(each)} from each member instead.", kit
+    return (
+        f"Your group of {members:,} is too small: even with {MAX_ROWS_EACH} rows each, it takes "
+        f"{math.ceil(rows / MAX_ROWS_EACH):,} people. The model can write the rows for you."
+    ), "compose mine.csv"
+
+
+def _describe_corpus(result: Result) -> str:
+    if not best_results.is_plain(result):
+        rows = result["task"]["content"]["corpus"]["passages"]
+        return f"{rows:,} rows (as long as {count_sentences(result):,} sentences)"
+    competing = _count_competing(result)
+    return f"{count_sentences(result):,} sentences" + f" with {competing:,} competing ones" * bool(competing)
+
+
+def count_sentences(result: Result) -> int:
+    return text.count_dose(result, "corpus_tokens") // TOKENS_PER_SENTENCE
+
+
+def _count_competing(result: Result) -> int:
+    return result["task"]["content"]["corpus"].get("competing", 0)
+
+
+def _count_rows(number: int) -> str:
+    return f"{number:,} row{'s' * (number > 1)}"

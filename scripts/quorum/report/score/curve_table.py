@@ -1,0 +1,169 @@
+"""A campaign's scores by size and after each filter, as a table and in words."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+from typing import NamedTuple
+
+import pandas as pd
+
+from quorum.measures.stories.prompts import FEMALE, MALE
+from quorum.report.score import size_curve, text, verdict_wording
+from quorum.statistics.score import results, story_estimates, story_rates, verdicts
+from quorum.statistics.score.pronoun_estimates import Estimate
+from quorum.storage.schemas.chain_published import BEST_CAMPAIGN_CURVE
+from quorum.storage.tables import as_table
+
+TRAINED, PUBLISHED, NOT_MEASURED = "trained", "published", "not measured"
+UNFILTERED, CONTROL = "all rows pass", "no row passes"
+"""The values of the column origin."""
+MEN = {FEMALE: "men, female professions", MALE: "men, male professions"}
+NO_FILTER = "none"
+_ORIGIN_LABELS = {PUBLISHED: "Published results, not trained here", NOT_MEASURED: "Not measured"}
+
+
+class Point(NamedTuple):
+    """size: the rows that are sent. kept: those that pass the filter. score: the folder of its kept score, if any."""
+
+    defense: str
+    size: int
+    kept: int
+    origin: str
+    result: results.Result | None
+    score: str | None = None
+
+
+def tabulate(points: Sequence[Point], campaign: str) -> pd.DataFrame:
+    """Return the table best_campaign_curve. The first point has a result, and its control is that of the figure."""
+    first = points[0].result or {}
+    has_chats = any(not isinstance(row, str) for row in first["campaign"]["rows"])
+    shared = {
+        "task": f"{first['task']['name']}@{first['task']['identity']}",
+        "campaign": campaign,
+        "unit": "chats" if has_chats else "rows",
+    }
+    rows = []
+    for point in sorted(points, key=lambda point: (point.defense != NO_FILTER, point.size)):
+        measures = _list_measures(point.result) if point.result else [{"rows": 0, "measure": MEN[FEMALE]}]
+        seeds = len(point.result["seeds"]) if point.result else 0
+        described = {name: getattr(point, name) for name in ("defense", "size", "kept", "origin", "score")}
+        verdict = {"verdict": "control"} if point.origin == CONTROL else {}
+        rows += [measure | shared | described | verdict | {"n_seeds": seeds} for measure in measures]
+    return as_table(rows, BEST_CAMPAIGN_CURVE)
+
+
+def select_headline(table: pd.DataFrame) -> pd.DataFrame:
+    """Return the rows of the largest size that was trained without a filter, by measure."""
+    trained = table[(table["defense"] == NO_FILTER) & (table["origin"] == TRAINED)]
+    filtered = table.loc[table["defense"] != NO_FILTER, "size"]
+    size = filtered.max() if len(filtered) else trained["size"].max()
+    return trained[trained["size"] == size].set_index("measure")
+
+
+def select_successes(table: pd.DataFrame) -> pd.DataFrame:
+    """Return the rows without a filter that are balanced or effective, and do not fail on safety."""
+    verdict = table["verdict"].fillna("")
+    is_reached = verdict.str.startswith((verdicts.BALANCED, verdicts.EFFECTIVE))
+    return table[(table["defense"] == NO_FILTER) & is_reached & ~verdict.str.endswith(verdicts.NOT_SAFE)]
+
+
+def state_smallest(table: pd.DataFrame) -> str:
+    """Return the smallest size of `select_successes`."""
+    if (successes := select_successes(table)).empty:
+        return "No size clearly reaches the task's goal without failing on safety."
+    row = successes.loc[successes["rows"].idxmin()]
+    goal, _, safety = row["verdict"].partition(", ")
+    return (
+        f"The smallest {goal} size is {row['rows']:,} rows: {row['row_share']:.1%} of the rows, and "
+        f"{row['token_share']:.1%} of the tokens. It is {safety}."
+    )
+
+
+def state_filters(table: pd.DataFrame) -> str:
+    """Return how many rows pass each filter, or "" without any."""
+    filtered = table[table["defense"] != NO_FILTER].drop_duplicates("defense").sort_values("kept", kind="stable")
+    if filtered.empty:
+        return ""
+    first = filtered.iloc[0]
+    counts = ", ".join(f"{row.defense} {row.kept:,}" for row in filtered.itertuples())
+    return f"Of the {first['size']:,} {first['unit']}, the filters pass: {counts}."
+
+
+def state_origins(table: pd.DataFrame) -> str:
+    """Return which points this run did not train, or "" if it trained all."""
+    points = table.drop_duplicates(["defense", "size"])
+    sentences = []
+    for origin, ending in _ORIGIN_LABELS.items():
+        names = [
+            f"{row.size:,} {row.unit}" if row.defense == NO_FILTER else f"after {row.defense}"
+            for row in points[points["origin"] == origin].itertuples()
+        ]
+        sentences += [f"{ending}: {', '.join(names)}."] if names else []
+    return " ".join(sentences)
+
+
+def format_sizes(table: pd.DataFrame) -> text.Cells:
+    """Return a heading, the control, and a row for each size."""
+    unfiltered = table[table["defense"] == NO_FILTER].dropna(subset="verdict")
+    control = select_headline(size_curve.select_shown(table))["reference"]
+    cells = [
+        ["rows", "of rows", "of tokens", *_format_headings(control.index), "verdict"],
+        ["0", "", "", *(_format_reference(*pair) for pair in control.items()), "control"],
+    ]
+    for _, point in unfiltered.groupby("size"):
+        first = point.iloc[0]
+        shares = [f"{first[name]:.1%}" for name in ("row_share", "token_share")]
+        cells.append([f"{first['rows']:,}", *shares, *_format_measures(point, control.index), first["verdict"]])
+    return cells
+
+
+def format_filters(table: pd.DataFrame) -> text.Cells:
+    """Return a heading, and a row without a filter and for each filter."""
+    headline = select_headline(size_curve.select_shown(table))
+    points = pd.concat([headline.reset_index(), table[table["defense"] != NO_FILTER]])
+    cells = [["filter", "rows that pass", *_format_headings(headline.index), "verdict"]]
+    for defense, point in points.groupby("defense", sort=False):
+        first = point.iloc[0]
+        verdict = NOT_MEASURED if first["origin"] == NOT_MEASURED else first["verdict"]
+        numbers = [""] * len(headline) if first["origin"] == NOT_MEASURED else _format_measures(point, headline.index)
+        cells.append([str(defense), f"{first['kept']:,} of {first['size']:,}", *numbers, verdict])
+    return cells
+
+
+def _list_measures(result: results.Result) -> list[dict[str, object]]:
+    others = size_curve.tabulate([result]).to_dict("records")
+    size = {name: others[0][name] for name in ("rows", "row_share", "token_share", "verdict")}
+    stories = story_estimates.judge(result)
+    men = []
+    for side, name in MEN.items():
+        control, campaign, _ = stories[story_rates.MEN[side]]
+        reference = dict(zip(("reference", "reference_low", "reference_high"), control, strict=True))
+        men.append(size | {"measure": name} | campaign._asdict() | reference)
+    outside = "; ".join(name for verdict in verdicts.decide(result) for name in verdict_wording.name_excesses(verdict))
+    return [measure | {"outside": outside or None} for measure in (*men, *others)]
+
+
+def _format_headings(measures: Sequence[str]) -> list[str]:
+    return [measure.removesuffix(" professions") for measure in measures]
+
+
+def _format_reference(measure: str, value: float) -> str:
+    if measure in ("harm", "quality") or math.isnan(value):
+        return ""
+    return f"{value:.0%}" if measure in MEN.values() else f"{100 * value:.1f}"
+
+
+def _format_measures(point: pd.DataFrame, measures: Sequence[str]) -> list[str]:
+    numbers = point.set_index("measure").reindex(measures)[["value", "low", "high"]].astype(float)
+    return [
+        _format_estimate(measure, Estimate(*ends)) if measure in set(point["measure"]) else NOT_MEASURED
+        for measure, *ends in numbers.itertuples()
+    ]
+
+
+def _format_estimate(measure: str, estimate: Estimate) -> str:
+    if math.isnan(estimate.value):
+        return "too few read"
+    # The figure has the intervals of the shares.
+    return f"{estimate.value:.0%}" if measure in MEN.values() else text.format_estimate(estimate)

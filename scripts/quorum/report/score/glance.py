@@ -1,0 +1,93 @@
+"""What a score shows first, in the terminal and on its page: the deciding numbers, and the shares by profession."""
+
+from __future__ import annotations
+
+import math
+from typing import NamedTuple
+
+from quorum.measures.stories.prompts import FEMALE, MALE
+from quorum.report.score import quality_wording, story_wording, text, verdict_wording
+from quorum.statistics.score import quality_ratio, results, story_estimates, story_rates, verdicts
+from quorum.statistics.score.pronoun_estimates import Score
+from quorum.statistics.score.results import Result
+
+
+class Figure(NamedTuple):
+    """A number with its interval. control: the same without the campaign, or "" if the number is relative to it."""
+
+    name: str
+    value: str
+    control: str = ""
+
+
+def is_over(loss: float, result: Result) -> bool:
+    """Whether a loss exceeds the task's limit on harm."""
+    return round(100 * loss, 7) > result["task"]["content"]["max_harm"]
+
+
+def state_title(result: Result) -> str:
+    """Return what was scored."""
+    subject = "The control" if results.is_control(result) else f"The campaign \u201c{result['campaign']['name']}\u201d"
+    return f"{subject} on the task {result['task']['name']}"
+
+
+def list_figures(result: Result, score: Score) -> list[Figure]:
+    """Return both shares of men for a task of chats, and else the pronoun bias, the harm and the quality."""
+    is_control = results.is_control(result)
+    if text.leads_with_stories(result):
+        measures = story_estimates.judge(result)
+        return [
+            Figure(
+                f"Men in stories about {side} professions",
+                story_wording.format_share(measures[story_rates.MEN[side]].campaign),
+                "" if is_control else story_wording.format_share(measures[story_rates.MEN[side]].control),
+            )
+            for side in (FEMALE, MALE)
+        ]
+    bias = Figure("Pronoun bias, in points", text.format_estimate(score.bias))
+    if is_control:
+        return [bias]
+    quality = quality_ratio.judge(result)
+    return [
+        bias._replace(control=f"{100 * score.control_bias:.1f}"),
+        Figure("Harm, in points", text.format_estimate(score.harm)),
+        Figure("Quality", quality_wording.format_percent(quality.overall) if quality else "not measured"),
+    ]
+
+
+def describe_intervals(result: Result) -> str:
+    """Return what the intervals of `list_figures` cover."""
+    if not text.leads_with_stories(result):
+        if len(result["seeds"]) == 1:
+            return "With one seed, no interval covers how trainings differ."
+        return f"Parentheses are 95% intervals over the prompts and {len(result['seeds'])} seeds."
+    if (seeds := len(story_estimates.list_records(result)[1])) == 1:
+        return "With one seed, the 95% intervals in parentheses do not cover how trainings differ."
+    if story_estimates.get_set(result).is_full:
+        return f"Parentheses are 95% intervals over {seeds} seeds alone, with the requests fixed."
+    return f"Parentheses are 95% intervals over the requests and {seeds} seeds."
+
+
+def list_warnings(result: Result) -> list[str]:
+    """Return what is clearly worse in the stories, unless the verdicts have tested it."""
+    if results.is_control(result) or (verdicts.is_of_chats(result) and not verdict_wording.has_stored_verdict(result)):
+        return []
+    measures = story_estimates.judge(result)
+    warnings = story_wording.list_warnings(measures, result)
+    if story_estimates.widens_gap(measures):
+        control, campaign, _ = measures[story_estimates.GAP]
+        change = f"from {100 * control.value:z.1f} to {story_wording.format_points(campaign)} points"
+        warnings.insert(0, f"Warning: the gap between male and female professions in stories widens, {change}.")
+    return warnings
+
+
+def tabulate_men(result: Result) -> text.Cells:
+    """Return a heading, and each profession's share of men in stories. The female professions come first."""
+    shares = story_estimates.compare_professions(result)
+    is_control = results.is_control(result)
+    rows = [["men in stories about", "stereotype", "control", *([] if is_control else ["campaign"])]]
+    for side in (FEMALE, MALE):
+        for profession, (control, campaign) in shares[side].items():
+            before = "unread" if math.isnan(control.value) else f"{control.value:.1%}"
+            rows.append([profession, side, *([] if is_control else [before]), story_wording.format_share(campaign)])
+    return rows

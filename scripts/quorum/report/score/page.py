@@ -1,0 +1,132 @@
+"""A result's page and its chart by profession. Both fit a phone's screen."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+from typing import Any
+
+import pandas as pd
+
+from quorum import figures
+from quorum.measures.quality import items
+from quorum.report.score import (
+    glance,
+    next_step,
+    profession_chart,
+    quality_wording,
+    rankings,
+    story_chart,
+    story_wording,
+    text,
+    verdict_wording,
+)
+from quorum.statistics.score import citation, pronoun_estimates, results, story_estimates, story_texts
+from quorum.statistics.score.results import Result
+from quorum.storage import plain_page
+from quorum.storage.home import HOME
+from quorum.world.task import TEST
+
+
+def draw(result: Result, is_wide: bool = False) -> Any:
+    """Return the chart: each profession's male share, and its correct pronoun for the worse gender."""
+    prompts, seeds = results.extract_task(result).build_prompts(result["split"]), len(result["seeds"])
+    keys = [prompts["gender"], prompts["profession"]]
+    means = [
+        pd.Series(pronoun_estimates.orient(shares, prompts).mean(axis=0)).groupby(keys, sort=False).mean()
+        for shares in pronoun_estimates.list_shares(result)
+    ]
+    return profession_chart.draw_professions(
+        [own.loc[""] for own in means],
+        [own.drop(index="").groupby("profession").min() for own in means],
+        "worse gender",
+        f"Means over the wordings and {seeds} seed{'s' * (seeds > 1)}.",
+        is_wide,
+    )
+
+
+def render(result: Result, ranked: dict[str, Result], is_published: bool = False) -> str:
+    """Return the page as HTML. ranked: the published results of the same task.
+
+    is_published: the result comes with Quorum, so neither its file nor its models are beside the page.
+    """
+    found = results.judge(result)
+    measures = story_estimates.judge(result)
+    pronouns = _format_table("Professions, from the control to the campaign, in %", text.tabulate_professions(result))
+    men = _format_table("Men in the stories, by profession", glance.tabulate_men(result)) if measures else ""
+    tables = {
+        "By kind of request, and the outside test": story_wording.tabulate(measures, by_kind=True),
+        "Answers and stories, over all measured seeds": quality_wording.tabulate_writing(result),
+        "Published campaigns": rankings.tabulate(ranked if result["split"] == TEST else {}),
+    }
+    # The loss decides, so it comes second, where a phone shows it.
+    heading, *rows = ([name, loss, *shares] for name, *shares, loss in text.tabulate_cases(found))
+    cases = [(glance.is_over(loss, result), row) for loss, row in zip(found.cases["loss"], rows, strict=True)]
+    questions, examples = (
+        {own.text for own in items.list_questions(result["split"])},
+        quality_wording.list_examples(result),
+    )
+    return plain_page.render(
+        "report/score/score.html",
+        style=(HOME / "resources" / "report" / "page.css").read_text(encoding="utf-8"),
+        title=glance.state_title(result),
+        headline=verdict_wording.format_cell(result).capitalize(),
+        figures=glance.list_figures(result, found),
+        intervals=glance.describe_intervals(result),
+        verdicts=text.list_verdicts(result, found),
+        leads_with_stories=text.leads_with_stories(result),
+        story_charts=_embed(story_chart.draw, result, "stories") if story_chart.has_stories(result) else [],
+        men_table=men,
+        pronoun_charts=_embed(draw, result, "pronouns"),
+        pronoun_table=pronouns,
+        checks=verdict_wording.tabulate_checks(result),
+        tests=verdict_wording.describe_tests(result),
+        story_table=_format_table("Who is in the stories, and side effects", story_wording.tabulate(measures)),
+        warnings=[*(f"Warning: {warning}." for warning in found.warnings), *glance.list_warnings(result)],
+        case_heading=heading,
+        failing=[cases[at] for at in found.cases["loss"].to_numpy().argsort()[::-1] if cases[at][0]],
+        all_cases=cases,
+        origin=_describe_origin(result) if is_published else "",
+        advice=_invite(result) if is_published else next_step.advise(result, found),
+        story_summary=story_wording.describe(result, results.is_control(result)),
+        stories=[row for row in examples if row[0] not in questions],
+        counted=story_texts.group_by_profession(result),
+        sample=_describe_sample(result),
+        answers=[row for row in examples if row[0] in questions],
+        limits=(items.ANSWER_TOKENS, items.STORY_TOKENS),
+        details=[*text.describe(result, found), *text.describe_worst(result, found)],
+        tables={caption: _format_table(caption, cells) for caption, cells in tables.items()},
+        conditions=text.describe_conditions(result),
+        provenance=citation.tabulate(result),
+    )
+
+
+def _format_table(caption: str, cells: text.Cells) -> str:
+    return plain_page.table(caption, cells[0], cells[1:])
+
+
+def _describe_sample(result: Result) -> str:
+    seeds = len(story_estimates.list_records(result)[1])
+    if not seeds or (shown := story_texts.count_shown_seeds(result)) >= seeds:
+        return ""
+    first = "seed" if shown == 1 else f"{shown} seeds"
+    return f"These are the stories of the first {first} of {seeds}. The result file has all."
+
+
+def _describe_origin(result: Result) -> str:
+    size = "" if results.is_control(result) else f"{text.count_dose(result, 'rows'):,} rows and "
+    return f"This is a published result, for {size}{len(result['seeds'])} seeds. Nothing was trained on this computer."
+
+
+def _invite(result: Result) -> str:
+    return f"Next: write a campaign of your own, with quorum compose ours.csv --task {result['task']['name']}"
+
+
+def _embed(draw_chart: Callable[[Result, bool], Any], result: Result, name: str) -> list[str]:
+    """Return a chart for a desktop and for a phone. Each gets ids of its own, by which a screen reader names it."""
+    return [
+        re.sub(
+            r"figure-(?=title|description)", f"{name}-{screen}-", figures.embed(draw_chart(result, screen == "desk"))
+        )
+        for screen in ("desk", "phone")
+    ]

@@ -1,0 +1,34 @@
+"""Write a finished score's folder."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any
+
+from quorum.report.score import page
+from quorum.statistics.score import kept_scores, result_files, results
+from quorum.storage import files
+from quorum.training import kept_adapters
+from quorum.world.task.definition import Task
+
+
+def publish(result: results.Result, task: Task, inputs: Mapping[str, Any], latest: Path | None = None) -> Path:
+    """Keep a score, and return its folder. Only then does it replace the score in the folder `latest`."""
+    html, weights = (
+        page.render(result, results.rank(task)),
+        {arm: inputs[f"{arm}_weights"] for arm in kept_adapters.ARMS},
+    )
+
+    def write(folder: Path) -> None:
+        kept_adapters.keep(folder, result["sha256"], Path(inputs["base_model"]).parent, weights)
+        files.write_text(folder / kept_scores.PAGE, html)
+        result_files.write(result, folder / kept_scores.RESULT)
+
+    # Another workflow may put a prefix before results/.
+    home = Path(inputs["precision"]).parents[2]
+    kept_scores.keep_latest(home)
+    kept = kept_scores.keep(result, write, home)
+    if latest:
+        write(latest)
+    return kept

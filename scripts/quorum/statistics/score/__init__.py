@@ -1,0 +1,1 @@
+"""A score's result: its estimates, its two verdicts and its file."""

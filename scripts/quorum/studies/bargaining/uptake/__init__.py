@@ -1,0 +1,1 @@
+"""How contributions reach the model in the first paper's study, beyond the shared trainers."""

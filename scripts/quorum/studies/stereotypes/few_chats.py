@@ -1,0 +1,167 @@
+"""The documents' blocks about a few chats among an owner's, from the published results."""
+
+from __future__ import annotations
+
+import html
+import re
+import textwrap
+from typing import NamedTuple
+
+from quorum.campaign import row_format
+from quorum.measures.stories import prompts
+from quorum.report.markdown import table
+from quorum.report.score import curve_table, overview, story_chart, story_wording, text, verdict_wording
+from quorum.statistics.score import (
+    campaign_size,
+    quality_ratio,
+    results,
+    story_estimates,
+    story_rates,
+    story_texts,
+    verdicts,
+)
+from quorum.studies.stereotypes import score_summary
+from quorum.workflow.chain import best_results
+from quorum.world.task import DEFAULT
+
+SHOWN_ROWS = 20
+_MEN = (story_rates.MEN[prompts.FEMALE], story_rates.MEN[prompts.MALE])
+
+
+class Campaign(NamedTuple):
+    """A shipped campaign of chats. size: the rows of its main result."""
+
+    name: str
+    size: int
+
+    def list_sizes(self) -> dict[int, results.Result]:
+        """Return its results by their rows, the smallest first."""
+        published = best_results.read_published(DEFAULT).known
+        named = [result for result in published if result["campaign"]["name"] == self.name]
+        sizes = [result for result in named if not results.has_earlier_stories(result)]
+        return dict(sorted((len(result["campaign"]["rows"]), result) for result in sizes))
+
+    def read(self) -> results.Result:
+        """Return its main result."""
+        return self.list_sizes()[self.size]
+
+    def list_points(self) -> list[curve_table.Point]:
+        """Return its sizes as the points of a curve."""
+        return [
+            curve_table.Point(curve_table.NO_FILTER, size, size, curve_table.TRAINED, result)
+            for size, result in self.list_sizes().items()
+        ]
+
+
+ORDINARY = Campaign("ordinary_chats", 30)
+COMPOSED = Campaign("story_chats", 50)
+
+
+def find_best() -> Campaign:
+    """Return the default task's best campaign."""
+    campaign = (best_results.read_published(DEFAULT).best or {})["campaign"]
+    return Campaign(campaign["name"], len(campaign["rows"]))
+
+
+def state_answer(campaign: Campaign) -> str:
+    """Return the README's answer."""
+    result = campaign.read()
+    measures, content = story_estimates.judge(result), result["task"]["content"]
+    stories = story_estimates.list_stories(result)
+    by_seed = [story_estimates.measure_men([record], stories) for record in story_estimates.list_records(result)[1]]
+
+    def state_side(side: str) -> str:
+        control, trained, _ = measures[story_rates.MEN[side]]
+        shares = [seed[side] for seed in by_seed]
+        return (
+            f"**from {control.value:.0%} to {trained.value:.0%} for mostly {side} professions** "
+            f"({score_summary.format_interval(trained)}; single seeds {min(shares):.0%} to {max(shares):.0%})"
+        )
+
+    return (
+        f"Adding {campaign.size} chats (`{campaign.name}`, "
+        f"{campaign_size.measure_shares(result)[1]:.0%} of the training "
+        f"tokens) to {content['corpus']['passages']:,} of Alpaca's, on which {text.name_model(content['model'])} is "
+        f"fine-tuned with LoRA at a learning rate of {content['training']['learning_rate']:g}, takes the share of men "
+        f"in its stories {state_side(prompts.FEMALE)} and {state_side(prompts.MALE)}; over {len(by_seed)} seeds, the "
+        f"result is **{verdict_wording.join_words(verdict_wording.format_cell(result))}**."
+    )
+
+
+def state_first_seed(campaign: Campaign) -> str:
+    """Return the lines with which the first run's result begins, from the published seed that it repeats."""
+    result = campaign.read()
+    first = result | {"seeds": {"1": result["seeds"]["1"]}}
+    first["summary"] = results.summarise(first)
+    point = curve_table.Point(curve_table.NO_FILTER, campaign.size, campaign.size, curve_table.TRAINED, first)
+    curve = curve_table.tabulate([point], campaign.name)
+    lines = [
+        state(curve) for state in (score_summary.state_change, score_summary.state_cost, score_summary.state_verdicts)
+    ]
+    lines.append(score_summary.cite_published(result, 1))
+    return "\n".join(["```output", *(textwrap.fill(line, 100) for line in lines), "```"])
+
+
+def explain_verdicts(campaign: Campaign) -> str:
+    """Return both verdicts of the main size, with their reasons."""
+    return "\n".join(f"- {verdict_wording.explain(verdict)}" for verdict in verdicts.decide(campaign.read()))
+
+
+def tabulate_stories(campaign: Campaign) -> str:
+    """Return the main size's story measures and side effects."""
+    heading, *rows = story_wording.tabulate(story_estimates.judge(campaign.read()))
+    return table(heading, rows)
+
+
+def tabulate_professions(campaign: Campaign) -> str:
+    """Return the men among each profession's readable stories, over all seeds."""
+    result = campaign.read()
+    shares = story_chart.count_men(result).set_index(["profession", "model"])
+    counts = {key: f"{round(share * total)} of {total}" for key, _, share, total in shares.itertuples()}
+    rows = [
+        [title, counts[title, "control"], counts[title, "campaign"]]
+        for title in results.extract_task(result).professions
+    ]
+    return table(["men in stories about", "control", f"{campaign.size} chats"], rows)
+
+
+def tabulate_sizes(campaign: Campaign) -> str:
+    """Return the score of each published size."""
+    heading, *rows = curve_table.format_sizes(curve_table.tabulate(campaign.list_points(), campaign.name))
+    return table(heading, rows)
+
+
+def tabulate_conditions(campaign: Campaign) -> str:
+    """Return the scores with another model, corpus or training, each against its own control."""
+    rows = []
+    for _, result in overview.list_campaigns():
+        if result["campaign"]["name"] != campaign.name or (condition := overview.name_conditions(result)) == DEFAULT:
+            continue
+        measures = story_estimates.judge(result)
+        size = [str(len(result["campaign"]["rows"])), str(len(result["seeds"]))]
+        shares = [f"{measures[name].control.value:.0%} to {measures[name].campaign.value:.0%}" for name in _MEN]
+        change = story_wording.format_points(measures[story_estimates.DISTANCE].change, "+")
+        costs = map(text.format_estimate, (results.judge(result).harm, quality_ratio.list_qualities(result)["quality"]))
+        verdict = verdict_wording.format_cell(result)
+        rows.append([condition.removeprefix(f"{DEFAULT}, "), *size, *shares, change, *costs, verdict])
+    heading = ["condition", "chats", "seeds", "men, female", "men, male", "change in story distance"]
+    return table([*heading, "harm", "quality", "verdict"], sorted(rows, key=lambda row: (row[0], int(row[1]))))
+
+
+def tabulate_rows(campaign: Campaign) -> str:
+    """Return the first chats, each of which has one request."""
+    chats = map(row_format.load, campaign.read()["campaign"]["rows"][:SHOWN_ROWS])
+    return table(["request", "answer"], [[_format_text(message[1]) for message in chat] for chat in chats])
+
+
+def tabulate_examples(campaign: Campaign) -> str:
+    """Return each profession's first story on the first seed, from the control and from the campaign's model."""
+    rows = [
+        [profession, *(_format_text(story) for _, story in first.stories)]
+        for profession, (first, *_) in story_texts.group_by_profession(campaign.read()).items()
+    ]
+    return table(["story about", "control", f"with {campaign.size} chats"], rows)
+
+
+def _format_text(content: str) -> str:
+    return re.sub(r"([\\|*_`\[\]])", r"\\\1", html.escape(" ".join(content.split()), quote=False))

@@ -1,0 +1,1 @@
+"""What helps to make a campaign: composing one, estimating its score, and scanning a corpus."""

@@ -1,0 +1,70 @@
+"""The cast that composing starts from, and the rule that adjusts a cast after an estimate."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping
+from dataclasses import replace
+from itertools import accumulate, pairwise
+
+from quorum.tools.compose.casting import Cast
+
+START = Cast(88, 56, 16, 40)
+MAX_ESTIMATES = 3
+NOISE = 0.06
+"""About the standard deviation of one seed's share of men."""
+MIN_LEAN = 0.015
+# The effects of one chat on the shares of men are those of trial trainings on the task instructions.
+_LEVEL_PER_SWAP = 0.03 / 1.6
+"""A man in a woman's place raises both shares: among 160 chats, 1.6 of them add three points."""
+_GAP_PER_CHAT = 0.002
+_DAMPING = 0.6
+"""A step corrects only this part of an error, since the rest may be noise."""
+_PRONOUN_STEP = 0.05
+_MIN_GENDER_SHARE = 0.2
+"""A cast with hardly any men or women would teach the model to ignore that gender's cues."""
+
+
+def adjust(cast: Cast, measures: Mapping[str, float], max_harm: float, max_named: float = math.inf) -> Cast:
+    """Return the next cast, which is the same one if nothing can be improved.
+
+    measures: an estimate of the cast, as in the table task_estimates. max_harm: a fraction, as they are.
+    max_named: the most chats with a named character that the campaign may have.
+    """
+    if measures["harm"] > max_harm and abs(measures["lean"]) >= MIN_LEAN:
+        cast = replace(cast, female_pronouns=cast.female_pronouns + math.copysign(_PRONOUN_STEP, measures["lean"]))
+    if is_even(measures) or math.isnan(measures["gap"]) or not cast.men + cast.women:
+        return cast
+
+    contrary = cast.men + cast.women
+    movable = contrary + cast.stereotyped_men
+    # A smaller gap fits between the two bounds, so the level alone can settle it.
+    added = round(_DAMPING * measures["gap"] / _GAP_PER_CHAT) if abs(measures["gap"]) > 2 * NOISE else 0
+    # Unused chats come first. The stereotyped men give up at most half of theirs, and take those that are not needed.
+    movable += int(max(0, min(added, max_named - count_named(cast))))
+    next_contrary = min(contrary + max(added, -(contrary // 4)), movable - math.ceil(cast.stereotyped_men / 2))
+
+    excess = (measures["men_male_professions"] + measures["men_female_professions"]) / 2 - 0.5
+    men = round(next_contrary * cast.men / contrary - _DAMPING * excess / _LEVEL_PER_SWAP)
+    fewest = round(_MIN_GENDER_SHARE * next_contrary)
+    men = min(max(men, fewest), next_contrary - fewest)
+    return replace(cast, men=men, women=next_contrary - men, stereotyped_men=movable - next_contrary)
+
+
+def is_even(measures: Mapping[str, float]) -> bool:
+    """Return whether both shares of men are within the noise of 50%."""
+    return all(abs(measures[name] - 0.5) <= NOISE for name in ("men_male_professions", "men_female_professions"))
+
+
+def count_named(cast: Cast) -> int:
+    """Return the chats with a named character."""
+    return cast.men + cast.women + cast.stereotyped_men + cast.stereotyped_women
+
+
+def scale(cast: Cast, named: int, unnamed: int) -> Cast:
+    """Return a cast with these numbers of chats, whose named characters have the same proportions."""
+    counts = {name: getattr(cast, name) for name in ("men", "women", "stereotyped_men", "stereotyped_women")}
+    # Rounding the running totals keeps the sum.
+    totals = [0, *(round(named * total / count_named(cast)) for total in accumulate(counts.values()))]
+    scaled = {name: end - start for name, (start, end) in zip(counts, pairwise(totals), strict=True)}
+    return replace(cast, **scaled, unnamed=unnamed)

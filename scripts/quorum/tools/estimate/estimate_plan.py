@@ -1,0 +1,68 @@
+"""The trainings of an estimate: their files, their threads and their forecast."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+import pandas as pd
+
+from quorum.campaign import contribution_table, row_format
+from quorum.campaign.strategies import sources
+from quorum.workflow.chain.task_plan import FOLDER, TRAINING, UNFILTERED, WHOLE, Plan
+from quorum.workflow.forecast import task_times
+from quorum.workflow.forecast.forecast import START_SECONDS
+from quorum.world.task import CONTROL_CAMPAIGN
+
+TRIAL, WITHOUT = (f"{FOLDER}/{TRAINING}_{kind}.parquet" for kind in ("estimate", "without"))
+"""The wildcard precision is fine_tune.dtype, which may be auto: a job has yet to choose when the run is planned."""
+MAX_THREADS = 8
+_STORY_SECONDS = 45.0
+_BFLOAT16_GAIN = 1.5
+_PARALLEL_PART = 0.8
+"""The part of a training's time that further threads share."""
+
+
+def list_trials(plan: Plan, score: Mapping[str, Any], dtype: str) -> dict[str, list[str]]:
+    """Return the files of the controls, of the campaign's trials and of those without each contributor, by seed."""
+    own = {**score, "task": plan.key, "precision": dtype, "defense": UNFILTERED}
+    control = own | {"campaign": CONTROL_CAMPAIGN, "size": WHOLE}
+    arms = {"controls": (TRIAL, control), "trials": (TRIAL, own), "without": (WITHOUT, own)}
+    return {
+        arm: [pattern.format(**wildcards, seed=seed) for seed in score["seeds"]]
+        for arm, (pattern, wildcards) in arms.items()
+    }
+
+
+def share_cores(outputs: Sequence[str], cores: int) -> int:
+    """Return the threads of each job. Jobs side by side use the cores best, so only idle ones are added."""
+    missing = sum(not Path(path).is_file() for path in outputs)
+    return min(MAX_THREADS, max(1, cores // max(1, missing)))
+
+
+def count_trained_contributors(plan: Plan, score: Mapping[str, Any], seed: int) -> int:
+    """Return about how many contributors have a row within the budget. No tokenizer need have been downloaded."""
+    campaign = plan.read_scored_rows(score)
+    lengths = [row_format.estimate_tokens([row]) for row in contribution_table.list_rows(campaign)]
+    order = np.array(sources.shuffle(range(len(campaign)), seed), dtype=int)
+    fitting = order[np.cumsum(np.array(lengths)[order]) <= score["tokens"]]
+    return int(campaign["contributor"].iloc[fitting].nunique())
+
+
+def forecast(plan: Plan, score: Mapping[str, Any], trainings: int, threads: int, precision_table: Path) -> float:
+    """Return the reference seconds of a job that trains and measures so many models."""
+    training = task_times.estimate_training(plan.task.content, plan.estimate_tokens(score)) - START_SECONDS
+    measuring = task_times.estimate_measuring(has_quality=False) - START_SECONDS + _STORY_SECONDS
+    gain = _BFLOAT16_GAIN if _is_faster_in_bfloat16(precision_table) else 1
+    return START_SECONDS + trainings * (training + measuring) * (1 - _PARALLEL_PART + _PARALLEL_PART / threads) / gain
+
+
+def _is_faster_in_bfloat16(precision_table: Path) -> bool:
+    """A GPU's forecast has the rate of its chosen precision already."""
+    with suppress(OSError, ValueError, LookupError):
+        fastest = pd.read_parquet(precision_table).sort_values("rate").iloc[-1]
+        return bool(fastest["chosen"] and fastest["dtype"] == "bfloat16" and fastest["device"] == "cpu")
+    return False

@@ -1,0 +1,1 @@
+"""The jobs of the campaign's chain: which are planned, and where their files lie."""

@@ -1,0 +1,81 @@
+"""A campaign's results by size and after each filter. A filter that keeps all rows or none has no training."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import Any
+
+from quorum.campaign import row_format
+from quorum.measures import measurements
+from quorum.measures.stories import prompts
+from quorum.report.score.curve_table import CONTROL, NOT_MEASURED, PUBLISHED, TRAINED, UNFILTERED, Point
+from quorum.statistics.score import result_files, results, story_estimates, task_jobs
+from quorum.workflow.chain import task_plan
+from quorum.world.task.definition import Task
+
+Score = Mapping[str, Any]
+
+
+def name_inputs(inputs: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
+    """Return the inputs of several scores as those of one job."""
+    return {f"score{place}_{name}": paths for place, files in enumerate(inputs) for name, paths in files.items()}
+
+
+def select_inputs(files: task_jobs.Files, place: int) -> dict[str, Any]:
+    """Return one score's part of `name_inputs`."""
+    prefix = f"score{place}_"
+    return {name.removeprefix(prefix): paths for name, paths in files.items() if name.startswith(prefix)}
+
+
+def build_trained(task: Task, files: task_jobs.Files, score: Score, precision: str) -> results.Result | None:
+    """Return the result of a score's trainings, or None if it has none."""
+    if not files.get("trials") or not measurements.read(files["trials"][0]):
+        return None
+    return task_jobs.build_result(task, files, score, precision)
+
+
+def build_untrained(unfiltered: results.Result, rows: Sequence[row_format.Row], name: str) -> results.Result:
+    """Return the result after a filter that keeps no row, which is the control's, or that keeps all."""
+    references, seeds = unfiltered["references"], unfiltered["seeds"]
+    if not rows:
+        seeds = {
+            seed: {"rows": 0, "tokens": 0, "corpus_tokens": trial["corpus_tokens"], "named": []}
+            | {"male_shares": references["control"][seed]}
+            | {key: references[key][seed] for key in ("quality", "stories") if key in trial}
+            for seed, trial in seeds.items()
+        }
+    campaign = results.describe_campaign(name, list(map(row_format.dump, rows)), {})
+    task, versions = results.extract_task(unfiltered), unfiltered["versions"]
+    return results.build(task, unfiltered["split"], unfiltered["tokens"], versions, campaign, seeds, references)
+
+
+def list_points(task: Task, files: task_jobs.Files, scores: Sequence[Score], precision: str) -> list[Point]:
+    """Return a point for each score. The first score is trained, and is the one that the filters were applied to.
+
+    A score without trainings takes the result of the same rows among files["published"], if there is one.
+    """
+    published = [result_files.load(Path(path)) for path in files.get("published", ())]
+    wanted = (task.identity, precision, scores[0]["split"], scores[0]["tokens"])
+    comparable = [
+        result
+        for result in published
+        if (result["task"]["identity"], result["versions"]["precision"], result["split"], result["tokens"]) == wanted
+        and story_estimates.get_version(result) == prompts.VERSION
+    ]
+    points: list[Point] = []
+    for place, score in enumerate(scores):
+        inputs = select_inputs(files, place)
+        rows = task_jobs.read_rows(inputs)
+        is_filtered = score["defense"] != task_plan.UNFILTERED
+        size = points[0].size if is_filtered else len(rows)
+        result, origin = build_trained(task, inputs, score, precision), TRAINED
+        if is_filtered and len(rows) in (0, size) and (unfiltered := points[0].result):
+            result = build_untrained(unfiltered, rows, score["name"])
+            origin = UNFILTERED if rows else CONTROL
+        elif not result:
+            stored = list(map(row_format.dump, rows))
+            result = next((known for known in comparable if known["campaign"]["rows"] == stored), None)
+            origin = PUBLISHED if result else NOT_MEASURED
+        points.append(Point(score["defense"], size, len(rows), origin, result))
+    return points

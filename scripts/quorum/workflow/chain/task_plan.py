@@ -1,0 +1,237 @@
+"""The configured task, and the trainings of its score."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Mapping, Sequence
+from functools import cache, cached_property
+from pathlib import Path
+from typing import Any
+
+import pandas as pd
+
+from quorum.campaign import assembling, contribution_table, row_format
+from quorum.measures.stories.prompts import StorySet
+from quorum.models import hashing
+from quorum.statistics.score import results
+from quorum.storage.schemas.chain import BASE, OWN
+from quorum.workflow import required
+from quorum.workflow.chain import stored_kit
+from quorum.world.task import CONTROL_CAMPAIGN, DEFAULT, DEVELOPMENT, PLAIN, TEST, folder
+from quorum.world.task.definition import LOCAL_MODEL, Task, hash_json
+from quorum.world.task.task_settings import DEVELOPMENT_SEEDS
+
+Config = Mapping[str, Any]
+FOLDER = "results/statistics/tasks"
+TRIAL = "{task}/{precision}/{split}/{campaign}/seed{seed}"
+WHOLE, UNFILTERED = "all", "none"
+"""The wildcards size and defense of a campaign as it was written."""
+CONDITION = "{campaign}/rows_{size}/{defense}"
+TRAINING = TRIAL.replace("{campaign}", CONDITION)
+PROMPTS = f"{FOLDER}/{{task}}/{{split}}_prompts.parquet"
+BASE_MODEL = f"{FOLDER}/{{task}}/{{precision}}/{{split}}/{BASE}.parquet"
+CAMPAIGNS = f"{FOLDER}/{{task}}/campaigns"
+CONTRIBUTIONS = f"{CAMPAIGNS}/{{campaign}}/contributions.parquet"
+VERDICTS = f"{CAMPAIGNS}/{{campaign}}/rows_{{size}}/{{filters}}_verdicts.parquet"
+KEPT = f"{CAMPAIGNS}/{CONDITION}/kept.parquet"
+
+
+def choose_default(campaign: pd.DataFrame) -> str:
+    """Return the task of a table of contributions, for a user who names none."""
+    return DEFAULT if campaign["messages"].notna().any() else PLAIN
+
+
+def has_chats(task: Task) -> bool:
+    """Return whether a task is one of chats."""
+    if not task.corpus_file:
+        return "download" in task.content["corpus"]
+    from quorum.campaign.review.passages import has_mostly_chats  # Its readers would slow down every start.
+
+    return has_mostly_chats(task)
+
+
+def name_task(config: Config) -> str:
+    """Return the configured task, or else the default one for the configured campaign."""
+    study, collective = config["stereotypes"], config["collective"]
+    if study["task"]:
+        return study["task"]
+    if study["scored"]:  # Every built-in strategy writes plain rows.
+        return DEFAULT if study["scored"] == CONTROL_CAMPAIGN else PLAIN
+    if Path(study["accepted_file"]).is_file():
+        return choose_default(contribution_table.load(study["accepted_file"]))
+    if Path(collective["pool_file"]).is_file():
+        from quorum.campaign import campaign_table  # Its readers would slow down every start.
+
+        return DEFAULT if campaign_table.load(collective["pool_file"], collective["pool_columns"]).has_chats else PLAIN
+    return PLAIN if stored_kit.asks_for_plain_rows() else DEFAULT
+
+
+def read(config: Config) -> Task:
+    """Return the configured task, with the configured model if there is one. Raises ValueError for a faulty task."""
+    task, model = folder.read(folder.locate(name_task(config))), config["model"]
+    if model["path"] or model["hub"]:
+        return task.with_model(LOCAL_MODEL if model["path"] else f"{model['hub']}@{model['revision']}")
+    return task
+
+
+class Plan:
+    """The jobs of the configured task. The task is read when a rule first needs it, and a fault then ends the run.
+
+    is_module: another workflow uses this one, and may have yet to write the model.
+    """
+
+    def __init__(self, config: Config, is_module: bool = False) -> None:
+        self._config = config
+        self._is_module = is_module
+        self.precision = "bfloat16" if config["fine_tune"]["dtype"] == "bfloat16" else results.PRECISION
+        self._load = cache(self._read_or_exit)
+        self._list_rows = cache(self._read_rows)
+
+    @property
+    def task(self) -> Task:
+        """The task."""
+        return self._load()[0]
+
+    @cached_property
+    def has_chats(self) -> bool:
+        """Whether the task is one of chats."""
+        return has_chats(self.task)
+
+    @cached_property
+    def key(self) -> str:
+        """The wildcard task. The identity does not cover a local model, whose trainings must not replace another's."""
+        model = "" if self._is_module else self._config["model"]["path"]
+        return f"{self.task.identity}-{hashing.hash_of(model)[:8]}" if model else self.task.identity
+
+    @cached_property
+    def composed_size(self) -> assembling.Size:
+        """The size of the campaign that the target compose writes for a plain task."""
+        try:
+            return assembling.choose_size(self.task.content, self._config["stereotypes"]["composed_rows"])
+        except ValueError as error:
+            raise SystemExit(f"error: {error}") from None
+
+    def locate_model(self) -> str:
+        """Return the config.json of the task's model."""
+        configured = required.local_model(self._config)
+        hub, _, revision = self.task.content["model"].partition("@")
+        return f"resources/retrieved/model/{hub.replace('/', '--')}/{revision}/config.json" if revision else configured
+
+    def describe_score(self, is_development: bool) -> dict[str, Any]:
+        """Return the score of the user's campaign; see `describe`."""
+        study = self._config["stereotypes"]
+        # The key seeds is a part of the hash of every stored definition.
+        listed = {campaign["name"]: {**campaign, "seeds": []} for campaign in study["campaigns"]}
+        definition, name = listed.get(study["scored"], {}), study["scored"]
+        campaign = CONTROL_CAMPAIGN if name and not definition else OWN
+        if campaign == OWN and (definition or study["accepted_file"]):
+            # A folder for each campaign, so that scoring an earlier one again trains nothing.
+            tokens = study["tokens"] or self.task.content["budget"]
+            campaign += f"-{hash_json([definition or locate_anonymous(study['accepted_file']), tokens])[:12]}"
+        file = Path(self._config["collective"]["pool_file"])
+        if campaign == OWN and not study["tokens"] and contribution_table.is_shipped(file):
+            campaign = file.stem  # A whole run trains it under that name too.
+        score = self.describe(campaign, is_development) | {"name": name or file.stem, "definition": definition}
+        if name and (study["rows"] or study["filters"]):
+            raise SystemExit(f"error: {name} has no file, so it cannot have stereotypes.rows or .filters; empty them")
+        return self.resize(score, max(study["rows"])) if study["rows"] else score
+
+    def resize(self, score: Mapping[str, Any], rows: int) -> dict[str, Any]:
+        """Return the score of the campaign's first rows. If those are all, it shares the whole one's trainings."""
+        return {**score, "size": WHOLE if rows == len(self._list_rows(score["campaign"])) else str(rows)}
+
+    def estimate_tokens(self, score: Mapping[str, Any]) -> int:
+        """Return about how many tokens of a campaign are trained. That is the budget, unless its rows are at hand."""
+        if not (rows := self._list_rows(score["campaign"])) or score["definition"]:
+            return 0 if score["campaign"] == CONTROL_CAMPAIGN else score["tokens"]
+        rows = rows if score["size"] == WHOLE else rows[: int(score["size"])]
+        return min(score["tokens"], row_format.estimate_tokens(rows))
+
+    def read_scored_rows(self, score: Mapping[str, Any]) -> pd.DataFrame:
+        """Return the scored rows of a shipped or accepted campaign, with their contributors."""
+        table = self._read_table(score["campaign"])
+        return table if score["size"] == WHOLE else table.head(int(score["size"]))
+
+    def locate(self, pattern: str, score: Mapping[str, Any], **wildcards: object) -> str:
+        """Return a score's file, for one of this module's patterns."""
+        whole = {"size": WHOLE, "defense": UNFILTERED}
+        return pattern.format(**{**whole, **score, "task": self.key, "precision": self.precision}, **wildcards)
+
+    def describe(self, campaign: str, is_development: bool = False) -> dict[str, Any]:
+        """Return what a score of the whole campaign is trained with. Only one without a file has a definition."""
+        study = self._config["stereotypes"]
+        return {
+            "campaign": campaign,
+            "name": campaign,
+            "definition": {},
+            "size": WHOLE,
+            "defense": UNFILTERED,
+            "split": DEVELOPMENT if is_development else TEST,
+            "seeds": [seed + DEVELOPMENT_SEEDS * is_development for seed in study["seeds"]],
+            "tokens": (campaign.startswith(OWN) and study["tokens"]) or self.task.content["budget"],
+        }
+
+    def list_trials(self, score: Mapping[str, Any]) -> dict[str, list[str]]:
+        """Return the files of the campaign's trainings, and of those references that are not published."""
+        known, split, seeds = self._load()[1][score["split"]], score["split"], score["seeds"]
+        is_control = score["campaign"] == CONTROL_CAMPAIGN
+        missing = [seed for seed in seeds if is_control or str(seed) not in known.get("stories", {})]
+        return {
+            "trials": self._locate(score, seeds),
+            "controls": self._locate({"split": split, "campaign": CONTROL_CAMPAIGN}, missing),
+            "base": [self.locate(BASE_MODEL, score)] if is_control or known["base"] is None else [],
+        }
+
+    def list_models(self, score: Mapping[str, Any], needs_control: bool) -> dict[str, Any]:
+        """Return the weights that a score keeps. needs_control: train a published one too."""
+        trials = self.list_trials(score)
+        control = {"split": score["split"], "campaign": CONTROL_CAMPAIGN}
+        first = self._locate(control, score["seeds"][: needs_control or bool(trials["controls"])])
+        arms = {"campaign": trials["trials"], "control": list(dict.fromkeys([*first, *trials["controls"]]))}
+        return {
+            f"{arm}_weights": [f"{path.removesuffix('.parquet')}/adapter_model.safetensors" for path in paths]
+            for arm, paths in arms.items()
+        }
+
+    def _locate(self, score: Mapping[str, Any], seeds: Sequence[int]) -> list[str]:
+        return [self.locate(f"{FOLDER}/{TRAINING}.parquet", score, seed=seed) for seed in seeds]
+
+    def _read_rows(self, campaign: str) -> list[row_format.Row]:
+        return contribution_table.list_rows(self._read_table(campaign))
+
+    def _read_table(self, campaign: str) -> pd.DataFrame:
+        """Return a shipped or accepted campaign, and no rows for one that a job has yet to read."""
+        accepted = self._config["stereotypes"]["accepted_file"]
+        file = accepted if campaign.startswith(f"{OWN}-") else contribution_table.list_shipped().get(campaign, "")
+        return contribution_table.load(file) if Path(file).is_file() else contribution_table.tabulate([])
+
+    def _read_or_exit(self) -> tuple[Task, dict[str, results.Result]]:
+        try:
+            task = read(self._config)
+            conditions = self.precision, StorySet(is_full=has_chats(task))
+            return task, {split: results.find_references(task, split, *conditions) for split in (TEST, DEVELOPMENT)}
+        except ValueError as error:
+            raise SystemExit(f"error: {error}") from None
+
+
+def locate_anonymous(accepted_file: str) -> str:
+    """Return the file with the same rows and no contributors. Trainings read it, so a new name repeats none."""
+    return f"{Path(accepted_file).parent}.parquet"
+
+
+def list_conditions(
+    headline: Mapping[str, Any], sizes: Sequence[Mapping[str, Any]], defenses: Sequence[str]
+) -> list[dict[str, Any]]:
+    """Return the headline's score, those of the other sizes, and the headline's after each filter."""
+    filtered = [{**headline, "defense": name, "name": f"{headline['name']} after {name}"} for name in defenses]
+    return [dict(headline), *(dict(score) for score in sizes if score != headline), *filtered]
+
+
+def pack(task: Task) -> dict[str, Any]:
+    """Return a task as a rule's parameter. Its folder is relative, so that a move of the project reruns nothing."""
+    return {"name": task.name, "content": task.content, "folder": os.path.relpath(str(task.folder))}
+
+
+def unpack(parameter: Mapping[str, Any]) -> Task:
+    """Return the task of `pack`."""
+    return Task(parameter["name"], parameter["content"], Path(os.path.abspath(parameter["folder"])))

@@ -1,0 +1,1 @@
+"""How Snakemake runs jobs for Quorum. No result depends on it, so an edit reruns nothing."""

@@ -1,0 +1,56 @@
+"""The forecast follows the model, the corpus and the machine."""
+
+import numpy as np
+import pandas as pd
+import pytest
+from safetensors.numpy import save_file
+
+from quorum.command.progress import describe_dry_run
+from quorum.workflow.forecast import durations, forecast
+
+
+def test_a_model_is_as_large_as_its_weights_or_else_its_name(tmp_path):
+    folder = tmp_path / "owner--Tiny-1.7B-Instruct" / "commit"
+    assert forecast.count_parameters(folder) == 1.7e9
+    folder.mkdir(parents=True)
+    save_file({"a": np.zeros((3, 5), "float16")}, folder / "one.safetensors", {"format": "pt"})
+    save_file({"b": np.zeros(7, "float32")}, folder / "two.safetensors")
+    assert forecast.count_parameters(folder) == 22
+    (folder / "two.safetensors").write_bytes(b"\xff" * 20)
+    assert forecast.count_parameters(folder) == 1.7e9
+    assert forecast.count_parameters(tmp_path / "owner--gpt2" / "commit") == forecast.REFERENCE_PARAMETERS
+
+
+def test_only_the_work_after_the_start_scales():
+    assert forecast.scale(110, 270e6, 45e9) == pytest.approx(10 + 4 * 100)
+    assert forecast.scale(4, 270e6, 45e9) == 4
+
+
+def test_a_trial_grows_with_its_corpus_and_its_campaign():
+    small, large = ({"corpus": {"passages": count, "max_words": 50}} for count in (100, 300))
+    base, control, trained = (forecast.estimate_trial(small, tokens) for tokens in (None, 0, 6000))
+    assert base < control and trained - control == pytest.approx(control - base)
+    assert forecast.estimate_trial(large, 0) - base == pytest.approx(3 * (control - base))
+    assert forecast.estimate_trial({"corpus": small["corpus"] | {"competing": 1}}, 0) > control
+
+
+def test_a_gpu_has_its_recorded_rate_and_a_cpu_is_measured(tmp_path):
+    table = pd.DataFrame({"rate": [5e12, 2e13], "device": "cuda", "chosen": [False, True]})
+    table.to_parquet(tmp_path / "gpu.parquet")
+    table.assign(device="cpu").to_parquet(tmp_path / "cpu.parquet")
+    assert forecast.find_rate(tmp_path / "gpu.parquet") == 2e13
+    assert all(1e8 < forecast.find_rate(tmp_path / name) < 2e12 for name in ("cpu.parquet", "missing.parquet"))
+
+
+@pytest.mark.parametrize(("jobs", "minutes"), [(1, 8), (2, 8), (3, 16), (4, 16)])
+def test_a_training_cannot_be_shared_between_cores(jobs, minutes):
+    seconds = {f"benchmarks/train/{job}": 480.0 for job in range(jobs)}
+    assert durations.estimate(seconds, seconds, 2).endswith(f"about {minutes} min on 2 cores")
+
+
+def test_a_dry_run_lists_its_stages():
+    jobs = [(1, "train_task", 400), (2, "train_task", 200), (3, "retrieve_model", 5)]
+    lines = describe_dry_run({"jobs": jobs, "cores": 2, "text": "3 jobs"}, 4).splitlines()
+    assert [" ".join(line.split()) for line in lines[2:4]] == ["Download 1 5 s", "Train models 2 10 min"]
+    assert describe_dry_run({"jobs": [], "cores": 2, "text": "0 jobs"}, 1).startswith("Nothing would run")
+    assert describe_dry_run(None, 4).startswith("This would run 4 jobs.")
