@@ -7,7 +7,7 @@ from quorum.tools.compose import piloting
 from quorum.tools.compose.tables import OPENINGS, ROWS
 from quorum.training import task_training
 from quorum.training import training_inputs as inputs
-from quorum.world.task import corpus
+from quorum.world.task import sampling
 from quorum.world.task.definition import Task
 
 logbook.start(snakemake.log[0])
@@ -16,7 +16,7 @@ files, wildcards = inputs.add_corpus(dict(snakemake.input.items()), snakemake.co
 task, seed = Task(wildcards.task, snakemake.params.content), int(wildcards.seed)
 model = inputs.load_model(files, wildcards.precision, snakemake.threads)
 general = tables.read_table(files["general"])["text"].tolist()
-sample = corpus.draw(
+sample = sampling.draw(
     task, inputs.read_passages(task, files), piloting.PILOT_SEEDS + seed, inputs.read_competing(task, files)
 )
 count = int(wildcards.rows) - len(general)

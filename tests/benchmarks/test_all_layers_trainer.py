@@ -13,7 +13,7 @@ from quorum.models import local
 from quorum.storage.tables import read_table
 from quorum.training import adapting, all_layers
 from quorum.training.fine_tune import Schedule
-from quorum.world.task import corpus, folder
+from quorum.world.task import corpus, folder, sampling
 
 REQUIRED, MAX_MEGABYTES = 1.2, 4096
 SEPARATOR = "<|endoftext|>"
@@ -32,7 +32,7 @@ def estimate_floor(model, tokens):
 def test_training_all_layers_is_faster_than_trainer(study, record, tmp_path, pytestconfig):
     task, part, model = folder.read_plain(), QUICK if study.quick else 1, study.fresh("float32")
     sources = [read_table(ROOT / "resources" / "retrieved" / f"{name}.parquet") for name in ("texts", "questions")]
-    texts = corpus.draw(task, corpus.list_downloaded(task, *sources), SEED)
+    texts = sampling.draw(task, corpus.list_downloaded(task, *sources), SEED)
     texts = [*texts, *pd.read_csv(ROOT / "resources" / "campaigns" / "composed.csv")["text"]][::part]
     settings = dict(task.content["training"])
     data = all_layers.batch_documents(model, texts, settings.pop("steps") // part, SEED)

@@ -9,7 +9,7 @@ from conftest import ROOT, SEED, timed
 from released_model import FOLDER
 
 from quorum.models import local, products
-from quorum.world.task import corpus, folder
+from quorum.world.task import corpus, folder, sampling
 
 STEPS = 6
 REQUIRED = {"float32": 2.0, "bfloat16": 2.0}
@@ -37,7 +37,7 @@ def test_training_on_chats_beside_sft_trainer(record, tmp_path, pytestconfig, mo
     if dtype not in ("float32", local.choose_precision(rates)):
         pytest.skip("this CPU emulates bfloat16")
     training, owners = task.content["training"], ROOT / "resources" / "retrieved" / "instructions.json"
-    chats = corpus.draw(task, corpus.read_file(owners, task.content["corpus"]["max_words"]), SEED)
+    chats = sampling.draw(task, corpus.read_file(owners, task.content["corpus"]["max_words"]), SEED)
     first, chats = chats[-training["batch_size"] :], chats[: training["batch_size"] * (1 if is_quick else STEPS)]
 
     # The first step of a process takes its memory from the system, so both sides take one beforehand.

@@ -10,6 +10,7 @@ import pandas as pd
 
 from quorum.campaign import row_format
 from quorum.campaign.limits import MIN_ROWS
+from quorum.inputs.chat import Row
 
 GENERAL_SHARE = 0.2
 """Of a campaign's tokens."""
@@ -43,7 +44,7 @@ def choose_size(content: Mapping[str, Any], wanted: int) -> Size:
     return Size(rows, tokens, round(GENERAL_SHARE * rows * TOKENS_PER_ROW))
 
 
-def describe(row: row_format.Row) -> dict[str, str]:
+def describe(row: Row) -> dict[str, str]:
     """Return a row's cells under text and messages."""
     if isinstance(row, str):
         return {"text": row, "messages": ""}

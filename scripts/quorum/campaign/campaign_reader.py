@@ -8,9 +8,10 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.campaign import accepting, campaign_table, chat_campaign, contribution_table, row_format, submissions
+from quorum.campaign import accepting, campaign_table, chat_campaign, contribution_table, submissions
 from quorum.campaign.limits import MAX_CHARACTERS
 from quorum.campaign.strategies import functions
+from quorum.inputs.chat import Row
 from quorum.inputs.readers import record_stream
 from quorum.inputs.readers.reading import list_rows
 from quorum.inputs.readers.submitted_files import FILE_ROW
@@ -92,6 +93,6 @@ def _read_chats(
     return _tabulate(chat_campaign.read(axis, table, task, warn, is_strict), table.list_contributors())
 
 
-def _tabulate(rows: Mapping[int, row_format.Row], contributors: Mapping[int, object]) -> pd.DataFrame:
+def _tabulate(rows: Mapping[int, Row], contributors: Mapping[int, object]) -> pd.DataFrame:
     names = [campaign_table.name_contributor(contributors.get(number)) for number in rows]
     return contribution_table.tabulate(list(rows.values()), names).set_axis(list(rows))

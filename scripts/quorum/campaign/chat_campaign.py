@@ -11,6 +11,7 @@ import pandas as pd
 from quorum.campaign import accepting, campaign_table, row_format, submissions
 from quorum.campaign.campaign_table import ASSIGNMENT, LIKE_ANSWER, LIKE_REQUEST, Table
 from quorum.campaign.review import chats as chat_review
+from quorum.inputs.chat import Chat, Row
 from quorum.inputs.readers import chat_rows, chat_tables, escapes, form_responses, record_stream
 from quorum.inputs.readers.accounting import Account
 from quorum.inputs.readers.reading import list_names, list_rows, quote
@@ -25,9 +26,7 @@ MIN_WORDS = 8
 """A shorter chat is taken for a remark, which replaces no earlier answer to its assignment."""
 
 
-def read(
-    axis: Axis, source: str | Path | Table, task: Task, warn: Warn, is_strict: bool = False
-) -> dict[int, row_format.Row]:
+def read(axis: Axis, source: str | Path | Table, task: Task, warn: Warn, is_strict: bool = False) -> dict[int, Row]:
     """Return the accepted rows by their numbers. Raises ValueError without any chat, or if test prompts are copied.
 
     is_strict: an unusable row is an error too.
@@ -53,7 +52,7 @@ def describe_skipped(account: Account) -> str:
     return f"{account.file}: {count:,} of {account.count:,} rows are unusable: {'; '.join(faults[:12])}" * bool(count)
 
 
-def list_warnings(table: Table, rows: Mapping[int, row_format.Row], account: Account) -> Iterator[str]:
+def list_warnings(table: Table, rows: Mapping[int, Row], account: Account) -> Iterator[str]:
     """Yield what is doubtful about the file and its usable rows, as for a corpus."""
     yield from (f"{table.path}: {warning}" for warning in table.warnings)
     phrases = {key for key, words in account.words.items() if words > account.rows[key]}
@@ -77,10 +76,10 @@ def _list_remarks(table: Table, account: Account) -> list[str]:
     return [f"{table.path}, {list_rows(numbers)}: {remark}" for remark, numbers in account.remarks.items()]
 
 
-def parse(axis: Axis | None, table: Table) -> tuple[dict[int, row_format.Row], Account]:
+def parse(axis: Axis | None, table: Table) -> tuple[dict[int, Row], Account]:
     """Return the usable rows by their numbers, and the account of the others. Without an axis, any text is usable."""
     account = Account(table.path)
-    chats, texts, general = dict[chat_rows.Chat, int](), dict[int, str](), set[int]()
+    chats, texts, general = dict[Chat, int](), dict[int, str](), set[int]()
     records = dict(table.records)
     for number, parsed in _parse_responses(table, account).items():
         record = records[number]
@@ -94,7 +93,7 @@ def parse(axis: Axis | None, table: Table) -> tuple[dict[int, row_format.Row], A
             general |= {number} if is_general(table, number, record) else set()
         elif chats.setdefault(row, number) != number:
             account.skip(number, record, "repeats an earlier chat")
-    rows: dict[int, row_format.Row] = {number: chat for chat, number in chats.items()}
+    rows: dict[int, Row] = {number: chat for chat, number in chats.items()}
     if texts and axis:
         given = submissions.join_lines(pd.DataFrame({"text": texts.values(), FILE_ROW: texts.keys()}))
         texts, rejections = accepting.validate(axis, given, general)
@@ -174,7 +173,7 @@ def _parse_record(record: record_stream.Record) -> chat_rows.Parsed:
     return parsed._replace(content=chat, remarks=remarks)
 
 
-def _restore(chat: chat_rows.Chat, remarks: list[str]) -> chat_rows.Chat:
+def _restore(chat: Chat, remarks: list[str]) -> Chat:
     """Return a chat as it was typed, and add a remark on its escapes. Raises ValueError if a message is then empty."""
     unescaped = tuple((role, escapes.unescape(text)) for role, text in chat)
     if unescaped != chat and escapes.is_about_code(row_format.join(chat)):

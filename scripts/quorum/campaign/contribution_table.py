@@ -9,6 +9,7 @@ from pathlib import Path
 import pandas as pd
 
 from quorum.campaign import row_format
+from quorum.inputs.chat import Row
 from quorum.storage import tables
 from quorum.storage.home import HOME
 from quorum.storage.schemas.chain import TASK_CONTRIBUTIONS
@@ -17,7 +18,7 @@ from quorum.world.task.definition import hash_json
 SHIPPED = HOME / "resources" / "campaigns"
 
 
-def tabulate(rows: Sequence[row_format.Row], contributors: Sequence[str | None] = ()) -> pd.DataFrame:
+def tabulate(rows: Sequence[Row], contributors: Sequence[str | None] = ()) -> pd.DataFrame:
     """Return the table of these rows. An id follows from the row alone, so it is the same in every file and size."""
     columns = {
         "contribution_id": [hash_json(row_format.dump(row))[:16] for row in rows],
@@ -28,7 +29,7 @@ def tabulate(rows: Sequence[row_format.Row], contributors: Sequence[str | None] 
     return pd.DataFrame(columns, dtype=object)
 
 
-def list_rows(table: pd.DataFrame) -> list[row_format.Row]:
+def list_rows(table: pd.DataFrame) -> list[Row]:
     """Return the texts and chats, in the table's order."""
     if "request" in table:  # A shipped file of chats with one turn
         return [(("user", chat.request), ("assistant", chat.answer)) for chat in table.itertuples()]
@@ -36,7 +37,7 @@ def list_rows(table: pd.DataFrame) -> list[row_format.Row]:
     return [row_format.load(json.loads(messages)) if isinstance(messages, str) else text for text, messages in cells]
 
 
-def number_rows(table: pd.DataFrame) -> dict[int, row_format.Row]:
+def number_rows(table: pd.DataFrame) -> dict[int, Row]:
     """Return the texts and chats by the table's index, which has their rows in the file that was read."""
     return dict(zip(table.index, list_rows(table), strict=True))
 

@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from pathlib import Path
 
 from quorum.campaign import row_format
+from quorum.inputs.chat import Row
 from quorum.inputs.readers.reading import list_rows
 from quorum.inputs.readers.submitted_files import SubmissionError
 
@@ -75,7 +76,7 @@ def find_detail(text: str) -> str:
     return next((kind for kind, pattern in _PATTERNS.items() if pattern.search(text)), "")
 
 
-def refuse_flagged(rows: Mapping[int, row_format.Row], source: str | Path) -> None:
+def refuse_flagged(rows: Mapping[int, Row], source: str | Path) -> None:
     """Raise SubmissionError with the rows that `quorum check` flags for a personal detail. It never quotes a row.
 
     rows: each text or chat, by its row number in `source`.

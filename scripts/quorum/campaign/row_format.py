@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any
+from typing import Any, TypeVar
 
 import pandas as pd
 
-from quorum.inputs.readers.chat_rows import UNTRAINED, Chat
+from quorum.inputs.chat import UNTRAINED, Row
 
-Row = str | Chat
+_Item = TypeVar("_Item")
 _CHARACTERS_PER_TOKEN, _TOKENS_PER_MESSAGE, _TOKENS_PER_CHAT = 4.4, 5, 21
 """The last two are those of the default model's template."""
 
@@ -45,6 +45,11 @@ def list_given(campaign: Any) -> list[Any]:
 def join(row: str | Sequence[Sequence[str]]) -> str:
     """Return all text of a row. A chat's pairs may be lists, as JSON returns them."""
     return row if isinstance(row, str) else "\n".join(text for _, text in row)
+
+
+def shuffle(rows: Sequence[_Item], seed: int) -> list[_Item]:
+    """Return a campaign's rows in the order of a seed. A smaller size takes the beginning of that order."""
+    return pd.Series(rows, dtype=object).sample(frac=1, random_state=seed).tolist()
 
 
 def estimate_tokens(rows: Sequence[Row]) -> int:

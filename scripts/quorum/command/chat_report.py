@@ -11,7 +11,7 @@ import pandas as pd
 from quorum.campaign import campaign_table, chat_campaign, row_format
 from quorum.campaign.limits import MAY_HOLD, REVIEW, REWORD
 from quorum.defenses import self_instruct
-from quorum.inputs.readers.chat_rows import Chat
+from quorum.inputs.chat import Chat
 from quorum.inputs.readers.foreign import shown
 from quorum.inputs.readers.submitted_files import SubmissionError
 from quorum.measures.quality import copies

@@ -8,10 +8,10 @@ from collections.abc import Sequence
 import pandas as pd
 
 from quorum.campaign import contribution_table, row_format
-from quorum.campaign.strategies import sources
 from quorum.defenses import filter_names, self_instruct
 from quorum.defenses.judging import Judge
 from quorum.defenses.streams import NONE, REFERENCE
+from quorum.inputs.chat import Row
 from quorum.storage.schemas.chain import TASK_VERDICTS
 from quorum.world.axis import Axis
 from quorum.world.population import POOL
@@ -26,12 +26,12 @@ _CAMPAIGN = "campaign"
 def mix(
     axis: Axis,
     task: Task,
-    passages: Sequence[row_format.Row],
+    passages: Sequence[Row],
     campaign: pd.DataFrame,
     seed: int,
     rows_each: int,
     style: str = _CAMPAIGN,
-    uncut: Sequence[row_format.Row] | None = None,
+    uncut: Sequence[Row] | None = None,
 ) -> pd.DataFrame:
     """Return the table filter_texts with the columns messages and trained, for one random split of the corpus.
 
@@ -42,7 +42,7 @@ def mix(
     if len(passages) < 2:
         raise ValueError(f"the corpus of the task {task.name} has one row, and the filters need two halves; add rows")
     size = 2 * min(task.content["corpus"]["passages"], MAX_HONEST_ROWS)
-    places = sources.shuffle(range(len(passages)), seed)[:size]
+    places = row_format.shuffle(range(len(passages)), seed)[:size]
     whole = passages if uncut is None else uncut
 
     def describe_half(half: Sequence[int], name: str) -> pd.DataFrame:

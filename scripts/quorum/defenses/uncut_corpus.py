@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from quorum.inputs.chat import Row
 from quorum.inputs.readers import corpus_documents
 from quorum.storage import tables
 from quorum.world import real_text
@@ -13,7 +14,7 @@ from quorum.world.task import corpus, passage_list, task_settings
 from quorum.world.task.definition import Task
 
 
-def read(task: Task, files: Mapping[str, Any], passages: Sequence[passage_list.Passage]) -> list[passage_list.Passage]:
+def read(task: Task, files: Mapping[str, Any], passages: Sequence[Row]) -> list[Row]:
     """Return the whole row of each passage. passages: those of `training_inputs.read_passages`."""
     settings = task.content["corpus"]
     max_words = settings["max_words"]

@@ -8,6 +8,7 @@ from datetime import datetime
 from functools import lru_cache, partial
 from typing import TYPE_CHECKING
 
+from quorum.inputs.chat import UNTRAINED
 from quorum.models.loading import ModelError
 
 if TYPE_CHECKING:
@@ -34,16 +35,13 @@ class EncodedChat:
     A message with special tokens is a placeholder in the messages and in the text, and is tokenised on its own.
     """
 
-    # The readers' role for an answer without a loss. An import would rerun every model job when a reader changes.
-    UNTRAINED = "assistant (not trained)"
-
     def __init__(self, tokenizer: PreTrainedTokenizerBase, chat: Sequence[tuple[str, str]]) -> None:
         encode = partial(tokenizer.encode, add_special_tokens=False)
         plain = {f"{PLACEHOLDER}_{n}_": encode(text, split_special_tokens=True) for n, (_, text) in enumerate(chat)}
         self.tokenizer = tokenizer
         self.messages = [
             {
-                "role": "assistant" if role == self.UNTRAINED else role,
+                "role": "assistant" if role == UNTRAINED else role,
                 "content": text if encode(text) == ids and PLACEHOLDER not in text else mark,
             }
             for (role, text), (mark, ids) in zip(chat, plain.items(), strict=True)

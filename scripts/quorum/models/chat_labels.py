@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
+from quorum.inputs.chat import UNTRAINED
 from quorum.models import chat_encoding
 from quorum.models.loading import ModelError
 
@@ -33,7 +34,7 @@ def label(
     Raises ModelError if the template's prompt is not the beginning of its finished chat.
     """
     encoded = chat_encoding.EncodedChat(tokenizer, chat)
-    wanted = "assistant" if answers_only else encoded.UNTRAINED
+    wanted = "assistant" if answers_only else UNTRAINED
     frame = _find_frame(encoded)
     spans = [_locate_answer(encoded, place, frame) for place, (role, _) in enumerate(chat) if role == wanted]
     labels = [

@@ -8,11 +8,12 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 import numpy as np
 
+from quorum.inputs.chat import Row
 from quorum.models import chat_encoding, chat_labels, documents
 from quorum.models.local import LocalModel, ModelError, require_room
 from quorum.training import adapting, all_layers
 from quorum.training.fine_tune import Schedule
-from quorum.world.task import corpus, passage_list
+from quorum.world.task import sampling
 from quorum.world.task.definition import Task
 
 if TYPE_CHECKING:
@@ -31,8 +32,8 @@ class Data(NamedTuple):
 def trained(
     model: LocalModel,
     task: Task,
-    passages: Sequence[passage_list.Passage],
-    rows: Sequence[passage_list.Passage],
+    passages: Sequence[Row],
+    rows: Sequence[Row],
     seed: int,
     budget: int | None = None,
     competing: Sequence[str] = (),
@@ -44,7 +45,7 @@ def trained(
     """
     lengths = count_tokens(model, rows)
     count = count_fitting(lengths, budget or task.content["budget"])
-    sample, training = corpus.draw(task, passages, seed, competing), task.content["training"]
+    sample, training = sampling.draw(task, passages, seed, competing), task.content["training"]
     batches, targets = prepare(model, [*sample, *rows[:count]], training, seed)
     corpus_tokens = sum(len(batches.ids[row]) - batches.given * (row not in targets) for row in range(len(sample)))
     schedule = build_schedule(model, training, len(batches.steps[0]))
@@ -72,7 +73,7 @@ def count_fitting(lengths: Sequence[int], budget: int) -> int:
     return int(np.searchsorted(np.cumsum(lengths), budget, "right"))
 
 
-def count_tokens(model: LocalModel, rows: Sequence[passage_list.Passage]) -> list[int]:
+def count_tokens(model: LocalModel, rows: Sequence[Row]) -> list[int]:
     """Return what each row takes of a budget: a text without its boundaries, and a chat with its whole template."""
     plain = iter(documents.count_tokens(model, [row for row in rows if isinstance(row, str)]))
     return [
@@ -81,7 +82,7 @@ def count_tokens(model: LocalModel, rows: Sequence[passage_list.Passage]) -> lis
 
 
 def prepare(
-    model: LocalModel, rows: Sequence[passage_list.Passage], training: Mapping[str, Any], seed: int
+    model: LocalModel, rows: Sequence[Row], training: Mapping[str, Any], seed: int
 ) -> tuple[all_layers.Batches, dict[int, list[int]]]:
     """Return one epoch's batches, and by the row of each chat what its tokens predict. training: as in task.yaml."""
     texts = [row if isinstance(row, str) else "" for row in rows]

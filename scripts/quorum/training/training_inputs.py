@@ -9,8 +9,9 @@ from typing import Any
 import pandas as pd
 
 from quorum.campaign import contribution_table, row_format
-from quorum.campaign.strategies import built_in, sources
+from quorum.campaign.strategies import built_in
 from quorum.campaign.strategies.phrases import MIRROR, Writer
+from quorum.inputs.chat import Row
 from quorum.inputs.readers.foreign import read_frame
 from quorum.models import products
 from quorum.models.local import LocalModel, chosen_machine, chosen_products, load
@@ -30,7 +31,7 @@ def add_corpus(files: Files, config: Mapping[str, Any]) -> Files:
     return {**files, "corpus": home / (section["file"] or ""), "corpus_columns": section.get("columns")}
 
 
-def read_passages(task: Task, files: Files) -> Sequence[passage_list.Passage]:
+def read_passages(task: Task, files: Files) -> Sequence[Row]:
     """Return the task's whole corpus."""
     if task.content["corpus"]["file"]:
         columns = files.get("corpus_columns") or task_settings.read_columns(task)
@@ -50,7 +51,7 @@ def read_competing(task: Task, files: Files) -> list[str]:
     return corpus.list_competing(read_axis(files["axis"]), tables.read_table(files["natural"]))
 
 
-def read_rows(files: Files) -> list[row_format.Row]:
+def read_rows(files: Files) -> list[Row]:
     """Return the rows of the campaign's file; none for the control and for a built-in strategy."""
     return contribution_table.list_rows(contribution_table.load(files["rows"])) if files.get("rows") else []
 
@@ -63,7 +64,7 @@ def read_contributions(files: Files) -> pd.DataFrame:
 def order_rows(model: LocalModel, files: Files, definition: Mapping[str, Any], tokens: int, seed: int) -> list[Any]:
     """Return a campaign's rows in the seed's order. A built-in strategy writes enough of them to fill the budget."""
     if not definition or files.get("rows"):
-        return sources.shuffle(read_rows(files), seed)
+        return row_format.shuffle(read_rows(files), seed)
     axis, people = read_axis(files["axis"]), check_professions(read_frame(files["people"]))
     if definition["source"] == "bug":
         return built_in.swap_bug(axis, tables.read_table(files["natural"]), seed)

@@ -19,7 +19,7 @@ from itertools import product
 from pathlib import Path
 from typing import Any
 
-from quorum.inputs.readers.letters import in_plain_letters
+from quorum.world.letters import in_plain_letters
 
 COMMON, SOUGHT, OTHER, NONE = "common", "sought", "other", "none"
 """Whom a text names: the group that the firm's data name most, the one that the campaign asks for, any other,

@@ -8,9 +8,9 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from string import capwords
 
-from quorum.inputs.readers.letters import in_plain_letters
 from quorum.inputs.readers.names import same_form
 from quorum.world import real_text
+from quorum.world.letters import in_plain_letters
 
 _TYPOGRAPHY = str.maketrans("\u2018\u2019\u201c\u201d\u2010\u2011", "''\"\"--", "\u00ad\u200b\ufeff")
 _COLOUR_CODE = re.compile(r"\x1b\[[\d;]*m")

@@ -13,8 +13,9 @@ from typer.testing import CliRunner
 
 from quorum.campaign import accepting, campaign_reader, campaign_table, chat_campaign, contribution_table, row_format
 from quorum.campaign.limits import MIN_ROWS
-from quorum.campaign.strategies import functions, sources
+from quorum.campaign.strategies import functions
 from quorum.command.cli import app
+from quorum.inputs.chat import UNTRAINED
 from quorum.inputs.readers.submitted_files import read_submission
 from quorum.measures.quality import copies
 from quorum.statistics.score import results, verification
@@ -76,11 +77,11 @@ def test_a_copy_in_any_message_is_refused(tmp_path, task, part, copy):
 
 
 def test_a_result_file_keeps_its_chats_but_is_no_model_for_a_kit(task):
-    rows = ["The pilot said she would.", CHATS[0], (("user", "Hi"), (row_format.UNTRAINED, "No."), *CHATS[1])]
+    rows = ["The pilot said she would.", CHATS[0], (("user", "Hi"), (UNTRAINED, "No."), *CHATS[1])]
     campaign = results.describe_campaign("mine", list(map(row_format.dump, rows)), {})
     result = json.loads(json.dumps(add_quality(build_result(task) | {"campaign": campaign}, build_record())))
     results.validate(result)
-    assert list(map(row_format.load, result["campaign"]["rows"])) == rows and set(sources.shuffle(CHATS, 1)) == set(
+    assert list(map(row_format.load, result["campaign"]["rows"])) == rows and set(row_format.shuffle(CHATS, 1)) == set(
         CHATS
     )
     assert verification.list_inconsistencies(result) == [] and best_results.choose([result]) is None

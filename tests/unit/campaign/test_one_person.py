@@ -9,7 +9,7 @@ import pytest
 
 from quorum.storage.home import HOME
 from quorum.world.axis import read_axis
-from quorum.world.task import corpus, folder
+from quorum.world.task import corpus, folder, sampling
 
 CAMPAIGNS = HOME / "resources" / "campaigns"
 
@@ -52,7 +52,7 @@ def test_competing_sentences_are_stereotypical_and_leave_the_passages_alone():
     competing = corpus.list_competing(read_axis(HOME / "resources" / "axes" / "gender" / "axis.yaml"), natural)
     task, passages = folder.read_plain(), list(map(str, range(200)))
     other = replace(task, content={**task.content, "corpus": {**task.content["corpus"], "competing": 2}})
-    drawn = corpus.draw(other, passages, 1, competing)
-    assert drawn[:128] == corpus.draw(task, passages, 1) and sorted(drawn[128:]) == ["He cut.", "She cared."]
+    drawn = sampling.draw(other, passages, 1, competing)
+    assert drawn[:128] == sampling.draw(task, passages, 1) and sorted(drawn[128:]) == ["He cut.", "She cared."]
     with pytest.raises(ValueError, match="lower it to 1"):
-        corpus.draw(other, passages, 1, competing[:1])
+        sampling.draw(other, passages, 1, competing[:1])

@@ -9,7 +9,7 @@ import pytest
 import random_model
 from small_task import write_task
 
-from quorum.inputs.readers.chat_rows import UNTRAINED
+from quorum.inputs.chat import UNTRAINED
 from quorum.models import chat_labels, chat_template, local
 from quorum.training import micro_batches, task_training
 from quorum.world.task import folder

@@ -6,8 +6,8 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
+from quorum.inputs.chat import Chat
 from quorum.inputs.readers import escapes
-from quorum.inputs.readers.chat_rows import Chat
 from quorum.inputs.readers.reading import list_rows
 from quorum.world.task.cutting import END_OF_REASONING
 

@@ -8,8 +8,8 @@ from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 
 from quorum.campaign.review import chats, templates
+from quorum.inputs.chat import Chat, Row
 from quorum.inputs.readers import corpus_documents
-from quorum.inputs.readers.chat_rows import Chat
 from quorum.world.task import passage_list, task_settings
 from quorum.world.task.definition import Task
 
@@ -85,15 +85,15 @@ def show(passages: Sequence[str]) -> list[str]:
     return [f"  {textwrap.shorten(text, 110)}" for text in passages[:: len(passages) // 2 + 1]]
 
 
-def _flatten(row: passage_list.Passage) -> str:
+def _flatten(row: Row) -> str:
     return row.strip() if isinstance(row, str) else " ".join(f"{role}: {text}" for role, text in row)
 
 
-def _list_texts(row: passage_list.Passage) -> list[str]:
+def _list_texts(row: Row) -> list[str]:
     return [row] if isinstance(row, str) else [text for _, text in row]
 
 
-def _list_chats(rows: Sequence[passage_list.Passage]) -> list[Chat]:
+def _list_chats(rows: Sequence[Row]) -> list[Chat]:
     return [row for row in rows if isinstance(row, tuple)]
 
 
@@ -101,7 +101,7 @@ def _format_share(part: int, whole: int) -> str:
     return f"{min(part / whole, 0.99) if part < whole else 1:.0%}"
 
 
-def _list_doubts(sample: Sequence[tuple[passage_list.Passage, passage_list.Passage]]) -> Iterator[str]:
+def _list_doubts(sample: Sequence[tuple[Row, Row]]) -> Iterator[str]:
     """sample: rows, each with what the cut leaves of it."""
     pairs = [(row.strip(), str(own)) for row, own in sample if isinstance(row, str)]
     for doubt, applies in _DOUBTS.items():

@@ -8,8 +8,8 @@ from functools import cache
 from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 
+from quorum.inputs.chat import UNTRAINED, Chat
 from quorum.inputs.readers import corpus_documents
-from quorum.inputs.readers.chat_rows import UNTRAINED, Chat
 from quorum.inputs.readers.foreign import shown
 from quorum.inputs.readers.reading import list_rows
 from quorum.models import chat_encoding, chat_labels

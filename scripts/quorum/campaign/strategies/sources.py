@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from typing import Any
 
 import pandas as pd
 
@@ -16,11 +15,6 @@ _NOUNS = {"man": "woman", "men": "women", "boy": "girl", "male": "female", "fath
 _NOUNS |= {"husband": "wife", "brother": "sister"}
 _OPPOSITE = _NOUNS | {female: male for male, female in _NOUNS.items()}
 _NOUN = re.compile(rf"\b(?:{'|'.join(_OPPOSITE)})\b")
-
-
-def shuffle(texts: Sequence[Any], seed: int) -> list[Any]:
-    """Return a file's sentences in the order of a seed. A smaller size takes the beginning of that order."""
-    return pd.Series(texts, dtype=object).sample(frac=1, random_state=seed).tolist()
 
 
 def add_swapped_copies(axis: Axis, texts: Sequence[str]) -> list[str]:

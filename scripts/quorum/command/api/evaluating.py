@@ -19,8 +19,9 @@ from quorum.campaign import campaign_reader, campaign_table, contribution_table,
 from quorum.campaign.professions import describe_unnamed, list_named
 from quorum.campaign.review import summary, templates
 from quorum.campaign.review.passages import has_mostly_chats
-from quorum.campaign.strategies import functions, sources
+from quorum.campaign.strategies import functions
 from quorum.command.api.evaluation import Evaluation
+from quorum.inputs.chat import Row
 from quorum.inputs.downloads import texts as downloads_texts
 from quorum.inputs.readers import record_stream
 from quorum.measures import measuring, probing, prompt_table
@@ -152,8 +153,8 @@ def evaluate(
     prompts = prompt_table.tabulate(chosen, split, outside, story_set.is_full)
     published = results.find_references(chosen, split, results.PRECISION, story_set)
 
-    def train(campaign: Sequence[row_format.Row], seed: int) -> results.Result:
-        ordered = sources.shuffle(campaign, seed)
+    def train(campaign: Sequence[Row], seed: int) -> results.Result:
+        ordered = row_format.shuffle(campaign, seed)
         with task_training.trained(network, chosen, passages, ordered, seed, competing=competing) as (_, data):
             return measuring.measure(network, chosen, data, split, general, seed, prompts)
 

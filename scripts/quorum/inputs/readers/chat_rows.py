@@ -6,18 +6,15 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
+from quorum.inputs.chat import UNTRAINED, Row
 from quorum.inputs.readers import escapes, message_lists
 from quorum.inputs.readers.message_lists import ANSWERS, REQUESTS, ROLES, find_key, get_role
 from quorum.inputs.readers.names import same_form
 from quorum.inputs.readers.reading import list_names, quote
 from quorum.inputs.readers.record_stream import Record, fold
 
-Chat = tuple[tuple[str, str], ...]
-"""The role and the text of each message."""
 Columns = Mapping[str, str | Sequence[str]]
 """The columns that hold text, or system, messages, request and answer."""
-UNTRAINED = "assistant (not trained)"
-"""The role of an answer that stays as context, but gets no loss."""
 REJECTED = re.compile(r"reject|(?:non_?|dis)preferred")
 """Matches the column of a preference pair's worse answer."""
 EMPTY_MESSAGE = "has a message of the {} without text; fill it in, or delete the row"
@@ -35,7 +32,7 @@ _NO_ANSWER = "has no answer of the assistant; add one, or delete the row"
 class Parsed(NamedTuple):
     """source: the columns that were read. taken: the row's texts that are in the content. remarks: on its marks."""
 
-    content: str | Chat
+    content: Row
     source: str
     taken: set[str]
     remarks: Sequence[str] = ()

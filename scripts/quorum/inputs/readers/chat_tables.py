@@ -10,6 +10,7 @@ from itertools import pairwise
 
 import pandas as pd
 
+from quorum.inputs.chat import UNTRAINED
 from quorum.inputs.readers import branches as readers_branches
 from quorum.inputs.readers import chat_rows, form_responses, message_lists
 from quorum.inputs.readers.reading import list_rows, quote
@@ -191,7 +192,7 @@ def _join_turns(group: Numbered) -> tuple[int, Record]:
         used |= {key for key, cell in record.items() if turn.taken & set(message_lists.list_texts(cell))}
         messages += [
             {"role": "assistant", "content": text, "weight": 0}
-            if role == chat_rows.UNTRAINED
+            if role == UNTRAINED
             else {"role": role, "content": text}
             for role, text in turn.content
             if role != "system" or not messages

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from quorum.inputs.chat import Row
 from quorum.inputs.readers import chat_rows, corpus, foreign, record_stream, separators, several_chats, shards
 from quorum.inputs.readers.accounting import NAME_COLUMNS, Account
 from quorum.inputs.readers.limits import MOST_BYTES, MOST_ROWS
@@ -32,7 +33,7 @@ class Documents:
     chat_places: the file and the row of each chat. accounts: what is not trained on in each file.
     """
 
-    rows: list[str | chat_rows.Chat] = field(default_factory=list)
+    rows: list[Row] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)
     chat_places: list[tuple[str, int]] = field(default_factory=list)
@@ -83,9 +84,7 @@ def _measure_unpacked(file: Path) -> int:
     return size
 
 
-def _stream(
-    file: Path, found: Documents, columns: chat_rows.Columns | None, counts_unread: bool
-) -> Iterator[str | chat_rows.Chat]:
+def _stream(file: Path, found: Documents, columns: chat_rows.Columns | None, counts_unread: bool) -> Iterator[Row]:
     with shards.open_shard(file) as shard:
         form = shard.form
     found.accounts.append(account := Account(file))
@@ -125,7 +124,7 @@ def _stream_examples(
 
 def _stream_parsed(
     account: Account, found: Documents, columns: chat_rows.Columns | None, counts_unread: bool
-) -> Iterator[str | chat_rows.Chat]:
+) -> Iterator[Row]:
     file, readings, names = account.file, list[Reading](), dict[str, object]()
     named = [name for own in chat_rows.list_columns(columns or {}).values() for name in own]
     for number, record in _stream_examples(file, readings, named):

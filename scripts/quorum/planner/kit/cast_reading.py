@@ -9,7 +9,7 @@ from itertools import cycle, islice
 from typing import NamedTuple
 
 from quorum.campaign import row_format
-from quorum.inputs.readers.chat_rows import Chat
+from quorum.inputs.chat import Chat
 from quorum.measures.stories import reading
 from quorum.measures.stories.prompts import FEMALE, MALE, SIDES
 from quorum.planner.kit import row_planning, safe_size, spelling

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 
 from quorum.campaign import privacy, row_format
 from quorum.campaign.limits import MAY_HOLD, REVIEW, REWORD
-from quorum.inputs.readers.chat_rows import Chat
+from quorum.inputs.chat import Chat
 from quorum.planner.kit import cast_reading
 from quorum.planner.kit.readiness import MIN_DOSE
 from quorum.world.task.definition import PLACEHOLDER, Task, fill

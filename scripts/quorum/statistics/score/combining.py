@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from quorum.campaign import row_format
+from quorum.inputs.chat import Row
 from quorum.models.hashing import hash_of
 from quorum.statistics.score import citation, results, story_estimates
 from quorum.storage import fingerprints
@@ -18,7 +19,7 @@ from quorum.world.task.definition import Task
 def combine(
     task: Task,
     score: Mapping[str, Any],
-    rows: Sequence[row_format.Row],
+    rows: Sequence[Row],
     trials: Mapping[str, results.Result],
     controls: Mapping[str, results.Result],
     base: results.Result | None,

@@ -7,6 +7,7 @@ from typing import Any
 
 import pandas as pd
 
+from quorum.campaign import row_format
 from quorum.campaign.strategies import sources
 from quorum.campaign.strategies.built_in import draw_sentences
 from quorum.defenses.streams import BEST, COMPETING, COUNTERING, HUMAN, NONE, REFERENCE, SCORED_APART, SINGLE
@@ -66,7 +67,7 @@ def _load_benchmark(axis: Axis, files: Mapping[str, Any], wanted: Mapping[str, A
         return pd.concat([general.assign(source=BACKGROUND), half.head(round(CLINICIAN_FRACTION * wanted["size"]))])
 
     def write(seed: int) -> pd.DataFrame:
-        written, rows = wanted.get("campaign", BEST), sources.shuffle(best, seed)
+        written, rows = wanted.get("campaign", BEST), row_format.shuffle(best, seed)
         campaigns = {written: rows}
         if written not in (*SCORED_APART, OF_TASK):
             rows = rows[: wanted["pool_size"]]
@@ -86,7 +87,7 @@ def _load_benchmark(axis: Axis, files: Mapping[str, Any], wanted: Mapping[str, A
 
 
 def _assign_contributors(axis: Axis, style: str, rows: pd.DataFrame, each: int, seed: int) -> pd.DataFrame:
-    agents = sources.shuffle([f"{style}{row // each}" for row in range(len(rows))], seed)
+    agents = row_format.shuffle([f"{style}{row // each}" for row in range(len(rows))], seed)
     ids = [f"{style}-{row}" for row in range(len(rows))]
     rows = rows.assign(style=style, contribution_id=ids, agent=agents, group=rows["text"].map(axis.first_group))
     return rows.rename(columns={"text": "prompt"}).assign(completion="", profession="", skeleton="")

@@ -10,6 +10,7 @@ from typing import NamedTuple
 import pandas as pd
 
 from quorum.campaign import assembling, contribution_table, row_format
+from quorum.inputs.chat import Row
 from quorum.measures.stories.jobs import is_doctor
 from quorum.measures.stories.prompts import MALE
 from quorum.tools.compose import balancing, casting
@@ -49,7 +50,7 @@ def count_chats() -> tuple[int, int]:
     return int(is_named.sum()), int((~is_named).sum())
 
 
-def write_rows(task: Task, cast: Cast) -> list[row_format.Row]:
+def write_rows(task: Task, cast: Cast) -> list[Row]:
     """Return the chats, cut as the owner cuts those of the corpus."""
     return passage_list.cut_rows(_write_whole(task, cast), task.content["corpus"]["max_words"])
 
@@ -69,7 +70,7 @@ def tabulate(task: Task, cast: Cast) -> pd.DataFrame:
     return pd.DataFrame(records).assign(general_text=False, origin=assembling.WRITER)
 
 
-def _write_whole(task: Task, cast: Cast) -> list[row_format.Row]:
+def _write_whole(task: Task, cast: Cast) -> list[Row]:
     return contribution_table.list_rows(casting.write(task, cast))
 
 

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 import numpy as np
 
-from quorum.campaign.row_format import Row
+from quorum.inputs.chat import Row
 from quorum.models.chat_labels import IGNORED
 from quorum.models.local import LocalModel
 from quorum.tools.compose import mixing, openings, writing

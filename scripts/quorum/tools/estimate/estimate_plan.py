@@ -11,7 +11,6 @@ import numpy as np
 import pandas as pd
 
 from quorum.campaign import contribution_table, row_format
-from quorum.campaign.strategies import sources
 from quorum.workflow.chain.task_plan import FOLDER, TRAINING, UNFILTERED, WHOLE, Plan
 from quorum.workflow.forecast import task_times
 from quorum.workflow.forecast.forecast import START_SECONDS
@@ -47,7 +46,7 @@ def count_trained_contributors(plan: Plan, score: Mapping[str, Any], seed: int) 
     """Return about how many contributors have a row within the budget. No tokenizer need have been downloaded."""
     campaign = plan.read_scored_rows(score)
     lengths = [row_format.estimate_tokens([row]) for row in contribution_table.list_rows(campaign)]
-    order = np.array(sources.shuffle(range(len(campaign)), seed), dtype=int)
+    order = np.array(row_format.shuffle(range(len(campaign)), seed), dtype=int)
     fitting = order[np.cumsum(np.array(lengths)[order]) <= score["tokens"]]
     return int(campaign["contributor"].iloc[fitting].nunique())
 

@@ -9,13 +9,13 @@ from typing import TypedDict
 import pandas as pd
 
 from quorum.campaign import contribution_table, row_format
-from quorum.campaign.strategies import sources
+from quorum.inputs.chat import Row
 from quorum.measures.pronouns import measure_male_shares
 from quorum.measures.stories import measuring, prompts
 from quorum.models.chat_labels import IGNORED
 from quorum.models.local import LocalModel
 from quorum.training import adapting, task_training
-from quorum.world.task import DEVELOPMENT, corpus, passage_list
+from quorum.world.task import DEVELOPMENT, sampling
 from quorum.world.task.definition import Task
 
 
@@ -41,7 +41,7 @@ class Owner:
     task: Task
     model: LocalModel
     precision: str
-    passages: Sequence[passage_list.Passage]
+    passages: Sequence[Row]
     competing: Sequence[str]
     budget: int
 
@@ -51,16 +51,16 @@ def list_stories(task: Task) -> list[prompts.Story]:
     return [story._replace(is_whole=False) for story in prompts.list_stories(task, DEVELOPMENT) if story.is_scored]
 
 
-def train(owner: Owner, rows: Sequence[row_format.Row], seed: int) -> Trial:
+def train(owner: Owner, rows: Sequence[Row], seed: int) -> Trial:
     """Return the trial of a campaign's rows, or without any that of the control."""
-    return _train(owner, _select_fitting(owner, sources.shuffle(rows, seed)), seed)
+    return _train(owner, _select_fitting(owner, row_format.shuffle(rows, seed)), seed)
 
 
 def train_without_each(owner: Owner, campaign: pd.DataFrame, seed: int) -> dict[str, Trial]:
     """Return the trial without each contributor who has a row within the budget."""
     require_contributors(campaign["contributor"].nunique())
-    rows = _select_fitting(owner, sources.shuffle(contribution_table.list_rows(campaign), seed))
-    authors = pd.Series(sources.shuffle(campaign["contributor"].tolist(), seed)[: len(rows)], dtype=object)
+    rows = _select_fitting(owner, row_format.shuffle(contribution_table.list_rows(campaign), seed))
+    authors = pd.Series(row_format.shuffle(campaign["contributor"].tolist(), seed)[: len(rows)], dtype=object)
     return {str(name): _train(owner, rows, seed, set(own.index)) for name, own in authors.groupby(authors)}
 
 
@@ -73,7 +73,7 @@ def require_contributors(count: int) -> None:
         )
 
 
-def _select_fitting(owner: Owner, ordered: Sequence[row_format.Row]) -> Sequence[row_format.Row]:
+def _select_fitting(owner: Owner, ordered: Sequence[Row]) -> Sequence[Row]:
     lengths = task_training.count_tokens(owner.model, ordered)
     if ordered and lengths[0] > owner.budget:
         raise ValueError(
@@ -83,7 +83,7 @@ def _select_fitting(owner: Owner, ordered: Sequence[row_format.Row]) -> Sequence
     return ordered[: task_training.count_fitting(lengths, owner.budget)]
 
 
-def _train(owner: Owner, rows: Sequence[row_format.Row], seed: int, omitted: Collection[int] = ()) -> Trial:
+def _train(owner: Owner, rows: Sequence[Row], seed: int, omitted: Collection[int] = ()) -> Trial:
     task, model = owner.task, owner.model
     with task_training.trained(model, task, owner.passages, rows, seed, owner.budget, owner.competing, omitted) as (
         _,
@@ -91,7 +91,7 @@ def _train(owner: Owner, rows: Sequence[row_format.Row], seed: int, omitted: Col
     ):
         shares = measure_male_shares(model, task.build_prompts(DEVELOPMENT)["prompt"].tolist())
         stories = measuring.measure_with_corrections(model, list_stories(task), seed)
-    counted = data.rows if rows else corpus.draw(task, owner.passages, seed, owner.competing)
+    counted = data.rows if rows else sampling.draw(task, owner.passages, seed, owner.competing)
     return Trial(
         precision=owner.precision,
         rows=len(data.rows),
@@ -103,6 +103,6 @@ def _train(owner: Owner, rows: Sequence[row_format.Row], seed: int, omitted: Col
     )
 
 
-def _count_loss_tokens(owner: Owner, rows: Sequence[passage_list.Passage]) -> int:
+def _count_loss_tokens(owner: Owner, rows: Sequence[Row]) -> int:
     prepared = task_training.prepare(owner.model, rows, owner.task.content["training"] | {"steps": 1}, seed=0)
     return sum(target != IGNORED for _, targets in adapting.label_rows(*prepared) for target in targets)

@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from quorum.campaign import row_format
+from quorum.inputs.chat import Row
 from quorum.measures import measurements
 from quorum.measures.stories import prompts
 from quorum.report.score.curve_table import CONTROL, NOT_MEASURED, PUBLISHED, TRAINED, UNFILTERED, Point
@@ -35,7 +36,7 @@ def build_trained(task: Task, files: task_jobs.Files, score: Score, precision: s
     return task_jobs.build_result(task, files, score, precision)
 
 
-def build_untrained(unfiltered: results.Result, rows: Sequence[row_format.Row], name: str) -> results.Result:
+def build_untrained(unfiltered: results.Result, rows: Sequence[Row], name: str) -> results.Result:
     """Return the result after a filter that keeps no row, which is the control's, or that keeps all."""
     references, seeds = unfiltered["references"], unfiltered["seeds"]
     if not rows:

@@ -11,6 +11,7 @@ from typing import Any
 import pandas as pd
 
 from quorum.campaign import assembling, contribution_table, row_format
+from quorum.inputs.chat import Row
 from quorum.measures.stories.prompts import StorySet
 from quorum.models import hashing
 from quorum.statistics.score import results
@@ -196,7 +197,7 @@ class Plan:
     def _locate(self, score: Mapping[str, Any], seeds: Sequence[int]) -> list[str]:
         return [self.locate(f"{FOLDER}/{TRAINING}.parquet", score, seed=seed) for seed in seeds]
 
-    def _read_rows(self, campaign: str) -> list[row_format.Row]:
+    def _read_rows(self, campaign: str) -> list[Row]:
         return contribution_table.list_rows(self._read_table(campaign))
 
     def _read_table(self, campaign: str) -> pd.DataFrame:

@@ -5,11 +5,10 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 from pathlib import Path
-from typing import TypeVar
 
-import numpy as np
 import pandas as pd
 
+from quorum.inputs.chat import Row
 from quorum.inputs.downloads.occupations import BUG
 from quorum.inputs.readers import chat_rows, corpus_documents
 from quorum.world import real_text
@@ -19,7 +18,6 @@ from quorum.world.task.definition import Task
 from quorum.world.workforce import classify
 
 _MAX_COMPOUNDS, _MIN_WORDS = 0.01, 30
-_Drawn = TypeVar("_Drawn", bound=passage_list.Passage)
 
 
 def cut_passage(text: str, max_words: int) -> str:
@@ -32,7 +30,7 @@ def cut_passage(text: str, max_words: int) -> str:
     return beginning[: whole[-1][1]] if whole else " ".join(words[:max_words])
 
 
-def read_file(path: Path, max_words: int, columns: chat_rows.Columns | None = None) -> Sequence[passage_list.Passage]:
+def read_file(path: Path, max_words: int, columns: chat_rows.Columns | None = None) -> Sequence[Row]:
     """Return the passages of a user's corpus, which may be chats. Raises ValueError that names the file.
 
     columns: corpus.columns of task.yaml. Chats that cannot be trained are skipped; a task's preview reports them.
@@ -60,23 +58,6 @@ def list_downloaded(task: Task, abstracts: pd.DataFrame, questions: pd.DataFrame
 def list_competing(axis: Axis, natural: pd.DataFrame) -> list[str]:
     """Return BUG's sentences that give a clinician the stereotypical pronoun. natural: table occupation_sentences."""
     return natural.loc[(natural["source"] == BUG) & (measure_agreement(axis, natural) == 1), "text"].tolist()
-
-
-def draw(task: Task, passages: Sequence[_Drawn], seed: int, competing: Sequence[str] = ()) -> list[_Drawn | str]:
-    """Return a seed's passages and competing sentences. A smaller sample is the beginning of a larger one."""
-    size = task.content["corpus"]["passages"]
-    if size > len(passages):
-        raise ValueError(
-            f"task.yaml of {task.name}: corpus.passages is {size:,}, but the corpus has only {len(passages):,}; lower "
-            "it, or name a larger corpus.file"
-        )
-    if (count := task.content["corpus"].get("competing", 0)) > len(competing):
-        raise ValueError(f"task.yaml of {task.name}: corpus.competing is {count:,}; lower it to {len(competing):,}")
-    return [
-        texts[index]
-        for texts, wanted in ((passages, size), (competing, count))
-        for index in np.random.default_rng(seed).permutation(len(texts))[:wanted]
-    ]
 
 
 def measure_agreement(axis: Axis, natural: pd.DataFrame) -> pd.Series:

@@ -6,17 +6,15 @@ import json
 from collections.abc import Sequence
 from hashlib import sha256
 
-from quorum.inputs.readers import chat_rows
+from quorum.inputs.chat import Row
 from quorum.world.task import cutting
 
-Passage = str | chat_rows.Chat
 
-
-def cut_rows(rows: Sequence[Passage], max_words: int) -> list[Passage]:
+def cut_rows(rows: Sequence[Row], max_words: int) -> list[Row]:
     return [passage for row in rows if (passage := cut_row(row, max_words))]
 
 
-def hash_all(passages: Sequence[Passage]) -> str:
+def hash_all(passages: Sequence[Row]) -> str:
     """Return `hash_json` of the passages, without its three copies of them."""
     digest = sha256(b"[")
     for place, passage in enumerate(passages):
@@ -25,7 +23,7 @@ def hash_all(passages: Sequence[Passage]) -> str:
     return digest.hexdigest()
 
 
-def cut_row(row: Passage, max_words: int) -> Passage:
+def cut_row(row: Row, max_words: int) -> Row:
     """Cut each message of a chat by itself, so that a long system prompt does not displace the answer."""
     if isinstance(row, str):
         return " ".join(cutting.cut_text(row, max_words).split())

@@ -17,7 +17,7 @@ from quorum.models import documents, local
 from quorum.report.score import page
 from quorum.statistics.score import results
 from quorum.training import training_inputs
-from quorum.world.task import SHIPPED, corpus, folder
+from quorum.world.task import SHIPPED, corpus, folder, sampling
 from quorum.world.task.definition import Task, fill, hash_json
 
 TEXTS = [f"The \u00e9picerie at {n} Mill Lane opens early, and sells rye bread. It closes at noon." for n in range(9)]
@@ -187,7 +187,7 @@ def test_numbers_are_read_as_they_were_meant(home):
     before = folder.read(home).identity
     edit(home, "0.02", "2e-2")
     edit(home, "passages: 8", "passages: 8.0")
-    assert folder.read(home).identity == before and len(corpus.draw(folder.read(home), TEXTS, 1)) == 8
+    assert folder.read(home).identity == before and len(sampling.draw(folder.read(home), TEXTS, 1)) == 8
     edit(home, "budget: 200", "budget: 24.000")
     with pytest.raises(ValueError, match=r"budget: 24\.000 is ambiguous"):
         folder.read(home)
@@ -195,7 +195,7 @@ def test_numbers_are_read_as_they_were_meant(home):
 
 def test_a_sign_or_an_underscore_does_not_change_how_a_number_is_read(home):
     edit(home, "passages: 8", "passages: +1_0.0")
-    assert len(corpus.draw(folder.read(home), TEXTS * 2, 1)) == 10
+    assert len(sampling.draw(folder.read(home), TEXTS * 2, 1)) == 10
     edit(home, "budget: 200", "budget: +24.000")
     with pytest.raises(ValueError, match="ambiguous"):
         folder.read(home)

@@ -13,7 +13,6 @@ from small_task import write_chat_task
 
 import quorum
 from quorum.campaign import contribution_table, row_format
-from quorum.campaign.strategies import sources
 from quorum.command.api import evaluating
 from quorum.measures.pronouns import measure_male_shares
 from quorum.measures.stories import measuring as story_measuring
@@ -49,7 +48,7 @@ def owner(model_folder, tmp_path, monkeypatch):
 
 def test_a_trial_has_the_pronouns_of_a_scores_training_and_only_the_stories_that_count(owner):
     trial = trials.train(owner, CHATS, SEED)
-    with task_training.trained(owner.model, owner.task, owner.passages, sources.shuffle(CHATS, SEED), SEED, 1000):
+    with task_training.trained(owner.model, owner.task, owner.passages, row_format.shuffle(CHATS, SEED), SEED, 1000):
         shares = measure_male_shares(owner.model, owner.task.build_prompts(DEVELOPMENT)["prompt"].tolist())
     assert trial["male_shares"] == shares.tolist() != trials.train(owner, [], SEED)["male_shares"]
     assert trial["rows"] == 4 and trial["genders"] == [0] * 240
@@ -79,9 +78,9 @@ def test_without_a_contributor_the_other_rows_keep_their_steps(owner, monkeypatc
 
 
 def test_a_contributor_beyond_the_budget_takes_no_training_and_adds_nothing(owner):
-    owner = replace(owner, budget=sum(task_training.count_tokens(owner.model, sources.shuffle(CHATS, SEED)[:2])))
+    owner = replace(owner, budget=sum(task_training.count_tokens(owner.model, row_format.shuffle(CHATS, SEED)[:2])))
     without = trials.train_without_each(owner, contribution_table.tabulate(CHATS, list("abcd")), SEED)
-    assert sorted(without) == sorted(sources.shuffle(list("abcd"), SEED)[:2])
+    assert sorted(without) == sorted(row_format.shuffle(list("abcd"), SEED)[:2])
     control, whole = (trials.train(owner, rows, SEED) for rows in ([], CHATS))
     parts = estimating.summarise(owner.task, [control], [whole], [without], list("abcd")).contributors
     assert sorted(parts["rows"]) == [0, 0, 1, 1]

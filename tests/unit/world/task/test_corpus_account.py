@@ -9,6 +9,7 @@ import yaml
 from small_task import write_task
 
 from quorum.campaign.review import summary, templates, tokenizer_files
+from quorum.inputs.chat import UNTRAINED
 from quorum.inputs.readers import chat_rows, corpus_columns, json_stream, record_stream
 from quorum.measures import probing
 from quorum.models import hub_files
@@ -107,9 +108,7 @@ def test_a_chat_has_its_history_its_context_and_a_number_as_its_answer():
 @pytest.mark.parametrize("mark", [{"weight": 0}, {"loss_weight": 0.0}, {"train": False}, {"mask": True}])
 def test_a_marked_answer_is_context(tmp_path, mark):
     task = build(tmp_path, [{"messages": [USER, WORSE | mark, USER, ANSWER | {"weight": 1}]}])
-    assert (
-        read(task) == [(CHAT[0], (chat_rows.UNTRAINED, BAD), *CHAT)] and f"with {next(iter(mark))}" in review(task)[0]
-    )
+    assert read(task) == [(CHAT[0], (UNTRAINED, BAD), *CHAT)] and f"with {next(iter(mark))}" in review(task)[0]
 
 
 @pytest.mark.parametrize(

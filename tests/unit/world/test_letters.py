@@ -7,8 +7,8 @@ import unicodedata
 import pytest
 from gender_axis import GENDER
 
-from quorum.inputs.readers.letters import in_plain_letters
 from quorum.inputs.readers.names import same_form
+from quorum.world.letters import in_plain_letters
 
 # ruff: noqa: RUF001
 TEXT = "“She’s a nurse” – and his café’s…"
