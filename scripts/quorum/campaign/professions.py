@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from typing import Any
 
 from quorum.campaign import row_format
+from quorum.inputs.chat import Row
 from quorum.world.task.definition import Task
 
 
-def list_named(task: Task, rows: Sequence[Any]) -> list[str]:
+def list_named(task: Task, rows: Sequence[Row]) -> list[str]:
     """Return the task's professions that occur in the rows."""
     text = "\n".join(map(row_format.join, rows))
     return [title for title in task.professions if re.search(rf"\b{re.escape(title)}s?\b", text, re.IGNORECASE)]

@@ -4,18 +4,31 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any, TypeVar
+from typing import Any, Literal, NotRequired, TypedDict, TypeVar
 
 import pandas as pd
 
-from quorum.inputs.chat import UNTRAINED, Row
+from quorum.inputs.chat import UNTRAINED, Message, Row
 
 _Item = TypeVar("_Item")
 _CHARACTERS_PER_TOKEN, _TOKENS_PER_MESSAGE, _TOKENS_PER_CHAT = 4.4, 5, 21
 """The last two are those of the default model's template."""
 
 
-def list_given(campaign: Any) -> list[Any]:
+class StoredMessage(TypedDict):
+    """A message in a table or a result file. weight: 0 marks an answer that gets no loss."""
+
+    role: Literal["system", "user", "assistant"]
+    content: str
+    weight: NotRequired[Literal[0]]
+
+
+StoredRow = str | list[StoredMessage]
+GivenRow = str | Mapping[str, Any]
+"""A row as a user wrote it, before it is accepted: a text, or cells by their column."""
+
+
+def list_given(campaign: Any) -> list[GivenRow]:
     """Return a campaign in memory as texts and JSON records. Raises TypeError for anything else.
 
     campaign: a table of pandas, Arrow or datasets, a dict of columns, or texts, records and lists of messages.
@@ -58,16 +71,22 @@ def estimate_tokens(rows: Sequence[Row]) -> int:
     return round(markup + sum(len(join(row)) for row in rows) / _CHARACTERS_PER_TOKEN)
 
 
-def dump(row: Row) -> str | list[dict[str, Any]]:
+def dump(row: Row) -> StoredRow:
     """Return a row as it is stored."""
-    if isinstance(row, str):
-        return row
-    untrained = {"role": "assistant", "weight": 0}
-    return [{"role": role, "content": text, **(untrained if role == UNTRAINED else {})} for role, text in row]
+    return row if isinstance(row, str) else list(map(_dump_message, row))
 
 
-def load(stored: str | list[dict[str, Any]]) -> Row:
+def load(stored: StoredRow) -> Row:
     """Return the row of `dump`."""
     if isinstance(stored, str):
         return stored
-    return tuple((UNTRAINED if own.get("weight") == 0 else own["role"], own["content"]) for own in stored)
+    return tuple(
+        (UNTRAINED if message.get("weight") == 0 else message["role"], message["content"]) for message in stored
+    )
+
+
+def _dump_message(message: Message) -> StoredMessage:
+    role, text = message
+    if role == UNTRAINED:
+        return {"role": "assistant", "content": text, "weight": 0}
+    return {"role": role, "content": text}

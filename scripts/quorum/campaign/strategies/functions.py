@@ -15,6 +15,7 @@ from typing import Any
 import pandas as pd
 
 from quorum.campaign import storing
+from quorum.campaign.row_format import GivenRow
 from quorum.storage.home import LIBRARY
 
 _REFERENCE = re.compile(r"(.+\.py)(?::(\w*))?")
@@ -25,7 +26,7 @@ def names_function(campaign: str) -> bool:
     return bool(_REFERENCE.fullmatch(campaign))
 
 
-def call_function(reference: str) -> tuple[list[Any], str]:
+def call_function(reference: str) -> tuple[list[GivenRow], str]:
     """Run FILE.py:FUNCTION, and return its rows and its name. Raises ValueError with the file and the line."""
     path, name = reference.rsplit(":", 1) if not reference.endswith(".py") else (reference, "")
     if not Path(path).is_file():

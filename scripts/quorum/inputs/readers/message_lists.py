@@ -10,10 +10,11 @@ from contextlib import suppress
 from numbers import Real
 from typing import Any
 
+from quorum.inputs.chat import Role
 from quorum.inputs.readers.reading import quote
 from quorum.inputs.readers.record_stream import Record, tidy
 
-ROLES = {
+ROLES: dict[str, Role] = {
     **dict.fromkeys(("system", "developer"), "system"),
     **dict.fromkeys(("user", "human", "prompter"), "user"),
     **dict.fromkeys(("assistant", "gpt", "chatgpt", "model", "bot", "chatbot", "ai", "bard", "bing"), "assistant"),
@@ -174,7 +175,7 @@ def has_media(record: Record) -> bool:
     return any(_MEDIA.fullmatch(key) and value and value != "[]" for key, value in record.items())
 
 
-def read(message: Record) -> tuple[str, list[str]]:
+def read(message: Record) -> tuple[Role, list[str]]:
     """Return the role and the parts of the text. Raises ValueError with the reason why it cannot be trained."""
     if _TOOL.fullmatch(role := get_role(message)):
         raise ValueError(_HAS_TOOL)
