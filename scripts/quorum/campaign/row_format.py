@@ -78,11 +78,11 @@ def dump(row: Row) -> StoredRow:
 
 def load(stored: StoredRow) -> Row:
     """Return the row of `dump`."""
-    if isinstance(stored, str):
-        return stored
-    return tuple(
-        (UNTRAINED if message.get("weight") == 0 else message["role"], message["content"]) for message in stored
-    )
+    return stored if isinstance(stored, str) else tuple(map(_load_message, stored))
+
+
+def _load_message(stored: StoredMessage) -> Message:
+    return UNTRAINED if stored.get("weight") == 0 else stored["role"], stored["content"]
 
 
 def _dump_message(message: Message) -> StoredMessage:

@@ -8,7 +8,7 @@ from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 
 from quorum.campaign.review import chats, templates
-from quorum.inputs.chat import Chat, Row
+from quorum.inputs.chat import Chat, Role, Row
 from quorum.inputs.readers import corpus_documents
 from quorum.world.task import passage_list, task_settings
 from quorum.world.task.definition import Task
@@ -111,7 +111,8 @@ def _list_doubts(sample: Sequence[tuple[Row, Row]]) -> Iterator[str]:
     whole, cut = (_list_chats(own) for own in zip(*sample, strict=True))
     if (count := sum(any(map(chats.MARKUP.search, _list_texts(own))) for own in whole)) > _MAX_DOUBTFUL * len(whole):
         yield f"{count / len(whole):.0%} of the chats have markup or serialised data; remove it if it is not meant"
-    for role, noun in (("user", "requests"), ("assistant", "answers")):
+    nouns: dict[Role, str] = {"user": "requests", "assistant": "answers"}
+    for role, noun in nouns.items():
         texts = [(dict(row).get(role, ""), dict(own).get(role, "")) for row, own in zip(whole, cut, strict=True)]
         yield from _find_shared_template(texts, noun)
 

@@ -8,7 +8,7 @@ from functools import cache
 from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 
-from quorum.inputs.chat import UNTRAINED, Chat
+from quorum.inputs.chat import UNTRAINED, Chat, Role
 from quorum.inputs.readers import corpus_documents
 from quorum.inputs.readers.foreign import shown
 from quorum.inputs.readers.reading import list_rows
@@ -34,7 +34,7 @@ class Template(NamedTuple):
 class _Rendered(NamedTuple):
     tokens: int = 0
     refusal: str = ""
-    lost_roles: tuple[str, ...] = ()
+    lost_roles: tuple[Role, ...] = ()
 
 
 def check(
@@ -53,7 +53,7 @@ def check(
     errors = defaultdict[str, list[int]](list)
 
     @cache
-    def probe(roles: tuple[str, ...]) -> _Rendered:
+    def probe(roles: tuple[Role, ...]) -> _Rendered:
         chat = tuple((role, f"the message number {n} ends") for n, role in enumerate(roles))
         return _render(tokenizer, chat, loss)
 
