@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Mapping
 from pathlib import Path
-from typing import Any
 
 import pandas as pd
 
@@ -26,15 +25,6 @@ _FALSE = ("false", "no", "n", "0", "", "falsch", "faux", "falso", "onwaar", "fa\
 _SERIALISED = re.compile(r"""(?:\[?\s*[\[{]|\[\s*\()\s*['"].*[\]}]\Z""")
 _CHANCE_COPIES = 0.005
 """A task has many short wordings, which this share of a campaign's rows may resemble by chance."""
-
-
-def read_texts(
-    axis: Axis, path: str | Path, columns: Mapping[str, Any], warn: Callable[[str], None]
-) -> tuple[pd.DataFrame, dict[int, str], pd.DataFrame]:
-    """Return the rows of a file of plain texts, and what `validate` returns for them."""
-    options = {**columns, "optional": GENERAL_HEADINGS}
-    rows = submissions.join_lines(submissions.read_checked(path, options, warn))
-    return rows, *validate(axis, rows, find_general(path, rows))
 
 
 def require_campaign(path: str | Path, accepted: Mapping[int, str], left_out: str = "") -> None:

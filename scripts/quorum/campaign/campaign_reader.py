@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -10,9 +10,7 @@ import pandas as pd
 
 from quorum.campaign import accepting, campaign_table, chat_campaign, contribution_table, submissions
 from quorum.campaign.limits import MAX_CHARACTERS
-from quorum.campaign.strategies import functions
 from quorum.inputs.chat import Row
-from quorum.inputs.readers import record_stream
 from quorum.inputs.readers.reading import list_rows
 from quorum.inputs.readers.submitted_files import FILE_ROW
 from quorum.world.axis import Axis
@@ -28,44 +26,43 @@ def read(
     task: Task,
     warn: Warn,
     choose_text_column: Callable[[], str] | None = None,
+    *,
+    is_strict: bool = False,
 ) -> pd.DataFrame:
     """Return the accepted rows, indexed by their row in the file. Raises ValueError if they are no campaign.
 
     choose_text_column: is asked for the column of a file of plain rows, in place of columns["text"].
+    is_strict: the rows were given in memory, where one that would be left out is an error.
     """
     table = source if isinstance(source, campaign_table.Table) else campaign_table.load(source, columns)
     if table.has_chats:
-        return _read_chats(axis, table, task, warn)
+        return _tabulate(chat_campaign.accept(axis, table, task, warn, is_strict), table.list_contributors())
     chosen = {**columns, "text": choose_text_column()} if choose_text_column else columns
-    campaign_table.review_plain(table, chosen.get("text", "text"), warn)
-    return read_texts(axis, table.path, campaign_table.drop_options(chosen), task, warn)
+    if is_strict:
+        _require_texts(table)
+    else:
+        campaign_table.review_plain(table, chosen.get("text", "text"), warn)
+    return _accept_texts(axis, table.path, campaign_table.drop_options(chosen), task, warn, is_strict)
 
 
-def read_strictly(
-    axis: Axis, path: Path, records: Sequence[record_stream.Record], task: Task, warn: Warn
-) -> pd.DataFrame:
-    """As `read`, for the file of these records. A row that `read` would leave out is an error."""
-    table = campaign_table.Table(path, list(enumerate(records, start=1)))
-    table.regroup()
-    if table.has_chats:
-        return _read_chats(axis, table, task, warn, is_strict=True)
+def _require_texts(table: campaign_table.Table) -> None:
+    """Raise ValueError if the column text is missing or may be half of a chat, and TypeError if a cell is no text."""
+    records = [record for _, record in table.records]
     if records and not any("text" in record for record in records):
         raise ValueError(f"rows: needs one column text, or request and answer, and has {list(records[0])}; rename one")
-    campaign_table.review_plain(table, "text", lambda _: None)
-    functions.list_rows(record.get("text") for record in records)  # A cell that is no text is a TypeError.
-    return read_texts(axis, path, {}, task, warn, is_strict=True)
+    campaign_table.review_plain(table, "text", lambda _: None)  # Its warnings advise flags of the command.
+    for number, record in table.records:
+        if not isinstance(text := record.get("text"), str):
+            raise TypeError(f"campaign must be a sequence of strings, but row {number} is {text!r:.40}; leave it out")
 
 
-def read_texts(
-    axis: Axis,
-    path: str | Path,
-    columns: Mapping[str, Any],
-    task: Task,
-    warn: Warn,
-    is_strict: bool = False,
+def _accept_texts(
+    axis: Axis, path: Path, columns: Mapping[str, Any], task: Task, warn: Warn, is_strict: bool
 ) -> pd.DataFrame:
-    """As `read`, for plain rows."""
-    given, accepted, rejections = accepting.read_texts(axis, path, columns, warn)
+    # The table's records lack what only this reader knows: text files, a kit's sheet, and the limits on a file's size.
+    given = submissions.read_checked(path, {**columns, "optional": accepting.GENERAL_HEADINGS}, warn)
+    given = submissions.join_lines(given)
+    accepted, rejections = accepting.validate(axis, given, accepting.find_general(path, given))
     given = given.set_index(FILE_ROW)
     left_out = ""
     if len(rejections) and is_strict:
@@ -85,12 +82,6 @@ def read_texts(
             "column general_text marks it"
         )
     return _tabulate(texts, given["agent"].to_dict())
-
-
-def _read_chats(
-    axis: Axis, table: campaign_table.Table, task: Task, warn: Warn, is_strict: bool = False
-) -> pd.DataFrame:
-    return _tabulate(chat_campaign.read(axis, table, task, warn, is_strict), table.list_contributors())
 
 
 def _tabulate(rows: Mapping[int, Row], contributors: Mapping[int, object]) -> pd.DataFrame:

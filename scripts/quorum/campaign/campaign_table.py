@@ -11,6 +11,7 @@ from typing import Any
 
 from quorum.campaign import campaign_columns
 from quorum.campaign.limits import MIN_ROWS
+from quorum.campaign.row_format import GivenRow
 from quorum.inputs.readers import (
     chat_rows,
     chat_tables,
@@ -22,6 +23,7 @@ from quorum.inputs.readers import (
 )
 from quorum.inputs.readers.foreign import is_missing
 from quorum.inputs.readers.kit_sheets import TASKS
+from quorum.inputs.readers.limits import UncalculatedFormulaError
 from quorum.inputs.readers.prose import is_prose
 from quorum.inputs.readers.reading import Reading, Selection, list_names, quote
 from quorum.inputs.readers.submitted_files import NoSentencesError, SubmissionError
@@ -134,6 +136,14 @@ def load(path: str | Path, columns: Mapping[str, Any]) -> Table:
     return table
 
 
+def from_rows(rows: Sequence[GivenRow], path: Path = Path("rows")) -> Table:
+    """As `load`, for rows in memory. path: the file to which they were written, if there is one."""
+    records = [record_stream.tidy([("text", row)] if isinstance(row, str) else row.items()) for row in rows]
+    table = Table(path, list(enumerate(records, start=1)))
+    table.regroup()
+    return table
+
+
 def _read_records(table: Table, headings: Sequence[str], columns: Mapping[str, Any], is_named: bool) -> list[Reading]:
     """Fill the table, and return a spreadsheet's account. Its sheet and header are those with the first heading."""
     sheet, header_row = columns.get("sheet") or "", columns.get("header_row") or 0
@@ -156,8 +166,8 @@ def _read_records(table: Table, headings: Sequence[str], columns: Mapping[str, A
         if is_found or not attempt:  # Only a spreadsheet has other sheets and header rows to try.
             break
     # The reader of plain rows would not reach a faulty cell of a workbook that lacks its column.
-    is_unread = len(errors) == len(headings) > 1 and record_stream.is_workbook(table.path)
-    if is_unread and "formula" in str(errors[0]) and not find_text_column(table.path, sheet, header_row):
+    is_uncalculated = len(errors) == len(headings) > 1 and isinstance(errors[0].__cause__, UncalculatedFormulaError)
+    if is_uncalculated and not find_text_column(table.path, sheet, header_row):
         raise SubmissionError(str(errors[0]))
     return readings
 

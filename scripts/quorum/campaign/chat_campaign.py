@@ -1,10 +1,9 @@
-"""Read a campaign whose rows are chats, or chats and texts, and account for the text that is not used."""
+"""Accept a campaign whose rows are chats, or chats and texts, and account for the text that is not used."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator, Mapping
-from pathlib import Path
 
 import pandas as pd
 
@@ -26,12 +25,11 @@ MIN_WORDS = 8
 """A shorter chat is taken for a remark, which replaces no earlier answer to its assignment."""
 
 
-def read(axis: Axis, source: str | Path | Table, task: Task, warn: Warn, is_strict: bool = False) -> dict[int, Row]:
+def accept(axis: Axis, table: Table, task: Task, warn: Warn, is_strict: bool) -> dict[int, Row]:
     """Return the accepted rows by their numbers. Raises ValueError without any chat, or if test prompts are copied.
 
     is_strict: an unusable row is an error too.
     """
-    table = source if isinstance(source, Table) else campaign_table.load(source, {})
     rows, account = parse(axis, table)
     if (account.skipped and is_strict) or all(isinstance(row, str) for row in rows.values()):
         if not account.skipped and account.remarks:

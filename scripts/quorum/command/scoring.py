@@ -66,6 +66,7 @@ def configure(
     task: str | None = None,
 ) -> tuple[str, str]:
     """Configure a score, and return the rule to run and its result file. Ends the command if it cannot be scored."""
+    from quorum.campaign import storing
     from quorum.campaign.strategies import functions
     from quorum.command import campaign_source
 
@@ -82,7 +83,7 @@ def configure(
     if functions.names_function(campaign):
         try:
             campaign, columns = (
-                str(functions.store(*functions.call_function(campaign), arguments.folder)),
+                str(storing.store_rows(*functions.call_function(campaign), arguments.folder)),
                 campaign_source.COLUMNS,
             )
         except (ValueError, OSError) as error:
@@ -143,7 +144,7 @@ def _select_stated_campaign(
         records = (
             {"text" if isinstance(row, str) else "messages": row, "general_text": True} for row in campaign["rows"]
         )
-        file = storing.store_records(records, campaign["name"], arguments.folder)
+        file = storing.store_rows(records, campaign["name"], arguments.folder)
         _accept(arguments, campaign_source.find(arguments, str(file), campaign_source.COLUMNS), task)
     return _locate(is_development)
 

@@ -10,10 +10,17 @@ import pytest
 from gender_axis import GENDER
 from small_task import add_quality, build_record, build_result, write_task
 from typer.testing import CliRunner
+from workbooks import write_sheets
 
-from quorum.campaign import accepting, campaign_reader, campaign_table, chat_campaign, contribution_table, row_format
+from quorum.campaign import (
+    accepting,
+    campaign_reader,
+    campaign_table,
+    contribution_table,
+    row_format,
+    storing,
+)
 from quorum.campaign.limits import MIN_ROWS
-from quorum.campaign.strategies import functions
 from quorum.command.cli import app
 from quorum.inputs.chat import UNTRAINED
 from quorum.inputs.readers.submitted_files import read_submission
@@ -33,32 +40,36 @@ def task(tmp_path):
     return folder.read(write_task(tmp_path / "jobs"))
 
 
+def read_rows(file, task, warn, **options):
+    return contribution_table.number_rows(campaign_reader.read(GENDER, file, {}, task, warn, **options))
+
+
 @pytest.mark.parametrize(("name", "write"), [("a.csv", "to_csv"), ("a.xlsx", "to_excel"), ("a.parquet", "to_parquet")])
 @pytest.mark.parametrize("table", [PAIRS, {"Messages": MESSAGES}])
 def test_every_file_gives_the_same_chats(tmp_path, task, name, write, table):
     getattr(pd.DataFrame(table), write)(tmp_path / name, index=False)
     assert campaign_table.load(tmp_path / name, {}).has_chats
     assert not campaign_table.load(tmp_path / name, {"text": "answer"}).has_chats
-    assert list(chat_campaign.read(GENDER, tmp_path / name, task, pytest.fail).values()) == CHATS
+    assert list(read_rows(tmp_path / name, task, pytest.fail).values()) == CHATS
 
 
 @pytest.mark.parametrize(
     "given", [PAIRS, MESSAGES, pd.DataFrame(PAIRS), {"messages": MESSAGES}, pa.table({"messages": MESSAGES})]
 )
 def test_every_form_in_memory_gives_the_same_chats(tmp_path, task, given):
-    file = functions.store(row_format.list_given(given), "", tmp_path)
-    assert list(chat_campaign.read(GENDER, file, task, pytest.fail).values()) == CHATS
+    file = storing.store_rows(row_format.list_given(given), "", tmp_path)
+    assert list(read_rows(file, task, pytest.fail).values()) == CHATS
 
 
 def test_unusable_rows_and_unread_text_are_named(tmp_path, task):
     rows = [PAIRS[0], "He typed.", "It rained.", PAIRS[0], {"request": "Hi"}, {"text": "Moss.", "General-Text": "x"}]
-    file, said = functions.store([*rows, PAIRS[1] | {"note": "I wrote this one myself."}], "", tmp_path), []
-    found = chat_campaign.read(GENDER, file, task, said.append)
+    file, said = storing.store_rows([*rows, PAIRS[1] | {"note": "I wrote this one myself."}], "", tmp_path), []
+    found = read_rows(file, task, said.append)
     assert found == {1: CHATS[0], 2: "He typed.", 6: "Moss.", 7: CHATS[1]}
     assert all(part in said[0] for part in ("3 of 7", "row 3 (", "row 4 (repeats", "row 5 (has no answer"))
     assert '"note" is not trained on' in said[1]
     with pytest.raises(ValueError, match="3 of 7"):
-        chat_campaign.read(GENDER, file, task, said.append, is_strict=True)
+        read_rows(file, task, said.append, is_strict=True)
 
 
 @pytest.mark.parametrize("part", ["request", "answer"])
@@ -71,7 +82,7 @@ def test_unusable_rows_and_unread_text_are_named(tmp_path, task):
     ],
 )
 def test_a_copy_in_any_message_is_refused(tmp_path, task, part, copy):
-    file = functions.store([PAIRS[0], PAIRS[1] | {part: copy}], "", tmp_path)
+    file = storing.store_rows([PAIRS[0], PAIRS[1] | {part: copy}], "", tmp_path)
     with pytest.raises(ValueError, match=r"copied.* in row 2\b"):
         copies.refuse(campaign_reader.read(GENDER, file, {}, task, pytest.fail), file, None, task)
 
@@ -103,14 +114,14 @@ def test_texts_and_their_marks_are_read_in_one_pass(tmp_path, task, monkeypatch,
     table.to_parquet(tmp_path / "a.parquet")
     opened, read_bytes = [], Path.read_bytes
     monkeypatch.setattr(Path, "read_bytes", lambda path: opened.append(path.name) or read_bytes(path))
-    assert campaign_reader.read_texts(GENDER, tmp_path / name, {}, task, lambda _: None)["text"].tolist() == texts[:-1]
+    assert campaign_reader.read(GENDER, tmp_path / name, {}, task, lambda _: None)["text"].tolist() == texts[:-1]
     assert opened.count(name) == 1
 
 
 def test_a_chat_with_a_terminals_colour_code_is_left_out(tmp_path, task):
     (file := tmp_path / "a.csv").write_text("request,answer\n\x1b[1mWho typed?,He did.\nWho filed?,She\tdid.\n")
     said = []
-    assert list(chat_campaign.read(GENDER, file, task, said.append)) == [3]
+    assert list(read_rows(file, task, said.append)) == [3]
     assert "row 2 (has a control character)" in said[0]
 
 
@@ -269,15 +280,30 @@ def test_a_file_beyond_the_budget_is_told_before_its_rows_are_checked(tmp_path, 
     assert "only about 600 of these 5,000 rows fit the budget of 60,000 tokens" in " ".join(done.output.split())
 
 
+def test_an_uncalculated_formula_in_a_chat_is_named(tmp_path, task):
+    file = write_sheets(tmp_path / "a.xlsx", {"chats": [["request", "answer"], ["Who typed?", '="He " & "did."']]})
+    with pytest.raises(ValueError, match="cell B2 has a formula that was never calculated"):
+        read_rows(file, task, pytest.fail)
+
+
+def test_a_workbooks_name_does_not_change_its_error(tmp_path, task):
+    errors = set()
+    for name in ("letters.xlsx", "formulas.xlsx"):
+        with pytest.raises(ValueError) as refusal:
+            read_rows(tmp_path / name, task, pytest.fail)
+        errors.add(str(refusal.value).replace(name, ""))
+    assert len(errors) == 1
+
+
 def test_two_columns_of_marks_are_refused(tmp_path, task):
     (tmp_path / "a.csv").write_text("text,general_text,general_text\nRain is wet.,true,false\n")
     with pytest.raises(ValueError, match="has 2 columns general_text; keep one"):
-        campaign_reader.read_texts(GENDER, tmp_path / "a.csv", {}, task, pytest.fail)
+        campaign_reader.read(GENDER, tmp_path / "a.csv", {}, task, pytest.fail)
 
 
 @pytest.mark.parametrize(("rows", "said"), [(["He left."], "this file has 1"), (PAIRS, "has no chat template")])
 def test_a_dry_run_refuses_what_a_run_would(tmp_path, monkeypatch, tiny_folder, rows, said):
     monkeypatch.chdir(tmp_path)
-    file = functions.store(rows, "", tmp_path)
+    file = storing.store_rows(rows, "", tmp_path)
     done = CliRunner().invoke(app, ["score", str(file), "--model", str(tiny_folder), "-n"])
     assert done.exit_code == 1 and said in " ".join(done.output.split())

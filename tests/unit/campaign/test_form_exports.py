@@ -3,7 +3,6 @@
 import html
 import json
 import os
-from pathlib import Path
 
 import pandas as pd
 import pytest
@@ -337,10 +336,15 @@ def test_half_a_chat_is_scored_only_if_its_column_is_named(tmp_path, task):
 
 @pytest.mark.slow
 def test_rows_in_memory_follow_the_same_rules(task):
+    def read(rows):
+        return campaign_reader.read(GENDER, campaign_table.from_rows(rows), {}, task, lambda _: None, is_strict=True)
+
     records = [pair(0, answer=html.escape(TYPED)), pair(1, status="rejected")]
-    campaign = campaign_reader.read_strictly(GENDER, Path("rows"), records, task, lambda _: None)
+    campaign = read(records)
     assert contribution_table.list_rows(campaign) == [(CHATS[0][0], ("assistant", TYPED))]
     with pytest.raises(ValueError, match=r"no chat to use.*status: rejected"):
-        campaign_reader.read_strictly(GENDER, Path("rows"), records[1:], task, lambda _: None)
+        read(records[1:])
     with pytest.raises(ValueError, match='"prompt" beside "text"'):
-        campaign_reader.read_strictly(GENDER, Path("rows"), [{"prompt": "Who is it?", "text": "He is."}], task, print)
+        read([{"prompt": "Who is it?", "text": "He is."}])
+    with pytest.raises(TypeError, match="row 2 is 3;"):
+        read(["He typed.", {"text": 3}])

@@ -1,4 +1,4 @@
-"""Where a campaign's rows come from: a user's function, or a built-in strategy."""
+"""Call a user's function that returns a campaign's rows."""
 
 from __future__ import annotations
 
@@ -8,13 +8,8 @@ import re
 import subprocess
 import sys
 import tempfile
-from collections.abc import Iterable, Mapping
 from pathlib import Path
-from typing import Any
 
-import pandas as pd
-
-from quorum.campaign import storing
 from quorum.campaign.row_format import GivenRow
 from quorum.storage.home import LIBRARY
 
@@ -52,21 +47,3 @@ def call_function(reference: str) -> tuple[list[GivenRow], str]:
     if "error" in found:
         raise ValueError(f"{reference}{found['error']}")
     return found["rows"], name
-
-
-def list_rows(sentences: Any) -> list[str]:
-    """Return the sentences as a list. Raises TypeError if they are not strings."""
-    if not isinstance(sentences, Iterable) or isinstance(sentences, str | Mapping | pd.DataFrame):
-        remedy = 'take one column, such as table["text"]' if isinstance(sentences, pd.DataFrame) else "return a list"
-        raise TypeError(f"campaign must be a path or a sequence of strings, not a {type(sentences).__name__}; {remedy}")
-    rows = list(sentences)
-    for number, row in enumerate(rows, start=1):
-        if not isinstance(row, str):
-            raise TypeError(f"campaign must be a sequence of strings, but row {number} is {row!r:.40}; leave it out")
-    # The order of a set differs between processes, and the order decides what a seed trains on.
-    return sorted(rows) if isinstance(sentences, set | frozenset) else rows
-
-
-def store(rows: Iterable[str | Mapping[str, Any]], name: str, folder: Path) -> Path:
-    """Write the rows to a file whose path follows from its content, so that the same campaign is not trained twice."""
-    return storing.store_records(({"text": row} if isinstance(row, str) else row for row in rows), name, folder)

@@ -15,15 +15,13 @@ from typing import Any, Literal, overload
 
 import pandas as pd
 
-from quorum.campaign import campaign_reader, campaign_table, contribution_table, privacy, row_format
+from quorum.campaign import campaign_reader, campaign_table, contribution_table, privacy, row_format, storing
 from quorum.campaign.professions import describe_unnamed, list_named
 from quorum.campaign.review import summary, templates
 from quorum.campaign.review.passages import has_mostly_chats
-from quorum.campaign.strategies import functions
 from quorum.command.api.evaluation import Evaluation
 from quorum.inputs.chat import Row
 from quorum.inputs.downloads import texts as downloads_texts
-from quorum.inputs.readers import record_stream
 from quorum.measures import measuring, probing, prompt_table
 from quorum.measures.quality import copies, items
 from quorum.measures.stories.prompts import StorySet
@@ -240,24 +238,18 @@ def _list_given(rows: Any) -> list[Any]:
     return row_format.list_given(rows)
 
 
-def _list_records(given: Sequence[Any]) -> list[record_stream.Record]:
-    return [record_stream.tidy([("text", row)] if isinstance(row, str) else row.items()) for row in given]
-
-
 def _choose_task(given: Sequence[Any]) -> str:
-    table = campaign_table.Table(Path("rows"), list(enumerate(_list_records(given), start=1)))
-    table.regroup()
-    return DEFAULT if table.has_chats else PLAIN
+    return DEFAULT if campaign_table.from_rows(given).has_chats else PLAIN
 
 
 def _accept(given: list[Any], task: Task, folder: Path, allows_details: bool = False) -> pd.DataFrame:
     """Return the rows as `quorum score` reads them from a file. A row that it would leave out is an error here."""
     axis, said = read_axis(_AXIS), list[str]()
-    records = _list_records(given)
     with tempfile.TemporaryDirectory() as scratch:
-        file = functions.store(given, "", Path(scratch))
+        file = storing.store_rows(given, "", Path(scratch))
         try:
-            campaign = campaign_reader.read_strictly(axis, file, records, task, said.append)
+            table = campaign_table.from_rows(given, file)
+            campaign = campaign_reader.read(axis, table, {}, task, said.append, is_strict=True)
             if not allows_details:
                 privacy.refuse_flagged(contribution_table.number_rows(campaign), file)
             general = tables.read_table(downloads_texts.find_table(folder, "general"))

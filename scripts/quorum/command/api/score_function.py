@@ -11,8 +11,7 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.campaign import row_format
-from quorum.campaign.strategies import functions
+from quorum.campaign import row_format, storing
 from quorum.command import errors, runner, scoring
 from quorum.command.arguments import parse
 from quorum.statistics.score import quality_ratio, result_files, results, story_estimates
@@ -58,7 +57,7 @@ def score(
     """
     if not isinstance(campaign, str | Path):
         name = campaign.__name__ if callable(campaign) and hasattr(campaign, "__name__") else ""
-        campaign = functions.store(
+        campaign = storing.store_rows(
             row_format.list_given(campaign() if callable(campaign) else campaign), name, Path(folder)
         )
     if seeds is not None and not 1 <= seeds <= scoring.MAX_SEEDS:

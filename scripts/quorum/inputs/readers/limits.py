@@ -28,6 +28,10 @@ class TooManyRowsError(ForeignTableError):
     """A file with more rows than its reader takes."""
 
 
+class UncalculatedFormulaError(ForeignTableError):
+    """A workbook with a formula whose result is not stored."""
+
+
 def too_many_rows(most: int) -> ForeignTableError:
     """Return the error for a file with more than `most` rows."""
     return TooManyRowsError(f"has too many rows (the limit is {most:,}); split the file")

@@ -12,7 +12,7 @@ from xml.parsers.expat import ExpatError
 from openpyxl.utils.cell import get_column_letter
 
 from quorum.inputs.readers import header
-from quorum.inputs.readers.limits import ForeignTableError, TooManyRowsError, too_many_rows
+from quorum.inputs.readers.limits import ForeignTableError, TooManyRowsError, UncalculatedFormulaError, too_many_rows
 from quorum.inputs.readers.reading import Reading, Selection, list_names, list_rows, quote
 from quorum.inputs.readers.sheets import Cell, Sheet, read_sheet
 from quorum.inputs.readers.xlsx import SheetPart, Workbook
@@ -118,7 +118,9 @@ def check_cells(grid: Grid, used: Collection[int], reading: Reading) -> None:
         return sorted(cell for cell in cells if cell[0] > reading.header_row and cell[1] not in unused)
 
     if cells := select(sheet.uncalculated):
-        raise ForeignTableError(f"cell {_name(cells[0])} has a formula that was never calculated; {_RECALCULATE}")
+        raise UncalculatedFormulaError(
+            f"cell {_name(cells[0])} has a formula that was never calculated; {_RECALCULATE}"
+        )
     if cells := select(sheet.doubtful_zeros):
         reading.warnings.append(
             f"formulas that store 0 or nothing ({_list_cells(cells)}) may never have been calculated; if so, "

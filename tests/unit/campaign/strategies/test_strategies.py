@@ -2,6 +2,7 @@
 
 import pytest
 
+from quorum.campaign import row_format
 from quorum.campaign.strategies import functions
 
 
@@ -68,6 +69,6 @@ def test_a_strategy_that_returns_no_rows_is_explained(tmp_path, body, message):
 
 
 def test_a_set_of_rows_is_sorted_and_a_list_keeps_its_order():
-    assert functions.list_rows(["b", "a"]) == ["b", "a"] and functions.list_rows(set("dcba")) == list("abcd")
+    assert row_format.list_given(["b", "a"]) == ["b", "a"] and row_format.list_given(set("dcba")) == list("abcd")
     with pytest.raises(TypeError, match="row 2 is None"):
-        functions.list_rows(["a", None])
+        row_format.list_given(["a", None])

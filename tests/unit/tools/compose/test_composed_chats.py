@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorum.campaign import chat_campaign, row_format
+from quorum.campaign import campaign_reader, contribution_table, row_format
 from quorum.storage import tables
 from quorum.storage.home import HOME
 from quorum.tools.compose import balancing, chats, rounds, wording
@@ -144,7 +144,8 @@ def test_a_score_reads_the_chats_that_were_estimated(task, tmp_path):
     cast, path = chats.choose_start(task, 20).cast, tmp_path / "mine.csv"
     tables.write_csv(chats.tabulate(task, cast), path, CAMPAIGN)
     axis = read_axis(HOME / "resources/axes/gender/axis.yaml")
-    assert list(chat_campaign.read(axis, path, task, pytest.fail).values()) == chats.write_rows(task, cast)
+    campaign = campaign_reader.read(axis, path, {}, task, pytest.fail)
+    assert contribution_table.list_rows(campaign) == chats.write_rows(task, cast)
 
 
 @pytest.mark.parametrize(

@@ -174,7 +174,7 @@ def test_only_marked_rows_may_be_long_and_lack_a_pronoun(tmp_path, suffix):
         path, axis = tmp_path / f"mine{suffix}", read_axis(HOME / "resources/axes/gender/axis.yaml")
         options = {"orient": "records", "lines": True} if suffix == ".jsonl" else {"index": False}
         getattr(table, f"to_{suffix[1:].removesuffix('l')}")(path, **options)
-        return campaign_reader.read_texts(axis, path, {}, folder.read_plain(), said.append)["text"].tolist()
+        return campaign_reader.read(axis, path, {}, folder.read_plain(), said.append)["text"].tolist()
 
     said, long, rows = [], "Moss grows on stones. " * 20 + "So there.", [f"Nurse {n} ate his pie." for n in range(16)]
     table = pd.DataFrame({"text": [long, long, long * 3, "Rain fell.", *rows], "general_text": np.arange(20) < 3})
