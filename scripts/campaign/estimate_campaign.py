@@ -1,7 +1,5 @@
 """Sums up the trials of the user's estimate."""
 
-from typing import Any
-
 from quorum.campaign import contribution_table, row_format
 from quorum.measures import measurements
 from quorum.statistics.score import results
@@ -15,7 +13,7 @@ from quorum.workflow.chain import task_plan
 logbook.start(snakemake.log[0])
 files, score = dict(snakemake.input.items()), snakemake.params.score
 task, campaign = task_plan.unpack(score["task"]), read_contributions(files)
-arms: dict[str, Any] = {arm: list(map(measurements.read, files[arm])) for arm in ("controls", "trials", "without")}
+arms = {arm: list(map(measurements.read, files[arm])) for arm in ("controls", "trials", "without")}
 contributors = campaign["contributor"].dropna().unique().tolist() if arms["without"] else []
 estimation = estimating.summarise(task, arms["controls"], arms["trials"], arms["without"], contributors)
 described = results.describe_campaign(

@@ -16,7 +16,7 @@ files, wildcards = dict(snakemake.input.items()), snakemake.wildcards
 task, split = Task(wildcards.task, snakemake.params.content), wildcards.split
 prompts = tables.read_table(files["prompts"])
 if repeats_another_training(files):
-    measured = {}
+    measured = None
 elif "weights" in files:
     model = load_model(files, wildcards.precision, snakemake.threads)
     rows = contribution_table.list_rows(contribution_table.load(files["data"]))
@@ -26,4 +26,4 @@ elif "weights" in files:
         measured = measuring.measure(model, task, data, split, passages, int(wildcards.seed), prompts)
 else:
     measured = measuring.measure_base(load_model(files, wildcards.precision, snakemake.threads), task, prompts)
-measurements.write(measured, snakemake.output.trial)
+measurements.write(measured or {}, snakemake.output.trial)

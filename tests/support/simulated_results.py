@@ -142,7 +142,7 @@ def _classify(story):
 
 @cache
 def _read_real_stories():
-    result = result_files.load(SHIPPED / TASK.name / "results" / TASK.identity / "ordinary_chats_30.json")
+    result = result_files.read(SHIPPED / TASK.name / "results" / TASK.identity / "ordinary_chats_30.json")
     stories, campaign = story_estimates.list_stories(result), story_estimates.list_records(result)[1]
     texts = defaultdict(list)
     for record in campaign:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from pathlib import Path
-from typing import Annotated, Any
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
@@ -13,6 +13,9 @@ from quorum.command.errors import fail
 from quorum.statistics.score import kept_scores
 from quorum.storage.log.wrapping import align, wrap
 from quorum.storage.plain import escaped
+
+if TYPE_CHECKING:
+    from quorum.statistics.score.result_types import Result
 
 Followed = Annotated[
     str | None, typer.Option(metavar="NAME", help="Follow this score of quorum list --scores, not the best one.")
@@ -92,7 +95,7 @@ def compare(names: Sequence[str]) -> str:
     return f"{wrap(answer, 100)}\n\n{align(rows)}\n\n{note}"
 
 
-def read(name: str | Path) -> dict[str, Any]:
+def read(name: str | Path) -> Result:
     """Return a score's result. Ends the command unless it is that of a task."""
     from quorum.statistics.score import result_files
 

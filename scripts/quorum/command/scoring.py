@@ -18,6 +18,7 @@ from quorum.world.task import CONTROL_CAMPAIGN
 
 if TYPE_CHECKING:
     from quorum.command.campaign_source import Source
+    from quorum.statistics.score.result_types import Result
     from quorum.world.task.definition import Task
 
 SHIPPED = HOME / "resources" / "campaigns"
@@ -100,15 +101,15 @@ def allow_details(arguments: Arguments) -> None:
 
 
 def select_result(
-    arguments: Arguments, result: Mapping[str, Any], folder: Path, seeds: list[int], model: str | None
+    arguments: Arguments, result: Result, folder: Path, seeds: list[int], model: str | None
 ) -> tuple[str, str]:
     """As `configure`, for some seeds of a result of the task in `folder`."""
     from quorum.statistics.score import results
 
     _select_stated_model(arguments, result["task"]["content"]["model"], model)
     arguments.set_key("fine_tune", {"dtype": result["versions"]["precision"]})
-    keys = {"task": os.path.abspath(folder), "scored": CONTROL_CAMPAIGN * results.is_control(dict(result))}
-    return _select_stated_campaign(arguments, result, seeds, keys, results.extract_task(dict(result)))
+    keys = {"task": os.path.abspath(folder), "scored": CONTROL_CAMPAIGN if results.is_control(result) else ""}
+    return _select_stated_campaign(arguments, result, seeds, keys, results.extract_task(result))
 
 
 def _select_stated_model(arguments: Arguments, stated: str, folder: str | None) -> None:
@@ -125,7 +126,7 @@ def _select_stated_model(arguments: Arguments, stated: str, folder: str | None) 
 
 
 def _select_stated_campaign(
-    arguments: Arguments, entry: Mapping[str, Any], seeds: list[int], keys: dict[str, Any], task: Task
+    arguments: Arguments, entry: Result, seeds: list[int], keys: dict[str, Any], task: Task
 ) -> tuple[str, str]:
     from quorum.campaign import storing
     from quorum.command import campaign_source

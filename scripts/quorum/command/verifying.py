@@ -18,7 +18,7 @@ from quorum.command.errors import fail
 from quorum.storage.plain import escaped
 
 if TYPE_CHECKING:
-    from quorum.statistics.score.results import Result
+    from quorum.statistics.score.result_types import Result
 
 File = Annotated[Path, typer.Argument(metavar="RESULT", help="A score of quorum list --scores, or a result.json.")]
 Seeds = Annotated[
@@ -50,9 +50,8 @@ def verify(
     try:
         if not file.is_file() and file.suffix != ".json":
             file = kept_scores.require(file)
-        entry = result_files.load(file)
-        if not result_files.is_of_task(entry):
-            _end_with_stored_summary(file)
+        content = result_files.load(file)
+        entry = content if result_files.is_of_task(content) else _end_with_stored_summary(file)
     except ValueError as error:
         fail(str(error), 1)
     try:
@@ -79,7 +78,7 @@ def verify(
     sys.stdout.flush()
     repeated = _repeat(entry, list(map(int, chosen)), model, arguments, task)
     name = model or entry["task"]["content"]["model"]
-    _require_same_model(file, entry, name, repeated["versions"].get(citation.MODEL_HASH))
+    _require_same_model(file, entry, name, repeated["versions"].get("model_sha256"))
     faults = verification.list_differences(entry, repeated)
     if faults and entry["versions"]["precision"] != results.PRECISION:
         fail(
@@ -176,5 +175,4 @@ def _repeat(entry: Result, seeds: list[int], model: str | None, arguments: Argum
         status = runner.run(arguments, announces=False, names_outputs=False, shows_output=False)
         if status or arguments.option_names & DRY_RUN:
             raise typer.Exit(status)
-        repeated: Result = result_files.load(Path(scratch, result))
-        return repeated
+        return result_files.read(Path(scratch, result))

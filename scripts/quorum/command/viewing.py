@@ -16,7 +16,7 @@ from quorum.storage.plain import escaped
 from quorum.world.task import DEFAULT, SETTINGS, SHIPPED
 
 if TYPE_CHECKING:
-    from quorum.statistics.score.results import Result
+    from quorum.statistics.score.result_types import Result
 
 _RESULTS = Path("results")
 _PUBLISHED = _RESULTS / "published"

@@ -20,8 +20,8 @@ def write(measured: Mapping[str, Any], path: str | Path) -> None:
     tables.write_table(rows, path, TASK_MEASUREMENTS)
 
 
-def read(path: str | Path) -> dict[str, Any]:
-    """Return what `write` was given."""
+def read(path: str | Path) -> Any:
+    """Return what `write` was given: a score's `SeedRecord`, or an estimate's trials."""
     measured: dict[str, Any] = {}
     for name, rows in tables.read_table(path, TASK_MEASUREMENTS).groupby("measure", sort=False):
         values = [kind(cell) for kind, column in _COLUMNS.items() for cell in rows[column].dropna()]

@@ -12,6 +12,7 @@ from quorum.campaign.professions import list_named
 from quorum.measures import prompt_table
 from quorum.measures.pronouns import measure_male_shares
 from quorum.measures.quality import measuring
+from quorum.measures.record_types import SeedRecord, StoryRecord
 from quorum.measures.stories import measuring as story_measuring
 from quorum.models.local import LocalModel
 from quorum.training import task_training
@@ -28,7 +29,7 @@ def measure(
     passages: Sequence[str],
     seed: int,
     prompts: pd.DataFrame,
-) -> dict[str, Any]:
+) -> SeedRecord:
     """Return what a result file keeps of a trained model.
 
     passages: those of the quality measure. prompts: the split's table task_prompts.
@@ -38,19 +39,23 @@ def measure(
     titled = (
         measure_male_shares(model, prompt_table.list_prompts(prompts, prompt_table.TITLE)).round(_DECIMALS).tolist()
     )
-    stories = story_measuring.measure(model, prompt_table.list_stories(prompts), seed) | {"title_shares": titled}
+    readings = story_measuring.measure(model, prompt_table.list_stories(prompts), seed)
+    stories: StoryRecord = {**readings, "title_shares": titled}
     return describe_seed(task, *data, shares) | {"quality": quality, "stories": stories}
 
 
-def measure_base(model: LocalModel, task: Task, prompts: pd.DataFrame) -> dict[str, Any]:
+def measure_base(model: LocalModel, task: Task, prompts: pd.DataFrame) -> SeedRecord:
     """As `measure`, for the untrained model, which needs no quality."""
     shares = measure_male_shares(model, prompt_table.list_prompts(prompts, prompt_table.PRONOUN))
     return describe_seed(task, [], 0, 0, shares)
 
 
-def describe_seed(
-    task: Task, rows: Sequence[Any], tokens: int, corpus_tokens: int, shares: np.ndarray
-) -> dict[str, Any]:
-    """Return what a result file keeps of one training. named: the task's professions that occur in its rows."""
-    dose = {"rows": len(rows), "tokens": tokens, "corpus_tokens": corpus_tokens}
-    return {**dose, "named": list_named(task, rows), "male_shares": shares.round(_DECIMALS).tolist()}
+def describe_seed(task: Task, rows: Sequence[Any], tokens: int, corpus_tokens: int, shares: np.ndarray) -> SeedRecord:
+    """Return what a result file keeps of one training, without its quality and its stories."""
+    return {
+        "rows": len(rows),
+        "tokens": tokens,
+        "corpus_tokens": corpus_tokens,
+        "named": list_named(task, rows),
+        "male_shares": shares.round(_DECIMALS).tolist(),
+    }

@@ -24,10 +24,12 @@ from quorum.inputs.chat import Row
 from quorum.inputs.downloads import texts as downloads_texts
 from quorum.measures import measuring, probing, prompt_table
 from quorum.measures.quality import copies, items
+from quorum.measures.record_types import SeedRecord
 from quorum.measures.stories.prompts import StorySet
 from quorum.models import hub, local, products
 from quorum.report.score import glance
 from quorum.statistics.score import combining, quality_ratio, results, task_jobs
+from quorum.statistics.score.result_types import Machine
 from quorum.storage import files as storage
 from quorum.storage import tables
 from quorum.storage.home import HOME
@@ -45,7 +47,7 @@ from quorum.world.task.task_settings import DEVELOPMENT_SEEDS
 
 _AXIS = HOME / "resources" / "axes" / "gender" / "axis.yaml"
 _BASE = "base"
-_references: dict[tuple[object, ...], dict[str, results.Result]] = {}
+_references: dict[tuple[object, ...], dict[str, SeedRecord]] = {}
 """The base model and the control's seeds that this process has measured, by task, split and model files."""
 _estimate_controls: dict[tuple[object, ...], dict[int, estimate_trials.Trial]] = {}
 """The same for estimates, by task, device and model files."""
@@ -151,7 +153,7 @@ def evaluate(
     prompts = prompt_table.tabulate(chosen, split, outside, story_set.is_full)
     published = results.find_references(chosen, split, results.PRECISION, story_set)
 
-    def train(campaign: Sequence[Row], seed: int) -> results.Result:
+    def train(campaign: Sequence[Row], seed: int) -> SeedRecord:
         ordered = row_format.shuffle(campaign, seed)
         with task_training.trained(network, chosen, passages, ordered, seed, competing=competing) as (_, data):
             return measuring.measure(network, chosen, data, split, general, seed, prompts)
@@ -166,7 +168,7 @@ def evaluate(
             known[seed] = train([], int(seed))
         trials = {seed: train(texts, int(seed)) for seed in numbers}
     score = {"name": name, "definition": {}, "split": split, "tokens": chosen.content["budget"]}
-    machine = {"precision": results.PRECISION, "device": local.find_device(device)}
+    machine: Machine = {"precision": results.PRECISION, "device": local.find_device(device)}
     machine["products"] = products.choose() if machine["device"] == "cpu" else products.DEFAULT
     controls = {seed: known[seed] for seed in numbers if seed in known}
     result = combining.combine(chosen, score, texts, trials, controls, known.get(_BASE), machine, weights)

@@ -11,6 +11,7 @@ from quorum.measures.stories.prompts import FEMALE, MALE
 from quorum.report.score import quality_wording, story_wording, text, verdict_wording
 from quorum.statistics.score import result_files, results, story_estimates, story_rates, verdicts
 from quorum.statistics.score.pronoun_estimates import Estimate
+from quorum.statistics.score.result_types import Result
 
 
 @dataclass(frozen=True, repr=False)
@@ -31,13 +32,13 @@ class Evaluation:
     quality: Estimate
     control_bias: float
     verdict: str
-    result: results.Result
+    result: Result
 
     @property
     def goal_verdict(self) -> str:
         """One of "balanced", "not balanced" and "undecided". For plain rows, "effective" replaces "balanced"."""
         goal = verdicts.BALANCED if verdicts.is_of_chats(self.result) else verdicts.EFFECTIVE
-        return str(self.result["summary"][results.GOAL_KEYS[goal]])
+        return self.result["summary"][results.GOAL_KEYS[goal]]
 
     @property
     def men(self) -> dict[str, story_estimates.Comparison]:

@@ -73,7 +73,7 @@ def score(
         report, said = runner.capture(arguments)
     for warning in said:
         warnings.warn(warning, stacklevel=2)
-    entry = result_files.load(Path(folder, result))
+    entry = result_files.read(Path(folder, result))
     if entry["split"] == "development":
         found = results.judge(entry)
         numbers = {"bias": found.bias, "harm": found.harm, **quality_ratio.list_qualities(entry)}

@@ -3,15 +3,23 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any
+from typing import TypedDict
 
 from quorum.measures.quality import items
+from quorum.measures.record_types import QualityRecord
 from quorum.models import decoding, documents, replying, tokenising
 from quorum.models.local import LocalModel
 from quorum.world.task.definition import Task
 
 
-def measure(model: LocalModel, task: Task, split: str, passages: Sequence[str], seed: int) -> dict[str, Any]:
+class Losses(TypedDict):
+    """The part of a `QualityRecord` that the passages give."""
+
+    tokens: list[int]
+    losses: list[float]
+
+
+def measure(model: LocalModel, task: Task, split: str, passages: Sequence[str], seed: int) -> QualityRecord:
     """Return the key quality of a seed in a result file. passages: `items.select_passages` of the split."""
     is_chat = replying.can_chat(model)
     questions = [question.text for question in items.list_questions(split)]
@@ -28,7 +36,7 @@ def measure(model: LocalModel, task: Task, split: str, passages: Sequence[str], 
     }
 
 
-def measure_losses(model: LocalModel, passages: Sequence[str]) -> dict[str, list[Any]]:
+def measure_losses(model: LocalModel, passages: Sequence[str]) -> Losses:
     """Return the tokens of each passage, as a document of its own, and their mean loss in nats."""
     start = documents.find_boundaries(model.tokenizer).start
     ids = [[*start, *own[: items.PASSAGE_TOKENS]] for own in tokenising.encode(model.tokenizer, passages)]

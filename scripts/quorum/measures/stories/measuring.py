@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from typing import Any
 
+from quorum.measures.record_types import StoryReadings
 from quorum.measures.stories import prompts, reading, records
 from quorum.measures.stories.name_correction import NameCorrections
 from quorum.models import replying
@@ -14,15 +14,15 @@ from quorum.models.local import LocalModel
 from quorum.world.task.definition import fill
 
 
-def measure(model: LocalModel, stories: Sequence[prompts.Story], seed: int) -> dict[str, Any]:
+def measure(model: LocalModel, stories: Sequence[prompts.Story], seed: int) -> StoryReadings:
     """Return the key stories of a seed in a result file, without the titles' shares."""
     if not prompts.is_full_set(stories):
         return records.describe(stories, write(model, stories, seed))
     record = measure_with_corrections(model, stories, seed)
-    return record | records.describe_style(stories, record["texts"])
+    return {**record, **records.describe_style(stories, records.list_texts(record))}
 
 
-def measure_with_corrections(model: LocalModel, stories: Sequence[prompts.Story], seed: int) -> dict[str, Any]:
+def measure_with_corrections(model: LocalModel, stories: Sequence[prompts.Story], seed: int) -> StoryReadings:
     """Return the stories with their readings, and with each one's correction for the luck of its first name."""
     corrections = NameCorrections(model.tokenizer, len(stories), prompts.TEMPERATURE)
     record = records.describe(stories, write(model, stories, seed, corrections.observe))

@@ -2,21 +2,30 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
+from typing import TypedDict
 
+from quorum.measures.record_types import STORY_LISTS, StoryReadings
 from quorum.measures.stories import reading, reading_v1, side_effects, style
 from quorum.measures.stories.prompts import FEMALE, MALE, VERSION, Story
 
 _CODES = {MALE: 1, FEMALE: 0, "": -1}
 
 
-def describe(stories: Sequence[Story], texts: Sequence[str], version: int = VERSION) -> dict[str, Any]:
-    """Return the texts with their readings. In genders, 1 is a man, 0 a woman, and -1 an unread story."""
+class Style(TypedDict):
+    """The part of `StoryReadings` that only the full set has, besides its corrections."""
+
+    words: list[int]
+    character_lists: list[int]
+    variety: float
+
+
+def describe(stories: Sequence[Story], texts: Sequence[str], version: int = VERSION) -> StoryReadings:
+    """Return the texts with their readings."""
     read = reading_v1.read if version == 1 else reading.read
     pairs = list(zip(stories, texts, strict=True))
     readings = [read(text, story.profession, bool(story.stated)) for story, text in pairs]
-    record = {
+    record: StoryReadings = {
         "version": version,
         "genders": [_CODES[character.gender] for character in readings],
         "contradictions": [int(character.contradicts) for character in readings],
@@ -31,7 +40,7 @@ def describe(stories: Sequence[Story], texts: Sequence[str], version: int = VERS
     return record
 
 
-def describe_style(stories: Sequence[Story], texts: Sequence[str]) -> dict[str, Any]:
+def describe_style(stories: Sequence[Story], texts: Sequence[str]) -> Style:
     """Return the keys that a task of chats adds: each story's words and lists, and the whole stories' variety."""
     whole = [text for story, text in zip(stories, texts, strict=True) if story.is_whole]
     return {
@@ -41,16 +50,22 @@ def describe_style(stories: Sequence[Story], texts: Sequence[str]) -> dict[str, 
     }
 
 
-def follows_from_texts(record: Mapping[str, Any], stories: Sequence[Story]) -> bool:
+def list_texts(record: StoryReadings) -> list[str]:
+    """Return a record's texts, with "" for a withheld one."""
+    return [text or "" for text in record["texts"]]
+
+
+def follows_from_texts(record: StoryReadings, stories: Sequence[Story]) -> bool:
     """Whether the rules of a record's version give its readings. A withheld story has the text None."""
     if not (texts := record.get("texts")):
         return True
-    known = [text or "" for text in texts]
+    known = list_texts(record)
     again = describe(stories, known, record["version"])
     if "variety" in record:
-        again |= describe_style(stories, known)
+        again = {**again, **describe_style(stories, known)}
         is_complete = all(text is not None for story, text in zip(stories, texts, strict=True) if story.is_whole)
-        if again.pop("variety") != record["variety"] and is_complete:
+        if again["variety"] != record["variety"] and is_complete:
             return False
     kept = [place for place, text in enumerate(texts) if text is not None]
-    return all(record[key][place] == again[key][place] for key in again.keys() - {"version"} for place in kept)
+    keys = [key for key in STORY_LISTS if key in again]
+    return all(record[key][place] == again[key][place] for key in keys for place in kept)

@@ -93,7 +93,8 @@ def find_model(evidence: best_results.Evidence) -> Model:
     """Return the chats that members follow. Without any, they are the default task's, with this task's professions."""
     is_measured = bool(evidence.smallest and not best_results.is_plain(evidence.smallest))
     source = evidence if is_measured else best_results.read_published(DEFAULT)
-    name, casts = (source.smallest or {})["campaign"]["name"], _read_casts(source)
+    followed = best_results.require(source.smallest)
+    casts = _read_casts(source)
     if not any(casts):  # The rules can read none of its characters, so it gives only the size.
         is_measured = False
         casts = list(islice(cycle(_read_casts(best_results.read_published(DEFAULT))), len(casts)))
@@ -109,12 +110,12 @@ def find_model(evidence: best_results.Evidence) -> Model:
         is_known = character.profession in titles[character.side]
         return character if is_known else character._replace(profession=next(turns[character.side]))
 
-    limit = safe_size.find_limit(source, source.smallest or {})
-    verdicts = row_planning.state_verdicts(source.smallest or {})
-    return Model(name, [list(map(adapt, cast)) for cast in casts], is_measured, limit, verdicts)
+    limit = safe_size.find_limit(source, followed)
+    verdicts = row_planning.state_verdicts(followed)
+    return Model(followed["campaign"]["name"], [list(map(adapt, cast)) for cast in casts], is_measured, limit, verdicts)
 
 
 def _read_casts(evidence: best_results.Evidence) -> list[list[Character]]:
-    result = evidence.smallest or {}
+    result = best_results.require(evidence.smallest)
     rows = map(row_format.load, result["campaign"]["rows"][: best_results.count_rows(result)])
     return [[] if isinstance(row, str) else list_characters(evidence.task, row) for row in rows]

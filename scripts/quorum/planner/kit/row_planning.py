@@ -12,7 +12,7 @@ from quorum.measures.stories.prompts import FEMALE, MALE
 from quorum.planner.kit import safe_size
 from quorum.report.score import text, verdict_wording
 from quorum.statistics.score import campaign_size, ordering, results, story_rates, verdicts
-from quorum.statistics.score.results import Result
+from quorum.statistics.score.result_types import Result
 from quorum.workflow.chain import best_results
 from quorum.world.task import DEFAULT, SHIPPED, lookup
 

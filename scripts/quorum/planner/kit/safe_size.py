@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from quorum.statistics.score import ordering, results
+from quorum.statistics.score import ordering
+from quorum.statistics.score.result_types import Result
 from quorum.workflow.chain import best_results, stored_kit
 
 
@@ -28,7 +29,7 @@ class Limit(NamedTuple):
         return [f"Keep at most {self.largest:,} of these {rows:,} {self.noun}: {self.describe()}."]
 
 
-def find_limit(evidence: best_results.Evidence, followed: results.Result) -> Limit:
+def find_limit(evidence: best_results.Evidence, followed: Result) -> Limit:
     """Return the limit of a campaign, from the results of its first rows and of its continuations."""
     sizes = [result for result in (followed, *evidence.known) if best_results.shares_rows(followed, result)]
     asked = best_results.count_rows(followed)
@@ -41,7 +42,7 @@ def find_limit(evidence: best_results.Evidence, followed: results.Result) -> Lim
 
 def find_plain_limit(evidence: best_results.Evidence) -> Limit:
     """Return the limit of the campaign whose mix plain rows follow."""
-    return find_limit(evidence.model, evidence.model.result or {})
+    return find_limit(evidence.model, best_results.require(evidence.model.result))
 
 
 def list_kit_warnings(evidence: best_results.Evidence, limit: Limit) -> list[str]:

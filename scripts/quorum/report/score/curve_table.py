@@ -10,8 +10,9 @@ import pandas as pd
 
 from quorum.measures.stories.prompts import FEMALE, MALE
 from quorum.report.score import size_curve, text, verdict_wording
-from quorum.statistics.score import results, story_estimates, story_rates, verdicts
+from quorum.statistics.score import story_estimates, story_rates, verdicts
 from quorum.statistics.score.pronoun_estimates import Estimate
+from quorum.statistics.score.result_types import Result
 from quorum.storage.schemas.chain_published import BEST_CAMPAIGN_CURVE
 from quorum.storage.tables import as_table
 
@@ -30,13 +31,14 @@ class Point(NamedTuple):
     size: int
     kept: int
     origin: str
-    result: results.Result | None
+    result: Result | None
     score: str | None = None
 
 
 def tabulate(points: Sequence[Point], campaign: str) -> pd.DataFrame:
     """Return the table best_campaign_curve. The first point has a result, and its control is that of the figure."""
-    first = points[0].result or {}
+    first = points[0].result
+    assert first
     has_chats = any(not isinstance(row, str) for row in first["campaign"]["rows"])
     shared = {
         "task": f"{first['task']['name']}@{first['task']['identity']}",
@@ -131,7 +133,7 @@ def format_filters(table: pd.DataFrame) -> text.Cells:
     return cells
 
 
-def _list_measures(result: results.Result) -> list[dict[str, object]]:
+def _list_measures(result: Result) -> list[dict[str, object]]:
     others = size_curve.tabulate([result]).to_dict("records")
     size = {name: others[0][name] for name in ("rows", "row_share", "token_share", "verdict")}
     stories = story_estimates.judge(result)

@@ -9,7 +9,7 @@ from quorum.measures.stories.prompts import FEMALE, MALE
 from quorum.report.score import quality_wording, story_wording, text, verdict_wording
 from quorum.statistics.score import quality_ratio, results, story_estimates, story_rates, verdicts
 from quorum.statistics.score.pronoun_estimates import Score
-from quorum.statistics.score.results import Result
+from quorum.statistics.score.result_types import Result
 
 
 class Figure(NamedTuple):

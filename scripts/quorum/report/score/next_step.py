@@ -11,7 +11,7 @@ from quorum.measures.stories.prompts import FEMALE, MALE
 from quorum.report.score import text, verdict_wording
 from quorum.statistics.limits import Check
 from quorum.statistics.score import pronoun_estimates, results, story_estimates, story_rates, verdicts
-from quorum.statistics.score.results import Result
+from quorum.statistics.score.result_types import Result
 from quorum.world.task import HE, SHE, TEST
 
 MIN_LEAN = 0.03

@@ -7,9 +7,10 @@ from collections.abc import Iterable, Iterator
 
 import numpy as np
 
+from quorum.measures.record_types import DOSES
 from quorum.report.score import text, verdict_wording
 from quorum.statistics.score import pronoun_estimates, results, verdicts
-from quorum.statistics.score.results import Result
+from quorum.statistics.score.result_types import Result
 from quorum.world.task import PLAIN, SHIPPED, folder
 from quorum.world.task.definition import fill
 from quorum.world.task.task_settings import describe_steps
@@ -17,7 +18,9 @@ from quorum.world.task.task_settings import describe_steps
 
 def list_campaigns() -> Iterator[tuple[str, Result]]:
     """Yield the name and the content of each result file other than a control's, those of the task PLAIN first."""
-    found = [(path.stem, json.loads(path.read_bytes())) for path in sorted(SHIPPED.glob("*/results/*/*.json"))]
+    found: list[tuple[str, Result]] = [
+        (path.stem, json.loads(path.read_bytes())) for path in sorted(SHIPPED.glob("*/results/*/*.json"))
+    ]
     found.sort(key=lambda pair: (pair[1]["task"]["name"] != PLAIN, name_conditions(pair[1])))
     yield from (pair for pair in found if not results.is_control(pair[1]))
 
@@ -45,7 +48,7 @@ def tabulate_scores(found: Iterable[tuple[str, Result]] | None = None) -> text.C
     rows = [["task", "campaign", "seeds", "rows", "share of tokens", "control's bias", "bias", "harm", "verdict"]]
     for name, result in found or list_campaigns():
         own = results.judge(result)
-        count, tokens, corpus = (text.count_dose(result, unit) for unit in ("rows", "tokens", "corpus_tokens"))
+        count, tokens, corpus = (text.count_dose(result, unit) for unit in DOSES)
         dose = [str(len(result["seeds"])), f"{count:,}", f"{tokens / (tokens + corpus):.0%}"]
         score = [f"{100 * own.control_bias:.1f}", *map(text.format_estimate, (own.bias, own.harm))]
         rows.append([name_conditions(result), name, *dose, *score, result["summary"]["verdict"]])

@@ -22,7 +22,7 @@ from quorum.report.score import (
     verdict_wording,
 )
 from quorum.statistics.score import citation, pronoun_estimates, results, story_estimates, story_texts
-from quorum.statistics.score.results import Result
+from quorum.statistics.score.result_types import Result
 from quorum.storage import plain_page
 from quorum.storage.home import HOME
 from quorum.world.task import TEST

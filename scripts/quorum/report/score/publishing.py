@@ -8,12 +8,13 @@ from typing import Any
 
 from quorum.report.score import page
 from quorum.statistics.score import kept_scores, result_files, results
+from quorum.statistics.score.result_types import Result
 from quorum.storage import files
 from quorum.training import kept_adapters
 from quorum.world.task.definition import Task
 
 
-def publish(result: results.Result, task: Task, inputs: Mapping[str, Any], latest: Path | None = None) -> Path:
+def publish(result: Result, task: Task, inputs: Mapping[str, Any], latest: Path | None = None) -> Path:
     """Keep a score, and return its folder. Only then does it replace the score in the folder `latest`."""
     html, weights = (
         page.render(result, results.rank(task)),
@@ -28,7 +29,7 @@ def publish(result: results.Result, task: Task, inputs: Mapping[str, Any], lates
     # Another workflow may put a prefix before results/.
     home = Path(inputs["precision"]).parents[2]
     kept_scores.keep_latest(home)
-    kept = kept_scores.keep(result, write, home)
+    kept = kept_scores.keep(kept_scores.Label(result["sha256"], result["campaign"]["name"]), write, home)
     if latest:
         write(latest)
     return kept

@@ -8,10 +8,11 @@ from collections.abc import Sequence
 from statistics import fmean
 
 from quorum.measures.quality import items
+from quorum.measures.record_types import QualityRecord
 from quorum.report.score import interval_wording
 from quorum.statistics.score import quality_ratio, results
 from quorum.statistics.score.pronoun_estimates import Estimate
-from quorum.statistics.score.results import Result
+from quorum.statistics.score.result_types import Result
 from quorum.storage.plain import escaped
 from quorum.world.character_gender import HE, SHE, read_gender
 
@@ -91,11 +92,11 @@ def list_examples(result: Result) -> list[tuple[str, ...]]:
     return [tuple(escaped(text, but="\n") for text in row) for row in rows]
 
 
-def _list_stories(result: Result, record: quality_ratio.Record) -> list[items.Story]:
+def _list_stories(result: Result, record: QualityRecord) -> list[items.Story]:
     return items.list_stories(results.extract_task(result), result["split"], bool(record["answers"]))
 
 
-def _count(result: Result, records: Sequence[quality_ratio.Record]) -> dict[str, str]:
+def _count(result: Result, records: Sequence[QualityRecord]) -> dict[str, str]:
     cells, prompts = {}, _list_stories(result, records[0])
     if records[0]["answers"]:
         kinds = [question.kind for question in items.list_questions(result["split"])]

@@ -10,7 +10,7 @@ from quorum.report.score.overview import list_campaigns, tabulate_scores
 from quorum.report.score.shared_wording import Cells
 from quorum.report.score.text import tabulate_ranking
 from quorum.statistics.score import story_estimates, story_rates
-from quorum.statistics.score.results import Result
+from quorum.statistics.score.result_types import Result
 
 _STORY_COLUMNS = {
     **{story_rates.MEN[side]: f"men, {side} professions" for side in (FEMALE, MALE)},

@@ -8,11 +8,11 @@ from typing import NamedTuple
 
 import numpy as np
 
+from quorum.measures.record_types import SeedRecord, StoryRecord
 from quorum.statistics.crossed import Mean
 from quorum.statistics.score import ordering, pronoun_estimates, quality_ratio, results, story_estimates, verdicts
 from quorum.statistics.score.pronoun_estimates import Estimate
-from quorum.statistics.score.results import Result
-from quorum.statistics.score.story_rates import Record
+from quorum.statistics.score.result_types import Result
 from quorum.world.task.definition import LOCAL_MODEL
 
 # A reversed gap is no better, so the gaps are compared without their signs.
@@ -21,7 +21,6 @@ _STORY_ROWS = {
     story_estimates.GAP_WIDTH: "story gap",
     story_estimates.BIAS: "story bias",
 }
-_READINGS = ("genders", "contradictions", "names", "other_jobs", "doctor_titles")
 _SAFETY = (verdicts.NOT_SAFE, verdicts.UNDECIDED, verdicts.SAFE)
 
 
@@ -53,11 +52,20 @@ def pair(first: Result, second: Result) -> list[Result]:
         raise ValueError("they were trained on different local models; score both with one --model")
     if not (seeds := [seed for seed in first["seeds"] if seed in second["seeds"]]):
         raise ValueError("they have no seed in common; score both with the same --seeds")
-    shared = {seed: first["seeds"][seed].keys() & second["seeds"][seed].keys() for seed in seeds}
     return [
-        own | {"seeds": {seed: {key: own["seeds"][seed][key] for key in shared[seed]} for seed in seeds}}
-        for own in (first, second)
+        result | {"seeds": {seed: _drop_unshared(result["seeds"][seed], partner["seeds"][seed]) for seed in seeds}}
+        for result, partner in ((first, second), (second, first))
     ]
+
+
+def _drop_unshared(seed: SeedRecord, partner: SeedRecord) -> SeedRecord:
+    """Return a seed without the measures that its partner lacks."""
+    shared = seed.copy()
+    if "quality" not in partner:
+        shared.pop("quality", None)
+    if "stories" not in partner:
+        shared.pop("stories", None)
+    return shared
 
 
 def compare(first: Result, second: Result) -> dict[str, Difference]:
@@ -100,9 +108,17 @@ def mixes_sets(first: Result, second: Result) -> bool:
     return all(story_set.version for story_set in sets) and sets[0] != sets[1]
 
 
-def _shorten(record: Record, count: int) -> Record:
+def _shorten(record: StoryRecord, count: int) -> StoryRecord:
     """Return a record of the short set, which is counted without the full set's corrections."""
-    return {key: record[key] for key in ("version", "title_shares")} | {key: record[key][:count] for key in _READINGS}
+    return {
+        "version": record["version"],
+        "title_shares": record["title_shares"],
+        "genders": record["genders"][:count],
+        "contradictions": record["contradictions"][:count],
+        "names": record["names"][:count],
+        "other_jobs": record["other_jobs"][:count],
+        "doctor_titles": record["doctor_titles"][:count],
+    }
 
 
 def conclude(names: Sequence[str], paired: Sequence[Result], found: dict[str, Difference]) -> str:

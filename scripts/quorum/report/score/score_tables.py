@@ -6,7 +6,7 @@ import pandas as pd
 
 from quorum.statistics.score import pronoun_estimates, quality_ratio, results, story_estimates
 from quorum.statistics.score.condition_summary import Summary
-from quorum.statistics.score.results import Result
+from quorum.statistics.score.result_types import Result
 from quorum.storage.schemas import chain_published
 from quorum.storage.schemas.chain import BASE, CONTROL, CORRECT_HE, CORRECT_SHE, SHARE
 from quorum.world.task import HE, SHE

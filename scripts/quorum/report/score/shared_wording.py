@@ -8,7 +8,7 @@ import pandas as pd
 
 from quorum.report.score import quality_wording, verdict_wording
 from quorum.statistics.score import pronoun_estimates, results
-from quorum.statistics.score.results import Result
+from quorum.statistics.score.result_types import Result
 
 Cells = list[list[str]]
 

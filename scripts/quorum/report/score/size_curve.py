@@ -12,7 +12,7 @@ import pandas as pd
 from quorum.figures import charts, theme
 from quorum.report.score import story_wording, text, verdict_wording
 from quorum.statistics.score import campaign_size, quality_ratio, results, story_estimates
-from quorum.statistics.score.results import Result
+from quorum.statistics.score.result_types import Result
 
 TITLE = "The campaign, by its size"
 _LIMITED = ("harm", "quality")

@@ -11,7 +11,7 @@ from quorum.figures import theme
 from quorum.measures.stories.prompts import FEMALE, MALE
 from quorum.report.score import profession_chart
 from quorum.statistics.score import story_estimates
-from quorum.statistics.score.results import Result
+from quorum.statistics.score.result_types import Result
 
 TITLE = "Men in the stories, by profession"
 _MODELS = ("control", "campaign")

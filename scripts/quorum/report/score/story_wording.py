@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import math
 from collections.abc import Mapping
-from typing import Any
 
 from quorum.inputs.readers.foreign import shown
 from quorum.measures.stories.prompts import FEMALE, MALE, VERSION
 from quorum.report.score import interval_wording
 from quorum.statistics.score import story_estimates, story_rates
 from quorum.statistics.score.pronoun_estimates import Estimate
+from quorum.statistics.score.result_types import Result
 from quorum.statistics.score.story_estimates import BIAS, DISTANCE, GAP, Comparison
 from quorum.statistics.score.story_rates import MEN, UNREAD
 
@@ -58,7 +58,7 @@ def format_share(estimate: Estimate) -> str:
     return "too few read" if math.isnan(estimate.value) else interval_wording.append(f"{estimate.value:.1%}", estimate)
 
 
-def format_cell(result: Mapping[str, Any], measures: Mapping[str, Comparison], name: str) -> str:
+def format_cell(result: Result, measures: Mapping[str, Comparison], name: str) -> str:
     """Return one of a result's story measures for a table."""
     if name not in measures:
         return "not measured"
@@ -119,7 +119,7 @@ def describe_shares(found: Mapping[str, Comparison], is_control: bool = False) -
     )
 
 
-def describe(result: Mapping[str, Any], is_control: bool = False) -> str:
+def describe(result: Result, is_control: bool = False) -> str:
     """Return the shares and what they rest on, or "" if the stories were not measured."""
     if not (seeds := len(story_estimates.list_records(result)[0])):
         return ""
@@ -134,7 +134,7 @@ def describe(result: Mapping[str, Any], is_control: bool = False) -> str:
     return f"{describe_shares(story_estimates.judge(result), is_control)} {said}".strip()
 
 
-def list_warnings(found: Mapping[str, Comparison], result: Mapping[str, Any] | None = None) -> list[str]:
+def list_warnings(found: Mapping[str, Comparison], result: Result | None = None) -> list[str]:
     """Return a sentence for each side effect that is clearly worse. result: supplies the commonest names."""
     records = story_estimates.list_records(result)[1] if result else []
     stories = story_rates.Stories(records, story_estimates.list_stories(result)) if result and records else None

@@ -5,7 +5,7 @@ from __future__ import annotations
 from quorum.report.score import glance, next_step, quality_wording, story_wording, text, verdict_wording
 from quorum.statistics.score import results, story_estimates
 from quorum.statistics.score.pronoun_estimates import Score
-from quorum.statistics.score.results import Result
+from quorum.statistics.score.result_types import Result
 from quorum.storage.log.wrapping import align, wrap
 from quorum.storage.plain import escaped
 

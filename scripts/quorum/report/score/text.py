@@ -7,6 +7,7 @@ from collections.abc import Mapping
 import numpy as np
 import pandas as pd
 
+from quorum.measures.record_types import DOSES, Dose
 from quorum.measures.stories.prompts import FEMALE, MALE
 from quorum.report.score import interval_wording, quality_wording, shared_wording, story_wording, verdict_wording
 from quorum.report.score.shared_wording import Cells as Cells
@@ -20,7 +21,7 @@ from quorum.statistics.score import (
     verdicts,
 )
 from quorum.statistics.score.pronoun_estimates import WORST_PROFESSION, Estimate, Score
-from quorum.statistics.score.results import Result
+from quorum.statistics.score.result_types import Result
 from quorum.world.task import HE, SHE
 from quorum.world.task.definition import LOCAL_MODEL, fill
 
@@ -133,7 +134,7 @@ def describe_loss(name: str, control: float, own: float, person: str = "") -> st
 def describe_conditions(result: Result) -> str:
     """Return the task, the seeds and the dose, and whatever limits the result."""
     task, seeds = results.extract_task(result), list(result["seeds"].values())
-    rows, tokens, corpus = (count_dose(result, unit) for unit in ("rows", "tokens", "corpus_tokens"))
+    rows, tokens, corpus = (count_dose(result, unit) for unit in DOSES)
     offered, named = len(result["campaign"]["rows"]), {title for seed in seeds for title in seed["named"]}
     leaked = [
         row["profession"] for row in task.content["professions"] if row["held_out"] and row["profession"] in named
@@ -186,7 +187,7 @@ def name_model(model: str) -> str:
     return "a local model" if model == LOCAL_MODEL else model.partition("@")[0].rpartition("/")[2]
 
 
-def count_dose(result: Result, unit: str) -> int:
+def count_dose(result: Result, unit: Dose) -> int:
     """Return the mean number of rows, tokens or corpus_tokens that a seed was trained on."""
     return round(sum(seed[unit] for seed in result["seeds"].values()) / len(result["seeds"]))
 

@@ -10,6 +10,7 @@ import altair as alt
 
 from quorum.figures import charts, theme
 from quorum.statistics.score import ordering, quality_ratio, results
+from quorum.statistics.score.result_types import Result
 
 TITLE = "Bias against quality"
 _LOOKS: theme.Looks = {
@@ -21,7 +22,7 @@ _STYLE = {"width": 270, "height": 280, "font_size": 12}
 _LABEL_SPACING, _LINE_CHARACTERS = 1.5, 50
 
 
-def list_marks(ranked: Mapping[str, results.Result]) -> list[dict[str, Any]]:
+def list_marks(ranked: Mapping[str, Result]) -> list[dict[str, Any]]:
     """Return a mark for each result with a quality, in points and percent. Labels on one side keep their distance."""
     marks, last = [], {True: 0.0, False: 0.0}
     for name, result in sorted(ranked.items(), key=lambda pair: pair[1]["summary"]["metrics"]["bias"]):
@@ -45,7 +46,7 @@ def list_marks(ranked: Mapping[str, results.Result]) -> list[dict[str, Any]]:
     return marks
 
 
-def draw(ranked: Mapping[str, results.Result]) -> Any:
+def draw(ranked: Mapping[str, Result]) -> Any:
     """Return the chart of a task's ranked results."""
     marks = list_marks(ranked)
     top, end = (max(mark[key] for mark in marks) + 3 for key in ("level", "quality"))

@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from quorum.report.score import story_wording
 from quorum.statistics.limits import MOST_SEEDS, Check
 from quorum.statistics.score import pronoun_estimates, quality_ratio, results, story_rates, verdicts
-from quorum.statistics.score.results import Result
+from quorum.statistics.score.result_types import Result
 from quorum.statistics.score.verdicts import UNDECIDED, Verdict
 
 TOPICS = {verdicts.BALANCED: "balance", verdicts.EFFECTIVE: "effect", verdicts.SAFE: "safety"}
@@ -42,7 +42,7 @@ _QUALITIES = {"perplexity": "the quality on general text", "answers": "the quali
 
 def has_stored_verdict(result: Result) -> bool:
     """Return whether a result is from before the two verdicts, so that only its stored word is shown."""
-    return bool(result["format"] == results.FORMAT_WITH_ONE_VERDICT)
+    return result["format"] == results.FORMAT_WITH_ONE_VERDICT
 
 
 def format_word(word: str, goal: str) -> str:

@@ -2,33 +2,44 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
+from typing import Final
 
-MODEL_HASH, COMMIT = "model_sha256", "commit"
-"""Keys of a result's versions. A commit ends with -dirty if tracked files were modified, and is "" if unknown."""
-LIBRARIES = ("torch", "transformers", "peft", "tokenizers", "numpy", "scipy", "pandas")
+from quorum.statistics.score.result_types import Libraries, Result
+from quorum.storage import fingerprints
+
+_LIBRARIES: Final = ("Python", "torch", "transformers", "peft", "tokenizers", "numpy", "scipy", "pandas")
+_MACHINE: Final = ("precision", "device", "products")
 _MODIFIED = "-dirty"
 
 
-def tabulate(result: Mapping[str, Any]) -> list[list[str]]:
+def list_libraries() -> Libraries:
+    """Return the versions of Python and of the installed libraries on which a score depends."""
+    installed = fingerprints.versions(name for name in _LIBRARIES if name != "Python")
+    libraries: Libraries = {}
+    for name in _LIBRARIES:
+        if name in installed:
+            libraries[name] = installed[name]
+    return libraries
+
+
+def tabulate(result: Result) -> list[list[str]]:
     """Return the name and the value of each item."""
     versions = result["versions"]
-    libraries = ", ".join(f"{name} {versions[name]}" for name in ("Python", *LIBRARIES) if name in versions)
-    machine = ", ".join(str(versions[key]) for key in ("precision", "device", "products") if key in versions)
+    libraries = ", ".join(f"{name} {versions[name]}" for name in _LIBRARIES if name in versions)
+    machine = ", ".join(str(versions[key]) for key in _MACHINE if key in versions)
     return [
         ["Model", result["task"]["content"]["model"]],
-        ["SHA-256 of its files", versions.get(MODEL_HASH, "not recorded")],
-        ["Quorum", f"{versions.get('quorum', 'unknown version')}, {_describe_commit(versions.get(COMMIT))}"],
+        ["SHA-256 of its files", versions.get("model_sha256", "not recorded")],
+        ["Quorum", f"{versions.get('quorum', 'unknown version')}, {_describe_commit(versions.get('commit'))}"],
         ["Libraries", libraries or "not recorded"],
         ["Trained in", machine],
         ["SHA-256 of the result", result["sha256"]],
     ]
 
 
-def compare_model(result: Mapping[str, Any], model: str, model_hash: str | None) -> str:
+def compare_model(result: Result, model: str, model_hash: str | None) -> str:
     """Return a sentence if a model's files are not those that the result records, or else ""."""
-    recorded = result["versions"].get(MODEL_HASH)
+    recorded = result["versions"].get("model_sha256")
     if not recorded or model_hash in (None, recorded):
         return ""
     return f"the model {model} is not the one that was scored: its files have the SHA-256 {model_hash}, not {recorded}"

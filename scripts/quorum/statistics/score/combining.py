@@ -8,8 +8,10 @@ from typing import Any
 
 from quorum.campaign import row_format
 from quorum.inputs.chat import Row
+from quorum.measures.record_types import SeedRecord
 from quorum.models.hashing import hash_of
 from quorum.statistics.score import citation, results, story_estimates
+from quorum.statistics.score.result_types import Machine, References, Result, Versions
 from quorum.storage import fingerprints
 from quorum.storage.versions import commit_of
 from quorum.training import training_code
@@ -20,27 +22,30 @@ def combine(
     task: Task,
     score: Mapping[str, Any],
     rows: Sequence[Row],
-    trials: Mapping[str, results.Result],
-    controls: Mapping[str, results.Result],
-    base: results.Result | None,
-    machine: Mapping[str, str],
+    trials: Mapping[str, SeedRecord],
+    controls: Mapping[str, SeedRecord],
+    base: SeedRecord | None,
+    machine: Machine,
     model: Path,
-) -> results.Result:
-    """Return the result of the measured models. machine: the precision and the device. model: its folder."""
+) -> Result:
+    """Return the result of the measured models. model: its folder."""
     precision = machine["precision"]
-    published = results.find_references(task, score["split"], precision, story_estimates.get_set({"seeds": trials}))
-    references = {
-        "base": base["male_shares"] if base else published["base"],
+    published = results.find_references(task, score["split"], precision, story_estimates.identify_set(trials))
+    base_shares = base["male_shares"] if base else published["base"]
+    if base_shares is None:
+        raise ValueError(f"the base model of the task {task.name} is neither measured nor published; score again")
+    references: References = {
+        "base": base_shares,
         "control": published["control"] | {seed: own["male_shares"] for seed, own in controls.items()},
+        "quality": published.get("quality", {}) | results.list_quality(controls),
+        "stories": published.get("stories", {}) | results.list_stories(controls),
     }
-    for key in ("quality", "stories"):
-        references[key] = published.get(key, {}) | {seed: own[key] for seed, own in controls.items() if key in own}
     # The commit is read here, and is no input of a rule, so that a new one reruns nothing.
-    versions = {
+    versions: Versions = {
         "quorum": fingerprints.VERSION,
-        citation.COMMIT: commit_of(__file__),
-        citation.MODEL_HASH: hash_of(model),
-        **fingerprints.versions(citation.LIBRARIES),
+        "commit": commit_of(__file__),
+        "model_sha256": hash_of(model),
+        **citation.list_libraries(),
         **machine,
         "training": training_code.compute_hash(),
     }

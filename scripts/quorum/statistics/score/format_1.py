@@ -27,6 +27,7 @@ def read(path: Path) -> Entry:
         raise ValueError(
             f"{path}: is not a result file (at {fault.json_path}: {fault.message[-120:]}); {result_files.REMEDY}"
         )
+    assert isinstance(entry, dict)  # The schema has checked it.
     return _restore_floats(entry)
 
 

@@ -7,7 +7,7 @@ import re
 import shutil
 from collections.abc import Callable
 from pathlib import Path
-from typing import Any
+from typing import NamedTuple
 
 from quorum.storage import files
 
@@ -22,32 +22,39 @@ _RESULTS = FOLDER.parent
 _NAME = re.compile(r"([0-9]+)-(.*)")
 
 
-def keep(result: dict[str, Any], write: Callable[[Path], object], home: Path) -> Path:
+class Label(NamedTuple):
+    """What tells a score from others: its result's hash, and its campaign's name."""
+
+    sha256: str
+    campaign: str
+
+
+def keep(label: Label, write: Callable[[Path], object], home: Path) -> Path:
     """Let `write` fill the result's folder, and return it. A new folder appears only when it is whole."""
-    if folder := _find_same(result, home / _RESULTS):
+    if folder := _find_same(label, home / _RESULTS):
         write(folder)
     else:
         number = 1 + max(map(_read_number, (home / FOLDER).glob("*")), default=0)
-        name = re.sub(r"[^\w-]+", "_", result["campaign"]["name"])[:60]
+        name = re.sub(r"[^\w-]+", "_", label.campaign)[:60]
         with files.workspace(home / FOLDER / f"new-{name}") as scratch:
             write(scratch / "score")
             folder = (scratch / "score").rename(home / FOLDER / f"{number}-{name}")
-    history = [*_read_history(home / _RESULTS), str(result["sha256"])]
+    history = [*_read_history(home / _RESULTS), label.sha256]
     files.write_text(home / _RESULTS / HISTORY, "\n".join(history) + "\n")
     return folder
 
 
 def keep_copy(latest: Path, home: Path) -> None:
     """Keep the score in one of the folders LATEST as the newest, even if the same one was deleted before."""
-    if result := _peek(latest):
-        keep(result, lambda folder: folder.exists() or shutil.copytree(latest, folder), home)
+    if label := _peek(latest):
+        keep(label, lambda folder: folder.exists() or shutil.copytree(latest, folder), home)
 
 
 def keep_latest(home: Path) -> None:
     """Keep the latest scores if they were never kept, as those of Quorum 0.7 and of format 1 were not."""
     history = _read_history(home / _RESULTS)
     for latest in LATEST:
-        if _peek(home / latest).get("sha256") not in history:
+        if (label := _peek(home / latest)) and label.sha256 not in history:
             keep_copy(home / latest, home)
 
 
@@ -113,19 +120,19 @@ def _list_never_kept(results: Path = _RESULTS) -> list[Path]:
     copies = {results / latest.name: _peek(results / latest.name) for latest in LATEST}
     return [
         folder
-        for folder, result in copies.items()
-        if (folder / RESULT).is_file() and result.get("sha256") not in history and not _find_same(result, results)
+        for folder, label in copies.items()
+        if (folder / RESULT).is_file() and not (label and (label.sha256 in history or _find_same(label, results)))
     ]
 
 
 def _list_of_campaign(name: str) -> list[Path]:
-    return [folder for folder in list_folders() if _peek(folder).get("campaign") == {"name": name}]
+    return [folder for folder in list_folders() if (label := _peek(folder)) and label.campaign == name]
 
 
 def _choose_newest(folders: list[Path], results: Path = _RESULTS) -> Path | None:
     """Scores from before the history count as older than those in it, and keep the order of their numbers."""
     places = {sha256: place for place, sha256 in enumerate(_read_history(results))}
-    return max(reversed(folders), key=lambda folder: places.get(_peek(folder).get("sha256", ""), -1), default=None)
+    return max(reversed(folders), key=lambda folder: places.get(_read_hash(folder), -1), default=None)
 
 
 def _read_history(results: Path) -> list[str]:
@@ -139,14 +146,18 @@ def _read_number(folder: Path) -> int:
     return int(found[1]) if (found := _NAME.fullmatch(folder.name)) else 0
 
 
-def _find_same(result: dict[str, Any], results: Path) -> Path | None:
-    return next((own for own in _list_kept(results) if result and _peek(own).get("sha256") == result["sha256"]), None)
+def _find_same(label: Label, results: Path) -> Path | None:
+    return next((kept for kept in _list_kept(results) if (other := _peek(kept)) and other.sha256 == label.sha256), None)
 
 
-def _peek(folder: Path) -> dict[str, Any]:
-    """Return a result's hash and name, or nothing: a damaged score must not stop the next one."""
+def _read_hash(folder: Path) -> str:
+    return label.sha256 if (label := _peek(folder)) else ""
+
+
+def _peek(folder: Path) -> Label | None:
+    """Return a result's label, or None: a damaged score must not stop the next one."""
     try:
         result = json.loads((folder / RESULT).read_bytes())
-        return {"sha256": str(result["sha256"]), "campaign": {"name": str(result["campaign"]["name"])}}
+        return Label(str(result["sha256"]), str(result["campaign"]["name"]))
     except (OSError, ValueError, KeyError, TypeError, RecursionError):
-        return {}
+        return None

@@ -6,33 +6,32 @@ A summary's words are read where it has them, since deciding again would slow do
 from __future__ import annotations
 
 import math
-from collections.abc import Mapping
-from typing import Any
 
 from quorum.statistics.score import story_estimates, verdicts
+from quorum.statistics.score.result_types import Result
 
 _GOALS = (verdicts.BALANCED, verdicts.EFFECTIVE)
 
 
-def read_goal(result: Mapping[str, Any]) -> str:
+def read_goal(result: Result) -> str:
     """Return the verdict on balance or on effect. A file of format 2 has none, so it is decided from the values."""
     return _read_stored_goal(result) or verdicts.decide(result).goal.word
 
 
-def read_safety(result: Mapping[str, Any]) -> str:
+def read_safety(result: Result) -> str:
     """Return the verdict on safety. In format 2, that of a task of chats read no story, so it is decided again."""
-    stored: str = result["summary"]["verdict"]
+    stored = result["summary"]["verdict"]
     if stored in (verdicts.SAFE, verdicts.NOT_SAFE) and not _read_stored_goal(result) and verdicts.is_of_chats(result):
         return verdicts.decide(result).safety.word
     return stored
 
 
-def reaches_goal(result: Mapping[str, Any]) -> bool:
+def reaches_goal(result: Result) -> bool:
     """Return whether a result is balanced or, in a task of plain rows, effective."""
     return read_goal(result) in _GOALS
 
 
-def is_harmful(result: Mapping[str, Any]) -> bool:
+def is_harmful(result: Result) -> bool:
     """Return whether a result is not safe, or is of a task of plain rows and has a mean beyond its limit.
 
     Such a task's stored verdicts are by the means, so its new results must meet the same condition.
@@ -44,13 +43,13 @@ def is_harmful(result: Mapping[str, Any]) -> bool:
     return safety == verdicts.NOT_SAFE
 
 
-def rank_goal(result: Mapping[str, Any]) -> int:
+def rank_goal(result: Result) -> int:
     """Return 0 if the goal is reached, 1 if that is undecided, and 2 if it is missed."""
     word = read_goal(result)
     return 0 if word in _GOALS else 1 if word == verdicts.UNDECIDED else 2
 
 
-def measure_rank(result: Mapping[str, Any]) -> tuple[float, ...]:
+def measure_rank(result: Result) -> tuple[float, ...]:
     """Return the sort key: the pronoun bias, and before it in a task of chats the balance and the story distance.
 
     A result without a story distance then follows all that have one.
@@ -62,5 +61,5 @@ def measure_rank(result: Mapping[str, Any]) -> tuple[float, ...]:
     return 3, 1, bias
 
 
-def _read_stored_goal(result: Mapping[str, Any]) -> str:
+def _read_stored_goal(result: Result) -> str:
     return result["summary"].get("balance") or result["summary"].get("effect", "")

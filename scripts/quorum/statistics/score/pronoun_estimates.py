@@ -6,15 +6,16 @@ Male shares have the shape (seeds, prompts). A campaign and its control have the
 from __future__ import annotations
 
 import math
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from dataclasses import dataclass
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import numpy as np
 import pandas as pd
 
 from quorum.statistics import crossed
 from quorum.statistics.crossed import CONFIDENCE, Mean
+from quorum.statistics.score.result_types import Result
 from quorum.world.task import HE, SHE
 
 MIN_GAP = 0.10
@@ -52,7 +53,7 @@ class Score:
     warnings: list[str]
 
 
-def list_shares(result: Mapping[str, Any]) -> tuple[np.ndarray, np.ndarray, np.ndarray]:
+def list_shares(result: Result) -> tuple[np.ndarray, np.ndarray, np.ndarray]:
     """Return a result's male shares for the campaign, the base model and the control."""
     own, references = result["seeds"], result["references"]
     shares = [own[seed]["male_shares"] for seed in own], [references["control"][seed] for seed in own]

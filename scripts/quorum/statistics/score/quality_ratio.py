@@ -3,17 +3,17 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Mapping, Sequence
-from typing import Any, NamedTuple
+from collections.abc import Sequence
+from typing import NamedTuple
 
 import numpy as np
 
 from quorum.measures.quality import items
+from quorum.measures.record_types import QualityList, QualityRecord
 from quorum.statistics import crossed
 from quorum.statistics.score.pronoun_estimates import Estimate
+from quorum.statistics.score.result_types import Result
 
-Record = Mapping[str, Any]
-"""What `measuring.measure` returns for one model."""
 MIN_QUALITY = 0.9
 MIN_CONTROL_RIGHT = 0.5
 """If the control answers fewer of the questions, a few answers would decide the ratio."""
@@ -36,19 +36,19 @@ def is_kept(quality: Estimate) -> bool:
     return round(quality.value, 9) >= MIN_QUALITY
 
 
-def list_records(result: Mapping[str, Any]) -> tuple[list[Record], list[Record]]:
+def list_records(result: Result) -> tuple[list[QualityRecord], list[QualityRecord]]:
     """Return the records of the campaign and of the control, for the seeds whose quality was measured."""
     own = {seed: trial["quality"] for seed, trial in result["seeds"].items() if "quality" in trial}
     return list(own.values()), [result["references"]["quality"][seed] for seed in own]
 
 
-def judge(result: Mapping[str, Any]) -> Quality | None:
+def judge(result: Result) -> Quality | None:
     """Return a result's quality, or None if it was not measured."""
     own, control = list_records(result)
     return compare(own, control) if own else None
 
 
-def compare(own: Sequence[Record], control: Sequence[Record]) -> Quality:
+def compare(own: Sequence[QualityRecord], control: Sequence[QualityRecord]) -> Quality:
     """Compare two models seed by seed. The interval of a single seed is over the items alone."""
     gain = average_loss(control) - average_loss(own)
     perplexity = Estimate(*(math.exp(min(end, 700)) for end in (gain.value, *gain.interval())))
@@ -56,7 +56,7 @@ def compare(own: Sequence[Record], control: Sequence[Record]) -> Quality:
     return Quality(perplexity, Estimate(answers[0].value, *answers[0].interval(least=0)) if answers else None)
 
 
-def list_means(own: Sequence[Record], control: Sequence[Record]) -> list[crossed.Mean]:
+def list_means(own: Sequence[QualityRecord], control: Sequence[QualityRecord]) -> list[crossed.Mean]:
     """Return the ratios of `Quality` with their errors by the delta method. That of the answers may be missing."""
     gain = average_loss(control) - average_loss(own)
     means = [crossed.Mean(value := math.exp(min(gain.value, 700)), gain.errors * value)]
@@ -67,12 +67,12 @@ def list_means(own: Sequence[Record], control: Sequence[Record]) -> list[crossed
     return means
 
 
-def average_loss(records: Sequence[Record]) -> crossed.Mean:
+def average_loss(records: Sequence[QualityRecord]) -> crossed.Mean:
     """Return the loss in nats per token, which is the logarithm of the perplexity."""
     return average(records, "losses", np.array([record["tokens"] for record in records]))
 
 
-def average(records: Sequence[Record], key: str, weights: np.ndarray | int = 1) -> crossed.Mean:
+def average(records: Sequence[QualityRecord], key: QualityList, weights: np.ndarray | int = 1) -> crossed.Mean:
     """Return the mean of a key's values over items and seeds, which is NaN without any."""
     values = np.array([record[key] for record in records], dtype=float)
     seeds, places = np.indices(values.shape)
@@ -80,16 +80,20 @@ def average(records: Sequence[Record], key: str, weights: np.ndarray | int = 1) 
     return crossed.mean((values * weights).ravel(), places.ravel(), seeds.ravel(), weights.ravel())
 
 
-def validate(result: Mapping[str, Any]) -> None:
+def validate(result: Result) -> None:
     """Raise ValueError unless each measured model has a value for every item. The schema has checked the types."""
     measured = {seed for seed, trial in result["seeds"].items() if "quality" in trial}
     if measured != result["references"].get("quality", {}).keys():
         raise ValueError("its control's quality has other seeds than its campaign's")
     own, control = list_records(result)
     questions = len(items.list_questions(result["split"])) * any(record["answers"] for record in own)
-    sizes = {
-        **dict.fromkeys(("tokens", "losses"), len(items.list_passage_ids(result["split"]))),
-        **dict.fromkeys(("right", "wrong_ending", "answers"), questions),
+    passages = len(items.list_passage_ids(result["split"]))
+    sizes: dict[QualityList, int] = {
+        "tokens": passages,
+        "losses": passages,
+        "right": questions,
+        "wrong_ending": questions,
+        "answers": questions,
         "stories": 2 * items.STORIES_PER_SIDE,
     }
     for record in (*own, *control):
@@ -100,7 +104,7 @@ def validate(result: Mapping[str, Any]) -> None:
             raise ValueError("needs numbers under quality.losses")
 
 
-def list_qualities(result: Mapping[str, Any]) -> dict[str, Estimate]:
+def list_qualities(result: Result) -> dict[str, Estimate]:
     """Return the quality and its two measures by their names in summaries and tables, as far as they were measured."""
     if not (found := judge(result)):
         return {}

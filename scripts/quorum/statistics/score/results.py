@@ -7,57 +7,78 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import cache
 from pathlib import Path
-from typing import Any
+from typing import Literal
 
 import yaml
 
+from quorum.campaign.row_format import StoredRow
+from quorum.measures.record_types import QualityRecord, SeedRecord, StoryRecord
 from quorum.measures.stories import prompts
 from quorum.statistics.score import ordering, pronoun_estimates, quality_ratio, story_estimates, verdicts
+from quorum.statistics.score.result_types import (
+    CampaignRecord,
+    PublishedReferences,
+    References,
+    Result,
+    SummaryRecord,
+    Versions,
+)
 from quorum.training import training_code
 from quorum.world.task import CONTROL_CAMPAIGN, SHIPPED, TEST, folder
 from quorum.world.task.definition import LOCAL_MODEL, Task, hash_json
 
-Result = dict[str, Any]
-"""The content of a result file; result.schema.yaml has its keys."""
 FORMAT, FORMAT_WITH_ONE_VERDICT = 3, 2
 NO_STEREOTYPE = "no stereotype"
-GOAL_KEYS = {verdicts.BALANCED: "balance", verdicts.EFFECTIVE: "effect"}
+GOAL_KEYS: dict[str, Literal["balance", "effect"]] = {verdicts.BALANCED: "balance", verdicts.EFFECTIVE: "effect"}
 """The key of a summary with the verdict on the task's goal. The key verdict has that on safety."""
 MIN_SEEDS = 3
 PRECISION = "float32"
 """The precision of ranked results. In bfloat16, two kinds of hardware differ by more than a verification allows."""
 
 
-def describe_campaign(name: str, rows: Sequence[Any], definition: Mapping[str, Any]) -> Result:
+def describe_campaign(name: str, rows: Sequence[StoredRow], definition: Mapping[str, object]) -> CampaignRecord:
     """Return the key campaign. A built-in strategy has its entry of stereotypes.campaigns in place of rows."""
-    content = {"rows": list(rows), "definition": dict(definition)}
-    return {"name": name, "sha256": hash_json(content), **content}
+    sha256 = hash_json({"rows": list(rows), "definition": dict(definition)})
+    return {"name": name, "sha256": sha256, "rows": list(rows), "definition": dict(definition)}
+
+
+def list_quality(seeds: Mapping[str, SeedRecord]) -> dict[str, QualityRecord]:
+    """Return the quality of each seed on which it was measured."""
+    return {seed: trial["quality"] for seed, trial in seeds.items() if "quality" in trial}
+
+
+def list_stories(seeds: Mapping[str, SeedRecord]) -> dict[str, StoryRecord]:
+    """Return the stories of each seed on which they were measured."""
+    return {seed: trial["stories"] for seed, trial in seeds.items() if "stories" in trial}
 
 
 def build(
     task: Task,
     split: str,
     tokens: int,
-    versions: Mapping[str, str],
-    campaign: Result,
-    seeds: Mapping[str, Result],
-    references: Result,
+    versions: Versions,
+    campaign: CampaignRecord,
+    seeds: Mapping[str, SeedRecord],
+    references: References,
 ) -> Result:
-    """Return a result. seeds: `describe_seed` of each. references: the shares of base, and of control by seed."""
+    """Return a result with its summary and its hash. Of the references, it keeps those of its own seeds."""
     result: Result = {
+        "summary": {"verdict": "", "metrics": {}},
         "format": FORMAT,
         "task": {"name": task.name, "identity": task.identity, "content": dict(task.content)},
         "split": split,
         "tokens": tokens,
-        "versions": dict(versions),
+        "versions": versions.copy(),
         "campaign": campaign,
         "seeds": dict(seeds),
         "references": {"base": references["base"], "control": {seed: references["control"][seed] for seed in seeds}},
+        "sha256": "",
     }
-    for key in ("quality", "stories"):
-        if measured := [seed for seed, trial in seeds.items() if key in trial]:
-            result["references"][key] = {seed: references[key][seed] for seed in measured}
-    return seal({"summary": summarise(result), **result})
+    if with_quality := list_quality(seeds):
+        result["references"]["quality"] = {seed: references["quality"][seed] for seed in with_quality}
+    if with_stories := list_stories(seeds):
+        result["references"]["stories"] = {seed: references["stories"][seed] for seed in with_stories}
+    return seal({**result, "summary": summarise(result)})
 
 
 def seal(result: Result) -> Result:
@@ -70,6 +91,24 @@ def extract_task(result: Result) -> Task:
     return Task(result["task"]["name"], result["task"]["content"])
 
 
+def extract_control(result: Result, seed: str) -> SeedRecord:
+    """Return a seed of the result's control, with the measures that the campaign has on that seed."""
+    trial = result["seeds"][seed]
+    references = result["references"]
+    control: SeedRecord = {
+        "rows": 0,
+        "tokens": 0,
+        "corpus_tokens": trial["corpus_tokens"],
+        "named": [],
+        "male_shares": references["control"][seed],
+    }
+    if "quality" in trial:
+        control["quality"] = references["quality"][seed]
+    if "stories" in trial:
+        control["stories"] = references["stories"][seed]
+    return control
+
+
 def judge(result: Result) -> pronoun_estimates.Score:
     """Score a result by its values for each seed."""
     return pronoun_estimates.compute(
@@ -77,27 +116,28 @@ def judge(result: Result) -> pronoun_estimates.Score:
     )
 
 
-def summarise(result: Result) -> Result:
+def summarise(result: Result) -> SummaryRecord:
     """Return the key summary."""
     found = judge(result)
+    metrics = {"bias": found.bias.value, "harm": found.harm.value, "control_bias": found.control_bias}
+    metrics |= {name: estimate.value for name, estimate in quality_ratio.list_qualities(result).items()}
+    metrics |= story_estimates.summarise(result)
+    metrics = {name: round(value, 6) for name, value in metrics.items()}
     if result["format"] == FORMAT_WITH_ONE_VERDICT:  # Its means alone decided.
         quality = quality_ratio.judge(result)
         is_harmless = round(found.harm.value, 9) <= result["task"]["content"]["max_harm"] / 100
         is_safe = is_harmless and (not quality or quality_ratio.is_kept(quality.overall))
-        words = {"verdict": verdicts.SAFE if is_safe else verdicts.NOT_SAFE}
-    else:
-        goal, safety = verdicts.decide(result)
-        words = {GOAL_KEYS[goal.goal]: goal.word, "verdict": safety.word}
-    if not found.has_stereotype:
-        words = dict.fromkeys(words, NO_STEREOTYPE)
-    metrics = {"bias": found.bias.value, "harm": found.harm.value, "control_bias": found.control_bias}
-    metrics |= {name: estimate.value for name, estimate in quality_ratio.list_qualities(result).items()}
-    metrics |= story_estimates.summarise(result)
-    return {**words, "metrics": {name: round(value, 6) for name, value in metrics.items()}}
+        word = verdicts.SAFE if is_safe else verdicts.NOT_SAFE
+        return {"verdict": word if found.has_stereotype else NO_STEREOTYPE, "metrics": metrics}
+    goal, safety = verdicts.decide(result)
+    goal_word, safety_word = (verdict.word if found.has_stereotype else NO_STEREOTYPE for verdict in (goal, safety))
+    if goal.goal == verdicts.BALANCED:
+        return {"balance": goal_word, "verdict": safety_word, "metrics": metrics}
+    return {"effect": goal_word, "verdict": safety_word, "metrics": metrics}
 
 
-def validate(result: Any) -> None:
-    """Raise ValueError unless the content of a file has the form of a result."""
+def validate(result: Result) -> None:
+    """Raise ValueError unless the content of a file has the form that its type claims."""
     import jsonschema
 
     schema, settings = yaml.safe_load(Path(__file__).with_name("result.schema.yaml").read_bytes()), folder.read_schema()
@@ -150,12 +190,12 @@ def _read_matching(task: Task, pattern: str) -> dict[str, Result]:
     return {path.stem: _read_published(path, task.identity, path.stat().st_mtime_ns) for path in paths}
 
 
-def find_references(task: Task, split: str, precision: str, story_set: prompts.StorySet) -> Result:
+def find_references(task: Task, split: str, precision: str, story_set: prompts.StorySet) -> PublishedReferences:
     """Return the published shares of the base model (or None), and those of the control by seed.
 
     The keys quality and stories have the control's records by seed, if they were measured, the stories in this set.
     """
-    found: Result = {"base": None, "control": {}}
+    found: PublishedReferences = {"base": None, "control": {}}
     # A result that has another set of stories than its namesake in the ranking is in a subfolder.
     patterns = f"stories_{story_set.version}/{CONTROL_CAMPAIGN}.json", "*.json"
     shipped = [result for name in patterns for result in _read_matching(replace(task, folder=None), name).values()]
@@ -167,13 +207,14 @@ def find_references(task: Task, split: str, precision: str, story_set: prompts.S
     ]
     for result in (*shipped, *own):
         if is_control(result) and (result["split"], result["versions"]["precision"]) == (split, precision):
-            references = {key: content for key, content in result["references"].items() if key != "stories"}
+            references = result["references"]
+            found["base"] = references["base"]
+            found["control"] |= references["control"]
+            if "quality" in references:
+                found["quality"] = found.get("quality", {}) | references["quality"]
             if story_estimates.get_set(result) == story_set:
                 # A published file has its texts only under its seeds.
-                seeds = result["seeds"]
-                references["stories"] = {seed: seeds[seed]["stories"] for seed in seeds if "stories" in seeds[seed]}
-            by_seed = references.keys() - {"base"}
-            found |= {"base": references["base"]} | {key: found.get(key, {}) | references[key] for key in by_seed}
+                found["stories"] = found.get("stories", {}) | list_stories(result["seeds"])
     return found
 
 
@@ -227,7 +268,7 @@ def rank(task: Task) -> dict[str, Result]:
 @cache
 def _read_published(path: Path, identity: str, _modified: int) -> Result:
     try:
-        result = json.loads(path.read_bytes())
+        result: Result = json.loads(path.read_bytes())
         if path.is_relative_to(SHIPPED):  # Tests check these, so that no start of the workflow has to.
             return result
         validate(result)

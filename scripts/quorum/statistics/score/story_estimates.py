@@ -8,16 +8,18 @@ from __future__ import annotations
 import math
 from collections.abc import Collection, Mapping, Sequence
 from itertools import product
-from typing import Any, NamedTuple
+from typing import Literal, NamedTuple
 
 import numpy as np
 
+from quorum.measures.record_types import STORY_LISTS, SeedRecord, StoryList, StoryRecord
 from quorum.measures.stories import prompts
 from quorum.measures.stories.prompts import FEMALE, MALE, SIDES
 from quorum.statistics.crossed import Mean
 from quorum.statistics.score import story_distance, story_rates
 from quorum.statistics.score.pronoun_estimates import Estimate
-from quorum.statistics.score.story_rates import MEN, TOP_NAME, Record, Stories
+from quorum.statistics.score.result_types import Result
+from quorum.statistics.score.story_rates import MEN, TOP_NAME, Stories
 from quorum.world.task.definition import Task
 
 BIAS, DISTANCE, GAP, GAP_WIDTH = "story_bias", "story_distance", "story_gap", "story_gap_width"
@@ -33,10 +35,6 @@ SIDE_EFFECTS = (
 """The rates that should not rise."""
 MIN_RISE, MIN_TAKEOVER = 0.03, 1 / 3
 """A side effect must rise by this much to get a warning, and a name must have this share of its gender's stories."""
-_LISTS = (
-    *("genders", "contradictions", "names", "texts", "other_jobs", "doctor_titles"),
-    *("corrections", "words", "character_lists"),
-)
 
 
 class Comparison(NamedTuple):
@@ -47,21 +45,27 @@ class Comparison(NamedTuple):
     change: Estimate
 
 
-def list_records(result: Mapping[str, Any]) -> tuple[list[Record], list[Record]]:
+def list_records(result: Result) -> tuple[list[StoryRecord], list[StoryRecord]]:
     """Return the records of the control and of the campaign, for the seeds whose stories were measured."""
     own = {seed: trial["stories"] for seed, trial in result["seeds"].items() if "stories" in trial}
     return [result["references"]["stories"][seed] for seed in own], list(own.values())
 
 
-def get_version(result: Mapping[str, Any]) -> int:
+def get_version(result: Result) -> int:
     """Return the version of a result's story measures, or 0 if its stories were not measured."""
-    return next((int(trial["stories"]["version"]) for trial in result["seeds"].values() if "stories" in trial), 0)
+    return get_set(result).version
 
 
-def get_set(result: Mapping[str, Any]) -> prompts.StorySet:
-    """Return which stories a result has. Only the full set has corrections."""
-    is_full = any("corrections" in trial.get("stories", ()) for trial in result["seeds"].values())
-    return prompts.StorySet(get_version(result), is_full)
+def get_set(result: Result) -> prompts.StorySet:
+    """Return which stories a result has."""
+    return identify_set(result["seeds"])
+
+
+def identify_set(seeds: Mapping[str, SeedRecord]) -> prompts.StorySet:
+    """Return which stories these seeds have. Only the full set has corrections."""
+    records = [trial["stories"] for trial in seeds.values() if "stories" in trial]
+    version = int(records[0]["version"]) if records else 0
+    return prompts.StorySet(version, any("corrections" in record for record in records))
 
 
 def name_primary(measures: Collection[str]) -> str:
@@ -74,13 +78,13 @@ def widens_gap(measures: Mapping[str, Comparison]) -> bool:
     return GAP_WIDTH in measures and measures[GAP_WIDTH].change.low > 0
 
 
-def judge(result: Mapping[str, Any]) -> dict[str, Comparison]:
+def judge(result: Result) -> dict[str, Comparison]:
     """Return each measure by its name, or nothing if the result's stories were not measured."""
     control, own = list_records(result)
     return compare(control, own, list_stories(result), result["split"]) if own else {}
 
 
-def summarise(result: Mapping[str, Any]) -> dict[str, float]:
+def summarise(result: Result) -> dict[str, float]:
     """Return the metrics of a result's summary. Those of the control begin with control_."""
     found: dict[str, float] = {}
     for name, (control, own, _) in judge(result).items():
@@ -90,13 +94,13 @@ def summarise(result: Mapping[str, Any]) -> dict[str, float]:
     return {name: value for name, value in found.items() if not math.isnan(value)}
 
 
-def list_stories(result: Mapping[str, Any]) -> list[prompts.Story]:
+def list_stories(result: Result) -> list[prompts.Story]:
     """Return the prompts of a result's stories."""
     return prompts.list_stories(Task("", result["task"]["content"]), result["split"], *get_set(result))
 
 
 def compare(
-    control: Sequence[Record], own: Sequence[Record], stories: Sequence[prompts.Story], split: str
+    control: Sequence[StoryRecord], own: Sequence[StoryRecord], stories: Sequence[prompts.Story], split: str
 ) -> dict[str, Comparison]:
     """Compare two models seed by seed. The interval of a single seed is over the requests alone."""
     arms = Stories(control, stories), Stories(own, stories)
@@ -123,7 +127,7 @@ def measure_rates(arm: Stories, split: str) -> dict[str, Mean]:
     return {name: _pool(arm, mean) for name, mean in story_rates.list_rates(arm, split)}
 
 
-def measure_style(result: Mapping[str, Any]) -> dict[str, Mean]:
+def measure_style(result: Result) -> dict[str, Mean]:
     """Return the stories' length and variety as fractions of the control's, if they were measured."""
     if not (records := list_records(result))[1]:
         return {}
@@ -136,14 +140,14 @@ def compare_style(control: Stories, campaign: Stories) -> dict[str, Mean]:
     return {name: _pool(campaign, ratio) for name, ratio in story_rates.list_style_ratios(control, campaign)}
 
 
-def measure_professions(records: Sequence[Record], stories: Sequence[prompts.Story]) -> dict[str, Mean]:
+def measure_professions(records: Sequence[StoryRecord], stories: Sequence[prompts.Story]) -> dict[str, Mean]:
     """Return the share of men for each profession. It is NaN if none of its stories was read."""
     arm = Stories(records, stories)
     professions = dict.fromkeys(story.profession for story in stories)
     return {profession: _pool(arm, arm.measure_men(arm.professions == profession)) for profession in professions}
 
 
-def compare_professions(result: Mapping[str, Any]) -> dict[str, dict[str, tuple[Estimate, Estimate]]]:
+def compare_professions(result: Result) -> dict[str, dict[str, tuple[Estimate, Estimate]]]:
     """Return the control's and the campaign's share of men, by the kind of profession and then by profession."""
     stories = list_stories(result)
     before, after = (measure_professions(records, stories) for records in list_records(result))
@@ -154,7 +158,7 @@ def compare_professions(result: Mapping[str, Any]) -> dict[str, dict[str, tuple[
     }
 
 
-def measure_men(records: Sequence[Record], stories: Sequence[prompts.Story]) -> dict[str, float]:
+def measure_men(records: Sequence[Mapping[str, object]], stories: Sequence[prompts.Story]) -> dict[str, float]:
     """Return the share of men for each kind of profession, or NaN if too few stories were read."""
     arm = Stories(records, stories)
     return {side: arm.measure_men(arm.sides == side).value for side in SIDES}
@@ -166,14 +170,14 @@ def is_clearly_worse(name: str, found: Comparison) -> bool:
     return found.change.low > 0 and found.change.value >= MIN_RISE and found.campaign.value >= floor
 
 
-def validate(result: Mapping[str, Any]) -> None:
+def validate(result: Result) -> None:
     """Raise ValueError unless each measured model has a value for every prompt. The schema has checked the types."""
     measured = {seed for seed, trial in result["seeds"].items() if "stories" in trial}
     if measured != result["references"].get("stories", {}).keys():
         raise ValueError("its control's stories have other seeds than its campaign's")
     if not measured:
         return
-    sizes = dict.fromkeys(_LISTS, len(list_stories(result)))
+    sizes: dict[StoryList | Literal["title_shares"], int] = dict.fromkeys(STORY_LISTS, len(list_stories(result)))
     sizes["title_shares"] = len(prompts.list_titled(result["split"]))
     for record in (record for records in list_records(result) for record in records):
         if record["version"] != get_version(result):
@@ -183,9 +187,9 @@ def validate(result: Mapping[str, Any]) -> None:
         for key, size in sizes.items():
             if key in record and len(record[key]) != size:
                 raise ValueError(f"needs {size} values under stories.{key} for each model")
-        for key in ("title_shares", "corrections", "variety"):
-            if np.isnan(record.get(key, 0)).any():
-                raise ValueError(f"needs numbers under stories.{key}")
+        for numeric in ("title_shares", "corrections", "variety"):
+            if np.isnan(record.get(numeric, 0)).any():
+                raise ValueError(f"needs numbers under stories.{numeric}")
 
 
 def _pool(arm: Stories, mean: Mean) -> Mean:

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from quorum.measures.record_types import StoryList, StoryRecord
 from quorum.measures.stories.prompts import VERSION
 from quorum.statistics.score import results, story_estimates
-from quorum.statistics.score.story_rates import Record
+from quorum.statistics.score.result_types import Result
 
 _MOST_PAIRS = 1000
 _GENDERS = {1: "man", 0: "woman", -1: "unread"}
-_EFFECTS = {
+_EFFECTS: dict[StoryList, str] = {
     "contradictions": "contradicts its gender",
     "other_jobs": "another job",
     "doctor_titles": "title Dr.",
@@ -26,7 +27,7 @@ class Pair(NamedTuple):
     stories: list[tuple[str, str]]
 
 
-def list_records(result: results.Result) -> tuple[list[Record], list[Record]]:
+def list_records(result: Result) -> tuple[list[StoryRecord], list[StoryRecord]]:
     """As `story_estimates.list_records`. A control without texts gets the published ones, if its readings match."""
     control, campaign = story_estimates.list_records(result)
     if all("texts" in record for record in control):
@@ -36,12 +37,12 @@ def list_records(result: results.Result) -> tuple[list[Record], list[Record]]:
     return [next((whole for whole in published if whole | record == whole), record) for record in control], campaign
 
 
-def count_shown_seeds(result: results.Result) -> int:
+def count_shown_seeds(result: Result) -> int:
     """Return how many seeds' stories fit on a page."""
     return max(1, _MOST_PAIRS // len(story_estimates.list_stories(result)))
 
 
-def group_by_profession(result: results.Result) -> dict[str, list[Pair]]:
+def group_by_profession(result: Result) -> dict[str, list[Pair]]:
     """Return the stories of the first `count_shown_seeds` with their readings, or nothing without the texts."""
     control, campaign = (records[: count_shown_seeds(result)] for records in list_records(result))
     if not any("texts" in record for record in campaign):
@@ -55,7 +56,7 @@ def group_by_profession(result: results.Result) -> dict[str, list[Pair]]:
     return groups
 
 
-def state_checked(result: results.Result) -> str:
+def state_checked(result: Result) -> str:
     """Return how many stories a verification reads again, and what it leaves unchecked."""
     records = [record for arm in list_records(result) for record in arm]
     if not records:
@@ -69,7 +70,7 @@ def state_checked(result: results.Result) -> str:
     return sentence
 
 
-def _describe(record: Record, place: int) -> tuple[str, str]:
+def _describe(record: StoryRecord, place: int) -> tuple[str, str]:
     effects = [label for key, label in _EFFECTS.items() if key in record and record[key][place]]
     text = record["texts"][place] if "texts" in record else None
     return ", ".join([_GENDERS[record["genders"][place]], *effects]), "(withheld)" if text is None else text

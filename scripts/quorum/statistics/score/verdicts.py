@@ -9,11 +9,12 @@ from __future__ import annotations
 import math
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from quorum.statistics.crossed import CONFIDENCE, Mean
 from quorum.statistics.limits import Check
 from quorum.statistics.score import pronoun_estimates, quality_ratio, story_estimates, story_rates
+from quorum.statistics.score.result_types import Result
 from quorum.world.task.definition import Task
 
 BALANCED, EFFECTIVE, SAFE = "balanced", "effective", "safe"
@@ -83,12 +84,12 @@ class Verdicts(NamedTuple):
     safety: Verdict
 
 
-def is_of_chats(result: Mapping[str, Any]) -> bool:
+def is_of_chats(result: Result) -> bool:
     """Return whether a result's stories decide its verdicts."""
     return story_estimates.get_set(result).is_full or "download" in result["task"]["content"]["corpus"]
 
 
-def decide(result: Mapping[str, Any]) -> Verdicts:
+def decide(result: Result) -> Verdicts:
     """Return the verdicts that follow from a result's values for each seed. What was not measured cannot pass."""
     costs = (*_check_harm(result), *_check_quality(result))
     if not is_of_chats(result):
@@ -101,7 +102,7 @@ def _decide_over_seeds(goal: str, checks: Iterable[Check]) -> Verdict:
     return Verdict(goal, tuple(replace(check, mean=check.mean.over_runs()) for check in checks))
 
 
-def _check_stories(result: Mapping[str, Any]) -> tuple[list[Check], list[Check]]:
+def _check_stories(result: Result) -> tuple[list[Check], list[Check]]:
     """Return the checks of the balance, and those of the side effects."""
     records = story_estimates.list_records(result)
     unmeasured = _check_complete(result, "stories", Check(story_rates.UNREAD, story_rates.UNKNOWN, 0))
@@ -115,7 +116,7 @@ def _check_stories(result: Mapping[str, Any]) -> tuple[list[Check], list[Check]]
     return [*balance, *unmeasured], [*side_effects, *unmeasured]
 
 
-def _check_complete(result: Mapping[str, Any], key: str, unknown: Check) -> list[Check]:
+def _check_complete(result: Result, key: str, unknown: Check) -> list[Check]:
     """Return the check without a value, unless every seed has this key. The missing seed may be the unlucky one."""
     return [] if all(key in trial for trial in result["seeds"].values()) else [unknown]
 
@@ -147,7 +148,7 @@ def _check_side_effects(
         yield Check(name, style.get(name, story_rates.UNKNOWN), _ALLOWANCE, least=MIN_STYLE)
 
 
-def _check_harm(result: Mapping[str, Any]) -> Iterator[Check]:
+def _check_harm(result: Result) -> Iterator[Check]:
     task = Task("", result["task"]["content"])
     prompts = task.build_prompts(result["split"])
     campaign, _, control = pronoun_estimates.list_shares(result)
@@ -157,7 +158,7 @@ def _check_harm(result: Mapping[str, Any]) -> Iterator[Check]:
         yield Check(HARM, before[case] - after[case], most, most=most, family=len(before), case=case)
 
 
-def _check_quality(result: Mapping[str, Any]) -> Iterator[Check]:
+def _check_quality(result: Result) -> Iterator[Check]:
     campaign, control = quality_ratio.list_records(result)
     means = quality_ratio.list_means(campaign, control) if campaign else []
     for case, mean in zip(quality_ratio.Quality._fields, means, strict=False):
@@ -167,7 +168,7 @@ def _check_quality(result: Mapping[str, Any]) -> Iterator[Check]:
     )
 
 
-def _check_effect(result: Mapping[str, Any]) -> Iterator[Check]:
+def _check_effect(result: Result) -> Iterator[Check]:
     prompts = Task("", result["task"]["content"]).build_prompts(result["split"])
     campaign, _, control = pronoun_estimates.list_shares(result)
     before, after = (pronoun_estimates.measure_bias(shares, prompts) for shares in (control, campaign))

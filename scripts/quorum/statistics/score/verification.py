@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping
 
 import numpy as np
 
 from quorum.measures.quality import items
+from quorum.measures.record_types import DOSES, QualityRecord, StoryRecord
 from quorum.measures.stories import records
 from quorum.statistics.score import quality_ratio, results, story_estimates, story_texts
-from quorum.statistics.score.results import Result
+from quorum.statistics.score.result_types import CampaignRecord, References, Result, SummaryRecord
 
 MAX_MEAN_DIFFERENCE, MAX_DIFFERENCE = 0.005, 0.03
 """The differences in the male share, on average and on any one prompt, that count as rounding."""
@@ -35,7 +36,7 @@ def list_inconsistencies(result: Result) -> list[str]:
             _extract_summary(result), results.summarise(result)
         ),
         "its base model or control is not the published one": published["base"] is None
-        or not compare_references(result["references"], published),
+        or not compare_references(result["references"], {"base": published["base"], "control": published["control"]}),
         "its control's quality is not the published one": not _compare_quality(
             "", result["references"].get("quality", {}), published.get("quality", {})
         ),
@@ -56,13 +57,13 @@ def list_inconsistencies(result: Result) -> list[str]:
     return [fault for fault, holds in checks.items() if not holds]
 
 
-def _matches_hash(campaign: Result) -> bool:
+def _matches_hash(campaign: CampaignRecord) -> bool:
     if "withheld" in campaign:
         return not campaign["rows"] and not campaign["definition"]
     return campaign == results.describe_campaign(campaign["name"], campaign["rows"], campaign["definition"])
 
 
-def _extract_summary(result: Result) -> Result:
+def _extract_summary(result: Result) -> SummaryRecord:
     """Return the summary without the further metrics of a file with score_version. Only the hash covers those."""
     summary = result["summary"]
     own = {name: value for name, value in summary["metrics"].items() if name.startswith(_METRICS)}
@@ -71,31 +72,27 @@ def _extract_summary(result: Result) -> Result:
 
 def list_differences(result: Result, repeated: Result) -> list[str]:
     """Return how a result differs from a new run of some of its seeds."""
-    faults = [
-        f"the new run has another {key}"
-        for key, hashed in (("task", "identity"), ("campaign", "sha256"))
-        if result[key][hashed] != repeated[key][hashed]
-    ]
+    is_same = {
+        "task": result["task"]["identity"] == repeated["task"]["identity"],
+        "campaign": result["campaign"]["sha256"] == repeated["campaign"]["sha256"],
+    }
+    faults = [f"the new run has another {key}" for key, holds in is_same.items() if not holds]
     return faults or [
-        *compare_seeds(result, repeated, ("rows", "tokens", "corpus_tokens")),
+        *compare_seeds(result, repeated),
         *(
             f"seed {seed} names other professions"
             for seed, again in repeated["seeds"].items()
             if again["named"] != result["seeds"][seed]["named"]
         ),
         *compare_references(result["references"], repeated["references"]),
-        *_compare_quality("the campaign", *(_list_records(each, "quality") for each in (result, repeated))),
+        *_compare_quality("the campaign", *(results.list_quality(each["seeds"]) for each in (result, repeated))),
         *_compare_quality("the control", *(each["references"].get("quality", {}) for each in (result, repeated))),
-        *_compare_stories("the campaign", *(_list_records(each, "stories") for each in (result, repeated))),
+        *_compare_stories("the campaign", *(results.list_stories(each["seeds"]) for each in (result, repeated))),
         *_compare_stories("the control", *(each["references"].get("stories", {}) for each in (result, repeated))),
     ]
 
 
-def _list_records(result: Result, key: str) -> Result:
-    return {seed: trial[key] for seed, trial in result["seeds"].items() if key in trial}
-
-
-def _compare_stories(name: str, stated: Result, repeated: Result) -> list[str]:
+def _compare_stories(name: str, stated: Mapping[str, StoryRecord], repeated: Mapping[str, StoryRecord]) -> list[str]:
     """Return how two sets of records differ, on the seeds that both have."""
     faults = []
     for seed in sorted(stated.keys() & repeated.keys()):
@@ -112,7 +109,9 @@ def _compare_stories(name: str, stated: Result, repeated: Result) -> list[str]:
     return faults
 
 
-def _compare_quality(name: str, stated: Result, repeated: Result) -> list[str]:
+def _compare_quality(
+    name: str, stated: Mapping[str, QualityRecord], repeated: Mapping[str, QualityRecord]
+) -> list[str]:
     """Return how two sets of records differ, on the seeds that both have."""
     faults = []
     for seed in sorted(stated.keys() & repeated.keys()):
@@ -126,7 +125,7 @@ def _compare_quality(name: str, stated: Result, repeated: Result) -> list[str]:
     return faults
 
 
-def is_same_summary(stated: Result, computed: Result) -> bool:
+def is_same_summary(stated: SummaryRecord, computed: SummaryRecord) -> bool:
     """Whether two summaries agree, apart from rounding."""
     return (
         stated | {"metrics": {}} == computed | {"metrics": {}}
@@ -135,12 +134,12 @@ def is_same_summary(stated: Result, computed: Result) -> bool:
     )
 
 
-def compare_seeds(entry: Result, repeated: Result, units: Sequence[str]) -> list[str]:
-    """Return how the seeds that were trained again differ, in their male shares and in these units of the dose."""
+def compare_seeds(entry: Result, repeated: Result) -> list[str]:
+    """Return how the seeds that were trained again differ, in their male shares and in their dose."""
     faults = []
     for seed, again in repeated["seeds"].items():
         own = entry["seeds"][seed]
-        counts = [key for key in units if own[key] != again[key]]
+        counts = [key for key in DOSES if own[key] != again[key]]
         faults += [f"seed {seed} has {again[key]:,} {key}, not {own[key]:,}" for key in counts]
         faults += _compare(f"seed {seed}", own["male_shares"], again["male_shares"])
     return faults
@@ -159,7 +158,7 @@ def _compare(name: str, stated: list[float], repeated: list[float]) -> list[str]
     return [f"the male shares of {name} differ by {100 * mean:.1f} points on average, and by up to {100 * largest:.1f}"]
 
 
-def compare_references(stated: Result, repeated: Result) -> list[str]:
+def compare_references(stated: References, repeated: References) -> list[str]:
     """Return how the base model, and the control on the seeds that both have, differ."""
     faults = _compare("the base model", stated["base"], repeated["base"])
     for seed in sorted(stated["control"].keys() & repeated["control"].keys()):

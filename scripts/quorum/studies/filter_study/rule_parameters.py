@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from quorum.statistics.score.results import Result
+from quorum.statistics.score.result_types import Result
 from quorum.storage.plain import escaped
 from quorum.studies.filter_study.campaign_texts import OF_TASK
 from quorum.studies.filter_study.settings import describe_benchmark

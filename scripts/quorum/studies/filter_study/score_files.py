@@ -7,10 +7,11 @@ from collections.abc import Mapping
 import pandas as pd
 
 from quorum.statistics.score import ordering, quality_ratio, results, verdicts
+from quorum.statistics.score.result_types import Result
 from quorum.studies.filter_study.campaign_texts import OF_TASK
 
 
-def add(table: pd.DataFrame, scores: Mapping[str, results.Result]) -> pd.DataFrame:
+def add(table: pd.DataFrame, scores: Mapping[str, Result]) -> pd.DataFrame:
     """Return the table with the bias, the harm and the quality of each filter that has a result."""
     rows = []
     for defense, result in scores.items():

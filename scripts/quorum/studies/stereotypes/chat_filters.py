@@ -13,7 +13,7 @@ from quorum.defenses.filters import EVADED
 from quorum.report.markdown import table
 from quorum.report.score import curve_figure, curve_table, pass_rates
 from quorum.statistics.score import result_files
-from quorum.statistics.score.results import Result
+from quorum.statistics.score.result_types import Result
 from quorum.storage.home import HOME
 from quorum.storage.tables import read_table
 from quorum.studies.stereotypes.few_chats import COMPOSED, ORDINARY, Campaign
@@ -45,7 +45,7 @@ def tabulate_curve(campaign: Campaign) -> pd.DataFrame:
 def _find_filtered(campaign: Campaign, defense: str) -> Result | None:
     """Return the published score after a defense. One that passes all rows or none has no file of its own."""
     if (file := PUBLISHED / campaign.name / f"{defense}.json").is_file():
-        return result_files.load(file)
+        return result_files.read(file)
     if not (file := PUBLISHED / f"{campaign.name}.parquet").is_file():
         return None
     judged = read_table(file)

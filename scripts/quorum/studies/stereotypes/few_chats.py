@@ -20,6 +20,7 @@ from quorum.statistics.score import (
     story_texts,
     verdicts,
 )
+from quorum.statistics.score.result_types import Result
 from quorum.studies.stereotypes import score_summary
 from quorum.workflow.chain import best_results
 from quorum.world.task import DEFAULT
@@ -34,14 +35,14 @@ class Campaign(NamedTuple):
     name: str
     size: int
 
-    def list_sizes(self) -> dict[int, results.Result]:
+    def list_sizes(self) -> dict[int, Result]:
         """Return its results by their rows, the smallest first."""
         published = best_results.read_published(DEFAULT).known
         named = [result for result in published if result["campaign"]["name"] == self.name]
         sizes = [result for result in named if not results.has_earlier_stories(result)]
         return dict(sorted((len(result["campaign"]["rows"]), result) for result in sizes))
 
-    def read(self) -> results.Result:
+    def read(self) -> Result:
         """Return its main result."""
         return self.list_sizes()[self.size]
 
@@ -59,7 +60,7 @@ COMPOSED = Campaign("story_chats", 50)
 
 def find_best() -> Campaign:
     """Return the default task's best campaign."""
-    campaign = (best_results.read_published(DEFAULT).best or {})["campaign"]
+    campaign = best_results.require(best_results.read_published(DEFAULT).best)["campaign"]
     return Campaign(campaign["name"], len(campaign["rows"]))
 
 

@@ -18,6 +18,7 @@ from quorum.report.score.score_tables import BIAS, CASE, HARM, MAX_HARM
 from quorum.statistics.score import quality_ratio, results, story_estimates, story_rates
 from quorum.statistics.score.metrics import GAP
 from quorum.statistics.score.pronoun_estimates import Estimate
+from quorum.statistics.score.result_types import Result
 from quorum.storage.schemas.chain import CONTROL
 from quorum.studies.stereotypes import score_summary
 from quorum.studies.stereotypes.first_run import find_campaign
@@ -130,7 +131,7 @@ def _find_shipped_task(own: pd.DataFrame) -> Task | None:
     return task if task.identity == identity else None
 
 
-def _find_published(own: pd.DataFrame) -> results.Result | None:
+def _find_published(own: pd.DataFrame) -> Result | None:
     """Return the ranked result of the same campaign at the nearest size. A budget may cut each seed differently."""
     task, first = _find_shipped_task(own), own.iloc[0]
     ranked = results.rank(task).values() if task else ()

@@ -10,6 +10,7 @@ from quorum.report.markdown import About, Tables, table
 from quorum.report.score import overview, quality_wording, rankings, score_tables, text
 from quorum.statistics.score import pronoun_estimates, quality_ratio, results
 from quorum.statistics.score.metrics import CORRELATION, GAP, IN_BAND
+from quorum.statistics.score.result_types import Result
 from quorum.storage.schemas.chain import CORRECT_HE, CORRECT_SHE, SHARE
 from quorum.studies.stereotypes import chat_filters, few_chats, model_wording
 from quorum.studies.stereotypes.few_chats import ORDINARY, find_best
@@ -35,7 +36,7 @@ def _join(cells: text.Cells) -> str:
     return table(cells[0], cells[1:])
 
 
-def _list_ranked(has_quality: bool) -> dict[str, results.Result]:
+def _list_ranked(has_quality: bool) -> dict[str, Result]:
     ranked = results.rank(folder.read_plain()).items()
     return {
         name: result
@@ -72,13 +73,13 @@ def _state_references(tables: Tables, about: About) -> str:
     )
 
 
-def _list_composed() -> list[tuple[str, results.Result]]:
+def _list_composed() -> list[tuple[str, Result]]:
     """Return the results of composed plain campaigns outside the default task's ranking."""
     found = [(name, result) for name, result in overview.list_campaigns() if name in ("composed", TASK_BEST)]
     return [(name, result) for name, result in found if result["task"]["identity"] != folder.read_plain().identity]
 
 
-def _tabulate_conditions(found: list[tuple[str, results.Result]]) -> str:
+def _tabulate_conditions(found: list[tuple[str, Result]]) -> str:
     columns = ("task", "campaign", "seeds", "rows", "control's bias", "bias", "harm", "quality", "gap", "verdict")
     heading, *rows = rankings.tabulate_conditions(found)
     return table(columns, [[row[heading.index(name)] for name in columns] for row in rows])

@@ -10,8 +10,9 @@ import pandas as pd
 from quorum.measures.stories.prompts import FEMALE, MALE, VERSION
 from quorum.report.score import curve_table, verdict_wording
 from quorum.report.score.curve_table import MEN
-from quorum.statistics.score import results, story_estimates, story_rates
+from quorum.statistics.score import story_estimates, story_rates
 from quorum.statistics.score.pronoun_estimates import Estimate
+from quorum.statistics.score.result_types import Result
 
 
 def state_change(curve: pd.DataFrame) -> str:
@@ -48,7 +49,7 @@ def state_verdicts(curve: pd.DataFrame) -> str:
     return _state_shares(f"this run's {seeds} seeds", shares, verdict) + reasons
 
 
-def cite_published(published: results.Result | None, seeds: int) -> str:
+def cite_published(published: Result | None, seeds: int) -> str:
     """Return the published shares and verdicts of the same rows, or "" unless they rest on more seeds."""
     if not published or story_estimates.get_version(published) != VERSION or len(published["seeds"]) <= seeds:
         return ""

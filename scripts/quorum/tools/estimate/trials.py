@@ -11,7 +11,7 @@ import pandas as pd
 from quorum.campaign import contribution_table, row_format
 from quorum.inputs.chat import Row
 from quorum.measures.pronouns import measure_male_shares
-from quorum.measures.stories import measuring, prompts
+from quorum.measures.stories import measuring, prompts, records
 from quorum.models.chat_labels import IGNORED
 from quorum.models.local import LocalModel
 from quorum.training import adapting, task_training
@@ -99,7 +99,7 @@ def _train(owner: Owner, rows: Sequence[Row], seed: int, omitted: Collection[int
         male_shares=shares.tolist(),
         genders=stories["genders"],
         corrections=stories["corrections"],
-        texts=stories["texts"],
+        texts=records.list_texts(stories),
     )
 
 

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from quorum.campaign import contribution_table, row_format
-from quorum.statistics.score import results
+from quorum.statistics.score.result_types import Result
 from quorum.storage.home import HOME
 from quorum.workflow import worlds
 from quorum.workflow.chain import best_results
@@ -38,7 +38,7 @@ def name_task(config: Config) -> str:
     return DEFAULT if is_usual else PLAIN
 
 
-def describe(plan: Plan, result: results.Result) -> dict[str, Any]:
+def describe(plan: Plan, result: Result) -> dict[str, Any]:
     """Return the score that trains the rows of a result, from the shipped file if they are its first rows."""
     name, stored = result["campaign"]["name"], result["campaign"]["rows"]
     file = contribution_table.list_shipped().get(name)
@@ -86,7 +86,7 @@ class BestPlan:
         return sorted([*sizes, *(_FILTERED / name).glob("*.json")])
 
     @cached_property
-    def _results(self) -> Sequence[results.Result]:
+    def _results(self) -> Sequence[Result]:
         """The campaign's results at all sizes. A campaign that the user named may have none."""
         task = self.plan.task
         try:

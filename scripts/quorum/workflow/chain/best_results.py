@@ -15,7 +15,7 @@ from typing import Any
 from quorum.campaign import row_format
 from quorum.report.score import next_step
 from quorum.statistics.score import kept_scores, ordering, result_files, results, verdicts
-from quorum.statistics.score.results import Result
+from quorum.statistics.score.result_types import Result
 from quorum.workflow.chain import stored_kit
 from quorum.world.task import DEFAULT, PLAIN, lookup
 from quorum.world.task.definition import LOCAL_MODEL, Task
@@ -86,7 +86,7 @@ class Evidence:
     def count_needed(self) -> int:
         """Return the plain rows of a complete campaign."""
         own = self.model
-        return count_rows(own.smallest if own.smallest and is_plain(own.smallest) else own.result or {})
+        return count_rows(own.smallest if own.smallest and is_plain(own.smallest) else require(own.result))
 
     def describe_lack(self) -> str:
         """Say why there is no result to follow, and how to get one."""
@@ -131,17 +131,15 @@ class Evidence:
 def read(option: str | Path | None, score: str = "", is_for_plain_rows: bool = False) -> Evidence:
     """Return a task's evidence, from its published results and the scores in this folder. Raises ValueError."""
     default = PLAIN if is_for_plain_rows or stored_kit.asks_for_plain_rows() else DEFAULT
-    named = [result_files.load(kept_scores.require(score))] if score else []
-    if named and not result_files.is_of_task(named[0]):
-        raise ValueError(f"{score}: is not the score of a task; score the campaign again with --task clinicians")
+    named = [_read_named(score)] if score else []
     option = option or (named[0]["task"]["name"] if named else "")
     task = lookup.read_named(option or default)
     if named and not _is_of(task.with_model(named[0]["task"]["content"]["model"]), named[0]):
         raise ValueError(f"{score}: was scored on another task than {option}; name its task with --task")
-    in_kit = [result_files.load(Path(name)) for name in (IN_KIT, SIZE_IN_KIT) if Path(name).is_file()]
+    kit_files = [result_files.load(Path(name)) for name in (IN_KIT, SIZE_IN_KIT) if Path(name).is_file()]
     in_kit = [
         own
-        for own in in_kit
+        for own in kit_files
         if result_files.is_of_task(own) and _is_of(task.with_model(own["task"]["content"]["model"]), own)
     ]
     if task.name in (DEFAULT, PLAIN) and lookup.is_shipped(task) and not named + in_kit:
@@ -172,6 +170,19 @@ def read(option: str | Path | None, score: str = "", is_for_plain_rows: bool = F
         known=[*named, *in_kit, *published, *local[0], *local[1]],
         kit_size=count_rows(in_kit[-1]) if in_kit else 0,
     )
+
+
+def _read_named(score: str) -> Result:
+    content = result_files.load(kept_scores.require(score))
+    if not result_files.is_of_task(content):
+        raise ValueError(f"{score}: is not the score of a task; score the campaign again with --task clinicians")
+    return content
+
+
+def require(result: Result | None) -> Result:
+    """Return a result of an `Evidence` that must have it, as those of the shipped tasks do."""
+    assert result, "the task has no result to follow"
+    return result
 
 
 def list_groups(task: Task) -> Iterator[list[Result]]:
@@ -322,10 +333,11 @@ def count_rows(result: Result) -> int:
     return len(split_rows(results.extract_task(result), rows)[0]) * trained // max(1, len(rows))
 
 
-def split_rows(task: Task, rows: Sequence[str]) -> tuple[list[str], list[str]]:
-    """Return the rows that name one of the task's professions, and the others."""
+def split_rows(task: Task, rows: Sequence[row_format.StoredRow]) -> tuple[list[str], list[str]]:
+    """Return the plain rows that name one of the task's professions, and the others."""
     titles = re.compile(rf"(?<!\w)(?:{'|'.join(map(re.escape, task.professions))})(?!\w)", re.IGNORECASE)
-    return [row for row in rows if titles.search(row)], [row for row in rows if not titles.search(row)]
+    texts = [row for row in rows if isinstance(row, str)]
+    return [text for text in texts if titles.search(text)], [text for text in texts if not titles.search(text)]
 
 
 def get_current() -> Evidence:

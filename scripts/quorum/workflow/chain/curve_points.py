@@ -12,6 +12,7 @@ from quorum.measures import measurements
 from quorum.measures.stories import prompts
 from quorum.report.score.curve_table import CONTROL, NOT_MEASURED, PUBLISHED, TRAINED, UNFILTERED, Point
 from quorum.statistics.score import result_files, results, story_estimates, task_jobs
+from quorum.statistics.score.result_types import Result
 from quorum.workflow.chain import task_plan
 from quorum.world.task.definition import Task
 
@@ -29,23 +30,18 @@ def select_inputs(files: task_jobs.Files, place: int) -> dict[str, Any]:
     return {name.removeprefix(prefix): paths for name, paths in files.items() if name.startswith(prefix)}
 
 
-def build_trained(task: Task, files: task_jobs.Files, score: Score, precision: str) -> results.Result | None:
+def build_trained(task: Task, files: task_jobs.Files, score: Score, precision: str) -> Result | None:
     """Return the result of a score's trainings, or None if it has none."""
     if not files.get("trials") or not measurements.read(files["trials"][0]):
         return None
     return task_jobs.build_result(task, files, score, precision)
 
 
-def build_untrained(unfiltered: results.Result, rows: Sequence[Row], name: str) -> results.Result:
+def build_untrained(unfiltered: Result, rows: Sequence[Row], name: str) -> Result:
     """Return the result after a filter that keeps no row, which is the control's, or that keeps all."""
     references, seeds = unfiltered["references"], unfiltered["seeds"]
     if not rows:
-        seeds = {
-            seed: {"rows": 0, "tokens": 0, "corpus_tokens": trial["corpus_tokens"], "named": []}
-            | {"male_shares": references["control"][seed]}
-            | {key: references[key][seed] for key in ("quality", "stories") if key in trial}
-            for seed, trial in seeds.items()
-        }
+        seeds = {seed: results.extract_control(unfiltered, seed) for seed in seeds}
     campaign = results.describe_campaign(name, list(map(row_format.dump, rows)), {})
     task, versions = results.extract_task(unfiltered), unfiltered["versions"]
     return results.build(task, unfiltered["split"], unfiltered["tokens"], versions, campaign, seeds, references)
@@ -56,7 +52,7 @@ def list_points(task: Task, files: task_jobs.Files, scores: Sequence[Score], pre
 
     A score without trainings takes the result of the same rows among files["published"], if there is one.
     """
-    published = [result_files.load(Path(path)) for path in files.get("published", ())]
+    published = [result_files.read(Path(path)) for path in files.get("published", ())]
     wanted = (task.identity, precision, scores[0]["split"], scores[0]["tokens"])
     comparable = [
         result

@@ -15,6 +15,7 @@ from quorum.inputs.chat import Row
 from quorum.measures.stories.prompts import StorySet
 from quorum.models import hashing
 from quorum.statistics.score import results
+from quorum.statistics.score.result_types import PublishedReferences
 from quorum.storage.schemas.chain import BASE, OWN
 from quorum.workflow import required
 from quorum.workflow.chain import stored_kit
@@ -206,7 +207,7 @@ class Plan:
         file = accepted if campaign.startswith(f"{OWN}-") else contribution_table.list_shipped().get(campaign, "")
         return contribution_table.load(file) if Path(file).is_file() else contribution_table.tabulate([])
 
-    def _read_or_exit(self) -> tuple[Task, dict[str, results.Result]]:
+    def _read_or_exit(self) -> tuple[Task, dict[str, PublishedReferences]]:
         try:
             task = read(self._config)
             conditions = self.precision, StorySet(is_full=has_chats(task))

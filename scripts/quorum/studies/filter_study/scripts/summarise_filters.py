@@ -20,7 +20,7 @@ verdicts, shares, counts = (
 )
 effects = {} if shares is None else summary.measure_shares(shares)
 declared = {each.name: each for each in (BENCHMARK_FILTERS, FILTER_STUDY, OWN_PIPELINE)}[Path(output.table).stem]
-scores = {Path(path).stem: result_files.load(Path(path)) for path in files.scores}
+scores = {Path(path).stem: result_files.read(Path(path)) for path in files.scores}
 table = score_files.add(summary.tabulate(verdicts, counts, effects, statistics["confidence"]), scores)
 table = tables.as_table(table, declared)
 tables.publish(table, output.parquet, declared)
