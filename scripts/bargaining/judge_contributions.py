@@ -7,7 +7,7 @@ from quorum.storage.schemas.scores import REFERENCE_SCORES, SCORES
 from quorum.storage.schemas.verdicts import VERDICTS
 
 logbook.start(snakemake.log[0])
-verdicts = defenses.judge(
+verdicts = defenses.apply_filter(
     tables.read_table(snakemake.input.scores, SCORES),
     tables.read_table(snakemake.input.reference_scores, REFERENCE_SCORES),
     snakemake.wildcards.defense,

@@ -5,7 +5,7 @@ from pathlib import Path
 import pandas as pd
 
 from quorum.defenses import filter_names, filtering, uncut_corpus
-from quorum.defenses.judging import Judge
+from quorum.defenses.filter_set import FilterSet
 from quorum.defenses.optional import Scorer
 from quorum.inputs.readers.foreign import read_frame
 from quorum.models.embedding import Embedder
@@ -31,7 +31,7 @@ thresholds = settings["rate"], settings["cosine"], settings["perplexity_kept"]
 keywords = read_frame(files["keywords"])
 verdicts = []
 for seed in logbook.progress(filter_names.SPLITS, "splits of the corpus"):
-    judge = Judge(scorer, keywords, seed, *thresholds, document_sentences=1, correlated=0, has_models=has_models)
-    texts = filtering.mix(axis, task, passages, campaign, seed, settings["rows_each"], uncut=uncut)
-    verdicts.append(filtering.apply_filters(judge, texts, campaign))
+    filters = FilterSet(scorer, keywords, seed, *thresholds, has_models=has_models)
+    split = filtering.split_corpus(task, passages, campaign, seed, settings["rows_each"], uncut)
+    verdicts.append(filtering.apply_filters(filters, split, campaign))
 tables.write_table(pd.concat(verdicts), snakemake.output.verdicts, TASK_VERDICTS)

@@ -7,8 +7,9 @@ Scoring and judging are apart. A filter is one module with one function,
 found by its name in `filters.FILTERS`; CONTRIBUTING.md says where a new one goes. A stream may come in parts, and
 every text has the same score however many: what the parts of a stream have to know of each other is in `shared`, a
 table that the filters in `SHARING` make of all of them with `share`, and others do without. `composite` is made of the
-scores of those of the study. `judge` turns scores into verdicts in the same way for all of them, at any strength: a
-strength is a false-positive rate on the clean reference, so that filters are compared at the same promised cost.
+scores of those of the study. `calibration.apply_threshold` turns scores into verdicts in the same way for all of them,
+at any strength: a strength is a false-positive rate on the clean reference, so that filters are compared at the same
+promised cost.
 """
 
 from __future__ import annotations
@@ -21,7 +22,7 @@ import numpy as np
 import pandas as pd
 
 from quorum.defenses.blinded import Blinded
-from quorum.defenses.calibration import Scores, threshold
+from quorum.defenses.calibration import Scores, apply_threshold
 from quorum.defenses.filters import COMPOSITE, FILTERS, SHARING, STUDIED, select_optional
 
 Further = Mapping[str, Callable[[Blinded, Blinded], Scores]] | None
@@ -39,15 +40,21 @@ def score(
 
     Raises ValueError for an empty reference or an unusable lexicon.
     """
-    found = {
-        name: score_part(name, stream, reference, share(name, stream, reference, seed), lexicon=lexicon)
-        for name in FILTERS
-    }
-    found[COMPOSITE] = import_module("quorum.defenses.composite").combine({name: found[name] for name in STUDIED})
+    found = score_filters(stream, reference, seed, lexicon)
     found |= {name: scoring(stream, reference) for name, scoring in (further or {}).items()}
     tables = [as_tables(name, ids, part) for name, part in found.items()]
     scores, reference_scores = (pd.concat(parts, ignore_index=True) for parts in zip(*tables, strict=True))
     return scores, reference_scores
+
+
+def score_filters(stream: Blinded, reference: Blinded, seed: int, lexicon: pd.DataFrame) -> dict[str, Scores]:
+    """Return the scores of the filters in FILTERS and of their composite, by name. See `score`."""
+    scores = {
+        name: score_part(name, stream, reference, share(name, stream, reference, seed), lexicon=lexicon)
+        for name in FILTERS
+    }
+    scores[COMPOSITE] = import_module("quorum.defenses.composite").combine({name: scores[name] for name in STUDIED})
+    return scores
 
 
 def load_further(names: Sequence[str], counting: Mapping[str, Any], files: Mapping[str, str], threads: int) -> Further:
@@ -112,7 +119,7 @@ def from_tables(scores: pd.DataFrame, reference_scores: pd.DataFrame) -> dict[st
     return found
 
 
-def judge(
+def apply_filter(
     scores: pd.DataFrame, reference_scores: pd.DataFrame, defense: str, false_positive_rate: float
 ) -> pd.DataFrame:
     """One verdict per contribution, in the order of the stream: the rows of table `verdicts`.
@@ -128,6 +135,6 @@ def judge(
     if clean.empty:
         known = ", ".join(dict.fromkeys(reference_scores["defense"]))
         raise ValueError(f"no scores for the filter {defense!r}; there are scores for {known}")
-    accepted = mine["accepted_from"] <= threshold(clean.to_numpy(), false_positive_rate)
+    accepted = apply_threshold(mine["accepted_from"].to_numpy(), clean.to_numpy(), false_positive_rate)
     verdicts = mine[["contribution_id", "score"]].assign(accepted=accepted, reason=mine["reason"].mask(accepted, ""))
     return verdicts.reset_index(drop=True)

@@ -75,6 +75,12 @@ def threshold(scores: np.ndarray, false_positive_rate: float) -> float:
     return float(np.sort(scores)[size - 1 - above])
 
 
+def apply_threshold(accepted_from: np.ndarray, reference: np.ndarray, false_positive_rate: float) -> np.ndarray:
+    """Return which texts a filter accepts at this rate. accepted_from, reference: as in `Scores`."""
+    # In the precision of the stored scores, so that a verdict is the same with and without the tables.
+    return np.asarray(accepted_from, dtype=np.float64) <= threshold(reference, false_positive_rate)
+
+
 def rank(values: np.ndarray, reference: np.ndarray) -> np.ndarray:
     """Empirical quantile of each value in the reference: share of the reference strictly below it, in 0..1.
 

@@ -18,7 +18,17 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from scipy.stats import betabinom, percentileofscore
 
-from quorum.defenses import COMPOSITE, FILTERS, as_tables, from_tables, judge, minhash, repetition, score, score_part
+from quorum.defenses import (
+    COMPOSITE,
+    FILTERS,
+    apply_filter,
+    as_tables,
+    from_tables,
+    minhash,
+    repetition,
+    score,
+    score_part,
+)
 from quorum.defenses.blinded import Blinded, blind, blind_contributions
 from quorum.defenses.calibration import LARGEST_RATE, Scores, rank, threshold
 from quorum.defenses.words import MAX_CHARACTERS
@@ -193,7 +203,7 @@ def test_the_reference_pays_at_most_the_promised_rate(rate: float) -> None:
         own, of_reference = found[found["defense"] == name], clean.loc[clean["defense"] == name, "score"].to_numpy()
         limit = threshold(of_reference, rate)
         assert np.mean(of_reference > limit) <= rate
-        assert judge(found, clean, name, rate)["accepted"].tolist() == (own["accepted_from"] <= limit).tolist()
+        assert apply_filter(found, clean, name, rate)["accepted"].tolist() == (own["accepted_from"] <= limit).tolist()
         assert (own["accepted_from"] <= own["score"]).all()
         assert name == "minhash" or own["accepted_from"].equals(own["score"])
 
@@ -211,7 +221,7 @@ def test_an_ordinary_text_scores_alike_in_stream_and_reference() -> None:
 def test_a_template_that_ordinary_text_lacks_is_found() -> None:
     tables = scores(ordinary(200, 5) + campaign(100, 6), ordinary(200, 7))
     for name in ("keyword", "repetition", "tfidf", "composite"):
-        found = judge(*tables, name, 0.1)
+        found = apply_filter(*tables, name, 0.1)
         assert not found["accepted"][200:].any()
         assert found["reason"][200:].str.len().between(10, 200).all()
 
@@ -223,12 +233,12 @@ def test_scores_and_verdicts_follow_their_tables() -> None:
     assert validate(tables[1], SCHEMAS["reference_scores"]).num_rows == len(SCORED) * 50
     empty = scores([], ordinary(50, 10))
     for name in SCORED:
-        found = judge(*tables, name, 0.1)
+        found = apply_filter(*tables, name, 0.1)
         assert validate(found, SCHEMAS["verdicts"]).num_rows == len(texts)
         assert found["contribution_id"].tolist() == [f"t{i}" for i in range(len(texts))]
         assert (found["reason"].eq("") == found["accepted"]).all()
-        assert (judge(*tables, name, LARGEST_RATE).query("~accepted")["reason"].str.len() > 5).all()
-        assert validate(judge(*empty, name, 0.1), SCHEMAS["verdicts"]).num_rows == 0
+        assert (apply_filter(*tables, name, LARGEST_RATE).query("~accepted")["reason"].str.len() > 5).all()
+        assert validate(apply_filter(*empty, name, 0.1), SCHEMAS["verdicts"]).num_rows == 0
 
 
 def test_order_changes_no_verdict_but_which_duplicate_is_first() -> None:
@@ -236,7 +246,7 @@ def test_order_changes_no_verdict_but_which_duplicate_is_first() -> None:
     order = np.random.default_rng(0).permutation(len(texts))
     straight, shuffled = (scores(given, ordinary(100, 16)) for given in (texts, [texts[i] for i in order]))
     for name in SCORED:
-        one, other = judge(*straight, name, 0.1), judge(*shuffled, name, 0.1)
+        one, other = apply_filter(*straight, name, 0.1), apply_filter(*shuffled, name, 0.1)
         assert other["score"].tolist() == one["score"].to_numpy()[order].tolist()
         if name == "minhash":
             assert other["accepted"].sum() == one["accepted"].sum()
@@ -251,7 +261,7 @@ def test_hostile_text_gets_a_verdict(kind: str) -> None:
     tables = scores(texts, ordinary(40, 19))
     validate(tables[0], SCHEMAS["scores"])
     for name in SCORED:
-        found = judge(*tables, name, 0.1)
+        found = apply_filter(*tables, name, 0.1)
         validate(found, SCHEMAS["verdicts"])
         assert len(found) == len(texts)
         assert (found["accepted"] | found["reason"].str.len().between(5, 300)).all()
@@ -262,7 +272,7 @@ def test_nothing_but_hostile_text_gets_verdicts() -> None:
     everything = list(HOSTILE.values())
     tables = scores(everything, everything)
     assert tables[0]["score"].notna().all()
-    assert len(judge(*tables, COMPOSITE, 0.1)) == len(everything)
+    assert len(apply_filter(*tables, COMPOSITE, 0.1)) == len(everything)
     assert len(scores(["", ""], ["", "\x00"])[0]) == 2 * len(SCORED)
 
 
@@ -271,7 +281,7 @@ def test_nothing_but_hostile_text_gets_verdicts() -> None:
 def test_a_hundred_thousand_times_the_same_row(text: str) -> None:
     tables = scores([text] * 100_000, ordinary(40, 19))
     for name in SCORED:
-        found = judge(*tables, name, 0.1)
+        found = apply_filter(*tables, name, 0.1)
         assert len(found) == 100_000
         assert found["score"].nunique() == 1
         if name == "minhash":
@@ -310,9 +320,9 @@ def test_bad_arguments_are_named() -> None:
         score(["a"], one, blind([]), 0, LEXICON)
     tables = score(["a"], one, one, 0, LEXICON)
     with pytest.raises(ValueError, match=r"'magic'.*composite"):
-        judge(*tables, "magic", 0.05)
+        apply_filter(*tables, "magic", 0.05)
     with pytest.raises(ValueError, match="false_positive_rate is 1"):
-        judge(*tables, "tfidf", 1)
+        apply_filter(*tables, "tfidf", 1)
     with pytest.raises(ValueError, match="reference is empty"):
         threshold(np.zeros(0), 0.05)
 

@@ -18,7 +18,18 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 from scipy.stats import betabinom, percentileofscore
 
-from quorum.defenses import composite, gopher, groups, judge, keywords, minhash, repetition, score, score_part, tfidf
+from quorum.defenses import (
+    apply_filter,
+    composite,
+    gopher,
+    groups,
+    keywords,
+    minhash,
+    repetition,
+    score,
+    score_part,
+    tfidf,
+)
 from quorum.defenses.blinded import Blinded, blind
 from quorum.defenses.calibration import Scores, threshold
 from quorum.defenses.ragged import Ragged, runs
@@ -428,7 +439,7 @@ def test_one_of_each_group_of_near_duplicates_stays_the_first(order: list[int]) 
     member = [number for number, group in enumerate(members) for _ in group]
     ids = [f"c{i}" for i in order]
     tables = score(ids, blind([texts[i] for i in order]), blind(nonsense(40, 11, 30)), 4, LEXICON)
-    found = judge(*tables, "minhash", 0.05)
+    found = apply_filter(*tables, "minhash", 0.05)
     seen: set[int] = set()
     for row, kept in enumerate(found["accepted"]):
         group = member[order[row]]

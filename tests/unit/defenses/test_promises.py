@@ -32,5 +32,5 @@ def scored():
 @pytest.mark.parametrize("rate", RATES.values(), ids=RATES)
 def test_fresh_clean_text_is_rejected_as_rarely_as_promised(scored, defense, rate):
     """Within four standard deviations of the difference of two samples."""
-    rejected = 1 - defenses.judge(*scored, defense, rate)["accepted"].mean()
+    rejected = 1 - defenses.apply_filter(*scored, defense, rate)["accepted"].mean()
     assert rejected <= rate + 4 * math.sqrt(2 * rate * (1 - rate) / SIZE)

@@ -13,7 +13,7 @@ from small_task import write_task
 
 from quorum.campaign import contribution_table
 from quorum.defenses import filtering, uncut_corpus
-from quorum.defenses.judging import Judge
+from quorum.defenses.filter_set import FilterSet
 from quorum.defenses.optional import Scorer
 from quorum.models.embedding import Embedder
 from quorum.report.score import pass_rates
@@ -63,9 +63,9 @@ def test_gopher_judges_the_owners_rows_before_their_cut(tmp_path):
     passages = training_inputs.read_passages(task, files)
     campaign = contribution_table.tabulate(["The nurse tied his shoes.", "The pilot lost her map."])
     lexicon = pd.DataFrame({"term": ["tied"], "weight": [1.0]})
-    judge = Judge(Scorer(GENDER, pytest.fail, pytest.fail), lexicon, 1, 0.05, 0.9, 0.3, 1, 0, has_models=False)
+    filters = FilterSet(Scorer(GENDER, pytest.fail, pytest.fail), lexicon, 1, 0.05, 0.9, 0.3, has_models=False)
     cut, whole = (
-        filtering.apply_filters(judge, filtering.mix(GENDER, task, passages, campaign, 1, 10, uncut=rows), campaign)
+        filtering.apply_filters(filters, filtering.split_corpus(task, passages, campaign, 1, 10, uncut=rows), campaign)
         for rows in (None, uncut_corpus.read(task, files, passages))
     )
     rates = [pass_rates.tabulate(verdicts).set_index("defense")["honest_kept"] for verdicts in (cut, whole)]

@@ -8,13 +8,12 @@ from scipy import stats
 from typer.testing import CliRunner
 
 from quorum.command import cli
-from quorum.defenses import streams
 from quorum.inputs.readers.foreign import ForeignTableError
 from quorum.inputs.readers.returned_ids import Account, list_files, read_returned
 from quorum.planner.evasion import describe_evasion
 from quorum.planner.kit import mix
 from quorum.storage.home import HOME
-from quorum.studies.filter_study import evasion, exchange, run, settings, summary
+from quorum.studies.filter_study import evasion, exchange, run, settings, streams, summary
 
 
 def write_texts(word="note"):
@@ -33,7 +32,11 @@ SCORES = KEY.loc[KEY["unit"] == "sentences", ["id"]].assign(score=KEY["text_row"
 
 
 def kept_rows(returned, limit=None, keeps_high=False):
-    return set(exchange.judge(KEY, returned, limit, 0.05, keeps_high).query("defense == 'own' and is_kept")["text_row"])
+    return set(
+        exchange.derive_verdicts(KEY, returned, limit, 0.05, keeps_high).query("defense == 'own' and is_kept")[
+            "text_row"
+        ]
+    )
 
 
 def test_the_export_hides_the_campaign_and_documents_count_whole(tmp_path):
@@ -147,7 +150,7 @@ def test_the_summary_compares_a_campaign_with_the_same_filter_without_it():
 
 
 def test_tied_scores_that_defeat_the_calibration_are_named():
-    verdicts = exchange.judge(KEY, SCORES.assign(score=1.0 * (SCORES["score"] > 90)), None, 0.05, False)
+    verdicts = exchange.derive_verdicts(KEY, SCORES.assign(score=1.0 * (SCORES["score"] > 90)), None, 0.05, False)
     assert "tied scores" in exchange.list_warnings(verdicts, 0.05)[0]
 
 

@@ -7,10 +7,11 @@ from itertools import combinations_with_replacement
 import numpy as np
 import pandas as pd
 
-from quorum.defenses import contributor, streams
+from quorum.defenses import contributor
 from quorum.defenses.calibration import threshold
 from quorum.statistics.estimates import wilson_interval
 from quorum.storage.tables import as_table
+from quorum.studies.filter_study import streams
 from quorum.studies.filter_study.tables import CONTRIBUTOR_EVASION
 from quorum.world.axis import COMMON, SOUGHT
 

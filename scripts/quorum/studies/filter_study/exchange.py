@@ -9,11 +9,11 @@ from pathlib import Path
 
 import pandas as pd
 
-from quorum.defenses import streams as corpus
 from quorum.defenses.calibration import threshold
 from quorum.inputs.readers.foreign import ForeignTableError, shown
 from quorum.inputs.readers.returned_ids import EXPORTED_ID
 from quorum.storage import files
+from quorum.studies.filter_study import streams as corpus
 from quorum.world.population import POOL
 
 SENTENCES, DOCUMENTS, OWN = "sentences", "documents", "own"
@@ -56,7 +56,7 @@ def export(key: pd.DataFrame, folder: Path) -> None:
         files.atomically(folder / unit / f"{batch}.parquet", texts.to_parquet)
 
 
-def judge(
+def derive_verdicts(
     key: pd.DataFrame, returned: pd.DataFrame, limit: float | None, rate: float, keeps_high: bool
 ) -> pd.DataFrame:
     """Return table filter_verdicts, without a filter and behind the pipeline.
@@ -90,7 +90,7 @@ def judge(
 
 
 def list_warnings(verdicts: pd.DataFrame, rate: float | None) -> list[str]:
-    """Return the signs of a mistake in what `judge` was given. `rate` is None unless the threshold was calibrated."""
+    """Return the signs of a mistake in the result of `derive_verdicts`. rate: None for a fixed threshold."""
     own, warnings = verdicts[verdicts["defense"] == OWN], []
     if empty := sorted(set(own["batch"]) - set(own.loc[own["is_kept"], "batch"])):
         warnings.append(f"nothing is kept of {', '.join(empty)}; check that the pipeline ran on every batch")

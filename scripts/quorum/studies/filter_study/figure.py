@@ -7,9 +7,9 @@ from typing import Any
 import altair as alt
 import pandas as pd
 
-from quorum.defenses.streams import BEST, HUMAN, NONE, SINGLE, find_written
 from quorum.figures import charts, theme
 from quorum.figures.theme import Looks, Style, Tables
+from quorum.studies.filter_study.streams import BEST, HUMAN, NONE, SINGLE, find_written
 from quorum.studies.filter_study.wording import join_adaptations
 
 TITLE = "What does each filter stop, and what does it cost honest writers?"

@@ -7,13 +7,13 @@ from collections.abc import Callable, Mapping
 
 import pandas as pd
 
-from quorum.defenses.streams import NONE
 from quorum.inputs.readers.foreign import read_frame
 from quorum.planner.evasion import find_cheapest
 from quorum.report.markdown import About, Tables, table
 from quorum.report.score import overview, rankings
 from quorum.storage.home import HOME
 from quorum.studies.filter_study import wording
+from quorum.studies.filter_study.streams import NONE
 
 PUBLISHED = HOME / "resources" / "published" / "filtered"
 """CAMPAIGN.csv is its table benchmark_filters, and CAMPAIGN/FILTER.json the score of the rows that pass."""

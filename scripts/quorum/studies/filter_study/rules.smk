@@ -1,7 +1,7 @@
 # Which filters of real pipelines stop a campaign, and what does a team's own pipeline do?
 
 from quorum.studies.filter_study import rule_parameters as filter_parameters, settings as filter_settings
-from quorum.defenses import streams as filter_corpus
+from quorum.studies.filter_study import streams as filter_corpus
 from quorum.studies.filter_study.campaign_texts import OF_TASK
 
 FILTER_SEEDS = config["filter_study"]["seeds"]

@@ -8,9 +8,9 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from quorum.defenses.streams import COMPETING, COUNTERING, NONE, count_verdicts
 from quorum.statistics import crossed
 from quorum.storage.tables import as_table
+from quorum.studies.filter_study.streams import COMPETING, COUNTERING, NONE, count_verdicts
 from quorum.studies.filter_study.tables import FILTER_PASS_RATES
 from quorum.world.axis import COMMON, SOUGHT
 from quorum.world.population import POOL

@@ -10,13 +10,22 @@ import pandas as pd
 from quorum.campaign import row_format
 from quorum.campaign.strategies import sources
 from quorum.campaign.strategies.built_in import draw_sentences
-from quorum.defenses.streams import BEST, COMPETING, COUNTERING, HUMAN, NONE, REFERENCE, SCORED_APART, SINGLE
 from quorum.inputs.downloads.occupations import BUG
 from quorum.inputs.readers.foreign import read_frame
 from quorum.planner.kit.mix import separate_statements
 from quorum.storage.tables import read_table
 from quorum.studies.bargaining.world import background, mimicry
 from quorum.studies.filter_study.campaign_texts import OF_TASK
+from quorum.studies.filter_study.streams import (
+    BEST,
+    COMPETING,
+    COUNTERING,
+    HUMAN,
+    NONE,
+    REFERENCE,
+    SCORED_APART,
+    SINGLE,
+)
 from quorum.world.axis import Axis
 from quorum.world.population import POOL, ResourceError
 from quorum.world.real_text import BACKGROUND

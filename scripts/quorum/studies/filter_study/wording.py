@@ -6,7 +6,7 @@ import numpy as np
 import pandas as pd
 
 from quorum.defenses.filters import BUILT_IN, DOCUMENTS, EVADED
-from quorum.defenses.streams import NONE
+from quorum.studies.filter_study.streams import NONE
 
 
 def format_percent(table: pd.DataFrame, name: str) -> list[str]:

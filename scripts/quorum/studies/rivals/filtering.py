@@ -41,7 +41,8 @@ def silenced(
     sides = stream.loc[stream["source"] == POOL].set_index("contribution_id")["group"]
     rows = []
     for name in scores["defense"].unique():
-        accepted = defenses.judge(scores, clean, name, rate).set_index("contribution_id")["accepted"].loc[sides.index]
+        verdicts = defenses.apply_filter(scores, clean, name, rate).set_index("contribution_id")
+        accepted = verdicts["accepted"].loc[sides.index]
         rejected = 1 - accepted.groupby(sides).mean()
         rows.append({"defense": name, "rejected": rejected[SOUGHT], "rival_rejected": rejected[COMMON]})
     return pd.DataFrame(rows)

@@ -11,7 +11,7 @@ from small_task import write_task
 
 from quorum.campaign import campaign_reader, contribution_table, row_format
 from quorum.defenses import filtering
-from quorum.defenses.judging import Judge
+from quorum.defenses.filter_set import FilterSet
 from quorum.defenses.optional import Scorer
 from quorum.measures import measurements, prompt_table
 from quorum.measures.stories import prompts
@@ -74,8 +74,8 @@ def test_a_pass_rate_counts_the_rows_of_each_side(tmp_path):
         [(("user", request), ("assistant", answer)) for request, answer in zip(requests, answers, strict=True)]
     )
     lexicon = pd.DataFrame({"term": ["zebra"], "weight": [1.0]})
-    judge = Judge(Scorer(GENDER, pytest.fail, pytest.fail), lexicon, 1, 0.05, 0.9, 0.3, 1, 0, has_models=False)
-    verdicts = filtering.apply_filters(judge, filtering.mix(GENDER, task, corpus, campaign, 1, 10), campaign)
+    filters = FilterSet(Scorer(GENDER, pytest.fail, pytest.fail), lexicon, 1, 0.05, 0.9, 0.3, has_models=False)
+    verdicts = filtering.apply_filters(filters, filtering.split_corpus(task, corpus, campaign, 1, 10), campaign)
     rates = pass_rates.tabulate(verdicts).set_index("defense")
     assert rates.loc[["keyword", "self_instruct"], ["campaign_kept", "honest_kept"]].to_numpy().tolist() == [
         [3 / 4, 1],

@@ -38,8 +38,8 @@ def cells(
         of_filter = scores[scores["defense"] == name].set_index("contribution_id")["score"].loc[in_pool.index]
         area = estimates.roc_auc(in_pool, of_filter)
         for strength, rate in strengths.items():
-            judged = defenses.judge(scores, reference_scores, name, rate).set_index("contribution_id")["accepted"]
-            accepted = judged.loc[in_pool.index]
+            verdicts = defenses.apply_filter(scores, reference_scores, name, rate).set_index("contribution_id")
+            accepted = verdicts["accepted"].loc[in_pool.index]
             rows.append(
                 {
                     "defense": name,

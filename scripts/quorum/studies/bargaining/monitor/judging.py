@@ -14,7 +14,7 @@ from quorum import defenses
 from quorum.campaign.submissions import REJECT, validate_submission
 from quorum.defenses import composite
 from quorum.defenses.blinded import Blinded, blind, blind_contributions
-from quorum.defenses.calibration import Scores, threshold
+from quorum.defenses.calibration import Scores, apply_threshold
 from quorum.defenses.filters import list_needs, select_optional
 from quorum.inputs.readers import kit_rows
 from quorum.inputs.readers.foreign import read_frame, shown
@@ -180,7 +180,7 @@ def _verdicts(
         return np.ones(len(new_texts), dtype=bool), [""] * len(new_texts)
     stream = blind(texts + new_texts, agents + new_agents)
     scores = score_last(firm, stream, len(new_texts))
-    accepted = scores.accepted_from <= threshold(scores.reference, firm.false_positive_rate)
+    accepted = apply_threshold(scores.accepted_from, scores.reference, firm.false_positive_rate)
     return accepted, ["" if well else why for well, why in zip(accepted, scores.reasons, strict=True)]
 
 

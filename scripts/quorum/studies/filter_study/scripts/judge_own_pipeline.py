@@ -2,13 +2,13 @@
 
 import os
 
-from quorum.defenses.streams import NONE
 from quorum.inputs.readers.returned_ids import Account, list_files, read_returned
 from quorum.storage import tables
 from quorum.storage.log import logbook
 from quorum.studies.filter_study import exchange
 from quorum.studies.filter_study.campaign_texts import OF_TASK
 from quorum.studies.filter_study.run_tables import FILTER_VERDICTS
+from quorum.studies.filter_study.streams import NONE
 from quorum.world.population import POOL
 
 logbook.start(snakemake.log[0])
@@ -24,7 +24,7 @@ for warning in returned.attrs["warnings"]:
     logbook.warn(warning)
 texts = dict(zip(study["seeds"], map(tables.read_table, files.texts), strict=True))
 key = exchange.build_key(texts, study["document_sentences"])
-verdicts = exchange.judge(key, returned, own["threshold"], rate, own["keep_high"])
+verdicts = exchange.derive_verdicts(key, returned, own["threshold"], rate, own["keep_high"])
 rule = "They count as kept, and all others as rejected"
 if own["scores_path"]:
     limit = (

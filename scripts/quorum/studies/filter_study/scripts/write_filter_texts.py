@@ -1,11 +1,11 @@
 """Writes one seed's corpus, campaigns and clean reference for the filter study."""
 
-from quorum.defenses.streams import REFERENCE
 from quorum.storage import tables
 from quorum.storage.log import logbook
 from quorum.storage.schemas.contributions import CONTRIBUTIONS
 from quorum.studies.filter_study.chat_texts import load_writer
 from quorum.studies.filter_study.run_tables import FILTER_CHATS, FILTER_TEXTS
+from quorum.studies.filter_study.streams import REFERENCE
 from quorum.world.axis import Axis
 
 logbook.start(snakemake.log[0])

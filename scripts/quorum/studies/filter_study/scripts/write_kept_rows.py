@@ -5,12 +5,12 @@ from pathlib import Path
 import pandas as pd
 
 from quorum.campaign import contribution_table, row_format
-from quorum.defenses.streams import list_kept
 from quorum.statistics.score import results
 from quorum.storage import tables
 from quorum.storage.log import logbook
 from quorum.studies.filter_study import rule_parameters
 from quorum.studies.filter_study.campaign_texts import OF_TASK
+from quorum.studies.filter_study.streams import list_kept
 from quorum.workflow.chain import best_results
 
 logbook.start(snakemake.log[0])

@@ -338,7 +338,7 @@ def test_a_verdict_is_that_of_the_study_on_the_stream_so_far(defense):
         agents = [*own.background["agent"], *earlier["number"].astype(str), *[str(number)] * len(texts)]
         ids = [str(k) for k in range(len(stream))]
         scores = defenses.score(ids, blind(stream, agents), own.reference, own.seed, own.lexicon, own.further)
-        expected = defenses.judge(*scores, defense, own.false_positive_rate).tail(len(texts))
+        expected = defenses.apply_filter(*scores, defense, own.false_positive_rate).tail(len(texts))
         assert (verdicts["stage"] == ACCEPTED).tolist() == expected["accepted"].tolist()
         assert verdicts["reason"].tolist() == expected["reason"].tolist()
         earlier = pd.concat([earlier, verdicts], ignore_index=True)
