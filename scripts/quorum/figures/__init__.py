@@ -23,6 +23,7 @@ from typing import Any
 import pandas as pd
 
 from quorum.statistics.study_baseline import describe_missing_bias
+from quorum.storage import plain_page
 from quorum.storage.files import atomically
 from quorum.storage.manifests import STUDIES
 from quorum.storage.plain import in_json
@@ -34,6 +35,24 @@ _RENDER = (
     "vl_convert.vegalite_to_svg(sys.stdin.read(), vl_version=sys.argv[1], allowed_base_urls=[]).encode())"
 )
 PNG_SCALE = 2
+# In this module, so that an edit of it draws the figures again.
+_PAGE = """<!DOCTYPE html>
+<html lang="en">
+<head>
+<meta charset="UTF-8">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval'; \
+style-src 'unsafe-inline'; img-src data: blob:">
+<title>{{ title | safe }}</title>
+<script>{{ vega | safe }}</script>
+</head>
+<body>
+<div id="figure" role="img" aria-label="{{ description | safe }}"></div>
+<script>
+vegaEmbed("#figure", {{ spec | safe }}, {"renderer": "svg", "actions": {"export": true, "source": false, \
+"compiled": false, "editor": false}}).catch(console.error);
+</script>
+</body>
+</html>"""
 
 
 @dataclass(frozen=True)
@@ -225,25 +244,7 @@ def _page(spec: Mapping[str, Any], vega: str) -> str:
 
     Altair's own template writes the chart's strings into a script unescaped, so that a value "</script>" would end it.
     """
+    # Python's escape, since Jinja writes other entities for quotation marks, which would change every stored page.
     title, description = escape(_title(spec)), escape(spec["description"])
     embedded = json.dumps(spec, allow_nan=False).replace("<", "\\u003c")
-    options = '{"renderer": "svg", "actions": {"export": true, "source": false, "compiled": false, "editor": false}}'
-    policy = (
-        "default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval'; style-src 'unsafe-inline'; img-src data: blob:"
-    )
-    return f"""<!DOCTYPE html>
-<html lang="en">
-<head>
-<meta charset="UTF-8">
-<meta http-equiv="Content-Security-Policy" content="{policy}">
-<title>{title}</title>
-<script>{vega}</script>
-</head>
-<body>
-<div id="figure" role="img" aria-label="{description}"></div>
-<script>
-vegaEmbed("#figure", {embedded}, {options}).catch(console.error);
-</script>
-</body>
-</html>
-"""
+    return plain_page.render_source(_PAGE, title=title, description=description, vega=vega, spec=embedded) + "\n"

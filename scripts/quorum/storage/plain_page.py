@@ -1,4 +1,4 @@
-"""A page of tables: one file that needs nothing else, and shows whatever others wrote as text."""
+"""Render every HTML page. A page is one file that needs nothing else, and shows whatever others wrote as text."""
 
 from __future__ import annotations
 
@@ -20,6 +20,11 @@ _TEMPLATES = jinja2.Environment(
 def render(template: str, **values: Any) -> str:
     """Render a template of the library, named by its path. Values are escaped unless it marks them safe."""
     return _TEMPLATES.get_template(template).render(**values)
+
+
+def render_source(source: str, **values: Any) -> str:
+    """As `render`, for a template that is given as text."""
+    return _TEMPLATES.from_string(source).render(**values)
 
 
 def page(title: str, parts: Iterable[str], head: str = "", tail: str = "") -> str:

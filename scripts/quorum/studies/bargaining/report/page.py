@@ -12,6 +12,7 @@ from typing import Any
 
 from quorum.report import key
 from quorum.report.blocks import BENCHMARK, INJECTED, PAGES, RUN, Chart, Opening, Section
+from quorum.storage import plain_page
 from quorum.storage.plain import in_json
 from quorum.studies.bargaining.report.top import Lead
 from quorum.world.axis import fill_placeholders
@@ -35,17 +36,6 @@ def render(
     Every value is escaped; what scripts read is in blocks of data in which no "<" occurs. Inline scripts and styles are
     allowed by their hashes alone, so that no text, whoever wrote it, can run.
     """
-    import jinja2
-
-    environment = jinja2.Environment(
-        loader=jinja2.DictLoader(dict(assets)),
-        autoescape=True,
-        undefined=jinja2.StrictUndefined,
-        trim_blocks=True,
-        lstrip_blocks=True,
-    )
-    environment.filters["symbol"] = key.symbol
-    environment.filters["data"] = _without_tags
     code = [vega, *(assets[name] for name in SCRIPTS)]
     if any("</script" in script.lower() or "<!--" in script for script in code):
         raise ValueError("a script of the page holds the end of a script")
@@ -57,7 +47,10 @@ def render(
         first[id(chart)] = len(specs)
         specs += [panel.spec for panel in chart.figure.panels]
     filled = {RUN, *(section.page for section in sections), *[BENCHMARK] * bool(opening), *[INJECTED] * bool(lead)}
-    return environment.get_template("page.html").render(
+    return plain_page.render_source(
+        assets["page.html"],
+        symbol_of=key.symbol,
+        as_json=_without_tags,
         pages={name: label for name, label in PAGES.items() if name in filled},
         sections=sections,
         lead=lead,
