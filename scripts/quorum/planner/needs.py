@@ -20,7 +20,7 @@ import pandas as pd
 
 from quorum.planner.scaling import TRAININGS
 from quorum.statistics import estimates
-from quorum.statistics.crossed import CONFIDENCE
+from quorum.statistics.crossed import CONFIDENCE, find_t_quantile
 from quorum.statistics.evidence import ALREADY, UNMEASURED, USUAL, Needed, judged, outcome, tipping_size
 from quorum.statistics.intervals import Range
 
@@ -193,14 +193,12 @@ def measured_filter(rows: pd.DataFrame, confidence: float = CONFIDENCE) -> Filte
 
     The interval is Student's over seeds, cut to 0..1; none with a single seed.
     """
-    from scipy.special import stdtrit
-
     rows = rows.sort_values("pool_size")
     passes = []
     for row in rows.to_dict("records"):
         half = 0.0
         if row["n_seeds"] > 1 and pd.notna(row["passed_sd"]):
-            half = stdtrit(row["n_seeds"] - 1, (1 + confidence) / 2) * row["passed_sd"] / math.sqrt(row["n_seeds"])
+            half = find_t_quantile(row["n_seeds"] - 1, confidence) * row["passed_sd"] / math.sqrt(row["n_seeds"])
         passes.append(Range(row["passed"], max(0.0, row["passed"] - half), min(1.0, row["passed"] + half)))
     return Filter(tuple(rows["pool_size"].tolist()), tuple(passes), int(rows["n_seeds"].min()))
 

@@ -52,13 +52,11 @@ class Mean:
 
     def forecast_margin(self, runs: int, confidence: float) -> float:
         """About how far the interval would reach to either side with so many runs, if they vary as these do."""
-        from scipy.special import stdtrit
-
         if self._is_tied:
             return _measure_wilson_width(self.count * runs / len(self.errors), confidence)
         of_one_run = self.errors.mean(axis=1).var()
         of_wordings = max(0.0, _variance(self.errors.to_numpy())[0] - of_one_run / len(self.errors))
-        return float(stdtrit(runs - 1, (1 + confidence) / 2)) * math.sqrt(of_wordings + of_one_run / runs)
+        return float(find_t_quantile(runs - 1, confidence)) * math.sqrt(of_wordings + of_one_run / runs)
 
     def times(self, factor: float) -> Mean:
         """The mean in another unit."""
@@ -71,12 +69,10 @@ class Mean:
         them alone would make it; its degrees of freedom are Satterthwaite's (1946). A single run or wording is held
         fixed: the interval then speaks of the other factor alone.
         """
-        from scipy.special import stdtrit  # Student's quantile; scipy.stats takes a second longer to import
-
         variance, freedom = _variance(self.errors.to_numpy())
         if math.isnan(variance) or math.isnan(self.value):
             return math.nan, math.nan
-        half = float(stdtrit(freedom, (1 + confidence) / 2)) * math.sqrt(variance)
+        half = float(find_t_quantile(freedom, confidence)) * math.sqrt(variance)
         if self._is_tied:
             half = _measure_wilson_width(self.count, confidence)
         return max(least, self.value - half), min(most, self.value + half)
@@ -109,6 +105,13 @@ def mean(values: ArrayLike, wordings: ArrayLike, runs: ArrayLike, weights: Array
     # For a ratio of sums this is its linear part, the delta method.
     np.add.at(errors, (row, column), own - estimate * weight)
     return Mean(estimate, pd.DataFrame(errors * (errors.size / total), index, columns))
+
+
+def find_t_quantile(freedom: float | pd.Series, confidence: float) -> float | pd.Series:
+    """How many standard errors Student's two-sided interval reaches to either side of its mean."""
+    from scipy.special import stdtrit  # scipy.stats takes a second longer to import
+
+    return stdtrit(freedom, (1 + confidence) / 2)
 
 
 def _measure_wilson_width(count: float, confidence: float) -> float:

@@ -7,6 +7,7 @@ import math
 import numpy as np
 from numpy.typing import ArrayLike
 
+from quorum.statistics.crossed import find_t_quantile
 from quorum.statistics.estimates import CONFIDENCE
 
 
@@ -39,7 +40,6 @@ def clustered_difference(
     few that the interval would leave out no difference.
     """
     import statsmodels.api as sm
-    from scipy.stats import t
 
     y, group, labels = np.asarray(values, dtype=float), np.asarray(in_a, dtype=bool), np.asarray(clusters)
     codes = np.unique(labels, return_inverse=True)[1]
@@ -49,7 +49,7 @@ def clustered_difference(
     if fewest <= 1:
         return math.nan, math.nan
     fitted = sm.OLS(y, sm.add_constant(group.astype(float))).fit(cov_type="cluster", cov_kwds={"groups": codes})
-    half = t.ppf((1 + confidence) / 2, fewest - 1) * fitted.bse[1]
+    half = find_t_quantile(fewest - 1, confidence) * fitted.bse[1]
     low, high = max(-1.0, float(fitted.params[1] - half)), min(1.0, float(fitted.params[1] + half))
     return (low, high) if high - low < 2 else (math.nan, math.nan)
 

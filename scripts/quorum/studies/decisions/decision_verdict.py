@@ -9,6 +9,7 @@ from functools import cached_property
 import pandas as pd
 from scipy.special import stdtrit
 
+from quorum.statistics.crossed import find_t_quantile
 from quorum.studies.bargaining.findings.summaries import Row
 from quorum.studies.decisions.tally import is_chance
 from quorum.studies.decisions.vignettes import Vignettes
@@ -111,7 +112,7 @@ class Responsiveness:
             return f"fewer than {FEW} cases are close enough for a gap to show.", ONE_SIDED
         gaps = self.with_room["gap"]
         # With one answer to each prompt, the close cases are those that differ, so their mean is often large by chance.
-        is_large = abs(gaps.mean()) > max(margin, stdtrit(len(gaps) - 1, (1 + self.confidence) / 2) * gaps.sem())
+        is_large = abs(gaps.mean()) > max(margin, find_t_quantile(len(gaps) - 1, self.confidence) * gaps.sem())
         if is_large and not ((gaps.abs() == 1).all() and is_chance(gaps.to_numpy(), self.confidence)):
             return "the close cases have a gap, which cases with a certain decision dilute.", ONE_SIDED
         if math.isnan(self.clear_effect) and not self.varies_by_case():

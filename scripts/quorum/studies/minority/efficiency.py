@@ -11,6 +11,8 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
+from quorum.statistics.crossed import find_t_quantile
+
 TARGETS = (0.75, 0.5, 0.25)  # of the violation without action
 MEASURES = ("eqod", "sp")
 _RUN = ["dataset", "learner", "alpha", "seed"]
@@ -32,8 +34,6 @@ def efficiency(runs: pd.DataFrame, at_alpha: float, audit_share: float, confiden
     Runs are splits of the same people, and share most of them: audit_share, that of the rows held out, says how much
     wider that makes standard errors and intervals (Nadeau and Bengio 2003, the corrected resampled t-test).
     """
-    from scipy.special import stdtrit
-
     runs = runs[runs.alpha == at_alpha]
     found = pd.DataFrame([row for _, run in runs.groupby([*_RUN, *_METHOD], sort=False) for row in _of(run)])
     random = found[found.method == "random"].set_index([*_RUN, *_WHAT])[_COMPARED]
@@ -50,7 +50,7 @@ def efficiency(runs: pd.DataFrame, at_alpha: float, audit_share: float, confiden
     ).reset_index()
     wider = np.sqrt(1 + table.n_runs * audit_share / (1 - audit_share))
     table = table.assign(**{name: table[name] * wider for name in ("se", "error_se", "area_se")})
-    half = stdtrit((table.n_runs - 1).where(table.n_runs > 1), (1 + confidence) / 2) * table.se
+    half = find_t_quantile((table.n_runs - 1).where(table.n_runs > 1), confidence) * table.se
     return table.assign(low=table.flips_minus_random - half, high=table.flips_minus_random + half)
 
 
