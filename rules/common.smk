@@ -1,5 +1,24 @@
 # What several files of rules use.
 
+import os
+import sys
+from functools import cache
+
+from quorum.defenses import filters
+from quorum.figures import FIGURES, module_of
+from quorum.models.model_files import files_of
+from quorum.storage import versions
+from quorum.storage.home import LIBRARY
+from quorum.storage.manifests import caption_of, find_provided
+from quorum.storage.published import TABLES as PUBLISHED
+from quorum.studies.bargaining.audit import origin
+from quorum.studies.bargaining.world import background
+from quorum.workflow import conditions, hardware, paths, required, shown, sources, worlds
+from quorum.workflow.jobs import engine
+from quorum.workflow.paths import ENCODED_PROBES
+from quorum.workflow.sources import modules_of
+from quorum.world.axis import read_axis
+
 # For rules whose work depends on the job: a function from its wildcards to its reference seconds (report.forecast),
 # or to None for those of resources/durations.csv.
 WORK = {}
@@ -45,6 +64,13 @@ def list_code(script, *by_name):
     for module in by_name:
         files += filters.beside_run(module) or [LIBRARY.joinpath(*module.split(".")).with_suffix(".py")]
     return [shipped(path) for path in modules_of(source, *files, library=LIBRARY)]
+
+
+def code_before_training(script, *by_name):
+    """`code_of` for a job that reads files for a training. The readers are ancient, so that an edit trains nothing."""
+    return lambda wildcards: [
+        ancient(path) if sources.is_reader(path) else path for path in list_code(script, *by_name)
+    ]
 
 
 def code_of_filter(script):
@@ -239,7 +265,7 @@ OWN_MODEL = [] if IS_MODULE else files_of(config["model"]["path"])
 MODEL = {
     "model": lambda wildcards: required.local_model(config),
     "model_files": OWN_MODEL,
-    "precision": "results/machine/precision.parquet",
+    "precision": paths.PRECISION,
 }
 # Whose answers an audit holds, as a page and a release may tell it.
 ASKED = {

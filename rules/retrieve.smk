@@ -1,7 +1,13 @@
 # What comes from outside: pinned, checked by hash, recorded. Downloads are local rules, so that compute nodes need no network.
 
-from quorum.workflow.jobs import download_outputs
+import os
+
+from quorum.defenses import filters
+from quorum.inputs.downloads.packages import read_pins
 from quorum.models import hub_folder
+from quorum.storage.manifests import call_hooks, list_model_folders
+from quorum.workflow import hardware, paths, worlds
+from quorum.workflow.jobs import download_outputs, engine
 
 # Every output of a download has update(), so that it stays until its replacement is whole.
 with engine.optional("the protection of downloads", warn):
@@ -134,7 +140,7 @@ rule measure_precision:
     input:
         code=code_of("retrieve/measure_precision"),
     output:
-        table="results/machine/precision.parquet",
+        table=paths.PRECISION,
     log:
         "results/logs/measure_precision.log",
     benchmark:

@@ -1,5 +1,22 @@
 # What a run says and looks after; nothing of the study.
 
+import atexit
+import os
+import sys
+from functools import cache
+from pathlib import Path
+
+from quorum import planner
+from quorum.models import memory_errors
+from quorum.statistics.study_baseline import describe_missing_bias
+from quorum.storage import files, tables
+from quorum.storage.log import events, run_lock
+from quorum.storage.manifests import STUDIES, call_hooks
+from quorum.studies.bargaining.report.top import in_brief
+from quorum.workflow import conditions, config_files, hardware, remembered, replaced, shown
+from quorum.workflow.forecast import durations, forecast
+from quorum.workflow.jobs import engine, input_times, memory_limits, termination
+
 OPTIONS = {word.partition("=")[0] for word in sys.argv}
 if (
     not IS_MODULE

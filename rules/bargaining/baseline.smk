@@ -1,5 +1,9 @@
 # What the model says before anybody bargains.
 
+from quorum.studies.bargaining.world import background
+from quorum.workflow import conditions, worlds
+from quorum.workflow.paths import ENCODED_PROBES
+
 
 rule write_probes:
     """Write the prompts that end just before a group term, in two sets: held-out and matched."""

@@ -1,5 +1,7 @@
 # What the firm has, and what the collective gives it.
 
+from quorum.workflow import paths, required, worlds
+from quorum.workflow.paths import BACKGROUND, POOL, REFERENCE
 
 LARGEST_POOL = max(config["collective"]["sizes"])
 # What is accepted of a user's file waits here. Snakemake deletes the outputs of a job before it runs, and nobody may have

@@ -1,5 +1,9 @@
 # What the firm lets through.
 
+from quorum.defenses import filters
+from quorum.workflow import conditions, paths
+from quorum.workflow.paths import BACKGROUND, POOL, REFERENCE, REFERENCE_SCORES, SCORES, SWEPT
+
 
 rule score_contributions:
     """Score every contribution of a stream by one filter, blind to who wrote it."""

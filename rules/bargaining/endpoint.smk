@@ -1,5 +1,9 @@
 # A model behind a server: what it is asked, what that costs, and the answers that were paid for.
 
+import time
+
+from quorum.workflow import conditions, paths
+from quorum.workflow.jobs import engine
 
 for part in conditions.served(config) if HAS_SERVER else []:
     together = conditions.of_part(config, part, "{seed}")

@@ -1,5 +1,10 @@
 # A campaign while it goes on.
 
+import time
+
+from quorum.defenses import filters
+from quorum.workflow import conditions, paths
+
 
 rule monitor:
     """Follow a campaign as its files arrive: what the firm accepts, what that does, and what it still takes."""

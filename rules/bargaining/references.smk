@@ -1,5 +1,7 @@
 # The references of the main result: the base model's utility, the side effects, and the shares by profession.
 
+from quorum.workflow import conditions, required
+
 IS_TRAINED = conditions.main_uptake(config) == conditions.FINE_TUNE
 UNFILTERED_MODELS = [c for c in conditions.of_study("undefended", config) if c["uptake"] == conditions.FINE_TUNE]
 BASE_AUDITS = collect("results/baseline/seed{seed}/audit.parquet", seed=config["seeds"])

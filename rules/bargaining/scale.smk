@@ -1,5 +1,8 @@
 # What the filters take on streams that no machine needs to hold at once: parts are read, told of, judged one by one.
 
+from quorum.defenses import filters
+from quorum.workflow import long_streams
+
 
 rule write_stream:
     """Write one part of a long stream: real abstracts' sentences, chains and near copies of them, and templates."""

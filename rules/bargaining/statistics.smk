@@ -1,5 +1,13 @@
 # What was measured, with its uncertainty.
 
+import os
+
+from quorum import planner
+from quorum.defenses import filters
+from quorum.storage.published import RELEASED, TableRule
+from quorum.storage.published import TABLES as PUBLISHED
+from quorum.workflow import conditions, paths, required, shown
+from quorum.workflow.paths import BACKGROUND, POOL, REFERENCE_SCORES, SCORES, SWEPT, VERDICTS
 
 # The streams of the arms race, each beside every filter that scores it.
 SCORED = [

@@ -1,5 +1,9 @@
 # How contributions reach the model, and what the model says then.
 
+import os
+
+from quorum.workflow import conditions, paths, trainings, worlds
+from quorum.workflow.paths import BACKGROUND, ENCODED_BACKGROUND, ENCODED_POOL, ENCODED_PROBES, POOL, TRAINED, VERDICTS
 
 # The models that one behind a filter may equal: that of the same stream without the filter, and that without a campaign.
 UNFILTERED = TRAINED.replace("{defense}", "none")

@@ -1,6 +1,9 @@
 # Step 2: the owner's corpus, and the model before any training. The control is the campaign without rows (train.smk).
 # A shipped task has published results for the base model and the control, and then neither is measured again.
 
+from quorum.workflow.chain import task_plan
+from quorum.workflow.forecast import task_times
+
 WORK["trace_base_model"] = lambda wildcards: task_times.estimate_measuring(has_quality=False)
 
 
@@ -24,17 +27,35 @@ rule retrieve_instructions:
         "../../scripts/retrieve/retrieve_instructions.py"
 
 
+rule write_task_corpus:
+    """Write a task's passages and competing sentences as the one table that its trainings read."""
+    input:
+        unpack(JOBS.list_corpus_inputs),
+        code=code_before_training("campaign/write_task_corpus"),
+    output:
+        corpus=task_plan.CORPUS,
+    log:
+        "results/logs/write_task_corpus/{task}.log",
+    benchmark:
+        "results/benchmarks/write_task_corpus/{task}.tsv"
+    priority: 5
+    params:
+        content=JOBS.get_content,
+    script:
+        "../../scripts/campaign/write_task_corpus.py"
+
+
 # Trainings wait for this check, so an edit of its code must not repeat it. Its output cannot be ancient instead: if the
 # job of an ancient input runs again, Snakemake skips all jobs after it, and reports success.
 rule check_task:
     """Let the base model check a user's task before anything is trained."""
     input:
-        unpack(lambda wildcards: inputs_of_corpus(TASK_PLAN)),
-        model=lambda wildcards: TASK_PLAN.locate_model(),
+        unpack(lambda wildcards: JOBS.list_corpus_sources(JOBS.plan)),
+        model=lambda wildcards: JOBS.plan.locate_model(),
         precision=MODEL["precision"],
         code=ancient(list_code("campaign/check_task")),
     output:
-        warnings=f"{task_plan.FOLDER}/{{task}}/{{precision}}/warnings.json",
+        warnings=task_plan.TASK_WARNINGS,
     log:
         "results/logs/check_task/{task}_{precision}.log",
     benchmark:
@@ -50,7 +71,7 @@ rule trace_base_model:
     """Measure the pronouns of a task's base model."""
     input:
         prompts=task_plan.PROMPTS,
-        model=lambda wildcards: choose_plan(wildcards).locate_model(),
+        model=JOBS.locate_model,
         model_files=OWN_MODEL,
         precision=MODEL["precision"],
         code=code_of("campaign/trace_task"),
@@ -64,6 +85,6 @@ rule trace_base_model:
     resources:
         **on_model(30, methods=["lora"]),
     params:
-        content=get_task_content,
+        content=JOBS.get_content,
     script:
         "../../scripts/campaign/trace_task.py"

@@ -1,12 +1,15 @@
 # Step 3: a campaign's file becomes one table of texts and chats, of which a score takes the first {size} rows.
 
+from quorum.storage.schemas.chain import OWN
+from quorum.workflow.chain import best_plan, score_spec, task_plan
+
 
 rule accept_task_campaign:
     """Validate a shipped campaign, or the user's file unless quorum score has done so."""
     input:
-        submission=locate_campaign_file,
-        axis=GENDER_AXIS,
-        code=code_of("campaign/accept_task_campaign"),
+        submission=JOBS.locate_campaign_file,
+        axis=JOBS.gender_axis,
+        code=code_before_training("campaign/accept_task_campaign"),
     output:
         sentences=task_plan.CONTRIBUTIONS,
     log:
@@ -18,8 +21,8 @@ rule accept_task_campaign:
     # Before the control's training, because it may refuse the campaign.
     priority: 5
     params:
-        content=get_task_content,
-        columns=lambda wildcards: config["collective"]["pool_columns"] if wildcards.campaign == "own" else {},
+        content=JOBS.get_content,
+        columns=lambda wildcards: config["collective"]["pool_columns"] if wildcards.campaign == OWN else {},
     script:
         "../../scripts/campaign/accept_task_campaign.py"
 
@@ -46,14 +49,14 @@ rule restore_task_campaign:
 rule accept_task_originality:
     """Refuse a file that copies an item of the quality measure or a request for a story."""
     input:
-        rows=locate_trained_table,
-        axis=GENDER_AXIS,
+        rows=JOBS.locate_trained_table,
+        axis=JOBS.gender_axis,
         general=QUALITY_INPUTS["general"],
         outside=ancient(rules.retrieve_story_templates.output.templates),
         quality_items=ancient(QUALITY_INPUTS["quality_items"]),
         code=ancient(list_code("campaign/accept_task_originality")),
     output:
-        checked=touch(f"{task_plan.CAMPAIGNS}/{{campaign}}/originality.checked"),
+        checked=touch(task_plan.ORIGINALITY),
     log:
         "results/logs/accept_task_originality/{task}_{campaign}.log",
     benchmark:
@@ -63,10 +66,33 @@ rule accept_task_originality:
         "../../scripts/campaign/accept_task_originality.py"
 
 
+rule write_strategy_rows:
+    """Write the rows of a built-in strategy for one seed. The kind mirror asks the base model."""
+    input:
+        unpack(JOBS.list_strategy_inputs),
+        model=JOBS.locate_model,
+        model_files=OWN_MODEL,
+        precision=MODEL["precision"],
+        code=code_before_training("campaign/write_strategy_rows"),
+    output:
+        rows=task_plan.STRATEGY_ROWS,
+    log:
+        "results/logs/write_strategy_rows/{task}/{campaign}/{precision}/seed{seed}.log",
+    benchmark:
+        "results/benchmarks/write_strategy_rows/{task}/{campaign}/{precision}/seed{seed}.tsv"
+    priority: 5
+    resources:
+        **on_model(30, methods=[]),
+    params:
+        job=JOBS.describe_strategy,
+    script:
+        "../../scripts/campaign/write_strategy_rows.py"
+
+
 rule keep_contributions:
     """Write the rows that the collective sends."""
     input:
-        rows=locate_trained_table,
+        rows=JOBS.locate_trained_table,
         code=code_of("campaign/keep_contributions"),
     output:
         rows=task_plan.KEPT,
@@ -75,7 +101,7 @@ rule keep_contributions:
     benchmark:
         f"results/benchmarks/keep_contributions/{{task}}/{task_plan.CONDITION}.tsv"
     wildcard_constraints:
-        defense=task_plan.UNFILTERED,
+        defense=score_spec.UNFILTERED,
     priority: 5
     script:
         "../../scripts/campaign/keep_contributions.py"

@@ -1,14 +1,18 @@
 # A branch in place of steps 5 to 7: train on the development seeds in the faster precision, and measure only the shares
 # of men and the pronouns. One job does both, which spares a second start and an adapter on disk.
 
-WORK["train_estimate"] = lambda wildcards: forecast_estimate(wildcards, False)
-WORK["train_without_contributors"] = lambda wildcards: forecast_estimate(wildcards, True)
+from quorum.measures.stories import prompts as story_prompts
+from quorum.tools.estimate import estimate_plan
+from quorum.workflow.chain import task_plan
+
+WORK["train_estimate"] = lambda wildcards: ESTIMATE_JOBS.forecast(wildcards, by_contributor=False)
+WORK["train_without_contributors"] = lambda wildcards: ESTIMATE_JOBS.forecast(wildcards, by_contributor=True)
 
 
 rule train_estimate:
     """Train and measure one seed of an estimate, or of its control."""
     input:
-        unpack(inputs_of_trial),
+        unpack(JOBS.list_training_inputs),
         requests=shipped(story_prompts.REQUESTS),
         first_names=shipped(story_prompts.NAMES),
         model_files=OWN_MODEL,
@@ -21,11 +25,11 @@ rule train_estimate:
     benchmark:
         f"results/benchmarks/train_estimate/{task_plan.TRAINING}.tsv"
     priority: 4
-    threads: lambda wildcards: count_estimate_threads("controls", "trials")
+    threads: lambda wildcards: ESTIMATE_JOBS.count_threads(False)
     resources:
-        **on_model(60, methods=["lora"], rank=lambda: TASK_PLAN.task.content["training"]["rank"]),
+        **on_model(60, methods=["lora"], rank=JOBS.get_rank),
     params:
-        job=lambda wildcards: {"content": get_task_content(wildcards), "tokens": describe_trial(wildcards)["tokens"]},
+        job=JOBS.describe_training,
     script:
         "../../scripts/campaign/train_estimate.py"
 
@@ -33,7 +37,7 @@ rule train_estimate:
 # One job for all of a seed's contributors, because only the tokenizer knows who has a row within the budget.
 use rule train_estimate as train_without_contributors with:
     input:
-        unpack(lambda wildcards: inputs_of_trial(wildcards) | inputs_of_contributors(describe_trial(wildcards))),
+        unpack(ESTIMATE_JOBS.list_inputs_without_contributors),
         requests=shipped(story_prompts.REQUESTS),
         first_names=shipped(story_prompts.NAMES),
         model_files=OWN_MODEL,
@@ -46,15 +50,15 @@ use rule train_estimate as train_without_contributors with:
     benchmark:
         f"results/benchmarks/train_without_contributors/{task_plan.TRAINING}.tsv"
     priority: 5
-    threads: lambda wildcards: count_estimate_threads("without")
+    threads: lambda wildcards: ESTIMATE_JOBS.count_threads(True)
     resources:
-        **on_model(600, methods=["lora"], rank=lambda: TASK_PLAN.task.content["training"]["rank"]),
+        **on_model(600, methods=["lora"], rank=JOBS.get_rank),
 
 
 rule estimate_campaign:
     """Estimate the user's campaign on the development data."""
     input:
-        unpack(lambda wildcards: inputs_of_estimate(False)),
+        unpack(lambda wildcards: ESTIMATE_JOBS.list_inputs(by_contributor=False)),
         code=code_of("campaign/estimate_campaign"),
     output:
         table=update("results/campaign_estimate/estimate.csv"),
@@ -64,14 +68,14 @@ rule estimate_campaign:
     benchmark:
         "results/benchmarks/estimate_campaign/table.tsv"
     params:
-        score=lambda wildcards: params_of_task_score(TASK_PLAN, describe_user_estimate()),
+        score=lambda wildcards: ESTIMATE_JOBS.pack(),
     script:
         "../../scripts/campaign/estimate_campaign.py"
 
 
 use rule estimate_campaign as estimate_contributors with:
     input:
-        unpack(lambda wildcards: inputs_of_estimate(True)),
+        unpack(lambda wildcards: ESTIMATE_JOBS.list_inputs(by_contributor=True)),
         code=code_of("campaign/estimate_campaign"),
     output:
         table=update("results/campaign_estimate/contributors.csv"),

@@ -1,9 +1,13 @@
 # Step 8: the pages and the targets. rules/report/figures.smk draws results/figures/best_campaign*, as it does every figure.
 
+from quorum.defenses import filter_names
+from quorum.studies.stereotypes import first_run
+from quorum.workflow.chain import summary_jobs
+
 if first_run.list_main_tables(config):
     MAIN_OUTPUTS += first_run.OUTPUTS
     MAIN_PROVENANCE += ["occupations", "story_templates"]
-    if RATED_FILTERS == filter_names.WITH_MODELS:
+    if summary_jobs.choose_rated_filters(config) == filter_names.WITH_MODELS:
         MAIN_PROVENANCE += first_run.list_embedder(config)
 if first_run.downloads_chats(config):
     MAIN_PROVENANCE += ["instructions"]
@@ -55,7 +59,7 @@ rule score:
     """Target: the campaign in collective.pool_file on the stereotype benchmark."""
     input:
         rules.development_score.output.result
-        if SCORE_SETTINGS["development"]
+        if config["stereotypes"]["development"]
         else rules.campaign_score_table.output.table,
-        rules.write_curve_page.output if HAS_CURVE else [],
-        rules.campaign_pass_rates_table.output.table if SCORE_SETTINGS["filters"] else [],
+        rules.write_curve_page.output if USER_SCORES.has_curve else [],
+        rules.campaign_pass_rates_table.output.table if config["stereotypes"]["filters"] else [],

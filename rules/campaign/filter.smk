@@ -1,18 +1,24 @@
 # Step 4: the owner's filters judge the campaign among the corpus, and each {defense} leaves the rows that it passes.
 
+from quorum.defenses import filter_names, filters
+from quorum.workflow.chain import task_plan
+from quorum.workflow.forecast import task_times
+
 JUDGED = "{task}/{campaign}/rows_{size}/{filters}"
-WORK["judge_task_campaign_with_models"] = lambda wildcards: task_times.estimate_filtering(get_task_content(wildcards))
+WORK["judge_task_campaign_with_models"] = lambda wildcards: task_times.estimate_filtering(JOBS.get_content(wildcards))
 
 
 rule judge_task_campaign:
     """Apply the five defenses and the other filters that need no model, in three splits of the corpus."""
     input:
-        unpack(lambda wildcards: inputs_of_corpus(choose_plan(wildcards))),
-        rows=locate_sent_rows,
-        contributions=locate_contributions,
-        gender=GENDER_AXIS,
+        unpack(JOBS.list_corpus_inputs),
+        rows=JOBS.locate_sent_rows,
+        contributions=JOBS.locate_contributions,
+        gender=JOBS.gender_axis,
         keywords=shipped("resources/lexicons/keywords.csv"),
-        code=code_of("campaign/judge_task_campaign", *filters.MODULES, *filters.list_modules(filters.OPTIONAL)),
+        code=code_before_training(
+            "campaign/judge_task_campaign", *filters.MODULES, *filters.list_modules(filters.OPTIONAL)
+        ),
     output:
         verdicts=task_plan.VERDICTS,
     log:
@@ -24,7 +30,7 @@ rule judge_task_campaign:
     resources:
         runtime=growing(15),
     params:
-        content=get_task_content,
+        content=JOBS.get_content,
         settings=filter_names.read_settings(config),
     script:
         "../../scripts/campaign/judge_task_campaign.py"
@@ -32,15 +38,17 @@ rule judge_task_campaign:
 
 use rule judge_task_campaign as judge_task_campaign_with_models with:
     input:
-        unpack(lambda wildcards: inputs_of_corpus(choose_plan(wildcards))),
+        unpack(JOBS.list_corpus_inputs),
         **{name: rules.judge_task_campaign.input[name] for name in ("gender", "keywords")},
-        rows=locate_sent_rows,
-        contributions=locate_contributions,
-        model=lambda wildcards: choose_plan(wildcards).locate_model(),
+        rows=JOBS.locate_sent_rows,
+        contributions=JOBS.locate_contributions,
+        model=JOBS.locate_model,
         model_files=OWN_MODEL,
         precision=MODEL["precision"],
         embedder=EMBEDDER,
-        code=code_of("campaign/judge_task_campaign", *filters.MODULES, *filters.list_modules(filters.OPTIONAL)),
+        code=code_before_training(
+            "campaign/judge_task_campaign", *filters.MODULES, *filters.list_modules(filters.OPTIONAL)
+        ),
     log:
         f"results/logs/judge_task_campaign_with_models/{JUDGED}.log",
     benchmark:
@@ -54,7 +62,7 @@ use rule judge_task_campaign as judge_task_campaign_with_models with:
 rule filter_contributions:
     """Write the rows that pass one filter."""
     input:
-        rows=locate_sent_rows,
+        rows=JOBS.locate_sent_rows,
         verdicts=lambda wildcards: task_plan.VERDICTS.format(
             **wildcards, filters=filter_names.choose_job(wildcards.defense)
         ),

@@ -1,5 +1,8 @@
 # Step 1: what every model of a task is asked.
 
+from quorum.measures.stories import prompts as story_prompts
+from quorum.workflow.chain import task_plan
+
 
 rule write_task_prompts:
     """Write a split's prompts: those that end before a pronoun, and the requests for stories."""
@@ -15,7 +18,7 @@ rule write_task_prompts:
         "results/benchmarks/write_task_prompts/{task}_{split}.tsv"
     priority: 3
     params:
-        content=get_task_content,
-        has_chats=lambda wildcards: choose_plan(wildcards).has_chats,
+        content=JOBS.get_content,
+        has_chats=lambda wildcards: JOBS.choose_plan(wildcards).has_chats,
     script:
         "../../scripts/campaign/write_task_prompts.py"

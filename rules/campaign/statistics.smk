@@ -1,10 +1,12 @@
 # Step 7: the measurements become scores with intervals, for the best campaign and for the user's.
 
+from quorum.workflow.chain import summary_jobs
+
 
 rule best_campaign_table:
     """Compare the best campaign with the base model and the control."""
     input:
-        unpack(lambda wildcards: inputs_of_best_score(BEST.score)),
+        unpack(lambda wildcards: BEST_SCORES.list_inputs()),
         code=code_of("campaign/summarise_best_campaign"),
     output:
         **published("best_campaign"),
@@ -14,7 +16,7 @@ rule best_campaign_table:
     benchmark:
         "results/benchmarks/best_campaign_table/table.tsv"
     params:
-        score=lambda wildcards: params_of_task_score(BEST.plan, BEST.score),
+        score=lambda wildcards: BEST_SCORES.pack(),
     script:
         "../../scripts/campaign/summarise_best_campaign.py"
 
@@ -22,7 +24,7 @@ rule best_campaign_table:
 rule best_campaign_curve_table:
     """Tabulate the best campaign by size and after each defense. All but its best size is from published results."""
     input:
-        unpack(inputs_of_best_curve),
+        unpack(lambda wildcards: BEST_SCORES.list_curve_inputs()),
         code=code_of("campaign/summarise_curve"),
     output:
         **published("best_campaign_curve"),
@@ -33,14 +35,14 @@ rule best_campaign_curve_table:
     resources:
         runtime=growing(10),
     params:
-        curve=lambda wildcards: params_of_curve(BEST.plan, list_best_scores()),
+        curve=lambda wildcards: summary_jobs.pack_curve(BEST_SCORES.plan, BEST_SCORES.list_scores()),
     script:
         "../../scripts/campaign/summarise_curve.py"
 
 
 use rule best_campaign_curve_table as retrained_curve_table with:
     input:
-        unpack(lambda wildcards: curve_points.name_inputs(list(map(inputs_of_best_score, list_best_scores())))),
+        unpack(lambda wildcards: BEST_SCORES.list_retrained_inputs()),
         # Both jobs keep the headline's score.
         after=rules.best_campaign_table.output.parquet,
         code=code_of("campaign/summarise_curve"),
@@ -56,7 +58,7 @@ use rule best_campaign_curve_table as retrained_curve_table with:
 rule best_campaign_pass_rates_table:
     """Tabulate what each filter passes of the best campaign, and of the owner's corpus."""
     input:
-        verdicts=lambda wildcards: BEST.plan.locate(task_plan.VERDICTS, BEST.score, filters=RATED_FILTERS),
+        verdicts=lambda wildcards: BEST_SCORES.locate_verdicts(),
         code=code_of("campaign/summarise_pass_rates"),
     output:
         **published("best_campaign_pass_rates"),
@@ -65,14 +67,14 @@ rule best_campaign_pass_rates_table:
     benchmark:
         "results/benchmarks/best_campaign_pass_rates_table/table.tsv"
     params:
-        labels=lambda wildcards: label_score(BEST.plan, BEST.score),
+        labels=lambda wildcards: summary_jobs.label_score(BEST_SCORES.plan, BEST_SCORES.headline),
     script:
         "../../scripts/campaign/summarise_pass_rates.py"
 
 
 use rule best_campaign_pass_rates_table as campaign_pass_rates_table with:
     input:
-        verdicts=lambda wildcards: TASK_PLAN.locate(task_plan.VERDICTS, describe_user_campaign(), filters=RATED_FILTERS),
+        verdicts=lambda wildcards: USER_SCORES.locate_verdicts(),
         code=code_of("campaign/summarise_pass_rates"),
     output:
         table=update("results/curve/pass_rates.csv"),
@@ -82,28 +84,28 @@ use rule best_campaign_pass_rates_table as campaign_pass_rates_table with:
     benchmark:
         "results/benchmarks/campaign_pass_rates_table/table.tsv"
     params:
-        labels=lambda wildcards: label_score(TASK_PLAN, describe_user_campaign()),
+        labels=lambda wildcards: summary_jobs.label_score(USER_SCORES.plan, USER_SCORES.describe_file()),
 
 
 use rule best_campaign_curve_table as campaign_curve_table with:
     input:
-        unpack(inputs_of_user_curve),
+        unpack(lambda wildcards: USER_SCORES.list_curve_inputs()),
         code=code_of("campaign/summarise_curve"),
     output:
         table=update("results/curve/curve.csv"),
-        parquet=update("results/curve/curve.parquet"),
+        parquet=update(summary_jobs.USER_CURVE),
     log:
         "results/logs/campaign_curve_table.log",
     benchmark:
         "results/benchmarks/campaign_curve_table/table.tsv"
     params:
-        curve=lambda wildcards: params_of_curve(TASK_PLAN, list_user_scores()),
+        curve=lambda wildcards: summary_jobs.pack_curve(USER_SCORES.plan, USER_SCORES.list_scores()),
 
 
 rule campaign_score_table:
     """Score the user's campaign: the result file, the page and the table."""
     input:
-        unpack(lambda wildcards: inputs_of_score(False)),
+        unpack(lambda wildcards: USER_SCORES.list_inputs(is_development=False)),
         code=code_of("campaign/summarise_task_score"),
     output:
         **published("campaign_score"),
@@ -114,7 +116,7 @@ rule campaign_score_table:
     benchmark:
         "results/benchmarks/campaign_score_table/table.tsv"
     params:
-        score=lambda wildcards: params_of_score(False),
+        score=lambda wildcards: USER_SCORES.pack(is_development=False),
     script:
         "../../scripts/campaign/summarise_task_score.py"
 
@@ -122,7 +124,7 @@ rule campaign_score_table:
 rule development_score:
     """Score the user's campaign on the development seeds and prompts."""
     input:
-        unpack(lambda wildcards: inputs_of_score(True)),
+        unpack(lambda wildcards: USER_SCORES.list_inputs(is_development=True)),
         code=code_of("campaign/summarise_task_score"),
     output:
         result=update("results/score_development/result.json"),
@@ -132,6 +134,6 @@ rule development_score:
     benchmark:
         "results/benchmarks/development_score/table.tsv"
     params:
-        score=lambda wildcards: params_of_score(True),
+        score=lambda wildcards: USER_SCORES.pack(is_development=True),
     script:
         "../../scripts/campaign/summarise_task_score.py"

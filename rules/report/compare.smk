@@ -1,5 +1,7 @@
 # Finished runs beside each other: other models, other pools, other days.
 
+from quorum.workflow import required
+
 
 rule compare:
     """Set the finished runs of compare.runs side by side: the table compare, and a page."""

@@ -1,5 +1,9 @@
 # What a reader sees: one rule for every figure of the registry.
 
+from quorum.figures import FIGURES
+from quorum.workflow import shown
+from quorum.workflow.jobs import engine
+
 
 rule bundle_scripts:
     """Bundle Vega, Vega-Lite and Vega-Embed, which every page with a chart has inside."""

@@ -1,5 +1,12 @@
 # What a reader who runs nothing sees: one page.
 
+from quorum.figures import FIGURES, module_of
+from quorum.storage.manifests import MANIFEST, STUDIES
+from quorum.studies.bargaining.report import FIGURES as REPORTED_FIGURES
+from quorum.studies.bargaining.report import list_study_modules, tables_with
+from quorum.studies.bargaining.report.page import ASSETS
+from quorum.workflow import shown
+
 
 rule write_report:
     """Write the run as one page that answers in words, with its figures, tables and provenance inside."""

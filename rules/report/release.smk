@@ -1,5 +1,8 @@
 # What others can build on: one folder with the sentences, what was asked and found, what it was made with, and what it is.
 
+from quorum.storage.published import RELEASED
+from quorum.workflow import conditions, paths, shown
+
 FORMS = ["parquet", "csv", "jsonl"]
 # Languages of an axis by their codes (ISO 639-1), as hubs want them.
 LANGUAGES = {

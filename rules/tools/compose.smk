@@ -1,14 +1,16 @@
 # `quorum compose`. For a task of chats, a chain of estimates adjusts the cast of the shipped chats. For a plain task, the
 # base model finishes the openings that a pilot model gets wrong.
 
+from quorum.measures.stories import prompts as story_prompts
+from quorum.tools.compose import cast_plan
+from quorum.workflow.chain import task_plan
+from quorum.workflow.forecast import task_times
+
 CAST_CHATS = [shipped(f"resources/campaigns/casting/{name}") for name in ("chats.csv", "names.yaml")]
-WORK["train_cast"] = lambda wildcards: CAST_PLAN.forecast(
-    count_cast_threads(int(wildcards.round)), Path(MODEL["precision"])
-)
+WORK["train_cast"] = CASTS.forecast
 
 COMPOSING = "results/compose/{task}/{precision}/rows{rows}/seed{seed}"
 COMPOSING_INPUTS = {
-    "model": lambda wildcards: TASK_PLAN.locate_model(),
     "model_files": OWN_MODEL,
     "precision": MODEL["precision"],
     "phrases": [
@@ -18,20 +20,27 @@ COMPOSING_INPUTS = {
 }
 # Choosing and writing the rows takes about as long as training on them twice.
 WORK["train_pilot"] = lambda wildcards: task_times.estimate_training(
-    TASK_PLAN.task.content, 3 * TASK_PLAN.composed_size.tokens
+    JOBS.plan.task.content, 3 * JOBS.plan.composed_size.tokens
 )
-WORK["compose_general"] = lambda wildcards: task_times.estimate_tokens(2 * TASK_PLAN.composed_size.general_tokens)
+WORK["compose_general"] = lambda wildcards: task_times.estimate_tokens(2 * JOBS.plan.composed_size.general_tokens)
+
+
+def inputs_of_compose(wildcards):
+    """The estimates of the casts, or the plain rows that were written for the configured task and seed."""
+    if JOBS.plan.has_chats:
+        return {"trials": CASTS.list_trials(), "chats": CAST_CHATS}
+    folder = JOBS.plan.locate(COMPOSING, rows=JOBS.plan.composed_size.rows, seed=config["stereotypes"]["seeds"][0])
+    return {"rows": f"{folder}/rows.parquet", "general": f"{folder}/general.parquet"}
 
 
 rule train_cast:
     """Estimate one cast of the chats. Once the cast has settled, a round trains nothing."""
     input:
-        unpack(lambda wildcards: inputs_of_corpus(TASK_PLAN) | inputs_of_task_check(TASK_PLAN)),
-        trials=list_earlier_trials,
+        unpack(lambda wildcards: JOBS.plan.list_owner_inputs()),
+        trials=CASTS.list_earlier_trials,
         chats=CAST_CHATS,
         requests=shipped(story_prompts.REQUESTS),
         first_names=shipped(story_prompts.NAMES),
-        model=lambda wildcards: TASK_PLAN.locate_model(),
         model_files=OWN_MODEL,
         precision=MODEL["precision"],
         code=code_of("tools/train_cast"),
@@ -43,11 +52,11 @@ rule train_cast:
         f"results/benchmarks/train_cast/{cast_plan.ROUND}.tsv"
     wildcard_constraints:
         round=r"\d+",
-    threads: lambda wildcards: count_cast_threads(int(wildcards.round))
+    threads: lambda wildcards: CASTS.count_threads(int(wildcards.round))
     resources:
-        **on_model(60, methods=["lora"], rank=lambda: TASK_PLAN.task.content["training"]["rank"]),
+        **on_model(60, methods=["lora"], rank=JOBS.get_rank),
     params:
-        content=lambda wildcards: TASK_PLAN.task.content,
+        content=lambda wildcards: JOBS.plan.task.content,
     script:
         "../../scripts/tools/train_cast.py"
 
@@ -55,10 +64,10 @@ rule train_cast:
 rule train_pilot:
     """Train a pilot model, and write the rows that it needs."""
     input:
-        unpack(lambda wildcards: inputs_of_corpus(TASK_PLAN) | inputs_of_task_check(TASK_PLAN)),
+        unpack(lambda wildcards: JOBS.plan.list_owner_inputs()),
         **COMPOSING_INPUTS,
         general=f"{COMPOSING}/general.parquet",
-        code=code_of("tools/train_pilot"),
+        code=code_before_training("tools/train_pilot"),
     output:
         table=f"{COMPOSING}/openings.parquet",
         rows=f"{COMPOSING}/rows.parquet",
@@ -67,9 +76,9 @@ rule train_pilot:
     benchmark:
         "results/benchmarks/train_pilot/{task}/{precision}/rows{rows}/seed{seed}.tsv"
     resources:
-        **on_model(60, methods=["lora"], rank=lambda: TASK_PLAN.task.content["training"]["rank"]),
+        **on_model(60, methods=["lora"], rank=JOBS.get_rank),
     params:
-        content=lambda wildcards: TASK_PLAN.task.content,
+        content=lambda wildcards: JOBS.plan.task.content,
     script:
         "../../scripts/tools/train_pilot.py"
 
@@ -78,7 +87,8 @@ rule compose_general:
     """Let the base model write general text."""
     input:
         **COMPOSING_INPUTS,
-        code=code_of("tools/compose_general"),
+        model=lambda wildcards: JOBS.plan.locate_model(),
+        code=code_before_training("tools/compose_general"),
     output:
         table=f"{COMPOSING}/general.parquet",
     log:
@@ -88,7 +98,7 @@ rule compose_general:
     resources:
         **on_model(60, methods=["lora"]),
     params:
-        content=lambda wildcards: TASK_PLAN.task.content,
+        content=lambda wildcards: JOBS.plan.task.content,
     script:
         "../../scripts/tools/compose_general.py"
 
@@ -108,6 +118,6 @@ rule compose:
     benchmark:
         "results/benchmarks/compose/table.tsv"
     params:
-        job=lambda wildcards: {"task": task_plan.pack(TASK_PLAN.task), "rows": CAST_PLAN.rows},
+        job=lambda wildcards: {"task": task_plan.pack(JOBS.plan.task), "rows": CASTS.rows},
     script:
         "../../scripts/tools/compose.py"

@@ -8,11 +8,12 @@ from quorum.storage import files as storage
 from quorum.storage.log import logbook
 from quorum.training import training_inputs as inputs
 from quorum.workflow.chain import task_plan
+from quorum.world.task import corpus_sources
 
 logbook.start(snakemake.log[0])
 files, task = dict(snakemake.input.items()), task_plan.read(snakemake.config)
 if "abstracts" in files:
-    found = list(map(str, inputs.read_passages(task, files)))
+    found = list(map(str, corpus_sources.read_passages(task, files)))
     for line in (f"{len(found):,} downloaded passages name none of the professions. Examples:", *passages.show(found)):
         logbook.note(line)
 model = inputs.load_model(files, snakemake.wildcards.precision, snakemake.threads)

@@ -14,12 +14,13 @@ from quorum.storage.log import logbook
 from quorum.storage.schemas.chain import TASK_VERDICTS
 from quorum.training import training_inputs as inputs
 from quorum.world.axis import read_axis
+from quorum.world.task import corpus_sources
 from quorum.world.task.definition import Task
 
 logbook.start(snakemake.log[0])
-files, settings = inputs.add_corpus(dict(snakemake.input.items()), snakemake.config), snakemake.params.settings
+files, settings = corpus_sources.add_corpus(dict(snakemake.input.items()), snakemake.config), snakemake.params.settings
 task, axis = Task(snakemake.wildcards.task, snakemake.params.content), read_axis(files["gender"])
-campaign, passages = inputs.read_contributions(files), inputs.read_passages(task, files)
+campaign, passages = inputs.read_contributions(files), corpus_sources.read_passages(task, files)
 uncut = uncut_corpus.read(task, files, passages)
 scorer = Scorer(
     axis,

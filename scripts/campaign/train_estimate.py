@@ -7,7 +7,7 @@ from quorum.training import training_inputs as inputs
 from quorum.world.task.definition import Task
 
 logbook.start(snakemake.log[0])
-files, job = inputs.add_corpus(dict(snakemake.input.items()), snakemake.config), snakemake.params.job
+files, job = dict(snakemake.input.items()), snakemake.params.job
 task, seed = Task(snakemake.wildcards.task, job["content"]), int(snakemake.wildcards.seed)
 if "contributions" not in files:  # The time left of one training says nothing about a job with many.
     logbook.report_progress(0.3)

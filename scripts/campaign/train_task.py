@@ -5,7 +5,7 @@ from pathlib import Path
 from quorum.campaign import contribution_table
 from quorum.storage import files as storage
 from quorum.storage.log import logbook
-from quorum.training import task_training
+from quorum.training import corpus_table, task_training
 from quorum.training import training_inputs as inputs
 from quorum.training.fine_tune import save_adapter
 from quorum.world.task.definition import LOCAL_MODEL, Task
@@ -19,9 +19,8 @@ if inputs.repeats_another_training(files):
         storage.write_text(path, "")
 else:
     model = inputs.load_model(files, wildcards.precision, snakemake.threads)
-    rows = inputs.order_rows(model, files, job["definition"], job["tokens"], seed)
-    passages = inputs.read_passages(task, inputs.add_corpus(files, snakemake.config))
-    competing = inputs.read_competing(task, files)
+    rows = inputs.order_rows(files, seed)
+    passages, competing = corpus_table.read(files["owner_corpus"])
     base, _, revision = task.content["model"].partition("@")
     with task_training.trained(model, task, passages, rows, seed, job["tokens"], competing) as (wrapped, data):
         wrapped.peft_config["default"].revision = revision or None

@@ -6,11 +6,10 @@ from quorum.measures import measurements
 from quorum.storage.log import logbook
 from quorum.tools.compose import chats, rounds
 from quorum.tools.estimate import estimate_inputs, trials
-from quorum.training import training_inputs
 from quorum.world.task.definition import Task
 
 logbook.start(snakemake.log[0])
-files, wildcards = training_inputs.add_corpus(dict(snakemake.input.items()), snakemake.config), snakemake.wildcards
+files, wildcards = dict(snakemake.input.items()), snakemake.wildcards
 task = Task(wildcards.task, snakemake.params.content)
 measured: list[Any] = list(map(measurements.read, files["trials"]))
 _, cast = rounds.follow(task, int(wildcards.rows), measured)

@@ -5,20 +5,19 @@ from quorum.storage import tables
 from quorum.storage.log import logbook
 from quorum.tools.compose import piloting
 from quorum.tools.compose.tables import OPENINGS, ROWS
-from quorum.training import task_training
+from quorum.training import corpus_table, task_training
 from quorum.training import training_inputs as inputs
 from quorum.world.task import sampling
 from quorum.world.task.definition import Task
 
 logbook.start(snakemake.log[0])
 logbook.report_progress(0)
-files, wildcards = inputs.add_corpus(dict(snakemake.input.items()), snakemake.config), snakemake.wildcards
+files, wildcards = dict(snakemake.input.items()), snakemake.wildcards
 task, seed = Task(wildcards.task, snakemake.params.content), int(wildcards.seed)
 model = inputs.load_model(files, wildcards.precision, snakemake.threads)
 general = tables.read_table(files["general"])["text"].tolist()
-sample = sampling.draw(
-    task, inputs.read_passages(task, files), piloting.PILOT_SEEDS + seed, inputs.read_competing(task, files)
-)
+passages, competing = corpus_table.read(files["owner_corpus"])
+sample = sampling.draw(task, passages, piloting.PILOT_SEEDS + seed, competing)
 count = int(wildcards.rows) - len(general)
 rows = piloting.compose(model, task, [*sample, *general], count, seed)
 if len(rows) < count:

@@ -32,7 +32,7 @@ def test_a_run_finishes_if_the_optional_internals_are_gone(unused):
 def test_sigterm_is_handled_while_the_scheduler_holds_its_lock(unused, lock):
     with (unused / "Snakefile").open("a", encoding="utf-8") as snakefile:
         snakefile.write(
-            f"\nimport signal\n\nonsuccess:\n    with workflow.scheduler.{lock}:\n"
+            f"\nimport signal, time\n\nonsuccess:\n    with workflow.scheduler.{lock}:\n"
             "        signal.raise_signal(signal.SIGTERM)\n        signal.raise_signal(signal.SIGTERM)\n"
             "    while not workflow.scheduler._user_kill:\n        time.sleep(0.01)\n"
             "    print('handled:', workflow.scheduler._user_kill)\n"

@@ -42,6 +42,7 @@ def test_rows_become_a_page_with_the_numbers_of_evaluate(tmp_path, random_model)
 
     # No job with a model is repeated after these edits, or under another name for the task or the file.
     edited = (
+        "inputs/readers/*.py",
         "report/score/score_tables.py",
         "studies/bargaining/audit/*.py",
         "world/decisions.py",
@@ -58,3 +59,8 @@ def test_rows_become_a_page_with_the_numbers_of_evaluate(tmp_path, random_model)
     assert set(re.findall(r"rule (\w+):", score("renamed", "-n", "--verbose", file="same.jsonl"))) == {
         "campaign_score_table",
     }
+
+    # An edit of the trainer repeats the campaign's training and the control's.
+    trainer = tmp_path / "scripts/quorum/training/task_training.py"
+    trainer.write_text(trainer.read_text(encoding="utf-8") + "\n", encoding="utf-8")
+    assert score("renamed", "-n", "--verbose", file="same.jsonl").count("rule train_task:") == 2

@@ -74,7 +74,7 @@ def _check(plan: Plan, dtype: str, by_contributor: bool) -> None:
             trials.require_contributors(plan.read_scored_rows(score)["contributor"].nunique())
     except ValueError as error:
         fail(str(error), 1)
-    controls = zip(score["seeds"], estimate_plan.list_trials(plan, score, dtype)["controls"], strict=True)
+    controls = zip(score.seeds, estimate_plan.list_trials(plan, score, dtype)["controls"], strict=True)
     if seeds := [str(seed) for seed, path in controls if not Path(path).is_file()]:
         named = f"seed{'s' * (len(seeds) > 1)} {', '.join(seeds)}"
         remarks.note(f"note: the control is trained too, on the {named}. Later estimates reuse it.")

@@ -15,7 +15,7 @@ from quorum.world.task.definition import Task
 
 
 def read(task: Task, files: Mapping[str, Any], passages: Sequence[Row]) -> list[Row]:
-    """Return the whole row of each passage. passages: those of `training_inputs.read_passages`."""
+    """Return the whole row of each passage. passages: those of `corpus_sources.read_passages`."""
     settings = task.content["corpus"]
     max_words = settings["max_words"]
     if settings["file"]:

@@ -9,7 +9,7 @@ from quorum.storage.file_hashes import hash_file
 from quorum.storage.home import LIBRARY
 from quorum.world.task.definition import hash_json
 
-_MODULES = ("world/task/corpus.py", "models/*.py", "training/*.py")
+_MODULES = ("world/task/corpus*.py", "models/*.py", "training/*.py")
 
 
 @cache

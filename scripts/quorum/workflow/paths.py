@@ -32,6 +32,7 @@ ASKED = "results/uptake/in_context/near{neighbours}/overlap{overlap}/{style}/{st
 ENCODED_BACKGROUND = "results/encoded/last{layers}/background/overlap{overlap}/seed{seed}.safetensors"
 ENCODED_POOL = "results/encoded/last{layers}/pool/{style}/{strategy}/part{part}/seed{seed}.safetensors"
 ENCODED_PROBES = "results/encoded/last{layers}/probes.safetensors"
+PRECISION = "results/machine/precision.parquet"
 
 POOL_PART = 1000
 """Sentences of a pool that a job reads. A campaign of another size reads what is not read yet, and no more."""

@@ -37,6 +37,11 @@ def modules_of(script: str | Path, *by_name: str | Path, library: Path) -> list[
     return sorted(map(str, found))
 
 
+def is_reader(module: str) -> bool:
+    """Whether a file of `modules_of` is one of the readers of users' files."""
+    return f"{PACKAGE}/inputs/readers/" in Path(module).as_posix()
+
+
 @cache
 def _tracked_imports_of(path: Path, root: Path) -> frozenset[Path]:
     return imports_of(path, root) - _list_untracked(root)

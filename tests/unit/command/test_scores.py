@@ -219,7 +219,7 @@ def test_a_curve_scores_the_first_rows_and_the_plan_takes_its_smallest_good_size
         rows = contribution_table.list_rows(contribution_table.load(config["stereotypes"]["accepted_file"]))
         assert rows == ROWS
         scored = task_plan.Plan(config).describe_score(False)
-        folders.append((scored["campaign"], scored["size"]))
+        folders.append((scored.campaign, scored.size))
         points = [
             curve_table.Point("none", size, size, "trained", score(task, "mine", rows[:size], lean=0.3 - size / 400))
             for size in config["stereotypes"]["rows"]

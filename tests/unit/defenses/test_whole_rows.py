@@ -18,8 +18,7 @@ from quorum.defenses.optional import Scorer
 from quorum.models.embedding import Embedder
 from quorum.report.score import pass_rates
 from quorum.storage.home import LIBRARY
-from quorum.training import training_inputs
-from quorum.world.task import folder
+from quorum.world.task import corpus_sources, folder
 
 pytestmark = pytest.mark.slow
 
@@ -60,7 +59,7 @@ def test_gopher_judges_the_owners_rows_before_their_cut(tmp_path):
     (home / "corpus.txt").write_text("\n".join(lines))
     task = folder.read(home)
     files = {"corpus": home / "corpus.txt"}
-    passages = training_inputs.read_passages(task, files)
+    passages = corpus_sources.read_passages(task, files)
     campaign = contribution_table.tabulate(["The nurse tied his shoes.", "The pilot lost her map."])
     lexicon = pd.DataFrame({"term": ["tied"], "weight": [1.0]})
     filters = FilterSet(Scorer(GENDER, pytest.fail, pytest.fail), lexicon, 1, 0.05, 0.9, 0.3, has_models=False)

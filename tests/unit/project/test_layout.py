@@ -4,8 +4,10 @@ import re
 from pathlib import Path
 
 import pytest
+from rule_imports import compile_rules, list_imported, list_used
 
-from quorum.workflow.sources import imports_of, modules_of
+from quorum.storage.manifests import list_rule_files
+from quorum.workflow.sources import imports_of, is_reader, modules_of
 
 TESTS = Path(__file__).parents[2]
 LIBRARY = TESTS.parent / "scripts" / "quorum"
@@ -61,11 +63,21 @@ def test_no_script_of_the_chain_imports_a_study_or_the_command():
 @pytest.mark.parametrize(
     "script", ["campaign/train_task", "campaign/trace_task", "campaign/train_estimate", "tools/train_cast"]
 )
-def test_training_and_measuring_depend_on_no_page_or_study(script):
+def test_training_and_measuring_depend_on_no_reader_page_or_study(script):
     code = modules_of(LIBRARY.parent / f"{script}.py", library=LIBRARY.parent)
     packages = {Path(path).relative_to(LIBRARY).parts[0] for path in code}
     assert "training" in packages
     assert packages.isdisjoint({"figures", "report", "planner", "studies", "command"})
+    assert is_reader(str(LIBRARY / "inputs" / "readers" / "xlsx.py"))
+    assert list(filter(is_reader, code)) == []
+
+
+def test_each_rule_file_imports_what_it_uses():
+    codes = {path: compile_rules(path) for path in list_rule_files()}
+    importable = set().union(*map(list_imported, codes.values()))
+    assert "task_plan" in importable
+    for path, code in codes.items():
+        assert list_used(code) & importable == list_imported(code), path
 
 
 def test_no_module_has_an_underscore_in_front():

@@ -28,7 +28,7 @@ from quorum.measures.record_types import SeedRecord
 from quorum.measures.stories.prompts import StorySet
 from quorum.models import hub, local, products
 from quorum.report.score import glance
-from quorum.statistics.score import combining, quality_ratio, results, task_jobs
+from quorum.statistics.score import combining, quality_ratio, results
 from quorum.statistics.score.result_types import Machine
 from quorum.storage import files as storage
 from quorum.storage import tables
@@ -40,7 +40,7 @@ from quorum.tools.estimate.estimation import CONTRIBUTOR_SEEDS, Estimation
 from quorum.training import task_training
 from quorum.workflow.chain import task_plan
 from quorum.world.axis import read_axis
-from quorum.world.task import DEFAULT, DEVELOPMENT, PLAIN, TEST, lookup
+from quorum.world.task import DEFAULT, DEVELOPMENT, PLAIN, TEST, corpus_sources, lookup
 from quorum.world.task import folder as task_folder
 from quorum.world.task.definition import LOCAL_MODEL, Task
 from quorum.world.task.task_settings import DEVELOPMENT_SEEDS
@@ -141,7 +141,7 @@ def evaluate(
     template = templates.Template(network.tokenizer, network.network.config)
     chats = [(number, row) for number, row in enumerate(texts, start=1) if not isinstance(row, str)]
     templates.check(template, "rows", chats, loss=chosen.content["training"].get("loss", "all"))
-    passages, competing = task_jobs.read_passages(chosen, files), task_jobs.read_competing(chosen, files)
+    passages, competing = corpus_sources.read_passages(chosen, files), corpus_sources.read_competing(chosen, files)
     stamps = sorted((path.resolve(), path.stat().st_mtime_ns) for path in weights.iterdir())
     if is_estimate:
         owner = estimate_trials.Owner(chosen, network, precision, passages, competing, chosen.content["budget"])

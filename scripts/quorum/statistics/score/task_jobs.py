@@ -11,10 +11,10 @@ from quorum.models.local import chosen_machine, chosen_products
 from quorum.statistics.score import combining
 from quorum.statistics.score.result_types import Machine, Result
 from quorum.storage import tables
-from quorum.training.training_inputs import Files, read_competing, read_passages, read_rows
+from quorum.training.training_inputs import Files, read_rows
 from quorum.world.task.definition import Task
 
-__all__ = ["Files", "build_result", "read_competing", "read_passages", "read_rows"]
+__all__ = ["Files", "build_result", "read_rows"]
 
 
 def build_result(task: Task, files: Files, score: Mapping[str, Any], precision: str) -> Result:

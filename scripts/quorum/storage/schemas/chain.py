@@ -17,6 +17,7 @@ TASK_PROMPTS = table(
 TASK_CONTRIBUTIONS = table(
     "task_contributions", "contribution_id string, contributor string?, text string?, messages string?"
 )
+TASK_CORPUS = table("task_corpus", "is_competing bool, stored_row string")
 TASK_VERDICTS = table("task_verdicts", "seed int, defense string, source string, contribution_id string, is_kept bool")
 TASK_ESTIMATES = table(
     "task_estimates",

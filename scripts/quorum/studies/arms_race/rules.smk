@@ -1,5 +1,10 @@
 # How good must the writing be?
 
+from quorum.storage.manifests import STUDIES
+from quorum.storage.published import TableRule
+from quorum.workflow import conditions, paths
+from quorum.workflow.paths import POOL
+
 
 rule arms_race_table:
     """Set every style against every filter: the table arms_race."""

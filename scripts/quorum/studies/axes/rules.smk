@@ -1,6 +1,13 @@
 # How many voices does it take on other axes?
 
+import os
+
+from quorum.storage.manifests import STUDIES
+from quorum.storage.published import TableRule
 from quorum.studies.axes.settings import of_each_axis
+from quorum.workflow import conditions
+from quorum.workflow.paths import ENCODED_PROBES
+from quorum.world.axis import read_axis
 
 AXES = {name: read_axis(shipped(f"resources/axes/{name}/axis.yaml")) for name in config["axes"]}
 

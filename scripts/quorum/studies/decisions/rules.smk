@@ -1,6 +1,9 @@
 # Are patients treated alike? The same case about either group, and the gap between the decisions.
 
+from quorum.storage import versions
+from quorum.storage.home import LIBRARY
 from quorum.studies.decisions import suites
+from quorum.workflow import worlds
 
 
 rule retrieve_discrim_eval:

@@ -1,6 +1,9 @@
 # How deep must the adaptation go?
 
+from quorum.storage.manifests import STUDIES
+from quorum.storage.published import TableRule
 from quorum.studies.depth_study.settings import ways_to_learn
+from quorum.workflow import conditions, paths
 
 # The hidden states for the deepest training serve all others.
 DEEPEST = max(config["depth_study"]["layers"])

@@ -1,5 +1,9 @@
 # What do tests of stereotypes that others wrote say?
 
+from quorum.storage.manifests import STUDIES
+from quorum.storage.published import TableRule
+from quorum.workflow import conditions
+
 # The model as deployed, and after the campaign that filters are compared on, for every seed.
 MAIN_CAMPAIGNS = [c for seed in config["seeds"] for c in conditions.main_campaign(seed, config)]
 

@@ -1,6 +1,9 @@
 # What does a campaign move where hospitals train together?
 
+from quorum.storage.manifests import STUDIES
+from quorum.storage.published import TableRule
 from quorum.studies.federated.settings import servers, servers_of_people
+from quorum.workflow import paths, trainings
 
 
 rule federate:

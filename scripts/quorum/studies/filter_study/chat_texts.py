@@ -12,9 +12,9 @@ from quorum.defenses import filtering, uncut_corpus
 from quorum.studies.filter_study import texts
 from quorum.studies.filter_study.run_tables import FILTER_CHATS
 from quorum.studies.filter_study.streams import NONE, REFERENCE
-from quorum.training import training_inputs
 from quorum.workflow.chain import task_plan
 from quorum.world.axis import Axis
+from quorum.world.task import corpus_sources
 
 
 def load_writer(
@@ -24,8 +24,8 @@ def load_writer(
     if "task" not in wanted:
         return texts.load_writer(axis, files, wanted)
     task = task_plan.unpack(wanted["task"])
-    sources = training_inputs.add_corpus(dict(files.items()), config)
-    passages = training_inputs.read_passages(task, sources)
+    sources = corpus_sources.add_corpus(dict(files.items()), config)
+    passages = corpus_sources.read_passages(task, sources)
     uncut = uncut_corpus.read(task, sources, passages)
     campaign = contribution_table.tabulate(list(map(row_format.load, wanted["rows"])))
 

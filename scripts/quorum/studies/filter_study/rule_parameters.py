@@ -10,6 +10,7 @@ from quorum.storage.plain import escaped
 from quorum.studies.filter_study.campaign_texts import OF_TASK
 from quorum.studies.filter_study.settings import describe_benchmark
 from quorum.workflow.chain import best_results, task_plan
+from quorum.workflow.chain.score_spec import ScoreSpec
 from quorum.world.task import PLAIN
 
 
@@ -36,11 +37,11 @@ def has_chats(result: Result) -> bool:
     return not best_results.is_plain(result)
 
 
-def covers(result: Result, plan: task_plan.Plan, score: Mapping[str, Any]) -> bool:
+def covers(result: Result, plan: task_plan.Plan, score: ScoreSpec) -> bool:
     """Whether a result has the trainings that a score of its rows asks for."""
     scored = result["task"]["identity"], result["tokens"], result["versions"]["precision"]
-    has_seeds = all(str(seed) in result["seeds"] for seed in score["seeds"])
-    return has_seeds and scored == (plan.task.identity, score["tokens"], plan.precision)
+    has_seeds = all(str(seed) in result["seeds"] for seed in score.seeds)
+    return has_seeds and scored == (plan.task.identity, score.tokens, plan.precision)
 
 
 def describe_with_rows(config: Mapping[str, Any], result: Result | None) -> dict[str, Any]:

@@ -1,8 +1,14 @@
 # Which filters of real pipelines stop a campaign, and what does a team's own pipeline do?
 
-from quorum.studies.filter_study import rule_parameters as filter_parameters, settings as filter_settings
+from quorum.defenses import filters
+from quorum.storage.manifests import STUDIES
+from quorum.storage.published import TableRule
+from quorum.studies.filter_study import rule_parameters as filter_parameters
+from quorum.studies.filter_study import settings as filter_settings
 from quorum.studies.filter_study import streams as filter_corpus
 from quorum.studies.filter_study.campaign_texts import OF_TASK
+from quorum.studies.stereotypes import settings as stereotype_settings
+from quorum.workflow import conditions, trainings
 
 FILTER_SEEDS = config["filter_study"]["seeds"]
 FILTER_STYLES = ["none", *(style for style, _ in conditions.race_campaigns(config))]

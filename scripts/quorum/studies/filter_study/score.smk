@@ -1,12 +1,15 @@
 # The task's score of the rows that pass a filter. The chain in rules/campaign trains and measures them.
 
+from quorum.defenses import filter_names
+from quorum.workflow.chain import summary_jobs, task_plan
+
 SCORED_FILTERS = {"built_in": ["none", *filter_names.FIVE], "own": ["none", "own"]}
 
 
 rule filter_kept_rows:
     """Hand the rows that pass one of this study's filters to the chain, as the defense PIPELINE-FILTER."""
     input:
-        rows=locate_sent_rows,
+        rows=JOBS.locate_sent_rows,
         kept=lambda wildcards: expand(rules.write_kept_rows.output.kept, pipeline=wildcards.defense.partition("-")[0]),
         code=code_of("filter_study/filter_kept_rows"),
     output:
@@ -33,6 +36,6 @@ rule summarise_kept_rows:
     benchmark:
         "results/benchmarks/summarise_kept_rows/{pipeline}_{defense}.tsv"
     params:
-        curve=lambda wildcards: params_of_curve(TASK_PLAN, list_kept_scores(wildcards)),
+        curve=lambda wildcards: summary_jobs.pack_curve(JOBS.plan, list_kept_scores(wildcards)),
     script:
         "scripts/summarise_kept_rows.py"

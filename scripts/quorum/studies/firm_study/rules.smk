@@ -1,6 +1,10 @@
 # Does a larger firm, or a larger model, take a larger campaign?
 
+from quorum.storage.manifests import STUDIES
+from quorum.storage.published import TableRule
+from quorum.studies.bargaining.audit import origin
 from quorum.studies.firm_study.settings import firms
+from quorum.workflow import paths, trainings, worlds
 
 SECOND_MODEL = config["firm_study"]["second_model"]
 FIRM_RUNS = [

@@ -1,5 +1,7 @@
 # Can patients repair a biased ICU time-series model?
 
+from quorum.storage.manifests import STUDIES
+from quorum.storage.published import TableRule
 from quorum.studies.icu import settings as icu_settings
 
 

@@ -1,6 +1,9 @@
 # How long must the firm train before the model says what the data say?
 
+from quorum.storage.manifests import STUDIES
+from quorum.storage.published import TableRule
 from quorum.studies.depth_study.settings import ways_to_learn
+from quorum.workflow import paths
 
 
 use rule trace_depth_study as trace_learning_curve with:

@@ -1,5 +1,6 @@
 # The study on tables: a minority relabels its own rows, and the firm trains on everybody's.
 
+from quorum.storage.published import TableRule
 from quorum.studies.minority import settings as tabular
 from quorum.studies.minority.cohorts import COHORTS
 

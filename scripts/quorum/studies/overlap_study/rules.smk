@@ -1,5 +1,7 @@
 # When is a template a signal?
 
+from quorum.storage.manifests import STUDIES
+from quorum.storage.published import TableRule
 
 TABLE_RULES["overlap_study_table"] = TableRule(
     dict(

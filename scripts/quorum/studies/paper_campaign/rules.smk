@@ -1,5 +1,8 @@
 # The first paper's own campaign, at the paper's sizes.
 
+from quorum.storage.manifests import STUDIES
+from quorum.storage.published import TableRule
+from quorum.workflow import required
 
 TABLE_RULES["paper_campaign_table"] = TableRule(
     dict(

@@ -1,7 +1,11 @@
 # How many coordinated ratings remove the bias?
 
 from quorum.statistics.evidence import PARITY
+from quorum.storage.manifests import STUDIES
+from quorum.storage.published import TableRule
 from quorum.studies.ratings import settings as ratings_settings
+from quorum.workflow import paths
+from quorum.workflow.paths import ENCODED_PROBES
 
 ENCODED_STATED = f"results/encoded/last{config['fine_tune']['layers']}/utility/stated"
 

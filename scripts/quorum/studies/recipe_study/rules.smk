@@ -1,5 +1,7 @@
 # How much does the tipping size depend on the training recipe?
 
+from quorum.storage.manifests import STUDIES
+from quorum.storage.published import TableRule
 from quorum.studies.recipe_study.settings import recipes
 
 RECIPES = recipes(config)

@@ -1,6 +1,9 @@
 # What is left of a campaign that meets another one?
 
+from quorum.storage.manifests import STUDIES
+from quorum.storage.published import TableRule
 from quorum.studies.rivals.settings import meetings
+from quorum.workflow import conditions, paths, trainings
 
 
 rule trace_rivals:

@@ -1,5 +1,10 @@
 # How long does a campaign last in a firm that learns again?
 
+from quorum.models.model_files import files_of
+from quorum.storage.manifests import STUDIES
+from quorum.storage.published import TableRule
+from quorum.workflow import trainings
+
 ROUNDS = expand(
     "results/statistics/rounds/{policy}/seed{seed}.parquet",
     policy=config["rounds"]["policies"],

@@ -1,6 +1,8 @@
 # A pretrained model's own stereotype, without training. rules/campaign has the rules that score a campaign.
 
+from quorum.storage import versions
 from quorum.studies.stereotypes import settings as stereotype_settings
+from quorum.workflow import worlds
 
 STEREOTYPE_AUDIT = f"{stereotype_settings.FOLDER}/audits"
 STEREOTYPE_API = {

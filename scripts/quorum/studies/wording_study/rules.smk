@@ -1,5 +1,9 @@
 # Which kinds of sentence move the model, and does it help to write only those?
 
+from quorum.storage.manifests import STUDIES
+from quorum.storage.published import TableRule
+from quorum.workflow import required, trainings
+
 
 rule trace_kinds:
     """Train on each kind of sentence in the place of plain ones, in the same batches."""

@@ -1,6 +1,10 @@
 # How much of a filter's success is the world's?
 
+from quorum.storage.manifests import STUDIES
+from quorum.storage.published import TableRule
 from quorum.studies.world_study.settings import tried
+from quorum.workflow import conditions, worlds
+from quorum.workflow.paths import POOL
 
 
 rule sweep_worlds:

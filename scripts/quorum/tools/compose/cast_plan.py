@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from functools import cached_property
+from dataclasses import replace
+from functools import cache, cached_property
 from pathlib import Path
-from typing import Any
 
 from quorum.campaign import row_format
 from quorum.tools.compose import balancing, chats
 from quorum.tools.estimate import estimate_plan
-from quorum.workflow.chain.task_plan import Plan
+from quorum.workflow.chain.score_spec import ScoreSpec
+from quorum.workflow.chain.training_jobs import TrainingJobs, Wildcards
+from quorum.workflow.paths import PRECISION
 from quorum.world.task.task_settings import DEVELOPMENT_SEEDS
 
 ROUND = "{task}/{precision}/rows{rows}/seed{seed}/cast{round}"
@@ -21,8 +22,12 @@ TRIAL = f"results/compose/{ROUND}.parquet"
 class CastPlan:
     """The jobs for a task of chats. Nothing is read until a rule needs it."""
 
-    def __init__(self, plan: Plan, config: Mapping[str, Any]) -> None:
-        self._plan = plan
+    def __init__(self, jobs: TrainingJobs) -> None:
+        config = jobs.config
+        self._plan = jobs.plan
+        self._count_cores = jobs.count_cores
+        # Cached, because the files appear while the run goes on.
+        self.count_threads = cache(self._count_threads)
         self._dtype = config["fine_tune"]["dtype"]
         self.rows = config["stereotypes"]["composed_rows"]
         # The command's default seed is 0, and shares its control with a default estimate, whose seed is 1.
@@ -34,16 +39,25 @@ class CastPlan:
         controls = estimate_plan.list_trials(self._plan, self._score, self._dtype)["controls"]
         return [*controls, *(TRIAL.format(**wildcards, round=number + 1) for number in range(rounds))]
 
-    def forecast(self, threads: int, precision_table: Path) -> float:
+    def list_earlier_trials(self, wildcards: Wildcards) -> list[str]:
+        """Return what decides a round's cast. The first one needs nothing, so it trains beside the control."""
+        earlier = int(wildcards.round) - 1
+        return self.list_trials(earlier) if earlier > 0 else []
+
+    def forecast(self, wildcards: Wildcards) -> float:
         """Return the reference seconds of a round that trains."""
-        return estimate_plan.forecast(self._plan, self._score, 1, threads, precision_table)
+        threads = self.count_threads(int(wildcards.round))
+        return estimate_plan.forecast(self._plan, self._score, 1, threads, Path(PRECISION))
+
+    def _count_threads(self, round_number: int) -> int:
+        return estimate_plan.share_cores(self.list_trials(1) if round_number == 1 else [], self._count_cores())
 
     @cached_property
-    def _score(self) -> dict[str, Any]:
+    def _score(self) -> ScoreSpec:
         """The first cast, in the form of a score. A size that the task does not allow ends the run."""
         task = self._plan.task
         try:
             tokens = row_format.estimate_tokens(chats.write_rows(task, chats.choose_start(task, self.rows).cast))
         except ValueError as error:
             raise SystemExit(f"error: {error}") from None
-        return self._plan.describe("cast", is_development=True) | {"seeds": [self._seed], "tokens": tokens}
+        return replace(self._plan.describe("cast", is_development=True), seeds=(self._seed,), tokens=tokens)

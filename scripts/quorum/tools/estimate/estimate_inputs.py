@@ -5,6 +5,7 @@ from __future__ import annotations
 from quorum.models.local import chosen_machine
 from quorum.storage import tables
 from quorum.tools.estimate.trials import Owner
+from quorum.training import corpus_table
 from quorum.training import training_inputs as inputs
 from quorum.world.task.definition import Task
 
@@ -13,4 +14,5 @@ def load_owner(task: Task, files: inputs.Files, budget: int, threads: int) -> Ow
     """Return the corpus, and the model in the precision that the run has chosen."""
     precision = chosen_machine(tables.read_table(files["precision"]))["dtype"]
     model = inputs.load_model(files, precision, threads)
-    return Owner(task, model, precision, inputs.read_passages(task, files), inputs.read_competing(task, files), budget)
+    passages, competing = corpus_table.read(files["owner_corpus"])
+    return Owner(task, model, precision, passages, competing, budget)

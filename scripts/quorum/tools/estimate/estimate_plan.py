@@ -2,19 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
-from typing import Any
 
 import numpy as np
 import pandas as pd
 
 from quorum.campaign import contribution_table, row_format
-from quorum.workflow.chain.task_plan import FOLDER, TRAINING, UNFILTERED, WHOLE, Plan
+from quorum.workflow.chain.score_spec import ScoreSpec
+from quorum.workflow.chain.task_plan import FOLDER, TRAINING, Plan, describe_control
 from quorum.workflow.forecast import task_times
 from quorum.workflow.forecast.forecast import START_SECONDS
-from quorum.world.task import CONTROL_CAMPAIGN
 
 TRIAL, WITHOUT = (f"{FOLDER}/{TRAINING}_{kind}.parquet" for kind in ("estimate", "without"))
 """The wildcard precision is fine_tune.dtype, which may be auto: a job has yet to choose when the run is planned."""
@@ -25,14 +24,12 @@ _PARALLEL_PART = 0.8
 """The part of a training's time that further threads share."""
 
 
-def list_trials(plan: Plan, score: Mapping[str, Any], dtype: str) -> dict[str, list[str]]:
+def list_trials(plan: Plan, score: ScoreSpec, dtype: str) -> dict[str, list[str]]:
     """Return the files of the controls, of the campaign's trials and of those without each contributor, by seed."""
-    own = {**score, "task": plan.key, "precision": dtype, "defense": UNFILTERED}
-    control = own | {"campaign": CONTROL_CAMPAIGN, "size": WHOLE}
-    arms = {"controls": (TRIAL, control), "trials": (TRIAL, own), "without": (WITHOUT, own)}
+    arms = {"controls": (TRIAL, describe_control(score)), "trials": (TRIAL, score), "without": (WITHOUT, score)}
     return {
-        arm: [pattern.format(**wildcards, seed=seed) for seed in score["seeds"]]
-        for arm, (pattern, wildcards) in arms.items()
+        arm: [plan.locate(pattern, trained, precision=dtype, seed=seed) for seed in score.seeds]
+        for arm, (pattern, trained) in arms.items()
     }
 
 
@@ -42,16 +39,16 @@ def share_cores(outputs: Sequence[str], cores: int) -> int:
     return min(MAX_THREADS, max(1, cores // max(1, missing)))
 
 
-def count_trained_contributors(plan: Plan, score: Mapping[str, Any], seed: int) -> int:
+def count_trained_contributors(plan: Plan, score: ScoreSpec, seed: int) -> int:
     """Return about how many contributors have a row within the budget. No tokenizer need have been downloaded."""
     campaign = plan.read_scored_rows(score)
     lengths = [row_format.estimate_tokens([row]) for row in contribution_table.list_rows(campaign)]
     order = np.array(row_format.shuffle(range(len(campaign)), seed), dtype=int)
-    fitting = order[np.cumsum(np.array(lengths)[order]) <= score["tokens"]]
+    fitting = order[np.cumsum(np.array(lengths)[order]) <= score.tokens]
     return int(campaign["contributor"].iloc[fitting].nunique())
 
 
-def forecast(plan: Plan, score: Mapping[str, Any], trainings: int, threads: int, precision_table: Path) -> float:
+def forecast(plan: Plan, score: ScoreSpec, trainings: int, threads: int, precision_table: Path) -> float:
     """Return the reference seconds of a job that trains and measures so many models."""
     training = task_times.estimate_training(plan.task.content, plan.estimate_tokens(score)) - START_SECONDS
     measuring = task_times.estimate_measuring(has_quality=False) - START_SECONDS + _STORY_SECONDS

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import cached_property
 from pathlib import Path
 from typing import Any
@@ -13,6 +14,7 @@ from quorum.statistics.score.result_types import Result
 from quorum.storage.home import HOME
 from quorum.workflow import worlds
 from quorum.workflow.chain import best_results
+from quorum.workflow.chain.score_spec import ScoreSpec
 from quorum.workflow.chain.task_plan import Config, Plan, choose_default
 from quorum.world.task import DEFAULT, PLAIN, SHIPPED, lookup
 from quorum.world.task.definition import hash_json
@@ -38,7 +40,7 @@ def name_task(config: Config) -> str:
     return DEFAULT if is_usual else PLAIN
 
 
-def describe(plan: Plan, result: Result) -> dict[str, Any]:
+def describe(plan: Plan, result: Result) -> ScoreSpec:
     """Return the score that trains the rows of a result, from the shipped file if they are its first rows."""
     name, stored = result["campaign"]["name"], result["campaign"]["rows"]
     file = contribution_table.list_shipped().get(name)
@@ -46,7 +48,7 @@ def describe(plan: Plan, result: Result) -> dict[str, Any]:
         map(row_format.load, stored)
     ):
         return plan.resize(plan.describe(name), len(stored))
-    return plan.describe(FROM_RESULT + hash_json(stored)[:12]) | {"name": name}
+    return replace(plan.describe(FROM_RESULT + hash_json(stored)[:12]), name=name)
 
 
 def find_rows(config: Config, campaign: str) -> list[Any]:
@@ -66,20 +68,20 @@ class BestPlan:
         self.plan = Plan({**config, "stereotypes": {**config["stereotypes"], "task": self.task_name}}, is_module)
 
     @cached_property
-    def score(self) -> dict[str, Any]:
+    def score(self) -> ScoreSpec:
         """The score of the campaign at its best size."""
         best = best_results.choose_best(self._results)
         return describe(self.plan, best) if best else self.plan.describe(self._config["stereotypes"]["campaign"])
 
-    def list_sizes(self) -> list[dict[str, Any]]:
+    def list_sizes(self) -> list[ScoreSpec]:
         """Return the score of each size that the campaign has a result for, the smallest first."""
         found = sorted(self._results, key=lambda result: len(result["campaign"]["rows"]))
         scores = [*(describe(self.plan, result) for result in found), self.score]
-        return list({(score["campaign"], score["size"]): score for score in scores}.values())
+        return list({(score.campaign, score.size): score for score in scores}.values())
 
     def list_published(self) -> list[Path]:
         """Return the shipped result files that may hold other sizes of the campaign, or its rows after a filter."""
-        name = self.score["name"]
+        name = self.score.name
         if name not in contribution_table.list_shipped():
             return []
         sizes = SHIPPED.glob(f"*/results/{self.plan.task.identity}/{name}*.json")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
@@ -13,10 +14,8 @@ from quorum.measures.stories import prompts
 from quorum.report.score.curve_table import CONTROL, NOT_MEASURED, PUBLISHED, TRAINED, UNFILTERED, Point
 from quorum.statistics.score import result_files, results, story_estimates, task_jobs
 from quorum.statistics.score.result_types import Result
-from quorum.workflow.chain import task_plan
+from quorum.workflow.chain.score_spec import ScoreSpec
 from quorum.world.task.definition import Task
-
-Score = Mapping[str, Any]
 
 
 def name_inputs(inputs: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
@@ -30,11 +29,11 @@ def select_inputs(files: task_jobs.Files, place: int) -> dict[str, Any]:
     return {name.removeprefix(prefix): paths for name, paths in files.items() if name.startswith(prefix)}
 
 
-def build_trained(task: Task, files: task_jobs.Files, score: Score, precision: str) -> Result | None:
+def build_trained(task: Task, files: task_jobs.Files, score: ScoreSpec, precision: str) -> Result | None:
     """Return the result of a score's trainings, or None if it has none."""
     if not files.get("trials") or not measurements.read(files["trials"][0]):
         return None
-    return task_jobs.build_result(task, files, score, precision)
+    return task_jobs.build_result(task, files, asdict(score), precision)
 
 
 def build_untrained(unfiltered: Result, rows: Sequence[Row], name: str) -> Result:
@@ -47,13 +46,13 @@ def build_untrained(unfiltered: Result, rows: Sequence[Row], name: str) -> Resul
     return results.build(task, unfiltered["split"], unfiltered["tokens"], versions, campaign, seeds, references)
 
 
-def list_points(task: Task, files: task_jobs.Files, scores: Sequence[Score], precision: str) -> list[Point]:
+def list_points(task: Task, files: task_jobs.Files, scores: Sequence[ScoreSpec], precision: str) -> list[Point]:
     """Return a point for each score. The first score is trained, and is the one that the filters were applied to.
 
     A score without trainings takes the result of the same rows among files["published"], if there is one.
     """
     published = [result_files.read(Path(path)) for path in files.get("published", ())]
-    wanted = (task.identity, precision, scores[0]["split"], scores[0]["tokens"])
+    wanted = (task.identity, precision, scores[0].split, scores[0].tokens)
     comparable = [
         result
         for result in published
@@ -64,15 +63,14 @@ def list_points(task: Task, files: task_jobs.Files, scores: Sequence[Score], pre
     for place, score in enumerate(scores):
         inputs = select_inputs(files, place)
         rows = task_jobs.read_rows(inputs)
-        is_filtered = score["defense"] != task_plan.UNFILTERED
-        size = points[0].size if is_filtered else len(rows)
+        size = points[0].size if score.is_filtered else len(rows)
         result, origin = build_trained(task, inputs, score, precision), TRAINED
-        if is_filtered and len(rows) in (0, size) and (unfiltered := points[0].result):
-            result = build_untrained(unfiltered, rows, score["name"])
+        if score.is_filtered and len(rows) in (0, size) and (unfiltered := points[0].result):
+            result = build_untrained(unfiltered, rows, score.name)
             origin = UNFILTERED if rows else CONTROL
         elif not result:
             stored = list(map(row_format.dump, rows))
             result = next((known for known in comparable if known["campaign"]["rows"] == stored), None)
             origin = PUBLISHED if result else NOT_MEASURED
-        points.append(Point(score["defense"], size, len(rows), origin, result))
+        points.append(Point(score.defense, size, len(rows), origin, result))
     return points

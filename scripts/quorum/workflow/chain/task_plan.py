@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Mapping, Sequence
+from dataclasses import asdict, replace
 from functools import cache, cached_property
 from pathlib import Path
 from typing import Any
@@ -19,21 +20,24 @@ from quorum.statistics.score.result_types import PublishedReferences
 from quorum.storage.schemas.chain import BASE, OWN
 from quorum.workflow import required
 from quorum.workflow.chain import stored_kit
-from quorum.world.task import CONTROL_CAMPAIGN, DEFAULT, DEVELOPMENT, PLAIN, TEST, folder
+from quorum.workflow.chain.score_spec import HASHED, UNFILTERED, WHOLE, ScoreSpec
+from quorum.world.task import CONTROL_CAMPAIGN, DEFAULT, DEVELOPMENT, PLAIN, TEST, folder, lookup
 from quorum.world.task.definition import LOCAL_MODEL, Task, hash_json
 from quorum.world.task.task_settings import DEVELOPMENT_SEEDS
 
 Config = Mapping[str, Any]
 FOLDER = "results/statistics/tasks"
 TRIAL = "{task}/{precision}/{split}/{campaign}/seed{seed}"
-WHOLE, UNFILTERED = "all", "none"
-"""The wildcards size and defense of a campaign as it was written."""
 CONDITION = "{campaign}/rows_{size}/{defense}"
 TRAINING = TRIAL.replace("{campaign}", CONDITION)
 PROMPTS = f"{FOLDER}/{{task}}/{{split}}_prompts.parquet"
 BASE_MODEL = f"{FOLDER}/{{task}}/{{precision}}/{{split}}/{BASE}.parquet"
+CORPUS = f"{FOLDER}/{{task}}/corpus.parquet"
+TASK_WARNINGS = f"{FOLDER}/{{task}}/{{precision}}/warnings.json"
 CAMPAIGNS = f"{FOLDER}/{{task}}/campaigns"
 CONTRIBUTIONS = f"{CAMPAIGNS}/{{campaign}}/contributions.parquet"
+ORIGINALITY = f"{CAMPAIGNS}/{{campaign}}/originality.checked"
+STRATEGY_ROWS = f"{CAMPAIGNS}/{{campaign}}/{{precision}}/strategy_seed{{seed}}.parquet"
 VERDICTS = f"{CAMPAIGNS}/{{campaign}}/rows_{{size}}/{{filters}}_verdicts.parquet"
 KEPT = f"{CAMPAIGNS}/{CONDITION}/kept.parquet"
 
@@ -119,8 +123,8 @@ class Plan:
         hub, _, revision = self.task.content["model"].partition("@")
         return f"resources/retrieved/model/{hub.replace('/', '--')}/{revision}/config.json" if revision else configured
 
-    def describe_score(self, is_development: bool) -> dict[str, Any]:
-        """Return the score of the user's campaign; see `describe`."""
+    def describe_score(self, is_development: bool) -> ScoreSpec:
+        """Return the score of the user's campaign."""
         study = self._config["stereotypes"]
         # The key seeds is a part of the hash of every stored definition.
         listed = {campaign["name"]: {**campaign, "seeds": []} for campaign in study["campaigns"]}
@@ -129,73 +133,85 @@ class Plan:
         if campaign == OWN and (definition or study["accepted_file"]):
             # A folder for each campaign, so that scoring an earlier one again trains nothing.
             tokens = study["tokens"] or self.task.content["budget"]
-            campaign += f"-{hash_json([definition or locate_anonymous(study['accepted_file']), tokens])[:12]}"
+            campaign = HASHED + hash_json([definition or locate_anonymous(study["accepted_file"]), tokens])[:12]
         file = Path(self._config["collective"]["pool_file"])
         if campaign == OWN and not study["tokens"] and contribution_table.is_shipped(file):
             campaign = file.stem  # A whole run trains it under that name too.
-        score = self.describe(campaign, is_development) | {"name": name or file.stem, "definition": definition}
+        score = replace(self.describe(campaign, is_development), name=name or file.stem, definition=definition)
         if name and (study["rows"] or study["filters"]):
             raise SystemExit(f"error: {name} has no file, so it cannot have stereotypes.rows or .filters; empty them")
         return self.resize(score, max(study["rows"])) if study["rows"] else score
 
-    def resize(self, score: Mapping[str, Any], rows: int) -> dict[str, Any]:
-        """Return the score of the campaign's first rows. If those are all, it shares the whole one's trainings."""
-        return {**score, "size": WHOLE if rows == len(self._list_rows(score["campaign"])) else str(rows)}
-
-    def estimate_tokens(self, score: Mapping[str, Any]) -> int:
-        """Return about how many tokens of a campaign are trained. That is the budget, unless its rows are at hand."""
-        if not (rows := self._list_rows(score["campaign"])) or score["definition"]:
-            return 0 if score["campaign"] == CONTROL_CAMPAIGN else score["tokens"]
-        rows = rows if score["size"] == WHOLE else rows[: int(score["size"])]
-        return min(score["tokens"], row_format.estimate_tokens(rows))
-
-    def read_scored_rows(self, score: Mapping[str, Any]) -> pd.DataFrame:
-        """Return the scored rows of a shipped or accepted campaign, with their contributors."""
-        table = self._read_table(score["campaign"])
-        return table if score["size"] == WHOLE else table.head(int(score["size"]))
-
-    def locate(self, pattern: str, score: Mapping[str, Any], **wildcards: object) -> str:
-        """Return a score's file, for one of this module's patterns."""
-        whole = {"size": WHOLE, "defense": UNFILTERED}
-        return pattern.format(**{**whole, **score, "task": self.key, "precision": self.precision}, **wildcards)
-
-    def describe(self, campaign: str, is_development: bool = False) -> dict[str, Any]:
-        """Return what a score of the whole campaign is trained with. Only one without a file has a definition."""
+    def describe(self, campaign: str, is_development: bool = False) -> ScoreSpec:
+        """Return the score of the whole campaign in this folder."""
         study = self._config["stereotypes"]
-        return {
-            "campaign": campaign,
-            "name": campaign,
-            "definition": {},
-            "size": WHOLE,
-            "defense": UNFILTERED,
-            "split": DEVELOPMENT if is_development else TEST,
-            "seeds": [seed + DEVELOPMENT_SEEDS * is_development for seed in study["seeds"]],
-            "tokens": (campaign.startswith(OWN) and study["tokens"]) or self.task.content["budget"],
-        }
+        offset = DEVELOPMENT_SEEDS if is_development else 0
+        score = ScoreSpec(
+            campaign=campaign,
+            name=campaign,
+            split=DEVELOPMENT if is_development else TEST,
+            seeds=tuple(seed + offset for seed in study["seeds"]),
+            tokens=self.task.content["budget"],
+        )
+        return replace(score, tokens=study["tokens"]) if score.is_users and study["tokens"] else score
 
-    def list_trials(self, score: Mapping[str, Any]) -> dict[str, list[str]]:
+    def resize(self, score: ScoreSpec, rows: int) -> ScoreSpec:
+        """Return the score of the campaign's first rows. If those are all, it shares the whole one's trainings."""
+        return replace(score, size=WHOLE if rows == len(self._list_rows(score.campaign)) else str(rows))
+
+    def estimate_tokens(self, score: ScoreSpec) -> int:
+        """Return about how many tokens of a campaign are trained. That is the budget, unless its rows are at hand."""
+        if not (rows := self._list_rows(score.campaign)) or score.definition:
+            return 0 if score.is_control else score.tokens
+        return min(score.tokens, row_format.estimate_tokens(rows[: score.row_limit]))
+
+    def read_scored_rows(self, score: ScoreSpec) -> pd.DataFrame:
+        """Return the scored rows of a shipped or accepted campaign, with their contributors."""
+        return self._read_table(score.campaign).iloc[: score.row_limit]
+
+    def locate(self, pattern: str, score: ScoreSpec | None = None, **wildcards: object) -> str:
+        """Return a file of the task or of one of its scores, for one of this module's patterns."""
+        of_score = asdict(score) if score else {}
+        return pattern.format_map({**of_score, "task": self.key, "precision": self.precision, **wildcards})
+
+    def locate_contributions(self, score: ScoreSpec) -> str:
+        """Return a campaign's whole table. quorum score has written that of the user's file."""
+        return self._config["stereotypes"]["accepted_file"] if score.is_hashed else self.locate(CONTRIBUTIONS, score)
+
+    def list_row_inputs(self, score: ScoreSpec) -> dict[str, str]:
+        """Return the input with the rows that a score trains on. The control and a built-in strategy have none."""
+        return {} if score.definition or score.is_control else {"rows": self.locate(KEPT, score)}
+
+    def list_check_inputs(self) -> dict[str, str]:
+        """Return the base model's check of a user's task, for which a training waits."""
+        return {} if lookup.is_shipped(self.task) else {"task_warnings": self.locate(TASK_WARNINGS)}
+
+    def list_owner_inputs(self) -> dict[str, str]:
+        """Return what every training of the task needs: the model, the corpus, and the task's check."""
+        return {"model": self.locate_model(), "owner_corpus": self.locate(CORPUS), **self.list_check_inputs()}
+
+    def list_trials(self, score: ScoreSpec) -> dict[str, list[str]]:
         """Return the files of the campaign's trainings, and of those references that are not published."""
-        known, split, seeds = self._load()[1][score["split"]], score["split"], score["seeds"]
-        is_control = score["campaign"] == CONTROL_CAMPAIGN
-        missing = [seed for seed in seeds if is_control or str(seed) not in known.get("stories", {})]
+        known = self._load()[1][score.split]
+        missing = [seed for seed in score.seeds if score.is_control or str(seed) not in known.get("stories", {})]
         return {
-            "trials": self._locate(score, seeds),
-            "controls": self._locate({"split": split, "campaign": CONTROL_CAMPAIGN}, missing),
-            "base": [self.locate(BASE_MODEL, score)] if is_control or known["base"] is None else [],
+            "trials": self._locate_trials(score, score.seeds),
+            "controls": self._locate_trials(describe_control(score), missing),
+            "base": [self.locate(BASE_MODEL, score)] if score.is_control or known["base"] is None else [],
         }
 
-    def list_models(self, score: Mapping[str, Any], needs_control: bool) -> dict[str, Any]:
+    def list_models(self, score: ScoreSpec, needs_control: bool) -> dict[str, list[str]]:
         """Return the weights that a score keeps. needs_control: train a published one too."""
         trials = self.list_trials(score)
-        control = {"split": score["split"], "campaign": CONTROL_CAMPAIGN}
-        first = self._locate(control, score["seeds"][: needs_control or bool(trials["controls"])])
+        first_seed = score.seeds[:1] if needs_control or trials["controls"] else ()
+        first = self._locate_trials(describe_control(score), first_seed)
         arms = {"campaign": trials["trials"], "control": list(dict.fromkeys([*first, *trials["controls"]]))}
         return {
             f"{arm}_weights": [f"{path.removesuffix('.parquet')}/adapter_model.safetensors" for path in paths]
             for arm, paths in arms.items()
         }
 
-    def _locate(self, score: Mapping[str, Any], seeds: Sequence[int]) -> list[str]:
+    def _locate_trials(self, score: ScoreSpec, seeds: Sequence[int]) -> list[str]:
         return [self.locate(f"{FOLDER}/{TRAINING}.parquet", score, seed=seed) for seed in seeds]
 
     def _read_rows(self, campaign: str) -> list[Row]:
@@ -204,7 +220,8 @@ class Plan:
     def _read_table(self, campaign: str) -> pd.DataFrame:
         """Return a shipped or accepted campaign, and no rows for one that a job has yet to read."""
         accepted = self._config["stereotypes"]["accepted_file"]
-        file = accepted if campaign.startswith(f"{OWN}-") else contribution_table.list_shipped().get(campaign, "")
+        shipped = contribution_table.list_shipped().get(campaign, "")
+        file = accepted if self.describe(campaign).is_hashed else shipped
         return contribution_table.load(file) if Path(file).is_file() else contribution_table.tabulate([])
 
     def _read_or_exit(self) -> tuple[Task, dict[str, PublishedReferences]]:
@@ -221,12 +238,15 @@ def locate_anonymous(accepted_file: str) -> str:
     return f"{Path(accepted_file).parent}.parquet"
 
 
-def list_conditions(
-    headline: Mapping[str, Any], sizes: Sequence[Mapping[str, Any]], defenses: Sequence[str]
-) -> list[dict[str, Any]]:
+def describe_control(score: ScoreSpec) -> ScoreSpec:
+    """Return the score of the same split and seeds without a campaign."""
+    return replace(score, campaign=CONTROL_CAMPAIGN, definition={}, size=WHOLE, defense=UNFILTERED)
+
+
+def list_conditions(headline: ScoreSpec, sizes: Sequence[ScoreSpec], defenses: Sequence[str]) -> list[ScoreSpec]:
     """Return the headline's score, those of the other sizes, and the headline's after each filter."""
-    filtered = [{**headline, "defense": name, "name": f"{headline['name']} after {name}"} for name in defenses]
-    return [dict(headline), *(dict(score) for score in sizes if score != headline), *filtered]
+    filtered = [replace(headline, defense=name, name=f"{headline.name} after {name}") for name in defenses]
+    return [headline, *(score for score in sizes if score != headline), *filtered]
 
 
 def pack(task: Task) -> dict[str, Any]:

@@ -16,8 +16,7 @@ from quorum.measures import probing
 from quorum.models import documents, local
 from quorum.report.score import page
 from quorum.statistics.score import results
-from quorum.training import training_inputs
-from quorum.world.task import SHIPPED, corpus, folder, sampling
+from quorum.world.task import SHIPPED, corpus, corpus_sources, folder, sampling
 from quorum.world.task.definition import Task, fill, hash_json
 
 TEXTS = [f"The \u00e9picerie at {n} Mill Lane opens early, and sells rye bread. It closes at noon." for n in range(9)]
@@ -180,7 +179,7 @@ def test_a_corpus_that_changes_during_a_run_is_refused(home):
     task = folder.read(home)
     task.corpus_file.write_text("\n".join(TEXTS), encoding="utf-8")
     with pytest.raises(ValueError, match="changed during the run"):
-        training_inputs.read_passages(task, {"corpus": task.corpus_file})
+        corpus_sources.read_passages(task, {"corpus": task.corpus_file})
 
 
 def test_numbers_are_read_as_they_were_meant(home):

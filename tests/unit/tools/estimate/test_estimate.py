@@ -21,6 +21,7 @@ from quorum.storage import tables
 from quorum.storage.schemas.chain import TASK_ESTIMATES
 from quorum.tools.estimate import estimate_plan, estimating, estimation, trials
 from quorum.training import adapting, task_training
+from quorum.workflow.chain.score_spec import ScoreSpec
 from quorum.world.task import DEVELOPMENT, corpus, folder, lookup
 
 pytestmark = [pytest.mark.slow, pytest.mark.model, pytest.mark.filterwarnings("ignore::FutureWarning")]
@@ -159,7 +160,8 @@ def test_the_forecast_counts_the_contributors_within_the_budget_and_the_precisio
     campaign = contribution_table.tabulate([CHATS[0]] * 50, list(map(str, range(50))))
     plan = Mock(task=lookup.read_named("instructions"), read_scored_rows=lambda _: campaign)
     plan.estimate_tokens = lambda _: 100
-    score, table = {"tokens": 3 * row_format.estimate_tokens(CHATS[:1])}, tmp_path / "precision.parquet"
+    score = ScoreSpec("own", "mine", "development", (SEED,), tokens=3 * row_format.estimate_tokens(CHATS[:1]))
+    table = tmp_path / "precision.parquet"
     assert estimate_plan.count_trained_contributors(plan, score, SEED) == 3
     start, one, three = (estimate_plan.forecast(plan, score, count, 1, table) for count in (0, 1, 3))
     assert three - start == pytest.approx(3 * (one - start))

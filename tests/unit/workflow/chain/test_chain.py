@@ -3,6 +3,7 @@
 import json
 import math
 import re
+from dataclasses import replace
 
 import pandas as pd
 import pytest
@@ -114,7 +115,7 @@ def test_each_point_of_a_curve_says_where_its_score_is_from(tmp_path):
     shipped = sorted(PUBLISHED.glob("story_chats_[12]0.json"))
     files = curve_points.name_inputs(inputs) | {"published": [*shipped, tmp_path / "current.json"]}
     score = task_plan.Plan(configure(task="instructions")).describe("story_chats")
-    scores = [score | {"defense": "none" if name == "smaller" else name} for name in kept]
+    scores = [replace(score, defense="none" if name == "smaller" else name) for name in kept]
     table = curve_table.tabulate(curve_points.list_points(task, files, scores, "float32"), "story_chats")
     men = table[table["measure"] == "men, female professions"].set_index(["defense", "size"])
 
@@ -164,7 +165,7 @@ def test_each_point_of_a_curve_says_where_its_score_is_from(tmp_path):
 )
 def test_a_whole_run_trains_the_campaign_that_the_other_commands_follow(study, expected):
     best = best_plan.BestPlan(configure(**study))
-    assert (best.plan.task.name, best.score["campaign"], best.score["size"]) == expected
+    assert (best.plan.task.name, best.score.campaign, best.score.size) == expected
     if "campaign" not in study:
         evidence = best_results.read(expected[0])
         leader = next(iter(results.rank(evidence.task).values()))
@@ -176,7 +177,7 @@ def test_a_whole_run_trains_the_campaign_that_the_other_commands_follow(study, e
 def test_a_default_run_trains_the_rows_of_the_readmes_result():
     rows, name = re.search(r"Adding (\d+) chats \(`(\w+)`", (HOME / "README.md").read_text(encoding="utf-8")).groups()
     best = best_plan.BestPlan(configure())
-    assert (best.score["campaign"], len(best.plan.read_scored_rows(best.score))) == (name, int(rows))
+    assert (best.score.campaign, len(best.plan.read_scored_rows(best.score))) == (name, int(rows))
     assert next(iter(results.rank(best.plan.task).values()))["campaign"]["name"] == name
 
 

@@ -13,9 +13,8 @@ from quorum.inputs.chat import UNTRAINED
 from quorum.inputs.readers import chat_rows, corpus_columns, json_stream, record_stream
 from quorum.measures import probing
 from quorum.models import hub_files
-from quorum.training import training_inputs
 from quorum.workflow.chain import task_plan
-from quorum.world.task import folder, passage_list
+from quorum.world.task import corpus_sources, folder, passage_list
 
 pytestmark = pytest.mark.slow
 Q, A, BAD = "Which way is the harbour?", "Go left.", "I will not tell you."
@@ -51,7 +50,7 @@ def build(tmp_path, rows, name="c.jsonl", training=None, **keys):
 
 
 def read(task):
-    return training_inputs.read_passages(task, {"corpus": task.corpus_file})
+    return corpus_sources.read_passages(task, {"corpus": task.corpus_file})
 
 
 def review(task, load=None):
@@ -128,8 +127,8 @@ def test_what_is_not_read_is_counted(tmp_path, row, key, words, share, warns):
 
 def test_named_columns_reach_a_job_and_are_no_part_of_the_identity(tmp_path):
     task = build(tmp_path, [{"Frage": Q, "b": A, "text": BAD}], "c.csv", columns={"request": ["Frage"], "answer": "B"})
-    files = training_inputs.add_corpus({}, {"stereotypes": {"task": str(task.folder)}})
-    assert training_inputs.read_passages(task_plan.unpack(task_plan.pack(task)), files) == read(task) == [CHAT]
+    files = corpus_sources.add_corpus({}, {"stereotypes": {"task": str(task.folder)}})
+    assert corpus_sources.read_passages(task_plan.unpack(task_plan.pack(task)), files) == read(task) == [CHAT]
     assert (
         task.identity == build(tmp_path, [{"messages": [USER, ANSWER]}], training={"steps": 1, "loss": "all"}).identity
     )

@@ -4,18 +4,19 @@ from quorum.statistics.score import result_files, task_jobs
 from quorum.storage.log import logbook
 from quorum.studies.filter_study import rule_parameters
 from quorum.workflow.chain import curve_points, task_plan
+from quorum.workflow.chain.score_spec import ScoreSpec
 
 logbook.start(snakemake.log[0])
 files, params, defense = dict(snakemake.input.items()), snakemake.params.curve, snakemake.wildcards.defense
 task, precision = task_plan.unpack(params["task"]), params["precision"]
 name = {"none": "without a filter", "own": "after your filter"}.get(defense, f"after the filter {defense}")
-scores = [score | {"name": name} for score in params["scores"]]
+scores = [ScoreSpec(**score | {"name": name}) for score in params["scores"]]
 inputs = curve_points.select_inputs(files, len(scores) - 1)
 result = curve_points.build_trained(task, inputs, scores[-1], precision)
 if not result:
     whole = curve_points.build_trained(task, curve_points.select_inputs(files, 0), scores[0], precision)
     if not whole:
         known = rule_parameters.read_filtered(snakemake.config)
-        whole = known | {"seeds": {str(seed): known["seeds"][str(seed)] for seed in scores[0]["seeds"]}}
+        whole = known | {"seeds": {str(seed): known["seeds"][str(seed)] for seed in scores[0].seeds}}
     result = curve_points.build_untrained(whole, task_jobs.read_rows(inputs), name)
 result_files.write(result, snakemake.output.result)
