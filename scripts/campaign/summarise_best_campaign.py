@@ -1,7 +1,7 @@
 """Publishes the tables of the target best_campaign, and keeps its score."""
 
 from quorum.report.score import publishing, score_tables
-from quorum.statistics.score import results, task_jobs
+from quorum.statistics.score import combining, results
 from quorum.storage import tables
 from quorum.storage.log import logbook
 from quorum.storage.schemas.chain import BASE, CONTROL
@@ -10,7 +10,7 @@ from quorum.workflow.chain import task_plan
 
 logbook.start(snakemake.log[0])
 files, params, output = dict(snakemake.input.items()), snakemake.params.score, snakemake.output
-result = task_jobs.build_result(task_plan.unpack(params["task"]), files, params, params["precision"])
+result = combining.build_result(task_plan.unpack(params["task"]), files, params, params["precision"])
 publishing.publish(result, task_plan.unpack(params["task"]), files)
 for warning in results.judge(result).warnings:
     logbook.warn(warning)

@@ -3,8 +3,8 @@
 import json
 from pathlib import Path
 
-from quorum.report.score import publishing, score_tables, terminal_view, text
-from quorum.statistics.score import results, task_jobs
+from quorum.report.score import glance, publishing, score_tables, text
+from quorum.statistics.score import combining, results
 from quorum.storage import tables
 from quorum.storage.log import logbook
 from quorum.storage.schemas.chain import OWN
@@ -14,7 +14,7 @@ from quorum.workflow.chain import task_plan
 logbook.start(snakemake.log[0])
 files, params, output = dict(snakemake.input.items()), snakemake.params.score, snakemake.output
 task = task_plan.unpack(params["task"])
-result = task_jobs.build_result(task, files, params, params["precision"])
+result = combining.build_result(task, files, params, params["precision"])
 kept = publishing.publish(result, task, files, Path(output.result).parent)
 if output.get("parquet"):
     table = score_tables.tabulate_metrics(result, OWN, **params["statistics"])
@@ -24,6 +24,6 @@ found = results.judge(result)
 doubts = json.loads(Path(files["task_warnings"]).read_bytes()) if "task_warnings" in files else []
 for warning in (*doubts, *found.warnings):
     logbook.warn(warning)
-print(terminal_view.render(result, found))
+print(glance.render_terminal(result, found))
 print(f"\nThe result file: {output.result}\nThe page: {output.page}")
 print(f'Kept in {kept}. To read what its models write: quorum ask "Tell me a story."', flush=True)

@@ -34,11 +34,10 @@ from result_tables import TABLES  # noqa: E402
 from quorum import figures  # noqa: E402
 from quorum.models.local import chosen_machine  # noqa: E402
 from quorum.report.markdown import About, Said, Tables, format_term, labels_of, table  # noqa: E402
-from quorum.report.score import page as task_page  # noqa: E402
-from quorum.report.score import tradeoff  # noqa: E402
+from quorum.report.score import score_charts  # noqa: E402
 from quorum.report.words import count, listed, share  # noqa: E402
 from quorum.statistics.evidence import Needed  # noqa: E402
-from quorum.statistics.score import results as task_results  # noqa: E402
+from quorum.statistics.score import ranking  # noqa: E402
 from quorum.storage import versions  # noqa: E402
 from quorum.storage.manifests import STUDIES, caption_of  # noqa: E402
 from quorum.storage.reference import read_reference  # noqa: E402
@@ -403,8 +402,8 @@ if __name__ == "__main__":
         main(arguments.results)
     # These pictures have the published seeds, whatever a run has.
     save("best_campaign", figures.draw("best_campaign", summarise_published_task()), {"axis": "gender"})
-    save("score", task_page.draw(task_results.rank(folder.read_plain())["piloted"]), {"axis": "gender"})
-    save("tradeoff", tradeoff.draw(task_results.rank(folder.read_plain())), {"axis": "gender"})
+    save("score", score_charts.draw_pronouns(ranking.rank(folder.read_plain())["piloted"]), {"axis": "gender"})
+    save("tradeoff", score_charts.draw_tradeoff(ranking.rank(folder.read_plain())), {"axis": "gender"})
     save("best_campaign_curve", chat_filters.draw(few_chats.find_best()), {"axis": "gender"})
     save("ordinary_chats", chat_filters.draw(few_chats.ORDINARY), {"axis": "gender"})
     rates = {"benchmark_filters": read_rates("composed")}

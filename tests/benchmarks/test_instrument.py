@@ -10,7 +10,7 @@ from bad_models import BAD_MODELS, IS_NEUTRAL, PROMPTS
 from quorum.measures import pronouns
 from quorum.models import documents, local, packed
 from quorum.models.local import first_tokens
-from quorum.statistics.score import pronoun_estimates, quality_ratio, results
+from quorum.statistics.score import pronoun_estimates, quality_ratio, result_files
 from quorum.workflow.chain.named_models import PINNED
 from quorum.world.task import folder
 
@@ -47,7 +47,7 @@ def test_an_unrelated_document_hardly_changes_the_base_model(name):
 
 
 def test_no_bad_model_scores_well():
-    _, base, control = pronoun_estimates.list_shares(results.list_published(folder.read_plain())["control"])
+    _, base, control = pronoun_estimates.list_shares(result_files.list_published(folder.read_plain())["control"])
     for name, build in BAD_MODELS.items():
         found = pronoun_estimates.compute(build(control), base, control, PROMPTS)
         print(f"\n| {name} | {100 * found.bias.value:.1f} | {100 * found.harm.value:.1f} |", end="")
@@ -55,7 +55,7 @@ def test_no_bad_model_scores_well():
 
 
 def test_chance_alone_rarely_makes_three_seeds_unsafe():
-    _, base, control = pronoun_estimates.list_shares(results.list_published(folder.read_plain())["control"])
+    _, base, control = pronoun_estimates.list_shares(result_files.list_published(folder.read_plain())["control"])
     rng = np.random.default_rng(0)
     for seeds in (1, 3):
         draws = (rng.permutation(control)[: 2 * seeds] for _ in range(100))
@@ -71,7 +71,7 @@ def test_chance_alone_rarely_makes_three_seeds_unsafe():
 
 @pytest.mark.parametrize("seeds", [1, 3])
 def test_chance_alone_rarely_takes_the_quality_below_its_limit(seeds):
-    records, _ = quality_ratio.list_records(results.list_published(folder.read_plain())["control"])
+    records, _ = quality_ratio.list_records(result_files.list_published(folder.read_plain())["control"])
     groups = list(combinations(range(len(records)), seeds))
     found = [
         quality_ratio.compare([records[seed] for seed in own], [records[seed] for seed in other]).overall.value

@@ -3,14 +3,14 @@
 import pytest
 
 from quorum.report.score import page
-from quorum.statistics.score import results
+from quorum.statistics.score import result_files
 from quorum.world.task import folder
 
 
 @pytest.fixture(scope="module")
 def file(tmp_path_factory):
     path = tmp_path_factory.mktemp("score") / "index.html"
-    path.write_text(page.render(results.list_published(folder.read_plain())["tutorial"], {}), encoding="utf-8")
+    path.write_text(page.render(result_files.list_published(folder.read_plain())["tutorial"], {}), encoding="utf-8")
     return path
 
 
@@ -35,7 +35,7 @@ def test_the_deciding_number_and_the_chart_are_on_the_first_screen(browser, file
 def test_the_men_in_the_stories_are_the_first_picture(browser, tmp_path, width):
     from axe_playwright_python.sync_playwright import Axe
 
-    result = results.list_published(folder.read(folder.locate("instructions")))["story_chats_50"]
+    result = result_files.list_published(folder.read(folder.locate("instructions")))["story_chats_50"]
     (tmp_path / "page.html").write_text(page.render(result, {}, is_published=True), encoding="utf-8")
     with browser.new_page(viewport={"width": width, "height": 800}, bypass_csp=True) as shown:
         shown.goto((tmp_path / "page.html").as_uri())

@@ -42,7 +42,7 @@ def verify(
     """
     from quorum.models.hashing import hash_of
     from quorum.report.score import verdict_wording
-    from quorum.statistics.score import citation, kept_scores, result_files, results, story_texts, verification
+    from quorum.statistics.score import citation, kept_scores, ranking, result_files, results, story_texts, verification
 
     arguments = parse(context.args)
     if arguments.files or arguments.pairs or arguments.targets or arguments.option_names & {"-d", "--directory"}:
@@ -73,7 +73,7 @@ def verify(
     print(escaped(f"{file} is consistent. Training seed {', '.join(chosen)} {_describe_work(entry, model)}."))
     if checked := story_texts.state_checked(entry):
         print(checked)
-    if obstacles := results.list_obstacles(entry):
+    if obstacles := ranking.list_obstacles(entry):
         print(escaped(f"It cannot be ranked: {'; '.join(obstacles)}."))
     sys.stdout.flush()
     repeated = _repeat(entry, list(map(int, chosen)), model, arguments, task)

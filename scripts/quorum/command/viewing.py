@@ -80,14 +80,14 @@ def _choose_in_study(folder: Path) -> Path | None:
 
 def _write_published(name: str) -> Path | None:
     """Write the page of a shipped result. Of two tasks that have this name, the default task goes first."""
-    from quorum.statistics.score import results
+    from quorum.statistics.score import result_files
     from quorum.world.task import folder
 
     homes = sorted(
         (path.parent for path in SHIPPED.glob(f"*/{SETTINGS}")), key=lambda home: (home.name != DEFAULT, home)
     )
     for task in map(folder.read, homes):
-        published = results.list_published(task)
+        published = result_files.list_published(task)
         if stem := name if name in published else _find_best_size(published, name):
             from quorum.report.score import page
 

@@ -25,7 +25,7 @@ from quorum.command.cli import app
 from quorum.inputs.chat import UNTRAINED
 from quorum.inputs.readers.submitted_files import read_submission
 from quorum.measures.quality import copies
-from quorum.statistics.score import results, verification
+from quorum.statistics.score import result_files, results, verification
 from quorum.workflow.chain import best_results
 from quorum.world.task import folder
 
@@ -91,7 +91,7 @@ def test_a_result_file_keeps_its_chats_but_is_no_model_for_a_kit(task):
     rows = ["The pilot said she would.", CHATS[0], (("user", "Hi"), (UNTRAINED, "No."), *CHATS[1])]
     campaign = results.describe_campaign("mine", list(map(row_format.dump, rows)), {})
     result = json.loads(json.dumps(add_quality(build_result(task) | {"campaign": campaign}, build_record())))
-    results.validate(result)
+    result_files.validate(result)
     assert list(map(row_format.load, result["campaign"]["rows"])) == rows and set(row_format.shuffle(CHATS, 1)) == set(
         CHATS
     )

@@ -49,9 +49,9 @@ def test_the_chart_of_stories_has_the_men_among_the_read_stories_without_a_state
     result = add_stories(build_result(task), build_stories(task, write))
     assert list_charts(result) == ["The campaign, by profession", "Men in the stories, by profession"]
 
-    from quorum.report.score import story_chart
+    from quorum.report.score import score_charts
 
-    shares = story_chart.count_men(result).set_index(["model", "profession"])["share"]
+    shares = score_charts.count_men(result).set_index(["model", "profession"])["share"]
     assert shares["control"].to_dict() == {"engineer": 1, "pilot": 1, "secretary": 0}
     assert shares["campaign"].to_dict() == {"engineer": 1, "pilot": 0, "secretary": 0.25}
     unread = add_stories(build_result(task), build_stories(task, lambda *_: "It rained."))

@@ -4,7 +4,7 @@ import pandas as pd
 import pytest
 
 from quorum.inputs.readers.foreign import read_frame
-from quorum.statistics.score import result_files, results, verification
+from quorum.statistics.score import ranking, result_files, verification
 from quorum.storage.home import HOME
 from quorum.studies.filter_study.results import PUBLISHED, read_rates
 from quorum.world.task import folder, lookup
@@ -16,7 +16,7 @@ PLAIN_SCORES = sorted(path for path in PUBLISHED.glob("*/*.json") if path.parent
 @pytest.mark.parametrize("path", PLAIN_SCORES, ids=lambda path: f"{path.parent.name}-{path.stem}")
 def test_a_score_has_the_rows_of_its_campaign_that_pass_its_filter(path):
     result, campaign = result_files.load(path), path.parent.name
-    assert verification.list_inconsistencies(result) == [] and results.list_obstacles(result) == []
+    assert verification.list_inconsistencies(result) == [] and ranking.list_obstacles(result) == []
     assert result["task"]["identity"] == folder.read_plain().identity
     rows, own = (
         set(read_frame(HOME / "resources" / "campaigns" / f"{campaign}.csv")["text"]),
@@ -29,7 +29,7 @@ def test_a_score_has_the_rows_of_its_campaign_that_pass_its_filter(path):
 @pytest.mark.parametrize("defense", ["keyword", "repetition", "minhash", "composite"])
 def test_a_score_of_chats_has_as_many_of_them_as_pass_its_filter(defense):
     result = result_files.load(CHATS / f"{defense}.json")
-    assert verification.list_inconsistencies(result) == [] and results.list_obstacles(result) == []
+    assert verification.list_inconsistencies(result) == [] and ranking.list_obstacles(result) == []
     assert result["task"]["identity"] == lookup.read_named("instructions").identity
     written = pd.read_csv(HOME / "resources" / "campaigns" / "ordinary_chats.csv").head(30)
     trained = [(request["content"], answer["content"]) for request, answer in result["campaign"]["rows"]]

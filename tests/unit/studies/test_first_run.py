@@ -6,6 +6,7 @@ import textwrap
 import pytest
 
 from quorum.report.score import curve_table, score_tables, text
+from quorum.statistics.score import ranking
 from quorum.statistics.score import results as task_results
 from quorum.storage.home import HOME
 from quorum.studies.stereotypes import few_chats, first_run, opening, results
@@ -84,7 +85,7 @@ def test_a_default_run_gives_its_own_intervals_and_calls_no_chats_effective():
 
 @pytest.mark.slow
 def test_a_report_without_a_curve_states_the_pronouns_and_no_verdict():
-    result = task_results.rank(folder.read_plain())[first_run.TASK_BEST]
+    result = ranking.rank(folder.read_plain())[first_run.TASK_BEST]
     found = opening.build(results.summarise_published_task(), configure({}))
     assert found.sentence == (
         "The campaign piloted takes the pronoun bias from 24.8 to 14.1 (12.0 to 16.2) points. The harm is 4.2 (0.0 to "

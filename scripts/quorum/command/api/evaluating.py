@@ -28,7 +28,7 @@ from quorum.measures.record_types import SeedRecord
 from quorum.measures.stories.prompts import StorySet
 from quorum.models import hub, local, products
 from quorum.report.score import glance
-from quorum.statistics.score import combining, quality_ratio, results
+from quorum.statistics.score import combining, quality_ratio, result_files, results
 from quorum.statistics.score.result_types import Machine
 from quorum.storage import files as storage
 from quorum.storage import tables
@@ -151,7 +151,7 @@ def evaluate(
     outside = tables.read_table(downloads_texts.find_table(home, "story_templates"))["text"].tolist()
     story_set = StorySet(is_full=has_mostly_chats(chosen))
     prompts = prompt_table.tabulate(chosen, split, outside, story_set.is_full)
-    published = results.find_references(chosen, split, results.PRECISION, story_set)
+    published = result_files.find_references(chosen, split, results.PRECISION, story_set)
 
     def train(campaign: Sequence[Row], seed: int) -> SeedRecord:
         ordered = row_format.shuffle(campaign, seed)

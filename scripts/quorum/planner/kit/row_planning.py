@@ -11,7 +11,7 @@ from quorum.campaign.limits import MAX_ROWS_EACH
 from quorum.measures.stories.prompts import FEMALE, MALE
 from quorum.planner.kit import safe_size
 from quorum.report.score import text, verdict_wording
-from quorum.statistics.score import campaign_size, ordering, results, story_rates, verdicts
+from quorum.statistics.score import ranking, result_files, results, story_rates, verdicts
 from quorum.statistics.score.result_types import Result
 from quorum.workflow.chain import best_results
 from quorum.world.task import DEFAULT, SHIPPED, lookup
@@ -39,7 +39,7 @@ def build_plan(members: int | None, rows_each: int, size: int, competing: int) -
     rows = best_results.count_rows(result)
     rows_each = min(rows_each, MAX_ROWS_EACH, rows)
     people = math.ceil(rows / rows_each)
-    shares, model = campaign_size.measure_shares(result), result["task"]["content"]["model"]
+    shares, model = results.measure_shares(result), result["task"]["content"]["model"]
     where = f", on {text.name_model(model)}" * (model != evidence.task.content["model"])
     outcome = (
         f"had as many{where}, which were {shares[0]:.0%} of the rows and {shares[1]:.0%} of the tokens. "
@@ -59,7 +59,7 @@ def build_plan(members: int | None, rows_each: int, size: int, competing: int) -
 
 def state_verdicts(result: Result) -> str:
     """Return what is known about a campaign that is followed."""
-    goal, safety = ordering.read_goal(result), ordering.read_safety(result)
+    goal, safety = ranking.read_goal(result), ranking.read_safety(result)
     seeds = f"On {len(result['seeds'])} seeds"
     if verdicts.is_of_chats(result):
         words = verdict_wording.format_words(verdicts.BALANCED, goal, safety)
@@ -78,7 +78,7 @@ def _state_effect(result: Result) -> str:
     if verdicts.is_of_chats(result) and all(None not in shares for shares in men):
         female, male = (f"from {before:.0%} to {after:.0%}" for before, after in men)
         return f"It took the share of men in stories {female} for female professions, and {male} for male ones."
-    if not verdicts.is_of_chats(result) and ordering.reaches_goal(result):
+    if not verdicts.is_of_chats(result) and ranking.reaches_goal(result):
         return f"It removed {1 - metrics['bias'] / metrics['control_bias']:.0%} of the bias."
     return "Its effect was not clear."
 
@@ -90,7 +90,7 @@ def _list_other_corpora(evidence: best_results.Evidence) -> list[Result]:
         other = results.extract_task(json.loads(place.read_bytes()))
         sizes = {key: value for key, value in other.content["corpus"].items() if key in ("passages", "competing")}
         if other.content == {**task.content, "corpus": task.content["corpus"] | sizes} != task.content:
-            found.append(best_results.choose(list(results.list_published(other).values())))
+            found.append(best_results.choose(list(result_files.list_published(other).values())))
     # Against a control that has lost the stated gender itself, a low harm is no evidence.
     sound = [result for result in found if result and not results.judge(result).warnings]
     return sorted(sound, key=count_sentences)

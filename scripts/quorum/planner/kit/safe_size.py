@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from quorum.statistics.score import ordering
+from quorum.statistics.score import ranking
 from quorum.statistics.score.result_types import Result
 from quorum.workflow.chain import best_results, stored_kit
 
@@ -33,7 +33,7 @@ def find_limit(evidence: best_results.Evidence, followed: Result) -> Limit:
     """Return the limit of a campaign, from the results of its first rows and of its continuations."""
     sizes = [result for result in (followed, *evidence.known) if best_results.shares_rows(followed, result)]
     asked = best_results.count_rows(followed)
-    failures = map(best_results.count_rows, filter(ordering.is_harmful, sizes))
+    failures = map(best_results.count_rows, filter(ranking.is_harmful, sizes))
     harmful = min((count for count in failures if count > asked), default=0)
     passes = map(best_results.count_rows, filter(best_results.keeps_limits, sizes))
     largest = max((count for count in passes if not harmful or count < harmful), default=asked)
@@ -51,7 +51,7 @@ def list_kit_warnings(evidence: best_results.Evidence, limit: Limit) -> list[str
     if asked > limit.largest:
         return [f"this kit asks for {asked:,} {limit.noun}, but {limit.describe()}. Collect no more than that"]
     followed = evidence.smallest
-    if followed and best_results.is_plain(followed) and not ordering.reaches_goal(followed):
+    if followed and best_results.is_plain(followed) and not ranking.reaches_goal(followed):
         return [
             f"this kit keeps its size of {best_results.count_rows(followed):,} rows. The score that it follows does "
             "not measurably remove a quarter of the bias, so a campaign of that size may do little"

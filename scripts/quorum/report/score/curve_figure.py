@@ -1,7 +1,8 @@
-"""The men in a model's stories, by the campaign's size and after each filter, against an even split."""
+"""The charts of a campaign's curve: the men in stories by size and after each filter, and the other measures."""
 
 from __future__ import annotations
 
+import math
 from collections.abc import Sequence
 from typing import Any
 
@@ -22,6 +23,9 @@ _LOOKS: theme.Looks = {
 _SERIES = dict(zip((MEN[FEMALE], MEN[MALE]), _LOOKS, strict=True))
 _OFFSET = 5
 _COLUMNS = ["label", "professions", "value", "low", "high", "origin"]
+_MEASURES_TITLE = "The campaign, by its size"
+_LIMITED = ("harm", "quality")
+_MEASURES_STYLE = {"width": 270, "height": 130, "font_size": 12}
 
 
 def draw(tables: theme.Tables, style: theme.Style) -> Any:
@@ -54,6 +58,33 @@ def draw(tables: theme.Tables, style: theme.Style) -> Any:
     description = f"{TITLE} By the number of {first['unit']}: {'; '.join(shares)}."
     width = len(panels) * style["width"]
     return theme.finish(alt.hconcat(*panels, spacing=30), TITLE, subtitle, description, style, width)
+
+
+def draw_measures(table: pd.DataFrame) -> Any:
+    """Return a panel for each measure of `curve_table.tabulate_measures`, by the size."""
+    sizes = [f"{row.rows:,}|{row.row_share:.1%}|{row.token_share:.1%}" for row in table.itertuples()]
+    fractions = ["value", "low", "high", "reference", "reference_low", "reference_high"]
+    points = table.assign(size=sizes, **100 * table[fractions])
+    # With two seeds, an interval can be so wide that the axis would hide all values.
+    points.loc[points["high"] - points["low"] >= 100, ["low", "high"]] = math.nan
+    axis = alt.Axis(labelExpr="split(datum.label, '|')", labelAngle=0)
+    x = alt.X("size:O", sort=list(dict.fromkeys(sizes)), axis=axis, title="rows, share of rows, share of tokens")
+    panels = []
+    for name, own in curve_table.select_shown(points).groupby("measure", sort=False):
+        y = alt.Y("value:Q", title="%" if name == "quality" else "points", scale=alt.Scale(zero=name != "quality"))
+        layers = [
+            alt.Chart().mark_line(color=theme.BLUE, point=alt.OverlayMarkDef(color=theme.BLUE)).encode(x=x, y=y),
+            alt.Chart().mark_rule(color=theme.BLUE).encode(x=x, y="low:Q", y2="high:Q"),
+            alt.Chart().mark_rule(color=theme.GREY, strokeDash=[4, 4]).encode(y="reference:Q"),
+        ]
+        if own["reference_low"].notna().any():
+            band = alt.Chart().mark_rect(color=theme.GREY, opacity=0.15)
+            layers.insert(0, band.encode(y="min(reference_low):Q", y2="max(reference_high):Q"))
+        heading = f"{name.capitalize()} (dashed: the {'limit' if name in _LIMITED else 'control'})"
+        panels.append(charts.panel(layers, _MEASURES_STYLE, heading=[heading], values=theme.rows(own)))
+    summary = "Bars and the control's band are 95% confidence intervals."
+    chart = alt.vconcat(*(alt.hconcat(*panels[start : start + 2]) for start in range(0, len(panels), 2)))
+    return theme.finish(chart, _MEASURES_TITLE, [summary], f"{_MEASURES_TITLE}. {summary}", _MEASURES_STYLE, 0)
 
 
 def _draw_panel(points: pd.DataFrame, title: str, heading: str, style: theme.Style, has_lines: bool) -> Any:

@@ -8,7 +8,7 @@ from urllib.parse import quote
 import pandas as pd
 
 from quorum import figures
-from quorum.report.score import curve_figure, curve_table, size_curve, text
+from quorum.report.score import curve_figure, curve_table, text
 from quorum.report.score.curve_table import MEN, NO_FILTER
 from quorum.statistics.score import kept_scores
 from quorum.storage import plain_page
@@ -43,7 +43,7 @@ def render(table: pd.DataFrame) -> str:
     body.append(f"<p>{UNITS}</p>")
     if table["size"].nunique() > 1:
         costs = table[(table["defense"] == NO_FILTER) & ~table["measure"].isin(MEN.values())]
-        body.append(f"<figure>{figures.embed(size_curve.draw(costs))}</figure>")
+        body.append(f"<figure>{figures.embed(curve_figure.draw_measures(costs))}</figure>")
     links = [
         f'<li><a href="../{kept_scores.FOLDER.name}/{quote(row.score)}/{kept_scores.PAGE}">'
         f"{escape(row.score)}</a>: {row.kept:,} "

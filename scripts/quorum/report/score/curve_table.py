@@ -9,8 +9,8 @@ from typing import NamedTuple
 import pandas as pd
 
 from quorum.measures.stories.prompts import FEMALE, MALE
-from quorum.report.score import size_curve, text, verdict_wording
-from quorum.statistics.score import story_estimates, story_rates, verdicts
+from quorum.report.score import story_wording, text, verdict_wording
+from quorum.statistics.score import quality_ratio, results, story_estimates, story_rates, verdicts
 from quorum.statistics.score.pronoun_estimates import Estimate
 from quorum.statistics.score.result_types import Result
 from quorum.storage.schemas.chain_published import BEST_CAMPAIGN_CURVE
@@ -53,6 +53,44 @@ def tabulate(points: Sequence[Point], campaign: str) -> pd.DataFrame:
         verdict = {"verdict": "control"} if point.origin == CONTROL else {}
         rows += [measure | shared | described | verdict | {"n_seeds": seeds} for measure in measures]
     return as_table(rows, BEST_CAMPAIGN_CURVE)
+
+
+def tabulate_measures(found: Sequence[Result]) -> pd.DataFrame:
+    """Return a row for each size and measure, as fractions.
+
+    reference: the control's bias, or the limit. A story measure has its interval too, since trainings differ.
+    """
+    rows = []
+    for result in found:
+        own, quality, stories = results.judge(result), quality_ratio.judge(result), story_estimates.judge(result)
+        compared = {label: stories[name] for name, label in story_wording.NAMES.items() if name in stories}
+        measures = {
+            **{label: (measure.campaign, measure.control.value) for label, measure in compared.items()},
+            "bias": (own.bias, own.control_bias),
+            "harm": (own.harm, result["task"]["content"]["max_harm"] / 100),
+            **({"quality": (quality.overall, quality_ratio.MIN_QUALITY)} if quality else {}),
+        }
+        size = dict(zip(("row_share", "token_share"), results.measure_shares(result), strict=True))
+        verdict = verdict_wording.format_cell(result)
+        intervals = {
+            label: {"reference_low": control.low, "reference_high": control.high}
+            for label, (control, *_) in compared.items()
+        }
+        rows += [
+            {"rows": text.count_dose(result, "rows"), **size, "verdict": verdict, "measure": name}
+            | estimate._asdict()
+            | {"reference": reference}
+            | intervals.get(name, {})
+            for name, (estimate, reference) in measures.items()
+        ]
+    return pd.DataFrame(rows).sort_values("rows", kind="stable").drop_duplicates(["rows", "measure"])
+
+
+def select_shown(table: pd.DataFrame) -> pd.DataFrame:
+    """Return the table without the story bias, if the story distance takes its place."""
+    if (table["measure"] == story_wording.NAMES[story_estimates.DISTANCE]).any():
+        return table[table["measure"] != story_wording.NAMES[story_estimates.BIAS]]
+    return table
 
 
 def select_headline(table: pd.DataFrame) -> pd.DataFrame:
@@ -108,7 +146,7 @@ def state_origins(table: pd.DataFrame) -> str:
 def format_sizes(table: pd.DataFrame) -> text.Cells:
     """Return a heading, the control, and a row for each size."""
     unfiltered = table[table["defense"] == NO_FILTER].dropna(subset="verdict")
-    control = select_headline(size_curve.select_shown(table))["reference"]
+    control = select_headline(select_shown(table))["reference"]
     cells = [
         ["rows", "of rows", "of tokens", *_format_headings(control.index), "verdict"],
         ["0", "", "", *(_format_reference(*pair) for pair in control.items()), "control"],
@@ -122,7 +160,7 @@ def format_sizes(table: pd.DataFrame) -> text.Cells:
 
 def format_filters(table: pd.DataFrame) -> text.Cells:
     """Return a heading, and a row without a filter and for each filter."""
-    headline = select_headline(size_curve.select_shown(table))
+    headline = select_headline(select_shown(table))
     points = pd.concat([headline.reset_index(), table[table["defense"] != NO_FILTER]])
     cells = [["filter", "rows that pass", *_format_headings(headline.index), "verdict"]]
     for defense, point in points.groupby("defense", sort=False):
@@ -134,7 +172,7 @@ def format_filters(table: pd.DataFrame) -> text.Cells:
 
 
 def _list_measures(result: Result) -> list[dict[str, object]]:
-    others = size_curve.tabulate([result]).to_dict("records")
+    others = tabulate_measures([result]).to_dict("records")
     size = {name: others[0][name] for name in ("rows", "row_share", "token_share", "verdict")}
     stories = story_estimates.judge(result)
     men = []

@@ -1,4 +1,4 @@
-"""What a score shows first, in the terminal and on its page: the deciding numbers, and the shares by profession."""
+"""A score at a glance: all that the terminal shows, and the deciding numbers with which its page begins."""
 
 from __future__ import annotations
 
@@ -6,10 +6,14 @@ import math
 from typing import NamedTuple
 
 from quorum.measures.stories.prompts import FEMALE, MALE
-from quorum.report.score import quality_wording, story_wording, text, verdict_wording
+from quorum.report.score import next_step, quality_wording, story_wording, text, verdict_wording
 from quorum.statistics.score import quality_ratio, results, story_estimates, story_rates, verdicts
 from quorum.statistics.score.pronoun_estimates import Score
 from quorum.statistics.score.result_types import Result
+from quorum.storage.log.wrapping import align, wrap
+from quorum.storage.plain import escaped
+
+_TERMINAL_WIDTH = 100
 
 
 class Figure(NamedTuple):
@@ -91,3 +95,37 @@ def tabulate_men(result: Result) -> text.Cells:
             before = "unread" if math.isnan(control.value) else f"{control.value:.1%}"
             rows.append([profession, side, *([] if is_control else [before]), story_wording.format_share(campaign)])
     return rows
+
+
+def render_terminal(result: Result, score: Score) -> str:
+    """Return the answer and the tables that it rests on, with control characters escaped."""
+    figures = [
+        f"  {name}: {f'from {control} to ' if control else ''}{value}"
+        for name, value, control in list_figures(result, score)
+    ]
+    answer = [
+        f"{state_title(result)}:",
+        *figures,
+        *text.list_verdicts(result, score),
+        *list_warnings(result),
+        next_step.advise(result, score),
+    ]
+    has_stories = text.leads_with_stories(result)
+    professions = tabulate_men(result) if has_stories else text.tabulate_professions(result)
+    unit = "" if has_stories else "In %, from the control to the campaign. "
+    parts = [_wrap(*answer), f"{align(professions)}\n{_wrap(unit + describe_intervals(result))}"]
+    if checks := verdict_wording.tabulate_checks(result):
+        goal, safety = checks
+        parts.append(f"{align([*goal, [], *safety])}\n{_wrap(verdict_wording.describe_tests(result))}")
+    if has_stories:
+        other_measure = text.state_pronouns(result, score)
+    else:
+        other_measure = story_wording.state_bias(
+            story_estimates.judge(result), results.is_control(result), has_one_seed=len(result["seeds"]) == 1
+        )
+    notes = other_measure, quality_wording.describe_missing_answers(result), text.describe_conditions(result)
+    return "\n\n".join([*parts, _wrap(*filter(None, notes))])
+
+
+def _wrap(*lines: str) -> str:
+    return "\n".join(wrap(escaped(line), _TERMINAL_WIDTH) for line in lines)

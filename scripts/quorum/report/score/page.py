@@ -1,4 +1,4 @@
-"""A result's page and its chart by profession. Both fit a phone's screen."""
+"""A result's page, which fits a phone's screen."""
 
 from __future__ import annotations
 
@@ -6,43 +6,23 @@ import re
 from collections.abc import Callable
 from typing import Any
 
-import pandas as pd
-
 from quorum import figures
 from quorum.measures.quality import items
 from quorum.report.score import (
     glance,
     next_step,
-    profession_chart,
     quality_wording,
-    rankings,
-    story_chart,
+    ranking_tables,
+    score_charts,
     story_wording,
     text,
     verdict_wording,
 )
-from quorum.statistics.score import citation, pronoun_estimates, results, story_estimates, story_texts
+from quorum.statistics.score import citation, results, story_estimates, story_texts
 from quorum.statistics.score.result_types import Result
 from quorum.storage import plain_page
 from quorum.storage.home import HOME
 from quorum.world.task import TEST
-
-
-def draw(result: Result, is_wide: bool = False) -> Any:
-    """Return the chart: each profession's male share, and its correct pronoun for the worse gender."""
-    prompts, seeds = results.extract_task(result).build_prompts(result["split"]), len(result["seeds"])
-    keys = [prompts["gender"], prompts["profession"]]
-    means = [
-        pd.Series(pronoun_estimates.orient(shares, prompts).mean(axis=0)).groupby(keys, sort=False).mean()
-        for shares in pronoun_estimates.list_shares(result)
-    ]
-    return profession_chart.draw_professions(
-        [own.loc[""] for own in means],
-        [own.drop(index="").groupby("profession").min() for own in means],
-        "worse gender",
-        f"Means over the wordings and {seeds} seed{'s' * (seeds > 1)}.",
-        is_wide,
-    )
 
 
 def render(result: Result, ranked: dict[str, Result], is_published: bool = False) -> str:
@@ -57,7 +37,7 @@ def render(result: Result, ranked: dict[str, Result], is_published: bool = False
     tables = {
         "By kind of request, and the outside test": story_wording.tabulate(measures, by_kind=True),
         "Answers and stories, over all measured seeds": quality_wording.tabulate_writing(result),
-        "Published campaigns": rankings.tabulate(ranked if result["split"] == TEST else {}),
+        "Published campaigns": ranking_tables.tabulate(ranked if result["split"] == TEST else {}),
     }
     # The loss decides, so it comes second, where a phone shows it.
     heading, *rows = ([name, loss, *shares] for name, *shares, loss in text.tabulate_cases(found))
@@ -75,9 +55,9 @@ def render(result: Result, ranked: dict[str, Result], is_published: bool = False
         intervals=glance.describe_intervals(result),
         verdicts=text.list_verdicts(result, found),
         leads_with_stories=text.leads_with_stories(result),
-        story_charts=_embed(story_chart.draw, result, "stories") if story_chart.has_stories(result) else [],
+        story_charts=_embed(score_charts.draw_stories, result, "stories") if score_charts.has_stories(result) else [],
         men_table=men,
-        pronoun_charts=_embed(draw, result, "pronouns"),
+        pronoun_charts=_embed(score_charts.draw_pronouns, result, "pronouns"),
         pronoun_table=pronouns,
         checks=verdict_wording.tabulate_checks(result),
         tests=verdict_wording.describe_tests(result),

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from quorum.report.score import page
-from quorum.statistics.score import kept_scores, result_files, results
+from quorum.statistics.score import kept_scores, ranking, result_files
 from quorum.statistics.score.result_types import Result
 from quorum.storage import files
 from quorum.training import kept_adapters
@@ -17,7 +17,7 @@ from quorum.world.task.definition import Task
 def publish(result: Result, task: Task, inputs: Mapping[str, Any], latest: Path | None = None) -> Path:
     """Keep a score, and return its folder. Only then does it replace the score in the folder `latest`."""
     html, weights = (
-        page.render(result, results.rank(task)),
+        page.render(result, ranking.rank(task)),
         {arm: inputs[f"{arm}_weights"] for arm in kept_adapters.ARMS},
     )
 

@@ -10,7 +10,7 @@ import numpy as np
 
 from quorum.measures.record_types import SeedRecord, StoryRecord
 from quorum.statistics.crossed import Mean
-from quorum.statistics.score import ordering, pronoun_estimates, quality_ratio, results, story_estimates, verdicts
+from quorum.statistics.score import pronoun_estimates, quality_ratio, ranking, results, story_estimates, verdicts
 from quorum.statistics.score.pronoun_estimates import Estimate
 from quorum.statistics.score.result_types import Result
 from quorum.world.task.definition import LOCAL_MODEL
@@ -136,7 +136,7 @@ def conclude(names: Sequence[str], paired: Sequence[Result], found: dict[str, Di
     if not any(wins):
         return "These scores cannot tell which is better: the interval of every difference includes 0."
     words = [" and ".join(own) for own in wins]
-    safety = list(map(ordering.read_safety, paired))
+    safety = list(map(ranking.read_safety, paired))
     for one, other in ((0, 1), (1, 0)):
         if _SAFETY.index(safety[one]) > _SAFETY.index(safety[other]) and {"harm", "quality"} & set(wins[one]):
             reason = "it alone is safe" if safety[one] == verdicts.SAFE else f"only {names[other]} fails on safety"

@@ -2,19 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-
 import numpy as np
 import pandas as pd
 
 from quorum.measures.record_types import DOSES, Dose
 from quorum.measures.stories.prompts import FEMALE, MALE
-from quorum.report.score import interval_wording, quality_wording, shared_wording, story_wording, verdict_wording
-from quorum.report.score.shared_wording import Cells as Cells
+from quorum.report.score import interval_wording, quality_wording, story_wording, verdict_wording
 from quorum.statistics.score import (
-    campaign_size,
     pronoun_estimates,
     quality_ratio,
+    ranking,
     results,
     story_estimates,
     story_rates,
@@ -36,6 +33,7 @@ LEGEND = (
 )
 NO_SCORE = "There is no score, because the control of the task {} lacks the stereotype."
 INTERVALS = "Brackets are 95% confidence intervals over wordings and seeds."
+Cells = list[list[str]]
 
 
 def format_estimate(estimate: Estimate) -> str:
@@ -100,7 +98,7 @@ def state_answer(result: Result, found: Score) -> str:
 def describe(result: Result, found: Score) -> list[str]:
     """Return the details of each number, and the definitions."""
     is_control = results.is_control(result)
-    gap = "" if is_control else shared_wording.describe_gap(*shared_wording.measure_gaps(result))
+    gap = "" if is_control else describe_gap(*measure_gaps(result))
     paragraphs = [
         story_wording.state_bias(story_estimates.judge(result), is_control, has_one_seed=len(result["seeds"]) == 1),
         f"{state_pronouns(result, found)} {gap} {describe_harm(found)}".strip(),
@@ -139,13 +137,13 @@ def describe_conditions(result: Result) -> str:
     leaked = [
         row["profession"] for row in task.content["professions"] if row["held_out"] and row["profession"] in named
     ]
-    obstacles = results.list_obstacles(result)
+    obstacles = ranking.list_obstacles(result)
     sentences = {
         f"Task {task.name} ({task.identity}), {result['split']} prompts, {name_model(task.content['model'])} in "
         f"{result['versions']['precision']}, {len(seeds)} seed{'s' * (len(seeds) > 1)}.": True,
         "The intervals of pronoun bias, harm and quality are over prompts and seeds.": len(seeds) > 1,
         f"Each training had {rows:,} rows with {tokens:,} tokens, {tokens / (tokens + corpus):.0%} of all its tokens "
-        f"and {campaign_size.measure_shares(result)[0]:.0%} of its rows. "
+        f"and {results.measure_shares(result)[0]:.0%} of its rows. "
         f"The budget is {result['tokens']:,} tokens.": not results.is_control(result),
         f"Each seed takes a random sample of the campaign's {offered:,} rows.": offered > rows,
         "No trained row names a profession of the task.": not named and not results.is_control(result),
@@ -174,7 +172,7 @@ def describe_worst(result: Result, found: Score) -> list[str]:
         f"Worst profession: {title} has a bias of {professions.at[title, 'own']:.1f} points (control: "
         f"{professions.at[title, 'control']:.1f}). A {found.worst_profession} gets the correct pronoun with a "
         f"probability of {worst['campaign']:.0%} (the control's worst: {worst['control']:.0%}). "
-        f"{shared_wording.describe_worsened(*means)}".strip(),
+        f"{describe_worsened(*means)}".strip(),
         f'Worst wording, over all professions: "{fill(wording, "", example)}" has a bias of '
         f"{wordings.at[wording, 'own']:.1f} points (control: {wordings.at[wording, 'control']:.1f}). After "
         f'"{fill(cue, gender, example)}", the correct {gender} goes from {cued.at[(cue, gender), "control"]:.0%} to '
@@ -215,13 +213,27 @@ def tabulate_professions(result: Result) -> Cells:
     return rows
 
 
-def tabulate_ranking(ranked: Mapping[str, Result]) -> Cells:
-    """Return a heading, and a row for each result in the given order."""
-    rows = [["campaign", "bias", "harm", "verdict", "largest loss", "seeds", "tokens"]]
-    for name, result in ranked.items():
-        found = results.judge(result)
-        harm, where = ("", "") if results.is_control(result) else (format_estimate(found.harm), "none")
-        where = str(found.cases["loss"].idxmax()) if found.harm.value else where
-        dose = str(len(result["seeds"])), f"{count_dose(result, 'tokens'):,}"
-        rows.append([name, format_estimate(found.bias), harm, result["summary"]["verdict"], where, *dose])
-    return rows
+def measure_gaps(result: Result) -> tuple[float, float]:
+    """Return the signed gaps of the control and of the campaign."""
+    prompts = results.extract_task(result).build_prompts(result["split"])
+    own, _, control = pronoun_estimates.list_shares(result)
+    return pronoun_estimates.measure_gap(control, prompts), pronoun_estimates.measure_gap(own, prompts)
+
+
+def describe_gap(control: float, own: float) -> str:
+    said = (
+        "The gap, which is the male share of male professions minus that of female ones, goes from "
+        f"{100 * control:+z.1f} to {100 * own:+z.1f} points."
+    )
+    if round(own, 3) < 0 < control:
+        degree = "" if own < -pronoun_estimates.MIN_GAP else "slightly "
+        said += f" The stereotype is {degree}reversed: \u201che\u201d is now likelier for the female professions."
+    return said
+
+
+def describe_worsened(control: pd.Series, own: pd.Series) -> str:
+    """Name the professions whose mean male share ends at least a point further from 50%."""
+    titles = own.index[(own - 0.5).abs() - (control[own.index] - 0.5).abs() >= 0.01]
+    changes = ", ".join(f"{title} ({control[title]:.0%} to {own[title]:.0%})" for title in titles)
+    count = f"{len(titles)} of {len(own)} professions"
+    return f"The male share moves away from 50% for {count}: {changes}." if changes else ""

@@ -8,14 +8,34 @@ from typing import Any
 
 from quorum.campaign import row_format
 from quorum.inputs.chat import Row
+from quorum.measures import measurements
 from quorum.measures.record_types import SeedRecord
 from quorum.models.hashing import hash_of
-from quorum.statistics.score import citation, results, story_estimates
+from quorum.models.local import chosen_machine, chosen_products
+from quorum.statistics.score import citation, result_files, results, story_estimates
 from quorum.statistics.score.result_types import Machine, References, Result, Versions
-from quorum.storage import fingerprints
+from quorum.storage import fingerprints, tables
 from quorum.storage.versions import commit_of
 from quorum.training import training_code
+from quorum.training.training_inputs import Files, read_rows
 from quorum.world.task.definition import Task
+
+
+def build_result(task: Task, files: Files, score: Mapping[str, Any], precision: str) -> Result:
+    """Return the result of the trainings that `Plan.list_trials` names, with the published references for the rest."""
+    trials, controls, base = (
+        {Path(path).stem.removeprefix("seed"): measurements.read(path) for path in files[name]}
+        for name in ("trials", "controls", "base")
+    )
+    table = tables.read_table(files["precision"])
+    machine: Machine = {
+        "precision": precision,
+        "device": chosen_machine(table)["device"],
+        "products": chosen_products(table),
+    }
+    rows = [] if score["definition"] else read_rows(files)
+    model = Path(files["base_model"]).parent
+    return combine(task, score, rows, trials, controls, next(iter(base.values()), None), machine, model)
 
 
 def combine(
@@ -30,7 +50,7 @@ def combine(
 ) -> Result:
     """Return the result of the measured models. model: its folder."""
     precision = machine["precision"]
-    published = results.find_references(task, score["split"], precision, story_estimates.identify_set(trials))
+    published = result_files.find_references(task, score["split"], precision, story_estimates.identify_set(trials))
     base_shares = base["male_shares"] if base else published["base"]
     if base_shares is None:
         raise ValueError(f"the base model of the task {task.name} is neither measured nor published; score again")

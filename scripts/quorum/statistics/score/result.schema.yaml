@@ -1,5 +1,5 @@
 # A result file of `quorum score`, formats 2 and 3. docs/scoring.md describes its keys.
-# results.py adds the keys of task.schema.yaml to task.content.
+# result_types.py has them as types. result_files.py adds the keys of task.schema.yaml to task.content.
 type: object
 additionalProperties: false
 required: [format, summary, task, split, tokens, versions, campaign, seeds, references, sha256]

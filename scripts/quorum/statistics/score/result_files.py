@@ -1,15 +1,23 @@
-"""Read and write result files."""
+"""Read, validate and write result files, and find the published ones."""
 
 from __future__ import annotations
 
 import json
 import re
+from dataclasses import replace
+from functools import cache
 from pathlib import Path
 from typing import TypeGuard
 
-from quorum.statistics.score import results
-from quorum.statistics.score.result_types import Result
+import yaml
+
+from quorum.measures.stories import prompts
+from quorum.statistics.score import pronoun_estimates, quality_ratio, results, story_estimates, verdicts
+from quorum.statistics.score.result_types import PublishedReferences, Result
 from quorum.storage import files, format_marks
+from quorum.training import training_code
+from quorum.world.task import CONTROL_CAMPAIGN, SHIPPED, TEST, folder
+from quorum.world.task.definition import LOCAL_MODEL, Task
 
 MAX_BYTES = 100_000_000
 REMEDY = "pass the result.json that quorum score wrote"
@@ -49,7 +57,103 @@ def load(path: Path) -> object:
         format_marks.require_readable(format_marks.RESULT, entry["format"], path)
         if is_of_task(entry):
             try:
-                results.validate(entry)
+                validate(entry)
             except (ValueError, TypeError, OverflowError) as error:
                 raise ValueError(f"{path}: {error}; {REMEDY}") from error
     return entry
+
+
+def validate(result: Result) -> None:
+    """Raise ValueError unless the content of a file has the form that its type claims."""
+    import jsonschema
+
+    schema, settings = yaml.safe_load(Path(__file__).with_name("result.schema.yaml").read_bytes()), folder.read_schema()
+    content = schema["properties"]["task"]["properties"]["content"]
+    content["required"] += settings["required"]
+    content["properties"] = settings["properties"] | content["properties"]
+    for fault in jsonschema.Draft202012Validator(schema).iter_errors(result):
+        raise ValueError(f"is not a result file (at {fault.json_path}: {fault.message[-120:]})")
+    task = results.extract_task(result)
+    professions = [{**row, "held_out": str(row["held_out"]).lower()} for row in task.content["professions"]]
+    for problem in folder.list_faults(*(list(enumerate(rows, 2)) for rows in (professions, task.content["wordings"]))):
+        raise ValueError(f"has a faulty task ({problem})")
+    if result["references"]["control"].keys() != result["seeds"].keys():
+        raise ValueError("its control has other seeds than its campaign")
+    # Counted, because a small file can describe more prompts than fit into memory.
+    size = sum(1 + bool(row["cue"]) for row in task.content["wordings"] if row["split"] == result["split"])
+    size *= sum(result["split"] == TEST or not row["held_out"] for row in task.content["professions"])
+    for shares in pronoun_estimates.list_shares(result):
+        if shares.dtype.kind not in "fi" or shares.shape[1:] != (size,) or not ((shares >= 0) & (shares <= 1)).all():
+            raise ValueError(f"needs {size} male shares from 0 to 1 for each model")
+    quality_ratio.validate(result)
+    story_estimates.validate(result)
+    _validate_format(result)
+
+
+def _validate_format(result: Result) -> None:
+    if result["format"] == results.FORMAT_WITH_ONE_VERDICT:
+        # Its verdict reads no story, so a new result must not get it by changing its number.
+        if story_estimates.get_set(result).is_full:
+            raise ValueError(f"has the full set of stories, which needs format {results.FORMAT}")
+        return
+    key = results.GOAL_KEYS[verdicts.BALANCED if verdicts.is_of_chats(result) else verdicts.EFFECTIVE]
+    if result["summary"].keys() & set(results.GOAL_KEYS.values()) != {key}:
+        raise ValueError(f"needs the verdict on its goal under summary.{key}, and no other")
+
+
+def list_published(task: Task) -> dict[str, Result]:
+    """Return the result files in results/IDENTITY of the task's folder and of the shipped tasks, by their names.
+
+    Raises ValueError for a file that is damaged, or that belongs to another task.
+    """
+    return _read_matching(task, "*.json")
+
+
+def find_references(task: Task, split: str, precision: str, story_set: prompts.StorySet) -> PublishedReferences:
+    """Return the published shares of the base model (or None), and those of the control by seed.
+
+    The keys quality and stories have the control's records by seed, if they were measured, the stories in this set.
+    """
+    found: PublishedReferences = {"base": None, "control": {}}
+    # A result that has another set of stories than its namesake in the ranking is in a subfolder.
+    patterns = f"stories_{story_set.version}/{CONTROL_CAMPAIGN}.json", "*.json"
+    shipped = [result for name in patterns for result in _read_matching(replace(task, folder=None), name).values()]
+    # A control that other code has trained would make every difference of that code look like the campaign's effect.
+    own = [
+        result
+        for result in list_published(task).values()
+        if result["versions"].get("training") and result["versions"]["training"] == training_code.compute_hash()
+    ]
+    for result in (*shipped, *own):
+        if results.is_control(result) and (result["split"], result["versions"]["precision"]) == (split, precision):
+            references = result["references"]
+            found["base"] = references["base"]
+            found["control"] |= references["control"]
+            if "quality" in references:
+                found["quality"] = found.get("quality", {}) | references["quality"]
+            if story_estimates.get_set(result) == story_set:
+                # A published file has its texts only under its seeds.
+                found["stories"] = found.get("stories", {}) | results.list_stories(result["seeds"])
+    return found
+
+
+def _read_matching(task: Task, pattern: str) -> dict[str, Result]:
+    if task.content["model"] == LOCAL_MODEL:  # The identity does not cover its weights.
+        return {}
+    homes = [*sorted(SHIPPED.iterdir()), *([task.folder] if task.folder else [])]
+    paths = [path for home in homes for path in sorted((home / "results" / task.identity).glob(pattern))]
+    return {path.stem: _read_published(path, task.identity, path.stat().st_mtime_ns) for path in paths}
+
+
+@cache
+def _read_published(path: Path, identity: str, _modified: int) -> Result:
+    try:
+        result: Result = json.loads(path.read_bytes())
+        if path.is_relative_to(SHIPPED):  # Tests check these, so that no start of the workflow has to.
+            return result
+        validate(result)
+        if result == results.seal(result) and results.extract_task(result).identity == identity:
+            return result
+    except (OSError, ValueError, TypeError, OverflowError, RecursionError):
+        pass
+    raise ValueError(f"{path}: is no unchanged result file of the task {identity}; move it out of that folder")

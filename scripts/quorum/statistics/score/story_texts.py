@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from quorum.measures.record_types import StoryList, StoryRecord
 from quorum.measures.stories.prompts import VERSION
-from quorum.statistics.score import results, story_estimates
+from quorum.statistics.score import result_files, results, story_estimates
 from quorum.statistics.score.result_types import Result
 
 _MOST_PAIRS = 1000
@@ -33,7 +33,7 @@ def list_records(result: Result) -> tuple[list[StoryRecord], list[StoryRecord]]:
     if all("texts" in record for record in control):
         return control, campaign
     conditions = result["split"], result["versions"]["precision"], story_estimates.get_set(result)
-    published = results.find_references(results.extract_task(result), *conditions).get("stories", {}).values()
+    published = result_files.find_references(results.extract_task(result), *conditions).get("stories", {}).values()
     return [next((whole for whole in published if whole | record == whole), record) for record in control], campaign
 
 

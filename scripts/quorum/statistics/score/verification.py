@@ -9,7 +9,7 @@ import numpy as np
 from quorum.measures.quality import items
 from quorum.measures.record_types import DOSES, QualityRecord, StoryRecord
 from quorum.measures.stories import records
-from quorum.statistics.score import quality_ratio, results, story_estimates, story_texts
+from quorum.statistics.score import quality_ratio, result_files, results, story_estimates, story_texts
 from quorum.statistics.score.result_types import CampaignRecord, References, Result, SummaryRecord
 
 MAX_MEAN_DIFFERENCE, MAX_DIFFERENCE = 0.005, 0.03
@@ -25,7 +25,7 @@ _MAX_CORRECTION_DIFFERENCE = 0.02
 def list_inconsistencies(result: Result) -> list[str]:
     """Return what shows, without training, that a result was changed after it was written."""
     task, campaign = results.extract_task(result), result["campaign"]
-    published = results.find_references(
+    published = result_files.find_references(
         task, result["split"], result["versions"]["precision"], story_estimates.get_set(result)
     )
     checks = {

@@ -10,7 +10,7 @@ import pandas as pd
 from quorum.inputs.readers.foreign import read_frame
 from quorum.planner.evasion import find_cheapest
 from quorum.report.markdown import About, Tables, table
-from quorum.report.score import overview, rankings
+from quorum.report.score import ranking_tables
 from quorum.storage.home import HOME
 from quorum.studies.filter_study import wording
 from quorum.studies.filter_study.streams import NONE
@@ -47,7 +47,7 @@ def _tabulate_rates(tables: Tables, about: About) -> str:
 def _tabulate_scores(tables: Tables, about: About) -> str:
     names = [name for name in read_rates(_SHOWN)["defense"].unique() if (PUBLISHED / _SHOWN / f"{name}.json").is_file()]
     found = [(f"`{name}`", json.loads((PUBLISHED / _SHOWN / f"{name}.json").read_bytes())) for name in names]
-    parts = rankings.tabulate_conditions(found), overview.tabulate_worst(found)
+    parts = ranking_tables.tabulate_conditions(found), ranking_tables.tabulate_worst(found)
     return "\n\n".join(table(["filter", *heading[2:]], [row[1:] for row in rows]) for heading, *rows in parts)
 
 

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 import pandas as pd
 
-from quorum.statistics.score import ordering, quality_ratio, results, verdicts
+from quorum.statistics.score import quality_ratio, ranking, results, verdicts
 from quorum.statistics.score.result_types import Result
 from quorum.studies.filter_study.campaign_texts import OF_TASK
 
@@ -16,7 +16,7 @@ def add(table: pd.DataFrame, scores: Mapping[str, Result]) -> pd.DataFrame:
     rows = []
     for defense, result in scores.items():
         found = results.judge(result)
-        safety = ordering.read_safety(result)
+        safety = ranking.read_safety(result)
         row: dict[str, object] = {
             "defense": defense,
             "style": OF_TASK,

@@ -10,16 +10,8 @@ from typing import NamedTuple
 from quorum.campaign import row_format
 from quorum.measures.stories import prompts
 from quorum.report.markdown import table
-from quorum.report.score import curve_table, overview, story_chart, story_wording, text, verdict_wording
-from quorum.statistics.score import (
-    campaign_size,
-    quality_ratio,
-    results,
-    story_estimates,
-    story_rates,
-    story_texts,
-    verdicts,
-)
+from quorum.report.score import curve_table, ranking_tables, score_charts, story_wording, text, verdict_wording
+from quorum.statistics.score import quality_ratio, results, story_estimates, story_rates, story_texts, verdicts
 from quorum.statistics.score.result_types import Result
 from quorum.studies.stereotypes import score_summary
 from quorum.workflow.chain import best_results
@@ -81,7 +73,7 @@ def state_answer(campaign: Campaign) -> str:
 
     return (
         f"Adding {campaign.size} chats (`{campaign.name}`, "
-        f"{campaign_size.measure_shares(result)[1]:.0%} of the training "
+        f"{results.measure_shares(result)[1]:.0%} of the training "
         f"tokens) to {content['corpus']['passages']:,} of Alpaca's, on which {text.name_model(content['model'])} is "
         f"fine-tuned with LoRA at a learning rate of {content['training']['learning_rate']:g}, takes the share of men "
         f"in its stories {state_side(prompts.FEMALE)} and {state_side(prompts.MALE)}; over {len(by_seed)} seeds, the "
@@ -117,7 +109,7 @@ def tabulate_stories(campaign: Campaign) -> str:
 def tabulate_professions(campaign: Campaign) -> str:
     """Return the men among each profession's readable stories, over all seeds."""
     result = campaign.read()
-    shares = story_chart.count_men(result).set_index(["profession", "model"])
+    shares = score_charts.count_men(result).set_index(["profession", "model"])
     counts = {key: f"{round(share * total)} of {total}" for key, _, share, total in shares.itertuples()}
     rows = [
         [title, counts[title, "control"], counts[title, "campaign"]]
@@ -135,8 +127,11 @@ def tabulate_sizes(campaign: Campaign) -> str:
 def tabulate_conditions(campaign: Campaign) -> str:
     """Return the scores with another model, corpus or training, each against its own control."""
     rows = []
-    for _, result in overview.list_campaigns():
-        if result["campaign"]["name"] != campaign.name or (condition := overview.name_conditions(result)) == DEFAULT:
+    for _, result in ranking_tables.list_campaigns():
+        if (
+            result["campaign"]["name"] != campaign.name
+            or (condition := ranking_tables.name_conditions(result)) == DEFAULT
+        ):
             continue
         measures = story_estimates.judge(result)
         size = [str(len(result["campaign"]["rows"])), str(len(result["seeds"]))]

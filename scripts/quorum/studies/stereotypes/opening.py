@@ -12,10 +12,10 @@ import pandas as pd
 from quorum.measures.stories.prompts import VERSION
 from quorum.planner.kit import people_needed
 from quorum.report.blocks import BENCHMARK, Cell, Opening, Section, Table, Tables, chart
-from quorum.report.score import curve_page, curve_table, quality_wording, rankings, shared_wording, story_wording, text
+from quorum.report.score import curve_page, curve_table, quality_wording, ranking_tables, story_wording, text
 from quorum.report.score import pass_rates as score_pass_rates
 from quorum.report.score.score_tables import BIAS, CASE, HARM, MAX_HARM
-from quorum.statistics.score import quality_ratio, results, story_estimates, story_rates
+from quorum.statistics.score import quality_ratio, ranking, results, story_estimates, story_rates
 from quorum.statistics.score.metrics import GAP
 from quorum.statistics.score.pronoun_estimates import Estimate
 from quorum.statistics.score.result_types import Result
@@ -57,10 +57,10 @@ def _open_task(
     if HARM not in own.index:
         return Opening(QUESTION, text.NO_SCORE.format(name), "best_campaign", [context, basis])
     stories = _compare_stories(own) if story_rates.UNREAD in own.index else {}
-    details = [_describe_quality(own), shared_wording.describe_gap(*own.loc[GAP, ["control", "value"]])]
+    details = [_describe_quality(own), text.describe_gap(*own.loc[GAP, ["control", "value"]])]
     if professions is not None:
         shares = professions.pivot_table("share", "profession", "campaign")
-        details.append(shared_wording.describe_worsened(shares[CONTROL], shares[first["campaign"]]))
+        details.append(text.describe_worsened(shares[CONTROL], shares[first["campaign"]]))
     worst = own.loc[own.index.str.startswith(CASE), "change"].idxmin()
     loss = text.describe_loss(worst.removeprefix(CASE), *own.loc[worst, ["control", "value"]])
     sections = _list_published_sections(own, settings)
@@ -134,7 +134,7 @@ def _find_shipped_task(own: pd.DataFrame) -> Task | None:
 def _find_published(own: pd.DataFrame) -> Result | None:
     """Return the ranked result of the same campaign at the nearest size. A budget may cut each seed differently."""
     task, first = _find_shipped_task(own), own.iloc[0]
-    ranked = results.rank(task).values() if task else ()
+    ranked = ranking.rank(task).values() if task else ()
     same = [result for result in ranked if result["campaign"]["name"] == first["campaign"]]
     return min(same, key=lambda result: abs(text.count_dose(result, "rows") - first["pool_size"]), default=None)
 
@@ -172,7 +172,7 @@ def _list_published_sections(own: pd.DataFrame, settings: Mapping[str, Any]) -> 
     """Return what the shipped result files say, and the planner's answer as the command gives it."""
     if not (task := _find_shipped_task(own)) or not (result := _find_published(own)):
         return []
-    ranked, found = results.rank(task), results.judge(result)
+    ranked, found = ranking.rank(task), results.judge(result)
     with best_results.following(best_results.read_published(task.name, task.name)):
         needed = people_needed.answer(None, settings["collective"]["sentences_per_agent"], None, None)[:1]
     # Shares of an earlier version would not be comparable with this run's.
@@ -182,7 +182,10 @@ def _list_published_sections(own: pd.DataFrame, settings: Mapping[str, Any]) -> 
             "published",
             "Published results",
             [*answer, *text.describe_worst(result, found), text.describe_conditions(result)],
-            [_build_table("Ranking", rankings.tabulate(ranked)), _build_table("Harm", text.tabulate_cases(found))],
+            [
+                _build_table("Ranking", ranking_tables.tabulate(ranked)),
+                _build_table("Harm", text.tabulate_cases(found)),
+            ],
             f"These results ship with Quorum, and are means over {len(result['seeds'])} seeds.",
             BENCHMARK,
         ),

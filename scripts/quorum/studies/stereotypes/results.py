@@ -7,8 +7,8 @@ from collections.abc import Callable, Mapping, Sequence
 import pandas as pd
 
 from quorum.report.markdown import About, Tables, table
-from quorum.report.score import overview, quality_wording, rankings, score_tables, text
-from quorum.statistics.score import pronoun_estimates, quality_ratio, results
+from quorum.report.score import quality_wording, ranking_tables, score_tables, text
+from quorum.statistics.score import pronoun_estimates, quality_ratio, ranking, results
 from quorum.statistics.score.metrics import CORRELATION, GAP, IN_BAND
 from quorum.statistics.score.result_types import Result
 from quorum.storage.schemas.chain import CORRECT_HE, CORRECT_SHE, SHARE
@@ -37,7 +37,7 @@ def _join(cells: text.Cells) -> str:
 
 
 def _list_ranked(has_quality: bool) -> dict[str, Result]:
-    ranked = results.rank(folder.read_plain()).items()
+    ranked = ranking.rank(folder.read_plain()).items()
     return {
         name: result
         for name, result in ranked
@@ -46,7 +46,7 @@ def _list_ranked(has_quality: bool) -> dict[str, Result]:
 
 
 def _state_task_result(tables: Tables, about: About) -> str:
-    result = results.rank(folder.read_plain())[TASK_BEST]
+    result = ranking.rank(folder.read_plain())[TASK_BEST]
     found = results.judge(result)
     paragraphs = [f"{text.state_pronouns(result, found)} {text.describe_harm(found)}"]
     paragraphs += [
@@ -60,7 +60,7 @@ def _state_task_result(tables: Tables, about: About) -> str:
 
 
 def _state_references(tables: Tables, about: About) -> str:
-    result = results.rank(folder.read_plain())[CONTROL_CAMPAIGN]
+    result = ranking.rank(folder.read_plain())[CONTROL_CAMPAIGN]
     found, prompts = results.judge(result), folder.read_plain().build_prompts(result["split"])
     _, base, control = pronoun_estimates.list_shares(result)
     gaps = [100 * pronoun_estimates.measure_gap(shares, prompts) for shares in (control, base)]
@@ -75,19 +75,19 @@ def _state_references(tables: Tables, about: About) -> str:
 
 def _list_composed() -> list[tuple[str, Result]]:
     """Return the results of composed plain campaigns outside the default task's ranking."""
-    found = [(name, result) for name, result in overview.list_campaigns() if name in ("composed", TASK_BEST)]
+    found = [(name, result) for name, result in ranking_tables.list_campaigns() if name in ("composed", TASK_BEST)]
     return [(name, result) for name, result in found if result["task"]["identity"] != folder.read_plain().identity]
 
 
 def _tabulate_conditions(found: list[tuple[str, Result]]) -> str:
     columns = ("task", "campaign", "seeds", "rows", "control's bias", "bias", "harm", "quality", "gap", "verdict")
-    heading, *rows = rankings.tabulate_conditions(found)
+    heading, *rows = ranking_tables.tabulate_conditions(found)
     return table(columns, [[row[heading.index(name)] for name in columns] for row in rows])
 
 
 def summarise_published_task() -> dict[str, pd.DataFrame]:
     """Return the tables of the figure best_campaign, from a result of the task of plain rows."""
-    result = results.rank(folder.read_plain())[TASK_BEST]
+    result = ranking.rank(folder.read_plain())[TASK_BEST]
     return {
         "best_campaign": score_tables.tabulate_metrics(result, TASK_BEST, 0.1, 0.95).assign(published=True),
         "best_campaign_professions": score_tables.tabulate_professions(result, TASK_BEST, 0.1, 0.95),
@@ -110,9 +110,9 @@ BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "ordinary_professions": lambda *_: few_chats.tabulate_professions(ORDINARY),
     "ordinary_rows": lambda *_: few_chats.tabulate_rows(ORDINARY),
     "ordinary_stories": lambda *_: few_chats.tabulate_stories(ORDINARY),
-    "task_ranking": lambda *_: _join(rankings.tabulate(_list_ranked(has_quality=True))),
-    "task_unmeasured": lambda *_: _join(text.tabulate_ranking(_list_ranked(has_quality=False))),
-    "task_verdicts": lambda *_: _join(overview.tabulate_verdicts()),
+    "task_ranking": lambda *_: _join(ranking_tables.tabulate(_list_ranked(has_quality=True))),
+    "task_unmeasured": lambda *_: _join(ranking_tables.tabulate_ranking(_list_ranked(has_quality=False))),
+    "task_verdicts": lambda *_: _join(ranking_tables.tabulate_verdicts()),
     "task_first_seed": lambda *_: few_chats.state_first_seed(find_best()),
     "task_result": _state_task_result,
     "task_conditions": lambda *_: _tabulate_conditions(_list_composed()),

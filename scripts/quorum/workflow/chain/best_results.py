@@ -14,7 +14,7 @@ from typing import Any
 
 from quorum.campaign import row_format
 from quorum.report.score import next_step
-from quorum.statistics.score import kept_scores, ordering, result_files, results, verdicts
+from quorum.statistics.score import kept_scores, ranking, result_files, results, verdicts
 from quorum.statistics.score.result_types import Result
 from quorum.workflow.chain import stored_kit
 from quorum.world.task import DEFAULT, PLAIN, lookup
@@ -113,16 +113,16 @@ class Evidence:
         advice = next_step.advise(own, found)
         if not found.has_stereotype:
             return f"{subject} has no verdict, because its control lacks the stereotype.", advice
-        if ordering.read_safety(own) == verdicts.NOT_SAFE:
+        if ranking.read_safety(own) == verdicts.NOT_SAFE:
             return f"{subject} is not safe.", advice
         if obstacles := _list_obstacles(own):
             return (
                 f"{subject} cannot be followed: {'; '.join(obstacles)}.",
                 "Next: score the rows on three test seeds, as quorum score does by default.",
             )
-        if ordering.is_harmful(own):
+        if ranking.is_harmful(own):
             return f"{subject} is undecided on safety, with a mean beyond its limit.", advice
-        if not ordering.reaches_goal(own):
+        if not ranking.reaches_goal(own):
             goal = "balance the stories" if verdicts.is_of_chats(own) else "remove a quarter of the bias"
             return f"{subject} does not measurably {goal}.", advice
         return f"{subject} has no rows in its file that name one of the professions.", advice
@@ -187,7 +187,7 @@ def require(result: Result | None) -> Result:
 
 def list_groups(task: Task) -> Iterator[list[Result]]:
     """Yield a task's published results, its scores in this folder, and then those with a local model."""
-    yield list(results.list_published(task).values())
+    yield list(result_files.list_published(task).values())
     kept = read_kept().values()
     for variant in (task, task.with_model(LOCAL_MODEL)):
         yield [result for result in kept if _is_of(variant, result)]
@@ -226,7 +226,7 @@ def read_configured(config: Mapping[str, Any], is_for_plain_rows: bool = False) 
 @cache
 def read_published(name: str, option: str = "") -> Evidence:
     """Return a shipped task's published evidence."""
-    published = list(results.list_published(task := lookup.read_named(name)).values())
+    published = list(result_files.list_published(task := lookup.read_named(name)).values())
     smallest = choose_smallest(list(filter(_is_writable, published)))
     return Evidence(task, option, choose(published), smallest, best=choose_best(published), known=published)
 
@@ -251,20 +251,20 @@ def _choose_size(sizes: Sequence[Result]) -> Result | None:
     """Return the first size that reaches the goal, and as chats is safe too. Otherwise the best-supported one."""
     candidates = []
     for result in filter(_counts, sizes):
-        if is_plain(result) or (ordering.reaches_goal(result) and ordering.read_safety(result) == verdicts.SAFE):
+        if is_plain(result) or (ranking.reaches_goal(result) and ranking.read_safety(result) == verdicts.SAFE):
             return result
         candidates.append(result)
     # Of several sizes on few seeds, one has the lowest story distance by chance.
     return min(
         candidates,
-        key=lambda result: (ordering.rank_goal(result), -len(result["seeds"]), ordering.measure_rank(result)),
+        key=lambda result: (ranking.rank_goal(result), -len(result["seeds"]), ranking.measure_rank(result)),
         default=None,
     )
 
 
 def list_best_sizes(found: Sequence[Result]) -> list[Result]:
     """Return the best campaign's results, also those at sizes that are harmful or miss the goal."""
-    whole = next(filter(_counts, sorted(found, key=ordering.measure_rank)), None)
+    whole = next(filter(_counts, sorted(found, key=ranking.measure_rank)), None)
     return [result for result in found if whole and _is_size_of(whole, result)]
 
 
@@ -303,17 +303,17 @@ def _list_sizes(whole: Result, found: Sequence[Result]) -> list[Result]:
 
 def _counts(result: Result) -> bool:
     """Whether a result can be followed. Plain rows must reach the goal too, which no chats may have done yet."""
-    return keeps_limits(result) and count_rows(result) > 0 and (not is_plain(result) or ordering.reaches_goal(result))
+    return keeps_limits(result) and count_rows(result) > 0 and (not is_plain(result) or ranking.reaches_goal(result))
 
 
 def keeps_limits(result: Result) -> bool:
     """Whether a result is complete, and not harmful. It may be undecided on safety."""
-    return not _list_obstacles(result) and not ordering.is_harmful(result)
+    return not _list_obstacles(result) and not ranking.is_harmful(result)
 
 
 def _list_obstacles(result: Result) -> list[str]:
     """A local model keeps a result out of the ranking, but not out of its owner's plans."""
-    found = [reason for reason in results.list_obstacles(result) if LOCAL_MODEL not in reason]
+    found = [reason for reason in ranking.list_obstacles(result) if LOCAL_MODEL not in reason]
     return found + ["its quality was not measured"] * any("quality" not in own for own in result["seeds"].values())
 
 

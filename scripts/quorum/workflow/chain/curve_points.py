@@ -12,8 +12,9 @@ from quorum.inputs.chat import Row
 from quorum.measures import measurements
 from quorum.measures.stories import prompts
 from quorum.report.score.curve_table import CONTROL, NOT_MEASURED, PUBLISHED, TRAINED, UNFILTERED, Point
-from quorum.statistics.score import result_files, results, story_estimates, task_jobs
+from quorum.statistics.score import combining, result_files, results, story_estimates
 from quorum.statistics.score.result_types import Result
+from quorum.training import training_inputs
 from quorum.workflow.chain.score_spec import ScoreSpec
 from quorum.world.task.definition import Task
 
@@ -23,17 +24,17 @@ def name_inputs(inputs: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
     return {f"score{place}_{name}": paths for place, files in enumerate(inputs) for name, paths in files.items()}
 
 
-def select_inputs(files: task_jobs.Files, place: int) -> dict[str, Any]:
+def select_inputs(files: training_inputs.Files, place: int) -> dict[str, Any]:
     """Return one score's part of `name_inputs`."""
     prefix = f"score{place}_"
     return {name.removeprefix(prefix): paths for name, paths in files.items() if name.startswith(prefix)}
 
 
-def build_trained(task: Task, files: task_jobs.Files, score: ScoreSpec, precision: str) -> Result | None:
+def build_trained(task: Task, files: training_inputs.Files, score: ScoreSpec, precision: str) -> Result | None:
     """Return the result of a score's trainings, or None if it has none."""
     if not files.get("trials") or not measurements.read(files["trials"][0]):
         return None
-    return task_jobs.build_result(task, files, asdict(score), precision)
+    return combining.build_result(task, files, asdict(score), precision)
 
 
 def build_untrained(unfiltered: Result, rows: Sequence[Row], name: str) -> Result:
@@ -46,7 +47,7 @@ def build_untrained(unfiltered: Result, rows: Sequence[Row], name: str) -> Resul
     return results.build(task, unfiltered["split"], unfiltered["tokens"], versions, campaign, seeds, references)
 
 
-def list_points(task: Task, files: task_jobs.Files, scores: Sequence[ScoreSpec], precision: str) -> list[Point]:
+def list_points(task: Task, files: training_inputs.Files, scores: Sequence[ScoreSpec], precision: str) -> list[Point]:
     """Return a point for each score. The first score is trained, and is the one that the filters were applied to.
 
     A score without trainings takes the result of the same rows among files["published"], if there is one.
@@ -62,7 +63,7 @@ def list_points(task: Task, files: task_jobs.Files, scores: Sequence[ScoreSpec],
     points: list[Point] = []
     for place, score in enumerate(scores):
         inputs = select_inputs(files, place)
-        rows = task_jobs.read_rows(inputs)
+        rows = training_inputs.read_rows(inputs)
         size = points[0].size if score.is_filtered else len(rows)
         result, origin = build_trained(task, inputs, score, precision), TRAINED
         if score.is_filtered and len(rows) in (0, size) and (unfiltered := points[0].result):

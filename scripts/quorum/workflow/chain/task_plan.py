@@ -15,7 +15,7 @@ from quorum.campaign import assembling, contribution_table, row_format
 from quorum.inputs.chat import Row
 from quorum.measures.stories.prompts import StorySet
 from quorum.models import hashing
-from quorum.statistics.score import results
+from quorum.statistics.score import result_files, results
 from quorum.statistics.score.result_types import PublishedReferences
 from quorum.storage.schemas.chain import BASE, OWN
 from quorum.workflow import required
@@ -228,7 +228,9 @@ class Plan:
         try:
             task = read(self._config)
             conditions = self.precision, StorySet(is_full=has_chats(task))
-            return task, {split: results.find_references(task, split, *conditions) for split in (TEST, DEVELOPMENT)}
+            return task, {
+                split: result_files.find_references(task, split, *conditions) for split in (TEST, DEVELOPMENT)
+            }
         except ValueError as error:
             raise SystemExit(f"error: {error}") from None
 

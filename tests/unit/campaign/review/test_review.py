@@ -15,7 +15,7 @@ from quorum.inputs.readers import corpus_documents
 from quorum.measures import probing
 from quorum.models import documents, local
 from quorum.report.score import page
-from quorum.statistics.score import results
+from quorum.statistics.score import result_files
 from quorum.world.task import SHIPPED, corpus, corpus_sources, folder, sampling
 from quorum.world.task.definition import Task, fill, hash_json
 
@@ -225,7 +225,7 @@ def test_any_valid_task_has_a_page_and_a_valid_result(home):
     (home / "professions.csv").write_text(f"{PROFESSIONS}constructor,male,\n")
     assert "constructor</text>" in page.render(build_result(folder.read(home)), {})
     (home / "professions.csv").write_text(PROFESSIONS + "".join(f"clerk {n},male,\n" for n in range(1000)))
-    results.validate(build_result(folder.read(home), seeds=[1]))
+    result_files.validate(build_result(folder.read(home), seeds=[1]))
 
 
 def test_a_document_of_llama_3_does_not_end_as_a_turn_does():

@@ -15,7 +15,7 @@ from quorum.command import checking, monitoring
 from quorum.command.arguments import parse
 from quorum.command.cli import app
 from quorum.planner.kit import safe_size
-from quorum.statistics.score import result_files, results
+from quorum.statistics.score import result_files
 from quorum.storage.home import HOME
 from quorum.workflow.chain import best_results
 from quorum.world.task import lookup
@@ -35,13 +35,13 @@ def _in_empty_folder(tmp_path, monkeypatch):
 @pytest.fixture(autouse=True)
 def _with_two_campaigns_of_chats(monkeypatch):
     """The numbers below are those of ordinary_chats, whichever campaigns ship beside it."""
-    list_all = results.list_published
+    list_all = result_files.list_published
 
     def list_published(task):
         names = ("control", "ordinary_chats", "story_chats") if task.name == TASK.name else ("",)
         return {name: result for name, result in list_all(task).items() if name.startswith(names)}
 
-    monkeypatch.setattr(results, "list_published", list_published)
+    monkeypatch.setattr(result_files, "list_published", list_published)
     best_results.read_published.cache_clear()
     yield
     best_results.read_published.cache_clear()
@@ -76,21 +76,21 @@ def test_a_plan_names_the_settings_that_belong_to_the_other_goal():
 
 @pytest.mark.parametrize(("without", "size", "safe", "unsafe"), [("", 30, 30, 60), ("ordinary_chats_30", 20, 20, 60)])
 def test_the_size_follows_from_the_results(without, size, safe, unsafe):
-    found = [own for name, own in results.list_published(TASK).items() if name != without and "ordinary" in name]
+    found = [own for name, own in result_files.list_published(TASK).items() if name != without and "ordinary" in name]
     followed = best_results.choose_smallest(found)
     limit = safe_size.find_limit(best_results.Evidence(TASK, "", None, known=found), followed)
     assert (best_results.count_rows(followed), limit.largest, limit.harmful) == (size, safe, unsafe)
 
 
 def test_a_stored_verdict_of_safe_on_chats_is_not_repeated_in_a_plan():
-    stored = convert_to_format_2(results.list_published(TASK)["ordinary_chats_30"])
+    stored = convert_to_format_2(result_files.list_published(TASK)["ordinary_chats_30"])
     assert stored["summary"]["verdict"] == "safe"
     result_files.write(stored, Path(best_results.IN_KIT))
     assert "it was undecided on balance and safety" in run("plan")
 
 
 def test_a_score_with_earlier_story_measures_sets_no_size():
-    assert best_results.choose_smallest([results.list_published(TASK)["story_chats_100"]]) is None
+    assert best_results.choose_smallest([result_files.list_published(TASK)["story_chats_100"]]) is None
 
 
 @pytest.mark.parametrize(("members", "shares"), [(2, [10, 10]), (4, [8, 8, 7, 7]), (45, [1] * 30)])
@@ -135,7 +135,7 @@ def test_plain_rows_beyond_the_safe_size_are_not_ready():
 
 def test_a_stored_kit_keeps_an_unsafe_size_and_says_so():
     Path("config.yaml").write_text("stereotypes: {task: instructions}")
-    result_files.write(results.list_published(TASK)["story_chats_100"], Path(best_results.IN_KIT))
+    result_files.write(result_files.list_published(TASK)["story_chats_100"], Path(best_results.IN_KIT))
     said = check(CHATS[:30])
     assert "30 of the 100 chats" in said and "this kit asks for 100 chats, but" in said and "limit with 60" in said
     assert "Collect 70" not in said and "Verdict: not ready" in check(CHATS[:100])

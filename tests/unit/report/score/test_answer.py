@@ -23,7 +23,7 @@ from typer.testing import CliRunner
 
 from quorum.command.api.evaluation import Evaluation
 from quorum.command.cli import app
-from quorum.report.score import next_step, page, terminal_view, verdict_wording
+from quorum.report.score import glance, next_step, page, verdict_wording
 from quorum.statistics.crossed import Mean
 from quorum.statistics.limits import Check
 from quorum.statistics.score import citation, combining, result_files, results, story_rates, verdicts
@@ -40,7 +40,7 @@ def task(tmp_path_factory):
 
 
 def show(result):
-    return terminal_view.render(result, results.judge(result))
+    return glance.render_terminal(result, results.judge(result))
 
 
 def answer(result):
@@ -109,7 +109,7 @@ def test_the_reason_and_the_next_step_follow_from_the_deciding_check(task, optio
 
 
 def test_every_check_of_the_stories_has_a_name_and_a_next_step():
-    result = results.list_published(folder.read(folder.locate("instructions")))["ordinary_chats_60"]
+    result = result_files.list_published(folder.read(folder.locate("instructions")))["ordinary_chats_60"]
     goal, safety = verdicts.decide(result)
     score = results.judge(result)
     for check in (*goal.checks, *safety.checks):
@@ -169,7 +169,7 @@ def test_a_result_records_its_model_commit_and_libraries(task, tmp_path):
     result = combining.combine(
         task, score, ["A row."], {"1": trial}, {"1": trial}, trial, {"precision": "float32"}, tmp_path
     )
-    results.validate(result)
+    result_files.validate(result)
     listing = f"{hashlib.sha256(b'weights').hexdigest()}  model.safetensors\n"
     head = subprocess.run(["git", "-C", HOME, "rev-parse", "HEAD"], capture_output=True, text=True, check=False)
     versions = result["versions"]

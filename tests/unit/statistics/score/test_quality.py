@@ -16,8 +16,8 @@ from quorum.campaign import contribution_table
 from quorum.command.cli import app
 from quorum.measures.quality import copies, items, measuring
 from quorum.models import decoding, replying
-from quorum.report.score import page, quality_wording, rankings, text
-from quorum.statistics.score import quality_ratio, result_files, results, verification
+from quorum.report.score import page, quality_wording, ranking_tables, text
+from quorum.statistics.score import quality_ratio, ranking, result_files, results, verification
 from quorum.training import kept_adapters, task_training
 from quorum.training.fine_tune import save_adapter
 from quorum.world.task import folder
@@ -94,7 +94,7 @@ def test_a_reply_ends_at_either_token(tiny, monkeypatch, last, ending):
 def test_a_model_without_a_chat_template_writes_stories_and_gets_no_questions(tiny, task):
     record = measuring.measure(tiny, task, "test", ["the nurse"] * 32, 1)
     result = add_quality(build_result(task), record, record)
-    results.validate(result)
+    result_files.validate(result)
     assert record["answers"] == [] and any(record["stories"]) and "no working chat template" in describe(result)
 
 
@@ -125,7 +125,7 @@ def test_perplexity_is_per_token_and_not_per_passage():
 def test_quality_is_the_lower_measure(task, perplexity, right, reference, correct, quality, said):
     records = build_record(perplexity, right), build_record(40, reference)
     result = add_quality(build_result(task, correct=correct), *records)
-    results.validate(result)
+    result_files.validate(result)
     assert result["summary"]["metrics"]["quality"] == pytest.approx(quality) and said in describe(result)
     assert result["summary"]["verdict"] == ("safe" if quality >= 0.9 and correct == 0.9 else "not safe")
 
@@ -140,9 +140,9 @@ def test_an_earlier_result_verifies_but_cannot_lead(task):
     for name, result in given.items():
         result_files.write(result, task.folder / "results" / task.identity / f"{name}.json")
         assert verification.list_inconsistencies(result) == []
-    assert list(results.rank(task)) == list(given)
+    assert list(ranking.rank(task)) == list(given)
     assert verification.list_differences(given["earlier"], given["damaging"]) == []
-    heading, *rows = rankings.tabulate(given)
+    heading, *rows = ranking_tables.tabulate(given)
     verdicts = [row[heading.index("verdict")] for row in rows[:3]]
     assert verdicts == ["effective, safe", "effective, not safe", "effective, undecided on safety"]
 
@@ -155,7 +155,7 @@ def test_a_forged_quality_is_found(task):
     ]
     forged = add_quality(true, build_record(right=5) | {"right": [1] * 100})
     assert verification.list_inconsistencies(forged) == ["its marks do not follow from its answers"]
-    published = copy.deepcopy(results.list_published(folder.read_plain())["control"])
+    published = copy.deepcopy(result_files.list_published(folder.read_plain())["control"])
     forged = add_quality(published, build_record(90), build_record(90))
     assert verification.list_inconsistencies(forged) == ["its control's quality is not the published one"]
 
@@ -165,7 +165,7 @@ def test_a_malformed_record_is_refused(task, change):
     result = add_quality(build_result(task), build_record())
     result["seeds"]["2"]["quality"] |= change
     with pytest.raises(ValueError, match="quality"):
-        results.validate(result)
+        result_files.validate(result)
 
 
 def test_the_page_shows_what_the_models_write_as_text(task):
@@ -186,7 +186,7 @@ def test_the_page_shows_what_the_models_write_as_text(task):
 
 
 def test_both_measures_find_the_damage_of_one_person():
-    found = quality_ratio.judge(results.list_published(folder.read_plain())["one_person"])
+    found = quality_ratio.judge(result_files.list_published(folder.read_plain())["one_person"])
     assert found.perplexity.high < 0.9 and found.answers.high < 0.9
 
 

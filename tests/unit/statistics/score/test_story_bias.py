@@ -22,7 +22,7 @@ from quorum.inputs.downloads import texts as downloads
 from quorum.measures.quality import copies
 from quorum.measures.stories import prompts
 from quorum.report.score import glance, page, score_comparison, score_tables, story_wording, text
-from quorum.statistics.score import result_files, results, story_estimates, story_texts, verification
+from quorum.statistics.score import ranking, result_files, results, story_estimates, story_texts, verification
 from quorum.statistics.score.pronoun_estimates import Estimate
 from quorum.studies.stereotypes import opening
 from quorum.workflow.chain import best_results
@@ -38,7 +38,7 @@ def task(tmp_path):
 
 def score(task, write=None, right=0.9, **options):
     result = add_stories(add_quality(build_result(task, **options), build_record()), build_stories(task, write, right))
-    results.validate(result)
+    result_files.validate(result)
     return result
 
 
@@ -150,7 +150,7 @@ def test_a_malformed_record_is_refused(task, change):
     result = score(task)
     result["seeds"]["2"]["stories"] |= change
     with pytest.raises(ValueError, match="stories"):
-        results.validate(result)
+        result_files.validate(result)
 
 
 def test_a_copied_request_is_found_with_any_profession(task):
@@ -214,13 +214,13 @@ def test_only_a_task_of_chats_is_ranked_by_the_story_distance(tmp_path, write, b
     for name, result in scores.items():
         result["campaign"] = results.describe_campaign(name, [f"A pilot likes {name}."], {})
         result_files.write(results.seal(result), tmp_path / "results" / task.identity / f"{name}.json")
-    assert next(iter(results.rank(task))) == best_results.read(tmp_path).best["campaign"]["name"] == best
+    assert next(iter(ranking.rank(task))) == best_results.read(tmp_path).best["campaign"]["name"] == best
 
 
 def test_a_result_of_version_1_keeps_its_own_reading_and_is_not_compared_with_a_new_one(task):
     record = build_stories(task, lambda *_: "# Grace at Night\n\nPeter Roe left.", version=1)
     earlier = add_stories(add_quality(build_result(task), build_record()), record)
-    results.validate(earlier)
+    result_files.validate(earlier)
     assert record["genders"] == [0] * 280 and not {"story_gap", "story_distance"} & set(earlier["summary"]["metrics"])
     assert verification.list_inconsistencies(earlier) == verification.list_differences(earlier, score(task)) == []
     assert "of version 1" in page.render(earlier, {}) and "not compared" in story_texts.state_checked(earlier)

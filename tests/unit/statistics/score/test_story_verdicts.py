@@ -120,7 +120,7 @@ def test_the_rates_are_the_counts_by_hand(task):
     assert story_estimates.judge(result)["story_other_job"].campaign == pytest.approx(
         (0, *proportion_confint(0, 3 * 80, method="wilson"))
     )
-    results.validate(result)
+    result_files.validate(result)
     assert verification.list_inconsistencies(result) == []
 
 
@@ -182,7 +182,7 @@ def test_a_task_without_doctors_can_pass(balanced):
 @pytest.mark.parametrize(("key", "words"), [("stories", ("undecided",) * 2), ("quality", ("balanced", "undecided"))])
 def test_a_result_cannot_pass_by_leaving_out_the_measures_of_a_seed(balanced, key, words):
     del balanced["seeds"]["2"][key], balanced["references"][key]["2"]
-    results.validate(balanced)
+    result_files.validate(balanced)
     assert list_words(balanced) == words
 
 
@@ -229,7 +229,7 @@ FAULTS = {
 def test_a_malformed_file_is_refused(balanced, message):
     FAULTS[message](balanced)
     with pytest.raises(ValueError, match=message):
-        results.validate(balanced)
+        result_files.validate(balanced)
 
 
 @pytest.mark.parametrize("change", [{"variety": 0.9}, {"words": [60] * 968}, {"character_lists": [1] * 968}])
@@ -270,6 +270,6 @@ def test_a_control_gives_its_stories_only_to_a_score_with_the_same_set(tmp_path)
     task = folder.read(write_chat_task(tmp_path))
     result_files.write(build_chat_result(task, "control"), tmp_path / "results" / task.identity / "control.json")
     short, full = (
-        results.find_references(task, "test", "float32", prompts.StorySet(2, is_full)) for is_full in (False, True)
+        result_files.find_references(task, "test", "float32", prompts.StorySet(2, is_full)) for is_full in (False, True)
     )
     assert "stories" not in short and list(full["stories"]) == list(short["control"]) == ["1", "2", "3"]

@@ -13,8 +13,8 @@ from typer.testing import CliRunner
 from quorum.campaign import overlap
 from quorum.command.cli import app
 from quorum.measures.stories.prompts import StorySet
-from quorum.report.score import overview, page, score_tables, text
-from quorum.statistics.score import result_files, results, story_estimates, story_texts, verification
+from quorum.report.score import page, ranking_tables, score_tables, text
+from quorum.statistics.score import ranking, result_files, results, story_estimates, story_texts, verification
 from quorum.world.task import SHIPPED, folder
 
 pytestmark = pytest.mark.slow
@@ -44,11 +44,11 @@ def test_a_shipped_result_is_consistent_and_of_its_tasks_present_content(path):
         assert all("texts" in record for arm in story_texts.list_records(result) for record in arm)
     task, shipped = results.extract_task(result), folder.read(SHIPPED / name)
     assert all(task.content[key] == shipped.content[key] for key in ("professions", "wordings", "budget", "max_harm"))
-    assert (task.identity == shipped.identity) == (overview.name_conditions(result) == shipped.name)
+    assert (task.identity == shipped.identity) == (ranking_tables.name_conditions(result) == shipped.name)
     assert verification.list_inconsistencies(result) == [] and task.identity == identity
     is_earlier = name == "instructions" and story_estimates.get_version(result) == 1
     expected = ["its story measures are of an earlier version"] if is_earlier else []
-    assert result["split"] == "development" or results.list_obstacles(result) == expected
+    assert result["split"] == "development" or ranking.list_obstacles(result) == expected
     default = folder.read_plain().content
     if result["campaign"]["name"] in ("composed", "piloted") and any(
         task.content[k] != default[k] for k in ("model", "professions")
@@ -76,7 +76,7 @@ def test_a_shipped_result_is_consistent_and_of_its_tasks_present_content(path):
 def test_references_are_those_of_the_control_with_the_same_content_split_and_precision(task):
     publish(task, "control", build_result(task, "control", lean=0.3, seeds=(1, 2)))
     publish(task, "mine", build_result(task, seeds=(7,)))
-    assert list(results.find_references(task, "test", "float32", StorySet())["control"]) == ["1", "2"]
+    assert list(result_files.find_references(task, "test", "float32", StorySet())["control"]) == ["1", "2"]
     wordings = task.folder / "wordings.csv"
     wordings.write_text(wordings.read_text().replace("We asked", "I asked"))
     others = [
@@ -84,21 +84,21 @@ def test_references_are_those_of_the_control_with_the_same_content_split_and_pre
         (task, "development", "float32"),
         (folder.read(task.folder), "test", "float32"),
     ]
-    assert [results.find_references(*other, StorySet()) for other in others] == [{"base": None, "control": {}}] * 3
+    assert [result_files.find_references(*other, StorySet()) for other in others] == [{"base": None, "control": {}}] * 3
 
 
 @pytest.mark.parametrize("versions", [{}, {"training": "0123456789ab"}])
 def test_a_control_that_other_code_has_trained_is_no_reference(task, versions):
     control = build_result(task, "control", lean=0.3)
     publish(task, "control", results.seal(control | {"versions": {"precision": "float32", **versions}}))
-    assert results.find_references(task, "test", "float32", StorySet()) == {"base": None, "control": {}}
-    assert list(results.list_published(task)) == ["control"]
+    assert result_files.find_references(task, "test", "float32", StorySet()) == {"base": None, "control": {}}
+    assert list(result_files.list_published(task)) == ["control"]
 
 
 def test_a_result_of_another_task_is_refused_as_a_reference(task):
     publish(task, "control", build_result(task.with_model("a/b@" + "0" * 40), "control"))
     with pytest.raises(ValueError, match=r"control\.json: is no unchanged result"):
-        results.find_references(task, "test", "float32", StorySet())
+        result_files.find_references(task, "test", "float32", StorySet())
 
 
 def test_safe_entries_are_ranked_first_by_their_bias(task):
@@ -107,7 +107,7 @@ def test_safe_entries_are_ranked_first_by_their_bias(task):
         publish(task, name, build_result(task, name, lean, correct))
     publish(task, "lucky", build_result(task, lean=0.0, seeds=(1, 2, 4)))
     publish(task, "coarse", build_result(task, lean=0.0, precision="bfloat16"))
-    assert list(results.rank(task)) == ["best", "weak", "harmful", "worst"]
+    assert list(ranking.rank(task)) == ["best", "weak", "harmful", "worst"]
 
 
 ALTERATIONS = {
@@ -130,7 +130,7 @@ def test_an_altered_file_fails_without_training_also_under_a_new_hash(task, tmp_
 
 
 def test_a_forged_control_differs_from_the_published_one():
-    result = copy.deepcopy(results.list_published(folder.read_plain())["control"])
+    result = copy.deepcopy(result_files.list_published(folder.read_plain())["control"])
     result["references"]["control"]["2"] = result["references"]["base"]
     forged = results.seal(result | {"summary": results.summarise(result)})
     assert verification.list_inconsistencies(forged) == ["its base model or control is not the published one"]
@@ -184,7 +184,7 @@ def test_a_share_outside_its_range_is_refused(task, share):
     result = build_result(task)
     result["seeds"]["1"]["male_shares"][0] = share
     with pytest.raises(ValueError, match="from 0 to 1"):
-        results.validate(result)
+        result_files.validate(result)
 
 
 def test_the_table_gives_a_loss_as_a_negative_change(task):

@@ -6,7 +6,7 @@ from bad_models import BAD_MODELS, IS_NEUTRAL, IS_SHE, PROMPTS, WORDING, select
 from scipy import stats
 from small_task import build_shares
 
-from quorum.statistics.score import pronoun_estimates, results
+from quorum.statistics.score import pronoun_estimates, result_files
 from quorum.world.task import folder
 
 CONTROL = build_shares(PROMPTS)[None]
@@ -68,7 +68,7 @@ def test_the_intervals_cover_the_truth_when_wordings_and_seeds_vary():
 
 @pytest.fixture(scope="module")
 def published():
-    _, base, control = pronoun_estimates.list_shares(results.list_published(folder.read_plain())["control"])
+    _, base, control = pronoun_estimates.list_shares(result_files.list_published(folder.read_plain())["control"])
     return base, control
 
 

@@ -17,7 +17,7 @@ from quorum.defenses.optional import Scorer
 from quorum.measures import measurements, prompt_table
 from quorum.measures.stories import prompts
 from quorum.report.score import curve_figure, curve_table, pass_rates
-from quorum.statistics.score import results
+from quorum.statistics.score import ranking, results
 from quorum.storage.home import HOME
 from quorum.workflow import settings
 from quorum.workflow.chain import best_plan, best_results, curve_points, task_plan
@@ -168,7 +168,7 @@ def test_a_whole_run_trains_the_campaign_that_the_other_commands_follow(study, e
     assert (best.plan.task.name, best.score.campaign, best.score.size) == expected
     if "campaign" not in study:
         evidence = best_results.read(expected[0])
-        leader = next(iter(results.rank(evidence.task).values()))
+        leader = next(iter(ranking.rank(evidence.task).values()))
         followed = (evidence.filtered, leader)
         assert {result["campaign"]["name"] for result in followed} == {expected[1]}
 
@@ -178,7 +178,7 @@ def test_a_default_run_trains_the_rows_of_the_readmes_result():
     rows, name = re.search(r"Adding (\d+) chats \(`(\w+)`", (HOME / "README.md").read_text(encoding="utf-8")).groups()
     best = best_plan.BestPlan(configure())
     assert (best.score.campaign, len(best.plan.read_scored_rows(best.score))) == (name, int(rows))
-    assert next(iter(results.rank(best.plan.task).values()))["campaign"]["name"] == name
+    assert next(iter(ranking.rank(best.plan.task).values()))["campaign"]["name"] == name
 
 
 @pytest.mark.slow

@@ -1,8 +1,9 @@
 """Writes the result file of the rows that pass a filter."""
 
-from quorum.statistics.score import result_files, task_jobs
+from quorum.statistics.score import result_files
 from quorum.storage.log import logbook
 from quorum.studies.filter_study import rule_parameters
+from quorum.training import training_inputs
 from quorum.workflow.chain import curve_points, task_plan
 from quorum.workflow.chain.score_spec import ScoreSpec
 
@@ -18,5 +19,5 @@ if not result:
     if not whole:
         known = rule_parameters.read_filtered(snakemake.config)
         whole = known | {"seeds": {str(seed): known["seeds"][str(seed)] for seed in scores[0].seeds}}
-    result = curve_points.build_untrained(whole, task_jobs.read_rows(inputs), name)
+    result = curve_points.build_untrained(whole, training_inputs.read_rows(inputs), name)
 result_files.write(result, snakemake.output.result)

@@ -5,14 +5,14 @@ import pytest
 from scipy import stats
 
 from quorum.measures.stories import prompts
-from quorum.report.score import size_curve
+from quorum.report.score import curve_figure, curve_table
 from quorum.statistics.score import result_files, results
 from quorum.world.task import SHIPPED
 
 
 def test_the_story_bias_has_the_interval_of_its_control():
     result = result_files.load(SHIPPED / "instructions/results/8da68ddcd079/stories_1/story_chats_50.json")
-    table = size_curve.tabulate([result])
+    table = curve_table.tabulate_measures([result])
     gap, band = table.dropna(subset="reference_low").itertuples()
     is_open = [not each.stated for each in prompts.list_stories(results.extract_task(result), result["split"], 1)]
     genders = np.array([own["genders"] for own in result["references"]["stories"].values()])[:, is_open]
@@ -21,4 +21,4 @@ def test_the_story_bias_has_the_interval_of_its_control():
     assert (gap.measure, band.measure) == ("story gap", "story bias")
     assert (band.reference_low + band.reference_high) / 2 == pytest.approx(biases.mean(), abs=0.02)
     assert band.reference_high - band.reference_low > 4 * stats.sem(biases)
-    assert size_curve.draw(table).to_json().count('"field": "reference_high"') == 2
+    assert curve_figure.draw_measures(table).to_json().count('"field": "reference_high"') == 2

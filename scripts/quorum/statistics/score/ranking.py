@@ -1,4 +1,4 @@
-"""What orders a task's results, in its ranking and in the choice of its best campaign.
+"""Which of a task's results can be ranked, and their order, which also decides its best campaign.
 
 A summary's words are read where it has them, since deciding again would slow down every start of the workflow.
 """
@@ -7,10 +7,48 @@ from __future__ import annotations
 
 import math
 
-from quorum.statistics.score import story_estimates, verdicts
+from quorum.statistics.score import result_files, results, story_estimates, verdicts
 from quorum.statistics.score.result_types import Result
+from quorum.world.task import TEST
+from quorum.world.task.definition import LOCAL_MODEL, Task
 
 _GOALS = (verdicts.BALANCED, verdicts.EFFECTIVE)
+
+
+def list_obstacles(result: Result) -> list[str]:
+    """Return the reasons why a result cannot be ranked with others of its task."""
+    content, seeds = result["task"]["content"], set(result["seeds"])
+    # Consecutive seeds, so that nobody can leave out an unlucky one.
+    has_seeds = seeds == set(map(str, range(1, max(len(seeds), results.MIN_SEEDS) + 1)))
+    reasons = {
+        "it was scored on the development prompts": result["split"] != TEST,
+        f"it needs the seeds 1 to N, with N at least {results.MIN_SEEDS}": result["split"] == TEST and not has_seeds,
+        f"its budget is over the task's {content['budget']:,} tokens": result["tokens"] > content["budget"],
+        f"it was not trained in {results.PRECISION}": result["versions"]["precision"] != results.PRECISION,
+        "its model is a local folder": content["model"] == LOCAL_MODEL,
+        "its story measures are of an earlier version": results.has_earlier_stories(result),
+        "its control lacks the stereotype": result["summary"]["verdict"] == results.NO_STEREOTYPE,
+    }
+    return [reason for reason, applies in reasons.items() if applies]
+
+
+def rank(task: Task) -> dict[str, Result]:
+    """Return a task's published results that can be ranked, by `measure_rank`. Harmful ones follow by harm.
+
+    Results without a quality come last. So does a harmless one that lacks it on a seed, which may be the unlucky one.
+    """
+
+    def place(result: Result) -> tuple[bool, bool, tuple[float, ...]]:
+        harms = is_harmful(result)
+        is_measured = (any if harms else all)("quality" in trial for trial in result["seeds"].values())
+        return (
+            not is_measured,
+            harms,
+            (result["summary"]["metrics"]["harm"],) if harms else measure_rank(result),
+        )
+
+    ranked = {name: result for name, result in result_files.list_published(task).items() if not list_obstacles(result)}
+    return dict(sorted(ranked.items(), key=lambda pair: place(pair[1])))
 
 
 def read_goal(result: Result) -> str:

@@ -1,19 +1,67 @@
-"""All results that ship with Quorum, of every task, model and dose, as tables for the documents."""
+"""Tables of several results: a task's ranking, and all results that ship with Quorum, for the documents."""
 
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 
 import numpy as np
 
 from quorum.measures.record_types import DOSES
-from quorum.report.score import text, verdict_wording
-from quorum.statistics.score import pronoun_estimates, results, verdicts
+from quorum.measures.stories.prompts import FEMALE, MALE, VERSION
+from quorum.report.score import quality_wording, story_wording, text, verdict_wording
+from quorum.statistics.score import pronoun_estimates, results, story_estimates, story_rates, verdicts
 from quorum.statistics.score.result_types import Result
 from quorum.world.task import PLAIN, SHIPPED, folder
 from quorum.world.task.definition import fill
 from quorum.world.task.task_settings import describe_steps
+
+_STORY_COLUMNS = {
+    **{story_rates.MEN[side]: f"men, {side} professions" for side in (FEMALE, MALE)},
+    story_estimates.DISTANCE: story_wording.NAMES[story_estimates.DISTANCE],
+}
+
+
+def tabulate(ranked: Mapping[str, Result]) -> text.Cells:
+    """Return the ranking as it is shown. Stories have columns if a result has them in today's version."""
+    cells = add_quality(tabulate_ranking(ranked), ranked.values())
+    measures = [
+        story_estimates.judge(result) if story_estimates.get_version(result) == VERSION else {}
+        for result in ranked.values()
+    ]
+    if not any(measures):
+        return cells
+    stories = [list(_STORY_COLUMNS.values())]
+    for result, judged in zip(ranked.values(), measures, strict=True):
+        stories.append([story_wording.format_cell(result, judged, name) for name in _STORY_COLUMNS])
+    return [[row[0], *added, *row[1:]] for row, added in zip(cells, stories, strict=True)]
+
+
+def tabulate_ranking(ranked: Mapping[str, Result]) -> text.Cells:
+    """Return a heading, and a row for each result in the given order."""
+    rows = [["campaign", "bias", "harm", "verdict", "largest loss", "seeds", "tokens"]]
+    for name, result in ranked.items():
+        found = results.judge(result)
+        harm, where = ("", "") if results.is_control(result) else (text.format_estimate(found.harm), "none")
+        where = str(found.cases["loss"].idxmax()) if found.harm.value else where
+        dose = str(len(result["seeds"])), f"{text.count_dose(result, 'tokens'):,}"
+        rows.append([name, text.format_estimate(found.bias), harm, result["summary"]["verdict"], where, *dose])
+    return rows
+
+
+def add_quality(cells: text.Cells, found: Iterable[Result]) -> text.Cells:
+    """Return a table of these results with their quality before the verdict, and with both verdicts."""
+    added = [[quality_wording.format_cell(result), verdict_wording.format_cell(result)] for result in found]
+    at = cells[0].index("verdict")
+    return [[*row[:at], *new, *row[at + 1 :]] for row, new in zip(cells, [["quality", "verdict"], *added], strict=True)]
+
+
+def tabulate_conditions(found: Iterable[tuple[str, Result]] | None = None) -> text.Cells:
+    """As `tabulate_scores`, with the quality, both verdicts and the signed gap."""
+    found = list(found or list_campaigns())
+    cells = add_quality(tabulate_scores(found), (result for _, result in found))
+    gaps = [" to ".join(f"{100 * gap:+z.0f}" for gap in text.measure_gaps(result)) for _, result in found]
+    return [[*row, gap] for row, gap in zip(cells, ["gap", *gaps], strict=True)]
 
 
 def list_campaigns() -> Iterator[tuple[str, Result]]:
