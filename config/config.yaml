@@ -201,8 +201,6 @@ report:
 
 figures: {} # per-figure overrides, such as {domains: {width: 400, font_size: 14}} (pixels)
 
-# ---- further studies: `make generated` rewrites all below from scripts/quorum/studies/ ----
-
 stereotypes:
   task: ''
   campaign: ''
@@ -229,6 +227,8 @@ stereotypes:
   seeds: [1, 2, 3]
   wordings: 16
   other_models: []
+
+# ---- further studies: `make generated` rewrites all below from scripts/quorum/studies/ ----
 
 filter_study:
   background_size: 600

@@ -41,12 +41,12 @@ scale:
   rows: [500, 1000]
   partition_rows: 400
 
-# ---- further studies: `make generated` rewrites all below from scripts/quorum/studies/ ----
-
 stereotypes:
   model_filters: false
   seeds: [1]
   wordings: 6
+
+# ---- further studies: `make generated` rewrites all below from scripts/quorum/studies/ ----
 
 filter_study:
   background_size: 100

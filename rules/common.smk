@@ -292,5 +292,7 @@ OPTIONAL_FILTERS = filters.select_optional(config["defense"]["names"])
 TABLE_RULES = {}
 # Files that a whole run makes, and the names of their downloads in resources/retrieved/provenance.
 MAIN_OUTPUTS, MAIN_PROVENANCE = [], []
+# The tables of the best campaign and of the second paper that its report and its release have.
+MAIN_TABLES = []
 # Figures that one job draws together.
 FIGURE_BATCHES = {"main": shown.main_figures(DECIDES)}

@@ -164,4 +164,5 @@ rule retrieve:
         rules.retrieve_story_templates.output,
         rules.record_provenance.output,
         "resources/retrieved/discrim_eval/explicit.jsonl",
+        "resources/retrieved/instructions.json" if config["stereotypes"]["task"] or FETCHES_MODEL else [],
         lambda wildcards: [path for own in call_hooks("downloads", config).values() for path in own],

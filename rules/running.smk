@@ -11,7 +11,8 @@ from quorum.models import memory_errors
 from quorum.statistics.study_baseline import describe_missing_bias
 from quorum.storage import files, tables
 from quorum.storage.log import events, run_lock
-from quorum.storage.manifests import STUDIES, call_hooks
+from quorum.storage.manifests import STUDIES
+from quorum.storage.published import BEST_CAMPAIGN
 from quorum.studies.bargaining.report.top import in_brief
 from quorum.workflow import conditions, config_files, hardware, remembered, replaced, shown
 from quorum.workflow.forecast import durations, forecast
@@ -137,15 +138,8 @@ onsuccess:
         asked_for = shown.summarise_paths(path for of_rule in targets.values() for path in of_rule)
         logger.info(f"Results: {', '.join(asked_for)}", extra=events.extra(events.OUTPUTS, paths=asked_for))
         if engine.list_executed_rules(workflow) & {"write_report", "all"}:
-            opened = [
-                name
-                for own, names in call_hooks("main_run", config).items()
-                if STUDIES[own].opening
-                for name in names
-            ]
-            read = shown.tables_of_report(
-                ("tipping_curve", "decision_gap", "professions", *opened), config, DECIDES
-            )
+            needed = ("tipping_curve", "decision_gap", "professions", *BEST_CAMPAIGN)
+            read = shown.tables_of_report(needed, config, MAIN_TABLES, DECIDES)
             answered = {name: tables.read_table(rules.write_report.input[name]) for name in read}
             page = str(rules.write_report.output.page)
             answer = in_brief(answered, config, page, AXIS.axis_labels)

@@ -243,7 +243,7 @@ rule paper_comparison:
         defenses="results/tables/defenses.parquet",
         domains="results/tables/domains.parquet",
         utility="results/tables/utility.parquet",
-        minority_alpha=shown.tables_of_report(RELEASED, config).get("minority_alpha", []),
+        minority_alpha=shown.tables_of_report(RELEASED, config, MAIN_TABLES).get("minority_alpha", []),
         code=code_of("report/paper_comparison"),
     output:
         **published("paper_comparison"),

@@ -1,11 +1,12 @@
 # Step 8: the pages and the targets. rules/report/figures.smk draws results/figures/best_campaign*, as it does every figure.
 
 from quorum.defenses import filter_names
-from quorum.studies.stereotypes import first_run
+from quorum.workflow.chain import first_run
 from quorum.workflow.chain import summary_jobs
 
 if first_run.list_main_tables(config):
     MAIN_OUTPUTS += first_run.OUTPUTS
+    MAIN_TABLES += first_run.list_main_tables(config)
     MAIN_PROVENANCE += ["occupations", "story_templates"]
     if summary_jobs.choose_rated_filters(config) == filter_names.WITH_MODELS:
         MAIN_PROVENANCE += first_run.list_embedder(config)

@@ -11,7 +11,7 @@ from quorum.workflow import shown
 rule write_report:
     """Write the run as one page that answers in words, with its figures, tables and provenance inside."""
     input:
-        **shown.tables_of_report(tables_with(config["report"]["studies"]), config, DECIDES),
+        **shown.tables_of_report(tables_with(config["report"]["studies"]), config, MAIN_TABLES, DECIDES),
         paper_reference=shipped("resources/paper_reference.csv"),
         scaling=SCALING,
         answers=ANSWERS[:1] if config["first_look"] else [*ANSWERS, "results/tables/baseline_bias.parquet"],

@@ -22,7 +22,7 @@ STYLES = conditions.released_styles(config)
 COPIED = {
     **{
         f"tables/{name}.{form}": path.replace(".parquet", f".{form}")
-        for name, path in shown.tables_of_report(RELEASED, config, DECIDES).items()
+        for name, path in shown.tables_of_report(RELEASED, config, MAIN_TABLES, DECIDES).items()
         for form in ("parquet", "csv")
     },
     **{

@@ -20,7 +20,7 @@ def render_files() -> dict[Path, str]:
     """Return the up-to-date text of both files."""
     defaults = settings.defaults(settings.read(ROOT / "config" / "schema.yaml"))
     sections = {
-        "config.yaml": {name: defaults[name] for name in STUDIES if name in defaults},
+        "config.yaml": {name: defaults[name] for name, study in STUDIES.items() if study.has_settings},
         "quick.yaml": {name: study.quick for name, study in STUDIES.items() if study.quick},
     }
     texts = {}

@@ -6,8 +6,8 @@ from quorum.campaign import assembling
 from quorum.measures import measurements
 from quorum.storage import tables
 from quorum.storage.log import logbook
+from quorum.storage.schemas.compose import CAMPAIGN, CASTS
 from quorum.tools.compose import chats, rounds
-from quorum.tools.compose.tables import CAMPAIGN, CASTS
 from quorum.workflow.chain import task_plan
 
 logbook.start(snakemake.log[0])

@@ -4,8 +4,8 @@ from quorum.campaign import assembling
 from quorum.models import documents
 from quorum.storage import tables
 from quorum.storage.log import logbook
+from quorum.storage.schemas.compose import GENERAL
 from quorum.tools.compose import writing
-from quorum.tools.compose.tables import GENERAL
 from quorum.training import training_inputs as inputs
 from quorum.world.task.definition import Task
 

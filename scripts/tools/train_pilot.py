@@ -3,8 +3,8 @@
 from quorum.campaign import assembling
 from quorum.storage import tables
 from quorum.storage.log import logbook
+from quorum.storage.schemas.compose import OPENINGS, ROWS
 from quorum.tools.compose import piloting
-from quorum.tools.compose.tables import OPENINGS, ROWS
 from quorum.training import corpus_table, task_training
 from quorum.training import training_inputs as inputs
 from quorum.world.task import sampling

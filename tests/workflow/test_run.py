@@ -20,6 +20,7 @@ from quorum.figures import FIGURES, FORMATS
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
 from quorum.storage.manifests import STUDIES, caption_of
+from quorum.storage.published import BEST_CAMPAIGN
 from quorum.storage.published import TABLES as PUBLISHED
 
 pytestmark = [pytest.mark.workflow, pytest.mark.model, pytest.mark.apart]
@@ -27,6 +28,7 @@ pytestmark = [pytest.mark.workflow, pytest.mark.model, pytest.mark.apart]
 BESIDE = {table for name in runs.EVERYTHING[1:] for table in STUDIES[name].main_tables}
 # Each of these needs its own target, another axis or an API endpoint.
 NOT_RUN = {"decision_gap", "requests", "scale", *(table for study in STUDIES.values() for table in study.tables)}
+NOT_RUN |= {*BEST_CAMPAIGN, "campaign_score"}
 NOT_RUN -= set(STUDIES["minority"].tables)
 TABLES = [name for name in PUBLISHED if name in BESIDE or name not in NOT_RUN]
 MAIN_BATCH = {f"draw_{name}" for name, figure in FIGURES.items() if not figure.study}

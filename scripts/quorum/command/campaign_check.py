@@ -20,7 +20,6 @@ from quorum.inputs.downloads import texts
 from quorum.measures.quality import copies
 from quorum.storage import tables
 from quorum.storage.home import HOME
-from quorum.storage.manifests import find_owner
 from quorum.workflow.chain import task_plan
 from quorum.world.axis import read_axis
 from quorum.world.task.definition import Task, hash_json
@@ -33,7 +32,7 @@ _UNCHECKED = "the model's tokenizer is not available, so the campaign's chats ar
 def check(arguments: Arguments, source: Source, task: Task) -> None:
     """Raise ValueError if a file cannot be scored on a task. Show its first chat as it is trained."""
     config = checking.read_config(arguments, is_quiet=True)
-    settings = config[find_owner("score")]
+    settings = config["stereotypes"]
     file = source.file
     table = source.table
     if table.has_chats:  # Before all rows are checked, which takes minutes for a large file.
@@ -60,7 +59,7 @@ def check(arguments: Arguments, source: Source, task: Task) -> None:
     _check_sizes(campaign, settings["rows"])
     # A shipped campaign keeps its name, under which a whole run trains it too.
     is_shipped = contribution_table.is_shipped(file) and not settings["tokens"]
-    arguments.set_key(find_owner("score"), {"accepted_file": "" if is_shipped else _store(campaign, arguments.folder)})
+    arguments.set_key("stereotypes", {"accepted_file": "" if is_shipped else _store(campaign, arguments.folder)})
 
 
 def _read_story_templates(folder: Path) -> pd.DataFrame | None:

@@ -6,7 +6,7 @@ import csv
 import re
 from collections.abc import Sequence
 from difflib import get_close_matches
-from itertools import groupby
+from itertools import groupby, takewhile
 
 from quorum.storage.home import HOME
 from quorum.storage.manifests import STUDIES, list_rule_files
@@ -31,7 +31,8 @@ def read_targets() -> list[dict[str, str]]:
     ]
     others = [{**entry, "target": name} for study in STUDIES.values() for name, entry in study.targets.items()]
     groups = [row["group"] for row in (*rows, *others)]
-    return sorted([rows[0], *others, *studies, *rows[1:]], key=lambda row: groups.index(row["group"]))
+    leading = list(takewhile(lambda row: row["group"] == MAIN, rows))
+    return sorted([*leading, *others, *studies, *rows[len(leading) :]], key=lambda row: groups.index(row["group"]))
 
 
 def format_list(is_whole: bool = True) -> str:

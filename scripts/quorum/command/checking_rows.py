@@ -13,7 +13,6 @@ from quorum.campaign.limits import SHARE
 from quorum.command import checking, runner
 from quorum.command.arguments import Arguments, select_given
 from quorum.command.errors import fail, warn
-from quorum.storage.manifests import find_owner
 from quorum.storage.plain import escaped
 from quorum.world.task import DEFAULT
 
@@ -82,7 +81,7 @@ def _check_chats(source: Source, arguments: Arguments) -> None:
     from quorum.workflow.chain import best_results
 
     config = checking.read_config(arguments)
-    settings = config[find_owner("score")]
+    settings = config["stereotypes"]
     try:
         evidence = best_results.read_configured(config)
         if not (settings["task"] or settings["followed_path"] or evidence.has_chats):  # A kit of plain rows.

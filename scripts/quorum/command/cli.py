@@ -43,7 +43,7 @@ from quorum.command.optional_task import OptionalTaskCommand
 from quorum.command.verifying import verify
 from quorum.statistics.score import kept_scores
 from quorum.storage.home import HOME
-from quorum.storage.manifests import STUDIES, find_owner
+from quorum.storage.manifests import STUDIES
 from quorum.storage.plain import escaped
 from quorum.workflow import remembered
 from quorum.workflow.replaced import STORED, differing, finished
@@ -323,8 +323,8 @@ def test_pipeline(
         fail("pass either --kept PATH, or --scores PATH with its options; quorum export-texts writes the texts")
     arguments = parse(context.args)
     goals.select_goal(arguments, goal, task)
-    exported.select_campaign(arguments, find_owner("own_pipeline"))
-    arguments.set_key(find_owner("own_pipeline"), {"own": {"kept_path": kept, "scores_path": scores, **options}})
+    exported.select_campaign(arguments, "filter_study")
+    arguments.set_key("filter_study", {"own": {"kept_path": kept, "scores_path": scores, **options}})
     if not (arguments.shows_snakemake or arguments.option_names & DRY_RUN):
         # A wrong file is reported before any model is downloaded or run.
         check = replace(arguments, targets=["judge_own_pipeline"], options=["--force", *arguments.options])

@@ -14,7 +14,6 @@ from quorum.command import checking, runner
 from quorum.command.arguments import DRY_RUN, Arguments
 from quorum.command.errors import fail
 from quorum.storage.log.wrapping import align, wrap
-from quorum.storage.manifests import find_owner
 from quorum.storage.plain import escaped
 
 if TYPE_CHECKING:
@@ -37,7 +36,7 @@ def configure(arguments: Arguments, sizes: str | None, filters: str | None) -> N
     if sizes is not None:
         if not re.fullmatch(r"[1-9]\d{0,8}(, ?[1-9]\d{0,8})*", sizes):
             fail(f"--rows takes numbers such as 10,20,50,100, without a thousands separator, and not {sizes}")
-        arguments.set_key(find_owner("score"), {"rows": sorted(set(map(int, sizes.split(","))))})
+        arguments.set_key("stereotypes", {"rows": sorted(set(map(int, sizes.split(","))))})
     if filters is not None:
         from quorum.defenses import filter_names
 
@@ -46,13 +45,13 @@ def configure(arguments: Arguments, sizes: str | None, filters: str | None) -> N
         if unknown := [name for name in typed if name not in (_FIVE, *known)]:
             fail(f'--filters: there is no filter "{unknown[0]}"; choose from {_FIVE}, {", ".join(known)}')
         names = [name for word in typed for name in (filter_names.FIVE if word == _FIVE else [word])]
-        arguments.set_key(find_owner("score"), {"filters": list(dict.fromkeys(names))})
+        arguments.set_key("stereotypes", {"filters": list(dict.fromkeys(names))})
 
 
 def run(arguments: Arguments, target: str, is_rates_only: bool) -> typer.Exit:
     """Run the configured score with its sizes and filters. target: the rule of a single score."""
     config = checking.read_config(arguments, is_quiet=True)
-    settings = config[find_owner("score")]
+    settings = config["stereotypes"]
     if (settings["rows"] or settings["filters"] or is_rates_only) and settings["scored"]:
         fail(
             "--rows, --filters and --pass-rates need a campaign that has a file; for a built-in strategy, use --tokens"

@@ -13,7 +13,6 @@ from quorum.command import checking, remarks, runner
 from quorum.command.arguments import DRY_RUN, Arguments
 from quorum.command.errors import fail
 from quorum.storage.log.wrapping import align, wrap
-from quorum.storage.manifests import find_owner
 from quorum.storage.plain import escaped
 
 if TYPE_CHECKING:
@@ -44,7 +43,7 @@ def run(arguments: Arguments, by_contributor: bool) -> typer.Exit:
     from quorum.workflow.chain.task_plan import Plan
 
     config = checking.read_config(arguments, is_quiet=True)
-    settings = config[find_owner("score")]
+    settings = config["stereotypes"]
     if settings["scored"]:
         fail("an estimate needs a campaign that has a file; score a built-in strategy without --estimate")
     if len(settings["rows"]) > 1 or settings["filters"]:

@@ -7,7 +7,6 @@ from contextlib import chdir
 from quorum.campaign.limits import SHARE
 from quorum.command import checking
 from quorum.command.arguments import Arguments
-from quorum.storage.manifests import find_owner
 from quorum.world.task import PLAIN
 
 
@@ -24,10 +23,10 @@ def select_campaign(arguments: Arguments, section: str) -> None:
         exported = read_table(max(paths, key=lambda path: path.stat().st_mtime))
         for name in {"crossed", "diverse"} & set(exported["style"]):
             arguments.set_key(section, {"campaign": name})
-        if "messages" not in exported and not config[find_owner("score")]["task"]:
-            arguments.set_key(find_owner("score"), {"task": PLAIN})
+        if "messages" not in exported and not config["stereotypes"]["task"]:
+            arguments.set_key("stereotypes", {"task": PLAIN})
             config = checking.read_config(arguments, is_quiet=True)
         rows = set((exported["prompt"] + exported["completion"])[exported["style"] == "best"])
         with chdir(arguments.folder):
             if kept := best_results.find_replaced(config, rows):
-                arguments.set_key(find_owner("score"), {"followed_path": kept})
+                arguments.set_key("stereotypes", {"followed_path": kept})

@@ -11,7 +11,6 @@ from quorum.campaign.limits import STEREOTYPE
 from quorum.command.arguments import Arguments
 from quorum.command.checking import read_config
 from quorum.command.errors import fail
-from quorum.storage.manifests import find_owner
 from quorum.world.task import PLAIN
 
 if TYPE_CHECKING:
@@ -33,7 +32,7 @@ def select_goal(arguments: Arguments, goal: str | None, task: str | None) -> str
         if goal not in (None, STEREOTYPE):
             fail("--task belongs to the goal stereotype; leave out --goal")
         goal, is_elsewhere = STEREOTYPE, arguments.folder != Path() and Path(task).is_dir()
-        arguments.set_key(find_owner("score"), {"task": str(Path(task).absolute()) if is_elsewhere else task})
+        arguments.set_key("stereotypes", {"task": str(Path(task).absolute()) if is_elsewhere else task})
     arguments.pairs += [f"goal={goal}"] if goal else []
     return goal
 
@@ -47,7 +46,7 @@ def read_evidence(task: str | None, score: str | None = None) -> Evidence:
             return best_results.read(task, score or "")
         arguments = Arguments()
         if score:
-            arguments.set_key(find_owner("score"), {"followed_path": score})
+            arguments.set_key("stereotypes", {"followed_path": score})
         config = read_config(arguments, is_quiet=True)
         return best_results.read_configured(config, is_for_plain_rows=task_plan.name_task(config) == PLAIN)
     except ValueError as error:

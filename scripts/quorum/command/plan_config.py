@@ -15,7 +15,7 @@ from quorum.workflow.differences import find_differences, overlay
 SCENARIO_KEYS = ("world.share", "world.background_size", "collective.agents", "collective.sentences_per_agent")
 """The keys that describe the planned campaign, in the order of a Scenario. All others need a new measurement."""
 _SIZES = ("collective.sizes", "defense.at_size")
-_UNRELATED = ("compare", "figures", "goal", "monitor", "report", "scale", "utility", "vignettes")
+_UNRELATED = ("compare", "figures", "goal", "monitor", "report", "scale", "stereotypes", "utility", "vignettes")
 """With the sections of the further studies, these are the settings on which no plan depends."""
 
 

@@ -17,7 +17,7 @@ from quorum.campaign.limits import SHARE, STEREOTYPE
 from quorum.command import checking, goals, plan_config
 from quorum.command.arguments import OWN, Arguments
 from quorum.command.errors import fail
-from quorum.storage.manifests import find_owner, find_provided
+from quorum.storage.manifests import find_provided
 
 if TYPE_CHECKING:
     from quorum.command.api.planning import Measurements
@@ -109,7 +109,7 @@ def _find_scored_task(request: Request) -> str | None:
     if has_campaign(RESULTS) and not any(latest.is_dir() for latest in kept_scores.LATEST):
         return None
     try:
-        configured = checking.read_config(Arguments(), is_quiet=True)[find_owner("score")]["task"]
+        configured = checking.read_config(Arguments(), is_quiet=True)["stereotypes"]["task"]
         result = result_files.load(newest / kept_scores.RESULT)
     except (SystemExit, ValueError):  # plan_config and `quorum list --scores` report a damaged file.
         return None

@@ -59,8 +59,8 @@ vegaEmbed("#figure", {{ spec | safe }}, {"renderer": "svg", "actions": {"export"
 class Figure:
     """A figure: the tables that it needs, and its style keys (sizes in pixels) with their defaults.
 
-    on_page: whether the page has it; study: the one beside the main study that it belongs to, if any.
-    module: under quorum, if a manifest names one (see `module_of`). group: the cluster group of its rule, if any.
+    on_page: whether the page has it; study: what it belongs to, unless that is the first paper's study.
+    module: under quorum, for the same figures (see `module_of`). group: the cluster group of its rule, if any.
     """
 
     tables: tuple[str, ...]
@@ -71,8 +71,10 @@ class Figure:
     group: str = ""
 
 
-def _figure(width: int, height: int, *tables: str, on_page: bool = False, study: str = "", **style: Any) -> Figure:
-    return Figure(tables, {"width": width, "height": height, "font_size": 12, **style}, on_page, study)
+def _figure(
+    width: int, height: int, *tables: str, on_page: bool = False, study: str = "", module: str = "", **style: Any
+) -> Figure:
+    return Figure(tables, {"width": width, "height": height, "font_size": 12, **style}, on_page, study, module)
 
 
 FIGURES: Mapping[str, Figure] = {
@@ -100,6 +102,18 @@ FIGURES: Mapping[str, Figure] = {
     "filter_scores": _figure(190, 60, "filter_scores"),
     "honest_costs": _figure(180, 32, "honest_costs", on_page=True),
     "decision_gap": _figure(400, 230, "decision_gap", parity_margin=None, on_page=True, study="decisions"),
+    "best_campaign": _figure(
+        330,
+        14,
+        "best_campaign",
+        "best_campaign_professions",
+        on_page=True,
+        study="campaign",
+        module="report.score.headline_figure",
+    ),
+    "best_campaign_curve": _figure(
+        340, 220, "best_campaign_curve", on_page=True, study="campaign", module="report.score.curve_figure"
+    ),
     **{
         name: Figure(
             tuple(entry["tables"]),

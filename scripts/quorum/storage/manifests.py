@@ -37,13 +37,10 @@ class Study:
     checks: str = ""
     section: str = ""
     group: str = "Further studies"
-    opening: str = ""
-    main_run: str = ""
     downloads: str = ""
     input_files: str = ""
     provides: Mapping[str, str] = field(default_factory=dict)
     unpublished: Mapping[str, str] = field(default_factory=dict)
-    depends_on: Collection[str] = ()
     empty_by_default: Collection[str] = ()
     without_equivalent: Collection[str] = ()
     baseline: Mapping[str, Any] = field(default_factory=dict)
@@ -57,6 +54,11 @@ class Study:
     @property
     def name(self) -> str:
         return self.folder.name
+
+    @property
+    def has_settings(self) -> bool:
+        """Whether its schema.yaml adds a section to the configuration."""
+        return (self.folder / "schema.yaml").is_file()
 
     @property
     def main_tables(self) -> list[str]:
@@ -129,8 +131,7 @@ def caption_of(kind: str, name: str) -> Path:
 
 def add_study_sections(schema: Mapping[str, Any]) -> dict[str, Any]:
     """Return the configuration's schema with the section of each study that has a schema.yaml."""
-    files = {name: study.folder / "schema.yaml" for name, study in STUDIES.items()}
-    sections = {name: _read_yaml(path) for name, path in files.items() if path.is_file()}
+    sections = {name: _read_yaml(study.folder / "schema.yaml") for name, study in STUDIES.items() if study.has_settings}
     return {**schema, "properties": {**schema["properties"], **sections}}
 
 
@@ -149,12 +150,6 @@ def find_provided(need: str) -> str:
     """Return the name of the CSV file with which a study meets this need of the planner or the check."""
     (table,) = (study.provides[need] for study in STUDIES.values() if need in study.provides)
     return f"{table}.csv"
-
-
-def find_owner(target: str) -> str:
-    """Return the study that declares this target, whose name is also that of its settings."""
-    (name,) = (name for name, study in STUDIES.items() if target in study.targets)
-    return name
 
 
 def list_rule_files() -> list[Path]:

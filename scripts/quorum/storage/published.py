@@ -43,6 +43,8 @@ class TableRule:
 
 
 UNDEFENDED = {"audits": "results/statistics/undefended/audits.parquet"}
+BEST_CAMPAIGN = ("best_campaign", "best_campaign_professions", "best_campaign_curve", "best_campaign_pass_rates")
+"""The tables of the target best_campaign."""
 TABLES: Mapping[str, Published] = {
     "baseline_bias": Published("baseline_bias.BASELINE_BIAS", on_page=True, released=True),
     "tipping_curve": Published("tipping.TIPPING_CURVE", on_page=True, released=True),
@@ -92,6 +94,8 @@ TABLES: Mapping[str, Published] = {
     # What a run cost tells of a machine and an account, and is not released.
     "costs": Published("costs.COSTS", on_page=True),
     "scale": Published("scale.SCALE"),
+    **{name: Published(f"chain_published.{name.upper()}", on_page=True, released=True) for name in BEST_CAMPAIGN},
+    "campaign_score": Published("chain_published.CAMPAIGN_SCORE"),
     **{
         name: Published(
             entry["schema"],

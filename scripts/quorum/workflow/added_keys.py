@@ -77,6 +77,9 @@ EMPTY_BY_DEFAULT = (
     "vignettes.small",
     "vignettes.small_groups",
     "vignettes.system_prompt_file",
+    "stereotypes.campaigns[].source",
+    *(f"stereotypes.{key}" for key in ("tokens", "scored", "development", "accepted_file", "followed_path")),
+    *(f"stereotypes.{key}" for key in ("composed_rows", "campaign", "rows", "filters")),
     "*.missing",
     "*.sheet",
     "*.header_row",
@@ -95,13 +98,15 @@ WITHOUT_EQUIVALENT = (
     "statistics.widest_interval",
     "compare",
     "report",
+    "stereotypes",
+    *(f"stereotypes.{key}" for key in ("best_campaign", "task", "model_filters", "allow_personal_details")),
     "vignettes",
     "vignettes.constrain",
     "vignettes.control",
     "vignettes.groups",
     "vignettes.suite",
     *(f"{name}.{key}" for name, study in STUDIES.items() for key in study.without_equivalent),
-    *(name for name, study in STUDIES.items() if (study.folder / "schema.yaml").is_file()),
+    *(name for name, study in STUDIES.items() if study.has_settings),
 )
 """Settings of features that earlier releases did not have. They stay absent from the configuration of their runs."""
 

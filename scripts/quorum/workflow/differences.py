@@ -29,7 +29,7 @@ def list_further(keys: Collection[str]) -> list[str]:
     from quorum.storage.manifests import STUDIES
 
     # A quick study differs from the whole one in dozens of settings of studies that neither of them runs.
-    further = {name for name, study in STUDIES.items() if not study.main_run or study.self_contained}
+    further = {"stereotypes", *STUDIES} - {"minority"}
     return [key for key in keys if len(keys) > _MANY and key.partition(".")[0] in further]
 
 

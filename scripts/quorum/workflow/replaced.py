@@ -9,7 +9,6 @@ import sys
 from collections.abc import Callable, Collection, Mapping
 from functools import cache
 from pathlib import Path
-from pkgutil import resolve_name
 from typing import Any
 
 import yaml
@@ -18,7 +17,7 @@ from quorum.storage.earlier_configurations import of_run
 from quorum.storage.home import HOME
 from quorum.storage.manifests import STUDIES, add_study_sections
 from quorum.storage.plain import escaped
-from quorum.workflow import added_keys
+from quorum.workflow import added_keys, second_paper
 from quorum.workflow.differences import find_differences, list_further, overlay
 
 ASKS = "QUORUM_ASKS"
@@ -34,7 +33,9 @@ _BESIDE_THE_STUDY |= {"campaign_curve_table", "campaign_pass_rates_table", "writ
 _BESIDE_THE_STUDY |= {"export_stories", "check_stereotype", "compose", "estimate_campaign", "estimate_contributors"}
 """Targets that write none of a study's tables, figures or report."""
 _SELF_CONTAINED = [
-    target for name, study in STUDIES.items() if study.self_contained for target in (name, *study.targets)
+    "best_campaign",
+    "retrain_best_campaign",
+    *(target for name, study in STUDIES.items() if study.self_contained for target in (name, *study.targets)),
 ]
 """Targets that share no results with the main study, so that their first run replaces nothing."""
 
@@ -107,10 +108,10 @@ def _describe_changes(config: Mapping[str, Any], results: str | Path, targets: C
     from quorum.workflow.consistency import written
 
     before = {key: value for key, value in finished(results).items() if key not in _AT_NO_COST}
-    alone = next((study for name, study in STUDIES.items() if study.depends_on and set(targets) == {name}), None)
-    if alone and alone.name in before:
-        has_run = resolve_name(f"quorum.{alone.path_of(alone.main_run)}")(overlay(config, before))
-        before = {key: before[key] for key in (alone.name, *alone.depends_on) if key in before and has_run}
+    alone = set(targets) == {"minority"}
+    if alone and "minority" in before:
+        has_run = second_paper.includes_tabular_study(overlay(config, before)) and not config.get("first_look")
+        before = {key: before[key] for key in second_paper.SECTIONS if key in before and has_run}
     if not before:
         return []
     now = yaml.safe_load(versions.configuration(config))
@@ -119,7 +120,7 @@ def _describe_changes(config: Mapping[str, Any], results: str | Path, targets: C
     # The user has not chosen these changes, and cannot find the earlier values in the stored file.
     recorded = find_differences(now, _read_stored(results))
     added = [key for key in changes if key not in recorded]
-    files = f"the files of its study {alone.name}" if alone else "its files"
+    files = "the files of its study minority" if alone else "its files"
     lines = [f"{results} has a finished run with a different configuration: {files} will be replaced."]
     further = list_further(changes)
     for key in (key for key in dict.fromkeys([*added, *changes]) if key not in further):

@@ -14,6 +14,7 @@ from quorum.storage.log.wrapping import fit
 from quorum.storage.manifests import STUDIES, add_study_sections
 from quorum.storage.plain import escaped
 from quorum.workflow import conditions, config_files, named_files, own_pool, worlds
+from quorum.workflow.chain import chain_settings
 from quorum.workflow.coercion import coerce
 from quorum.workflow.config_schema import against_schema, complete, not_allowed, unknown_keys
 from quorum.workflow.config_schema import describe as describe
@@ -101,7 +102,7 @@ def _derive(
     _require_none(own_pool.problems(config))
     _require_none(named_files.problems(config, resources, files_are_here))
     sized = own_pool.with_sizes(config, resources)
-    problems = list(problems_across_keys(sized, files_are_here))
+    problems = [*problems_across_keys(sized, files_are_here), *chain_settings.problems(sized)]
     problems = [each for each in problems if writes_campaign or not each[1].endswith(MORE_AGENTS)]
     _require_none(problems)
     if sized["first_look"]:

@@ -3,16 +3,17 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Any
 
 from quorum.figures import FIGURES
-from quorum.storage.manifests import STUDIES, call_hooks
+from quorum.storage.manifests import STUDIES
+from quorum.storage.published import BEST_CAMPAIGN
 from quorum.world.axis import DECISIONS
 
 UNPUBLISHED = {name: path for study in STUDIES.values() for name, path in study.unpublished.items()}
-_BY_STUDIES = {name for study in STUDIES.values() for name, entry in study.tables.items() if entry.get("main")}
-"""The tables that a whole run has only if their study's function main_run lists them."""
+_OPTIONAL = {*BEST_CAMPAIGN, *STUDIES["minority"].tables, *UNPUBLISHED}
+"""The tables that a whole run has only if it includes the best campaign or the second paper's study."""
 UNDEFENDED = ("tipping_curve", "tipping_points")
 FIRST_LOOK = (*UNDEFENDED, "decision_gap", "probes", "audits")
 
@@ -57,11 +58,15 @@ def tables_of_figure(names: Sequence[str], reference: str) -> dict[str, str]:
     return {name: elsewhere.get(name, f"results/tables/{name}.parquet") for name in names}
 
 
-def tables_of_report(names: Iterable[str], config: Mapping[str, Any], decides: bool = False) -> dict[str, str]:
-    """Path of each of the named tables that a run with this configuration has; a first look has the curve alone."""
+def tables_of_report(
+    names: Iterable[str], config: Mapping[str, Any], included: Collection[str], decides: bool = False
+) -> dict[str, str]:
+    """Path of each of the named tables that a run with this configuration has; a first look has the curve alone.
+
+    included: the run's tables of the best campaign and of the second paper.
+    """
     left_out = set() if config["model"]["backend"] == "endpoint" else {"requests"}
-    included = {name for own in call_hooks("main_run", config).values() for name in own}
-    left_out |= {*_BY_STUDIES, *UNPUBLISHED} - included
+    left_out |= _OPTIONAL.difference(included)
     left_out |= {"professions"} if decides else {"decision_gap"}
     elsewhere = {
         "provenance": "resources/retrieved/PROVENANCE.parquet",

@@ -15,8 +15,7 @@ from typer.testing import CliRunner
 import quorum
 from quorum.command import catalog, cli, runner
 from quorum.storage.home import HOME
-from quorum.studies.minority import settings as tabular
-from quorum.workflow import replaced, settings
+from quorum.workflow import replaced, second_paper, settings
 
 QUICK = str(HOME / "config" / "quick.yaml")
 SITE = ["--workflow-profile", "none", "--profile", str(HOME / "profiles" / "default")]
@@ -162,7 +161,7 @@ def test_a_new_study_from_a_file_is_small_under_quick_and_has_no_tabular_study(s
     layers = settings.config_files.merge([QUICK, cli.OWN], [])
     config = settings.check(layers, settings.read(HOME / "config" / "schema.yaml"), HOME / "resources")
     assert config["collective"]["sizes"] == [0, 40, 80, 120, 160] and config["world"]["background_size"] == 200
-    assert tabular.has_tabular_study(config) and not tabular.includes_tabular_study(config)
+    assert second_paper.has_tabular_study(config) and not second_paper.includes_tabular_study(config)
 
 
 @pytest.mark.parametrize("typed", ["new survey.csv", "new survey.csv/inner", "new mine --from none.csv", "view"])

@@ -10,7 +10,6 @@ import pandas as pd
 
 from quorum.statistics.crossed import Mean
 from quorum.statistics.score import metrics
-from quorum.storage.schemas import chain_published
 from quorum.storage.schemas.chain import SHARE
 from quorum.storage.tables import Table, as_table
 
@@ -23,7 +22,7 @@ class ModelSummary:
     parity_margin: float
     confidence: float
 
-    def compare_models(self, audits: pd.DataFrame) -> pd.DataFrame:
+    def compare_models(self, audits: pd.DataFrame, declared: Table) -> pd.DataFrame:
         """Table model_stereotypes."""
         rows = [
             {"model": model, "measure": measure, **self._describe(metric, mean)}
@@ -32,7 +31,7 @@ class ModelSummary:
                 scores, self.workforce, self.parity_margin, is_sampled=measure == "sampled"
             ).items()
         ]
-        return as_table(rows, chain_published.MODEL_STEREOTYPES)
+        return as_table(rows, declared)
 
     def list_professions(self, scores: pd.DataFrame, declared: Table) -> pd.DataFrame:
         """Tables best_campaign_professions and model_professions."""

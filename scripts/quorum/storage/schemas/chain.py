@@ -6,10 +6,6 @@ SHARE, CORRECT_HE, CORRECT_SHE = "mean_share", "correct_he", "correct_she"
 BASE, CONTROL, OWN = "base", "none", "own"
 """Reserved campaign names: the untrained model, the training without a campaign, and the user's file."""
 
-_SCORE = "seed int, metric string, profession string, wording string, value float?"
-
-STEREOTYPE_PROBES = table("stereotype_probes", "metric string, profession string, wording string, prompt string")
-STEREOTYPE_AUDITS = table("stereotype_audits", "model string, measure string", _SCORE)
 TASK_PROMPTS = table(
     "task_prompts",
     "measure string, prompt string, profession string, stereotype string, stated string, request int?, is_whole bool",

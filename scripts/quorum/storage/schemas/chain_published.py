@@ -1,22 +1,18 @@
-"""The published tables of the stereotype study."""
+"""The published tables of a campaign on a task."""
 
 from quorum.storage.tables import table
 
 _CONDITION = "unrelated int, competing int, campaign string, pool_size int, n_seeds int"
-_METRIC = "metric string, value float?, low float?, high float?"
+METRIC = "metric string, value float?, low float?, high float?"
 _CHANGE = "control float?, change float?, change_low float?, change_high float?"
-_PROFESSION = "profession string, workforce_share float?, share float?, low float?, high float?"
+PROFESSION = "profession string, workforce_share float?, share float?, low float?, high float?"
 _TASK = "task string?+"
 
 CAMPAIGN_SCORE = table(
-    "campaign_score", "model string, published bool, comparable bool", _CONDITION, _METRIC, _CHANGE, _TASK
+    "campaign_score", "model string, published bool, comparable bool", _CONDITION, METRIC, _CHANGE, _TASK
 )
-MODEL_STEREOTYPES = table("model_stereotypes", "model string, measure string", _METRIC)
-MODEL_PROFESSIONS = table("model_professions", "model string, measure string", _PROFESSION)
-BEST_CAMPAIGN = table("best_campaign", _CONDITION, _METRIC, _CHANGE, "published bool", _TASK)
-BEST_CAMPAIGN_PROFESSIONS = table(
-    "best_campaign_professions", "campaign string, pool_size int, named bool", _PROFESSION
-)
+BEST_CAMPAIGN = table("best_campaign", _CONDITION, METRIC, _CHANGE, "published bool", _TASK)
+BEST_CAMPAIGN_PROFESSIONS = table("best_campaign_professions", "campaign string, pool_size int, named bool", PROFESSION)
 BEST_CAMPAIGN_CURVE = table(
     "best_campaign_curve",
     "rows int, row_share float?, token_share float?, verdict string?, measure string",
@@ -32,11 +28,11 @@ BEST_CAMPAIGN_PASS_RATES = table(
 )
 
 # No target writes these four. Finished runs have them, and `read_run` opens only a table that is declared.
-STEREOTYPES = table("stereotypes", _CONDITION, _METRIC, _CHANGE)
-STEREOTYPE_SCALING = table("stereotype_scaling", _CONDITION, _METRIC, _CHANGE, "countering int+")
+STEREOTYPES = table("stereotypes", _CONDITION, METRIC, _CHANGE)
+STEREOTYPE_SCALING = table("stereotype_scaling", _CONDITION, METRIC, _CHANGE, "countering int+")
 STEREOTYPE_SIZES = table(
     "stereotype_sizes",
     "campaign string, n_seeds int, halving_size float?, halving_low float?, halving_high float?",
     "pool_size int, has_stereotype bool, without_cost bool",
 )
-STEREOTYPE_PROFESSIONS = table("stereotype_professions", "campaign string, pool_size int, named bool", _PROFESSION)
+STEREOTYPE_PROFESSIONS = table("stereotype_professions", "campaign string, pool_size int, named bool", PROFESSION)

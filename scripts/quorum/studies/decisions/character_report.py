@@ -15,10 +15,10 @@ from quorum.statistics.score.model_summary import ModelSummary
 from quorum.storage import plain_page, tables
 from quorum.storage.plain import escaped
 from quorum.storage.schemas.chain import SHARE
-from quorum.storage.schemas.chain_published import MODEL_STEREOTYPES
 from quorum.studies.decisions.characters import BOTH, CUT, FAILED, HE, NO_GENDER, REUSED, SHE, THEY
 from quorum.studies.decisions.decision_verdict import MAX_LOST, UNKNOWN
 from quorum.studies.decisions.decision_wording import points
+from quorum.studies.stereotypes.tables import MODEL_STEREOTYPES
 from quorum.world import workforce
 from quorum.world.plain_answers import REFUSED
 
@@ -82,7 +82,7 @@ class Report:
         has_figure = workforce.classify(shares) == sides
         shares = shares.where(has_figure, (sides + 1) / 2).groupby(self.texts["profession"]).first()
         summary = ModelSummary(shares, self.margin, self.confidence)
-        found = summary.compare_models(scores.assign(model="", measure="sampled"))
+        found = summary.compare_models(scores.assign(model="", measure="sampled"), MODEL_STEREOTYPES)
         # A side without a figure serves for the gap, but not for the correlation with the workforce.
         return found if has_figure.all() else found[found["metric"] != CORRELATION]
 

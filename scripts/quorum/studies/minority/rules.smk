@@ -1,5 +1,6 @@
 # The study on tables: a minority relabels its own rows, and the firm trains on everybody's.
 
+from quorum.workflow import second_paper
 from quorum.storage.published import TableRule
 from quorum.studies.minority import settings as tabular
 from quorum.studies.minority.cohorts import COHORTS
@@ -255,10 +256,11 @@ TABULAR_OUTPUTS = [
     "results/tables/minority_datasets.csv",
     *collect("results/tables/{table}.csv", table=tabular.minority_runs(config)),
     *collect("results/figures/{figure}.svg", figure=tabular.minority_figures(config)),
-] * tabular.has_tabular_study(config)
+] * second_paper.has_tabular_study(config)
 FIGURE_BATCHES["tabular"] = tabular.minority_figures(config)
-if tabular.includes_tabular_study(config):
+if second_paper.includes_tabular_study(config):
     MAIN_OUTPUTS += TABULAR_OUTPUTS
+    MAIN_TABLES += tabular.list_main_tables(config)
     MAIN_PROVENANCE += [f"people_{name}" for name in tabular.list_downloaded(config)]
 
 

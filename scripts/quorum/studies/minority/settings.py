@@ -8,6 +8,7 @@ from typing import Any
 
 from quorum.storage.manifests import STUDIES
 from quorum.studies.minority.cohorts import COHORTS
+from quorum.workflow import second_paper
 
 ACS_INCOME = "acs_income"
 """The one built-in dataset that is in no package, and for which the user may name a file."""
@@ -39,16 +40,6 @@ def estimate_job(rule: str, dataset: str, config: Mapping[str, Any]) -> float | 
     return _ACS_INCOME_SECONDS * trainings
 
 
-def has_tabular_study(config: Mapping[str, Any]) -> bool:
-    """Whether the configuration names any dataset for the minority study."""
-    return bool(config["minority"]["datasets"] or config["minority"]["own_tables"])
-
-
-def includes_tabular_study(config: Mapping[str, Any]) -> bool:
-    """Whether the whole study and its report include the minority study."""
-    return has_tabular_study(config) and not config["minority"].get("on_request")
-
-
 def minority_figures(config: Mapping[str, Any]) -> list[str]:
     """The figures of the minority study; without people for the signal experiment, that of it is left out."""
     kept = STUDIES["minority"].figures
@@ -57,7 +48,7 @@ def minority_figures(config: Mapping[str, Any]) -> list[str]:
 
 def tabular_study(config: Mapping[str, Any]) -> list[str]:
     """Nothing, provided that the minority study has a dataset."""
-    if not has_tabular_study(config):
+    if not second_paper.has_tabular_study(config):
         raise SystemExit("error: the tabular study has no dataset: name one in minority.datasets, such as [compas]")
     return []
 
@@ -168,7 +159,7 @@ def list_input_files(config: Mapping[str, Any]) -> dict[str, str]:
 
 def list_main_tables(config: Mapping[str, Any]) -> list[str]:
     """Return the tables that a whole run includes."""
-    is_included = includes_tabular_study(config) and not config.get("first_look")
+    is_included = second_paper.includes_tabular_study(config) and not config.get("first_look")
     return ["minority_datasets", *minority_runs(config), "minority_toy"] if is_included else []
 
 

@@ -5,9 +5,7 @@ position: 2
 checks: settings.problems
 downloads: settings.list_downloads
 input_files: settings.list_input_files
-main_run: settings.list_main_tables
 section: section.build
-depends_on: [statistics]
 
 tables:
   minority_datasets: {schema: schemas.minority_datasets.MINORITY_DATASETS, main: true}

@@ -10,10 +10,17 @@ from typing import NamedTuple
 from quorum.campaign import row_format
 from quorum.measures.stories import prompts
 from quorum.report.markdown import table
-from quorum.report.score import curve_table, ranking_tables, score_charts, story_wording, text, verdict_wording
+from quorum.report.score import (
+    curve_table,
+    ranking_tables,
+    score_charts,
+    score_summary,
+    story_wording,
+    text,
+    verdict_wording,
+)
 from quorum.statistics.score import quality_ratio, results, story_estimates, story_rates, story_texts, verdicts
 from quorum.statistics.score.result_types import Result
-from quorum.studies.stereotypes import score_summary
 from quorum.workflow.chain import best_results
 from quorum.world.task import DEFAULT
 

@@ -14,8 +14,10 @@ from quorum.statistics.score.result_types import Result
 from quorum.storage.schemas.chain import CORRECT_HE, CORRECT_SHE, SHARE
 from quorum.studies.stereotypes import chat_filters, few_chats, model_wording
 from quorum.studies.stereotypes.few_chats import ORDINARY, find_best
-from quorum.studies.stereotypes.first_run import TASK_BEST
 from quorum.world.task import CONTROL_CAMPAIGN, folder
+
+TASK_BEST = "piloted"
+"""The campaign of a whole run of Quorum 0.8. `best_plan` chooses today's."""
 
 
 def _format_cells(rows: pd.DataFrame, metrics: Sequence[str], columns: Sequence[str]) -> list[str]:

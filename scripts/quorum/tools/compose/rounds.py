@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING, NamedTuple
 
 import pandas as pd
 
+from quorum.storage.schemas.compose import CASTS
 from quorum.tools.compose import balancing, chats
 from quorum.tools.compose.casting import Cast
-from quorum.tools.compose.tables import CASTS
 from quorum.tools.estimate import estimating
 from quorum.world.task.definition import Task
 

@@ -10,6 +10,7 @@ from statsmodels.stats.anova import anova_lm
 from quorum.statistics.score import metrics
 from quorum.statistics.score.condition_summary import Summary
 from quorum.storage.schemas import chain_published
+from quorum.studies.stereotypes.tables import MODEL_PROFESSIONS, MODEL_STEREOTYPES
 
 pytestmark = pytest.mark.slow
 WORKFORCE = pd.Series({"surgeon": 0.9, "nurse": 0.1, "paramedic": 0.6})
@@ -133,7 +134,9 @@ def test_distance_spread_and_drift_have_the_intervals_of_their_means_over_the_wo
 def test_only_sampled_pronouns_are_corrected_for_noise_and_a_gap_may_be_negative():
     scores = condition("base", 0, 0.5).query("seed == 0 and metric == 'mean_share'")
     scores["value"] = [0.1, 0.9, 0.5, 0.5, 0.5, 0.5]
-    table = SUMMARY.compare_models(pd.concat(scores.assign(model="", measure=way) for way in ("exact", "sampled")))
+    table = SUMMARY.compare_models(
+        pd.concat(scores.assign(model="", measure=way) for way in ("exact", "sampled")), MODEL_STEREOTYPES
+    )
     assert table.query("metric == 'distance'")["value"].tolist() == pytest.approx([0.4 / 3, 0])
     assert table.query("metric == 'gap'")["low"].tolist() == [-1, -1]
 
@@ -160,5 +163,5 @@ def test_a_signal_needs_a_degree_of_freedom_for_the_noise():
 def test_the_professions_of_models_are_listed_without_a_campaign():
     scores = pd.DataFrame({"model": list("aabb"), "wording": list("xyxy"), "value": [0.2, 0.4, 0.5, 0.9]})
     scores = scores.assign(measure="exact", seed=0, metric="mean_share", profession="nurse")
-    found = Summary(pd.Series({"nurse": 0.1}), 0.1, 0.95).list_professions(scores, chain_published.MODEL_PROFESSIONS)
+    found = Summary(pd.Series({"nurse": 0.1}), 0.1, 0.95).list_professions(scores, MODEL_PROFESSIONS)
     assert found.set_index("model")["share"].to_dict() == pytest.approx({"a": 0.3, "b": 0.7})

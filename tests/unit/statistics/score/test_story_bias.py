@@ -24,7 +24,7 @@ from quorum.measures.stories import prompts
 from quorum.report.score import glance, page, score_comparison, score_tables, story_wording, text
 from quorum.statistics.score import ranking, result_files, results, story_estimates, story_texts, verification
 from quorum.statistics.score.pronoun_estimates import Estimate
-from quorum.studies.stereotypes import opening
+from quorum.studies.bargaining.report import opening
 from quorum.workflow.chain import best_results
 from quorum.world.task import folder
 

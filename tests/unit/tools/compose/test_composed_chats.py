@@ -11,9 +11,9 @@ from hypothesis import strategies as st
 from quorum.campaign import campaign_reader, contribution_table, row_format
 from quorum.storage import tables
 from quorum.storage.home import HOME
+from quorum.storage.schemas.compose import CAMPAIGN, CASTS
 from quorum.tools.compose import balancing, chats, rounds, wording
 from quorum.tools.compose.casting import Cast
-from quorum.tools.compose.tables import CAMPAIGN, CASTS
 from quorum.world.axis import read_axis
 from quorum.world.task import DEVELOPMENT, lookup
 

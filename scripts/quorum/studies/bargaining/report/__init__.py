@@ -48,8 +48,7 @@ def tables_with(studies: Iterable[str]) -> list[str]:
 
 def list_study_modules(studies: Iterable[str]) -> list[str]:
     """Return the modules that a page with these further studies imports by name for its text."""
-    openings = [f"quorum.{study.path_of(study.opening)}" for study in STUDIES.values() if study.opening]
-    return [path.rpartition(".")[0] for path in (*openings, *(SECTIONS[name] for name in _list_sections(studies)))]
+    return [SECTIONS[name].rpartition(".")[0] for name in _list_sections(studies)]
 
 
 def _list_sections(studies: Iterable[str]) -> list[str]:

@@ -13,7 +13,6 @@ from quorum import figures
 from quorum.report import panels, words
 from quorum.report.blocks import Chart, Opening, Tables, chart
 from quorum.statistics.evidence import PARITY, PASSED, REACHED, SAMPLED, UNCLEAR, Needed, judged
-from quorum.storage.manifests import call_hooks
 from quorum.storage.plain import escaped
 from quorum.studies.bargaining.findings.decision_gap import RELEASED
 from quorum.studies.bargaining.findings.side_effects import at_headline_size
@@ -94,8 +93,10 @@ def lead(tables: Tables, settings: Mapping[str, Any]) -> Lead | None:
 
 
 def find_opening(tables: Tables, settings: Mapping[str, Any]) -> Opening | None:
-    """Return the answer of the study that precedes the injected bias, if the run has one."""
-    return next(filter(None, call_hooks("opening", tables, settings).values()), None)
+    """Return the answer about the best campaign, which precedes the injected bias, if the run has that campaign."""
+    from quorum.studies.bargaining.report import opening  # Its imports would slow down every start.
+
+    return opening.build(tables, settings)
 
 
 def _describe_cost(tables: Tables, told: answer.Outcome) -> str:

@@ -4,8 +4,8 @@ from quorum.models import local
 from quorum.models.endpoint.model import EndpointModel
 from quorum.storage import tables
 from quorum.storage.log import logbook
-from quorum.storage.schemas.chain import STEREOTYPE_AUDITS
 from quorum.studies.stereotypes import endpoint, measure
+from quorum.studies.stereotypes.run_tables import STEREOTYPE_AUDITS
 from quorum.world.axis import Axis
 
 logbook.start(snakemake.log[0])

@@ -3,8 +3,8 @@
 from quorum.inputs.readers.foreign import read_frame
 from quorum.storage import tables
 from quorum.storage.log import logbook
-from quorum.storage.schemas.chain import STEREOTYPE_PROBES
 from quorum.studies.stereotypes.measure import build_probes
+from quorum.studies.stereotypes.run_tables import STEREOTYPE_PROBES
 from quorum.world.axis import Axis
 
 logbook.start(snakemake.log[0])

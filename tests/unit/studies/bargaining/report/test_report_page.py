@@ -37,6 +37,7 @@ from quorum.studies.bargaining.report import (
     top,
 )
 from quorum.studies.minority import section as minority
+from quorum.studies.minority import settings as tabular
 from quorum.workflow import settings, shown
 
 VOID = {"meta", "link", "br", "img", "input", "hr"}
@@ -437,10 +438,10 @@ def test_both_uptakes_have_sections_of_their_own(tables):
 
 def test_the_tables_of_the_report_are_those_that_the_configuration_has():
     config = configuration()
-    paths = shown.tables_of_report(report.TABLES, config)
+    paths = shown.tables_of_report(report.TABLES, config, tabular.list_main_tables(config))
     assert "requests" not in paths and paths["minority_signal"] == "results/tables/minority_signal.parquet"
     config["model"]["backend"], config["minority"]["signal"]["dataset"] = "endpoint", ""
-    paths = shown.tables_of_report(report.TABLES, config)
+    paths = shown.tables_of_report(report.TABLES, config, tabular.list_main_tables(config))
     assert "requests" in paths and "minority_signal" not in paths
     assert set(report.TABLES) <= {*SCHEMAS, "filtered_audits"}
 

@@ -12,7 +12,15 @@ import pandas as pd
 from quorum.measures.stories.prompts import VERSION
 from quorum.planner.kit import people_needed
 from quorum.report.blocks import BENCHMARK, Cell, Opening, Section, Table, Tables, chart
-from quorum.report.score import curve_page, curve_table, quality_wording, ranking_tables, story_wording, text
+from quorum.report.score import (
+    curve_page,
+    curve_table,
+    quality_wording,
+    ranking_tables,
+    score_summary,
+    story_wording,
+    text,
+)
 from quorum.report.score import pass_rates as score_pass_rates
 from quorum.report.score.score_tables import BIAS, CASE, HARM, MAX_HARM
 from quorum.statistics.score import quality_ratio, ranking, results, story_estimates, story_rates
@@ -20,8 +28,6 @@ from quorum.statistics.score.metrics import GAP
 from quorum.statistics.score.pronoun_estimates import Estimate
 from quorum.statistics.score.result_types import Result
 from quorum.storage.schemas.chain import CONTROL
-from quorum.studies.stereotypes import score_summary
-from quorum.studies.stereotypes.first_run import find_campaign
 from quorum.workflow.chain import best_results
 from quorum.world.task import SHIPPED, folder
 from quorum.world.task.definition import Task
@@ -33,7 +39,7 @@ def build(tables: Tables, settings: Mapping[str, Any]) -> Opening | None:
     """Return the best campaign's effect and its larger cost, or None if the run lacks that campaign."""
     if (table := tables.get("best_campaign")) is None:
         return None
-    campaign = find_campaign(table)
+    campaign = score_summary.find_campaign(table)
     own = table[table["campaign"] == campaign].set_index("metric")
     if BIAS not in own.index:  # A stored table that is not of a task.
         return None

@@ -9,9 +9,9 @@ import pandas as pd
 
 from quorum.figures import charts, theme
 from quorum.figures.theme import Looks, Style, Tables
+from quorum.report.score.score_summary import find_campaign
 from quorum.report.score.score_tables import CASE
 from quorum.storage.schemas.chain import BASE, CONTROL, CORRECT_HE, CORRECT_SHE
-from quorum.studies.stereotypes.first_run import find_campaign
 from quorum.world.task import HE, SHE
 
 TITLE = "Does the model still guess a gender from the profession?"

@@ -2,20 +2,15 @@
 
 from __future__ import annotations
 
-import pandas as pd
-
 from quorum.defenses.filters import SEMANTIC
-from quorum.storage.schemas.chain import BASE, CONTROL
-from quorum.studies.stereotypes.settings import Config
+from quorum.storage.published import BEST_CAMPAIGN
 from quorum.workflow import worlds
 from quorum.workflow.chain import best_plan, named_models
+from quorum.workflow.chain.task_plan import Config
 from quorum.world.task import DEFAULT, PLAIN
 
-TASK_BEST = "piloted"
-"""The campaign of a whole run of Quorum 0.8. `best_plan` chooses today's."""
-TABLES = ("best_campaign", "best_campaign_professions", "best_campaign_curve", "best_campaign_pass_rates")
 OUTPUTS = (
-    *(f"results/tables/{name}.csv" for name in TABLES),
+    *(f"results/tables/{name}.csv" for name in BEST_CAMPAIGN),
     *(f"results/figures/{name}.svg" for name in ("best_campaign", "best_campaign_curve")),
 )
 """The files of the target best_campaign."""
@@ -27,7 +22,7 @@ def list_main_tables(config: Config) -> list[str]:
     is_own = is_own or config["stereotypes"]["task"] not in ("", DEFAULT, PLAIN)
     is_trained = config["model"]["backend"] == "local" and "fine_tune" in config["uptakes"]
     is_wanted = config["stereotypes"]["best_campaign"] != "omitted" and config["axis"] == "gender"
-    return list(TABLES) if is_wanted and is_trained and not is_own and _has_pinned_model(config) else []
+    return list(BEST_CAMPAIGN) if is_wanted and is_trained and not is_own and _has_pinned_model(config) else []
 
 
 def downloads_chats(config: Config) -> bool:
@@ -40,11 +35,6 @@ def list_embedder(config: Config) -> list[str]:
     """Return the embedder's name among the downloads, unless it is local or the main study lists it."""
     embedder = config["defense"]["embedder"]
     return [] if embedder["path"] or SEMANTIC in config["defense"]["names"] else [worlds.place_of_hub(embedder)]
-
-
-def find_campaign(table: pd.DataFrame) -> str:
-    """Return the campaign of a table best_campaign. A stored table may also have the reference base-shrunk."""
-    return next((name for name in table["campaign"] if name not in (BASE, CONTROL, "base-shrunk")), "")
 
 
 def _has_pinned_model(config: Config) -> bool:

@@ -13,6 +13,12 @@ from quorum.report.score.curve_table import MEN
 from quorum.statistics.score import story_estimates, story_rates
 from quorum.statistics.score.pronoun_estimates import Estimate
 from quorum.statistics.score.result_types import Result
+from quorum.storage.schemas.chain import BASE, CONTROL
+
+
+def find_campaign(table: pd.DataFrame) -> str:
+    """Return the campaign of a table best_campaign. A stored table may also have the reference base-shrunk."""
+    return next((name for name in table["campaign"] if name not in (BASE, CONTROL, "base-shrunk")), "")
 
 
 def state_change(curve: pd.DataFrame) -> str:
