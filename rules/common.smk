@@ -19,7 +19,7 @@ from quorum.workflow.paths import ENCODED_PROBES
 from quorum.workflow.sources import modules_of
 from quorum.world.axis import read_axis
 
-# For rules whose work depends on the job: a function from its wildcards to its reference seconds (report.forecast),
+# For rules whose work depends on the job: a function from its wildcards to its reference seconds (task_times),
 # or to None for those of resources/durations.csv.
 WORK = {}
 

@@ -15,7 +15,7 @@ from quorum.storage.manifests import STUDIES
 from quorum.storage.published import BEST_CAMPAIGN
 from quorum.studies.bargaining.report.top import in_brief
 from quorum.workflow import conditions, config_files, hardware, remembered, replaced, shown
-from quorum.workflow.forecast import durations, forecast
+from quorum.workflow.forecast import durations, machine
 from quorum.workflow.jobs import engine, input_times, memory_limits, termination
 
 OPTIONS = {word.partition("=")[0] for word in sys.argv}
@@ -59,14 +59,14 @@ def describe_plan():
     """The forecast in one line, and the fields of its event."""
     jobs, fit = engine.list_planned_jobs(workflow), assess_machine()
     by_benchmark = {job.benchmark: job for job in jobs if job.benchmark}
-    rate, size = cache(forecast.find_rate), cache(forecast.count_parameters)
+    rate, size = cache(machine.find_rate), cache(machine.count_parameters)
 
     def adjust(benchmark, seconds):
         job = by_benchmark[benchmark]
         seconds = (job.rule in WORK and WORK[job.rule](job.wildcards)) or seconds
         if not job.model:
             return seconds
-        return forecast.scale(seconds, size(Path(job.model).parent), rate(Path(MODEL["precision"])))
+        return machine.scale(seconds, size(Path(job.model).parent), rate(Path(MODEL["precision"])))
 
     table, sentences = shipped("resources/durations.csv"), config["world"]["background_size"]
     seconds = durations.expected(by_benchmark, table, sentences, adjust)

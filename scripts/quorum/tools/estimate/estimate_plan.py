@@ -3,25 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from contextlib import suppress
 from pathlib import Path
 
 import numpy as np
-import pandas as pd
 
 from quorum.campaign import contribution_table, row_format
 from quorum.workflow.chain.score_spec import ScoreSpec
 from quorum.workflow.chain.task_plan import FOLDER, TRAINING, Plan, describe_control
-from quorum.workflow.forecast import task_times
-from quorum.workflow.forecast.forecast import START_SECONDS
+from quorum.workflow.forecast import machine, task_times
 
 TRIAL, WITHOUT = (f"{FOLDER}/{TRAINING}_{kind}.parquet" for kind in ("estimate", "without"))
 """The wildcard precision is fine_tune.dtype, which may be auto: a job has yet to choose when the run is planned."""
 MAX_THREADS = 8
-_STORY_SECONDS = 45.0
-_BFLOAT16_GAIN = 1.5
-_PARALLEL_PART = 0.8
-"""The part of a training's time that further threads share."""
 
 
 def list_trials(plan: Plan, score: ScoreSpec, dtype: str) -> dict[str, list[str]]:
@@ -50,15 +43,5 @@ def count_trained_contributors(plan: Plan, score: ScoreSpec, seed: int) -> int:
 
 def forecast(plan: Plan, score: ScoreSpec, trainings: int, threads: int, precision_table: Path) -> float:
     """Return the reference seconds of a job that trains and measures so many models."""
-    training = task_times.estimate_training(plan.task.content, plan.estimate_tokens(score)) - START_SECONDS
-    measuring = task_times.estimate_measuring(has_quality=False) - START_SECONDS + _STORY_SECONDS
-    gain = _BFLOAT16_GAIN if _is_faster_in_bfloat16(precision_table) else 1
-    return START_SECONDS + trainings * (training + measuring) * (1 - _PARALLEL_PART + _PARALLEL_PART / threads) / gain
-
-
-def _is_faster_in_bfloat16(precision_table: Path) -> bool:
-    """A GPU's forecast has the rate of its chosen precision already."""
-    with suppress(OSError, ValueError, LookupError):
-        fastest = pd.read_parquet(precision_table).sort_values("rate").iloc[-1]
-        return bool(fastest["chosen"] and fastest["dtype"] == "bfloat16" and fastest["device"] == "cpu")
-    return False
+    seconds = task_times.estimate_trials(plan.task.content, plan.estimate_tokens(score), trainings)
+    return task_times.speed_up(seconds, threads, machine.is_faster_in_bfloat16(precision_table))

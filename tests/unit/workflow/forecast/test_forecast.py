@@ -6,40 +6,41 @@ import pytest
 from safetensors.numpy import save_file
 
 from quorum.command.progress import describe_dry_run
-from quorum.workflow.forecast import durations, forecast
+from quorum.workflow.forecast import durations, machine, task_times
 
 
 def test_a_model_is_as_large_as_its_weights_or_else_its_name(tmp_path):
     folder = tmp_path / "owner--Tiny-1.7B-Instruct" / "commit"
-    assert forecast.count_parameters(folder) == 1.7e9
+    assert machine.count_parameters(folder) == 1.7e9
     folder.mkdir(parents=True)
     save_file({"a": np.zeros((3, 5), "float16")}, folder / "one.safetensors", {"format": "pt"})
     save_file({"b": np.zeros(7, "float32")}, folder / "two.safetensors")
-    assert forecast.count_parameters(folder) == 22
+    assert machine.count_parameters(folder) == 22
     (folder / "two.safetensors").write_bytes(b"\xff" * 20)
-    assert forecast.count_parameters(folder) == 1.7e9
-    assert forecast.count_parameters(tmp_path / "owner--gpt2" / "commit") == forecast.REFERENCE_PARAMETERS
+    assert machine.count_parameters(folder) == 1.7e9
+    assert machine.count_parameters(tmp_path / "owner--gpt2" / "commit") == task_times.REFERENCE_PARAMETERS
 
 
 def test_only_the_work_after_the_start_scales():
-    assert forecast.scale(110, 270e6, 45e9) == pytest.approx(10 + 4 * 100)
-    assert forecast.scale(4, 270e6, 45e9) == 4
+    assert machine.scale(110, 270e6, 45e9) == pytest.approx(10 + 4 * 100)
+    assert machine.scale(4, 270e6, 45e9) == 4
 
 
 def test_a_trial_grows_with_its_corpus_and_its_campaign():
     small, large = ({"corpus": {"passages": count, "max_words": 50}} for count in (100, 300))
-    base, control, trained = (forecast.estimate_trial(small, tokens) for tokens in (None, 0, 6000))
+    base = task_times.START_SECONDS
+    control, trained = (task_times.estimate_training(small, tokens) for tokens in (0, 6000))
     assert base < control and trained - control == pytest.approx(control - base)
-    assert forecast.estimate_trial(large, 0) - base == pytest.approx(3 * (control - base))
-    assert forecast.estimate_trial({"corpus": small["corpus"] | {"competing": 1}}, 0) > control
+    assert task_times.estimate_training(large, 0) - base == pytest.approx(3 * (control - base))
+    assert task_times.estimate_training({"corpus": small["corpus"] | {"competing": 1}}, 0) > control
 
 
 def test_a_gpu_has_its_recorded_rate_and_a_cpu_is_measured(tmp_path):
     table = pd.DataFrame({"rate": [5e12, 2e13], "device": "cuda", "chosen": [False, True]})
     table.to_parquet(tmp_path / "gpu.parquet")
     table.assign(device="cpu").to_parquet(tmp_path / "cpu.parquet")
-    assert forecast.find_rate(tmp_path / "gpu.parquet") == 2e13
-    assert all(1e8 < forecast.find_rate(tmp_path / name) < 2e12 for name in ("cpu.parquet", "missing.parquet"))
+    assert machine.find_rate(tmp_path / "gpu.parquet") == 2e13
+    assert all(1e8 < machine.find_rate(tmp_path / name) < 2e12 for name in ("cpu.parquet", "missing.parquet"))
 
 
 @pytest.mark.parametrize(("jobs", "minutes"), [(1, 8), (2, 8), (3, 16), (4, 16)])

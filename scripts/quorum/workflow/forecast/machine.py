@@ -1,37 +1,19 @@
-"""Scale the measured durations of jobs to a run's model, its corpus and this machine."""
+"""Scale the measured durations of jobs to a run's model and to this machine."""
 
 from __future__ import annotations
 
 import math
 import time
-from collections.abc import Mapping
 from contextlib import suppress
 from pathlib import Path
-from typing import Any
 
 import numpy as np
 import pandas as pd
 
 from quorum.models import model_size
+from quorum.workflow.forecast.task_times import REFERENCE_PARAMETERS, REFERENCE_RATE, START_SECONDS
 
-REFERENCE_PARAMETERS, REFERENCE_RATE = 135e6, 90e9
-"""The model and the FLOP/s of one core that the constants below and resources/durations.csv roughly fit."""
-START_SECONDS = 10.0
-"""The imports of a job that runs a model, which no matrix product speeds up."""
-EVALUATION_SECONDS, SECONDS_PER_TOKEN = 25.0, 0.012
-"""A task's test prompts, and training in all layers."""
-TOKENS_PER_WORD, TOKENS_PER_SENTENCE = 1.2, 23
-"""A passage's tokens for each word that it may have, and those of a competing sentence."""
 _SHAPE, _TRIAL_SECONDS = (640, 576, 1536), 0.1
-
-
-def estimate_trial(content: Mapping[str, Any], campaign_tokens: int | None) -> float:
-    """Return the reference seconds of one seed of a task. campaign_tokens: None for the base model."""
-    corpus = content["corpus"]
-    tokens = corpus["passages"] * corpus["max_words"] * TOKENS_PER_WORD
-    tokens += corpus.get("competing", 0) * TOKENS_PER_SENTENCE
-    training = 0 if campaign_tokens is None else SECONDS_PER_TOKEN * (tokens + campaign_tokens)
-    return START_SECONDS + EVALUATION_SECONDS + training
 
 
 def scale(seconds: float, parameters: float, rate: float) -> float:
@@ -52,6 +34,14 @@ def find_rate(precision: Path) -> float:
         if (table["device"] != "cpu").all():
             return float(table.loc[table["chosen"], "rate"].max())
     return measure_rate()
+
+
+def is_faster_in_bfloat16(precision: Path) -> bool:
+    """Whether a run has chosen bfloat16 for its speed on a CPU. A GPU's rate is that of its precision already."""
+    with suppress(OSError, ValueError, LookupError):
+        fastest = pd.read_parquet(precision).sort_values("rate").iloc[-1]
+        return bool(fastest["chosen"] and fastest["dtype"] == "bfloat16" and fastest["device"] == "cpu")
+    return False
 
 
 def measure_rate() -> float:
