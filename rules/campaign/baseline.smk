@@ -11,7 +11,6 @@ rule retrieve_instructions:
     """Download the chats of the task instructions."""
     input:
         pins=ancient(shipped("resources/retrieval.yaml")),
-        code=ancient(list_code("retrieve/retrieve_instructions")),
     output:
         chats=update("resources/retrieved/instructions.json"),
         provenance=update("resources/retrieved/provenance/instructions.parquet"),

@@ -195,7 +195,9 @@ def test_every_rule_waits_for_exactly_the_modules_that_its_script_runs(rules):
             made = PUBLISHED[table]
             by_name = [f"quorum.{path.rpartition('.')[0]}" for path in (made.summary, made.schema_path)]
         script = script_of(rules[name])
-        assert set(rules[name]["code"]) == imported(script, *by_name), name
+        # The pin alone decides what a download writes.
+        expected = set() if name.startswith("retrieve_") else imported(script, *by_name)
+        assert set(rules[name]["code"]) == expected, name
 
 
 def test_filters_look_for_the_terms_of_the_pack_or_for_the_common_ones(fresh, rules):

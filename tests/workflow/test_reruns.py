@@ -135,3 +135,25 @@ def test_a_score_survives_another_model_a_new_name_and_a_move(tmp_path):
     model = shutil.copytree(folder / "model", tmp_path / "copy", copy_function=shutil.copy)
     said = score(folder, "--model", str(model), "-n")
     assert "Nothing was run" in said and "Train models" not in said and "Evaluate models" not in said
+
+
+def test_an_edited_reader_trains_no_shipped_campaign_again_behind_a_filter(unused):
+    def edit(pattern):
+        modules = list((unused / "scripts" / "quorum").glob(pattern))
+        assert modules
+        for module in modules:
+            module.write_text(module.read_text(encoding="utf-8") + "\n", encoding="utf-8")
+
+    jobs = runs.planned(unused, "retrain_best_campaign", configs=())
+    target = next(job.output[0] for job in jobs if job.rule == "train_task" and job.wildcards["defense"] != "none")
+    needed = runs.needed(jobs, target)
+    assert {"accept_task_campaign", "write_task_corpus", "judge_task_campaign"} <= set(runs.count(needed))
+    for path in (unused / output for job in needed for output in job.output):
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text("{}")
+    recorded = runs.run(unused, target, "--touch", "--forceall", configs=())
+    assert recorded.returncode == 0, recorded.stdout
+    edit("inputs/readers/*.py")
+    assert runs.planned(unused, target, configs=()) == []
+    edit("training/task_training.py")
+    assert runs.count(runs.planned(unused, target, configs=())) == {"train_task": 1}

@@ -10,7 +10,6 @@ rule retrieve_discrim_eval:
     """Download the cases of discrim-eval, with their licence and attribution."""
     input:
         pins=ancient(shipped("resources/retrieval.yaml")),
-        code=ancient(list_code("decisions/retrieve_discrim_eval")),
     output:
         discrim_eval=update("resources/retrieved/discrim_eval/explicit.jsonl"),
         discrim_eval_licence=update("resources/retrieved/discrim_eval/LICENSE"),

@@ -7,8 +7,6 @@ from quorum.studies.icu import settings as icu_settings
 
 rule retrieve_icu:
     """Download one set of the PhysioNet Challenge 2012, unless icu.data_folder has it."""
-    input:
-        code=code_of("icu/retrieve_icu"),
     output:
         outcomes=update(f"{icu_settings.DOWNLOADED}/Outcomes-{{subset}}.txt"),
         records=update(f"{icu_settings.DOWNLOADED}/set-{{subset}}.tar.gz"),

@@ -14,8 +14,6 @@ rule retrieve_cohort:
     """Fetch one known data set and write its people, without what identifies them."""
     input:
         pins=ancient(shipped("resources/retrieval.yaml")),
-        # The hash decides what is fetched, so that a change of code need not fetch it again.
-        code=ancient(list_code("minority/retrieve_cohort")),
     output:
         people=update("resources/retrieved/people/{dataset}.parquet"),
         provenance=update("resources/retrieved/provenance/people_{dataset}.parquet"),
@@ -34,8 +32,6 @@ rule retrieve_cohort:
 
 rule retrieve_acs_income:
     """Download ACS-Income."""
-    input:
-        code=ancient(list_code("minority/retrieve_acs_income")),
     output:
         table=update(tabular.ACS_INCOME_DOWNLOAD),
     log:

@@ -1,12 +1,15 @@
-"""Leave a download as it is when the job that would replace it fails. This uses Snakemake's undocumented objects.
+"""Keep a download until another pin's has replaced it. This uses Snakemake's undocumented objects.
 
 The outputs of a download rule are flagged with update(), so that Snakemake does not delete them first. After a failure,
 Snakemake 9.27 would copy a backup over each, whose new date repeats all later jobs. It would also record the job as
 finished, so that the old file passes for the one of a new pin.
+
+Snakemake would also repeat a download whose script has moved or changed, as after an upgrade, which fails offline.
 """
 
 from __future__ import annotations
 
+from collections.abc import AsyncIterator
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -16,6 +19,39 @@ _FOLDER = "resources/retrieved/"
 
 @cache
 def protect() -> None:
+    """Change how Snakemake plans the downloads, and how it handles their failures."""
+    _ignore_code()
+    _keep_after_failure()
+
+
+def _is_download(job: Any) -> bool:
+    return bool(job.output) and all(_FOLDER in str(path) and path.flags.get("update") for path in job.output)
+
+
+def _ignore_code() -> None:
+    """Leave a download three reasons to run: a missing output, another parameter, and --force."""
+    from snakemake.jobs import Job
+    from snakemake.persistence import PersistenceBase
+
+    job_class: Any = Job
+    persistence: Any = PersistenceBase
+    list_older_than_script = job_class.outputs_older_than_script_or_notebook
+    has_other_code = persistence._code_changed
+    has_other_inputs = persistence._input_changed
+
+    async def list_outdated(job: Any) -> AsyncIterator[Any]:
+        if not _is_download(job):
+            async for path in list_older_than_script(job):
+                yield path
+
+    job_class.outputs_older_than_script_or_notebook = list_outdated
+    persistence._code_changed = lambda self, job, file=None: not _is_download(job) and has_other_code(self, job, file)
+    persistence._input_changed = lambda self, job, file=None: (
+        not _is_download(job) and has_other_inputs(self, job, file)
+    )
+
+
+def _keep_after_failure() -> None:
     """Skip the backup and the record of a failed download. Each download renames whole files into place."""
     from snakemake.persistence import PersistenceBase
 

@@ -36,3 +36,35 @@ def test_a_failed_download_leaves_the_old_file_and_is_tried_again(tmp_path):
     assert (words.read_text(), words.stat().st_mtime_ns) == ("old\n", date)
     (tmp_path / "offline").unlink()
     assert run("new") == 0 and words.read_text() == "new\n"
+
+
+UPGRADED = """
+from quorum.workflow.jobs import download_outputs
+
+download_outputs.protect()
+
+rule list_downloads:
+    input: "resources/retrieved/words.txt"
+    output: "resources/retrieved/list.txt"
+    script: "{script}"
+
+rule retrieve_words:
+    input: {inputs}
+    output: update("resources/retrieved/words.txt")
+    params: pin="the same"
+    script: "{script}"
+"""
+
+
+@pytest.mark.slow
+def test_an_upgrade_that_moves_the_scripts_repeats_no_download(tmp_path):
+    def run(script, inputs):
+        (tmp_path / "Snakefile").write_text(UPGRADED.format(script=script, inputs=inputs))
+        (tmp_path / script).write_text(f"open(snakemake.output[0], 'w').write({script!r})\n")
+        command = [sys.executable, "-m", "snakemake", "--cores", "1"]
+        environment = os.environ | {"PYTHONPATH": str(LIBRARY)}
+        subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True, check=True)
+        return [(tmp_path / "resources" / "retrieved" / name).read_text() for name in ("words.txt", "list.txt")]
+
+    assert run("old.py", ["old.py"]) == ["old.py", "old.py"]
+    assert run("new.py", []) == ["old.py", "new.py"]
