@@ -29,9 +29,9 @@ def write_study(folder, content):
 
 def test_every_package_and_every_rule_file_has_a_manifest():
     packages = {path.parent.name for path in ROOT.glob("scripts/quorum/studies/*/__init__.py")}
-    # The package score has its rules in rules/campaign, and its settings and targets in the manifest of stereotypes.
-    assert {*STUDIES, "score"} == packages
-    assert set(STUDIES) == {path.parent.name for path in ROOT.glob("scripts/quorum/studies/*/rules.smk")}
+    # The Snakefile includes the rules of the first paper and of the decision audit by name.
+    assert {*STUDIES, "bargaining", "decisions"} == packages
+    assert {*STUDIES, "decisions"} == {path.parent.name for path in ROOT.glob("scripts/quorum/studies/*/rules.smk")}
 
 
 def test_no_two_studies_declare_the_same_name():
