@@ -141,7 +141,7 @@ def environment(**changes: str) -> dict[str, str]:
 
 @cache
 def _start_fork_server() -> multiprocessing.context.ForkServerContext:
-    """Start the process that is forked for each run. Half of a small dry run would be imports and parsing."""
+    """Start the process that is forked for each run. Half of a small dry run would be imports."""
     context = multiprocessing.get_context("forkserver")
     context.set_forkserver_preload(["warm_snakemake"])
     # Python 3.11 does not give the server this process's module path.
