@@ -46,8 +46,9 @@ rule trace_depth_study:
         ],
         styles=conditions.styles(config),
         held_back=200,  # clean sentences that the model does not learn, for its loss
+    # The whole path, since the study learning_curve uses this rule from its own folder.
     script:
-        "scripts/trace_learning.py"
+        str(STUDIES["depth_study"].folder / "scripts" / "trace_learning.py")
 
 
 TABLE_RULES["depth_study_table"] = TableRule(
