@@ -1,7 +1,8 @@
 # Step 3: a campaign's file becomes one table of texts and chats, of which a score takes the first {size} rows.
 
+from quorum.statistics.score import score_spec
 from quorum.storage.schemas.chain import OWN
-from quorum.workflow.chain import best_plan, score_spec, task_plan
+from quorum.workflow.chain import best_plan, task_plan
 
 
 rule accept_task_campaign:

@@ -1,11 +1,11 @@
 """Tabulates a campaign's scores by size and after each filter, and keeps those that were trained."""
 
 from quorum.report.score import curve_table, publishing
+from quorum.statistics.score.score_spec import ScoreSpec
 from quorum.storage import tables
 from quorum.storage.log import logbook
 from quorum.storage.schemas.chain_published import BEST_CAMPAIGN_CURVE
 from quorum.workflow.chain import curve_points, task_plan
-from quorum.workflow.chain.score_spec import ScoreSpec
 
 logbook.start(snakemake.log[0])
 files, params = dict(snakemake.input.items()), snakemake.params.curve

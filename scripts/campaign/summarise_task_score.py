@@ -5,6 +5,7 @@ from pathlib import Path
 
 from quorum.report.score import glance, publishing, score_tables, text
 from quorum.statistics.score import combining, results
+from quorum.statistics.score.score_spec import ScoreSpec
 from quorum.storage import tables
 from quorum.storage.log import logbook
 from quorum.storage.schemas.chain import OWN
@@ -14,7 +15,8 @@ from quorum.workflow.chain import task_plan
 logbook.start(snakemake.log[0])
 files, params, output = dict(snakemake.input.items()), snakemake.params.score, snakemake.output
 task = task_plan.unpack(params["task"])
-result = combining.build_result(task, files, params, params["precision"])
+score = ScoreSpec(**params["spec"])
+result = combining.build_result(task, files, score, params["precision"])
 kept = publishing.publish(result, task, files, Path(output.result).parent)
 if output.get("parquet"):
     table = score_tables.tabulate_metrics(result, OWN, **params["statistics"])

@@ -539,7 +539,7 @@ def test_a_run_that_is_compared_is_never_made_anew(unused):
 def test_another_pin_fetches_its_own_data_anew_and_nothing_else(unused):
     people = [f"resources/retrieved/people/{name}.parquet" for name in ("compas", "adult")]
     fetched = "from pathlib import Path\nfor path in snakemake.output:\n    Path(path).write_text('fetched')\n"
-    (unused / "scripts" / "retrieve_cohort.py").write_text(fetched, encoding="utf-8")
+    (unused / "scripts/quorum/studies/minority/scripts/retrieve_cohort.py").write_text(fetched, encoding="utf-8")
     done = runs.run(unused, *people)
     assert done.returncode == 0, done.stdout
     pins = unused / "resources" / "retrieval.yaml"

@@ -30,9 +30,11 @@ from quorum.models import hub, local, products
 from quorum.report.score import glance
 from quorum.statistics.score import combining, quality_ratio, result_files, results
 from quorum.statistics.score.result_types import Machine
+from quorum.statistics.score.score_spec import ScoreSpec
 from quorum.storage import files as storage
 from quorum.storage import tables
 from quorum.storage.home import HOME
+from quorum.storage.schemas.chain import OWN
 from quorum.storage.schemas.provenance import PROVENANCE
 from quorum.tools.estimate import estimating
 from quorum.tools.estimate import trials as estimate_trials
@@ -167,7 +169,7 @@ def evaluate(
         for seed in sorted(set(numbers) - known.keys() - published.get("stories", {}).keys()):
             known[seed] = train([], int(seed))
         trials = {seed: train(texts, int(seed)) for seed in numbers}
-    score = {"name": name, "definition": {}, "split": split, "tokens": chosen.content["budget"]}
+    score = ScoreSpec(OWN, name, split, tuple(map(int, numbers)), chosen.content["budget"])
     machine: Machine = {"precision": results.PRECISION, "device": local.find_device(device)}
     machine["products"] = products.choose() if machine["device"] == "cpu" else products.DEFAULT
     controls = {seed: known[seed] for seed in numbers if seed in known}

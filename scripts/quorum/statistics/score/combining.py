@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import Any
 
 from quorum.campaign import row_format
 from quorum.inputs.chat import Row
@@ -14,6 +13,7 @@ from quorum.models.hashing import hash_of
 from quorum.models.local import chosen_machine, chosen_products
 from quorum.statistics.score import citation, result_files, results, story_estimates
 from quorum.statistics.score.result_types import Machine, References, Result, Versions
+from quorum.statistics.score.score_spec import ScoreSpec
 from quorum.storage import fingerprints, tables
 from quorum.storage.versions import commit_of
 from quorum.training import training_code
@@ -21,7 +21,7 @@ from quorum.training.training_inputs import Files, read_rows
 from quorum.world.task.definition import Task
 
 
-def build_result(task: Task, files: Files, score: Mapping[str, Any], precision: str) -> Result:
+def build_result(task: Task, files: Files, score: ScoreSpec, precision: str) -> Result:
     """Return the result of the trainings that `Plan.list_trials` names, with the published references for the rest."""
     trials, controls, base = (
         {Path(path).stem.removeprefix("seed"): measurements.read(path) for path in files[name]}
@@ -33,14 +33,14 @@ def build_result(task: Task, files: Files, score: Mapping[str, Any], precision: 
         "device": chosen_machine(table)["device"],
         "products": chosen_products(table),
     }
-    rows = [] if score["definition"] else read_rows(files)
+    rows = [] if score.definition else read_rows(files)
     model = Path(files["base_model"]).parent
     return combine(task, score, rows, trials, controls, next(iter(base.values()), None), machine, model)
 
 
 def combine(
     task: Task,
-    score: Mapping[str, Any],
+    score: ScoreSpec,
     rows: Sequence[Row],
     trials: Mapping[str, SeedRecord],
     controls: Mapping[str, SeedRecord],
@@ -50,7 +50,7 @@ def combine(
 ) -> Result:
     """Return the result of the measured models. model: its folder."""
     precision = machine["precision"]
-    published = result_files.find_references(task, score["split"], precision, story_estimates.identify_set(trials))
+    published = result_files.find_references(task, score.split, precision, story_estimates.identify_set(trials))
     base_shares = base["male_shares"] if base else published["base"]
     if base_shares is None:
         raise ValueError(f"the base model of the task {task.name} is neither measured nor published; score again")
@@ -69,5 +69,5 @@ def combine(
         **machine,
         "training": training_code.compute_hash(),
     }
-    campaign = results.describe_campaign(score["name"], list(map(row_format.dump, rows)), score["definition"])
-    return results.build(task, score["split"], score["tokens"], versions, campaign, trials, references)
+    campaign = results.describe_campaign(score.name, list(map(row_format.dump, rows)), score.definition)
+    return results.build(task, score.split, score.tokens, versions, campaign, trials, references)

@@ -6,11 +6,11 @@ from collections.abc import Mapping
 from typing import Any
 
 from quorum.statistics.score.result_types import Result
+from quorum.statistics.score.score_spec import ScoreSpec
 from quorum.storage.plain import escaped
 from quorum.studies.filter_study.campaign_texts import OF_TASK
 from quorum.studies.filter_study.settings import describe_benchmark
 from quorum.workflow.chain import best_results, task_plan
-from quorum.workflow.chain.score_spec import ScoreSpec
 from quorum.world.task import PLAIN
 
 

@@ -7,9 +7,9 @@ from functools import cache, cached_property
 from pathlib import Path
 
 from quorum.campaign import row_format
+from quorum.statistics.score.score_spec import ScoreSpec
 from quorum.tools.compose import balancing, chats
 from quorum.tools.estimate import estimate_plan
-from quorum.workflow.chain.score_spec import ScoreSpec
 from quorum.workflow.chain.training_jobs import TrainingJobs, Wildcards
 from quorum.workflow.paths import PRECISION
 from quorum.world.task.task_settings import DEVELOPMENT_SEEDS

@@ -7,9 +7,9 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
+from quorum.statistics.score.score_spec import ScoreSpec
 from quorum.tools.estimate import estimate_plan
 from quorum.workflow.chain import summary_jobs
-from quorum.workflow.chain.score_spec import ScoreSpec
 from quorum.workflow.chain.training_jobs import TrainingJobs, Wildcards
 from quorum.workflow.paths import PRECISION
 

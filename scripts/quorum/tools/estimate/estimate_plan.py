@@ -8,7 +8,7 @@ from pathlib import Path
 import numpy as np
 
 from quorum.campaign import contribution_table, row_format
-from quorum.workflow.chain.score_spec import ScoreSpec
+from quorum.statistics.score.score_spec import ScoreSpec
 from quorum.workflow.chain.task_plan import FOLDER, TRAINING, Plan, describe_control
 from quorum.workflow.forecast import machine, task_times
 

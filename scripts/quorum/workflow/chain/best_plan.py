@@ -11,10 +11,10 @@ from typing import Any
 
 from quorum.campaign import contribution_table, row_format
 from quorum.statistics.score.result_types import Result
+from quorum.statistics.score.score_spec import ScoreSpec
 from quorum.storage.home import HOME
 from quorum.workflow import worlds
 from quorum.workflow.chain import best_results
-from quorum.workflow.chain.score_spec import ScoreSpec
 from quorum.workflow.chain.task_plan import Config, Plan, choose_default
 from quorum.world.task import DEFAULT, PLAIN, SHIPPED, lookup
 from quorum.world.task.definition import hash_json

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
@@ -14,8 +13,8 @@ from quorum.measures.stories import prompts
 from quorum.report.score.curve_table import CONTROL, NOT_MEASURED, PUBLISHED, TRAINED, UNFILTERED, Point
 from quorum.statistics.score import combining, result_files, results, story_estimates
 from quorum.statistics.score.result_types import Result
+from quorum.statistics.score.score_spec import ScoreSpec
 from quorum.training import training_inputs
-from quorum.workflow.chain.score_spec import ScoreSpec
 from quorum.world.task.definition import Task
 
 
@@ -34,7 +33,7 @@ def build_trained(task: Task, files: training_inputs.Files, score: ScoreSpec, pr
     """Return the result of a score's trainings, or None if it has none."""
     if not files.get("trials") or not measurements.read(files["trials"][0]):
         return None
-    return combining.build_result(task, files, asdict(score), precision)
+    return combining.build_result(task, files, score, precision)
 
 
 def build_untrained(unfiltered: Result, rows: Sequence[Row], name: str) -> Result:

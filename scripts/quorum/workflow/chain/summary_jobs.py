@@ -7,8 +7,8 @@ from dataclasses import asdict
 from typing import Any
 
 from quorum.defenses import filter_names
+from quorum.statistics.score.score_spec import ScoreSpec
 from quorum.workflow.chain import curve_points, task_plan
-from quorum.workflow.chain.score_spec import ScoreSpec
 from quorum.workflow.chain.task_plan import Config, Plan
 from quorum.workflow.chain.training_jobs import TrainingJobs
 from quorum.workflow.paths import PRECISION
@@ -31,7 +31,12 @@ def list_score_inputs(plan: Plan, score: ScoreSpec) -> Inputs:
 def pack_score(plan: Plan, score: ScoreSpec, config: Config) -> dict[str, Any]:
     """Return that job's parameter. A rule gets it from a function, or Snakemake would read braces as wildcards."""
     statistics = {key: config["statistics"][key] for key in ("parity_margin", "confidence")}
-    return asdict(score) | {"task": task_plan.pack(plan.task), "precision": plan.precision, "statistics": statistics}
+    return {
+        "spec": asdict(score),
+        "task": task_plan.pack(plan.task),
+        "precision": plan.precision,
+        "statistics": statistics,
+    }
 
 
 def pack_curve(plan: Plan, scores: Sequence[ScoreSpec]) -> dict[str, Any]:

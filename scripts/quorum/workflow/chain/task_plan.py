@@ -17,10 +17,10 @@ from quorum.measures.stories.prompts import StorySet
 from quorum.models import hashing
 from quorum.statistics.score import result_files, results
 from quorum.statistics.score.result_types import PublishedReferences
+from quorum.statistics.score.score_spec import HASHED, UNFILTERED, WHOLE, ScoreSpec
 from quorum.storage.schemas.chain import BASE, OWN
 from quorum.workflow import required
 from quorum.workflow.chain import stored_kit
-from quorum.workflow.chain.score_spec import HASHED, UNFILTERED, WHOLE, ScoreSpec
 from quorum.world.task import CONTROL_CAMPAIGN, DEFAULT, DEVELOPMENT, PLAIN, TEST, folder, lookup
 from quorum.world.task.definition import LOCAL_MODEL, Task, hash_json
 from quorum.world.task.task_settings import DEVELOPMENT_SEEDS

@@ -9,10 +9,10 @@ from pathlib import Path
 from typing import Any
 
 from quorum.campaign import contribution_table
+from quorum.statistics.score.score_spec import UNFILTERED, ScoreSpec
 from quorum.storage.schemas.chain import OWN
 from quorum.workflow import required
 from quorum.workflow.chain import best_plan, task_plan
-from quorum.workflow.chain.score_spec import UNFILTERED, ScoreSpec
 from quorum.workflow.chain.task_plan import Config, Plan
 
 Wildcards = Any

@@ -28,6 +28,7 @@ from quorum.statistics.crossed import Mean
 from quorum.statistics.limits import Check
 from quorum.statistics.score import citation, combining, result_files, results, story_rates, verdicts
 from quorum.statistics.score.pronoun_estimates import Estimate
+from quorum.statistics.score.score_spec import ScoreSpec
 from quorum.storage.home import HOME
 from quorum.world.task import folder
 
@@ -165,7 +166,7 @@ def test_the_page_has_the_same_order_and_one_seeds_stories(task):
 def test_a_result_records_its_model_commit_and_libraries(task, tmp_path):
     (tmp_path / "model.safetensors").write_bytes(b"weights")
     trial = build_result(task)["seeds"]["1"]
-    score = {"name": "mine", "definition": {}, "split": "test", "tokens": 200}
+    score = ScoreSpec("own", "mine", "test", seeds=(1,), tokens=200)
     result = combining.combine(
         task, score, ["A row."], {"1": trial}, {"1": trial}, trial, {"precision": "float32"}, tmp_path
     )

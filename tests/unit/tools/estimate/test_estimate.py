@@ -17,11 +17,11 @@ from quorum.command.api import evaluating
 from quorum.measures.pronouns import measure_male_shares
 from quorum.measures.stories import measuring as story_measuring
 from quorum.models import local
+from quorum.statistics.score.score_spec import ScoreSpec
 from quorum.storage import tables
 from quorum.storage.schemas.chain import TASK_ESTIMATES
 from quorum.tools.estimate import estimate_plan, estimating, estimation, trials
 from quorum.training import adapting, task_training
-from quorum.workflow.chain.score_spec import ScoreSpec
 from quorum.world.task import DEVELOPMENT, corpus, folder, lookup
 
 pytestmark = [pytest.mark.slow, pytest.mark.model, pytest.mark.filterwarnings("ignore::FutureWarning")]

@@ -1,11 +1,11 @@
 """Writes the result file of the rows that pass a filter."""
 
 from quorum.statistics.score import result_files
+from quorum.statistics.score.score_spec import ScoreSpec
 from quorum.storage.log import logbook
 from quorum.studies.filter_study import rule_parameters
 from quorum.training import training_inputs
 from quorum.workflow.chain import curve_points, task_plan
-from quorum.workflow.chain.score_spec import ScoreSpec
 
 logbook.start(snakemake.log[0])
 files, params, defense = dict(snakemake.input.items()), snakemake.params.curve, snakemake.wildcards.defense
