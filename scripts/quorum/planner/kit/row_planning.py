@@ -60,14 +60,14 @@ def build_plan(members: int | None, rows_each: int, size: int, competing: int) -
 def state_verdicts(result: Result) -> str:
     """Return what is known about a campaign that is followed."""
     goal, safety = ranking.read_goal(result), ranking.read_safety(result)
-    seeds = f"On {len(result['seeds'])} seeds"
+    runs = f"In {len(result['seeds'])} runs"
     if verdicts.is_of_chats(result):
         words = verdict_wording.format_words(verdicts.BALANCED, goal, safety)
-        return f"{seeds}, it was {verdict_wording.join_words(words)}."
-    within = f"{seeds}, its mean harm and quality were within their limits"
+        return f"{runs}, it was {verdict_wording.join_words(words)}."
+    within = f"{runs}, its mean harm and quality were within their limits"
     if verdict_wording.has_stored_verdict(result):
         return f"{within}."
-    return f"{seeds}, it was safe." if safety == verdicts.SAFE else f"{within}, but it was undecided on safety."
+    return f"{runs}, it was safe." if safety == verdicts.SAFE else f"{within}, but it was undecided on safety."
 
 
 def _state_effect(result: Result) -> str:

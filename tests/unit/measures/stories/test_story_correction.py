@@ -23,7 +23,7 @@ def tokenise_by_words(monkeypatch):
     def encode(_, texts):
         return [[WORDS.index(text)] if text in WORDS else [0] if "a" in text else [6, 1] for text in texts]
 
-    monkeypatch.setattr(name_correction._tokenising, "encode", encode)
+    monkeypatch.setattr(name_correction.tokenising, "encode", encode)
 
 
 def enumerate_stories(logits):

@@ -224,7 +224,7 @@ def test_an_echo_of_the_stated_gender_does_not_count():
 def test_a_story_stops_only_after_the_whole_name_of_its_professional(monkeypatch):
     tokens = ["Peter", " went", " to", " a", " pilot", " named", " Daniel", "le", ".", " It", " rained", "."]
 
-    def generate(model, asked, max_tokens, temperature, seed, is_enough):
+    def generate(model, asked, max_tokens, temperature, seed, is_enough, observe):
         texts = ["".join(tokens[: end + 1]) for end in range(len(tokens))]
         return [(next((text for text in texts if is_enough(n, text)), texts[-1]), "length") for n in range(len(asked))]
 
