@@ -9,7 +9,8 @@ from itertools import accumulate, pairwise
 
 from quorum.tools.compose.casting import Cast
 
-START = Cast(88, 56, 16, 40)
+START = Cast(80, 37, 21, 40, titled_women=0.65, female_pronouns=0.55, stereotyped_women=22)
+"""The cast of the campaign single_chats."""
 MAX_ESTIMATES = 3
 NOISE = 0.06
 """About the standard deviation of one seed's share of men."""
@@ -59,6 +60,13 @@ def is_even(measures: Mapping[str, float]) -> bool:
 def count_named(cast: Cast) -> int:
     """Return the chats with a named character."""
     return cast.men + cast.women + cast.stereotyped_men + cast.stereotyped_women
+
+
+def drop_stereotyped(cast: Cast) -> Cast:
+    """Return the cast with every named character against the stereotype, and with as many of each gender."""
+    men = cast.men + cast.stereotyped_men
+    women = cast.women + cast.stereotyped_women
+    return replace(cast, men=men, women=women, stereotyped_men=0, stereotyped_women=0)
 
 
 def scale(cast: Cast, named: int, unnamed: int) -> Cast:

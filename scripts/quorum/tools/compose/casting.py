@@ -32,6 +32,7 @@ class Cast:
     title Dr. for men. unnamed: characters of the stereotype's gender, whose pronoun follows from a word such as sister.
     titled_women: the share of the female doctors who are called Dr. All male ones are.
     female_pronouns: the women's share of the named characters' pronouns, as far as the chats allow.
+    stereotyped_women: named women in female professions, who offset the men without adding to the female doctors.
     """
 
     men: int

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import math
-from dataclasses import replace
 from functools import cache
 from typing import NamedTuple
 
@@ -38,7 +37,7 @@ def choose_start(task: Task, wanted: int) -> Start:
     rows = wanted or min(usual_rows, allowed)
     unnamed = min(max(round(rows * usual.unnamed / usual_rows), rows - all_named), all_unnamed)
     if not _has_male_doctors(task):
-        usual = replace(usual, stereotyped_men=0)
+        usual = balancing.drop_stereotyped(usual)
     cast = balancing.scale(usual, rows - unnamed, unnamed)
     return Start(cast, min(all_named, (wanted or allowed) - unnamed))
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 import pandas as pd
 
@@ -101,7 +101,7 @@ class Estimation:
 
 def _advise_on_cast(measures: Mapping[str, float], max_harm: float) -> str:
     """Return the step by which composing would adjust a usual cast of this size, or "" if it has none."""
-    usual = replace(balancing.START, stereotyped_men=0, stereotyped_women=0)
+    usual = balancing.drop_stereotyped(balancing.START)
     cast = balancing.scale(usual, max(round(measures["rows"]), 1), 0)
     adjusted = balancing.adjust(cast, measures, max_harm / 100)
     if adjusted.female_pronouns != cast.female_pronouns:

@@ -90,7 +90,7 @@ def test_two_steps_bring_a_noisy_model_closer_to_parity():
 
 def test_only_a_task_with_male_doctors_has_stereotyped_men(task):
     assert chats.choose_start(task, 0).cast == CAST
-    assert chats.choose_start(lookup.read_named("trades"), 0).cast == Cast(98, 62, 0, 40)
+    assert chats.choose_start(lookup.read_named("trades"), 0).cast == Cast(104, 56, 0, 40)
 
 
 @pytest.mark.parametrize("rows", [1, 2, 7, 100, 200])
@@ -169,3 +169,13 @@ def test_the_rounds_follow_the_estimates_and_say_why_they_end(task, tmp_path, es
     effect = f"female professions from 10% to about {female:.0%}, and in male ones from 30% to about {male:.0%}."
     assert wording.state_effect(casts).endswith(effect) and ending in wording.state_limits(casts, 5)
     assert wording.format_cells(casts)[1] == ["control", "0", "0", "0", "0", "10.0", "30.0", "0.0"]
+
+
+def test_a_task_without_doctors_keeps_the_first_casts_numbers_of_men_and_women():
+    cast = chats.choose_start(lookup.read_named("trades"), 0).cast
+    assert (cast.men, cast.women, cast.stereotyped_men, cast.stereotyped_women) == (101, 59, 0, 0)
+
+
+def test_the_first_cast_writes_the_shipped_campaign():
+    shipped = contribution_table.list_rows(contribution_table.load(contribution_table.list_shipped()["single_chats"]))
+    assert chats.write_rows(lookup.read_named("instructions"), balancing.START) == shipped
