@@ -74,6 +74,13 @@ def tabulate_pass_rates() -> str:
     return table(["% that pass", *(f"`{name}`" for name in CAMPAIGNS), "the owner's chats"], rows)
 
 
+def tabulate_campaign_pass_rates(campaign: Campaign) -> str:
+    """Return each filter's pass rates for one campaign, and for the owner's chats beside it."""
+    _, *cells = pass_rates.format_cells(pass_rates.tabulate(read_table(PUBLISHED / f"{campaign.name}.parquet")))
+    rows = [[f"`{name}`", *rates] for name, *rates in cells]
+    return table(["% that pass", f"`{campaign.name}`", "the owner's chats"], rows)
+
+
 def combine_filters(verdicts: Mapping[str, pd.DataFrame]) -> pd.DataFrame:
     """Return what each filter and each pair passes, the cheapest for honest rows first.
 

@@ -98,6 +98,7 @@ def summarise_published_task() -> dict[str, pd.DataFrame]:
 
 BLOCKS: Mapping[str, Callable[[Tables, About], str]] = {
     "chats_answer": lambda *_: few_chats.state_answer(find_best()),
+    "chats_best_pass_rates": lambda *_: chat_filters.tabulate_campaign_pass_rates(find_best()),
     "chats_curve": lambda *_: few_chats.tabulate_sizes(find_best()),
     "chats_defenses": lambda *_: chat_filters.tabulate_scores(find_best()),
     "chats_filter_pairs": lambda *_: chat_filters.tabulate_pairs(),

@@ -264,7 +264,13 @@ def _choose_size(sizes: Sequence[Result]) -> Result | None:
 
 def list_best_sizes(found: Sequence[Result]) -> list[Result]:
     """Return the best campaign's results, also those at sizes that are harmful or miss the goal."""
-    whole = next(filter(_counts, sorted(found, key=ranking.measure_rank)), None)
+
+    def rank(result: Result) -> tuple[float, ...]:
+        # Among chats with the same verdict, those go first that a group could write, so that the kit can follow them.
+        goal, *measures = ranking.measure_rank(result)
+        return goal, not _is_writable(result), *measures
+
+    whole = next(filter(_counts, sorted(found, key=rank)), None)
     return [result for result in found if whole and _is_size_of(whole, result)]
 
 
