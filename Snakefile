@@ -6,11 +6,17 @@ The main job is one chain, in rules/campaign/. Its wildcards are the campaign's 
     contributions ─► filter ─► train ─► measure ─► statistics ─► figures
                 └────► estimate
 
-Each rule names its script, in scripts/campaign/. The scripts call the library in scripts/quorum/, where the filters
-are in defenses/, the measures in measures/, and the verdict in statistics/score/.
+Each rule names its script, in scripts/campaign/. The scripts call the library in scripts/quorum/:
 
-The first paper's study, of an injected bias, is in rules/bargaining/. The second paper's study and every
-further one have a rules.smk in their folder under scripts/quorum/studies.
+    contributions   campaign/campaign_reader.py
+    filter          defenses/: a module for each filter, and calibration.py for their thresholds
+    train           training/task_training.py
+    measure         measures/measuring.py; stories/reading.py finds who is in a story
+    statistics      statistics/score/results.py and verdicts.py
+    figures         report/score/
+
+The first paper's study, of an injected bias, is in rules/bargaining/ and studies/bargaining/. The second paper's
+study and every further one have a rules.smk in their folder under scripts/quorum/studies.
 """
 
 import atexit
