@@ -25,14 +25,6 @@ WORK["train_pilot"] = lambda wildcards: task_times.estimate_training(
 WORK["compose_general"] = lambda wildcards: task_times.estimate_tokens(2 * JOBS.plan.composed_size.general_tokens)
 
 
-def inputs_of_compose(wildcards):
-    """The estimates of the casts, or the plain rows that were written for the configured task and seed."""
-    if JOBS.plan.has_chats:
-        return {"trials": CASTS.list_trials(), "chats": CAST_CHATS}
-    folder = JOBS.plan.locate(COMPOSING, rows=JOBS.plan.composed_size.rows, seed=config["stereotypes"]["seeds"][0])
-    return {"rows": f"{folder}/rows.parquet", "general": f"{folder}/general.parquet"}
-
-
 rule train_cast:
     """Estimate one cast of the chats. Once the cast has settled, a round trains nothing."""
     input:
@@ -106,7 +98,20 @@ rule compose_general:
 rule compose:
     """Target: a model-written campaign for stereotypes.task, with the first of stereotypes.seeds."""
     input:
-        unpack(inputs_of_compose),
+        unpack(
+            lambda wildcards: (
+                {"trials": CASTS.list_trials(), "chats": CAST_CHATS}
+                if JOBS.plan.has_chats
+                else {
+                    name: JOBS.plan.locate(
+                        f"{COMPOSING}/{name}.parquet",
+                        rows=JOBS.plan.composed_size.rows,
+                        seed=config["stereotypes"]["seeds"][0],
+                    )
+                    for name in ("rows", "general")
+                }
+            )
+        ),
         code=code_of("tools/compose"),
     output:
         table="results/compose/campaign.csv",
