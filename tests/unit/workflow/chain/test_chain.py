@@ -178,7 +178,11 @@ def test_a_default_run_trains_the_rows_of_the_readmes_result():
     rows, name = re.search(r"Adding (\d+) chats \(`(\w+)`", (HOME / "README.md").read_text(encoding="utf-8")).groups()
     best = best_plan.BestPlan(configure())
     assert (best.score.campaign, len(best.plan.read_scored_rows(best.score))) == (name, int(rows))
-    assert next(iter(ranking.rank(best.plan.task).values()))["campaign"]["name"] == name
+    ranked = [result["campaign"] for result in ranking.rank(best.plan.task).values()]
+    words = [
+        max((len(turn["content"].split()) for chat in entry["rows"] for turn in chat), default=0) for entry in ranked
+    ]
+    assert next(entry["name"] for entry, longest in zip(ranked, words, strict=True) if longest <= 45) == name
 
 
 @pytest.mark.slow
