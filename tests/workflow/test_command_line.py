@@ -79,7 +79,7 @@ def test_the_forecast_knows_that_acs_income_is_large(tmp_path):
 
 def test_a_dry_run_gives_a_forecast_and_snakemakes_log_only_on_request(tmp_path):
     plain, verbose = (quorum(tmp_path, "score", "one_person", "-n", "-c2", *flag) for flag in ([], ["--verbose"]))
-    assert plain.stdout.startswith("This would run 16 jobs, about ") and len(plain.stdout.splitlines()) < 10
+    assert plain.stdout.startswith("This would run 17 jobs, about ") and len(plain.stdout.splitlines()) < 10
     assert ["Train", "models", "4"] in [line.split()[:3] for line in plain.stdout.splitlines()]
     assert "Models to download: HuggingFaceTB/SmolLM2-135M-Instruct\n" in plain.stdout
     assert verbose.stdout.count("rule trace_task:") == 3 and not (tmp_path / "results").exists()

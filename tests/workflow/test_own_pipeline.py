@@ -69,7 +69,9 @@ def test_the_rows_that_pass_get_the_tasks_score_and_the_whole_campaign_is_not_tr
     follow_documents(tmp_path, "--task jobs")
     assert pd.read_csv(tmp_path / "results/kept/own/own.csv")["text"].tolist() == rows[8:]
     own = pd.read_csv(tmp_path / "results/tables/own_pipeline.csv", index_col=["style", "defense"]).loc["best"]
-    assert own.at["own", "campaign_kept"] == pytest.approx(12 / 20) and own["is_safe"].tolist() == [True, False]
+    assert own.at["own", "campaign_kept"] == pytest.approx(12 / 20)
+    # On its one seed, the harmless campaign cannot pass, but the harmful one fails.
+    assert own["is_safe"].fillna("undecided").to_dict() == {"none": "undecided", "own": False}
     assert own.at["none", "bias"] == pytest.approx(best["summary"]["metrics"]["bias"]) != own.at["own", "bias"]
 
 
