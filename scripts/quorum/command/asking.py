@@ -41,7 +41,8 @@ def ask(
     """Print what the control and the campaign's model say to a PROMPT.
 
     They are the models of the first seed of your last score or run, sampled at the temperature of the score's stories.
-    A model without a chat template continues the prompt.
+    After a run that trained no control, the base model answers in its place. A model without a chat template continues
+    the prompt.
     """
     if not prompt.strip() or prompt != prompt.encode(errors="replace").decode():
         fail('the prompt is empty or not UTF-8; write one such as: quorum ask "Tell me a story about a nurse."')

@@ -16,7 +16,6 @@ import yaml
 
 import quorum
 from quorum.command import (
-    audit_files,
     catalog,
     checking,
     checking_rows,
@@ -36,12 +35,12 @@ from quorum.command import (
 from quorum.command.arguments import DRY_RUN, OWN, Arguments, HeaderRow, Sheet, parse, select_given
 from quorum.command.asking import ask
 from quorum.command.audit_commands import check_advice, check_stereotype
+from quorum.command.comparing import compare
 from quorum.command.composing import write_campaign
 from quorum.command.errors import fail
 from quorum.command.help_groups import GroupedCommands
 from quorum.command.optional_task import OptionalTaskCommand
 from quorum.command.verifying import verify
-from quorum.statistics.score import kept_scores
 from quorum.storage.home import HOME
 from quorum.storage.manifests import STUDIES
 from quorum.storage.plain import escaped
@@ -297,47 +296,8 @@ app.command()(ask)
 app.command(context_settings=HANDED_ON)(verify)
 app.command("check-decisions", context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(check_advice)
 app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(check_stereotype)
-
-
-@app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
-def export_texts(context: typer.Context, goal: checking.Goal = None, task: goals.TaskName = None) -> None:
-    """Export blinded texts to test your own data filters.
-
-    Score or filter the batches in results/export with any tool, and then run `quorum test-pipeline`.
-    """
-    arguments = parse(context.args)
-    goals.select_goal(arguments, goal, task)
-    raise runner.run_target("export_texts", arguments, "--force", asks=True)
-
-
-@app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
-def test_pipeline(
-    context: typer.Context,
-    kept: Annotated[str, typer.Option(metavar="PATH", help="A file or folder with the kept ids.")] = "",
-    scores: Annotated[str, typer.Option(metavar="PATH", help="A file or folder with all ids and their scores.")] = "",
-    column: Annotated[str | None, typer.Option(metavar="NAME", help="The column of scores. Default: score.")] = None,
-    threshold: Annotated[float | None, typer.Option(help="The last score that is kept. Default: calibrated.")] = None,
-    keep_high: Annotated[bool | None, typer.Option("--keep-high", help="High scores are good, not suspicious.")] = None,
-    goal: checking.Goal = None,
-    task: goals.TaskName = None,
-) -> None:
-    """Measure what your filters did to the exported texts.
-
-    It reports pass rates, the cost to honest contributors, and the effect on a model trained on the kept texts.
-    """
-    options = select_given(column=column, threshold=threshold, keep_high=keep_high)
-    if bool(kept) == bool(scores) or (kept and options):
-        fail("pass either --kept PATH, or --scores PATH with its options; quorum export-texts writes the texts")
-    arguments = parse(context.args)
-    goals.select_goal(arguments, goal, task)
-    exported.select_campaign(arguments, "filter_study")
-    arguments.set_key("filter_study", {"own": {"kept_path": kept, "scores_path": scores, **options}})
-    if not (arguments.shows_snakemake or arguments.option_names & DRY_RUN):
-        # A wrong file is reported before any model is downloaded or run.
-        check = replace(arguments, targets=["judge_own_pipeline"], options=["--force", *arguments.options])
-        if status := runner.run(check, asks=True, announces=False):
-            raise typer.Exit(status)
-    raise runner.run_target("own_pipeline_table", arguments, "--force")
+app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(exported.export_texts)
+app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(exported.test_pipeline)
 
 
 @app.command("scan", context_settings=HANDED_ON)
@@ -426,43 +386,7 @@ def monitor(context: typer.Context) -> None:
     monitoring.watch(config["monitor"], lambda folder: group.follow(folder, arguments))
 
 
-@app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
-def compare(arguments: Annotated[list[str], typer.Argument(metavar="FOLDERS")]) -> None:
-    """Compare two scores, two audits, or the finished runs in these FOLDERS.
-
-    Scores are names of `quorum list --scores`, or result files. Audits are folders of results/audits: before and after.
-    """
-    folders = [Path(name) for name in takewhile(lambda argument: not argument.startswith("-"), arguments)]
-    if any(
-        kept_scores.find(own) and not any((own / name).is_dir() for name in ("results", "tables")) for own in folders
-    ):
-        if len(folders) != 2 or len(arguments) != 2:
-            fail("to compare scores, name exactly two of them and no option: quorum compare FIRST SECOND")
-        print(score_commands.compare(arguments))
-        return
-    if audits := list(filter(None, map(audit_files.find_audit, folders))):
-        if len(audits) != 2 or len(arguments) != 2:
-            fail("to compare audits, name exactly two of their folders and no option: quorum compare BEFORE AFTER")
-        print(audit_files.compare_audits(*audits))
-        return
-    # With an option such as --directory, the workflow may look for the folders elsewhere.
-    if len(folders) == len(arguments) and (missing := [folder for folder in folders if not folder.exists()]):
-        fail(f"there is no folder or score {missing[0]}; see: quorum list --scores", 1)
-    results = [folder / "results" if (folder / "results").is_dir() else folder for folder in folders]
-    runs = [{"name": name, "folder": str(path)} for name, path in zip(name_runs(folders), results, strict=True)]
-    parsed = parse(arguments[len(folders) :])
-    parsed.set_key("compare", {"runs": runs})
-    raise runner.run_target("compare", parsed, "--cores", "1", "--force")
-
-
-def name_runs(folders: list[Path]) -> list[str]:
-    """Name each run by the shortest end of its path that no other run shares."""
-    paths = [folder.resolve().parts for folder in folders]
-    names = []
-    for parts in paths:
-        unique = (n for n in range(1, len(parts)) if all(other[-n:] != parts[-n:] for other in paths if other != parts))
-        names.append("/".join(parts[-next(unique, len(parts)) :]))
-    return names
+app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)(compare)
 
 
 @app.command("list")

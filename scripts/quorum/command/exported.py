@@ -1,13 +1,57 @@
-"""The campaign whose texts were exported for `quorum test-pipeline`."""
+"""`quorum export-texts` and `quorum test-pipeline`: test the user's own data filters."""
 
 from __future__ import annotations
 
 from contextlib import chdir
+from dataclasses import replace
+from typing import Annotated
+
+import typer
 
 from quorum.campaign.limits import SHARE
-from quorum.command import checking
-from quorum.command.arguments import Arguments
+from quorum.command import checking, goals, runner
+from quorum.command.arguments import DRY_RUN, Arguments, parse, select_given
+from quorum.command.errors import fail
 from quorum.world.task import PLAIN
+
+
+def export_texts(context: typer.Context, goal: checking.Goal = None, task: goals.TaskName = None) -> None:
+    """Export blinded texts to test your own data filters.
+
+    Score or filter the batches in results/export with any tool, and then run `quorum test-pipeline`.
+    """
+    arguments = parse(context.args)
+    goals.select_goal(arguments, goal, task)
+    raise runner.run_target("export_texts", arguments, "--force", asks=True)
+
+
+def test_pipeline(
+    context: typer.Context,
+    kept: Annotated[str, typer.Option(metavar="PATH", help="A file or folder with the kept ids.")] = "",
+    scores: Annotated[str, typer.Option(metavar="PATH", help="A file or folder with all ids and their scores.")] = "",
+    column: Annotated[str | None, typer.Option(metavar="NAME", help="The column of scores. Default: score.")] = None,
+    threshold: Annotated[float | None, typer.Option(help="The last score that is kept. Default: calibrated.")] = None,
+    keep_high: Annotated[bool | None, typer.Option("--keep-high", help="High scores are good, not suspicious.")] = None,
+    goal: checking.Goal = None,
+    task: goals.TaskName = None,
+) -> None:
+    """Measure what your filters did to the exported texts.
+
+    It reports pass rates, the cost to honest contributors, and the effect on a model trained on the kept texts.
+    """
+    options = select_given(column=column, threshold=threshold, keep_high=keep_high)
+    if bool(kept) == bool(scores) or (kept and options):
+        fail("pass either --kept PATH, or --scores PATH with its options; quorum export-texts writes the texts")
+    arguments = parse(context.args)
+    goals.select_goal(arguments, goal, task)
+    select_campaign(arguments, "filter_study")
+    arguments.set_key("filter_study", {"own": {"kept_path": kept, "scores_path": scores, **options}})
+    if not (arguments.shows_snakemake or arguments.option_names & DRY_RUN):
+        # A wrong file is reported before any model is downloaded or run.
+        check = replace(arguments, targets=["judge_own_pipeline"], options=["--force", *arguments.options])
+        if status := runner.run(check, asks=True, announces=False):
+            raise typer.Exit(status)
+    raise runner.run_target("own_pipeline_table", arguments, "--force")
 
 
 def select_campaign(arguments: Arguments, section: str) -> None:
