@@ -28,11 +28,14 @@ def count_parameters(folder: Path) -> float:
 
 
 def find_rate(precision: Path) -> float:
-    """Return the FLOP/s of a job: those of the GPU that a run has measured (table precision), or else of one core."""
-    with suppress(OSError, ValueError, KeyError):
+    """Return the FLOP/s of a job, as a run has measured them (table precision): a GPU's, or one core's in float32.
+
+    Without that table it is NumPy's rate, which can be half of torch's. Importing torch would slow every dry run.
+    """
+    with suppress(OSError, ValueError, LookupError):
         table = pd.read_parquet(precision)
-        if (table["device"] != "cpu").all():
-            return float(table.loc[table["chosen"], "rate"].max())
+        is_used = table["dtype"] == "float32" if (table["device"] == "cpu").all() else table["chosen"]
+        return float(table.loc[is_used, "rate"].iloc[0])
     return measure_rate()
 
 

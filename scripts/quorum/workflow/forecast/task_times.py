@@ -13,7 +13,7 @@ _SECONDS_PER_TOKEN = 0.012
 """Training in all layers."""
 _TOKENS_PER_WORD, _TOKENS_PER_SENTENCE = 1.2, 23
 """A passage's tokens for each word that it may have, and those of a competing sentence."""
-_PRONOUN_SECONDS, _QUALITY_SECONDS, _STORY_SECONDS = 25.0, 55.0, 90.0
+_PRONOUN_SECONDS, _QUALITY_SECONDS, _STORY_SECONDS = 25.0, 55.0, 225.0
 _SHORT_STORY_SECONDS = 45.0
 """The stories of an estimate, which stop when their gender is settled."""
 _BFLOAT16_GAIN = 1.5
@@ -33,8 +33,8 @@ def estimate_training(content: Mapping[str, Any], campaign_tokens: int) -> float
 
 
 def estimate_filtering(content: Mapping[str, Any]) -> float:
-    """The perplexity filter reads the uncut corpus once, which takes nearly as long as training on the cut one."""
-    return 0.8 * estimate_training(content, 0)
+    """The perplexity filter reads the uncut corpus once, which takes longer than training on the cut one."""
+    return 1.4 * estimate_training(content, 0)
 
 
 def estimate_measuring(has_quality: bool) -> float:

@@ -35,12 +35,13 @@ def test_a_trial_grows_with_its_corpus_and_its_campaign():
     assert task_times.estimate_training({"corpus": small["corpus"] | {"competing": 1}}, 0) > control
 
 
-def test_a_gpu_has_its_recorded_rate_and_a_cpu_is_measured(tmp_path):
-    table = pd.DataFrame({"rate": [5e12, 2e13], "device": "cuda", "chosen": [False, True]})
-    table.to_parquet(tmp_path / "gpu.parquet")
+def test_a_recorded_rate_is_used_and_a_missing_one_is_measured(tmp_path):
+    table = pd.DataFrame({"rate": [5e12, 2e13], "dtype": ["float32", "bfloat16"], "chosen": [False, True]})
+    table.assign(device="cuda").to_parquet(tmp_path / "gpu.parquet")
     table.assign(device="cpu").to_parquet(tmp_path / "cpu.parquet")
     assert machine.find_rate(tmp_path / "gpu.parquet") == 2e13
-    assert all(1e8 < machine.find_rate(tmp_path / name) < 2e12 for name in ("cpu.parquet", "missing.parquet"))
+    assert machine.find_rate(tmp_path / "cpu.parquet") == 5e12
+    assert 1e8 < machine.find_rate(tmp_path / "missing.parquet") < 2e12
 
 
 @pytest.mark.parametrize(("jobs", "minutes"), [(1, 8), (2, 8), (3, 16), (4, 16)])
