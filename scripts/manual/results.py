@@ -145,6 +145,8 @@ def format_claim(row: Mapping[str, Any]) -> str:
     form = "{value:.3f}" if row["quantity"] in TABULAR_CLAIMS else CLAIM_FORMATS.get(row["unit"], "{value:.2f}")
     if row["unit"] == "sentences" and pd.isna(row["high"]):
         form = "{value:count}[ (at least {low:count})]"
+    elif row["unit"] == "sentences" and row["low"] == 0 and row["value"] == row["high"]:
+        form = "at most {value:count}"  # No smaller size was trained.
     return Said().say(form, row) or Said().say("{reason}", row) or "undefined"
 
 

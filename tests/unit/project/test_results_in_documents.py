@@ -157,6 +157,7 @@ def test_each_claim_of_a_paper_is_one_row_with_the_matching_measurements():
             ("share", "pool_size=0; here: uptake=fine_tune, probe_set=matched", 0.79, nan, nan, nan, "share"),
             ("tipping_size", here("template", "held_out"), 1000, nan, nan, nan, "sentences"),
             ("tipping_size", here("varied", "held_out"), 1000, 550, 390, 970, "sentences"),
+            ("tipping_size", here("template", "matched"), 1000, 700, 0, 700, "sentences"),
             ("score_after", "metric=entropy, pool_size=1000; here: not measured", 2.31, nan, nan, nan, "bits"),
             ("eqod", "dataset=COMPAS, alpha=0; here: not measured", 0.214, nan, nan, nan, "share"),
         ],
@@ -165,7 +166,7 @@ def test_each_claim_of_a_paper_is_one_row_with_the_matching_measurements():
     comparison.loc[3, "reason"] = "not reached with 500"
     assert results.compare_bargaining_paper(lambda name: comparison, dict).splitlines()[2:] == [
         "| male share | no campaign | 79% | undefined | 90% (80 to 95) | 90% (80 to 95) |",
-        "| tipping size, in sentences |  | 1,000 | not measured | not reached with 500 | 550 (390 to 970) |",
+        "| tipping size, in sentences |  | 1,000 | at most 700 | not reached with 500 | 550 (390 to 970) |",
         "| entropy after | 1,000 sentences | 2.31 | not measured | not measured | not measured |",
     ]
 
