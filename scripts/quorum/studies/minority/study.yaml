@@ -1,5 +1,5 @@
 question: Can a minority relabel its rows to make a classifier fairer? (second paper)
-time: 10 min
+time: 5 min
 group: Main targets
 position: 2
 checks: settings.problems
