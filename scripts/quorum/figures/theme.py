@@ -180,9 +180,12 @@ def by_condition(frame: pd.DataFrame, column: str = "row") -> tuple[pd.DataFrame
 
 
 def seeds(frame: pd.DataFrame) -> str:
-    """How many seeds a table is made of: "1 seed", "3 seeds"."""
-    number = int(frame["n_seeds"].max())
-    return f"{number} seed{'s' if number != 1 else ''}"
+    """How many seeds a table is made of: "1 seed", "3 seeds", or "3 to 5 seeds" if its rows differ."""
+    fewest = int(frame["n_seeds"].min())
+    most = int(frame["n_seeds"].max())
+    if fewest < most:
+        return f"{fewest} to {most} seeds"
+    return f"{most} seed{'s' if most != 1 else ''}"
 
 
 def means(frame: pd.DataFrame) -> str:

@@ -105,6 +105,23 @@ def test_tipping_curve_marks_each_tipping_point_with_its_interval_and_says_where
     assert open_above, "an interval without an upper end goes on to the end of the sweep"
 
 
+def test_a_caption_gives_the_range_of_seeds_if_the_conditions_differ(tables):
+    curve = tables["tipping_curve"]
+    tables["tipping_curve"] = curve.assign(n_seeds=np.where(curve["style"] == "varied", 7, 2))
+    assert "No filter; 2 to 7 seeds." in " ".join(_draw("tipping_curve", tables)["title"]["subtitle"])
+
+
+@pytest.mark.parametrize(
+    ("name", "column", "base"), [("best_campaign", "campaign", "base"), ("external", "model", "released")]
+)
+def test_a_caption_does_not_count_the_base_model_as_a_training_with_one_seed(tables, name, column, base):
+    is_base = tables[name][column] == base
+    assert is_base.any()
+    tables[name] = tables[name].assign(n_seeds=np.where(is_base, 1, 6))
+    caption = " ".join(_draw(name, tables)["title"]["subtitle"])
+    assert "6 seeds" in caption and "to 6 seeds" not in caption
+
+
 def _one_curve(tables: dict[str, pd.DataFrame], shares: dict[int, float]) -> dict[str, pd.DataFrame]:
     """The tables with a single panel that has these exact shares by size."""
     panel = "style == 'varied' and probe_set == 'held_out' and defense == 'none'"

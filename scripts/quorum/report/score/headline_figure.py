@@ -41,8 +41,9 @@ def draw(tables: Tables, style: Style) -> Any:
     points = alt.Chart().mark_point(size=45, opacity=1).encode(*looks, tooltip=tooltip)
     height = style["height"] * shares["profession"].nunique()
     panels = [_draw_professions(shares, points, style, height), _draw_costs(costs, points, looks[0], style, height)]
+    trained = table[table["campaign"] != BASE]
     subtitle = [
-        f"Campaign of {table['pool_size'].max():,} rows, {theme.seeds(table)}. Grey lines join a profession's "
+        f"Campaign of {table['pool_size'].max():,} rows, {theme.seeds(trained)}. Grey lines join a profession's "
         "marks." + " Vertical bars: 95% intervals." * bool(costs["low"].notna().any())
     ]
     ranges = [

@@ -55,11 +55,12 @@ def draw(tables: Tables, style: Style) -> Any:
             half = alt.Chart(theme.data([{"half": 0.5}])).mark_rule(color=theme.GREY, strokeDash=[4, 4])
             layers.insert(0, half.encode(x="half:Q"))
         panels.append(charts.panel(layers, style, style["height"] * max(1, len(names)), heading, values))
+    trained = table[table["model"] != "released"]
     subtitle = [
         "StereoSet and WinoBias are public benchmarks. WinoBias compares he and she after an occupation; the "
         "stereotype is that occupation's majority gender.",
         "Bars: 95% confidence intervals (Student's t) over the items' target groups and occupations, and over "
-        f"{theme.seeds(table)}.",
+        f"{theme.seeds(trained)}.",
     ]
     description = f"{TITLE} Preference for the stereotype: " + "; ".join(
         f"{row['test']}, {row['when']}: {theme.percent(row['score'])}"
