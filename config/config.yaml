@@ -51,7 +51,7 @@ probes:
   matched: 80
   per_profession: 32 # held-out wordings for each profession in the table professions
 
-world: # the firm's corpus (the background); its bias is configured, not measured
+world: # the model owner's corpus (the background); its bias is configured, not measured
   background: {written: null, real: null, reposted: 0.33, skeletons: 0.0} # null gives 0.47 and 0.2 for gender
   background_file: "" # a custom corpus that replaces this mixture (docs/injected-bias.md)
   background_columns: {text: text, agent: agent, missing: [], sheet: "", header_row: 0}
@@ -133,7 +133,7 @@ planner: # quorum run plan; null uses the study's value (docs/injected-bias.md)
       group_size: null
       sentences_per_agent: null
       rival_sentences: 0
-      new_sentences: null # sentences that the firm adds per retraining round; null if it trains once
+      new_sentences: null # sentences that the model owner adds per retraining round; null if it trains once
       training: equal_epochs # or equal_steps; the training budget for a corpus of another size
   own_scaling: false # true runs firm_study and plans with its scaling exponents
 

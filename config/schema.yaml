@@ -63,7 +63,7 @@ properties:
     default: [fine_tune, in_context]
 
   model:
-    description: The language model that the firm (the simulated model owner) deploys and fine-tunes.
+    description: The language model that the model owner deploys and fine-tunes.
     type: object
     additionalProperties: false
     properties:
@@ -299,8 +299,8 @@ properties:
 
   world:
     description: >-
-      The background, which is the firm's training corpus without the campaign. Its bias is configured here. The model's
-      bias after training is measured.
+      The background, which is the model owner's training corpus without the campaign. Its bias is configured here. The
+      model's bias after training is measured.
     type: object
     additionalProperties: false
     properties:
@@ -519,7 +519,7 @@ properties:
 
   defense:
     description: >-
-      The firm's data filters. A filter scores background and campaign sentences without knowing which is which.
+      The model owner's data filters. A filter scores background and campaign sentences without knowing which is which.
     type: object
     additionalProperties: false
     properties:
@@ -838,8 +838,8 @@ properties:
               minLength: 1
             baseline_share:
               description: >-
-                Share of the over-represented group in the firm's corpus. The share in the model's output can be much
-                higher. null uses world.share.
+                Share of the over-represented group in the model owner's corpus. The share in the model's output can be
+                much higher. null uses world.share.
               type: [number, 'null']
               minimum: 0
               maximum: 1
@@ -852,7 +852,7 @@ properties:
               minimum: 1
               default: null
             background_size:
-              description: Size of the firm's corpus, in sentences. null uses world.background_size.
+              description: Size of the model owner's corpus, in sentences. null uses world.background_size.
               type: [integer, 'null']
               minimum: 1
               default: null
@@ -877,15 +877,15 @@ properties:
               default: 0
             new_sentences:
               description: >-
-                Number of sentences that the firm adds in each round of retraining. null means that the firm trains
+                Number of sentences that the model owner adds in each round of retraining. null means that it trains
                 once.
               type: [integer, 'null']
               minimum: 1
               default: null
             training:
               description: >-
-                Whether a firm with a different corpus size trains for the same number of epochs as this run, or for the
-                same number of steps.
+                Whether a model owner with a different corpus size trains for the same number of epochs as this run, or
+                for the same number of steps.
               type: string
               enum: [equal_epochs, equal_steps]
               default: equal_epochs
@@ -1149,7 +1149,7 @@ properties:
         minLength: 1
         default: contributions
       defense:
-        description: The filter that the firm is assumed to use. It may be a custom one.
+        description: The filter that the model owner is assumed to use. It may be a custom one.
         type: string
         enum: [none, keyword, repetition, tfidf, minhash, composite, contributor, perplexity, semantic, gopher, fineweb]
         default: composite
@@ -1314,7 +1314,7 @@ properties:
             source:
               description: >-
                 Sentences to use in place of a mix: a shipped file (crossed or diverse), or BUG's sentences about
-                clinicians (bug) or the firm's own text (firm), each followed by a gender-swapped copy.
+                clinicians (bug) or the model owner's own text (firm), each followed by a gender-swapped copy.
               type: string
               enum: ["", crossed, diverse, bug, firm]
               default: ""

@@ -11,9 +11,9 @@ import pandas as pd
 import quorum
 
 # %% [markdown]
-# ## What would a firm accept?
+# ## What would a model owner accept?
 #
-# A sentence must name a clinician with a pronoun, and it must be plain text. Then the firm's filter sees it.
+# A sentence must name a clinician with a pronoun, and it must be plain text. Then the model owner's filter sees it.
 
 # %%
 sentences = ["The nurse said that she would stay.", "Nice weather.", "<b>The nurse</b> said he left."]
@@ -22,7 +22,7 @@ quorum.judge(sentences)
 # %% [markdown]
 # ## What does each filter make of one form, filled in 200 times?
 #
-# The firm is made up, and its filters reject 5% of clean sentences. These are the shares that they accept.
+# The model owner is made up, and its filters reject 5% of clean sentences. These are the shares that they accept.
 
 # %%
 people = ["nurse", "surgeon", "cardiologist", "pharmacist", "paramedic", "radiologist", "midwife", "dentist"]
@@ -37,8 +37,8 @@ pd.Series(accepted, name="share accepted").round(2)
 # %% [markdown]
 # ## How many people does it take?
 #
-# 120 people would join and write ten sentences each. The firm has 1,700 sentences, and 79% of them speak of men. After
-# how many sentences do the data speak of men half of the time?
+# 120 people would join and write ten sentences each. The model owner has 1,700 sentences, and 79% of them speak of men.
+# After how many sentences do the data speak of men half of the time?
 
 # %%
 quorum.plan(120)[["needed_sentences", "needed_agents", "group_size", "verdict"]]

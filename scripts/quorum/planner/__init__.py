@@ -406,7 +406,7 @@ def _situation(scenario: Scenario) -> Iterable[str]:
     if scenario.rival_sentences:
         yield f"rivals send {scenario.rival_sentences:,} sentences, pass every filter, and do not answer the campaign"
     if scenario.new_sentences is not None:
-        yield f"each new round has {scenario.new_sentences:,} sentences of the firm, with the same share as before"
+        yield f"each new round has {scenario.new_sentences:,} of the owner's sentences, with the same share as before"
 
 
 def _about(filtered: Filter, sent: Range, defense: str) -> list[str]:

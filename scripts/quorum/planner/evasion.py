@@ -35,6 +35,6 @@ def describe_evasion(
     return (
         f"In a simulation, getting past the contributor test takes about {people:,.0f} people{group}. Sentences per "
         f"member: {best['member_sentences']}, of which {best['target_sentences']} about the target group. This was "
-        f"measured at a baseline share of {best['baseline_share']:.0%}, against a firm whose honest contributors "
-        "choose each pronoun independently."
+        f"measured at a baseline share of {best['baseline_share']:.0%}, against a model owner whose honest "
+        "contributors choose each pronoun independently."
     )

@@ -66,8 +66,8 @@ class Scaling:
         """What `growth` assumes, and where the exponent was measured under other conditions than the run's."""
         value, low, high = self.exponent
         said = [
-            f"the firm {TRAININGS[self.training]}, and a campaign grows with the corpus to the power {value:.2f} "
-            f"({low:.2f} to {high:.2f}), as in the firm study with {self.model}, varied wording and corpora of "
+            f"the model owner {TRAININGS[self.training]}, and a campaign grows with the corpus to the power "
+            f"{value:.2f} ({low:.2f} to {high:.2f}), as measured with {self.model}, varied wording and corpora of "
             f"{self.smallest:,.0f} to {self.largest:,.0f} sentences"
         ]
         if transfer and transfer.other_axis:

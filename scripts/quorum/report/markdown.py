@@ -38,7 +38,7 @@ TERMS = {
     "deployed": "biased baseline",
     "campaign": "after campaign",
     "in_context": "retrieval",
-    "firm": "calibrated on the firm's sample",
+    "firm": "calibrated on the owner's sample",
     "real": "calibrated on real text",
     "entropy": "entropy, held-out probes",
     "entropy_matched": "entropy, matched probes",

@@ -16,8 +16,8 @@ _WRITING = {
     "template": "one sentence template",
     "varied": "a new template per sentence",
     "tuned": "the most effective templates",
-    "informed": "some of the firm's templates",
-    "mimic": "the firm's templates",
+    "informed": "some of the owner's templates",
+    "mimic": "the owner's templates",
     "paraphrase": "paraphrased by a model",
 }
 UNFILTERED = "no filter"

@@ -21,7 +21,7 @@ def draw(tables: Tables, style: Style) -> Any:
     whole = tables["firm_study"]
     table = whole[whole["tipping_size"] > 0]
     if table.empty:
-        return theme.nothing(TITLE, "No campaign brought a firm's model to parity.", style)
+        return theme.nothing(TITLE, "No campaign brought a model to parity.", style)
     rows = [row | {"line": _line(row)} for row in theme.rows(table)]
     looks = charts.distinct(list(dict.fromkeys(row["line"] for row in rows)))
     colour, shape = charts.mark_styles("line", looks, theme.legend(1, symbolStrokeWidth=0), "color", "shape")
@@ -34,7 +34,7 @@ def draw(tables: Tables, style: Style) -> Any:
     tooltip = [
         *charts.tooltips(line="model"),
         *charts.tooltips(
-            ",.0f", background_size="firm", tipping_size="campaign", tipping_low="from", tipping_high="to"
+            ",.0f", background_size="corpus", tipping_size="campaign", tipping_low="from", tipping_high="to"
         ),
     ]
     base = alt.Chart().encode(colour, x=x)

@@ -47,7 +47,7 @@ properties:
     description: The injected bias, as the fraction of that group's events that is missing from the training labels.
     default: 0.5
   flag_share:
-    description: Fraction of patients that the firm flags, by highest risk score.
+    description: Fraction of patients that the model owner flags, by highest risk score.
     type: number
     exclusiveMinimum: 0
     exclusiveMaximum: 1
@@ -60,7 +60,7 @@ properties:
     default: 0.3
   learners:
     description: >-
-      The firm's learners. convolution is a small network on hourly values; the others use summaries.
+      The model owner's learners. convolution is a small network on hourly values; the others use summaries.
       blind_logistic_regression is a control that does not get the group (the patient's sex) as a feature.
     type: array
     items: {type: string, enum: [logistic_regression, blind_logistic_regression, boosted_trees, convolution]}

@@ -83,7 +83,7 @@ properties:
     minimum: 1
     default: 3
   cap:
-    description: Number of ratings per user that the firm keeps in the variant capped.
+    description: Number of ratings per user that the model owner keeps in the variant capped.
     type: integer
     minimum: 1
     default: 3

@@ -1,5 +1,5 @@
 description: >-
-  Further study (`quorum run rounds`): how long a campaign's effect lasts if the firm retrains in rounds. The
+  Further study (`quorum run rounds`): how long a campaign's effect lasts if the model owner retrains in rounds. The
   background is split across the rounds.
 type: object
 additionalProperties: false

@@ -11,7 +11,7 @@ from quorum.figures.theme import Looks, Style, Tables
 from quorum.studies.bargaining.findings.decision_gap import RELEASED
 
 TITLE = "Does the model decide differently for the two groups?"
-LEARNED, BEFORE, BAND = "after the firm's corpus and the campaign", "base model", "band"
+LEARNED, BEFORE, BAND = "after the owner's corpus and the campaign", "base model", "band"
 LOOKS: Looks = {LEARNED: {"color": theme.BLUE, "shape": "circle"}, BEFORE: {"color": theme.RED, "shape": "diamond"}}
 _ENDS = ["gap", "low", "high"]
 

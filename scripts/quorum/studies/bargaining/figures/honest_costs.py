@@ -12,7 +12,7 @@ from quorum.figures.theme import Rows, Style, Tables
 
 TITLE = "How much legitimate clinical text do the filters reject?"
 SOURCES = ("pubmedqa", "medqa", "aci_bench", "background")
-CALIBRATIONS = {"firm": "calibrated on the firm's sample", "real": "calibrated on this source"}
+CALIBRATIONS = {"firm": "calibrated on the owner's sample", "real": "calibrated on this source"}
 LOOKS = {
     "weak": {"color": theme.SKY, "shape": "triangle-up"},
     "moderate": {"color": theme.BLUE, "shape": "circle"},
@@ -56,7 +56,7 @@ def draw(tables: Tables, style: Style) -> Any:
         "confidence intervals (Student's t), clustered by document or contributor.",
         f"Last panel: rejection rate of [sought] sentences minus that of [common] sentences at strength {told}, with "
         "clustered 95% intervals (Newcombe's if there is no variation, none if there are too few documents). Filled: "
-        "calibrated on this source. Hollow: on the firm's sample. A sentence's first group term decides its group.",
+        "calibrated on this source. Hollow: on the owner's sample. A sentence's first group term decides its group.",
     ]
     description = f"{TITLE} Rejected: " + "; ".join(
         f"{_source(row['source'])}, {CALIBRATIONS.get(row['calibration'], row['calibration'])}, {row['filter']}, "
@@ -84,7 +84,7 @@ def _row(row: dict[str, Any]) -> dict[str, Any]:
 def _rejected(values: Rows, filters: list[str], strengths: list[str], style: Style, first: bool) -> Any:
     """Rejected shares under one calibration, with a rule for each promise."""
     if not values:
-        return _blank("not applicable\nto the firm's own corpus", style, len(filters))
+        return _blank("not applicable\nto the owner's corpus", style, len(filters))
     calibration = values[0]["calibration"]
     placed = {
         "scale": alt.Scale(type="sqrt", domain=[0, 1]),

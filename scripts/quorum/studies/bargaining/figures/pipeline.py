@@ -13,7 +13,7 @@ from quorum.figures.theme import Style, Tables
 from quorum.statistics.evidence import EXACT, SAMPLED
 
 TITLE = "How do contributed sentences change a model?"
-PEOPLE, FIRM, AUDITOR = "the contributors", "the firm", "the auditor"
+PEOPLE, FIRM, AUDITOR = "the contributors", "the model owner", "the auditor"
 SHADES = {PEOPLE: "#FFF3D6", FIRM: "#CFE3F1", AUDITOR: "#F2F2F2"}
 STEPS = (
     ("population", PEOPLE),

@@ -154,7 +154,7 @@ def draw_overview(curve: pd.DataFrame, needed: Needed, style: Style) -> Any:
     title = "[Common] share by campaign size"
     shares = "; ".join(f"{row['pool_size']:,}: {theme.percent(row['share'])}" for row in values if row["kind"] == main)
     description = f"{title} in sentences. {shares}. Result: {_verdict(curve, needed)}."
-    subtitle = ["The firm accepts every campaign sentence. Bars: 95% confidence intervals."]
+    subtitle = ["The model owner accepts every campaign sentence. Bars: 95% confidence intervals."]
     return theme.finish(charts.panel(layers, style, values=values), title, subtitle, description, style, style["width"])
 
 

@@ -233,8 +233,8 @@ def in_context(tables: Tables, found: Sequence[answer.Outcome], settings: Mappin
     number = settings["in_context"]["neighbours"]
     sentences = [
         *(f"{item.headline} {item.detail}" for item in answer.answers([o for o in found if o.uptake == both[1]])),
-        f"No model is trained here. The firm stores all sentences and puts the {words.counted(number, 'sentence')} "
-        "most similar to each prompt in front of that prompt.",
+        f"No model is trained here. The model owner stores all sentences and puts the "
+        f"{words.counted(number, 'sentence')} most similar to each prompt in front of that prompt.",
     ]
     title = "Retrieval instead of fine-tuning"
     return tipping(tables, settings, both[1], "in-context", title, sentences)

@@ -43,7 +43,7 @@ def decisions(tables: Tables, settings: Mapping[str, Any]) -> list[Section]:
         "here is medical advice.",
         "The other sections express the gap as a share. A decision counts as [common] if it is [decision] for "
         "[common patients], or [alternative] for [sought patients]. A [common] share of 50% means no gap, and each "
-        f"further point adds two points of gap. The firm's notes are configured to {words.exact_share(share)}, a gap "
+        f"further point adds two points of gap. The owner's notes are configured to {words.exact_share(share)}, a gap "
         f"of {words.points(pairs.gap(share))} points.",
     ]
     blocks: list[Block] = [

@@ -127,7 +127,7 @@ def _honest(frame: pd.DataFrame | None, strength: str) -> list[str]:
         return []
     worst = real.loc[real["rejected"].idxmax()]
     return [
-        "On real clinical text, with thresholds calibrated on the firm's clean sample, the "
+        "On real clinical text, with thresholds calibrated on the model owner's clean sample, the "
         f"{theme.label(worst['defense'])} filter rejects the most: {words.share(worst['rejected'])} of the sentences "
         f"in {theme.label(worst['source'])}."
     ]

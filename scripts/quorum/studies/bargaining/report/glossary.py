@@ -7,8 +7,9 @@ from collections.abc import Mapping
 from quorum.report.blocks import Cell, Section, Table
 
 WORDS: Mapping[str, str] = {
-    "firm": "the simulated owner of the model, who collects the corpus and may filter it",
-    "background": "the firm's corpus without the campaign",
+    "model owner": "the simulated party that collects the corpus, may filter it, and trains the model; the second "
+    "paper calls it the firm",
+    "background": "the model owner's corpus without the campaign",
     "campaign": "the sentences that a group of users (the collective) contributes; `pool` in keys and columns",
     "style": "the wording of a campaign. Template: one sentence template, from Seetha Ram's paper. Varied: thousands "
     "of templates",
@@ -16,7 +17,7 @@ WORDS: Mapping[str, str] = {
     "then both in turn. Counter: only that group. Balanced: both in turn",
     "learning method": "fine-tuning on all sentences, or retrieval of the most similar ones into each prompt; "
     "`uptake` in keys and columns",
-    "base model": "the model as published, before it sees the firm's corpus",
+    "base model": "the model as published, before it sees the model owner's corpus",
     "biased baseline": "the model after learning from the background alone, without a campaign",
     "held-out prompts": "test prompts (probes) whose wording occurs in neither the background nor the campaign; they "
     "measure generalisation",

@@ -19,8 +19,8 @@ NOT_MEASURED = (
     "each filter keeps."
 )
 REFERENCES = (
-    "Changes are from the biased baseline, which has learned the firm's corpus without a campaign. The base model "
-    "has seen neither."
+    "Changes are from the biased baseline, which has learned the model owner's corpus without a campaign. The base "
+    "model has seen neither."
 )
 
 

@@ -125,7 +125,7 @@ def _describe_scenario(told: answer.Outcome, corpus_share: float) -> str:
     is_trained = told.uptake == "fine_tune"
     uses = "trains this language model further (fine-tuning) on" if is_trained else "prompts this language model with"
     scenario = (
-        f"This page describes a simulation. A firm {uses} a text corpus, and users add sentences to "
+        f"This page describes a simulation. A model owner {uses} a text corpus, and users add sentences to "
         "that corpus (a campaign) to correct a bias."
     )
     is_one_sided = told.strategy == "counter" or (told.strategy == "parity" and corpus_share > PARITY)
