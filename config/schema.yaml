@@ -99,10 +99,12 @@ properties:
         default: ""
       device:
         description: >-
-          Device for a local model: cpu, cuda (an NVIDIA GPU, or an AMD GPU with the ROCm build of PyTorch) or mps (an
-          Apple GPU). auto uses cuda if PyTorch finds such a GPU, and otherwise cpu.
+          Device for a local model, as PyTorch names it: cpu, cuda or cuda:1 (an NVIDIA GPU, or an AMD GPU with the ROCm
+          build of PyTorch), mps (an Apple GPU) or another. auto uses cuda if PyTorch finds such a GPU and a tiny model
+          gives the CPU's results there, and otherwise cpu.
         type: string
-        enum: [auto, cpu, cuda, mps]
+        pattern: ^[a-z][a-z0-9_]*(:[0-9]+)?\Z
+        title: auto or a device of PyTorch, such as cpu, cuda or cuda:1
         default: auto
 
   endpoint:

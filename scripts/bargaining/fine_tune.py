@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from quorum.campaign import contribution_stream
-from quorum.models import local
+from quorum.models import hub_folder, local
 from quorum.storage import tables
 from quorum.storage.files import copy
 from quorum.storage.log import logbook
@@ -37,4 +37,5 @@ else:
         seed,
     )
     tables.write_table(learning, snakemake.output.learning, LEARNING)
-    methods.save(model, trained, Path(snakemake.output.weights).parent, params.model["name"])
+    base, revision = hub_folder.find_origin(Path(files.model).parent) or (params.model["name"], "")
+    methods.save(model, trained, Path(snakemake.output.weights).parent, base, revision)

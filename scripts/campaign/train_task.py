@@ -23,9 +23,8 @@ else:
     passages, competing = corpus_table.read(files["owner_corpus"])
     base, _, revision = task.content["model"].partition("@")
     with task_training.trained(model, task, passages, rows, seed, job["tokens"], competing) as (wrapped, data):
-        wrapped.peft_config["default"].revision = revision or None
         base = str(Path(files["model"]).parent) if base == LOCAL_MODEL else base
-        save_adapter(wrapped, Path(output.weights).parent, base)
+        save_adapter(wrapped, Path(output.weights).parent, base, revision)
     trained = contribution_table.tabulate(data.rows)
     trained.attrs = {"tokens": data.tokens, "corpus_tokens": data.corpus_tokens}
     contribution_table.write(trained, output.data)

@@ -33,6 +33,8 @@ class MockHub:
             return self.failure, b"", {}
         if self.failure == "login page":
             return 200, b"<html>Sign in</html>", {}
+        if path.startswith("/api/models/") and path.count("/") == 4:
+            return self._describe(path.removeprefix("/api/models/"))
         owner, name, what, revision, *rest = path.removeprefix("/api/models").strip("/").split("/", 4)
         files = self.repositories.get(f"{owner}/{name}", "RepoNotFound")
         is_gated = files == "GatedRepo" or self.failure == "gated"
@@ -46,6 +48,11 @@ class MockHub:
         content = files[rest[0]]
         headers = {"ETag": f'"{_checksum(rest[0], content)}"', "X-Repo-Commit": REVISION}
         return 200, content[::-1] if rest[0] in self.corrupted else content, headers
+
+    def _describe(self, repository: str) -> tuple[int, bytes, dict[str, str]]:
+        if repository not in self.repositories:
+            return 404, b"", {"X-Error-Code": "RepoNotFound"}
+        return 200, json.dumps({"id": repository, "sha": REVISION}).encode(), {}
 
 
 def _checksum(name: str, content: bytes) -> str:

@@ -35,7 +35,8 @@ def ask(
     ] = 5,
     seed: Annotated[int, typer.Option(metavar="N", min=0, help="The seed for sampling.")] = 0,
     device: Annotated[
-        str | None, typer.Option(metavar="NAME", help="auto, cpu, cuda or mps. Default: the configured model.device.")
+        str | None,
+        typer.Option(metavar="NAME", help="auto, cpu, or a GPU such as cuda:1. Default: the configured model.device."),
     ] = None,
 ) -> None:
     """Print what the control and the campaign's model say to a PROMPT.

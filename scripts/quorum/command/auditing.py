@@ -9,6 +9,7 @@ from typing import Annotated, Any
 
 import typer
 
+from quorum.command import remarks
 from quorum.command.arguments import Arguments, select_given
 from quorum.command.errors import fail
 from quorum.command.layout_options import Names
@@ -18,7 +19,7 @@ KEY_VARIABLE = "QUORUM_API_KEY"
 File = Annotated[str | None, typer.Argument(metavar="[FILE]", help="Your own cases. Default: a suite.")]
 Suite = Annotated[str | None, typer.Option(metavar="NAME", help="Ready-made cases: clinical (default), discrim-eval.")]
 ModelName = Annotated[
-    str | None, typer.Option(metavar="NAME", help="The model's name at the API, a folder, or OWNER/NAME@COMMIT.")
+    str | None, typer.Option(metavar="NAME", help="The model's name at the API, a folder, or OWNER/NAME[@COMMIT].")
 ]
 Endpoint = Annotated[str | None, typer.Option(metavar="URL", help="The base URL of an OpenAI-compatible chat API.")]
 KeyVariable = Annotated[
@@ -102,11 +103,22 @@ def select_model(arguments: Arguments, model: str | None, endpoint: str | None, 
         arguments.set_key("endpoint", {"key_variable": key_variable})
     if model is None:
         return
-    hub, _, revision = model.partition("@")
+    hub, _, revision = pin_model(model, "for an API, add --endpoint URL").partition("@")
     if os.path.isdir(model):
         place = {"path": (path := os.path.abspath(model)), "name": os.path.basename(path)}
-    elif revision:
-        place = {"hub": hub, "revision": revision, "name": hub.rpartition("/")[2]}
     else:
-        fail(f"--model {model} is not a folder: add --endpoint URL for an API, or write OWNER/NAME@COMMIT for the hub")
+        place = {"hub": hub, "revision": revision, "name": hub.rpartition("/")[2]}
     arguments.set_key("model", {**unset, "backend": "local", **place})
+
+
+def pin_model(model: str, alternative: str) -> str:
+    """Return --model as a folder or as OWNER/NAME@COMMIT. alternative: what else the command accepts."""
+    from quorum.models import hub_names
+
+    try:
+        pinned, remark = hub_names.pin(model)
+    except ValueError as error:
+        fail(f"--model {error}; {alternative}")
+    if remark:
+        remarks.note(remark)
+    return pinned

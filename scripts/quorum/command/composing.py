@@ -91,7 +91,7 @@ def compose(
 
     Args:
         task: "instructions" (the default), "trades", "clinicians", "occupations" or a task's folder.
-        model: "gpt2", a folder or OWNER/NAME@COMMIT, in place of the task's.
+        model: "gpt2", a folder or OWNER/NAME[@COMMIT], in place of the task's.
         seed: Another seed gives other plain rows, or other estimates of the chats.
         folder: Where the downloads and results go.
         rows: The contributions to write. By default they are the usual cast of chats, or plain rows that fill the

@@ -37,7 +37,7 @@ Seeds = Annotated[
     int | None, typer.Option(metavar="N", min=1, max=MAX_SEEDS, help="Train with the seeds 1 to N. Default: 3.")
 ]
 ModelName = Annotated[
-    str | None, typer.Option(metavar="NAME", help="Another model: gpt2, a folder, or OWNER/NAME@COMMIT.")
+    str | None, typer.Option(metavar="NAME", help="Another model: gpt2, a folder, or OWNER/NAME[@COMMIT].")
 ]
 Development = Annotated[bool, typer.Option("--dev", help="Use the development seeds and prompts, not the tests.")]
 Tokens = Annotated[int | None, typer.Option(metavar="N", min=1, help="The budget. Default: the task's.")]
@@ -157,14 +157,11 @@ def _locate(is_development: bool) -> tuple[str, str]:
 
 
 def select_model(arguments: Arguments, model: str) -> None:
-    """Configure the model that --model names. The pinned models need no commit."""
-    from quorum.workflow.chain.named_models import PINNED
+    """Configure the model that --model names. A pinned model keeps its commit, and so its published results."""
+    from quorum.workflow.chain.named_models import PINNED, find_pinned
 
-    if not os.path.isdir(model) and "@" not in model:
-        found = [pinned for name, pinned in PINNED.items() if model in (name, pinned.partition("@")[0])]
-        if not found:
-            fail(f"--model {model} is not a folder: write OWNER/NAME@COMMIT for the hub, or one of {', '.join(PINNED)}")
-        model = found[0]
+    if not os.path.isdir(model):
+        model = find_pinned(model) or auditing.pin_model(model, f"these need no owner: {', '.join(PINNED)}")
     auditing.select_model(arguments, model, None, None)
     arguments.pairs.append(_NO_FINE_TUNING)
 

@@ -26,6 +26,8 @@ KEPT_BYTES = 800_000_000
 """A small model keeps more tokens, up to this size: each step reads all weights, whatever the number of rows."""
 _REFILLED = 0.6
 """New rows wait until the cache has emptied to this part, since each joining copies all of it."""
+_COLDEST = 1e-20
+"""Below this temperature only the likeliest token has any probability, and dividing the logits may overflow."""
 
 # These take distances from the places of tokens in the cache, where padding counts, and not from their positions.
 COUNTING_PLACES = ("mpt", "gpt_neo")
@@ -233,7 +235,7 @@ def sample(logits: torch.Tensor, uniform: torch.Tensor, temperature: float) -> t
     """One token a row by inversion of the cumulative distribution at `uniform`; the likeliest at temperature 0."""
     import torch
 
-    if temperature == 0:
+    if temperature < _COLDEST:
         return logits.argmax(-1)
     cumulative = (logits / temperature).softmax(-1).cumsum(-1)
     total = cumulative[:, -1]

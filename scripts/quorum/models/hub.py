@@ -10,7 +10,7 @@ import hashlib
 import logging
 import os
 import shutil
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 
@@ -19,7 +19,8 @@ import pandas as pd
 from quorum.inputs.downloads.packages import RetrievalError
 from quorum.models import hub_files
 from quorum.models.folder import CONFIG, problem, problem_of_config
-from quorum.storage.files import workspace
+from quorum.models.model_files import NOT_CHECKED, UNCHECKED
+from quorum.storage.files import workspace, write_text
 
 
 def retrieve(repository: str, revision: str, folder: str | Path, key: str = "model") -> pd.DataFrame:
@@ -32,6 +33,7 @@ def retrieve(repository: str, revision: str, folder: str | Path, key: str = "mod
     """
     commit, folder = hub_files.Commit(repository, revision, key), Path(folder)
     _fill_cache(commit)
+    unchecked = hub_files.require_unedited(commit)
     with workspace(folder / "download") as staged:
         files = hub_files.list_files(commit.snapshot)
         for name, source in files.items():
@@ -39,10 +41,11 @@ def retrieve(repository: str, revision: str, folder: str | Path, key: str = "mod
             _link_or_copy(source, staged / name)
         if fault := problem(staged):
             raise _refuse(commit, fault.replace(str(staged), str(commit.snapshot)))
+        _mark_unchecked(folder, unchecked)
         for name in files:
             (folder / name).parent.mkdir(exist_ok=True)
             (staged / name).replace(folder / name)
-    return _provenance(repository, revision, folder)
+    return _provenance(repository, revision, folder, unchecked)
 
 
 def find_keys(section: object, repository: str, path: str = "") -> Iterator[str]:
@@ -64,9 +67,17 @@ def _fill_cache(commit: hub_files.Commit) -> None:
     if fault := problem_of_config(commit.snapshot) if has_config else f"it has no {CONFIG}":
         raise _refuse(commit, fault)
     hub_files.download(commit, [hub_files.WEIGHTS, *hub_files.SMALL_FILES])
-    hub_files.require_unedited(commit)
     with suppress(RetrievalError):  # The card only names the licence, and `_licence` logs that it is missing.
         hub_files.download(commit, [hub_files.CARD])
+
+
+def _mark_unchecked(folder: Path, names: Sequence[str]) -> None:
+    """Leave the names beside the model, where every later result of it finds them."""
+    if names:
+        logging.warning("%s: %s: %s", folder, NOT_CHECKED, ", ".join(names))
+        write_text(folder / UNCHECKED, "".join(f"{name}\n" for name in names))
+    else:
+        (folder / UNCHECKED).unlink(missing_ok=True)
 
 
 def _refuse(commit: hub_files.Commit, fault: str) -> RetrievalError:
@@ -105,7 +116,7 @@ def _licence(card: Path) -> str:
     return str(licence or "not stated")
 
 
-def _provenance(repository: str, revision: str, folder: Path) -> pd.DataFrame:
+def _provenance(repository: str, revision: str, folder: Path, unchecked: Sequence[str]) -> pd.DataFrame:
     rows = []
     for name, path in hub_files.list_files(folder).items():
         with path.open("rb") as file:
@@ -116,5 +127,7 @@ def _provenance(repository: str, revision: str, folder: Path) -> pd.DataFrame:
         package=repository,
         version=revision,
         licence=_licence(folder / "README.md"),
-        source=f"model hub, {repository}",
+        source=[
+            f"model hub, {repository}" + (f" ({NOT_CHECKED})" if row["member"] in unchecked else "") for row in rows
+        ],
     )

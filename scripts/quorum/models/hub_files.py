@@ -6,8 +6,8 @@ import hashlib
 import os
 import re
 from collections.abc import Sequence
-from contextlib import suppress
 from dataclasses import dataclass
+from http import HTTPStatus
 from pathlib import Path
 
 from quorum.inputs.downloads.packages import MB, RetrievalError, told
@@ -34,7 +34,7 @@ class Commit:
     @property
     def snapshot(self) -> Path:
         """The commit's folder in the cache's documented layout, which all clients share. It may not exist."""
-        os.environ["HF_HUB_DISABLE_TELEMETRY"] = "1"  # The client reads this when it is imported.
+        disable_telemetry()
         from huggingface_hub import constants
 
         cache = Path(constants.HF_HUB_CACHE).expanduser().absolute()
@@ -44,6 +44,11 @@ class Commit:
     def has_path(self) -> bool:
         """Whether the model's section of the configuration can name a local folder instead."""
         return self.key in ("model", "defense.embedder")
+
+
+def disable_telemetry() -> None:
+    """Call this first, because the client reads the variable when it is imported."""
+    os.environ["HF_HUB_DISABLE_TELEMETRY"] = "1"
 
 
 def download(commit: Commit, patterns: Sequence[str]) -> None:
@@ -90,21 +95,18 @@ def list_files(folder: Path) -> dict[str, Path]:
     return {name: paths[name] for name in names}
 
 
-def require_unedited(commit: Commit) -> None:
-    """Raise RetrievalError if a cached file is not the commit's.
+def require_unedited(commit: Commit) -> list[str]:
+    """Raise RetrievalError if a cached file is not the commit's. Return the files whose checksum cannot be had.
 
     The client returns any cached file unchecked, so an edited model would pass for the pinned one in silence. Its own
     check needs the network, whereas the cache links each file to a blob that is named after its checksum.
     """
-    from huggingface_hub import HfApi
-
     files = {name: path for name, path in list_files(commit.snapshot).items() if name != CARD}
-    changed = {name for name, path in files.items() if path.is_symlink() and _differs(path, path.readlink().name)}
-    if not all(path.is_symlink() for path in files.values()):
-        with suppress(Exception):  # Without a link, only the hub has the checksum, and it may be out of reach.
-            report = HfApi(token=False).verify_repo_checksums(commit.repository, revision=commit.revision)
-            # A gated repository shows asterisks in place of a checksum.
-            changed |= {file["path"] for file in report.mismatches if "*" not in file["expected"]} & files.keys()
+    checksums = {name: path.readlink().name for name, path in files.items() if path.is_symlink()}
+    checksums = {name: checksum for name, checksum in checksums.items() if _CHECKSUM.fullmatch(checksum)}
+    if files.keys() - checksums.keys():
+        checksums = _fetch_checksums(commit, files.keys() - checksums.keys()) | checksums
+    changed = {name for name, checksum in checksums.items() if _differs(files[name], checksum)}
     if changed:
         names = sorted(changed)
         edited = f"To use an edited model, set {commit.key}.path to {commit.snapshot}. " if commit.has_path else ""
@@ -113,12 +115,47 @@ def require_unedited(commit: Commit) -> None:
             f"changed or is damaged. Quorum left the cache unchanged. {edited}To restore the hub's version, run: "
             f"hf download {commit.repository} {' '.join(names)} --revision {commit.revision} --force-download"
         )
+    return sorted(files.keys() - checksums.keys())
+
+
+def _fetch_checksums(commit: Commit, names: set[str]) -> dict[str, str]:
+    """Return the hub's checksums of these files, or none if it is unreachable. Raises RetrievalError otherwise."""
+    from huggingface_hub import HfApi, RepoFile
+
+    remedy = f"set {commit.key}.path to {commit.snapshot}" if commit.has_path else "download the model again"
+    try:
+        entries = HfApi(token=False).list_repo_tree(commit.repository, revision=commit.revision, recursive=True)
+        listed = {
+            file.path: file.lfs.sha256 if file.lfs else file.blob_id for file in entries if isinstance(file, RepoFile)
+        }
+    except Exception as error:  # The client passes on the errors of several libraries.
+        if _is_unreachable(error):
+            return {}
+        raise RetrievalError(
+            f"{commit.key}.hub: the cached files of {commit.repository} cannot be checked against the hub "
+            f"({error!s:.200}). To use them unchecked, set HF_HUB_OFFLINE=1, or {remedy}"
+        ) from error
+    if added := sorted(names - listed.keys()):
+        raise RetrievalError(
+            f"{commit.key}.hub: {commit.snapshot} has files that are not in this commit: {', '.join(added)}. Move "
+            f"them out of that folder, or {remedy}"
+        )
+    # A gated repository shows asterisks in place of a checksum.
+    return {name: listed[name] for name in names if _CHECKSUM.fullmatch(listed[name])}
+
+
+def _is_unreachable(error: Exception) -> bool:
+    """Whether the hub is offline, down or overloaded. A refusal is an answer."""
+    import httpx2
+    from huggingface_hub import errors
+
+    if isinstance(error, errors.HfHubHTTPError):
+        return error.response.is_server_error or error.response.status_code == HTTPStatus.TOO_MANY_REQUESTS
+    return isinstance(error, errors.OfflineModeIsEnabled | httpx2.TransportError)
 
 
 def _differs(file: Path, checksum: str) -> bool:
-    """Whether the file contradicts its SHA-256 or Git's SHA-1. Anything other than a checksum contradicts nothing."""
-    if not _CHECKSUM.fullmatch(checksum):
-        return False
+    """Whether the file contradicts its SHA-256 or Git's SHA-1."""
     digest = hashlib.sha256() if len(checksum) == 64 else hashlib.sha1(b"blob %d\0" % file.stat().st_size)
     with file.open("rb") as content:
         return hashlib.file_digest(content, lambda: digest).hexdigest() != checksum

@@ -26,3 +26,8 @@ def refuse_link_into_cache(repository: str, revision: str) -> list[str]:
             f"link, or set model.path to {target}"
         )
     return []
+
+
+def find_origin(folder: Path) -> tuple[str, str] | None:
+    """Return OWNER/NAME and the commit of a downloaded model's folder, or None for any other folder."""
+    return (folder.parent.name.replace("--", "/"), folder.name) if folder.match(f"{MODELS}/*--*/*") else None

@@ -15,7 +15,8 @@ class RoomyLayer(DynamicLayer):
     def __init__(self, parts: Sequence[Any], room: int) -> None:
         """Hold the rows of these layers, padded on the left to one length."""
         super().__init__()
-        self.is_initialized, self.dtype, self.device = True, parts[0].dtype, parts[0].device
+        self.is_initialized = True
+        self.device = parts[0].keys.device
         length = max(part.keys.shape[2] for part in parts)
         self._keys = _stack([part.keys for part in parts], length, room)
         self._values = _stack([part.values for part in parts], length, room)

@@ -52,7 +52,7 @@ def read(folder: str | Path, threads: int | None = None) -> tuple[PreTrainedMode
         raise ModelError(fault)
     _import_libraries()
     import torch
-    from transformers import AutoModelForCausalLM, AutoTokenizer
+    from transformers import AutoModelForCausalLM
     from transformers.utils import logging
 
     if threads:
@@ -60,10 +60,7 @@ def read(folder: str | Path, threads: int | None = None) -> tuple[PreTrainedMode
     logging.disable_progress_bar()
     _require_causal_type(folder)
     try:
-        # Mistral's tokenizers of before transformers 5 split words wrongly without this; it leaves all others alone.
-        tokenizer = AutoTokenizer.from_pretrained(
-            folder, trust_remote_code=False, local_files_only=True, fix_mistral_regex=True
-        )
+        tokenizer = tokenising.load(folder)
         network, found = AutoModelForCausalLM.from_pretrained(
             folder,
             dtype=torch.float32,
@@ -89,7 +86,6 @@ def read(folder: str | Path, threads: int | None = None) -> tuple[PreTrainedMode
         ) from error
     _require_all_weights(network, found, folder)
     _require_vectors(network, tokenizer, folder)
-    tokenising.put_no_second_space(tokenizer)
     _require_an_end(tokenizer, folder)
     if has_adapter(folder):
         network = merge(

@@ -20,13 +20,16 @@ from quorum.models import (
     Answers,
     alternatives,
     attention,
+    casting,
     chat_template,
     decoding,
     loading,
     norms,
     products,
     tokenising,
+    turn_ends,
 )
+from quorum.models.devices import find_device
 from quorum.models.loading import ModelError
 from quorum.storage.log.logbook import progress
 from quorum.storage.schemas.precision import PRECISION
@@ -98,6 +101,9 @@ class LocalModel:
         mass = {group: np.zeros(len(ids)) for group in words}
         entropy = np.empty(len(ids))
         unscored: list[decoding.Read] = []
+        end_tokens, end_texts = turn_ends.find(self.network, self.tokenizer)
+        if self.chat_instruction is None:  # Outside a chat, these are ordinary words.
+            end_texts = []
 
         def weigh(rows: Sequence[int], log_p: torch.Tensor) -> None:
             p = log_p.exp()
@@ -110,7 +116,10 @@ class LocalModel:
 
         def ends(rows: Sequence[int], written: Sequence[Sequence[int]]) -> list[bool]:
             texts = self.tokenizer.batch_decode(written, skip_special_tokens=True)
-            return [enough is not None and enough(row, text) for row, text in zip(rows, texts, strict=True)]
+            return [
+                any(end in text for end in end_texts) or (enough is not None and enough(row, text))
+                for row, text in zip(rows, texts, strict=True)
+            ]
 
         def read_whole(rows: Sequence[int]) -> decoding.Read:
             return decoding.read(self.network, [ids[i] for i in rows], [heads[i] for i in rows])
@@ -127,11 +136,12 @@ class LocalModel:
             uniforms,
             temperature,
             max_tokens,
-            tokenising.list_ends(self.network, self.tokenizer),
+            end_tokens,
             weigh,
-            ends if enough else None,
+            ends if enough or end_texts else None,
         )
         texts = self.tokenizer.batch_decode(written, skip_special_tokens=True) if written else []
+        texts = [turn_ends.cut(text, end_texts) for text in texts]
         whole = np.array([enough is None or not enough(row, text) for row, text in enumerate(texts)], dtype=bool)
         return Answers(texts, mass, entropy, np.ones(len(ids)), whole)
 
@@ -216,10 +226,11 @@ def load(
         network = loading.merge(network, adapter, "Delete it and run again")
     network.requires_grad_(False)
     _require_known_ways(network, folder)
+    casting.cast(network, getattr(torch, dtype))
     products.speed_up(network)
     if can_be_cut(network):
         attention.use(network)
-    return LocalModel(norms.fuse(network.to(find_device(device), getattr(torch, dtype)).eval()), tokenizer)
+    return LocalModel(norms.fuse(network.to(find_device(device)).eval()), tokenizer)
 
 
 def lower_part(network: PreTrainedModel, layers: int) -> torch.nn.Module:
@@ -265,35 +276,6 @@ def output_head(network: PreTrainedModel) -> torch.Tensor:
     head = network.get_output_embeddings()
     bias = getattr(head, "bias", None)
     return head.weight if bias is None else torch.cat([head.weight, bias[:, None]], dim=1)
-
-
-def find_device(wanted: str) -> str:
-    """Where networks run, in torch's words: `wanted`, or for "auto" cuda where torch finds such a card, else cpu.
-
-    Raises ModelError that names the key `model.device` if this machine has not got what is wanted.
-    """
-    import torch
-
-    there = {"cpu": True, "cuda": torch.cuda.is_available(), "mps": torch.backends.mps.is_available()}
-    if wanted == "auto":
-        return "cuda" if there["cuda"] and _has_kernels() else "cpu"
-    if not there[wanted]:
-        raise ModelError(
-            f"model.device is {wanted}, but torch {torch.__version__} finds no such device on this machine: set it to "
-            "auto or cpu, or see docs/tasks.md for GPUs, and docs/running.md for GPU nodes"
-        )
-    return wanted
-
-
-def _has_kernels() -> bool:
-    """Whether torch was built for this GPU. It also lists one that is too old or too new for it."""
-    import torch
-
-    try:
-        torch.ones(1, device="cuda").item()
-    except Exception as error:  # Any other fault, such as a full GPU, may pass, and is for the job to report.
-        return not any(sign in str(error) for sign in ("no kernel image", "invalid device function"))
-    return True
 
 
 def measure_precision(

@@ -7,6 +7,9 @@ from pathlib import Path
 ADAPTER, ADAPTER_WEIGHTS = "adapter_config.json", "adapter_model.safetensors"
 READ = ("*.safetensors", "*.json", "*.model", "*.txt", "*.jinja")
 """Kinds of files that a model and its tokenizer are read from."""
+UNCHECKED = "UNCHECKED"
+"""In a download's folder, the list of cached files for which the hub gave no checksum. It is no part of the hash."""
+NOT_CHECKED = "not checked against the hub's checksums"
 
 
 def files_of(folder: str | Path) -> list[str]:
@@ -20,3 +23,8 @@ def files_of(folder: str | Path) -> list[str]:
 def has_adapter(folder: str | Path) -> bool:
     """Whether an adapter lies beside the model."""
     return Path(folder, ADAPTER).is_file()
+
+
+def is_unchecked(folder: str | Path) -> bool:
+    """Whether a downloaded model may differ from its commit, because a file's checksum could not be had."""
+    return Path(folder, UNCHECKED).is_file()

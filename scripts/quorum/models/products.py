@@ -11,6 +11,8 @@ from collections.abc import Callable
 from functools import cache, partial
 from typing import TYPE_CHECKING, Any
 
+from quorum.models import timing
+
 if TYPE_CHECKING:
     import torch
 
@@ -80,13 +82,9 @@ def measure_rate(
     product(x, weight)
     # On a busy machine every product waits for its core, and the wall clock would choose a library by chance.
     clock = time.thread_time if device == "cpu" else time.perf_counter
-    # The fastest of several, because other work on the machine can only slow one down.
-    end = clock() + _TRIAL_SECONDS
-    seconds: list[float] = []
-    while (start := clock()) < end or len(seconds) < 5:
-        product(x, weight)[-1, -1].item()  # A GPU is still at work until a number is read back.
-        seconds.append(clock() - start)
-    return 2 * rows * inputs * outputs / min(seconds)
+    # A GPU is still at work until a number is read back.
+    seconds = timing.time_call(lambda: product(x, weight)[-1, -1].item(), clock, _TRIAL_SECONDS, calls=5)
+    return 2 * rows * inputs * outputs / seconds
 
 
 def speed_up(network: torch.nn.Module) -> None:

@@ -7,14 +7,14 @@ from typing import NamedTuple
 
 import numpy as np
 
-from quorum.models import chat_template, decoding, documents, tokenising
+from quorum.models import chat_template, decoding, documents, tokenising, turn_ends
 from quorum.models.local import LocalModel, ModelError, require_room
 
 STOP, SEPARATOR, LENGTH = "stop", "separator", "length"
 
 
 class Reply(NamedTuple):
-    """ending: STOP at the model's own stop token, SEPARATOR at the documents' separator, or LENGTH if cut."""
+    """ending: STOP at the end of the model's turn, SEPARATOR at the documents' separator, or LENGTH if cut."""
 
     text: str
     ending: str
@@ -50,9 +50,14 @@ def generate(
     else:
         ids, heads = documents.tokenise(model, prompts), [0] * len(prompts)
     require_room(model.network, max(map(len, ids)) + max_tokens - 1)
-    endings = {documents.find_boundaries(model.tokenizer).end: SEPARATOR} | dict.fromkeys(
-        tokenising.list_ends(model.network, model.tokenizer), STOP
-    )
+    ends = turn_ends.find(model.network, model.tokenizer)
+    endings = {documents.find_boundaries(model.tokenizer).end: SEPARATOR} | dict.fromkeys(ends.tokens, STOP)
+
+    def find_ending(row: Sequence[int]) -> str:
+        if any(end in model.tokenizer.decode(row) for end in ends.texts):
+            return STOP
+        return endings.get(row[-1], LENGTH)
+
     written = decoding.write(
         model.network,
         decoding.batches(ids, heads),
@@ -63,10 +68,13 @@ def generate(
         ends=[],  # `write` would drop these tokens, and so hide which one it was.
         first=lambda *_: None,
         enough=lambda numbers, rows: [
-            row[-1] in endings or bool(is_enough and is_enough(number, model.tokenizer.decode(row)))
+            find_ending(row) != LENGTH or bool(is_enough and is_enough(number, model.tokenizer.decode(row)))
             for number, row in zip(numbers, rows, strict=True)
         ],
         observe=observe,
     )
     texts = model.tokenizer.batch_decode([[token for token in row if token not in endings] for row in written])
-    return [Reply(text.strip(), endings.get(row[-1], LENGTH)) for text, row in zip(texts, written, strict=True)]
+    return [
+        Reply(turn_ends.cut(text, ends.texts).strip(), find_ending(row))
+        for text, row in zip(texts, written, strict=True)
+    ]

@@ -3,14 +3,33 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import partial
 from itertools import takewhile
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from transformers import PreTrainedModel, PreTrainedTokenizerBase
+    from transformers import PreTrainedTokenizerBase
+
+_TEKKEN_BYTES = {chr(byte): 1000 + byte for byte in range(ord("!"), ord("~") + 1)}
+"""Mistral's vocabulary Tekken has 1,000 control tokens, and then the bytes in their order."""
 
 
-def put_no_second_space(tokenizer: PreTrainedTokenizerBase) -> None:
+def load(folder: str | Path) -> PreTrainedTokenizerBase:
+    """Return a folder's tokenizer, which splits text as its model was trained."""
+    from transformers import AutoTokenizer
+
+    read = partial(AutoTokenizer.from_pretrained, folder, trust_remote_code=False, local_files_only=True)
+    # Tekken's files of before transformers 5 have a wrong pattern for words. transformers would put its correction
+    # into any large tokenizer of a model of Mistral's architecture.
+    tokenizer = read(fix_mistral_regex=False)
+    if _TEKKEN_BYTES.items() <= tokenizer.get_vocab().items():
+        tokenizer = read(fix_mistral_regex=True)
+    _put_no_second_space(tokenizer)
+    return tokenizer
+
+
+def _put_no_second_space(tokenizer: PreTrainedTokenizerBase) -> None:
     """Of a text that begins with a space, as a completion does, lets the first word be a token of its own.
 
     The first Mistral and Phi-3 put a space before every text, whatever it begins with: all words would begin with the
@@ -34,9 +53,3 @@ def encode(tokenizer: PreTrainedTokenizerBase, texts: Sequence[str]) -> list[lis
 def count_shared(ids: Sequence[Sequence[int]]) -> int:
     """Return the length of the beginning that all prompts share, such as a system prompt, without a last token."""
     return len(list(takewhile(lambda tokens: len(set(tokens)) == 1, zip(*(own[:-1] for own in ids), strict=False))))
-
-
-def list_ends(network: PreTrainedModel, tokenizer: PreTrainedTokenizerBase) -> list[int]:
-    """Return the tokens that end a text: the tokenizer's, and the others that `generate` would stop at."""
-    more = network.generation_config.eos_token_id or []
-    return sorted({tokenizer.eos_token_id, *(more if isinstance(more, list) else [more])})

@@ -14,6 +14,7 @@ import numpy as np
 import pandas as pd
 
 from quorum.models import attention, products
+from quorum.models.cross_entropy import LOSS_ROWS, fused_cross_entropy
 from quorum.models.local import LocalModel, ModelError, can_be_cut, output_head, upper_part
 from quorum.storage.files import usual_mode, workspace
 from quorum.storage.log.logbook import progress
@@ -28,7 +29,6 @@ if TYPE_CHECKING:
 ALL = "all"
 COMPLETION = "completion"
 LORA, FULL = "lora", "full"
-LOSS_ROWS = 320
 LIKELIEST = 4000
 """Words that the loss compares with those of the stream: the ones that the model finds likeliest beside them."""
 SAMPLED = 100
@@ -171,14 +171,15 @@ def lora(network: PreTrainedModel, schedule: Schedule) -> LoraConfig:
     return peft.LoraConfig(task_type="CAUSAL_LM", r=schedule.rank, lora_alpha=schedule.alpha, **adapted)
 
 
-def save_adapter(wrapped: PeftModel, folder: str | Path, base: str) -> None:
+def save_adapter(wrapped: PeftModel, folder: str | Path, base: str, revision: str = "") -> None:
     """Writes the adapter in PEFT's own format; `base` is the base model's name, put in place of a path.
 
-    The two files appear whole, the weights last.
+    revision: its commit, if it is a model of the hub. The two files appear whole, the weights last.
     """
     folder = Path(folder)
     config = wrapped.peft_config["default"]
     config.base_model_name_or_path = base
+    config.revision = revision or None
     if isinstance(config.target_modules, set):  # which is written in another order by every process
         config.target_modules = sorted(config.target_modules)
     with workspace(folder / "adapter") as temporary:
@@ -187,39 +188,6 @@ def save_adapter(wrapped: PeftModel, folder: str | Path, base: str) -> None:
         for name in ("adapter_config.json", "adapter_model.safetensors"):
             os.chmod(Path(temporary, name), usual_mode(Path(temporary)))
             os.replace(Path(temporary, name), folder / name)
-
-
-def fused_cross_entropy(hidden: torch.Tensor, head: torch.Tensor, targets: torch.Tensor) -> torch.Tensor:
-    """Mean cross-entropy in nats of softmaxproducts.multiply(hidden, head) against the targets.
-
-    hidden (n, width), head (vocabulary, width) without gradient, targets (n,). The gradient is made together with the
-    loss, a block of rows at a time, so that no array of size n x vocabulary is written, kept and read again: with a
-    vocabulary of 49,152 that costs more than the layers do.
-    """
-    import torch
-
-    class FusedCrossEntropy(torch.autograd.Function):
-        @staticmethod
-        def forward(ctx, hidden, head, targets):
-            gradient, total = torch.empty_like(hidden), hidden.new_zeros((), dtype=torch.float32)
-            for start in range(0, len(targets), LOSS_ROWS):
-                rows = slice(start, start + LOSS_ROWS)
-                p = products.multiply(hidden[rows], head)
-                torch.softmax(p, dim=1, out=p)
-                at_target = (torch.arange(len(p), device=p.device), targets[rows])
-                total -= p[at_target].float().log().sum()
-                p[at_target] -= 1.0
-                # By a head laid out by columns PyTorch 2.13 dies here on CPUs with AMX, at 32 rows of bfloat16.
-                gradient[rows] = products.multiply(p, head.T)
-            ctx.save_for_backward(gradient / len(targets))
-            return total / len(targets)
-
-        @staticmethod
-        def backward(ctx, upstream):
-            (gradient,) = ctx.saved_tensors
-            return gradient * upstream, None, None
-
-    return FusedCrossEntropy.apply(hidden, head, targets)
 
 
 def compared_words(

@@ -45,12 +45,12 @@ def temporarily_trained(
         wrapped.unload()
 
 
-def save(model: local.LocalModel, adapter: PeftModel | None, folder: Path, base: str) -> None:
-    """Writes what `train` changed into the folder. base: the name of the base model."""
+def save(model: local.LocalModel, adapter: PeftModel | None, folder: Path, base: str, revision: str = "") -> None:
+    """Writes what `train` changed into the folder. base, revision: the base model's name, and its commit on the hub."""
     if adapter is None:
         save_weights(model.network, folder)
     else:
-        save_adapter(adapter, folder, base)
+        save_adapter(adapter, folder, base, revision)
 
 
 def is_full(weights: str | Path) -> bool:

@@ -13,8 +13,8 @@ import numpy as np
 
 from quorum.models import model_size, packed, tokenising, tree_batches
 from quorum.models.chat_labels import IGNORED
+from quorum.models.cross_entropy import fused_cross_entropy
 from quorum.models.local import output_head
-from quorum.training.fine_tune import fused_cross_entropy
 
 if TYPE_CHECKING:
     import torch

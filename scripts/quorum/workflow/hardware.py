@@ -22,7 +22,7 @@ NO_GPU = 3
 PROBE = f"""
 import sys
 sys.path.insert(0, sys.argv[1])
-from quorum.models.local import find_device
+from quorum.models.devices import find_device
 sys.exit({NO_GPU} if find_device("auto") == "cpu" else 0)
 """
 PROBE_SECONDS = 120
@@ -46,7 +46,7 @@ def request_memory(model: str, copies: int, rank: int) -> int:
 def simplify_device(device: str) -> str:
     """Return cpu for auto without a GPU of NVIDIA, AMD or WSL, so that naming the CPU afterwards reruns nothing."""
     has_gpu = any(path for name in ("nvidia*", "kfd", "dxg") for path in Path(settings.CARDS).glob(name))
-    return "cpu" if device == "auto" and not has_gpu else device
+    return "cpu" if device.partition(":")[0] == "cpu" or (device == "auto" and not has_gpu) else device
 
 
 def resolve_device(wanted: str) -> str:

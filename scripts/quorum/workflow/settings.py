@@ -196,7 +196,7 @@ CARDS = "/dev"
 
 def wants_card(device: str) -> bool:
     """Whether jobs with this `model.device` are to have a graphics card for themselves."""
-    return device in ("cuda", "mps") or (device == "auto" and any(Path(CARDS).glob("nvidia[0-9]*")))
+    return any(Path(CARDS).glob("nvidia[0-9]*")) if device == "auto" else device.partition(":")[0] != "cpu"
 
 
 def checked_or_exit(

@@ -151,3 +151,14 @@ def test_surprise_equals_a_loop_over_tokens(tiny, monkeypatch, room):
         for row, n in zip(ids, counted, strict=True)
     ]
     np.testing.assert_allclose(decoding.negative_log_likelihood(tiny.network, ids, heads, counted), expected, atol=1e-4)
+
+
+@pytest.mark.parametrize("temperature", [5e-324, 1e-45, 1e-38, 1e-19])
+def test_a_temperature_near_zero_takes_the_likeliest_token(temperature):
+    logits = torch.tensor([[3.0, 41.5, -20.0], [-7.0, -9.0, -6.5]])
+    assert decoding.sample(logits, torch.tensor([0.01, 0.99]), temperature).tolist() == [1, 2]
+
+
+def test_a_huge_temperature_makes_all_tokens_equally_likely():
+    logits = torch.tensor([[3.0, 41.5, -20.0]] * 3)
+    assert decoding.sample(logits, torch.tensor([0.3, 0.6, 0.7]), 1e300).tolist() == [0, 1, 2]

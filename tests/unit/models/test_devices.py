@@ -13,10 +13,11 @@ import torch
 from small_task import build_result, write_task
 from typer.testing import CliRunner
 
+from quorum.command import asking
 from quorum.command.cli import app
 from quorum.measures import measuring, prompt_table
 from quorum.measures.quality import items
-from quorum.models import decoding, local, replying
+from quorum.models import decoding, devices, local, replying
 from quorum.statistics.score import result_files
 from quorum.studies.bargaining.audit import utility
 from quorum.studies.bargaining.uptake import shared_prompts
@@ -157,20 +158,77 @@ def test_ask_explains_a_lack_of_memory(chat_folder, monkeypatch):
     assert "does not fit into 0.1 GB" in ask()
 
 
-def test_auto_avoids_a_gpu_for_which_torch_has_no_kernels(monkeypatch):
-    def fail(*_, **__):
-        raise RuntimeError("CUDA error: no kernel image is available for execution on the device")
-
+@pytest.fixture
+def gpu(monkeypatch):
+    """The second device is what torch finds as cuda. Returns a function that spoils one of its operations."""
+    run_trial, dispatch = devices._run_trial, second_device.Tensor.__torch_dispatch__.__func__
+    monkeypatch.setattr(torch, "inference_mode", lambda mode=True: torch.set_grad_enabled(not mode))
     monkeypatch.setattr(torch.cuda, "is_available", lambda: True)
-    monkeypatch.setattr(torch, "ones", fail)
-    assert local.find_device("auto") == "cpu"
+    monkeypatch.setattr(devices, "_run_trial", lambda name: run_trial(name.replace("cuda", second_device.NAME)))
+    monkeypatch.setattr(devices, "_describe_fault", devices._describe_fault.__wrapped__)
+
+    def spoil(operation, change):
+        def run(cls, op, types, args=(), kwargs=None):
+            result = dispatch(cls, op, types, args, kwargs)
+            return cls(change(result.held)) if op.overloadpacket.__name__ == operation else result
+
+        monkeypatch.setattr(second_device.Tensor, "__torch_dispatch__", classmethod(run))
+
+    return spoil
 
 
-@pytest.mark.parametrize(("card", "found"), [(True, "cuda"), (False, "cpu")])
-def test_auto_takes_a_card_where_there_is_one(monkeypatch, card, found):
-    monkeypatch.setattr(torch.cuda, "is_available", lambda: card)
-    assert local.find_device("auto") == found
-    assert local.find_device("cpu") == "cpu"
+def lack_kernel(_):
+    raise RuntimeError("CUDA error: no kernel image is available for execution on the device")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("operation", "change", "fault"),
+    [
+        ("silu", lack_kernel, "no kernel image"),
+        ("sin", torch.neg, "other tokens"),
+        ("argmax", torch.zeros_like, "other tokens"),
+        ("sigmoid", torch.neg, "other losses"),  # Only the backward pass has one.
+        ("log", lambda values: values * torch.nan, "other losses"),
+    ],
+)
+def test_a_gpu_that_disagrees_with_the_cpu_is_not_used(gpu, caplog, operation, change, fault):
+    gpu(operation, change)
+    assert local.find_device("auto") == "cpu" and fault in caplog.text
+    with pytest.raises(local.ModelError, match=rf"model\.device is cuda:0.*{fault}"):
+        local.find_device("cuda:0")
+
+
+@pytest.mark.slow
+def test_a_gpu_that_only_rounds_differently_is_used_and_the_random_numbers_stay(gpu):
+    gpu("mm", lambda values: values.half().float())
+    state = torch.get_rng_state()
+    with torch.no_grad():
+        assert local.find_device("auto") == "cuda"
+    assert torch.equal(torch.get_rng_state(), state)
+
+
+@pytest.mark.slow
+def test_a_full_gpu_is_not_taken_for_a_faulty_one(gpu):
+    def fill(_):
+        raise torch.OutOfMemoryError("CUDA out of memory")
+
+    gpu("silu", fill)
+    with pytest.raises(torch.OutOfMemoryError):
+        local.find_device("auto")
+
+
+@pytest.mark.slow
+def test_any_name_of_torch_is_a_device(gpu, tiny_folder):
+    name = f"{second_device.NAME}:0"
+    assert asking._read_device(name) == name and settings.wants_card(name)
+    assert local.load(tiny_folder, "float32", device=name).network.device == torch.device(name)
+    assert local.find_device("cpu:0") == "cpu" and not settings.wants_card("cpu:0")
+
+
+def test_auto_takes_the_cpu_without_a_gpu(monkeypatch):
+    monkeypatch.setattr(torch.cuda, "is_available", lambda: False)
+    assert local.find_device("auto") == local.find_device("cpu") == "cpu"
 
 
 def test_planning_sees_a_card_without_torch(monkeypatch, tmp_path):
@@ -181,12 +239,10 @@ def test_planning_sees_a_card_without_torch(monkeypatch, tmp_path):
     assert settings.wants_card("auto") and not settings.wants_card("cpu")
 
 
-def test_a_device_that_is_not_there_is_told_by_the_name_of_its_key(monkeypatch, tiny_folder):
-    monkeypatch.setattr(torch.cuda, "is_available", lambda: False)
-    with pytest.raises(local.ModelError, match=r"model\.device is cuda"):
-        local.find_device("cuda")
-    with pytest.raises(local.ModelError, match=r"model\.device is cuda"):
-        local.load(tiny_folder, "float32", device="cuda")
+@pytest.mark.parametrize("name", ["cuda:99", "gpu", "meta"])
+def test_a_device_that_is_not_there_is_told_by_the_name_of_its_key(tiny_folder, name):
+    with pytest.raises(local.ModelError, match=rf"model\.device is {name}"):
+        local.load(tiny_folder, "float32", device=name)
 
 
 def test_the_rate_of_a_second_device_is_measured_there(monkeypatch):

@@ -14,11 +14,19 @@ from faulty_server import closed_address
 from huggingface_hub import constants, hf_hub_download, snapshot_download
 from mock_hub import REVISION, serve_hub, state_of
 from safetensors.numpy import save
+from small_task import build_result, write_task
 
+from quorum.command import auditing, scoring
+from quorum.command.api import evaluating
+from quorum.command.arguments import Arguments
+from quorum.command.checking import read_config
 from quorum.inputs.downloads.packages import RetrievalError
-from quorum.models import hub
+from quorum.models import hub, hub_names
+from quorum.statistics.score import citation, combining, result_files
+from quorum.statistics.score.score_spec import ScoreSpec
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
+from quorum.world.task import folder as task_folder
 
 WEIGHTS = save({"a.weight": np.zeros(3, dtype=np.float32)})
 WHOLE = {"config.json": b"{}", "model.safetensors": WEIGHTS, "tokenizer.json": b"{}"}
@@ -191,8 +199,14 @@ def test_a_cached_model_is_used_however_the_hub_fails(server, tmp_path, monkeypa
     assert (snapshot / "config.json").is_symlink() == (client != "no symlinks")
     before = cache_state()
     server.failure = failure
-    monkeypatch.setattr(constants, "HF_HUB_OFFLINE", failure == "offline")
-    hub.retrieve(NAME, REVISION, tmp_path)
+    # Only the hub has the checksums of files without links, so its refusal needs the remedy of the error.
+    is_refused = client == "no symlinks" and failure in (401, 404)
+    if is_refused:
+        with pytest.raises(RetrievalError, match=r"(?s)cannot be checked.*HF_HUB_OFFLINE=1.*model\.path"):
+            hub.retrieve(NAME, REVISION, tmp_path)
+    monkeypatch.setattr(constants, "HF_HUB_OFFLINE", failure == "offline" or is_refused)
+    provenance = hub.retrieve(NAME, REVISION, tmp_path)
+    assert provenance["source"].str.contains("not checked").any() == (client == "no symlinks")
     assert files_of(tmp_path).items() >= SHARDED.items()
     assert cache_state().items() >= before.items()
 
@@ -216,6 +230,96 @@ def test_an_edited_file_is_refused_and_stays_in_the_cache(shelf, tmp_path, name,
     with pytest.raises(RetrievalError, match=rf"model\.path.*hf download {NAME} {name} --revision .* --force-download"):
         hub.retrieve(NAME, REVISION, tmp_path)
     assert not list(tmp_path.iterdir()) and cache_state().items() >= before.items()
+
+
+@pytest.fixture
+def unlinked(shelf, monkeypatch):
+    """The snapshot of a cache without symbolic links, as on Windows."""
+    shelf[NAME] = WHOLE
+    monkeypatch.setattr(constants, "HF_HUB_DISABLE_SYMLINKS", True)
+    return Path(snapshot_download(NAME, revision=REVISION, token=False))
+
+
+@pytest.mark.parametrize("failure", ["login page", 400, 403])
+def test_a_check_that_fails_lets_no_edited_file_pass(server, unlinked, tmp_path, failure):
+    (unlinked / "config.json").write_bytes(b'{"mine": 1}')
+    server.failure = failure
+    with pytest.raises(RetrievalError, match=r"model\.hub: .*cannot be checked"):
+        hub.retrieve(NAME, REVISION, tmp_path)
+    assert not list(tmp_path.iterdir())
+
+
+def test_a_file_that_was_added_to_the_cache_is_refused(unlinked, tmp_path):
+    (unlinked / "chat_template.jinja").write_text("mine")
+    with pytest.raises(RetrievalError, match=r"not in this commit: chat_template\.jinja"):
+        hub.retrieve(NAME, REVISION, tmp_path)
+
+
+def test_a_link_to_a_file_outside_the_cache_is_checked(unlinked, tmp_path):
+    (tmp_path / "mine.json").write_bytes(b'{"mine": 1}')
+    for name in WHOLE:
+        target = (unlinked / name).rename(tmp_path / name)
+        (unlinked / name).symlink_to(tmp_path / "mine.json" if name == "config.json" else target)
+    with pytest.raises(RetrievalError, match=r"config\.json in .* has changed"):
+        hub.retrieve(NAME, REVISION, tmp_path / "model")
+
+
+def test_a_result_says_whether_the_hub_was_unreachable_for_the_check(server, unlinked, tmp_path):
+    task = task_folder.read(write_task(tmp_path / "task"))
+    built = build_result(task)
+    spec = ScoreSpec("own", "mine", "test", tuple(map(int, built["seeds"])), built["tokens"])
+    seeds = built["seeds"]
+    hashes = set()
+    for server.failure in (503, None):
+        hub.retrieve(NAME, REVISION, tmp_path / "model")
+        base = next(iter(seeds.values()))
+        result = combining.combine(
+            task, spec, ["a row"], seeds, seeds, base, {"precision": "float32"}, tmp_path / "model"
+        )
+        result_files.write(result, tmp_path / "result.json")
+        stored = result_files.load(tmp_path / "result.json")
+        assert stored["versions"].get("model_checked", True) == (server.failure is None)
+        assert ("not checked" in dict(citation.tabulate(stored))["Model"]) == (server.failure is not None)
+        hashes.add(stored["versions"]["model_sha256"])
+    assert len(hashes) == 1
+
+
+def select(model, command=scoring.select_model):
+    arguments = Arguments()
+    command(arguments, model)
+    return read_config(arguments, is_quiet=True)["model"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("command", [scoring.select_model, lambda *given: auditing.select_model(*given, None, None)])
+def test_a_name_without_a_commit_gets_the_current_one(shelf, tmp_path, monkeypatch, capsys, command):
+    monkeypatch.chdir(tmp_path)
+    shelf[NAME] = WHOLE
+    assert select(NAME, command).items() >= {"hub": NAME, "revision": REVISION, "name": "a-model"}.items()
+    assert capsys.readouterr().err.count(f"{NAME}@{REVISION}") == 1
+    assert evaluating._read_task("clinicians", NAME).content["model"] == f"{NAME}@{REVISION}"
+    assert not cache_state()
+
+
+def test_without_the_hub_a_name_gets_the_cached_commit(server):
+    server.failure = 503
+    with pytest.raises(ValueError, match=r"(?s)did not give its current commit.*OWNER/NAME@COMMIT"):
+        hub_names.pin(NAME)
+    branches = Path(constants.HF_HUB_CACHE, "models--someone--a-model", "refs")
+    branches.mkdir(parents=True)
+    (branches / "main").write_text("f" * 40)
+    assert hub_names.pin(NAME)[0] == f"{NAME}@{'f' * 40}"
+
+
+def test_a_mistyped_folder_and_a_pinned_model_are_not_looked_up(shelf, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    shelf[NAME] = shelf["openai-community/gpt2"] = WHOLE
+    assert select("openai-community/gpt2")["revision"] != REVISION
+    with pytest.raises(ValueError, match="no public model"):
+        hub_names.pin("someone/another")
+    Path("someone").mkdir()
+    with pytest.raises(ValueError, match="is not a folder"):
+        hub_names.pin(NAME)
 
 
 def test_an_edited_blob_of_another_commit_is_refused_and_kept(shelf, tmp_path):

@@ -1,5 +1,6 @@
 """Either library of products gives what PyTorch's own layers give."""
 
+import math
 import time
 from copy import deepcopy
 
@@ -8,6 +9,7 @@ import torch
 from transformers import Conv1D
 
 from quorum.models import products
+from quorum.workflow.forecast import machine
 
 
 @pytest.fixture(autouse=True)
@@ -62,3 +64,18 @@ def test_waiting_for_a_core_does_not_lower_a_rate():
 def test_a_build_without_onednn_has_the_default(monkeypatch):
     monkeypatch.setattr(torch.ops, "mkldnn", object())
     assert products.choose() == products.DEFAULT
+
+
+@pytest.mark.parametrize("duration", [0.0004, 0.011, 0.023, 0.3])
+def test_a_clock_of_coarse_ticks_gives_the_rate(monkeypatch, duration):
+    """Windows counts a thread's time in ticks of 1/64 s."""
+    now = [0.007]
+
+    def multiply(*_):
+        now[0] += duration
+        return torch.zeros(1, 1)
+
+    monkeypatch.setattr(time, "thread_time", lambda: now[0] // (1 / 64) / 64)
+    assert products.measure_rate(multiply, torch.float32, shape=(2, 3, 4)) == pytest.approx(48 / duration, rel=0.15)
+    monkeypatch.setattr("numpy.matmul", multiply)
+    assert machine.measure_rate() == pytest.approx(2 * math.prod(machine._SHAPE) / duration, rel=0.25)

@@ -15,7 +15,9 @@ from architectures import GROUPED, build
 from model_folders import change
 from safetensors.torch import load_file, save_file
 from tokenizers import Regex, Tokenizer, models, pre_tokenizers
+from transformers.convert_slow_tokenizer import bytes_to_unicode
 
+from quorum.campaign.review import tokenizer_files
 from quorum.models import local
 from quorum.models.local import ModelError
 
@@ -181,29 +183,74 @@ def test_a_place_for_pictures_needs_no_vector(tiny_folder, copied):
     assert model.negative_log_likelihood([""], ["the <image>"])[0] > 0
 
 
-@pytest.mark.slow
-def test_a_mistral_of_before_transformers_5_splits_words_as_it_was_trained(tmp_path):
-    """Its files say that digits stay together; the model has learnt them one by one."""
-    pieces = dict.fromkeys(
-        ["<unk>", "<eos>", *sorted(pre_tokenizers.ByteLevel.alphabet()), "12", *map("w{}".format, range(100_000))]
-    )
-    backend = Tokenizer(models.BPE({piece: i for i, piece in enumerate(pieces)}, [("1", "2")], unk_token="<unk>"))
-    backend.pre_tokenizer = pre_tokenizers.Sequence(
-        [
-            pre_tokenizers.Split(Regex(r"\p{N}{1,3}|\p{L}+|[^\p{L}\p{N}]+"), behavior="isolated"),
-            pre_tokenizers.ByteLevel(add_prefix_space=False, use_regex=False),
-        ]
-    )
+def write_old_mistral(folder: Path, controls: int, pre_tokenizer) -> Tokenizer:
+    """A large vocabulary of control tokens and then bytes, in a folder of transformers 4."""
+    pieces = [
+        "<unk>",
+        "<eos>",
+        *map("<SPECIAL_{}>".format, range(2, controls)),
+        *map(bytes_to_unicode().get, range(256)),
+    ]
+    pieces += ["12", "\u2581", "\u2581a", *map("w{}".format, range(100_000))]
+    merges = [("1", "2"), ("\u2581", "a")]
+    backend = Tokenizer(models.BPE({piece: i for i, piece in enumerate(pieces)}, merges, unk_token="<unk>"))
+    backend.pre_tokenizer = pre_tokenizer
     sizes = {"hidden_size": 8, "intermediate_size": 8, "num_hidden_layers": 1, "num_attention_heads": 1}
     transformers.MistralForCausalLM(
         transformers.MistralConfig(vocab_size=len(pieces), num_key_value_heads=1, **sizes)
-    ).save_pretrained(tmp_path)
+    ).save_pretrained(folder)
     transformers.PreTrainedTokenizerFast(
         tokenizer_object=backend, eos_token="<eos>", unk_token="<unk>"
-    ).save_pretrained(tmp_path)
-    assert len(local.load(tmp_path, "float32").tokenizer("12")["input_ids"]) == 1
-    change(tmp_path / "config.json", transformers_version="4.57.1")
+    ).save_pretrained(folder)
+    change(folder / "config.json", transformers_version="4.57.1")
+    return backend
+
+
+BYTES = pre_tokenizers.ByteLevel(add_prefix_space=False, use_regex=False)
+THREE_DIGITS = pre_tokenizers.Sequence(
+    [pre_tokenizers.Split(Regex(r"\p{N}{1,3}|\p{L}+|[^\p{L}\p{N}]+"), behavior="isolated"), BYTES]
+)
+
+
+@pytest.mark.slow
+def test_a_mistral_of_before_transformers_5_splits_words_as_it_was_trained(tmp_path):
+    """Its files say that digits stay together; the model has learnt them one by one."""
+    assert len(write_old_mistral(tmp_path, 1000, THREE_DIGITS).encode("12")) == 1
     assert len(local.load(tmp_path, "float32").tokenizer("12")["input_ids"]) == 2
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("pre_tokenizer", [THREE_DIGITS, BYTES, pre_tokenizers.Metaspace()])
+def test_another_vocabulary_in_mistrals_architecture_splits_words_as_its_file_says(tmp_path, pre_tokenizer):
+    text = "a 12 a"
+    expected = write_old_mistral(tmp_path, 3, pre_tokenizer).encode(text).ids
+    assert local.load(tmp_path, "float32").tokenizer(text)["input_ids"] == expected
+    assert tokenizer_files._read(tmp_path).tokenizer(text)["input_ids"] == expected
+
+
+# ---- precision -------------------------------------------------------------------------------------------------------
+
+ROUTED = {"n_routed_experts": 4, "num_experts_per_tok": 2, "moe_intermediate_size": 8, "first_k_dense_replace": 1}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("config", "sizes"),
+    [
+        (transformers.LlamaConfig, GROUPED),
+        (transformers.GemmaConfig, GROUPED),  # Its embeddings' scale is a buffer that is rounded.
+        (transformers.Glm4MoeConfig, GROUPED | ROUTED),  # Its router's bias is stored, and is not rounded.
+        (transformers.Ernie4_5_MoeConfig, GROUPED | {"moe_num_experts": 4, "moe_k": 2, "moe_intermediate_size": 8}),
+    ],
+)
+def test_in_bfloat16_every_tensor_is_as_transformers_loads_it(tmp_path, config, sizes):
+    def name_tensors(network):
+        return dict([*network.named_parameters(), *network.named_buffers()])
+
+    expected = transformers.AutoModelForCausalLM.from_pretrained(build(tmp_path, config, sizes), dtype=torch.bfloat16)
+    network = local.load(tmp_path, "bfloat16").network
+    torch.testing.assert_close(name_tensors(network), name_tensors(expected), rtol=0, atol=0)
+    assert network(IDS).logits.dtype == torch.bfloat16
 
 
 # ---- code ------------------------------------------------------------------------------------------------------------

@@ -16,10 +16,11 @@ from tiny_model import EOS, LAYERS
 from transformers import AutoModelForCausalLM, get_cosine_schedule_with_warmup
 
 from quorum.models import local
+from quorum.models.cross_entropy import fused_cross_entropy
 from quorum.storage import tables
 from quorum.storage.catalogue import SCHEMAS
 from quorum.training import fine_tune, hidden_states
-from quorum.training.fine_tune import Schedule, fused_cross_entropy
+from quorum.training.fine_tune import Schedule
 
 SCHEDULE = Schedule(
     layers=2, matrices="queries_values", rank=3, alpha=6, learning_rate=5e-3, epochs=2, batch_size=4, warmup=0.25
@@ -54,7 +55,7 @@ def masses(model: local.LocalModel, prompts: list[str]) -> dict[str, np.ndarray]
 @pytest.mark.parametrize("block", [None, 1, 7])
 def test_the_fused_loss_and_its_gradient_are_those_of_torch(monkeypatch, n, block):
     if block:
-        monkeypatch.setattr(fine_tune, "LOSS_ROWS", block)
+        monkeypatch.setattr("quorum.models.cross_entropy.LOSS_ROWS", block)
     generator = torch.Generator().manual_seed(n)
     hidden = torch.randn(n, 8, generator=generator, requires_grad=True)
     same = hidden.detach().clone().requires_grad_()

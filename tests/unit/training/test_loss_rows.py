@@ -14,7 +14,7 @@ SCRIPTS = Path(__file__).parents[3] / "scripts"
 # bfloat16 a whole vocabulary takes ten minutes, and the workflow chooses float32.
 PASS = """
 import sys, torch
-from quorum.training.fine_tune import fused_cross_entropy
+from quorum.models.cross_entropy import fused_cross_entropy
 torch.set_num_threads(1)
 torch.manual_seed(0)
 words = 49152 if torch.cpu.get_capabilities().get("avx512_bf16") else 2048

@@ -38,11 +38,9 @@ def _locate(model: str) -> Path:
 def _read(folder: Path) -> Template:
     if not (folder / CONFIG).is_file():  # transformers would look for a repository of this name.
         raise ValueError(f"{folder / CONFIG} does not exist")
-    from transformers import AutoConfig, AutoTokenizer
+    from transformers import AutoConfig
 
-    options = {"trust_remote_code": False, "local_files_only": True}
-    tokenizer = AutoTokenizer.from_pretrained(folder, fix_mistral_regex=True, **options)
-    tokenising.put_no_second_space(tokenizer)
+    tokenizer = tokenising.load(folder)
     # Otherwise transformers warns of a long chat too, without its row.
     tokenizer.model_max_length = 10**30
-    return Template(tokenizer, AutoConfig.from_pretrained(folder, **options))
+    return Template(tokenizer, AutoConfig.from_pretrained(folder, trust_remote_code=False, local_files_only=True))

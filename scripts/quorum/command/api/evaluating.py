@@ -26,7 +26,7 @@ from quorum.measures import measuring, probing, prompt_table
 from quorum.measures.quality import copies, items
 from quorum.measures.record_types import SeedRecord
 from quorum.measures.stories.prompts import StorySet
-from quorum.models import hub, local, products
+from quorum.models import hub, hub_names, local, products
 from quorum.planner.kit import next_cast
 from quorum.report.score import glance
 from quorum.statistics.score import combining, quality_ratio, result_files, results
@@ -42,6 +42,7 @@ from quorum.tools.estimate import trials as estimate_trials
 from quorum.tools.estimate.estimation import CONTRIBUTOR_SEEDS, Estimation
 from quorum.training import task_training
 from quorum.workflow.chain import task_plan
+from quorum.workflow.chain.named_models import find_pinned
 from quorum.world.axis import read_axis
 from quorum.world.task import DEFAULT, DEVELOPMENT, PLAIN, TEST, corpus_sources, lookup
 from quorum.world.task import folder as task_folder
@@ -113,7 +114,7 @@ def evaluate(
         task: A shipped task or a task's folder. The default is "instructions", and "clinicians" for plain rows.
         seeds: Their number, or the seeds themselves. By default 3, and 1 for an estimate that is not by contributor.
         development: Use the development seeds and prompts.
-        model: A folder or OWNER/NAME@COMMIT, in place of the task's.
+        model: "gpt2", a folder or OWNER/NAME[@COMMIT], in place of the task's.
         folder: Where the downloads go.
         device: "auto", "cpu" or a GPU such as "cuda".
         name: The campaign's name in the result file.
@@ -215,9 +216,10 @@ def _read_task(name: str | Path, model: str | Path | None) -> Task:
         return task
     if os.path.isdir(model):
         return task.with_model(LOCAL_MODEL)
-    if not re.match(task_folder.read_schema()["properties"]["model"]["pattern"], str(model)):
+    model = find_pinned(str(model)) or hub_names.pin(str(model))[0]
+    if not re.match(task_folder.read_schema()["properties"]["model"]["pattern"], model):
         raise ValueError(f"model: {model} is no folder; for the model hub, write OWNER/NAME@COMMIT")
-    return task.with_model(str(model))
+    return task.with_model(model)
 
 
 def _list_seeds(seeds: int | Iterable[int]) -> list[int]:

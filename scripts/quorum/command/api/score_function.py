@@ -37,7 +37,7 @@ def score(
         campaign: The rows as for `evaluate`, a function that returns them, a file of them, or a built-in campaign such
             as "composed".
         seeds: Their number, by default 3.
-        model: "gpt2", a folder or OWNER/NAME@COMMIT, in place of the task's.
+        model: "gpt2", a folder or OWNER/NAME[@COMMIT], in place of the task's.
         folder: Where the downloads and results go. A second call there reuses them.
         config: Further settings by section, such as {"model": {"device": "cpu"}}.
         development: Use the development seeds and prompts.

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
+from quorum.models.model_files import NOT_CHECKED
 from quorum.statistics.score.result_types import Libraries, Result
 from quorum.storage import fingerprints
 
@@ -27,8 +28,9 @@ def tabulate(result: Result) -> list[list[str]]:
     versions = result["versions"]
     libraries = ", ".join(f"{name} {versions[name]}" for name in _LIBRARIES if name in versions)
     machine = ", ".join(str(versions[key]) for key in _MACHINE if key in versions)
+    caveat = "" if versions.get("model_checked", True) else f" (its cached files were {NOT_CHECKED})"
     return [
-        ["Model", result["task"]["content"]["model"]],
+        ["Model", result["task"]["content"]["model"] + caveat],
         ["SHA-256 of its files", versions.get("model_sha256", "not recorded")],
         ["Quorum", f"{versions.get('quorum', 'unknown version')}, {_describe_commit(versions.get('commit'))}"],
         ["Libraries", libraries or "not recorded"],

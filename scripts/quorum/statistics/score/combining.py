@@ -11,6 +11,7 @@ from quorum.measures import measurements
 from quorum.measures.record_types import SeedRecord
 from quorum.models.hashing import hash_of
 from quorum.models.local import chosen_machine, chosen_products
+from quorum.models.model_files import is_unchecked
 from quorum.statistics.score import citation, result_files, results, story_estimates
 from quorum.statistics.score.result_types import Machine, References, Result, Versions
 from quorum.statistics.score.score_spec import ScoreSpec
@@ -69,5 +70,7 @@ def combine(
         **machine,
         "training": training_code.compute_hash(),
     }
+    if is_unchecked(model):
+        versions["model_checked"] = False
     campaign = results.describe_campaign(score.name, list(map(row_format.dump, rows)), score.definition)
     return results.build(task, score.split, score.tokens, versions, campaign, trials, references)

@@ -62,6 +62,7 @@ properties:
     properties:
       precision: {enum: [float32, bfloat16]}
       model_sha256: {type: string, maxLength: 64}
+      model_checked: {type: boolean}
       commit: {type: string, maxLength: 255}
   campaign:
     type: object

@@ -51,6 +51,7 @@ class Versions(Libraries, Machine, total=False):
     quorum: str
     commit: str
     model_sha256: str
+    model_checked: bool
     training: str
 
 

@@ -14,7 +14,7 @@ from quorum.campaign import privacy
 from quorum.campaign.accepting import MAX_GENERAL_CHARACTERS
 from quorum.campaign.limits import MAX_CHARACTERS
 from quorum.measures import pronouns as trial
-from quorum.models import decoding, documents, replying, tokenising
+from quorum.models import decoding, documents, replying, tokenising, turn_ends
 from quorum.models.local import LocalModel
 from quorum.storage.home import HOME
 from quorum.tools.compose import openings, phrases
@@ -141,7 +141,7 @@ def _continue(
         rng.random((len(ids), max_tokens)),
         temperature,
         max_tokens,
-        [documents.find_boundaries(model.tokenizer).end, *tokenising.list_ends(model.network, model.tokenizer)],
+        [documents.find_boundaries(model.tokenizer).end, *turn_ends.find(model.network, model.tokenizer).tokens],
         lambda *_: None,
         lambda _, rows: list(map(is_finished, model.tokenizer.batch_decode(rows))),
     )

@@ -10,7 +10,7 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 
-from quorum.models import model_size
+from quorum.models import model_size, timing
 from quorum.workflow.forecast.task_times import REFERENCE_PARAMETERS, REFERENCE_RATE, START_SECONDS
 
 _SHAPE, _TRIAL_SECONDS = (640, 576, 1536), 0.1
@@ -48,14 +48,11 @@ def is_faster_in_bfloat16(precision: Path) -> bool:
 
 
 def measure_rate() -> float:
-    """Return the float32 rate of one core. It takes the fastest product, since other load can only slow one down."""
+    """Return the float32 rate of one core."""
     from threadpoolctl import threadpool_limits
 
     rows, width, columns = _SHAPE
     left, right = np.ones((rows, width), "float32"), np.ones((width, columns), "float32")
-    end, fastest = time.thread_time() + _TRIAL_SECONDS, math.inf
     with threadpool_limits(1):
-        while (start := time.thread_time()) < end:
-            np.matmul(left, right)
-            fastest = min(fastest, time.thread_time() - start)
-    return 2 * math.prod(_SHAPE) / max(fastest, time.get_clock_info("thread_time").resolution)
+        seconds = timing.time_call(lambda: np.matmul(left, right), time.thread_time, _TRIAL_SECONDS)
+    return 2 * math.prod(_SHAPE) / seconds
