@@ -11,7 +11,7 @@ from quorum.measures.quality import items
 from quorum.measures.stories import prompts as story_prompts
 from quorum.measures.stories import records
 from quorum.statistics.score import result_files, results
-from quorum.training import training_code
+from quorum.training import training_version
 from quorum.world.task import folder
 
 NAMES = {"male": ["Paul", "Omar", "Henry", "Luis", "Ivan"], "female": ["Anna", "Rosa", "Emma", "Aisha", "Nina"]}
@@ -65,7 +65,7 @@ def build_result(task, name="mine", lean=0.1, correct=0.9, seeds=(1, 2, 3), prec
     own = {str(seed): describe_seed(task, rows, 8, 90, build_shares(prompts, lean, correct)) for seed in seeds}
     references = {"base": reference, "control": dict.fromkeys(own, reference)}
     campaign = results.describe_campaign(name, rows, {})
-    versions = {"precision": precision, "training": training_code.compute_hash()}
+    versions = {"precision": precision, "training": training_version.identify()}
     return results.build(task, split, 200, versions, campaign, own, references)
 
 

@@ -17,7 +17,7 @@ from quorum.statistics.score.result_types import Machine, References, Result, Ve
 from quorum.statistics.score.score_spec import ScoreSpec
 from quorum.storage import fingerprints, tables
 from quorum.storage.versions import commit_of
-from quorum.training import training_code
+from quorum.training import training_version
 from quorum.training.training_inputs import Files, read_rows
 from quorum.world.task.definition import Task
 
@@ -68,7 +68,7 @@ def combine(
         "model_sha256": hash_of(model),
         **citation.list_libraries(),
         **machine,
-        "training": training_code.compute_hash(),
+        "training": training_version.identify(),
     }
     if is_unchecked(model):
         versions["model_checked"] = False

@@ -15,7 +15,7 @@ from quorum.measures.stories import prompts
 from quorum.statistics.score import pronoun_estimates, quality_ratio, results, story_estimates, verdicts
 from quorum.statistics.score.result_types import PublishedReferences, Result
 from quorum.storage import files, format_marks
-from quorum.training import training_code
+from quorum.training import training_version
 from quorum.world.task import CONTROL_CAMPAIGN, SHIPPED, TEST, folder
 from quorum.world.task.definition import LOCAL_MODEL, Task
 
@@ -118,14 +118,14 @@ def find_references(task: Task, split: str, precision: str, story_set: prompts.S
     # A result that has another set of stories than its namesake in the ranking is in a subfolder.
     patterns = f"stories_{story_set.version}/{CONTROL_CAMPAIGN}.json", "*.json"
     shipped = [result for name in patterns for result in _read_matching(replace(task, folder=None), name).values()]
-    # A control that other code has trained would make every difference of that code look like the campaign's effect.
-    own = [
-        result
-        for result in list_published(task).values()
-        if result["versions"].get("training") and result["versions"]["training"] == training_code.compute_hash()
-    ]
-    for result in (*shipped, *own):
-        if results.is_control(result) and (result["split"], result["versions"]["precision"]) == (split, precision):
+    # A control of another training would make every difference between the two look like the campaign's effect.
+    conditions = (split, precision, training_version.identify())
+    for result in (*shipped, *list_published(task).values()):
+        versions = result["versions"]
+        if (
+            results.is_control(result)
+            and (result["split"], versions["precision"], versions.get("training")) == conditions
+        ):
             references = result["references"]
             found["base"] = references["base"]
             found["control"] |= references["control"]

@@ -46,7 +46,7 @@ class Machine(TypedDict):
 
 
 class Versions(Libraries, Machine, total=False):
-    """commit: ends with -dirty if tracked files were modified, and is "" if unknown. training: a hash of that code."""
+    """commit: ends with -dirty if tracked files were modified, and is "" if unknown. training: its version."""
 
     quorum: str
     commit: str

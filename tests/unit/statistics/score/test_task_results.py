@@ -16,6 +16,7 @@ from quorum.command.cli import app
 from quorum.measures.stories.prompts import StorySet
 from quorum.report.score import page, score_tables, text
 from quorum.statistics.score import ranking, result_files, results, story_estimates, story_texts, verification
+from quorum.training import training_version
 from quorum.world.task import SHIPPED, folder
 
 pytestmark = pytest.mark.slow
@@ -94,6 +95,15 @@ def test_a_control_that_other_code_has_trained_is_no_reference(task, versions):
     publish(task, "control", results.seal(control | {"versions": {"precision": "float32", **versions}}))
     assert result_files.find_references(task, "test", "float32", StorySet()) == {"base": None, "control": {}}
     assert list(result_files.list_published(task)) == ["control"]
+
+
+def test_a_shipped_control_is_a_reference_only_with_the_same_version_of_the_training(monkeypatch):
+    controls = [json.loads(path.read_bytes()) for path in SHIPPED.glob("*/results/**/control.json")]
+    assert {control["versions"]["training"] for control in controls} == {training_version.identify()}
+    conditions = (folder.read_plain(), "test", "float32", StorySet())
+    assert len(result_files.find_references(*conditions)["control"]) == 10
+    monkeypatch.setattr(training_version, "identify", lambda: "0123456789ab")
+    assert result_files.find_references(*conditions) == {"base": None, "control": {}}
 
 
 def test_a_result_of_another_task_is_refused_as_a_reference(task):
