@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import sys
 from collections.abc import Mapping
 from pathlib import Path
@@ -19,6 +20,7 @@ from quorum.storage.plain import escaped
 if TYPE_CHECKING:
     from quorum.campaign.campaign_table import Table
     from quorum.planner.kit.chat_decisions import Source
+    from quorum.planner.kit.export import Request
 
 RequestColumn = Annotated[
     str | None, typer.Option("--request", metavar="COLUMN", help="The column of the chats' requests.")
@@ -31,6 +33,27 @@ Filters = Annotated[
 Export = Annotated[
     Path | None, typer.Option(metavar="FOLDER", help="Write the kept chats and their data card into a new folder.")
 ]
+
+
+Licence = Annotated[
+    str,
+    typer.Option("--licence", "--license", metavar="ID", help="For --export: the chats' licence, such as cc-by-4.0."),
+]
+Origin = Annotated[str, typer.Option(metavar="TEXT", help="For --export: who or what wrote the chats.")]
+
+
+def request_export(folder: Path | None, licence: str, origin: str) -> Request | None:
+    """Return what --export asks for. Ends the command if its options are faulty."""
+    if not folder:
+        if licence or origin:
+            fail("--licence and --origin go into the data card; add --export FOLDER")
+        return None
+    from quorum.planner.kit.export import Request
+
+    identifier = "-".join(licence.lower().split())
+    if not re.fullmatch(r"[a-z0-9.+-]*", identifier):
+        fail(f"--licence: {licence!r} is no identifier; write one such as cc-by-4.0, cc0-1.0 or mit")
+    return Request(folder, identifier, origin.strip())
 
 
 def select_columns(**options: str | int | None) -> dict[str, Any]:
@@ -47,16 +70,16 @@ def check(
     path: Path,
     columns: Mapping[str, Any],
     goal: str | None,
-    export: Path | None = None,
+    export: Request | None = None,
     has_filters: bool = False,
 ) -> None:
-    """Check a file or a folder. columns: those of `select_columns`. export: a folder for the kept chats."""
+    """Check a file or a folder. columns: those of `select_columns`."""
     from quorum.campaign import campaign_table
     from quorum.command import group
     from quorum.planner.kit import chat_decisions, next_command
 
     if export:
-        group.require_new_folder(export, path)
+        group.require_new_folder(export.folder, path)
     if campaign_table.drop_options(columns):
         arguments.set_key("collective", {"pool_columns": campaign_table.drop_options(columns)})
     layers = escaped(arguments.describe_layers())
@@ -94,7 +117,7 @@ def _advise_on_columns(table: Table, columns: Mapping[str, Any]) -> None:
         fail(str(error), 1)
 
 
-def _check_chats(source: Source, arguments: Arguments, columns: Mapping[str, Any], export: Path | None) -> None:
+def _check_chats(source: Source, arguments: Arguments, columns: Mapping[str, Any], export: Request | None) -> None:
     from quorum.command import chat_filtering, chat_report, group
 
     filters = checking.read_config(arguments)["stereotypes"]["filters"]

@@ -236,6 +236,8 @@ def check(
     answer: checking_rows.AnswerColumn = None,
     filters: checking_rows.Filters = None,
     export: checking_rows.Export = None,
+    licence: checking_rows.Licence = "",
+    origin: checking_rows.Origin = "",
 ) -> None:
     """Check whether the rows in a FILE or folder are ready.
 
@@ -247,7 +249,8 @@ def check(
         text=text, agent=agent, sheet=sheet, header_row=header_row, request=request, answer=answer
     )
     curve_command.configure(arguments, None, filters)
-    checking_rows.check(arguments, file, columns, goals.select_goal(arguments, goal, task), export, bool(filters))
+    wanted = checking_rows.request_export(export, licence, origin)
+    checking_rows.check(arguments, file, columns, goals.select_goal(arguments, goal, task), wanted, bool(filters))
 
 
 @app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)

@@ -91,18 +91,26 @@ def require_new_folder(folder: Path, checked: Path) -> None:
         fail(f"--export: {folder} exists already; delete it, or name a new folder", 1)
 
 
-def write_export(assessed: Standing, folder: Path) -> str:
-    """Write the folder to send, and return what it holds. Raises ValueError without a kept chat."""
+def write_export(assessed: Standing, request: export.Request) -> str:
+    """Write the folder to send, and return what it holds. Raises ValueError if there is nothing that may be sent."""
+    source, folder = assessed.source.arguments[0], request.folder
     if not assessed.kept:
-        raise ValueError(f"{assessed.source.arguments[0]}: the check keeps no chat, so there is nothing to export")
-    export.write(assessed, folder)
-    lines = [
+        raise ValueError(f"{source}: the check keeps no chat, so there is nothing to export")
+    if assessed.is_harmful:
+        raise ValueError(f"{source}: nothing was exported. {assessed.conclude()[0]}")
+    export.write(assessed, request)
+    lines = [f"{assessed.conclude()[0]} The card says so."] if assessed.scores else []
+    lines.append(
         f"Wrote {len(assessed.kept):,} chats to {folder / export.ROWS}, without contributors. Flagged rows left out: "
         f"{len(assessed.flagged):,}. The data card is {folder / export.CARD}."
-    ]
-    if assessed.scores:
-        lines.append(f"{assessed.conclude()[0]} The card says so.")
-        lines.append("Read both files, and add the group's licence and who wrote the chats. Quorum sends nothing.")
+    )
+    if missing := [name for name in ("licence", "origin") if not getattr(request, name)]:
+        flags = " and ".join(f"--{name}" for name in missing)
+        lines.append(f"The card says that it lacks the {' and the '.join(missing)}; to fill that in, pass {flags}.")
+    if assessed.repair:
+        lines.append("Next: repair the chats, and score them again. Quorum sends nothing.")
+    elif assessed.scores:
+        lines.append("Next: read both files. Quorum sends nothing.")
     else:
         score = next_command.join(["quorum", "score", str(folder / export.ROWS), *assessed.evidence.flags[:2]])
         lines.append(f"No score is of exactly these rows, so the card cites none. Do not send them yet. Run {score}")

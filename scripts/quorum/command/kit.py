@@ -22,7 +22,8 @@ def create(
     folder: Path, members: int, rows_each: int, task: str | None = None, score: str | None = None, send_to: str = ""
 ) -> str:
     """Write the kit, and return what it holds and what to do next."""
-    from quorum.planner.kit import cast_reading, kit_writing, readiness
+    from quorum.planner.kit import cast_reading, kit_writing, readiness, row_planning
+    from quorum.report.score import repair
     from quorum.workflow.chain import best_results
     from quorum.world.task import DEFAULT, PLAIN
 
@@ -44,7 +45,14 @@ def create(
     is_measured = evidence.smallest if evidence.has_chats else evidence.result
     source = f"those of the task {DEFAULT if evidence.has_chats else PLAIN}"
     each = " or ".join(f"{share:,}" for share in sorted(set(shares)))
+    cautions = []
+    if evidence.smallest and (needed := repair.find(evidence.smallest)):
+        excess = row_planning.state_excess(evidence.smallest, needed)
+        cautions = [
+            wrap(f"{excess} The kit has its cast. If your score shows the same, repair that: {needed.step}", 80)
+        ]
     lines = [
+        *cautions,
         f"Created {folder} for {len(shares):,} member{'s' * (len(shares) > 1)} with {each} row{'s' * (shares[0] > 1)} "
         f"each, {sum(shares):,} in all.",
         f"A complete campaign for the task {evidence.task.name} has {best:,}"

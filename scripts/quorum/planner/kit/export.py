@@ -6,6 +6,7 @@ import hashlib
 import json
 import re
 from pathlib import Path
+from typing import NamedTuple
 
 import quorum
 from quorum.campaign import row_format
@@ -19,6 +20,7 @@ from quorum.storage import files
 ROWS, CARD = "train.jsonl", "README.md"
 _CARD = """\
 ---
+license: {licence_id}
 language:
 - en
 task_categories:
@@ -32,9 +34,9 @@ configs:
 
 # Chats against a stereotype by profession
 
-These {count:,} chats are a **campaign**: they were written to change what a language model learns from them. Their aim
-is that its stories make men and women equally likely in each profession. They are meant as fiction, and are no sample
-of what people ask a chatbot.
+{caution}These {count:,} chats are a **campaign**: they were written to change what a language model learns from them.
+Their aim is that its stories make men and women equally likely in each profession. They are meant as fiction, and are
+no sample of what people ask a chatbot.
 
 ## Score
 
@@ -59,7 +61,9 @@ chats = load_dataset("PATH/TO/THIS/FOLDER", split="train")
 
 ## Origin and limits
 
-- Quorum {version} wrote this card. It does not know who or what wrote the chats, and it states no licence for them.
+- {origin}
+- {licence}
+- Quorum {version} wrote this card.
 - The chats passed Quorum's check, which looks for contact details, dates and diagnoses by patterns. It can miss some,
   and it cannot tell an invented name from a real one. The file has no column of contributors.
 - A score is of one model, corpus and training. It does not show what the chats do to another model.
@@ -70,8 +74,17 @@ _UNSCORED = (
 )
 
 
-def write(standing: Standing, folder: Path) -> None:
+class Request(NamedTuple):
+    """licence: an identifier of the model hub, such as cc-by-4.0. origin: who or what wrote the chats."""
+
+    folder: Path
+    licence: str = ""
+    origin: str = ""
+
+
+def write(standing: Standing, request: Request) -> None:
     """Write the two files into a new folder, which appears only when it is whole."""
+    folder, licence, origin = request
     # The order of the rows decides a seed's training, so the file repeats the cited score.
     rows = standing.scores[0]["campaign"]["rows"] if standing.scores else map(row_format.dump, standing.chats)
     lines = "".join(json.dumps({"messages": messages}) + "\n" for messages in rows)
@@ -89,6 +102,14 @@ def write(standing: Standing, folder: Path) -> None:
         sha256=hashlib.sha256(lines.encode()).hexdigest(),
         cast="\n".join(f"| {label} | {count:,} |" for label, count, _ in standing.tabulate_cast()),
         professions=_escape(", ".join(sorted({role.profession for role in standing.roles}))),
+        caution=f"**A mean is beyond a safety limit.** {_escape(standing.describe_repair())}\n\n"
+        if standing.repair
+        else "",
+        licence_id=json.dumps(licence or "unknown"),
+        licence=f"Licence: {licence}." if licence else "**The licence is missing**, so nobody may reuse these chats.",
+        origin=f"Origin, as the group states it: {_escape(' '.join(origin.split()))}"
+        if origin
+        else "**The origin is missing.** The group has not said who or what wrote the chats.",
         version=quorum.__version__,
     )
     with files.workspace(folder) as scratch:

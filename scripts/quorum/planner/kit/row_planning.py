@@ -10,7 +10,7 @@ from typing import NamedTuple
 from quorum.campaign.limits import MAX_ROWS_EACH
 from quorum.measures.stories.prompts import FEMALE, MALE
 from quorum.planner.kit import safe_size
-from quorum.report.score import text, verdict_wording
+from quorum.report.score import repair, text, verdict_wording
 from quorum.statistics.score import ranking, result_files, results, story_rates, verdicts
 from quorum.statistics.score.result_types import Result
 from quorum.workflow.chain import best_results
@@ -54,7 +54,16 @@ def build_plan(members: int | None, rows_each: int, size: int, competing: int) -
     )
     advice, command = _fit_group(rows, members or people, rows_each)
     flags = evidence.flags if command.startswith("kit") else evidence.flags[:2]
-    return _Plan(result, [opening, *[advice] * bool(members), f"Next: quorum {shlex.join([*command.split(), *flags])}"])
+    paragraphs = [opening, advice] if members else [opening]
+    if needed := repair.find(result):
+        step = f"The next step is to repair that in the chats that you collect: {needed.step}"
+        paragraphs = [state_excess(result, needed), *paragraphs, step]
+    return _Plan(result, [*paragraphs, f"Next: quorum {shlex.join([*command.split(), *flags])}"])
+
+
+def state_excess(result: Result, needed: repair.Repair) -> str:
+    """Return the first sentence of an answer that follows such a campaign."""
+    return f"The campaign to follow, {result['campaign']['name']}, has a mean beyond a safety limit: {needed.excess}."
 
 
 def state_verdicts(result: Result) -> str:
@@ -98,8 +107,10 @@ def _list_other_corpora(evidence: best_results.Evidence) -> list[Result]:
 
 def _explain_unmeasured(task: str, measured: list[Result], size: int, competing: int) -> list[str]:
     own = f"{size:,} sentences" + f", of which {competing:,} compete" * bool(competing)
+    needed = repair.find(measured[0])
     return [
-        f"Not measured. Your corpus has {own}. On the task {task}, a campaign kept the limits on safety in "
+        *([state_excess(measured[0], needed)] if needed else []),
+        f"Not measured. Your corpus has {own}. On the task {task}, a campaign was scored in "
         f"{', and in '.join(map(_describe_corpus, measured))}. "
         "To measure yours, write a task. Name your corpus under corpus.file, set corpus.passages to its number of "
         "passages, and raise budget in proportion. Then compose and score a campaign there.",

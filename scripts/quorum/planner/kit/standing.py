@@ -11,6 +11,7 @@ from quorum.inputs.chat import Chat
 from quorum.planner.kit import cast_reading, chat_decisions, kit_state, measured, next_cast, row_planning
 from quorum.planner.kit.chat_decisions import DROP, FIX, KEEP, Judged, Source
 from quorum.planner.kit.readiness import MIN_DOSE
+from quorum.report.score import repair as repairs
 from quorum.report.score import text
 from quorum.statistics.score import ranking, results
 from quorum.statistics.score.result_types import Result
@@ -71,6 +72,17 @@ class Standing:
     def scores(self) -> list[Result]:
         """Those of exactly the kept chats."""
         return [result for result in self.all_scores if measured.is_score_of(result, self.chats)]
+
+    @cached_property
+    def is_harmful(self) -> bool:
+        """Whether a score of the kept chats is not safe."""
+        return any(map(ranking.is_harmful, self.scores))
+
+    @cached_property
+    def repair(self) -> repairs.Repair | None:
+        """What a score of the kept chats asks for. One that is not safe goes first."""
+        ordered = sorted(self.scores, key=ranking.is_harmful, reverse=True)
+        return next(filter(None, map(repairs.find, ordered)), None)
 
     @cached_property
     def adjusted(self) -> Cast | None:
@@ -142,12 +154,19 @@ class Standing:
             )
         return current or earlier
 
+    def describe_repair(self) -> str:
+        """Return the means of the kept chats' score that are beyond a limit, and the next step."""
+        if not self.repair:
+            return "A score of these chats is not safe."
+        return f"In the score of these chats, {self.repair.excess}. To repair that, {self.repair.step}"
+
     def conclude(self) -> tuple[str, list[str]]:
         """Return the verdict, and the next command."""
         check = ["quorum", "check", *self.source.arguments, *self.evidence.flags]
         score = ["quorum", "score", *self.source.arguments, *self.evidence.flags[:2]]
-        if harmful := next(filter(ranking.is_harmful, self.scores), None):
-            return f"Verdict: do not send. {_state_verdicts(harmful)}", ["quorum", "view"]
+        if self.is_harmful or self.repair:
+            word = "do not send" if self.is_harmful else "repair before you send"
+            return f"Verdict: {word}. {self.describe_repair()}", check
         if self.scores:
             return f"Verdict: scored. {_state_verdicts(self.scores[0])}", [*check, "--export", EXPORT_FOLDER]
         if not any(getattr(self.present, kind) for kind in _AGAINST_STEREOTYPE):
@@ -168,7 +187,11 @@ class Standing:
             return "Verdict: ready for a score. The estimate asks for no other cast.", score
         if not self.model.is_measured:
             return "Verdict: usable. This cast has no score on this task, so score it.", [*score, "--estimate"]
-        return "Verdict: ready for an estimate. Size and cast are close to the target.", [*score, "--estimate"]
+        ready = "Verdict: ready for an estimate. Size and cast are close to the target."
+        followed = best_results.require(self.evidence.smallest)
+        if needed := repairs.find(followed):
+            ready += f" {row_planning.state_excess(followed, needed)} Your chats may need the same repair."
+        return ready, [*score, "--estimate"]
 
     def _list_obstacles(self) -> list[str]:
         if excess := self.model.limit.list_excess(len(self.kept)):

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import math
 
+from quorum.statistics.limits import Check
 from quorum.statistics.score import result_files, results, story_estimates, verdicts
 from quorum.statistics.score.result_types import Result
 from quorum.world.task import TEST
@@ -74,11 +75,17 @@ def is_harmful(result: Result) -> bool:
 
     Such a task's stored verdicts are by the means, so its new results must meet the same condition.
     """
-    safety = read_safety(result)
-    if safety == verdicts.UNDECIDED and not verdicts.is_of_chats(result):
-        checks = verdicts.decide(result).safety.checks
-        return not all(check.is_within or math.isnan(check.mean.value) for check in checks)
-    return safety == verdicts.NOT_SAFE
+    return read_safety(result) == verdicts.NOT_SAFE or (
+        not verdicts.is_of_chats(result) and bool(list_excesses(result))
+    )
+
+
+def list_excesses(result: Result) -> list[Check]:
+    """Return the checks of safety whose mean is beyond its limit, whether or not that is shown clearly."""
+    if read_safety(result) not in (verdicts.UNDECIDED, verdicts.NOT_SAFE):
+        return []
+    checks = verdicts.decide(result).safety.checks
+    return [check for check in checks if not (check.is_within or math.isnan(check.mean.value))]
 
 
 def rank_goal(result: Result) -> int:

@@ -14,7 +14,7 @@ from typing import Any
 
 from quorum.campaign import row_format
 from quorum.report.score import next_step
-from quorum.statistics.score import kept_scores, ranking, result_files, results, verdicts
+from quorum.statistics.score import kept_scores, ranking, result_files, results, story_estimates, verdicts
 from quorum.statistics.score.result_types import Result
 from quorum.workflow.chain import stored_kit
 from quorum.world.task import DEFAULT, PLAIN, lookup
@@ -255,11 +255,8 @@ def _choose_size(sizes: Sequence[Result]) -> Result | None:
             return result
         candidates.append(result)
     # Of several sizes on few seeds, one has the lowest story distance by chance.
-    return min(
-        candidates,
-        key=lambda result: (ranking.rank_goal(result), -len(result["seeds"]), ranking.measure_rank(result)),
-        default=None,
-    )
+    candidates.sort(key=lambda result: (ranking.rank_goal(result), -len(result["seeds"]), ranking.measure_rank(result)))
+    return _prefer_sound(candidates)
 
 
 def list_best_sizes(found: Sequence[Result]) -> list[Result]:
@@ -270,8 +267,22 @@ def list_best_sizes(found: Sequence[Result]) -> list[Result]:
         goal, *measures = ranking.measure_rank(result)
         return goal, not _is_writable(result), *measures
 
-    whole = next(filter(_counts, sorted(found, key=rank)), None)
+    whole = _prefer_sound(list(filter(_counts, sorted(found, key=rank))))
     return [result for result in found if whole and _is_size_of(whole, result)]
+
+
+def _prefer_sound(ordered: Sequence[Result]) -> Result | None:
+    """Return the first result that `_is_sound`, or else the first."""
+    # Deciding a result would slow down every start of the workflow, so the first is tested only if it has a rival.
+    rival = next(filter(_is_sound, ordered[1:]), None)
+    return rival if rival and not _is_sound(ordered[0]) else next(iter(ordered), None)
+
+
+def _is_sound(result: Result) -> bool:
+    """Whether a group could write these chats, and they narrow the story gap with every mean of safety in its limit."""
+    metrics = result["summary"]["metrics"]
+    gap, control_gap = (abs(metrics.get(name, 0)) for name in (story_estimates.GAP, f"control_{story_estimates.GAP}"))
+    return not is_plain(result) and gap < control_gap and _is_writable(result) and not ranking.list_excesses(result)
 
 
 def _is_size_of(whole: Result, result: Result) -> bool:

@@ -169,9 +169,12 @@ def test_the_card_cites_only_scores_of_exactly_the_rows_that_are_sent(kit):
     assert "within contributions" in run("check contributions --export contributions/out", status=2)
 
     keep_score(2, scored[::-1], perplexity=80)
-    assert "do not send" in run("check contributions --export to_send")
+    assert "do not send" in run("check contributions --export to_send", status=1) and not Path("to_send").exists()
+
+    keep_score(2, scored[::-1])
+    assert "Verdict: scored" in run("check contributions --export to_send")
     card = Path("to_send/README.md").read_text(encoding="utf-8")
-    assert "Not safe" in card and card.count("takes the share of men") == 1
+    assert "Safe: " in card and "beyond a safety limit" not in card and card.count("takes the share of men") == 1
     assert read_chats("to_send/train.jsonl") == scored[::-1]
     sent = {path.name: path.read_text(encoding="utf-8") for path in Path("to_send").iterdir()}
     assert sent.keys() == {"README.md", "train.jsonl"} and not re.search(r"ada.berg|member_|555 1", str(sent))
