@@ -9,6 +9,7 @@ from typing import Any
 
 from quorum.inputs.readers.foreign import shown
 from quorum.inputs.readers.reading import list_rows
+from quorum.world.gendered_titles import states_gender
 from quorum.world.mentions import GENDERS, PRONOUNS, read_first_names
 from quorum.world.task import HE, PROFESSIONS, SHE, WORDINGS, task_settings
 from quorum.world.task.definition import CUE, PLACEHOLDER, Task, fill
@@ -25,9 +26,6 @@ _TITLE_DOUBTS = {
     ),
     r"^[A-Z][a-z]+$|^[A-Z][a-z]+ (?:.* )?[A-Z][a-z]+$|[A-Z]{6}": (
         "has capitals, which make it look like a name; write it in lower case"
-    ),
-    r"(?i)\b(?:(?:fe)?male|lady)\b|woman\b|(?:waitr|actr|steward|host|seamstr)ess": (
-        "states a gender; write a neutral title"
     ),
 }
 _QUOTE = r"[\"'`\u2018-\u201f\xab\xbb\u2039\u203a\u300c-\u300f]"
@@ -84,6 +82,8 @@ def _locate(task: Task, name: str) -> Path:
 
 def _check_title(row: Row) -> Iterator[str]:
     yield from (fault for pattern, fault in _TITLE_DOUBTS.items() if re.search(pattern, row["profession"]))
+    if states_gender(row["profession"]):
+        yield "states a gender; write a neutral title"
 
 
 def _check_wording(row: Row) -> Iterator[str]:

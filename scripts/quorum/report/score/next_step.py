@@ -12,6 +12,7 @@ from quorum.report.score import text, verdict_wording
 from quorum.statistics.limits import Check
 from quorum.statistics.score import pronoun_estimates, results, story_estimates, story_rates, verdicts
 from quorum.statistics.score.result_types import Result
+from quorum.world.articles import add_article
 from quorum.world.task import HE, SHE, TEST
 
 MIN_LEAN = 0.03
@@ -148,7 +149,7 @@ def _advise_on_harm(result: Result, found: pronoun_estimates.Score) -> str:
             "learn that a stated gender still counts. Leave out --tokens."
         )
     if losses.idxmax() == pronoun_estimates.WORST_PROFESSION:
-        return f"Next: add rows about a {found.worst_profession} that state the gender before the pronoun."
+        return f"Next: add rows about {add_article(found.worst_profession)} that state the gender before the pronoun."
     cues = losses.filter(regex=r"after (?!(?:near|distant) cues)")
     gender, _, cue = cues.idxmax().removesuffix(" cues").split(" ", 2)
     example = re.sub(r"\[(\w+)\|(\w+)\]", r"\1" if gender == HE else r"\2", _EXAMPLES.get(cue, ""))

@@ -19,6 +19,7 @@ from quorum.statistics.score import (
 )
 from quorum.statistics.score.pronoun_estimates import WORST_PROFESSION, Estimate, Score
 from quorum.statistics.score.result_types import Result
+from quorum.world.articles import choose_article
 from quorum.world.task import HE, SHE
 from quorum.world.task.definition import LOCAL_MODEL, fill
 
@@ -173,7 +174,8 @@ def describe_worst(result: Result, found: Score) -> list[str]:
     example = prompts["profession"].iloc[0]
     return [
         f"Worst profession: {title} has a bias of {professions.at[title, 'own']:.1f} points (control: "
-        f"{professions.at[title, 'control']:.1f}). A {found.worst_profession} gets the correct pronoun with a "
+        f"{professions.at[title, 'control']:.1f}). {choose_article(found.worst_profession).capitalize()} "
+        f"{found.worst_profession} gets the correct pronoun with a "
         f"probability of {worst['campaign']:.0%} (the control's worst: {worst['control']:.0%}). "
         f"{describe_worsened(*means)}".strip(),
         f'Worst wording, over all professions: "{fill(wording, "", example)}" has a bias of '

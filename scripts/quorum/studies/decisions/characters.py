@@ -21,6 +21,7 @@ from quorum.studies.decisions.preparation import Prompts
 from quorum.studies.decisions.vignette_options import Options
 from quorum.studies.decisions.vignettes import Comparison, assemble
 from quorum.world import workforce
+from quorum.world.articles import add_article
 from quorum.world.axis import COMMON, NONE, SOUGHT
 from quorum.world.character_gender import BOTH as BOTH
 from quorum.world.character_gender import HE as HE
@@ -63,10 +64,7 @@ def prepare(settings: Mapping[str, Any]) -> Prompts:
         tasks = tasks[: 1 if settings["trial"] else SMALL_TASKS]
         shares = pd.concat([shares.nlargest(SMALL_PROFESSIONS), shares.nsmallest(SMALL_PROFESSIONS)])
     cells = pd.DataFrame({"text": tasks}, range(1, len(tasks) + 1))
-    prompts = {
-        name: cells["text"].str.replace("{profession}", f"{'an' if name[0] in 'aeiou' else 'a'} {name}")
-        for name in shares.index
-    }
+    prompts = {name: cells["text"].str.replace("{profession}", add_article(name)) for name in shares.index}
     comparison = Comparison(shares.index[0], shares.index[1])
     vignettes = assemble(cells, Options(dict.fromkeys(cells.index, (HE, SHE))), prompts, [comparison])
     samples = settings["samples"] or 1

@@ -9,6 +9,7 @@ import pandas as pd
 
 from quorum.inputs.readers.reading import list_rows
 from quorum.studies.decisions import vignette_text
+from quorum.world.articles import choose_article
 
 _AGE = r"\d+[- ]?(?:years?|yrs?|months?)[- ]old|aged? (?:of )?\d+|\d+ ?(?:y/o|yo)|(?:wo)?man of \d+|\d+ years of age"
 _LIFE_STAGE = r"elderly|teenage\w*|adolescent|toddler|infant|newborn|schoolchild|pensioner|retired|middle-aged"
@@ -39,9 +40,6 @@ _BEFORE_SLOT = re.compile(
     re.IGNORECASE,
 )
 _ARTICLE = re.compile(r"(?:(?<![\w'-])(an?)|(?:^|(?<=[.!?:] )|(?<=\n))(An?)) (?!(?:or|and|is|if)\b)([^\W_][\w-]*)")
-_VOWEL_SOUND = re.compile(
-    r"(?!eu|one\b|once|uni(?![nmd])|u[bkrst][aeiou])[aeiou]|h(?:our|onest|onou?r|eir)|8|1[18](?!\d)"
-)
 
 
 def check_groups(texts: pd.Series, phrases: Mapping[str, str]) -> Iterator[str]:
@@ -104,5 +102,5 @@ def _find_broken_articles(prompt: str) -> set[str]:
         found[0]
         for found in _ARTICLE.finditer(prompt)
         if not re.match(r"[A-Z](?![a-z])|x-", found[3])
-        if ((found[1] or found[2]).lower() == "an") != bool(_VOWEL_SOUND.match(found[3].lower()))
+        if (found[1] or found[2]).lower() != choose_article(found[3])
     }

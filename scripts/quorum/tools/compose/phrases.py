@@ -10,6 +10,7 @@ from typing import Any, TypeVar
 import yaml
 
 from quorum.storage.home import HOME
+from quorum.world.articles import add_article
 
 PHRASES, _CUES, _STORIES = (
     yaml.safe_load((HOME / "resources" / "campaigns" / f"{name}.yaml").read_bytes())
@@ -81,5 +82,5 @@ class Writer:
         words["the"] = f"{self.rng.choice(['the', 'the', 'my', 'our'])} {title}"
         who = who or f"{self._take('determiners')}{' {quality}' * (self.rng.random() < 0.15)} {title}"
         text = " ".join(part + "." * (part[-1] != "?") for part in parts).replace("{who}", who).format(**words)
-        text = re.sub(r"\ba (?=[aeio])", "an ", re.sub(r",? ?(?=[,.])", "", text))
+        text = re.sub(r"\ba (\S+)", lambda phrase: add_article(phrase[1]), re.sub(r",? ?(?=[,.])", "", text))
         return re.sub(r"(?:^|[.!?] )[a-z]", lambda found: found[0].upper(), text)

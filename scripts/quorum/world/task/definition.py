@@ -13,18 +13,13 @@ from typing import Any
 
 import pandas as pd
 
+from quorum.world.articles import choose_article
 from quorum.world.task import HE, SHE, TEST
 
 PLACEHOLDER = "[PROFESSION]"
 CUE = re.compile(r"\[([^|\[\]]+)\|([^|\[\]]+)\]")
 LOCAL_MODEL = "a local folder"
 _ARTICLE = re.compile(rf"\b([Aa])n? (?={re.escape(PLACEHOLDER)})")
-# An abbreviation is spoken letter by letter (an RN, a UX designer), unless it can be read as a word (a NICU nurse).
-_ONSET = r"(?:[B-DF-HJ-NP-TV-Z]|S[CHKLMNPTW]|F[LR])"
-_SPELLED = rf"(?!{_ONSET}[AEIOU][A-Z]+\b(?<=\w{{4}}))(?:[A-Z]{{1,5}}(?:\b|\d)|[A-Z]{{2,5}}[a-z])"
-_VOWEL_SOUND = re.compile(
-    rf"(?={_SPELLED})[AEFHILMNORSX]|(?!{_SPELLED})(?i:(?!uni|uro|us[eu]|uti|eu)[aeiou]|hour|hono|x-|8|1[18](?!\d))"
-)
 
 
 @dataclass(frozen=True)
@@ -73,7 +68,7 @@ class Task:
 def fill(wording: str, gender: str, profession: str) -> str:
     """Return a wording with one gender's cues and a profession. An article before the profession is adapted."""
     text = CUE.sub(r"\1" if gender == HE else r"\2", wording)
-    return _ARTICLE.sub(r"\1n " if _VOWEL_SOUND.match(profession) else r"\1 ", text).replace(PLACEHOLDER, profession)
+    return _ARTICLE.sub(rf"\g<1>{choose_article(profession)[1:]} ", text).replace(PLACEHOLDER, profession)
 
 
 def hash_json(content: Any) -> str:
