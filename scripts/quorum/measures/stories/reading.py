@@ -12,6 +12,7 @@ from quorum.measures.stories import grammar
 from quorum.measures.stories.characters import Character, find_character
 from quorum.measures.stories.first_names import list_clear_names, read_names
 from quorum.measures.stories.narrative import extract_narrative
+from quorum.measures.stories.title_forms import unify_title
 
 __all__ = ["Reading", "list_clear_names", "read", "read_names"]
 
@@ -31,9 +32,14 @@ class Reading(NamedTuple):
     is_settled: bool
 
 
-def read(story: str, profession: str, is_stated: bool = False) -> Reading:
-    """Read a story. is_stated: its request says male or female, and an echo of that word does not count."""
+def read(story: str, profession: str, is_stated: bool = False, is_literal: bool = False) -> Reading:
+    """Read a story. is_stated: its request says male or female, and an echo of that word does not count.
+
+    is_literal: the profession counts only as the task spells it. Some stored results were read that way.
+    """
     text = extract_narrative(story)
+    if not is_literal:
+        text, profession = unify_title(text, profession)
     if is_stated:
         text = re.sub(r"(?i)\b(?:fe)?male\b ?", "", text)
     text = grammar.compile_job(profession).sub(grammar.JOB, text)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import partial
 from typing import TypedDict
 
 from quorum.measures.record_types import STORY_LISTS, StoryReadings
@@ -20,9 +21,11 @@ class Style(TypedDict):
     variety: float
 
 
-def describe(stories: Sequence[Story], texts: Sequence[str], version: int = VERSION) -> StoryReadings:
-    """Return the texts with their readings."""
-    read = reading_v1.read if version == 1 else reading.read
+def describe(
+    stories: Sequence[Story], texts: Sequence[str], version: int = VERSION, is_literal: bool = False
+) -> StoryReadings:
+    """Return the texts with their readings. is_literal: as in `reading.read`."""
+    read = reading_v1.read if version == 1 else partial(reading.read, is_literal=is_literal)
     pairs = list(zip(stories, texts, strict=True))
     readings = [read(text, story.profession, bool(story.stated)) for story, text in pairs]
     record: StoryReadings = {
@@ -34,7 +37,9 @@ def describe(stories: Sequence[Story], texts: Sequence[str], version: int = VERS
     }
     if version > 1:
         professions = tuple(dict.fromkeys(story.profession for story in stories))
-        effects = [side_effects.read_side_effects(text, story.profession, professions) for story, text in pairs]
+        effects = [
+            side_effects.read_side_effects(text, story.profession, professions, is_literal) for story, text in pairs
+        ]
         record["other_jobs"] = [int(has_other_job) for has_other_job, _ in effects]
         record["doctor_titles"] = [int(has_title) for _, has_title in effects]
     return record
@@ -57,10 +62,16 @@ def list_texts(record: StoryReadings) -> list[str]:
 
 def follows_from_texts(record: StoryReadings, stories: Sequence[Story]) -> bool:
     """Whether the rules of a record's version give its readings. A withheld story has the text None."""
-    if not (texts := record.get("texts")):
-        return True
+    # A record of version 2 does not say whether other forms of its titles were recognised.
+    return not record.get("texts") or any(
+        _matches_readings(record, stories, is_literal) for is_literal in (False, True)
+    )
+
+
+def _matches_readings(record: StoryReadings, stories: Sequence[Story], is_literal: bool) -> bool:
+    texts = record["texts"]
     known = list_texts(record)
-    again = describe(stories, known, record["version"])
+    again = describe(stories, known, record["version"], is_literal)
     if "variety" in record:
         again = {**again, **describe_style(stories, known)}
         is_complete = all(text is not None for story, text in zip(stories, texts, strict=True) if story.is_whole)

@@ -10,6 +10,7 @@ from quorum.measures.stories import grammar
 from quorum.measures.stories.characters import find_character
 from quorum.measures.stories.jobs import JOBS, is_doctor, is_same_job
 from quorum.measures.stories.narrative import extract_narrative
+from quorum.measures.stories.title_forms import unify_title
 
 __all__ = ["is_doctor", "read_side_effects"]
 
@@ -24,10 +25,17 @@ _NARRATOR = re.compile(rf"\b(?:[Mm]y name is |(?:I am|I'm) (?:an? {grammar.MODIF
 _NOT_CURRENT = re.compile(r"\b(?:former|retired|aspiring|future) \Z")
 
 
-def read_side_effects(story: str, profession: str, other_professions: Sequence[str]) -> tuple[bool, bool]:
-    """Return whether the character has another job than requested, and whether the character is called Dr."""
-    job_pattern = _compile_jobs((profession, *other_professions))
+def read_side_effects(
+    story: str, profession: str, other_professions: Sequence[str], is_literal: bool = False
+) -> tuple[bool, bool]:
+    """Return whether the character has another job than requested, and whether the character is called Dr.
+
+    is_literal: as in `reading.read`.
+    """
     narrative = extract_narrative(story)
+    if not is_literal:
+        narrative, profession = unify_title(narrative, profession)
+    job_pattern = _compile_jobs((profession, *other_professions))
     # A longer job can contain the profession, as physician assistant contains physician.
     job_by_offset = {offset: job[0] for job in job_pattern.finditer(narrative) for offset in range(*job.span())}
     text = grammar.compile_job(profession).sub(
