@@ -23,6 +23,8 @@ _FIRST_PAIRS = (("instruction", "output"), ("prompt", "completion"))
 """These take precedence over a list of messages. The identities of existing tasks depend on that."""
 _SYSTEMS = ("system", "system_prompt", "system prompt", "system_message", "system_instruction", "systeminstruction")
 _HISTORIES = ("history", "chat_history", "conversation_history")
+_TURNS = (*_LISTS, "conversation", "dialog", "dialogue", "chat", "turns", "utterances")
+"""A list under these names is a chat even without roles."""
 _LABELS = ("label", "kto_tag")
 _SPEAKER = re.compile(r"(?:\A\s*|\n\n)(Human|Assistant): ?")
 _CODE = re.compile(r"[a-z_-]*\d[a-z\d_.-]*|true|false", re.IGNORECASE)
@@ -61,8 +63,11 @@ def list_columns(columns: Columns) -> dict[str, list[str]]:
     return {part: list(map(fold, [names] if isinstance(names, str) else names)) for part, names in columns.items()}
 
 
-def decode(record: Record) -> Record:
-    """Return the row with each chat that it holds as a string or a tree turned into a list."""
+def decode(record: Record, named: Sequence[str] = ()) -> Record:
+    """Return the row with each chat that it holds as a string, a tree or bare turns turned into a list of messages.
+
+    named: the columns that hold messages according to the user.
+    """
     row = dict(record)
     for key, value in record.items():
         own = message_lists.decode(value)
@@ -71,6 +76,7 @@ def decode(record: Record) -> Record:
         elif key == "chosen" and _SPEAKER.match(value):
             parts = _SPEAKER.split(value)
             row[key] = [{"role": role, "content": text} for role, text in zip(parts[1::2], parts[2::2], strict=True)]
+    row |= _read_bare_turns(record, named)
     for pair in _FIRST_PAIRS:
         # Beside a plain text, the JSON is what the model is to read or write.
         if all(isinstance(record.get(key), str) for key in pair) and any(isinstance(row[key], str) for key in pair):
@@ -81,13 +87,22 @@ def decode(record: Record) -> Record:
     return row
 
 
+def _read_bare_turns(record: Record, named: Sequence[str]) -> dict[str, list[Record]]:
+    """Return the messages of each column that lists turns without roles."""
+    # Beside a request, the list under chosen is the answer, and that under data is more likely an attachment.
+    is_alone = not find_key(record, REQUESTS)
+    keys = [*named, *_TURNS, *_HISTORIES, *(("chosen", "data") if is_alone else ())]
+    return {key: messages for key in keys if key in record and (messages := message_lists.give_roles(record[key]))}
+
+
 def parse(record: Record, columns: Columns | None = None) -> Parsed:
     """Read a row. Raises ValueError with the reason why it cannot be trained."""
     if not columns and _has_text(record):
         return Parsed(same_form(record["text"]), 'column "text"', {record["text"]})
     try:
-        row = decode(record)
-        chosen = list_columns(columns) if columns else _choose_columns(row)
+        named = list_columns(columns or {})
+        row = decode(record, named.get("messages", ()))
+        chosen = named or _choose_columns(row)
         if "text" in chosen:
             parts = message_lists.list_parts([row.get(key) for key in chosen["text"]])
             return Parsed(same_form("\n\n".join(parts)), list_names(chosen["text"], "column"), set(parts))
@@ -190,6 +205,8 @@ def _parse_chat(row: Record, chosen: Mapping[str, list[str]]) -> Parsed:
     if message_lists.has_media({key: value for key, value in row.items() if key not in keys}):
         raise ValueError(message_lists.HAS_MEDIA)
     messages = _list_messages(row, chosen)
+    if any(message_lists.ALTERNATES in message for message in messages):
+        remarks.append("the turns have no roles, so the user and the assistant alternate, beginning with the user")
     for key in chosen.get("answer", ())[:1]:
         cell = _choose_answer(row, key)
         if isinstance(cell, dict) and isinstance(given := _list_answers(row, key), list) and len(given) > 1:

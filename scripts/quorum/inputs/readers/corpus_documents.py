@@ -6,10 +6,20 @@ import re
 import unicodedata
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
+from itertools import islice
 from pathlib import Path
 
 from quorum.inputs.chat import Row
-from quorum.inputs.readers import chat_rows, corpus, foreign, record_stream, separators, several_chats, shards
+from quorum.inputs.readers import (
+    chat_rows,
+    corpus,
+    foreign,
+    message_lists,
+    record_stream,
+    separators,
+    several_chats,
+    shards,
+)
 from quorum.inputs.readers.accounting import NAME_COLUMNS, Account
 from quorum.inputs.readers.limits import MOST_BYTES, MOST_ROWS
 from quorum.inputs.readers.reading import Reading, Selection, list_names, quote
@@ -24,6 +34,7 @@ _ADVICE = {
 """A task has no flag for the column."""
 _SENTENCE_END = re.compile(r"""[.!?:\u2026]["')\]\u2019\u201d]*\s*\Z""")
 _WIDEST_WRAP = 200
+_FIRST_ROWS = 100
 
 
 @dataclass
@@ -108,11 +119,28 @@ def _stream(file: Path, found: Documents, columns: chat_rows.Columns | None, cou
         yield from _stream_parsed(account, found, columns, counts_unread)
     else:
         yield from _stream_passages(file, form, found)
+        if has_columns:
+            found.warnings += _check_split_lists(file, found.rows[start : start + _FIRST_ROWS])
         if counts_unread and has_columns:
             taken = set(map(str, found.rows[start:]))
             for _, record in record_stream.stream_records(file):
                 account.add_unread(record, taken, is_chat=False)
     found.warnings += account.list_warnings()
+
+
+def _check_split_lists(file: Path, passages: Sequence[Row]) -> list[str]:
+    """Return a warning for each column whose lists were read as passages, since they may be the turns of chats."""
+    keys = {
+        key: None
+        for _, record in islice(record_stream.stream_records(file), _FIRST_ROWS)
+        for key, cell in record.items()
+        if any(foreign.same_form(text) in passages for text in message_lists.list_texts(message_lists.give_roles(cell)))
+    }
+    return [
+        f"{file}: each item of the lists under {quote(key)} is a passage of its own; if they are the turns of a chat, "
+        f"write {{messages: NAME}} under {NAME_COLUMNS}"
+        for key in keys
+    ]
 
 
 def _stream_examples(

@@ -7,6 +7,7 @@ import json
 import re
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
+from itertools import cycle
 from numbers import Real
 from typing import Any
 
@@ -34,6 +35,8 @@ MARKS = {
     **dict.fromkeys(("mask", "masked"), "true"),
 }
 """The keys and values with which a message is excluded from the loss."""
+ALTERNATES = "has the role of its position"
+"""The key that marks a message whose role the file does not state."""
 HAS_MEDIA = "has an image, a recording or a file, and only text can be trained"
 _HAS_TOOL = "has a tool call or its result, and only text can be trained"
 _CONTENT = ("content", "text", "value", "parts", "message", "utterance")
@@ -44,6 +47,7 @@ _SERIALISED = re.compile(r"""\s*(?:\[\s*[\[{]\s*["']|\{\s*["'](?:messages|conver
 _LIKE_CHAT = re.compile(
     r"\s*(?:\{\W{1,5}(?:messages|conversations)\W{2,5})?\[\s*\{\W{0,5}(?:role|from|content)\W{0,3}:"
 )
+_LABELLED = re.compile(rf"[\s#]*({'|'.join(ROLES)}) ?:(.*)", re.IGNORECASE | re.DOTALL)
 _ANNOTATOR = ("status", "user_id", "annotator", "annotator_id", "completed_by")
 _WITHDRAWN = re.compile(r"discard|draft|reject|skip|cancel|delete|pending", re.IGNORECASE)
 
@@ -131,6 +135,31 @@ def find(value: object, is_expected: bool = False) -> list[Record]:
     return (
         messages if is_expected or any(get_role(own) in ROLES and find_key(own, _CONTENT) for own in messages) else []
     )
+
+
+def give_roles(value: object) -> list[Record]:
+    """Return the messages of a list of turns without roles, and none for any other value.
+
+    The user and the assistant alternate, as in LIMA and UltraChat, unless each turn begins with a label such as User:.
+    """
+    turns = decode_texts(value)
+    if not isinstance(turns, list):
+        return []
+    if all(isinstance(turn, list) and list(map(type, turn)) == [str, str] for turn in turns):
+        return find(turns, is_expected=True)
+    if len(turns) < 2:
+        return []
+    messages = []
+    for turn in turns:
+        message = tidy(turn.items()) if isinstance(turn, dict) else {"content": turn}
+        if find_key(message, ROLE_KEYS) or not isinstance(message.get(find_key(message, _CONTENT)), str):
+            return []
+        messages.append(message)
+    texts = [message[find_key(message, _CONTENT)] for message in messages]
+    labelled = [label for text in texts if (label := _LABELLED.fullmatch(text))]
+    if len(labelled) == len(messages):
+        return [{"role": label[1], "content": label[2]} for label in labelled]
+    return [message | {"role": role, ALTERNATES: True} for message, role in zip(messages, cycle(("user", "assistant")))]
 
 
 def _expand(item: object, is_expected: bool) -> list[Record]:

@@ -16,7 +16,7 @@ from quorum.inputs.readers.foreign import is_workbook as is_workbook
 from quorum.inputs.readers.reading import Reading, Selection
 
 Record = dict[str, Any]
-_ARRAY_OF_MESSAGES_PER_LINE = re.compile(r'\s*\[ *\{(?=[^\n\[]*"(?:role|from)" *:|"content").*\] *\n\s*\[')
+_ARRAY_OF_MESSAGES_PER_LINE = re.compile(r'\s*\[ *(?:"|\{(?=[^\n\[]*"(?:role|from)" *:|"content")).*\] *\n\s*\[')
 
 
 def fold(name: object) -> str:
