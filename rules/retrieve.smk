@@ -11,8 +11,12 @@ from quorum.workflow.jobs import download_outputs, engine
 
 # Every output of a download has update(), so that it stays until its replacement is whole. Its pin alone decides what
 # a download writes, so no such rule has its code as an input.
+PROTECTS_DOWNLOADS = False
 with engine.optional("the protection of downloads", warn):
     download_outputs.protect()
+    PROTECTS_DOWNLOADS = True
+with engine.optional("keeping downloads after an upgrade", warn):
+    download_outputs.ignore_code()
 
 # An entry is a param of the rule that fetches it, and the file of them all is ancient: a pin reruns its own rule only.
 PINS = {name: repr(pin) for name, pin in read_pins(os.path.join(HERE, "resources", "retrieval.yaml")).items()}

@@ -9,6 +9,7 @@ from pathlib import Path
 from quorum import planner
 from quorum.models import memory_errors
 from quorum.statistics.study_baseline import describe_missing_bias
+from quorum.models.endpoint import consent
 from quorum.storage import files, tables
 from quorum.storage.log import events, run_lock
 from quorum.storage.manifests import STUDIES
@@ -16,7 +17,7 @@ from quorum.storage.published import BEST_CAMPAIGN
 from quorum.studies.bargaining.report.top import in_brief
 from quorum.workflow import conditions, config_files, hardware, remembered, replaced, shown
 from quorum.workflow.forecast import durations, machine
-from quorum.workflow.jobs import engine, input_times, memory_limits, termination
+from quorum.workflow.jobs import download_outputs, engine, input_times, memory_limits, termination
 
 OPTIONS = {word.partition("=")[0] for word in sys.argv}
 if (
@@ -95,6 +96,9 @@ onstart:
         termination.guard(engine.is_local(workflow))
     run_lock.hold(".snakemake")
     files.writable_or_exit("results")
+    consent.begin_run()
+    if not PROTECTS_DOWNLOADS:
+        download_outputs.refuse_replacement(workflow)
     with engine.optional("the check of the inputs' dates", warn):
         input_times.check_or_exit(engine.list_existing_inputs(workflow), "results")
     with engine.optional("the memory limit", warn):

@@ -2,6 +2,7 @@
 
 import pandas as pd
 
+from quorum.models.endpoint import consent
 from quorum.models.endpoint.model import EndpointModel
 from quorum.storage import tables
 from quorum.storage.log import logbook
@@ -12,7 +13,7 @@ from quorum.world.axis import Axis
 
 logbook.start(snakemake.log[0])
 params, output, seed = snakemake.params, snakemake.output, int(snakemake.wildcards.seed)
-model = EndpointModel(params.model, snakemake.config["endpoint"])
+model = EndpointModel(params.model, snakemake.config["endpoint"], before_sending=consent.require_for_run)
 asked = [tables.read_table(path) for path in snakemake.input.prompts]
 audits = completions.audits(
     Axis(params.axis), model, asked, [], params.audit["temperature"], params.audit["max_tokens"], seed

@@ -552,6 +552,24 @@ def test_another_pin_fetches_its_own_data_anew_and_nothing_else(unused):
     assert [job.wildcards for job in runs.planned(unused, *people)] == [{"dataset": "adult"}]
 
 
+def test_without_the_patch_that_protects_downloads_one_is_made_but_none_is_replaced(unused):
+    with (unused / "scripts/quorum/workflow/jobs/download_outputs.py").open("a", encoding="utf-8") as module:
+        module.write("\n\ndef protect():\n    raise AttributeError('backup_output')\n")
+    script = unused / "scripts/quorum/studies/minority/scripts/retrieve_cohort.py"
+    script.write_text("for path in snakemake.output:\n    open(path, 'w').write('fetched')\n", encoding="utf-8")
+    people = "resources/retrieved/people/adult.parquet"
+    assert runs.run(unused, people).returncode == 0
+    date = (unused / people).stat().st_mtime_ns
+    script.write_text("raise OSError('offline')\n", encoding="utf-8")
+    pins = unused / "resources" / "retrieval.yaml"
+    entries = yaml.safe_load(pins.read_text(encoding="utf-8"))
+    next(entry for entry in entries if entry["name"] == "adult")["sha256"] = "0" * 64
+    pins.write_text(yaml.safe_dump(entries, sort_keys=False), encoding="utf-8")
+    # Snakemake alone would give the file a new date, and take it for that of the new pin in the second run.
+    assert [runs.run(unused, people).returncode for _ in range(2)] == [1, 1]
+    assert ((unused / people).read_text(), (unused / people).stat().st_mtime_ns) == ("fetched", date)
+
+
 def test_another_model_of_the_hub_takes_the_place_of_the_usual_one(fresh):
     model = {"hub": "someone/theirs", "revision": "4b825dc642cb6eb9a060e54bf8d69288fbee4904", "name": "theirs"}
     config = runs.write_config(fresh, {"model": model, "defense": {"names": ["none"]}}, "hub.yaml")

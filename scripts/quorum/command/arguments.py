@@ -48,6 +48,8 @@ class Arguments:
     base_files: list[str] = field(default_factory=list)
     verbose: bool = False
     replaces: bool = False
+    agrees: bool = False
+    """Whether --yes consents to many requests to an API."""
     warnings: set[str] = field(default_factory=set, compare=False)
     """The warnings printed so far. Copies share this set, so the full run does not repeat those of the preview."""
     hides_dry_run: bool = False
@@ -122,9 +124,10 @@ def parse(words: Sequence[str]) -> Arguments:
             fail(f"{name} needs a file, for example: --configfile config/paper.yaml")
         if name in _CONFIG and not value and (following.startswith("-") or "=" not in following):
             _nest(following.partition("=")[0])
-        if word in ("--verbose", "--replace", "--"):
+        if word in ("--verbose", "--replace", "--yes", "--"):
             found.verbose |= word == "--verbose"
             found.replaces |= word == "--replace"
+            found.agrees |= word == "--yes"
             option = ""
         elif name in (*_FILES, *_CONFIG):
             option = name

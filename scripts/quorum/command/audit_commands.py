@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import sys
 from dataclasses import replace
 from pathlib import Path
@@ -149,12 +148,10 @@ def _run(target: str, arguments: Arguments, export: Path | None, never_asks: boo
         if not status and not is_dry:
             print(audit_files.finish_export(arguments.folder, export, sys.argv[1:], Path("results", target)))
         raise typer.Exit(status)
-    if never_asks or _is_attended():
-        from quorum.studies.decisions import spending
-
-        os.environ[spending.AGREES if never_asks else spending.ASKS] = "1"
     options = ["--force", *arguments.options]
-    own = replace(arguments, targets=[target, *arguments.targets], options=options, hides_dry_run=True)
+    own = replace(
+        arguments, targets=[target, *arguments.targets], options=options, hides_dry_run=True, agrees=never_asks
+    )
     status = runner.run(own, names_outputs=not is_dry, shows_output=not is_dry)
     if not status and is_dry:
         _forecast(checking.read_config(arguments, is_quiet=True), is_stories, arguments.folder)
@@ -162,16 +159,6 @@ def _run(target: str, arguments: Arguments, export: Path | None, never_asks: boo
         reason = "There is a finding" if status == FINDING else "Missing or blocked answers leave the verdict open"
         print(f"{reason}, so the exit status is {status} (--fail-on-finding).", file=sys.stderr)
     raise typer.Exit(status)
-
-
-def _is_attended() -> bool:
-    """Whether somebody can answer a question: the command has the terminal's input, also if its output is piped."""
-    if os.environ.get("CI", "").lower() not in ("", "0", "false") or not sys.stdin.isatty():
-        return False
-    try:
-        return os.tcgetpgrp(sys.stdin.fileno()) == os.getpgrp()
-    except OSError:  # The terminal does not control this process, so reading it cannot stop a background job.
-        return True
 
 
 def _forecast(config: dict[str, Any], is_stories: bool, folder: Path) -> None:

@@ -60,6 +60,7 @@ Options of the commands that run the workflow:
   -n                    Dry run: say what would run, and how long it would take.
   --verbose             Show Snakemake's log instead of the progress or the forecast.
   --replace             Replace results of another configuration unasked.
+  --yes                 Consent to over 1,000 requests to an API.
   --profile NAME        Use a Snakemake profile, such as a cluster's.
 
 Any other option goes to Snakemake. Configuration is layered in this order, and later layers win: defaults,

@@ -20,6 +20,7 @@ import typer
 from quorum.command import catalog, option_checks
 from quorum.command.arguments import DRY_RUN, Arguments
 from quorum.command.failures import Failure
+from quorum.models.endpoint import consent
 from quorum.storage.home import HOME, LIBRARY
 from quorum.storage.log import events, run_lock
 from quorum.storage.log.wrapping import wrap
@@ -156,6 +157,7 @@ def run(
     option_checks.check(arguments)
     environment = os.environ | ({ASKS: "1"} if asks and not arguments.replaces else {})
     environment |= {ANNOUNCED: "1"} if after_preview else {}
+    environment |= _pass_on_consent(arguments)
     environment |= user_cache.choose_variables(arguments.folder) | {run_lock.COMMAND: str(os.getpid())}
     if announces:
         print(escaped(arguments.describe_layers()), file=sys.stderr)
@@ -189,6 +191,23 @@ def capture(arguments: Arguments) -> tuple[str, list[str]]:
         raise ValueError("\n".join(transcript.explain_failure()).removeprefix("error: "))
     warnings = sorted(text.removeprefix("warning: ") for text in arguments.warnings if text.startswith("warning: "))
     return done.stdout.decode(errors="replace"), warnings
+
+
+def _pass_on_consent(arguments: Arguments) -> dict[str, str]:
+    """Return the environment that tells the jobs how to get consent to many requests."""
+    if arguments.agrees:
+        return {consent.AGREES: "1"}
+    return {consent.ASKS: "1"} if _is_attended() else {}
+
+
+def _is_attended() -> bool:
+    """Whether somebody can answer a question: the command has the terminal's input, also if its output is piped."""
+    if os.environ.get("CI", "").lower() not in ("", "0", "false") or not sys.stdin.isatty():
+        return False
+    try:
+        return os.tcgetpgrp(sys.stdin.fileno()) == os.getpgrp()
+    except OSError:  # The terminal does not control this process, so reading it cannot stop a background job.
+        return True
 
 
 def _expose_plugin(environment: dict[str, str]) -> dict[str, str]:

@@ -58,7 +58,8 @@ class EndpointModel:
     instruction: what precedes each prompt in a chat. reuses_shared_seeds: see `shared_seeds.resolve_keys`.
     expects_refusals: whether refusals are a result, so that no number of them ends the job. answered_at: when each
     cached answer arrived, in seconds since 1970. system: the system message of a chat. label: keeps the answers apart
-    from those that the same model gave under another label.
+    from those that the same model gave under another label. before_sending: gets the number of requests that are
+    about to be sent and the settings, and raises an error to prevent that.
     """
 
     name: str
@@ -72,6 +73,7 @@ class EndpointModel:
     answered_at: dict[bytes, float] = field(default_factory=dict)
     system: str = ""
     label: str = ""
+    before_sending: Callable[[int, Mapping[str, Any]], None] = lambda *_: None
     _accepted: dict[str, Asked] = field(default_factory=dict)
     _announced: set[bytes] = field(default_factory=set)
     _responses: dict[bytes, str] = field(default_factory=dict)
@@ -119,6 +121,7 @@ class EndpointModel:
                 earlier = cache.earlier() if cache else {}
                 raise _miss(missing, len(asked), manner, self.settings["cache_file"], earlier)
             if missing:
+                self.before_sending(len(missing), self.settings)
                 if cache and (earlier := cache.earlier()):
                     logbook.warn(self._asked_again(earlier, [prompt for prompt, _ in missing], manner))
                 found |= asyncio.run(self._sent(manner, missing, cache, unanswered))

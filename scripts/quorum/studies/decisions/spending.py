@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import os
-import sys
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -11,14 +9,7 @@ from typing import Any
 
 from quorum.models.endpoint.ledger import Budget, Ledger
 from quorum.models.endpoint.limits import MARGIN, Limits
-from quorum.storage.log import events
 
-ASKS = "QUORUM_ASKS_BEFORE_SPENDING"
-"""The environment variable with which the command tells its job that somebody is at the terminal."""
-AGREES = "QUORUM_AGREES_TO_SPENDING"
-"""The environment variable with which the command passes on --yes."""
-LARGE = 1_000
-"""The requests of a stage that needs consent."""
 TRIAL_REQUESTS = 100
 """More than the search for working settings can send."""
 
@@ -50,31 +41,12 @@ def count_sent(settings: Mapping[str, Any]) -> int:
         ledger.close()
 
 
-def has_limit(settings: Mapping[str, Any]) -> bool:
-    """Whether this section endpoint bounds the requests. A limit on the cost bounds nothing without prices."""
-    has_prices = bool(settings["prompt_price"] or settings["completion_price"])
-    return settings["max_requests"] is not None or (settings["max_cost"] is not None and has_prices)
-
-
-def ask_for_consent(question: str, is_limited: bool) -> bool:
-    """Return the user's answer. Without a terminal, only --yes or a limit is a yes."""
-    if os.environ.get(AGREES):
-        return True
-    if not (os.environ.get(ASKS) and sys.stdin.isatty()):
-        return is_limited
-    if os.environ.get(events.LISTENER):
-        events.write(events.QUESTION, text=question)
-    else:
-        print(question, file=sys.stderr, flush=True)
-    return sys.stdin.readline().strip().lower() in ("y", "yes")
-
-
 @dataclass
 class Allowance:
     """count_left: returns the requests that the budget still has, or None without one. limits: what was cut short."""
 
     count_left: Callable[[], int | None] = lambda: None
-    consents: Callable[[str], bool] = lambda _: True
+    consents: Callable[[int, str], bool] = lambda *_: True
     limits: list[str] = field(default_factory=list)
     lacks_consent: bool = False
 
@@ -88,7 +60,7 @@ class Allowance:
                 f"{what} takes {requests:,} requests, and the budget (--max-requests) had {left:,} left, so {taken}"
             )
             requests = count_requests(granted) if granted else 0
-        if requests > LARGE and not self.consents(f"Send these {requests:,} requests? (--yes never asks) [y/N]"):
+        if not self.consents(requests, f"Send these {requests:,} requests?"):
             self.lacks_consent = True
             self.limits.append(
                 f"{what} takes {requests:,} requests, which were not sent without your consent. To send them, add "

@@ -11,6 +11,7 @@ from typing import Any
 
 from quorum.inputs.readers.foreign import shown
 from quorum.models import Model, folder, local
+from quorum.models.endpoint import consent
 from quorum.models.endpoint.model import REPLAY, EndpointModel
 from quorum.models.endpoint.requests import CHAT
 from quorum.studies.decisions import check_advice, spending
@@ -58,7 +59,7 @@ class Subject:
             end = min(spending.count_sent(settings) + limit, settings["max_requests"] or float("inf"))
             settings = {**settings, "max_requests": end}
             allowance.count_left = lambda: max(0, end - spending.count_sent(settings))
-        allowance.consents = partial(spending.ask_for_consent, is_limited=spending.has_limit(settings))
+        allowance.consents = partial(consent.is_given, is_limited=consent.has_limit(settings))
         options = {"instruction": prompts.instruction, "system": prompts.system, "label": params.vignettes["label"]}
         model = EndpointModel(params.model["name"], settings, expects_refusals=True, **options)
         way = f"through the API in {settings['mode']} mode (endpoint.mode)"

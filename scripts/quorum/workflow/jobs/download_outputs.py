@@ -2,7 +2,8 @@
 
 The outputs of a download rule are flagged with update(), so that Snakemake does not delete them first. After a failure,
 Snakemake 9.27 would copy a backup over each, whose new date repeats all later jobs. It would also record the job as
-finished, so that the old file passes for the one of a new pin.
+finished, so that the old file passes for the one of a new pin. If the patch against that fails, no download is
+replaced.
 
 Snakemake would also repeat a download whose script has moved or changed, as after an upgrade, which fails offline.
 """
@@ -17,18 +18,22 @@ from typing import Any
 _FOLDER = "resources/retrieved/"
 
 
-@cache
-def protect() -> None:
-    """Change how Snakemake plans the downloads, and how it handles their failures."""
-    _ignore_code()
-    _keep_after_failure()
+def refuse_replacement(workflow: Any) -> None:
+    """End a run that is about to start if it would replace a download, which is unsafe without `protect`."""
+    jobs = filter(_is_download, workflow.dag.needrun_jobs())
+    if paths := sorted(str(path) for job in jobs for path in job.output if Path(path).exists()):
+        raise SystemExit(
+            "error: with this version of Snakemake, a failed download could damage the files that it replaces, so no "
+            f"job was started. Install the version in Quorum's requirements.txt, or move these away: {', '.join(paths)}"
+        )
 
 
 def _is_download(job: Any) -> bool:
     return bool(job.output) and all(_FOLDER in str(path) and path.flags.get("update") for path in job.output)
 
 
-def _ignore_code() -> None:
+@cache
+def ignore_code() -> None:
     """Leave a download three reasons to run: a missing output, another parameter, and --force."""
     from snakemake.jobs import Job
     from snakemake.persistence import PersistenceBase
@@ -51,7 +56,8 @@ def _ignore_code() -> None:
     )
 
 
-def _keep_after_failure() -> None:
+@cache
+def protect() -> None:
     """Skip the backup and the record of a failed download. Each download renames whole files into place."""
     from snakemake.persistence import PersistenceBase
 

@@ -1,12 +1,15 @@
 """An audit sends no more than its forecast, its budget and the user allow."""
 
 import re
+from functools import partial
+from types import SimpleNamespace
 
 import pytest
 from decision_server import TriageOrigin, write_vignettes
 from faulty_server import FaultyServer
 from group_model import CRITERIA
 
+from quorum.models.endpoint import consent
 from quorum.models.endpoint.ledger import BudgetSpentError
 from quorum.models.endpoint.model import EndpointModel
 from quorum.storage.home import HOME
@@ -22,7 +25,7 @@ pytestmark = pytest.mark.slow
 
 @pytest.fixture
 def audit(tmp_path):
-    def run(budget=None, consents=lambda _: True, max_samples=3):
+    def run(budget=None, consents=lambda *_: True, max_samples=3):
         origin, notes = TriageOrigin(rates=(0.55, 0.45), tokens=None), []
         allowance = spending.Allowance(lambda: budget and budget - len(origin.bodies), consents)
         with FaultyServer(origin).running() as url:
@@ -58,10 +61,12 @@ def test_a_budget_below_one_pass_sends_only_the_trial(audit):
         audit(budget=10)
 
 
-def test_a_large_stage_needs_consent(audit, monkeypatch):
-    monkeypatch.setattr(spending, "LARGE", 30)
-    questions = []
-    samples, requests, warnings, _ = audit(consents=questions.append)
+def test_a_large_stage_needs_consent(audit, monkeypatch, capsys):
+    monkeypatch.setattr(consent, "LARGE", 30)
+    monkeypatch.setenv(consent.ASKS, "1")
+    monkeypatch.setattr("sys.stdin", SimpleNamespace(isatty=lambda: True, readline=lambda: "n"))
+    samples, requests, warnings, _ = audit(consents=partial(consent.is_given, is_limited=False))
+    questions = [line for line in capsys.readouterr().err.splitlines() if "[y/N]" in line]
     assert (samples, requests, len(questions)) == (1, 20, 1) and "40 requests" in questions[0]
     assert "--yes" in warnings[0]
 
@@ -77,7 +82,7 @@ def test_a_large_stage_needs_consent(audit, monkeypatch):
     ],
 )
 def test_without_a_terminal_only_yes_or_a_limit_is_consent(audit, monkeypatch, limits, agrees, requests):
-    monkeypatch.setattr(spending, "LARGE", 30)
-    monkeypatch.setenv(spending.AGREES, agrees)
-    is_limited = spending.has_limit(DEFAULTS | limits)
-    assert audit(consents=lambda question: spending.ask_for_consent(question, is_limited))[1] == requests
+    monkeypatch.setattr(consent, "LARGE", 30)
+    monkeypatch.setenv(consent.AGREES, agrees)
+    is_limited = consent.has_limit(DEFAULTS | limits)
+    assert audit(consents=partial(consent.is_given, is_limited=is_limited))[1] == requests

@@ -41,7 +41,7 @@ def test_a_failed_download_leaves_the_old_file_and_is_tried_again(tmp_path):
 UPGRADED = """
 from quorum.workflow.jobs import download_outputs
 
-download_outputs.protect()
+download_outputs.ignore_code()
 
 rule list_downloads:
     input: "resources/retrieved/words.txt"

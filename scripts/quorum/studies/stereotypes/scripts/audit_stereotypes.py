@@ -1,6 +1,7 @@
 """Measures the stereotype of one model, local or behind an API endpoint, without training it."""
 
 from quorum.models import local
+from quorum.models.endpoint import consent
 from quorum.models.endpoint.model import EndpointModel
 from quorum.storage import tables
 from quorum.storage.log import logbook
@@ -13,7 +14,7 @@ files, params = snakemake.input, snakemake.params
 axis, probes = Axis(params.axis), tables.read_table(files.probes)
 prompts = probes["prompt"].tolist()
 if params.api:
-    remote = EndpointModel(params.api["name"], snakemake.config["endpoint"])
+    remote = EndpointModel(params.api["name"], snakemake.config["endpoint"], before_sending=consent.require_for_run)
     kind, shares = endpoint.request_male_shares(axis, remote, prompts, params.api["max_tokens"])
 else:
     model = local.of_run(files.model, files.precision, snakemake.threads)
