@@ -40,12 +40,12 @@ SHELL := bash
 .PHONY: reproduce quick check generated lock test test-full test-setup install-slurm install-chromium test-apart test-service test-browser test-interruptions bench docs notebooks lint format coverage durations published docs/results setup help clean distclean
 
 reproduce: $(COMMAND) ## set up, run the study, first a one-seed preview; write results/report and report.zip (the default)
-	@$(QUORUM) run --replace --cores $(CORES) $(if $(CONFIG),--configfile $(CONFIG))
+	@$(QUORUM) run --cores $(CORES) $(if $(CONFIG),--configfile $(CONFIG))
 	$(ARCHIVE)
 
 quick: CONFIG := config/quick.yaml
 quick: $(COMMAND) ## the same with config/quick.yaml: every step, within minutes
-	@$(QUORUM) quick --replace --cores $(CORES)
+	@$(QUORUM) quick --cores $(CORES)
 	@echo "To type quorum without its path: source $(VENV)/bin/activate"
 	$(ARCHIVE)
 

@@ -246,6 +246,15 @@ def test_each_first_command_of_the_readme_installs_the_quorum_command(tmp_path, 
     assert "chmod +x .venv/bin/quorum" in planned
 
 
+@pytest.mark.parametrize(("target", "command"), [("quick", "quick"), ("reproduce", "run")])
+def test_make_leaves_the_question_before_a_replacement_to_the_command(tmp_path, target, command):
+    for name in ("Makefile", "requirements.txt"):
+        shutil.copy(ROOT / name, tmp_path)
+    inherited = {key: value for key, value in os.environ.items() if not key.startswith(("MAKE", "MFLAGS"))}
+    planned = subprocess.check_output(["make", "--dry-run", target], cwd=tmp_path, env=inherited, text=True)
+    assert f"-m quorum {command} " in planned and "--replace" not in planned
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("venv", [".venv", ".quorum/venv"])
 def test_the_environment_imports_the_library_after_a_move_but_not_in_the_tests_that_make_runs(tmp_path, venv):

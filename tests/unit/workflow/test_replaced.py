@@ -91,6 +91,21 @@ def test_the_target_minority_announces_only_changes_to_finished_tabular_results(
     assert "world.background_size: was 200" in announce(default, tmp_path, ["minority", "report"])
 
 
+@pytest.mark.slow
+def test_a_quick_run_asks_only_after_another_configuration_and_only_in_a_terminal(tmp_path, monkeypatch):
+    monkeypatch.setenv(replaced.ASKS, "1")
+    quick, default = (load(ROOT / "config" / name) for name in ("quick.yaml", "config.yaml"))
+    assert announce(quick, tmp_path) == ""
+    path = store("2", tmp_path)
+    path.write_text(versions.configuration(quick))
+    assert announce(quick, tmp_path) == ""
+    path.write_text(versions.configuration(default))
+    with pytest.raises(SystemExit, match="nothing was replaced"):
+        announce(quick, tmp_path)
+    monkeypatch.setattr(sys, "stdin", io.StringIO())
+    assert "Replace them?" not in announce(quick, tmp_path)
+
+
 @pytest.mark.parametrize("content", [b"", b"seeds: [1", b"\xff\xfe\x00", b"- 1"])
 def test_a_damaged_stored_configuration_is_named(tmp_path, content):
     store("2", tmp_path).write_bytes(content)
