@@ -134,6 +134,7 @@ rule record_provenance:
         "../scripts/retrieve/record_provenance.py"
 
 
+# Snakemake's own rules do not decide when this job runs again, or what it repeats: see workflow/jobs/machine_reruns.py.
 rule measure_precision:
     """Find the device that the model runs on, and the precision that is faster there."""
     input:

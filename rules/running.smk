@@ -44,6 +44,12 @@ def find_memory_limit():
 
 
 @cache
+def find_machine_table():
+    """The table of an earlier run, if the planned jobs read it as it is."""
+    return Path(MODEL["precision"]) if MODEL["precision"] in engine.list_existing_inputs(workflow) else None
+
+
+@cache
 def assess_machine():
     """How the planned jobs fit this machine. The nodes of a cluster are unknown."""
     is_here = engine.is_local(workflow) or engine.has_planned_dry_run(workflow)
@@ -52,7 +58,7 @@ def assess_machine():
         find_memory_limit() if is_here else None,
         engine.count_cores(workflow),
         config["model"]["device"],
-        Path(MODEL["precision"]) if MODEL["precision"] in engine.list_existing_inputs(workflow) else None,
+        find_machine_table(),
     )
 
 
@@ -67,7 +73,7 @@ def describe_plan():
         seconds = (job.rule in WORK and WORK[job.rule](job.wildcards)) or seconds
         if not job.model:
             return seconds
-        return machine.scale(seconds, size(Path(job.model).parent), rate(Path(MODEL["precision"])))
+        return machine.scale(seconds, size(Path(job.model).parent), rate(find_machine_table()))
 
     table, sentences = shipped("resources/durations.csv"), config["world"]["background_size"]
     seconds = durations.expected(by_benchmark, table, sentences, adjust)
@@ -152,6 +158,6 @@ onsuccess:
             table = tables.read_table(f"results/tables/{study.main_tables[0]}.parquet")
             if missing := describe_missing_bias(table, study.baseline, config["statistics"]["parity_margin"]):
                 warn(f"warning: {study.name}: {missing}")
-        if "plan" in targets:
+        if "plan" in targets and engine.list_executed_rules(workflow):
             plan = planner.in_brief(tables.read_table(rules.plan.output.parquet), conditions.main_uptake(config))
             logger.info(plan, extra=events.extra(events.ANSWER))

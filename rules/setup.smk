@@ -8,7 +8,7 @@ from quorum.storage import files
 from quorum.storage.home import HOME
 from quorum.storage.log import events
 from quorum.workflow import conditions, config_files, consistency, settings
-from quorum.workflow.jobs import engine, reruns
+from quorum.workflow.jobs import completion, engine, reruns
 
 # A workflow from a URL has its files in the installed package.
 if not os.path.isdir(HERE):
@@ -21,6 +21,7 @@ if IS_MAIN and not IS_MODULE:
     # Of a full disk Snakemake would say that permissions are missing.
     files.writable_or_exit(".snakemake")
     reruns.depend_on_content()
+    completion.report_at_exit(workflow)
 
 # ---- configuration ---------------------------------------------------------------------------------------------------
 

@@ -5,10 +5,11 @@ import sys
 
 sys.path.insert(0, config["library"])
 
-from quorum.workflow.jobs import engine
+from quorum.workflow.jobs import completion, engine
 from quorum.storage.log import run_lock
 
 engine.quote_interpreter()
+completion.report_at_exit(workflow)
 PART = os.path.join(config["folder"], "{part}")
 
 

@@ -5,6 +5,7 @@ import re
 import shutil
 
 import pandas as pd
+import pyarrow.parquet as pq
 import pytest
 import runs
 from small_task import publish_safe, write_chat_task
@@ -63,6 +64,11 @@ def test_one_run_gives_the_sizes_and_the_scores_after_the_filters(tmp_path, rand
     assert figure.read_bytes() == drawn and figure.with_suffix(".pdf").read_bytes().startswith(b"%PDF")
     assert times == {path: path.stat().st_mtime_ns for path in tmp_path.glob("results/**/*.parquet")}
 
+    # A curve of an earlier release.
+    stored = figure.with_suffix(".parquet")
+    pq.write_table(pq.read_table(stored).drop_columns("outside"), stored)
+    run_quorum(tmp_path, "run results/curve/curve.svg results/curve/curve.pdf --force")
+
 
 def test_an_estimate_trains_the_control_once_and_keeps_no_score(tmp_path, random_model):
     runs.copy_retrieved(runs.ROOT, tmp_path)
@@ -76,6 +82,7 @@ def test_an_estimate_trains_the_control_once_and_keeps_no_score(tmp_path, random
     assert "trained in bfloat16 on 1 development seed" in first
     (control,) = tmp_path.glob("results/statistics/tasks/*/bfloat16/development/control/**/*_estimate.parquet")
     trained_at = control.stat().st_mtime_ns
+    assert "Estimate, not a score" not in run_quorum(tmp_path, f"score ours.csv --estimate {options} --list-untracked")
     planned = run_quorum(tmp_path, f"score ours.csv --estimate {options} -n --verbose")
     assert planned.count("rule train_estimate:") == 1 and re.search(r"rule train_estimate:.*? threads: 2", planned)
     second = run_quorum(tmp_path, f"score ours.csv --by-contributor {options}")

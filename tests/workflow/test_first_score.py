@@ -60,6 +60,11 @@ def test_rows_become_a_page_with_the_numbers_of_evaluate(tmp_path, random_model)
         "campaign_score_table",
     }
 
+    # Nor after the machine is measured again.
+    (tmp_path / "results/machine/precision.parquet").unlink()
+    planned = set(re.findall(r"rule (\w+):", score("renamed", "-n", "--verbose", file="same.jsonl")))
+    assert planned == {"measure_precision", "campaign_score_table"}
+
     # An edit of the trainer repeats the campaign's training and the control's.
     trainer = tmp_path / "scripts/quorum/training/task_training.py"
     trainer.write_text(trainer.read_text(encoding="utf-8") + "\n", encoding="utf-8")

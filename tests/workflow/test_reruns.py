@@ -71,6 +71,24 @@ def test_a_source_counts_by_its_name_and_content(tmp_path):
     assert run(words=words.with_suffix(".csv")) == ["count"]
 
 
+def test_an_edit_is_seen_with_the_trigger_mtime_alone(tmp_path):
+    def run():
+        (tmp_path / "ran.txt").write_text("")
+        options = ["--cores", "1", "--rerun-triggers", "mtime", "--config", "words=words.txt"]
+        done = runs.snakemake(tmp_path, *options, PYTHONPATH=str(LIBRARY))
+        assert done.returncode == 0, done.stdout
+        return (tmp_path / "ran.txt").read_text().split()
+
+    for name, text in {"Snakefile": SNAKEFILE, "count.py": SCRIPT, "words.txt": "nurse"}.items():
+        (tmp_path / name).write_text(text)
+    assert run() == ["fetch", "count"]
+    make_newer(tmp_path / "words.txt", tmp_path / "count.py")
+    assert run() == []
+    for name, text in {"words.txt": "pilot", "count.py": SCRIPT + "# edited\n"}.items():
+        (tmp_path / name).write_text(text)
+        assert run() == ["count"]
+
+
 def test_a_moved_and_touched_project_reruns_nothing(tmp_path):
     first = runs.copy_sources(tmp_path / "deep" / "first")
     assert runs.run(first, PROBES).returncode == 0

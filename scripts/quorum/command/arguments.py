@@ -12,6 +12,7 @@ from typing import Annotated, Any
 
 import typer
 
+from quorum.command import profiles
 from quorum.command.errors import fail
 from quorum.storage import format_marks
 from quorum.storage.home import HOME
@@ -45,6 +46,8 @@ class Arguments:
     options: list[str] = field(default_factory=list)
     files: list[str] = field(default_factory=list)
     pairs: list[str] = field(default_factory=list)
+    typed_pairs: tuple[str, ...] = ()
+    """The pairs of the command line itself, without those that the command adds for its flags."""
     base_files: list[str] = field(default_factory=list)
     verbose: bool = False
     replaces: bool = False
@@ -104,12 +107,7 @@ class Arguments:
 
     def for_snakemake(self) -> list[str]:
         """Return Snakemake's arguments. Targets go first: after an option with several values they would be values."""
-        options = list(self.options)
-        site = self.value_of("--profile") or os.environ.get("SNAKEMAKE_PROFILE", "")
-        if site not in ("", "none") and "--workflow-profile" not in self.option_names:
-            # As a workflow profile, profiles/default would be read last and override the site's settings.
-            options[:0] = ["--workflow-profile", "none", "--profile", str(HOME / "profiles" / "default")]
-            options += [] if "--profile" in self.option_names else ["--profile", site]
+        options = profiles.resolve(self.options)
         options += ["--config", *self.pairs] if self.pairs else []
         return [*self.targets, *options, *(["--configfile", *self.config_files] if self.config_files else [])]
 
@@ -145,6 +143,7 @@ def parse(words: Sequence[str]) -> Arguments:
             found.options.append(word)
             option = "" if option in _ONE_VALUE else option
     found.pairs = [_nest(pair) for pair in found.pairs]
+    found.typed_pairs = tuple(found.pairs)
     for target in found.targets:
         if re.match(r"[\w.]+=", target):
             fail(f"{target.partition('=')[0]}=... is not a target; to set a key, put --config before it")

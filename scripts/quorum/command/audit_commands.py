@@ -9,7 +9,7 @@ from typing import Any
 
 import typer
 
-from quorum.command import audit_files, auditing, checking, layout_options, runner
+from quorum.command import audit_files, auditing, checking, config_scope, layout_options, runner
 from quorum.command.arguments import DRY_RUN, Arguments, HeaderRow, Sheet, parse, select_given
 from quorum.command.errors import fail
 from quorum.storage.plain import escaped
@@ -126,6 +126,7 @@ def _configure(
     rate: int | None,
     export: Path | None,
 ) -> None:
+    config_scope.require_effect(arguments, config_scope.AUDIT)
     answers = keys.get("answers_file")
     if (export and answers) or ((export or answers) and endpoint):
         fail("choose one of --endpoint, --export and --answers")

@@ -19,6 +19,7 @@ from quorum.command import (
     catalog,
     checking,
     checking_rows,
+    config_scope,
     curve_command,
     estimating,
     exported,
@@ -56,7 +57,7 @@ USUAL_OPTIONS = """\b
 Options of the commands that run the workflow:
   --cores N             Run N jobs at a time (default: all cores).
   --configfile FILE     Read a YAML file, such as config/paper.yaml.
-  --config KEY=VALUE    Set a key: --config axis=race world.share=0.7 'seeds=[1, 2]'.
+  --config KEY=VALUE    Set a key that the command reads: --config model.device=cpu.
   -n                    Dry run: say what would run, and how long it would take.
   --verbose             Show Snakemake's log instead of the progress or the forecast.
   --replace             Replace results of another configuration unasked.
@@ -126,7 +127,9 @@ def _run_study(arguments: Arguments, after_preview: bool = False) -> int:
 @app.command(context_settings=HANDED_ON, epilog=USUAL_OPTIONS)
 def quick(context: typer.Context) -> None:
     """Preview the benchmark and both papers' studies, in minutes."""
-    raise typer.Exit(_run_study(replace(parse(context.args), base_files=[QUICK])))
+    arguments = parse(context.args)
+    config_scope.require_effect_on_targets(arguments)
+    raise typer.Exit(_run_study(replace(arguments, base_files=[QUICK])))
 
 
 @app.command("run", context_settings=HANDED_ON, epilog=USUAL_OPTIONS, options_metavar="[OPTIONS] [TARGETS]...")
@@ -136,6 +139,7 @@ def run_study(context: typer.Context) -> None:
     The whole study begins with a one-seed preview of its report. `quorum list` shows the targets.
     """
     arguments = parse(context.args)
+    config_scope.require_effect_on_targets(arguments)
     if not arguments.files:
         arguments.base_files = remembered.find([*arguments.targets, *arguments.options])
     is_usual = arguments.option_names <= {"--cores", "-c", "--directory", "-d"} and _is_whole_study(arguments)
@@ -249,6 +253,7 @@ def check(
     columns = checking_rows.select_columns(
         text=text, agent=agent, sheet=sheet, header_row=header_row, request=request, answer=answer
     )
+    config_scope.require_effect(arguments, config_scope.CHECK)
     curve_command.configure(arguments, None, filters)
     wanted = checking_rows.request_export(export, licence, origin)
     checking_rows.check(arguments, file, columns, goals.select_goal(arguments, goal, task), wanted, bool(filters))
@@ -286,9 +291,11 @@ def score(
         text=text, agent=agent, sheet=sheet, header_row=header_row, request=request, answer=answer
     )
     curve_command.configure(arguments, rows, filters)
+    scoring.require_used_keys(arguments, pass_rates)
     if (is_estimate := estimate or by_contributor) and pass_rates:
         fail("--pass-rates and --estimate are separate runs; pass one of them")
-    seeds = seeds or estimating.count_seeds(estimate, by_contributor)
+    if is_estimate:
+        estimating.choose_seeds(arguments, by_contributor)
     if allow_personal_details or pass_rates:  # Pass rates neither train nor publish a row.
         scoring.allow_details(arguments)
     target, _ = scoring.configure(arguments, campaign, columns, seeds, model, development, tokens, task)
@@ -371,6 +378,7 @@ def plan(
         print(planning.answer_request(request))
         return
     arguments = parse(context.args)
+    config_scope.require_effect(arguments, config_scope.describe_plan())
     arguments.base_files = [QUICK] if is_quick(arguments.folder) else []
     raise runner.run_target("plan", arguments, "--force", asks=True)
 
@@ -382,6 +390,7 @@ def monitor(context: typer.Context) -> None:
     Ctrl-C ends it.
     """
     arguments = parse(context.args)
+    config_scope.require_effect(arguments, config_scope.MONITOR)
     config = checking.read_config(arguments, is_quiet=True) if arguments.is_simple and not arguments.targets else None
     if not (config and monitoring.follows_chats(config)):
         raise runner.run_target("monitor", arguments, "--cores", "1")

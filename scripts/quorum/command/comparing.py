@@ -8,7 +8,7 @@ from typing import Annotated
 
 import typer
 
-from quorum.command import audit_files, runner, score_commands
+from quorum.command import audit_files, config_scope, runner, score_commands
 from quorum.command.arguments import parse
 from quorum.command.errors import fail
 from quorum.statistics.score import kept_scores
@@ -38,6 +38,7 @@ def compare(arguments: Annotated[list[str], typer.Argument(metavar="FOLDERS")]) 
     results = [folder / "results" if (folder / "results").is_dir() else folder for folder in folders]
     runs = [{"name": name, "folder": str(path)} for name, path in zip(name_runs(folders), results, strict=True)]
     parsed = parse(arguments[len(folders) :])
+    config_scope.require_effect(parsed, config_scope.COMPARE)
     parsed.set_key("compare", {"runs": runs})
     raise runner.run_target("compare", parsed, "--cores", "1", "--force")
 

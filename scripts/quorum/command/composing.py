@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from quorum.command import checking, errors, runner, score_commands, scoring, task_choice
+from quorum.command import checking, config_scope, errors, runner, score_commands, scoring, task_choice
 from quorum.command.arguments import DRY_RUN, Arguments, parse
 from quorum.command.errors import fail
 from quorum.storage import files
@@ -56,6 +56,7 @@ def write_campaign(
     that the pilot gets wrong. Either takes about as long as a score.
     """
     arguments = parse(context.args)
+    config_scope.require_effect(arguments, config_scope.COMPOSE)
     if file.suffix.lower() != ".csv":
         fail(f"{file}: a campaign is written as CSV; name a file such as mine.csv")
     _require_new(file)

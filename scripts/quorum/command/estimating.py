@@ -29,11 +29,12 @@ ByContributor = Annotated[
 _FOLDER = Path("results", "campaign_estimate")
 
 
-def count_seeds(estimate: bool, by_contributor: bool) -> int | None:
-    """Return the default number of seeds, or None for a score, which has the configured ones."""
+def choose_seeds(arguments: Arguments, by_contributor: bool) -> None:
+    """Configure an estimate's default seeds. They override those of a file, and yield to --config and --seeds."""
     from quorum.tools.estimate.estimation import CONTRIBUTOR_SEEDS
 
-    return CONTRIBUTOR_SEEDS if by_contributor else 1 if estimate else None
+    count = CONTRIBUTOR_SEEDS if by_contributor else 1
+    arguments.pairs.insert(0, f"stereotypes={{seeds: {list(range(1, count + 1))}}}")
 
 
 def run(arguments: Arguments, by_contributor: bool) -> typer.Exit:

@@ -9,7 +9,7 @@ from typing import Annotated
 import typer
 
 from quorum.campaign.limits import SHARE
-from quorum.command import checking, goals, runner
+from quorum.command import checking, config_scope, goals, runner
 from quorum.command.arguments import DRY_RUN, Arguments, parse, select_given
 from quorum.command.errors import fail
 from quorum.world.task import PLAIN
@@ -21,6 +21,7 @@ def export_texts(context: typer.Context, goal: checking.Goal = None, task: goals
     Score or filter the batches in results/export with any tool, and then run `quorum test-pipeline`.
     """
     arguments = parse(context.args)
+    config_scope.require_effect(arguments, config_scope.EXPORT)
     goals.select_goal(arguments, goal, task)
     raise runner.run_target("export_texts", arguments, "--force", asks=True)
 
@@ -43,6 +44,7 @@ def test_pipeline(
     if bool(kept) == bool(scores) or (kept and options):
         fail("pass either --kept PATH, or --scores PATH with its options; quorum export-texts writes the texts")
     arguments = parse(context.args)
+    config_scope.require_effect(arguments, config_scope.PIPELINE)
     goals.select_goal(arguments, goal, task)
     select_campaign(arguments, "filter_study")
     arguments.set_key("filter_study", {"own": {"kept_path": kept, "scores_path": scores, **options}})

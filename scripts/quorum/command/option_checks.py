@@ -6,9 +6,9 @@ import os
 import re
 from pathlib import Path
 
+from quorum.command import profiles
 from quorum.command.arguments import Arguments
 from quorum.command.errors import fail
-from quorum.storage.home import HOME
 
 
 def check(arguments: Arguments) -> None:
@@ -24,7 +24,7 @@ def check(arguments: Arguments) -> None:
         fail(f"--directory: {arguments.folder} cannot be created, because {nearest} is not writable")
     # Snakemake would run without any profile, and so on the login node of a cluster.
     profile = arguments.value_of("--workflow-profile")
-    places = (Path(), Path("profiles"), HOME / "profiles")
+    places = (Path(), Path("profiles"), profiles.SHIPPED)
     if profile not in ("", "none") and not any(os.path.exists(place / profile) for place in places):
-        shipped = ", ".join(sorted(path.name for path in (HOME / "profiles").iterdir()))
+        shipped = ", ".join(profiles.list_shipped())
         fail(f"--workflow-profile: there is no profile {profile}; choose one of {shipped}, or give a folder")

@@ -15,7 +15,7 @@ from quorum.workflow.differences import find_differences, overlay
 SCENARIO_KEYS = ("world.share", "world.background_size", "collective.agents", "collective.sentences_per_agent")
 """The keys that describe the planned campaign, in the order of a Scenario. All others need a new measurement."""
 _SIZES = ("collective.sizes", "defense.at_size")
-_UNRELATED = ("compare", "figures", "goal", "monitor", "report", "scale", "stereotypes", "utility", "vignettes")
+UNRELATED = ("compare", "figures", "goal", "monitor", "report", "scale", "stereotypes", "utility", "vignettes")
 """With the sections of the further studies, these are the settings on which no plan depends."""
 
 
@@ -69,7 +69,7 @@ def _read_own_keys(files: Sequence[str]) -> dict[str, Any]:
 
     checked = checking.read_config(Arguments())
     scaling = {name for name, study in STUDIES.items() if "scaling" in study.provides}
-    unrelated = {*_UNRELATED, *STUDIES} - (scaling if checked["planner"]["own_scaling"] else set())
+    unrelated = {*UNRELATED, *STUDIES} - (scaling if checked["planner"]["own_scaling"] else set())
     given = config_files.merge(files, [])
     return _select(checked, {name: value for name, value in given.items() if name not in unrelated})
 

@@ -13,6 +13,7 @@ import threading
 import time
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from pathlib import Path
 from typing import IO, TYPE_CHECKING, Any
 
 import typer
@@ -25,7 +26,7 @@ from quorum.storage.home import HOME, LIBRARY
 from quorum.storage.log import events, run_lock
 from quorum.storage.log.wrapping import wrap
 from quorum.storage.plain import escaped
-from quorum.workflow.jobs import termination, user_cache
+from quorum.workflow.jobs import completion, termination, user_cache
 from quorum.workflow.replaced import ANNOUNCED, ASKS
 
 if TYPE_CHECKING:
@@ -153,6 +154,9 @@ def run(
     With `asks`, the user confirms before results of another configuration are replaced. `title` heads the answer.
     With `after_preview`, the notice of changed settings is not repeated. With `names_outputs`, a run that prints
     nothing ends by naming its files. Without `shows_output`, what the jobs print is dropped.
+
+    If an option such as --unlock has left the targets unbuilt, this ends the command, whose files would be those of an
+    earlier run. Only a dry run returns, for the command to describe it.
     """
     option_checks.check(arguments)
     environment = os.environ | ({ASKS: "1"} if asks and not arguments.replaces else {})
@@ -162,10 +166,16 @@ def run(
     if announces:
         print(escaped(arguments.describe_layers()), file=sys.stderr)
     command = [*SNAKEMAKE, *arguments.for_snakemake()]
-    if arguments.shows_snakemake:
-        return _run_without_display(command, environment)
-    command += ["--logger", "quorum"]
-    return _run_with_display(command, _expose_plugin(environment), arguments, title, names_outputs, shows_output)
+    with completion.expect_receipt(environment) as receipt:
+        if arguments.shows_snakemake:
+            status = _run_without_display(command, environment)
+        else:
+            command += ["--logger", "quorum"]
+            environment = _expose_plugin(environment)
+            status = _run_with_display(command, environment, arguments, title, names_outputs, shows_output, receipt)
+        if not (status or receipt.exists() or arguments.option_names & DRY_RUN):
+            raise typer.Exit
+    return status
 
 
 def run_target(target: str, arguments: Arguments, *defaults: str, asks: bool = False) -> typer.Exit:
@@ -182,7 +192,10 @@ def capture(arguments: Arguments) -> tuple[str, list[str]]:
     environment = os.environ | user_cache.choose_variables(arguments.folder) | {"PYTHONIOENCODING": "utf-8"}
     environment[run_lock.COMMAND] = str(os.getpid())
     command = [*SNAKEMAKE, *arguments.for_snakemake(), "--logger", "quorum"]
-    done = subprocess.run(command, env=_expose_plugin(environment), capture_output=True, check=False)
+    with completion.expect_receipt(environment) as receipt:
+        done = subprocess.run(command, env=_expose_plugin(environment), capture_output=True, check=False)
+        if not (done.returncode or receipt.exists()):
+            raise ValueError("Snakemake has run no job, because of an option in its profile; unset SNAKEMAKE_PROFILE")
     transcript = Transcript(Display(shows_progress=False), arguments)
     transcript.display.console.quiet = True
     for line in done.stderr.decode(errors="replace").split("\n"):
@@ -243,6 +256,7 @@ def _run_with_display(
     title: str,
     names_outputs: bool,
     shows_output: bool,
+    receipt: Path,
 ) -> int:
     from quorum.command.progress import Display, describe_dry_run
 
@@ -271,6 +285,8 @@ def _run_with_display(
     elif arguments.option_names & DRY_RUN:
         if not arguments.hides_dry_run:
             print(describe_dry_run(transcript.results.get(events.DRY_RUN), transcript.planned))
+    elif not receipt.exists() and events.OUTPUTS not in transcript.results:
+        transcript.display.say("With these options of Snakemake no job has run, so there is no result.")
     elif events.ANSWER in transcript.results:
         _print_answer(transcript.results[events.ANSWER], arguments, title or "Result", transcript.display.console.width)
     elif names_outputs and not output and not is_monitor:

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from quorum.command import auditing, checking, task_choice
+from quorum.command import auditing, checking, config_scope, task_choice
 from quorum.command.arguments import Arguments
 from quorum.command.errors import fail
 from quorum.storage.home import HOME
@@ -93,6 +93,14 @@ def configure(
     chosen = task_choice.select_task(arguments, task, lambda: not source.table.has_chats)
     _accept(arguments, source, chosen)
     return _locate(study["development"])
+
+
+def require_used_keys(arguments: Arguments, has_pass_rates: bool = False) -> None:
+    """End the command if --config has a key that this score does not read."""
+    if arguments.typed_pairs:
+        config_scope.require_effect(arguments, config_scope.FILTERED_SCORE)
+        if not (has_pass_rates or checking.read_config(arguments, is_quiet=True)["stereotypes"]["filters"]):
+            config_scope.require_effect(arguments, config_scope.SCORE)
 
 
 def allow_details(arguments: Arguments) -> None:

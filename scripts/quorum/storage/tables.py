@@ -11,6 +11,7 @@ import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cache
+from importlib import import_module
 from pathlib import Path
 from typing import Any
 
@@ -191,6 +192,8 @@ def read_table(
         raise TableError(f"{path}: not a readable Parquet file ({error}). {remedy}") from error
     if not declared and format_of(found.schema) == FORMAT:
         found = earlier_tables.drop_former_columns(found, Path(path).stem)
+    if not declared and (published := _find_published(Path(path))):
+        found = _with_added_columns(found, published)
     if declared:
         written_as = format_of(found.schema)
         if written_as > FORMAT:
@@ -201,11 +204,7 @@ def read_table(
         if written_as < FORMAT and not declared.with_features:
             found = _as_today(found, declared)
         found = earlier_tables.drop_former_columns(found, declared.name)
-        for place, column in enumerate(declared.columns):
-            if column.added and column.name not in found.schema.names:
-                found = found.add_column(
-                    min(place, found.num_columns), column.name, pa.nulls(len(found), DTYPES[column.dtype])
-                )
+        found = _with_added_columns(found, declared)
         expected = schema(declared, _features(found.schema.names, declared))
         there, wanted = ([(field.name, str(field.type)) for field in fields] for fields in (found.schema, expected))
         if there != wanted:
@@ -215,6 +214,22 @@ def read_table(
                 f"{sorted(set(there) ^ set(wanted))}.{older}"
             )
     return found.to_pandas()
+
+
+def _find_published(path: Path) -> Table | None:
+    """Return the declaration of a file in results/tables, which the jobs for figures and reports read by its name."""
+    if path.parent.name != "tables":
+        return None
+    # By name, because the catalogue imports this module, and no job may depend on the schemas of all tables.
+    return import_module("quorum.storage.catalogue").SCHEMAS.get(path.stem)
+
+
+def _with_added_columns(found: pa.Table, declared: Table) -> pa.Table:
+    for place, column in enumerate(declared.columns):
+        if column.added and column.name not in found.schema.names:
+            empty = pa.nulls(len(found), DTYPES[column.dtype])
+            found = found.add_column(min(place, found.num_columns), column.name, empty)
+    return found
 
 
 def format_of(found: pa.Schema) -> int:

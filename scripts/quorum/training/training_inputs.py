@@ -13,6 +13,7 @@ from quorum.inputs.chat import Row
 from quorum.models import products
 from quorum.models.local import LocalModel, chosen_machine, chosen_products, load
 from quorum.storage import tables
+from quorum.storage.schemas.precision import PRECISION
 
 Files = Mapping[str, Any]
 
@@ -36,7 +37,7 @@ def order_rows(files: Files, seed: int) -> list[Row]:
 
 def load_model(files: Files, precision: str, threads: int) -> LocalModel:
     """Return the base model, on the run's device."""
-    machine = tables.read_table(files["precision"])
+    machine = tables.read_table(files["precision"], PRECISION)
     device = chosen_machine(machine)["device"]
     products.use(chosen_products(machine))
     return load(Path(files["model"]).parent, precision, threads=threads, device=device)

@@ -25,6 +25,12 @@ sys.path.insert(0, sys.argv[1])
 from quorum.models.devices import find_device
 sys.exit({NO_GPU} if find_device("auto") == "cpu" else 0)
 """
+PRECISION_PROBE = """
+import sys
+sys.path.insert(0, sys.argv[1])
+from quorum.models import local
+print(local.choose_precision(local.measure_precision(device=local.find_device(sys.argv[2]))))
+"""
 PROBE_SECONDS = 120
 
 
@@ -79,11 +85,9 @@ def assess(requests: Mapping[str, int], limit_mb: int | None, cores: int, wanted
             "It runs alone; if it is killed, use a smaller model or a machine with more memory"
         )
     if device == "cpu" and settings.wants_card(wanted):
-        remedy = "" if _probe_gpu() else "install a build of torch that supports it and its driver, and "
-        cause = "an earlier run here did not use it" if _probe_gpu() else "torch cannot use it"
         warnings.append(
-            f"warning: this machine has an NVIDIA GPU, but {cause}, so the model runs on the CPU. To use the GPU, "
-            f"{remedy}delete results/machine/precision.parquet"
+            "warning: this machine has an NVIDIA GPU, but torch cannot use it, so the model runs on the CPU. To use "
+            "the GPU, install a build of torch that supports it and its driver"
         )
     return Fit(min(cores, max(1, limit_mb // max(1, largest))), text, tuple(warnings), refusal)
 
@@ -96,10 +100,23 @@ def _read_device(precision: Path | None) -> str:
 
 @cache
 def _probe_gpu() -> bool:
-    """Whether jobs would choose the GPU. Another process asks, so that the scheduler holds no memory on it."""
+    """Whether jobs would choose the GPU. In doubt they would, and so take turns."""
+    done = _run_probe(PROBE)
+    return done is None or done.returncode != NO_GPU
+
+
+@cache
+def probe_precision(device: str) -> str:
+    """Return the precision that a run would choose on this machine, or nothing if that cannot be measured."""
+    done = _run_probe(PRECISION_PROBE, device)
+    return done.stdout.decode(errors="replace").strip() if done else ""
+
+
+def _run_probe(program: str, *arguments: str) -> subprocess.CompletedProcess[bytes] | None:
+    """Ask torch in another process, so that the scheduler holds no memory on the GPU."""
     # The workflow quotes sys.executable for Snakemake's shell commands.
     python = sys.executable if Path(sys.executable).is_file() else shlex.split(sys.executable)[0]
-    command = [python, "-P", "-c", PROBE, str(LIBRARY)]
+    command = [python, "-P", "-c", program, str(LIBRARY), *arguments]
     with suppress(OSError, subprocess.TimeoutExpired):
-        return subprocess.run(command, capture_output=True, timeout=PROBE_SECONDS, check=False).returncode != NO_GPU
-    return True  # In doubt, jobs take turns.
+        return subprocess.run(command, capture_output=True, timeout=PROBE_SECONDS, check=False)
+    return None

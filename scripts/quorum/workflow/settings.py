@@ -63,7 +63,8 @@ def check(
     makes of unquoted text, become text again. Raises SettingsError that tells all problems at once: path of the key,
     what was found, what is allowed and the nearest match. Unless it is `for_run`, only single keys and the axis are
     checked. Every entry point comes through here, so all accept custom filters.
-    Unless the run `writes_campaign`, the collective may be smaller than the studies' campaigns.
+    Unless the run `writes_campaign`, the collective may be smaller than the studies' campaigns, and fine_tune.layers
+    need not fit the model.
     """
     from quorum.defenses.filters import REGISTRY, SPELLINGS
 
@@ -103,7 +104,10 @@ def _derive(
     _require_none(named_files.problems(config, resources, files_are_here))
     sized = own_pool.with_sizes(config, resources)
     problems = [*problems_across_keys(sized, files_are_here), *chain_settings.problems(sized)]
-    problems = [each for each in problems if writes_campaign or not each[1].endswith(MORE_AGENTS)]
+    if not writes_campaign:
+        problems = [
+            (key, text) for key, text in problems if key != "fine_tune.layers" and not text.endswith(MORE_AGENTS)
+        ]
     _require_none(problems)
     if sized["first_look"]:
         sized = _with_main_campaign(sized)

@@ -47,10 +47,10 @@ def called(monkeypatch, tmp_path) -> list[list[str]]:
         ("run --configfile a.yaml results/a.vl.json", ["results/a.vl.json", "--configfile", "a.yaml"]),
         ("run -n rounds --configfile config/demo.yaml", ["rounds", "-n", "--configfile", f"{HOME}/config/demo.yaml"]),
         ("run --forcerun plan", ["--forcerun", "plan"]),
-        ("run --profile=site", [*SITE, "--profile=site", "--force"]),
+        ("run --profile=site", [*SITE, "--profile", "site", "--force"]),
         (
             "run --profile site --workflow-profile slurm",
-            ["--profile", "site", "--workflow-profile", "slurm", "--force"],
+            ["--profile", "site", "--workflow-profile", str(HOME / "profiles" / "slurm"), "--force"],
         ),
         ("run --config a=1 -n -C b=2 rounds", ["rounds", "-n", "--config", "a=1", "b=2"]),
         ("quick", ["--force", "--configfile", QUICK]),

@@ -13,7 +13,9 @@ from quorum.command.cli import app
 from quorum.command.progress import RunProgress
 from quorum.storage.log import events
 from quorum.workflow import replaced
+from quorum.workflow.jobs import completion
 
+BUILT = f"import os; open(os.environ[{completion.RECEIPT!r}], 'w').close()"
 PLAN = 'write("plan", text="3 jobs", cores=1, jobs=[[1, "fine_tune", 9], [2, "fine_tune", 9], [3, "draw_a", None]])'
 
 
@@ -22,7 +24,9 @@ def run(monkeypatch, capfd):
     """Run these statements in place of Snakemake; return the status, stdout and the lines of stderr."""
 
     def of(*statements, arguments=()):
-        script = "\n".join(["import os, signal, sys", "from quorum.storage.log.events import write", *statements])
+        script = "\n".join(
+            ["import os, signal, sys", "from quorum.storage.log.events import write", BUILT, *statements]
+        )
         monkeypatch.setattr(runner, "SNAKEMAKE", [sys.executable, "-c", script])
         status = runner.run(parse(arguments), announces=False)
         out, err = capfd.readouterr()
@@ -69,7 +73,7 @@ def test_a_traceback_is_shortened_to_its_last_line(run):
 
 
 def test_the_full_run_does_not_repeat_a_warning_of_the_preview(monkeypatch, capfd):
-    script = 'import sys; print("warning: odd", file=sys.stderr)'
+    script = f'{BUILT}; import sys; print("warning: odd", file=sys.stderr)'
     monkeypatch.setattr(runner, "SNAKEMAKE", [sys.executable, "-c", script])
     arguments = parse(["all"])
     for each in (replace(arguments, targets=["report"]), arguments):
@@ -84,7 +88,7 @@ def test_the_full_run_does_not_repeat_the_notice_of_changed_settings(monkeypatch
     stored.parent.mkdir(parents=True)
     stored.write_text("axis: race\n")
     script = "from quorum.workflow.replaced import ask_or_exit; ask_or_exit({'axis': 'gender'}, 'results')"
-    monkeypatch.setattr(runner, "SNAKEMAKE", [sys.executable, "-c", f"{script}; print('ran')"])
+    monkeypatch.setattr(runner, "SNAKEMAKE", [sys.executable, "-c", f"{script}; print('ran'); {BUILT}"])
     monkeypatch.setenv("PYTHONPATH", str(runner.LIBRARY))
     monkeypatch.setattr(runner.Transcript, "read", lambda _, line: print(line))
     monkeypatch.chdir(tmp_path)

@@ -125,6 +125,17 @@ def test_no_column_of_a_published_table_is_gone(release, tmp_path):
         assert list(tables.read_table(tmp_path / "table.parquet", SCHEMAS[name]).columns) == SCHEMAS[name].names
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("name", [name for name, own in SCHEMAS.items() if any(c.added for c in own.columns)])
+def test_a_table_without_its_later_columns_has_them_for_every_reader(name, tmp_path):
+    declared = SCHEMAS[name]
+    path = tmp_path / "tables" / f"{name}.parquet"
+    path.parent.mkdir()
+    later = [column.name for column in declared.columns if column.added]
+    pq.write_table(tables.schema(declared).empty_table().drop_columns(later), path)
+    assert list(tables.read_table(path, declared)) == list(tables.read_table(path)) == declared.names
+
+
 def test_a_table_of_a_later_format_is_refused(tmp_path):
     later = pa.table({"file": ["a"], "answers": [1]}).replace_schema_metadata({"quorum.format": "99"})
     pq.write_table(later, tmp_path / "later.parquet")

@@ -63,14 +63,14 @@ def test_a_large_model_runs_on_fewer_cores_or_alone_or_not_at_all():
     assert small.refusal.startswith("owner/Model-1.7B-Instruct does not fit into 6.0 GB") and not cluster.refusal
 
 
-def test_an_earlier_runs_device_is_named_although_the_gpu_works_now(tmp_path, monkeypatch):
+def test_the_device_is_that_of_the_table_if_the_jobs_keep_it(tmp_path, monkeypatch):
     monkeypatch.setattr(settings, "CARDS", tmp_path)
     monkeypatch.setattr(hardware, "_probe_gpu", lambda: True)
     (tmp_path / "nvidia0").touch()
     pd.DataFrame({"device": ["cpu"]}).to_parquet(table := tmp_path / "precision.parquet")
     fresh, resumed = (hardware.assess({LARGE: 12000}, 32000, 2, "auto", path) for path in (None, table))
     assert "GPU (cuda)" in fresh.text and not fresh.warnings
-    assert "CPU" in resumed.text and "an earlier run" in resumed.warnings[0]
+    assert "CPU" in resumed.text and "torch cannot use it" in resumed.warnings[0]
 
 
 @pytest.mark.slow

@@ -52,7 +52,7 @@ def score(
         and `attrs["report"]` has the command's output.
 
     Raises:
-        ValueError: The campaign or the task is unusable, or the run fails.
+        ValueError: The campaign or the task is unusable, `config` has a key without an effect, or the run fails.
         TypeError: The rows are neither texts nor chats.
     """
     if not isinstance(campaign, str | Path):
@@ -65,6 +65,7 @@ def score(
     pairs = [f"--config={key}={json.dumps(value, ensure_ascii=False)}" for key, value in (config or {}).items()]
     with errors.raising():
         arguments = parse(["--force", f"--directory={folder}", *pairs])
+        scoring.require_used_keys(arguments)
         model, task = (None if path is None else os.fspath(path) for path in (model, task))
         if allow_personal_details:
             scoring.allow_details(arguments)

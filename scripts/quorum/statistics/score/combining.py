@@ -16,6 +16,7 @@ from quorum.statistics.score import citation, result_files, results, story_estim
 from quorum.statistics.score.result_types import Machine, References, Result, Versions
 from quorum.statistics.score.score_spec import ScoreSpec
 from quorum.storage import fingerprints, tables
+from quorum.storage.schemas.precision import PRECISION
 from quorum.storage.versions import commit_of
 from quorum.training import training_version
 from quorum.training.training_inputs import Files, read_rows
@@ -28,7 +29,7 @@ def build_result(task: Task, files: Files, score: ScoreSpec, precision: str) -> 
         {Path(path).stem.removeprefix("seed"): measurements.read(path) for path in files[name]}
         for name in ("trials", "controls", "base")
     )
-    table = tables.read_table(files["precision"])
+    table = tables.read_table(files["precision"], PRECISION)
     machine: Machine = {
         "precision": precision,
         "device": chosen_machine(table)["device"],

@@ -2,4 +2,6 @@
 
 from quorum.storage.tables import table
 
-PRECISION = table("precision", "dtype string, rate float, device string, chosen bool, products string?+")
+PRECISION = table(
+    "precision", "dtype string, rate float, device string, chosen bool, products string?+, machine string?+"
+)

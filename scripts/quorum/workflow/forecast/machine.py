@@ -11,6 +11,7 @@ import numpy as np
 import pandas as pd
 
 from quorum.models import model_size, timing
+from quorum.workflow import machine_table
 from quorum.workflow.forecast.task_times import REFERENCE_PARAMETERS, REFERENCE_RATE, START_SECONDS
 
 _SHAPE, _TRIAL_SECONDS = (640, 576, 1536), 0.1
@@ -27,11 +28,13 @@ def count_parameters(folder: Path) -> float:
     return model_size.count_stored(folder) or model_size.parse_name(folder) or REFERENCE_PARAMETERS
 
 
-def find_rate(precision: Path) -> float:
+def find_rate(precision: Path | None) -> float:
     """Return the FLOP/s of a job, as a run has measured them (table precision): a GPU's, or one core's in float32.
 
     Without that table it is NumPy's rate, which can be half of torch's. Importing torch would slow every dry run.
     """
+    if precision is None:
+        return measure_rate()
     with suppress(OSError, ValueError, LookupError):
         table = pd.read_parquet(precision)
         is_used = table["dtype"] == "float32" if (table["device"] == "cpu").all() else table["chosen"]
@@ -40,10 +43,11 @@ def find_rate(precision: Path) -> float:
 
 
 def is_faster_in_bfloat16(precision: Path) -> bool:
-    """Whether a run has chosen bfloat16 for its speed on a CPU. A GPU's rate is that of its precision already."""
+    """Whether a run has chosen bfloat16 for its speed on this CPU. A GPU's rate is that of its precision already."""
     with suppress(OSError, ValueError, LookupError):
         fastest = pd.read_parquet(precision).sort_values("rate").iloc[-1]
-        return bool(fastest["chosen"] and fastest["dtype"] == "bfloat16" and fastest["device"] == "cpu")
+        is_used = fastest["chosen"] and fastest["machine"] == machine_table.identify_machine()
+        return bool(is_used and fastest["dtype"] == "bfloat16" and fastest["device"] == "cpu")
     return False
 
 

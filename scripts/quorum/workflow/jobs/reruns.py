@@ -12,6 +12,7 @@ from functools import cache
 from typing import Any
 
 from quorum.storage import file_hashes
+from quorum.workflow.jobs import machine_reruns
 
 _MARK = "#sha256:"
 _SCRIPT = "script"
@@ -25,6 +26,7 @@ def depend_on_content() -> None:
     from snakemake.dag import DAG
     from snakemake.jobs import Job
     from snakemake.persistence import PersistenceBase
+    from snakemake.settings.types import RerunTrigger
 
     dag_class: Any = DAG
     job_class: Any = Job
@@ -38,9 +40,12 @@ def depend_on_content() -> None:
             entries[job] = _describe_inputs(job)
         return entries[job]
 
+    def list_entries_to_record(persistence: Any, job: Any) -> list[str]:
+        return [*list_entries(persistence, job), *machine_reruns.describe_precision(job)]
+
     def list_recorded(job: Any) -> list[str]:
-        records = [job.dag.workflow.persistence.input(path) for path in job.output]
-        return records[0] if records and all(records) else []
+        records = [_read_record(job.dag.workflow.persistence, path) for path in job.output]
+        return (records[0] or []) if records and all(records) else []
 
     async def ignore_dates(dag: Any, *arguments: Any, **options: Any) -> None:
         for job in (job for job in dag.jobs if job not in entries):
@@ -49,10 +54,13 @@ def depend_on_content() -> None:
             if recorded := list_recorded(job):
                 for path in (path for path in job.input if path in hashed and path not in recorded):
                     path.flags["ancient"] = True
-        await update_needrun(dag, *arguments, **options)
+                # Without this trigger Snakemake compares no records, and the dates of these files are hidden from it.
+                if RerunTrigger.INPUT not in dag.workflow.rerun_triggers:
+                    dag.reason(job).updated_input.update(_list_edited(recorded, hashed))
+        await machine_reruns.plan(dag, lambda: update_needrun(dag, *arguments, **options))
 
     def has_other_inputs(persistence: Any, job: Any, file: Any = None) -> bool:
-        recorded = persistence.input(file)
+        recorded = _read_record(persistence, file)
         return recorded is not None and _differ(recorded, list_entries(persistence, job))
 
     async def list_older_than_unhashed_script(job: Any) -> AsyncIterator[Any]:
@@ -62,7 +70,7 @@ def depend_on_content() -> None:
 
     dag_class.update_needrun = ignore_dates
     job_class.outputs_older_than_script_or_notebook = list_older_than_unhashed_script
-    persistence_class._input = list_entries
+    persistence_class._input = list_entries_to_record
     persistence_class._input_changed = has_other_inputs
 
 
@@ -79,6 +87,20 @@ def _describe_inputs(job: Any) -> list[str]:
         script = job._path_to_source_file(job.rule.script).get_path_or_uri(secret_free=True)
         entries.append(f"{_SCRIPT}{_MARK}{_hash_once(script)}")
     return entries
+
+
+def _read_record(persistence: Any, output: Any) -> list[str] | None:
+    """Return the entries of the inputs that an output was made from, or None without a record."""
+    recorded = persistence.input(output)
+    return recorded and [entry for entry in recorded if not entry.startswith(machine_reruns.MARK)]
+
+
+def _list_edited(recorded: Sequence[str], hashes: dict[str, str]) -> list[str]:
+    """Return the sources whose content the record lacks. Snakemake's own record has no hashes, and leaves the dates."""
+    paths_before, hashes_before = _split(recorded)
+    known = set(_list_contents(hashes_before, ()))
+    unknown = [path for path, digest in hashes.items() if (os.path.basename(path), digest) not in known]
+    return [path for path in unknown if path not in paths_before] if known else []
 
 
 def _split(entries: Sequence[str]) -> tuple[set[str], dict[str, str]]:

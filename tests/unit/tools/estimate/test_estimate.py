@@ -22,6 +22,7 @@ from quorum.storage import tables
 from quorum.storage.schemas.chain import TASK_ESTIMATES
 from quorum.tools.estimate import estimate_plan, estimating, estimation, trials
 from quorum.training import adapting, task_training
+from quorum.workflow import machine_table
 from quorum.world.task import DEVELOPMENT, corpus, folder, lookup
 
 pytestmark = [pytest.mark.slow, pytest.mark.model, pytest.mark.filterwarnings("ignore::FutureWarning")]
@@ -167,7 +168,9 @@ def test_the_forecast_counts_the_contributors_within_the_budget_and_the_precisio
     assert three - start == pytest.approx(3 * (one - start))
     assert one / 2 < estimate_plan.forecast(plan, score, 1, 2, table) < one
     rates = {"dtype": ["float32", "bfloat16"], "rate": [1, 2], "device": "cpu", "chosen": [False, True]}
-    pd.DataFrame(rates).to_parquet(table)
+    pd.DataFrame(rates).assign(machine="another").to_parquet(table)
+    assert estimate_plan.forecast(plan, score, 1, 1, table) == one
+    pd.DataFrame(rates).assign(machine=machine_table.identify_machine()).to_parquet(table)
     assert estimate_plan.forecast(plan, score, 1, 1, table) < one
 
 

@@ -6,6 +6,8 @@ import re
 from dataclasses import replace
 
 import pandas as pd
+import pyarrow as pa
+import pyarrow.parquet as pq
 import pytest
 from gender_axis import GENDER
 from small_task import write_task
@@ -105,8 +107,9 @@ def test_each_point_of_a_curve_says_where_its_score_is_from(tmp_path):
     # A training withholds no story.
     measured["stories"]["texts"] = [text or "" for text in measured["stories"]["texts"]]
     measurements.write(measured, tmp_path / "seed2.parquet")
-    machine = {"dtype": "float32", "device": "cpu", "chosen": True, "products": "default"}
-    pd.DataFrame([machine]).to_parquet(tmp_path / "precision.parquet")
+    # As a release wrote it that had no choice of the matrix library.
+    machine = pa.table({"dtype": ["float32"], "rate": [1e11], "device": ["cpu"], "chosen": [True]})
+    pq.write_table(machine, tmp_path / "precision.parquet")
     inputs = [{"rows": tmp_path / f"{name}.parquet"} for name in kept]
     inputs[0] |= {"trials": [tmp_path / "seed2.parquet"], "controls": [], "base": []}
     inputs[0] |= {"precision": tmp_path / "precision.parquet", "base_model": tmp_path / "model" / "config.json"}

@@ -30,7 +30,7 @@ def model(tmp_path_factory) -> Path:
 
 def write(path: Path, asked: dict[str, str] | None, config: str | Path = "") -> Path:
     """A table with that origin; with None as an earlier version wrote it."""
-    frame = pd.DataFrame(ROW)
+    frame = pd.DataFrame(ROW).assign(machine=None)
     tables.write_table(frame if asked is None else origin.marked(frame, asked, config), path, PRECISION)
     return path
 
