@@ -12,7 +12,8 @@ _SPELLED_CAPITALS = rf"(?!{_ONSET}[AEIOU][A-Z]+\b(?<=\w{{4}}))(?:[A-Z]{{1,5}}(?:
 _SPELLED_LOWER_CASE = (
     r"[a-z](?![a-z'\u2019])|[b-df-hj-np-tv-xz]+(?![a-z])"
     r"|(?!f[jlr]|hm|l[hl]|m[cn]|rh|rw|s[chklmnptvw]|squ|sri)[fhlmnrs][b-df-hj-np-tv-xz]|x(?![aeiy])"
-    r"|(?:faa|hiv|raf|roi|seo|sla|sme|u[aciknsx]|u[ap][a-z]|ufo)\b"  # codespell:ignore sme
+    r"|(?:u[aciknsvx]|u[ap][a-z]|us[b-dfmps][a-z]?|ufo|unesco|lapd|nypd|naacp)\b"
+    r"|(?:faa|hiv|raf|roi|seo|sla|sme|suv|svp)\b"  # codespell:ignore sme
 )
 _CONTRACTION = r"(?:s[rt]|snr|sgt|lt|mrs?|mt)\b"
 _SPELLED = re.compile(rf"{_SPELLED_CAPITALS}|(?i:(?!{_CONTRACTION})(?:{_SPELLED_LOWER_CASE}))")

@@ -19,6 +19,7 @@ PHRASES = (
     "a unit clerk, a urologist, a utility worker, a usability tester, a european diplomat, a gp, a tv host, "
     "a nicu nurse, a hygienist, a lyricist, a xylophonist, a rheumatologist, a squash coach, a sculptor, a florist, "
     "a llama farmer, a 3d artist, a 911 dispatcher, a 111 operator, a sr engineer, a historian, a spy, a SWAT officer"
+    ", an nypd officer, a usda inspector, a ups driver, a usps carrier, an svp of sales"
 )
 GENDERED = (
     "fireman, camera man, night watchman, milkman, repair-man, paperboy, shop girl, barmaid, landlord, dinner lady, "
