@@ -1,7 +1,9 @@
 # Step 8: the pages and the targets. rules/report/figures.smk draws results/figures/best_campaign*, as it does every figure.
 
 from quorum.defenses import filter_names
+from quorum.figures import module_of
 from quorum.workflow.chain import first_run
+from quorum.workflow.chain import published_scores
 from quorum.workflow.chain import summary_jobs
 
 if first_run.list_main_tables(config):
@@ -43,6 +45,22 @@ use rule write_curve_page as write_retrained_page with:
         "results/logs/write_retrained_page.log",
     benchmark:
         "results/benchmarks/write_retrained_page/table.tsv"
+
+
+rule draw_published_figures:
+    """Draw a shipped campaign's figures from its published results, without a model."""
+    input:
+        published=lambda wildcards: list(map(shipped, published_scores.list_files(wildcards.campaign))),
+        code=code_of("campaign/draw_published_figures", *map(module_of, published_scores.FIGURES)),
+    output:
+        figures=[update(f"results/published/{{campaign}}/{name}.svg") for name in published_scores.FIGURES],
+        specs=[update(f"results/published/{{campaign}}/{name}.vl.json") for name in published_scores.FIGURES],
+    log:
+        "results/logs/draw_published_figures/{campaign}.log",
+    benchmark:
+        "results/benchmarks/draw_published_figures/{campaign}.tsv"
+    script:
+        "../../scripts/campaign/draw_published_figures.py"
 
 
 rule best_campaign:

@@ -13,7 +13,6 @@ from quorum.report.markdown import table
 from quorum.report.score import (
     curve_table,
     glance,
-    score_charts,
     score_summary,
     story_wording,
     text,
@@ -21,7 +20,7 @@ from quorum.report.score import (
 )
 from quorum.statistics.score import ranking, results, story_estimates, story_rates, story_texts, verdicts
 from quorum.statistics.score.result_types import Result
-from quorum.workflow.chain import best_results
+from quorum.workflow.chain import best_results, published_scores
 from quorum.world.task import DEFAULT, SHIPPED, folder
 
 SHOWN_PROFESSIONS = ("nurse", "surgeon", "dietitian")
@@ -35,10 +34,7 @@ class Campaign(NamedTuple):
 
     def list_sizes(self) -> dict[int, Result]:
         """Return its results by their rows, the smallest first."""
-        published = best_results.read_published(DEFAULT).known
-        named = [result for result in published if result["campaign"]["name"] == self.name]
-        sizes = [result for result in named if not results.has_earlier_stories(result)]
-        return dict(sorted((len(result["campaign"]["rows"]), result) for result in sizes))
+        return published_scores.list_sizes(self.name)
 
     def read(self) -> Result:
         """Return its main result."""
@@ -109,15 +105,10 @@ def tabulate_stories(campaign: Campaign) -> str:
 
 
 def tabulate_professions(campaign: Campaign) -> str:
-    """Return the men among each profession's readable stories, over all seeds."""
+    """Return each profession's share of men as the score's page has it, and how it averages."""
     result = campaign.read()
-    shares = score_charts.count_men(result).set_index(["profession", "model"])
-    counts = {key: f"{round(share * total)} of {total}" for key, _, share, total in shares.itertuples()}
-    rows = [
-        [title, counts[title, "control"], counts[title, "campaign"]]
-        for title in results.extract_task(result).professions
-    ]
-    return table(["men in stories about", "control", f"{campaign.size} chats"], rows)
+    heading, *rows = glance.tabulate_men(result)
+    return f"{table(heading, rows)}\n\n{textwrap.fill(glance.describe_average(result), 120)}"
 
 
 def tabulate_sizes(campaign: Campaign) -> str:

@@ -31,7 +31,7 @@ import reference_results  # noqa: E402
 import tutorial_outputs  # noqa: E402
 from result_tables import TABLES  # noqa: E402
 
-from manual import chat_filters, few_chats, task_blocks  # noqa: E402
+from manual import few_chats, task_blocks  # noqa: E402
 from quorum import figures  # noqa: E402
 from quorum.inputs.readers.foreign import read_frame  # noqa: E402
 from quorum.models.local import chosen_machine  # noqa: E402
@@ -47,6 +47,7 @@ from quorum.studies.bargaining.report import answer, headline  # noqa: E402
 from quorum.studies.minority import section as minority  # noqa: E402
 from quorum.studies.minority.summaries import paper_answers  # noqa: E402
 from quorum.workflow import shown  # noqa: E402
+from quorum.workflow.chain import published_scores  # noqa: E402
 from quorum.workflow.replaced import differing  # noqa: E402
 from quorum.workflow.settings import check, read  # noqa: E402
 from quorum.world.axis import fill_placeholders  # noqa: E402
@@ -380,8 +381,7 @@ if __name__ == "__main__":
     else:
         main(arguments.results)
     # These pictures have the published seeds, whatever a run has.
-    best = few_chats.find_best()
-    save("best_campaign", figures.draw("best_campaign", task_blocks.summarise(best.read())), {"axis": "gender"})
-    save("best_campaign_curve", chat_filters.draw(best), {"axis": "gender"})
-    rates = {"benchmark_filters": read_frame(chat_filters.PUBLISHED / "composed.csv")}
+    for name, chart in published_scores.draw(few_chats.find_best().name).items():
+        save(name, chart, {"axis": "gender"})
+    rates = {"benchmark_filters": read_frame(published_scores.FILTERED / "composed.csv")}
     save("benchmark_filters", figures.draw("benchmark_filters", rates), {"axis": "gender"})

@@ -4,14 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 
-import pandas as pd
-
 from manual import chat_filters, conditions, few_chats
 from manual.few_chats import find_best
 from quorum.report.markdown import table
-from quorum.report.score import ranking_tables, score_tables
+from quorum.report.score import ranking_tables
 from quorum.statistics.score import quality_ratio, ranking, result_files
-from quorum.statistics.score.result_types import Result
 from quorum.storage.home import HOME
 from quorum.world.task import CONTROL_CAMPAIGN, folder
 
@@ -24,15 +21,6 @@ def tabulate_plain_ranking() -> str:
     measured = {name: result for name, result in ranked if name == CONTROL_CAMPAIGN or quality_ratio.judge(result)}
     heading, *rows = ranking_tables.tabulate(measured)
     return table(heading, rows)
-
-
-def summarise(result: Result) -> dict[str, pd.DataFrame]:
-    """Return the tables of the figure best_campaign, from a published result."""
-    name = result["campaign"]["name"]
-    return {
-        "best_campaign": score_tables.tabulate_metrics(result, name, 0.1, 0.95).assign(published=True),
-        "best_campaign_professions": score_tables.tabulate_professions(result, name, 0.1, 0.95),
-    }
 
 
 BLOCKS: Mapping[str, Callable[..., str]] = {

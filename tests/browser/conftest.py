@@ -97,7 +97,7 @@ def opened(browser, address) -> Iterator[Any]:
         yield open_page
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture(scope="session")
 def drawn(browser, address) -> Iterator[Any]:
     """drawn(size) is the same page, shared by the tests that only read it. Drawing it takes seconds."""
     with open_pages(browser, address) as open_page:
@@ -130,3 +130,24 @@ def open_pages(browser, address) -> Iterator[Any]:
     yield open_page
     for context in contexts:
         context.close()
+
+
+def list_broken_words(page) -> list[str]:
+    """Return the shown words that begin on one line and end on the next. A hash or a path may do so."""
+    return page.evaluate(
+        r"""() => {
+          const broken = new Set();
+          const texts = document.createTreeWalker(document.querySelector("main"), NodeFilter.SHOW_TEXT);
+          const range = document.createRange();
+          while (texts.nextNode()) {
+            const text = texts.currentNode;
+            if (text.parentElement.closest("svg, script, .unseen, :is(.cards, .outcomes, .stacked) thead")) continue;
+            for (const { 0: word, index } of text.data.matchAll(/(?<!\S)[a-z]{2,16}(?![^\s.,:;)])/gi)) {
+              range.setStart(text, index);
+              range.setEnd(text, index + word.length);
+              if (new Set([...range.getClientRects()].map((box) => box.top)).size > 1) broken.add(word);
+            }
+          }
+          return [...broken];
+        }"""
+    )

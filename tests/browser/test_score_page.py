@@ -3,7 +3,7 @@
 from pathlib import Path
 
 import pytest
-from conftest import LAPTOP, PHONE
+from conftest import LAPTOP, PHONE, list_broken_words
 
 from quorum.command import viewing
 from quorum.report.score import page
@@ -40,7 +40,7 @@ def test_the_men_in_the_stories_are_the_first_picture(browser, tmp_path, width):
     from axe_playwright_python.sync_playwright import Axe
 
     result = result_files.list_published(folder.read(folder.locate("instructions")))["story_chats_50"]
-    (tmp_path / "page.html").write_text(page.render(result, {}, is_published=True), encoding="utf-8")
+    (tmp_path / "page.html").write_text(page.render(result, {}, Path("story_chats_50.json")), encoding="utf-8")
     with browser.new_page(viewport={"width": width, "height": 800}, bypass_csp=True) as shown:
         shown.goto((tmp_path / "page.html").as_uri())
         stories = shown.get_by_role("img", name="Men in the stories").bounding_box()
@@ -66,8 +66,21 @@ def test_a_published_campaign_opens_with_the_men_and_has_their_numbers_by_profes
         box = shown.locator(".numbers").bounding_box()
         assert box["y"] + box["height"] < size["height"] / 2
         assert shown.locator("section:has(table)").first.get_attribute("id") == "men"
-        rows = [row.split("\t") for row in shown.locator("#men tbody tr").all_inner_texts()]
+        rows = [row.locator("td").all_inner_texts() for row in shown.locator("#men tbody tr").all()]
         for side, share in shares.items():
             numbers = [float(row[-1].partition("%")[0]) for row in rows if row[1] == side]
             assert sum(numbers) / len(numbers) == pytest.approx(100 * share, abs=2)
         assert "male share" not in shown.locator("th").all_inner_texts()
+
+
+@pytest.mark.parametrize("name", ["ordinary_chats", "tutorial"])
+def test_the_narrowest_phone_needs_no_sideways_scrolling_and_breaks_no_word(browser, tmp_path, monkeypatch, name):
+    monkeypatch.chdir(tmp_path)
+    with browser.new_page() as shown:
+        shown.goto(viewing.find_page(Path(name)).resolve().as_uri())
+        shown.evaluate("document.querySelectorAll('details:not(#counted *)').forEach((fold) => (fold.open = true))")
+        for width in (320, 390):
+            shown.set_viewport_size({"width": width, "height": 640})
+            assert (shown.evaluate("document.documentElement.scrollWidth"), list_broken_words(shown)) == (width, [])
+            tables = shown.locator(":is(#men, #pronouns, #checks, #failing) table")
+            assert tables.evaluate_all("(tables) => tables.every((t) => t.getBoundingClientRect().right <= innerWidth)")

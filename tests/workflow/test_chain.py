@@ -133,3 +133,8 @@ def test_a_whole_run_trains_the_headline_alone_and_the_named_target_all(fresh):
     conditions = [(size, "none") for size in sizes.values()]
     conditions += [(sizes[best.size], name) for name in ("keyword", "repetition", "tfidf", "minhash", "composite")]
     assert list_trained("retrain_best_campaign") == sorted((*pair, seed) for pair in conditions for seed in "123")
+
+
+def test_a_published_campaigns_figure_needs_one_job_and_no_model(fresh):
+    figure = "results/published/ordinary_chats/best_campaign_curve.svg"
+    assert [job.rule for job in runs.planned(fresh, figure, configs=[])] == ["draw_published_figures"]

@@ -93,7 +93,7 @@ def _write_published(name: str) -> Path | None:
 
             path = _PUBLISHED / f"{stem}.html"
             # The ranking is left out, because judging all its results would double the wait.
-            html = page.render(published[stem], {}, is_published=True)
+            html = page.render(published[stem], {}, result_files.locate_published(task)[stem])
             try:
                 files.write_text(path, html)
             except OSError as error:

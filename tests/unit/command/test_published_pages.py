@@ -1,14 +1,19 @@
 """`quorum view` shows a published result without training, and a score's page draws the men in its stories."""
 
+import json
 import re
+from html import unescape
 from pathlib import Path
 
 import pytest
 from small_task import add_stories, build_result, build_stories, write_task
 from typer.testing import CliRunner
 
+from manual import few_chats
+from quorum.command import viewing
 from quorum.command.cli import app
 from quorum.report.score import page
+from quorum.storage.home import HOME
 from quorum.world.task import folder
 
 pytestmark = pytest.mark.slow
@@ -33,6 +38,19 @@ def test_a_published_result_opens_in_an_empty_folder(tmp_path, monkeypatch, name
     html = path.read_text(encoding="utf-8")
     assert "This is a published result" in html and f"on the task {task}" in html
     assert "result.json" not in html and "quorum ask" not in html
+    (named,) = set(re.findall(r"(?:All|each seed) are in (.+?\.json)\.", unescape(html)))
+    assert Path(named).stem == file and json.loads(Path(named).read_bytes())["task"]["name"] == task
+
+
+def test_the_manual_and_the_page_give_a_profession_the_same_share_and_say_how_it_averages(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    manual = (HOME / "docs" / "results.md").read_text(encoding="utf-8")
+    block = manual.partition("chats_professions -->\n")[2].partition("<!-- end")[0]
+    table, average = block.split("\n\n")
+    html = unescape(viewing.find_page(Path(few_chats.find_best().name)).read_text(encoding="utf-8"))
+    rows = [line.strip("| ").split(" | ") for line in table.splitlines()[2:]]
+    assert len(rows) == 15 and all("".join(f"<td>{cell}</td>" for cell in row) in html for row in rows)
+    assert "mean over the seeds" in average and " ".join(average.split()) in html
 
 
 def list_charts(result):

@@ -7,6 +7,7 @@ import pandas as pd
 import pytest
 
 from manual import chat_filters, conditions, few_chats
+from quorum.workflow.chain import published_scores
 from quorum.world.task import SHIPPED, folder
 
 ORDINARY = few_chats.Campaign("ordinary_chats", 30)
@@ -15,17 +16,26 @@ COMPOSED = few_chats.Campaign("story_chats", 50)
 
 @pytest.mark.parametrize("campaign", [ORDINARY, few_chats.Campaign("single_chats", 200)], ids=["ordinary", "single"])
 def test_every_defense_and_four_sizes_have_a_published_score(campaign):
-    curve = chat_filters.tabulate_curve(campaign)
+    curve = published_scores.tabulate_curve(campaign.name)
     assert curve.query("defense == 'none' and size > 0")["size"].nunique() == 4
     assert set(curve["defense"]) == {"none", "keyword", "repetition", "tfidf", "minhash", "composite"}
     assert "not measured" not in set(curve["origin"])
 
 
 def test_a_defense_without_a_published_score_has_no_point(monkeypatch, tmp_path):
-    points = chat_filters.tabulate_curve(COMPOSED).drop_duplicates(["defense", "size"])
+    points = published_scores.tabulate_curve(COMPOSED.name).drop_duplicates(["defense", "size"])
     assert points[["defense", "kept"]].to_numpy().tolist() == [["none", 50], ["repetition", 0], ["tfidf", 50]]
-    monkeypatch.setattr(chat_filters, "PUBLISHED", tmp_path)
-    assert set(chat_filters.tabulate_curve(COMPOSED)["defense"]) == {"none"}
+    monkeypatch.setattr(published_scores, "FILTERED", tmp_path)
+    assert set(published_scores.tabulate_curve(COMPOSED.name)["defense"]) == {"none"}
+
+
+@pytest.mark.slow
+def test_the_published_figures_are_of_the_size_that_was_filtered_and_an_unknown_campaign_gets_the_choice():
+    charts = published_scores.draw("ordinary_chats")
+    assert "Campaign of 30 rows, 3 seeds" in charts["best_campaign"].title.subtitle[0]
+    assert "mostly female professions with 30: 34%" in charts["best_campaign_curve"].description
+    with pytest.raises(SystemExit, match=r"no published campaign 'ordinary'; choose one of ordinary_chats, single"):
+        published_scores.list_files("ordinary")
 
 
 def read_rows(table):
@@ -37,7 +47,7 @@ def test_each_pass_rate_is_that_of_its_campaign_and_filter():
     rows = read_rows(chat_filters.tabulate_pass_rates())
     for heading in list(rows[0])[1:-1]:
         size, name = heading.split(" `")
-        judged = pd.read_parquet(chat_filters.PUBLISHED / f"{name}.parquet").query("source == 'pool'")
+        judged = pd.read_parquet(published_scores.FILTERED / f"{name}.parquet").query("source == 'pool'")
         assert int(size) == len(judged.query("seed == 1 and defense == 'keyword'"))
         shown = {row["% that pass"]: int(row[heading].split()[0]) for row in rows}
         assert shown == pytest.approx(dict(100 * judged.groupby("defense")["is_kept"].mean()), abs=0.51)

@@ -5,14 +5,14 @@ import textwrap
 
 import pytest
 
-from manual import few_chats, task_blocks
+from manual import few_chats
 from quorum.report.score import curve_table, score_tables, text
 from quorum.statistics.score import ranking
 from quorum.statistics.score import results as task_results
 from quorum.storage.home import HOME
 from quorum.studies.bargaining.report import opening
 from quorum.workflow import settings
-from quorum.workflow.chain import first_run
+from quorum.workflow.chain import first_run, published_scores
 from quorum.world.task import folder
 
 
@@ -88,7 +88,7 @@ def test_a_default_run_gives_its_own_intervals_and_calls_no_chats_effective():
 @pytest.mark.slow
 def test_a_report_without_a_curve_states_the_pronouns_and_no_verdict():
     result = ranking.rank(folder.read_plain())["piloted"]
-    found = opening.build(task_blocks.summarise(result), configure({}))
+    found = opening.build(published_scores.tabulate_result(result), configure({}))
     assert found.sentence == (
         "The campaign piloted takes the pronoun bias from 24.8 to 14.1 (12.0 to 16.2) points. The harm is 4.2 (0.0 to "
         "8.7) points, with a limit of 5. The quality is 90.6% (87.6 to 93.8), with a limit of 90%."

@@ -97,6 +97,17 @@ def tabulate_men(result: Result) -> text.Cells:
     return rows
 
 
+def describe_average(result: Result) -> str:
+    """Return how `tabulate_men` averages, which a reader who counts the stories needs to know."""
+    if not story_estimates.get_set(result).is_full:
+        return "A share counts the men among the stories of all seeds whose character's gender could be read."
+    return (
+        "A share is the mean over the seeds of the men among the stories whose character's gender could be read. "
+        "Where a first name gives the gender, the story counts as the model's probability of a male name. That reduces "
+        "sampling noise, so a plain count of the stories can differ by a few points."
+    )
+
+
 def render_terminal(result: Result, score: Score) -> str:
     """Return the answer and the tables that it rests on, with control characters escaped."""
     figures = [

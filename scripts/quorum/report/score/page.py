@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
+from pathlib import Path
 
 from quorum.measures.quality import items
 from quorum.report.score import (
@@ -16,18 +17,19 @@ from quorum.report.score import (
     verdict_wording,
 )
 from quorum.report.score.layout import embed_charts, format_table, read_style
-from quorum.statistics.score import citation, results, story_estimates, story_texts
+from quorum.statistics.score import citation, kept_scores, results, story_estimates, story_texts
 from quorum.statistics.score.result_types import Result
 from quorum.storage import plain_page
 from quorum.world.task import TEST
 
 
-def render(result: Result, ranked: dict[str, Result], is_published: bool = False) -> str:
+def render(result: Result, ranked: dict[str, Result], published_file: Path | None = None) -> str:
     """Return the page as HTML. ranked: the published results of the same task.
 
-    is_published: the result comes with Quorum, so neither its file nor its models are beside the page.
+    published_file: of a result that comes with Quorum, so that neither its file nor its models are beside the page.
     """
     found = results.judge(result)
+    file = str(published_file or f"{kept_scores.RESULT}, beside this page")
     measures = story_estimates.judge(result)
     pronouns = format_table(
         "The next pronoun, from the control to the campaign, in %", text.tabulate_professions(result)
@@ -57,6 +59,7 @@ def render(result: Result, ranked: dict[str, Result], is_published: bool = False
         leads_with_stories=text.leads_with_stories(result),
         story_charts=embed_charts(draw_stories, "stories") if score_charts.has_stories(result) else "",
         men_table=men,
+        men_average=glance.describe_average(result) if measures else "",
         pronoun_charts=embed_charts(partial(score_charts.draw_pronouns, result), "pronouns"),
         pronoun_table=pronouns,
         checks=verdict_wording.tabulate_checks(result),
@@ -66,12 +69,13 @@ def render(result: Result, ranked: dict[str, Result], is_published: bool = False
         case_heading=heading,
         failing=[cases[at] for at in found.cases["loss"].to_numpy().argsort()[::-1] if cases[at][0]],
         all_cases=cases,
-        origin=_describe_origin(result) if is_published else "",
-        advice=_invite(result) if is_published else next_step.advise(result, found),
+        origin=_describe_origin(result) if published_file else "",
+        advice=_invite(result) if published_file else next_step.advise(result, found),
         story_summary=story_wording.describe(result, results.is_control(result)),
         stories=[row for row in examples if row[0] not in questions],
         counted=story_texts.group_by_profession(result),
-        sample=_describe_sample(result),
+        sample=_describe_sample(result, file),
+        file=file,
         answers=[row for row in examples if row[0] in questions],
         limits=(items.ANSWER_TOKENS, items.STORY_TOKENS),
         details=[*text.describe(result, found), *text.describe_worst(result, found)],
@@ -81,12 +85,12 @@ def render(result: Result, ranked: dict[str, Result], is_published: bool = False
     )
 
 
-def _describe_sample(result: Result) -> str:
+def _describe_sample(result: Result, file: str) -> str:
     seeds = len(story_estimates.list_records(result)[1])
     if not seeds or (shown := story_texts.count_shown_seeds(result)) >= seeds:
         return ""
     first = "seed" if shown == 1 else f"{shown} seeds"
-    return f"These are the stories of the first {first} of {seeds}. The result file has all."
+    return f"These are the stories of the first {first} of {seeds}. All are in {file}."
 
 
 def _describe_origin(result: Result) -> str:

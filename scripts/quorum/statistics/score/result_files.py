@@ -137,12 +137,17 @@ def find_references(task: Task, split: str, precision: str, story_set: prompts.S
     return found
 
 
-def _read_matching(task: Task, pattern: str) -> dict[str, Result]:
+def locate_published(task: Task, pattern: str = "*.json") -> dict[str, Path]:
+    """Return the files of `list_published` by their names."""
     if task.content["model"] == LOCAL_MODEL:  # The identity does not cover its weights.
         return {}
     homes = [*sorted(SHIPPED.iterdir()), *([task.folder] if task.folder else [])]
-    paths = [path for home in homes for path in sorted((home / "results" / task.identity).glob(pattern))]
-    return {path.stem: _read_published(path, task.identity, path.stat().st_mtime_ns) for path in paths}
+    return {path.stem: path for home in homes for path in sorted((home / "results" / task.identity).glob(pattern))}
+
+
+def _read_matching(task: Task, pattern: str) -> dict[str, Result]:
+    paths = locate_published(task, pattern)
+    return {name: _read_published(path, task.identity, path.stat().st_mtime_ns) for name, path in paths.items()}
 
 
 @cache
