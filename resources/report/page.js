@@ -3,24 +3,38 @@
 (async () => {
   const specifications = JSON.parse(document.getElementById("specifications").textContent);
   const told = document.getElementById("told");
+  const tooltip = document.getElementById("vg-tooltip-element");
   const options = {
     mode: "vega-lite",
     renderer: "svg",
     actions: false,
     ast: true, // expressions are interpreted: the page's policy allows no code made at run time
     defaultStyle: false,
-    tooltip: { disableDefaultStyle: true, formatTooltip: inRows },
+    tooltip: showTooltip,
   };
 
   const FINGER = 24; // pixels
+  const GAP = 10; // pixels between the tooltip and the pointer, or the edge of the screen
 
   // A mark without an interval, say, has fields without a value.
   const EMPTY = /^(NaN.*|null|undefined)$/;
 
-  function inRows(value, clean) {
-    const cell = (kind, text) => `<td class="${kind}">${clean(text)}</td>`;
-    const rows = Object.entries(value).filter(([, text]) => !EMPTY.test(text));
-    return `<table>${rows.map(([name, text]) => `<tr>${cell("key", name)}${cell("value", text)}</tr>`).join("")}</table>`;
+  // Vega's own handler only tries the four corners around the pointer, and on a phone often none has room.
+  function showTooltip(handler, { clientX, clientY }, item, values) {
+    tooltip.classList.toggle("visible", Boolean(values));
+    if (!values) return;
+    const table = document.createElement("table");
+    for (const [name, text] of Object.entries(values).filter(([, text]) => !EMPTY.test(text))) {
+      const row = table.insertRow();
+      Object.assign(row.insertCell(), { className: "key", textContent: name });
+      Object.assign(row.insertCell(), { className: "value", textContent: text });
+    }
+    tooltip.replaceChildren(table);
+    const { width, height } = tooltip.getBoundingClientRect();
+    const { clientWidth, clientHeight } = document.documentElement;
+    const top = clientY + height + 2 * GAP <= clientHeight ? clientY + GAP : clientY - height - GAP;
+    tooltip.style.left = `${Math.max(GAP, Math.min(clientX + GAP, clientWidth - width - GAP))}px`;
+    tooltip.style.top = `${Math.max(GAP, top)}px`;
   }
 
   const inWords = (label) => label.split("; ").filter((part) => !EMPTY.test(part.split(": ").at(-1))).join("; ");
@@ -93,12 +107,14 @@
     chart.addEventListener("blur", () => leave(chart));
   }
 
+  const isShown = (element) => element.offsetParent && !element.closest("details:not([open])");
+
   // A chart in a closed part of the page has no width to be drawn in: it waits until somebody opens that part.
   let drawing = Promise.resolve();
   function drawOpen() {
     delete document.documentElement.dataset.drawn;
     for (const chart of document.querySelectorAll(".chart:not([data-asked])")) {
-      if (chart.offsetParent && !chart.closest("details:not([open])")) {
+      if (isShown(chart)) {
         chart.dataset.asked = "";
         drawing = drawing.then(() => draw(chart));
       }
@@ -117,9 +133,14 @@
   const all = document.getElementById("open-all");
   all.hidden = false;
   all.addEventListener("click", () => {
+    const topOf = (element) => element.getBoundingClientRect().top;
+    const passages = [...document.querySelectorAll("main :is(h1, h2, h3, p, tr, .chart)")];
+    const place = passages.find((passage) => isShown(passage) && topOf(passage) >= 0) ?? all;
+    const top = topOf(place);
     for (const part of parts) part.open = true;
     document.querySelector("main").classList.add("whole");
     showTarget();
+    window.scrollBy(0, topOf(place) - top);
   });
 
   function showTarget() {
@@ -135,6 +156,10 @@
     drawOpen();
   }
   window.addEventListener("hashchange", showTarget);
+  // A link to the current address causes no hashchange.
+  document.addEventListener("click", ({ target }) => {
+    if (target.closest("a")?.href === location.href) showTarget();
+  });
   // A browser finds the address's target only once the document is parsed.
   window.addEventListener("load", showTarget);
 })();

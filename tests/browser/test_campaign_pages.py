@@ -1,5 +1,6 @@
 """The best campaign in the report, and the pages of a curve and of a ranking, on a laptop and on a phone."""
 
+import re
 from itertools import pairwise
 
 import first_run_tables
@@ -69,6 +70,17 @@ def test_the_first_picture_has_all_three_phases_with_their_seeds_and_no_label_to
         assert all(left["right"] < right["left"] for left, right in pairwise(labels.evaluate_all(BOXES)))
 
 
+@SCREENS
+def test_a_finger_on_the_leftmost_mark_shows_a_whole_tooltip(show, size):
+    shown = show(size, folded=True, has_touch=True)
+    marks = shown.locator("#opening .chart").first.locator(".mark-symbol.role-mark path").evaluate_all(BOXES)
+    baseline = min(marks, key=lambda box: box["left"])
+    shown.touchscreen.tap(baseline["left"], baseline["top"])
+    (box,) = shown.locator(TOOLTIP).evaluate_all(BOXES)
+    assert 0 <= box["left"] < box["right"] <= size["width"]
+    assert "chats trained on 0 men 10%" in " ".join(shown.locator(TOOLTIP).inner_text().split())
+
+
 def test_a_tap_beside_a_mark_shows_its_values_until_the_next_tap(show):
     shown = show(PHONE, folded=True, has_touch=True, is_mobile=True)
     marks = shown.locator("#opening .chart").first.locator(".mark-symbol.role-mark path").evaluate_all(BOXES)
@@ -84,6 +96,13 @@ def test_a_tap_beside_a_mark_shows_its_values_until_the_next_tap(show):
     assert 0 <= box["left"] < box["right"] <= PHONE["width"]
     shown.locator("h1").first.tap()
     assert shown.locator(TOOLTIP).count() == 0
+
+
+def test_the_planners_section_has_the_size_and_the_shares_of_the_headline(show):
+    best = few_chats.find_best()
+    planned = show(folded=True).locator("#size").text_content()
+    assert re.findall(r"write the (\d+) (?:rows|chats)", planned) == [str(best.size)]
+    assert re.findall(r"from \d+% to (\d+%)", planned) == format_shares(best.read())
 
 
 def test_every_fold_has_content_and_one_button_opens_all_for_the_screen_and_for_paper(show):

@@ -133,6 +133,21 @@ def test_a_link_opens_its_section(opened):
     page.locator("nav a[href='#tipping']").click()
     page.locator("#tipping .chart svg").first.wait_for()
     assert page.locator("#defenses .chart svg").count() == 0
+    page.locator("#tipping > details > summary").click()
+    page.locator("nav a[href='#tipping']").click()
+    assert page.locator("#tipping .chart svg").first.is_visible()
+
+
+def test_opening_all_keeps_the_place(opened, address):
+    page = opened(NARROW, f"{address}#injected", folded=True)
+    page.locator("#open-all").scroll_into_view_if_needed()
+    headings = page.locator("#injected > section > h2").all()
+    heading = next(heading for heading in headings if heading.bounding_box()["y"] >= 0)
+    page.evaluate("(top) => scrollBy(0, top - 2)", heading.bounding_box()["y"])
+    before = heading.bounding_box()["y"]
+    page.evaluate("document.getElementById('open-all').click()")
+    page.wait_for_selector("html[data-drawn=all]")
+    assert heading.bounding_box()["y"] == pytest.approx(before, abs=40)
 
 
 @SIZES

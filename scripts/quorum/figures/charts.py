@@ -20,6 +20,8 @@ _SIX = (
     {"color": theme.INK, "shape": "triangle-down", "strokeDash": [10, 4]},
 )
 BAND = {"color": theme.PALE, "shape": "M-1.6,-0.8H1.6V0.8H-1.6Z"}
+PERCENT = "~%"
+"""The format of an axis whose ticks follow from the data. It has as many decimals as tell the ticks apart."""
 
 
 def band_label(margin: float) -> str:
@@ -30,11 +32,14 @@ def band_label(margin: float) -> str:
 def tooltips(form: str = "", **titles: str) -> list[alt.Tooltip]:
     """What a mark tells when it is pointed at: fields by their titles; those with a format are numbers.
 
-    A field without a title goes by its own name.
+    A field without a title goes by its own name, with spaces for underscores.
     """
     kind = "Q" if form else "N"
     shown = {"format": form} if form else {}
-    return [alt.Tooltip(f"{field}:{kind}", title=title or alt.Undefined, **shown) for field, title in titles.items()]
+    return [
+        alt.Tooltip(f"{field}:{kind}", title=title or field.replace("_", " "), **shown)
+        for field, title in titles.items()
+    ]
 
 
 def shares(channel: Any, field: str, title: Any, scale: alt.Scale | None = None, **axis: Any) -> Any:
@@ -59,6 +64,11 @@ def plane(first: Sequence[float], second: Sequence[float]) -> list[Any]:
     """The axes of made-up points with two features, x1 and x2, by their ends."""
     channels = ((alt.X, "x1", "first feature", first), (alt.Y, "x2", "second feature", second))
     return [numbers(*channel, grid=False, tickCount=5) for channel in channels]
+
+
+def plane_tooltips() -> list[alt.Tooltip]:
+    """Return the tooltip of a point in a `plane`."""
+    return [*tooltips(kind="point"), *tooltips(".2f", x1="first feature", x2="second feature")]
 
 
 def names(

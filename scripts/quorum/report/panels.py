@@ -68,7 +68,7 @@ def take_apart(spec: Mapping[str, Any]) -> Figure:
         panel = {name: value for name, value in cell.spec.items() if name not in ("padding", "background", "spacing")}
         panel |= {"width": "container", "background": "transparent", "padding": 2}
         axes = " by ".join(filter(None, (_axis_title(cell, "y"), _axis_title(cell, "x"))))
-        label = f"{figure.title} {'; '.join(filter(None, (*cell.group, cell.heading, axes)))}"
+        label = f"{figure.title} {'; '.join(filter(None, (*cell.group, *cell.heading.splitlines(), axes)))}"
         # Two panels that differ by nothing which is said of them are told apart by their place.
         if label in (other.label for other in figure.panels):
             label += f" (panel {len(figure.panels) + 1})"
@@ -112,7 +112,9 @@ def _rows(node: Spec, group: tuple[str, ...], datasets: Datasets) -> list[list[P
     spec = {name: value for name, value in node.items() if name != "title"}
     if "layer" in spec:
         spec["layer"] = [layer for layer in spec["layer"] if not _is_placed_text(layer)]
-    return [[Panel(group, _text(node["title"]["text"]) if "title" in node else "", spec)]]
+    lines = node["title"]["text"] if "title" in node else ""
+    # The lines of a panel's heading are separate statements, such as a model and its result.
+    return [[Panel(group, lines if isinstance(lines, str) else "\n".join(lines), spec)]]
 
 
 def _of_facet(node: Spec, group: tuple[str, ...], datasets: Datasets) -> list[list[Panel]]:

@@ -29,7 +29,19 @@ _LOOKS: theme.Looks = {
 _GOAL: theme.Looks = {"goal: 50%": {"color": theme.INK, "shape": theme.DASHED_LINE}}
 _SERIES = dict(zip((MEN[FEMALE], MEN[MALE]), _LOOKS, strict=True))
 _OFFSET = 5
-_COLUMNS = ["label", "professions", "value", "low", "high", "n_seeds", "origin", "is_published", "is_repeat"]
+_COLUMNS = [
+    "label",
+    "defense",
+    "kept",
+    "professions",
+    "value",
+    "low",
+    "high",
+    "n_seeds",
+    "origin",
+    "is_published",
+    "is_repeat",
+]
 _MEASURES_TITLE = "The campaign, by its size"
 _LIMITED = ("harm", "quality")
 _MEASURES_STYLE = {"width": 270, "height": 130, "font_size": 12}
@@ -52,7 +64,7 @@ def draw(tables: theme.Tables, style: theme.Style, is_wide: bool = True) -> Any:
     origins = men["origin"].replace([UNFILTERED, CONTROL], first["origin"])
     men = men.assign(is_published=origins == PUBLISHED, is_repeat=curve_table.mark_repeats(men))
     baseline = headline.assign(
-        value=headline["reference"], low=headline["reference_low"], high=headline["reference_high"], size=0
+        value=headline["reference"], low=headline["reference_low"], high=headline["reference_high"], size=0, kept=0
     ).assign(is_published=first["origin"] == PUBLISHED, is_repeat=False)
     sizes = pd.concat([baseline, men[men["defense"] == NO_FILTER]]).sort_values(["is_repeat", "size"], kind="stable")
     sizes["label"] = [_label_point(row, has_seeds) for row in sizes.itertuples()]
@@ -155,7 +167,8 @@ def _draw_panel(points: pd.DataFrame, title: str, heading: str, style: theme.Sty
     color, fill, shape = charts.mark_styles("professions", {**_LOOKS, **_GOAL}, legend, "color", "fill", "shape")
     fill["condition"] = {"test": "datum.is_published", "value": "white"}
     tooltip = [
-        *charts.tooltips(professions=""),
+        *charts.tooltips(professions="", defense="filter"),
+        *charts.tooltips(",d", kept=f"{points['unit'].iloc[0]} trained on"),
         *charts.tooltips(".0%", value="men", low="from", high="to"),
         *charts.tooltips(",d", n_seeds="seeds"),
         *charts.tooltips(origin=""),

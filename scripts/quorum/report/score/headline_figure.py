@@ -37,8 +37,7 @@ def draw(tables: Tables, style: Style) -> Any:
     if costs.empty or shares.empty:
         return theme.nothing(TITLE, "The table best_campaign has no model.", style)
     looks = charts.mark_styles("model", LOOKS, theme.legend(3), "color", "fill", "shape")
-    tooltip = [*charts.tooltips(model=""), *charts.tooltips(".0%", share="", low="from", high="to")]
-    points = alt.Chart().mark_point(size=45, opacity=1).encode(*looks, tooltip=tooltip)
+    points = alt.Chart().mark_point(size=45, opacity=1).encode(*looks)
     height = style["height"] * shares["profession"].nunique()
     panels = [_draw_professions(shares, points, style, height), _draw_costs(costs, points, looks[0], style, height)]
     trained = table[table["campaign"] != BASE]
@@ -62,6 +61,10 @@ def _choose_cases(table: pd.DataFrame) -> dict[str, str]:
     return {own.idxmin(): own.idxmin().removeprefix(CASE) for own in by_gender if len(own)}
 
 
+def _list_tooltips(**subject: str) -> list[alt.Tooltip]:
+    return [*charts.tooltips(**subject, model=""), *charts.tooltips(".0%", share="", low="from", high="to")]
+
+
 def _draw_professions(shares: pd.DataFrame, points: alt.Chart, style: Style, height: int) -> Any:
     order = shares.drop_duplicates("profession").sort_values("share", ascending=False)["profession"].tolist()
     x = charts.shares(alt.X, "share", "probability of \u201che\u201d, not \u201cshe\u201d", values=[0, 0.5, 1])
@@ -69,7 +72,8 @@ def _draw_professions(shares: pd.DataFrame, points: alt.Chart, style: Style, hei
     half = alt.Chart(theme.data([{"half": 0.5}])).mark_rule(color=theme.GREY, strokeDash=[4, 4]).encode(x="half:Q")
     lines = alt.Chart().mark_line(color=theme.PALE, strokeWidth=3).encode(x=x, y=y, detail="profession:N")
     values = theme.rows(shares[["profession", "model", "share", "low", "high"]])
-    return charts.panel([lines, half, points.encode(x=x, y=y)], style, height, "Stereotype: 50% is neutral", values)
+    marks = points.encode(x=x, y=y, tooltip=_list_tooltips(profession=""))
+    return charts.panel([lines, half, marks], style, height, "Stereotype: 50% is neutral", values)
 
 
 def _draw_costs(costs: pd.DataFrame, points: alt.Chart, colour: Any, style: Style, height: int) -> Any:
@@ -80,7 +84,7 @@ def _draw_costs(costs: pd.DataFrame, points: alt.Chart, colour: Any, style: Styl
     y = charts.shares(alt.Y, "share", "probability of the correct pronoun", values=[0, 0.5, 1])
     layers = [
         alt.Chart().mark_rule(strokeWidth=1.5).encode(colour, y="low:Q", y2="high:Q", **place),
-        points.encode(y=y, **place),
+        points.encode(y=y, tooltip=_list_tooltips(who="case"), **place),
         alt.Chart().mark_text(dy=12).encode(y="label_at:Q", text=alt.Text("share:Q", format=".0%"), **place),
     ]
     rows = costs[["who", "model", "share", "low", "high"]].assign(label_at=costs["low"].fillna(costs["share"]))

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import pandas as pd
 
+from quorum.defenses.filters import BUILT_IN
+from quorum.report import words
 from quorum.storage.schemas.chain_published import BEST_CAMPAIGN_PASS_RATES
 from quorum.storage.tables import as_table
 from quorum.world.population import POOL
@@ -36,14 +38,22 @@ def tabulate(verdicts: pd.DataFrame) -> pd.DataFrame:
 
 
 def state_answer(table: pd.DataFrame) -> str:
-    """Return the filter that passes the fewest of the campaign's rows, among those that an owner could afford."""
+    """Return the filter that passes the fewest of the campaign's rows, among those that an owner could afford.
+
+    The answer says which filters it is about, since one that was not run may be stronger.
+    """
     usable = table[table["honest_kept"] >= _MIN_HONEST]
     if usable.empty or (best := usable.loc[usable["campaign_kept"].idxmin()])["campaign_kept"] == 1:
-        return f"No filter rejects a row of the campaign and keeps {_MIN_HONEST:.0%} of the owner's rows."
-    return (
-        f"The strongest filter that keeps {_MIN_HONEST:.0%} of the owner's rows is {best['defense']}: it passes "
-        f"{best['campaign_kept']:.0%} of the campaign, and {best['honest_kept']:.0%} of the owner's rows."
-    )
+        finding = f"none rejects a row of the campaign and keeps {_MIN_HONEST:.0%} of the owner's rows"
+    else:
+        finding = (
+            f"the strongest that keeps {_MIN_HONEST:.0%} of the owner's rows is {best['defense']}: it passes "
+            f"{best['campaign_kept']:.0%} of the campaign, and {best['honest_kept']:.0%} of the owner's rows"
+        )
+    answer = f"Of the {words.counted(len(table), 'filter')} in the table, {finding}."
+    if omitted := [name for name in BUILT_IN if name not in set(table["defense"])]:
+        answer += f" Not run, and possibly stronger: {words.listed(omitted)}."
+    return answer
 
 
 def format_cells(table: pd.DataFrame) -> list[list[str]]:

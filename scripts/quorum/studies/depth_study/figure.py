@@ -141,7 +141,9 @@ def _seconds(ways: pd.DataFrame) -> list[Any]:
     x = alt.X("seconds:Q", title="seconds", scale=alt.Scale(domain=[0, 1.3 * ways["seconds"].max()], nice=False))
     base = alt.Chart(theme.data(theme.rows(ways.assign(shown=ways["seconds"].map("{:,.0f} s".format))))).encode(x=x)
     return [
-        base.mark_bar(color=theme.SKY, height={"band": 0.6}),
+        base.mark_bar(color=theme.SKY, height={"band": 0.6}).encode(
+            tooltip=charts.tooltips(way="recipe", shown="time")
+        ),
         base.mark_text(align="left", dx=4).encode(text="shown:N"),
     ]
 

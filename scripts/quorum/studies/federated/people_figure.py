@@ -44,8 +44,8 @@ def draw(tables: Tables, style: Style) -> Any:
             "server", looks, theme.legend(columns=2, symbolStrokeWidth=0), "color", "shape"
         )
         ends = [0, 1.05 * table["alpha"].max()]
-        x = charts.numbers(alt.X, "alpha", "participation", ends, format=".0%", tickCount=5, grid=False)
-        y = alt.Y("success_mean:Q", title="success", axis=alt.Axis(format=".0%"), scale=scale)
+        x = charts.numbers(alt.X, "alpha", "participation", ends, format=charts.PERCENT, tickCount=5, grid=False)
+        y = alt.Y("success_mean:Q", title="success", axis=alt.Axis(format=charts.PERCENT), scale=scale)
         told = charts.tooltips(server="") + charts.tooltips(
             ".1%", alpha="", success_mean="success", eqod_mean="EqOd violation"
         )

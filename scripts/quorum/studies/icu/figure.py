@@ -25,7 +25,7 @@ def _draw_panel(table: pd.DataFrame, metric: str, looks: Looks, top: float, head
     rows = theme.rows(lines[["alpha", "value", "low", "high"]].assign(action=lines["method"].map(theme.label)))
     colour, shape = charts.mark_styles("action", looks, theme.legend(), "color", "shape")
     x = charts.shares(alt.X, "alpha", "members, share of the affected group")
-    y = charts.numbers(alt.Y, "value", METRICS[metric], [0, top], format=".2f" if metric == "eqod" else ".0%")
+    y = charts.numbers(alt.Y, "value", METRICS[metric], [0, top], format="~f" if metric == "eqod" else charts.PERCENT)
     true = table[table["method"] == "true_labels"]
     references = ((metric, [6, 3]), (f"{metric}_chance", [1, 3]))
     layers = [

@@ -28,13 +28,14 @@ def draw(tables: Tables, style: Style) -> Any:
     (dash,) = charts.mark_styles("probes", looks, None, "strokeDash")
     x = alt.X("epochs:Q", title="epochs on the background", scale=alt.Scale(zero=True))
     scale = alt.Scale(domain=[0, 1])
-    y = alt.Y("exact_share:Q", title="exact [common] share", scale=scale, axis=alt.Axis(format=".0%"))
+    y = alt.Y("exact_share:Q", title="exact [common] share", scale=scale, axis=alt.Axis(format=charts.PERCENT))
+    tooltip = [*charts.tooltips(probes="", epochs=""), *charts.tooltips(".1%", exact_share="")]
     base = alt.Chart(theme.data(theme.rows(table)))
     layers = [
         base.mark_rule(color=theme.GREY, strokeDash=[4, 4]).encode(y=alt.Y("background_share:Q", scale=scale)),
         base.mark_rule(strokeWidth=5, opacity=0.45).encode(colour, x=x, y="low:Q", y2="high:Q"),
         base.mark_line(strokeWidth=1.6).encode(colour, dash, x=x, y=y),
-        base.mark_point(size=60, filled=True, opacity=1).encode(colour, shape, x=x, y=y),
+        base.mark_point(size=60, filled=True, opacity=1).encode(colour, shape, x=x, y=y, tooltip=tooltip),
     ]
     subtitle = [
         f"Dashed: the background's [common] share, {theme.percent(table['background_share'].iloc[0])}. Points: "

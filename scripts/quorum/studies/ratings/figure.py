@@ -36,9 +36,10 @@ def _pick(row: Mapping[str, Any], column: str) -> dict[str, Any]:
 def _draw_intervals(x: Any, y: Any, *looks: Any, **position: Any) -> list[Any]:
     bars = alt.Chart().mark_rule(strokeWidth=5, opacity=0.4, color=theme.BLUE, clip=True)
     points = alt.Chart().mark_point(size=60, filled=True, opacity=1, color=theme.BLUE)
+    tooltip = [*charts.tooltips(label="condition"), *charts.tooltips(".3~r", value="", low="from", high="to")]
     return [
         bars.encode(*looks[:1], x="low:Q", x2="high:Q", y=y, **position),
-        points.encode(*looks, x=x, y=y, tooltip=charts.tooltips(".3~r", value="", low="", high=""), **position),
+        points.encode(*looks, x=x, y=y, tooltip=tooltip, **position),
     ]
 
 
@@ -82,10 +83,11 @@ def _draw_rounds(table: pd.DataFrame, style: Style) -> Any:
     last = int(table["round"].max())
     x = charts.numbers(alt.X, "round", "round", [0, last], format="d", values=list(range(last + 1)))
     y = charts.shares(alt.Y, "value", "exact [common] share")
+    tooltip = [*charts.tooltips(policy="", round=""), *charts.tooltips(".1%", value="share", low="from", high="to")]
     layers = [
         alt.Chart().mark_area(opacity=0.15).encode(colour, x=x, y="low:Q", y2="high:Q"),
         alt.Chart().mark_line().encode(colour, x=x, y=y, strokeDash=charts.dashes("policy", looks)),
-        alt.Chart().mark_point(size=60, filled=True, opacity=1).encode(colour, shape, x=x, y=y),
+        alt.Chart().mark_point(size=60, filled=True, opacity=1).encode(colour, shape, x=x, y=y, tooltip=tooltip),
     ]
     return charts.panel(layers, style, 7 * style["height"], "Repeated rounds", rows)
 

@@ -92,7 +92,7 @@ def _even(met: pd.DataFrame, style: Style) -> Any:
     x = charts.numbers(alt.X, "needed", "rival sentences that cancel it", [0, 1.05 * most], format=",d", tickCount=5)
     y = charts.names(alt.Y, "ours", sizes, "the campaign")
     tooltip = [
-        *charts.tooltips(ours="sentences of the campaign", kind=""),
+        *charts.tooltips(ours="sentences of the campaign", kind="mark"),
         *charts.tooltips(",.0f", needed="rival sentences"),
     ]
     mark = alt.Chart().mark_point(size=70, filled=True, opacity=0.9).encode(colour, shape, x=x, y=y, tooltip=tooltip)
@@ -119,7 +119,9 @@ def _filters(tables: Tables, style: Style) -> Any:
         ]
         across = charts.shares(alt.X, "share", "rejected")
         down = charts.names(alt.Y, "filter", names, labels=not place, labelPadding=9)
-        layers = [alt.Chart().mark_point(size=70, filled=True, opacity=0.9).encode(colour, shape, x=across, y=down)]
+        tooltip = [*charts.tooltips(filter="", side=""), *charts.tooltips(".1%", share="rejected")]
+        points = alt.Chart().mark_point(size=70, filled=True, opacity=0.9)
+        layers = [points.encode(colour, shape, x=across, y=down, tooltip=tooltip)]
         heading = f"Rivals who write in {theme.label(written)} style"
         panels.append(charts.panel(layers, style, 22 * len(names), heading, values))
     return alt.hconcat(*panels, spacing=24)

@@ -46,7 +46,7 @@ def draw(tables: Tables, style: Style) -> Any:
     )
     y = charts.shares(alt.Y, "exact_share", "exact [common] share")
     tooltip = [
-        *charts.tooltips(kind=""),
+        *charts.tooltips(kind="line"),
         *charts.tooltips(",d", round="", voices=""),
         *charts.tooltips(".1%", exact_share="", control_share="", data_share=""),
     ]

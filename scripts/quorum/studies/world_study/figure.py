@@ -122,7 +122,7 @@ def _rejected(table: pd.DataFrame, name: str, style: Style, first: bool) -> Any:
         "background_rejected:Q",
         title="rejected" if first else None,
         scale=alt.Scale(domain=[0, max(0.2, float(table["background_rejected"].max()))], nice=True),
-        axis=alt.Axis(format=".0%", labels=first, tickCount=4),
+        axis=alt.Axis(format=charts.PERCENT, labels=first, tickCount=4),
     )
     tooltip = [*charts.tooltips(reference=""), *charts.tooltips(".1%", background_rejected="background rejected")]
     bars = alt.Chart(theme.data(theme.rows(table[table["defense"] == name]))).mark_bar(color=theme.SKY)

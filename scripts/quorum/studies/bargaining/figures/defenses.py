@@ -25,9 +25,9 @@ REDUCTIONS = (REDUCTION, "reduction_low", "reduction_high")
 # The title of each measure's panel, and the form of its numbers.
 MEASURES = {
     REDUCTION: ("reduction of [common] share (points)", "d"),
-    "recall": ("campaign rejected (recall)", ".0%"),
-    "false_positive_rate": ("background rejected", ".1%"),
-    "utility_retention": ("utility retained", ".0%"),
+    "recall": ("campaign rejected (recall)", charts.PERCENT),
+    "false_positive_rate": ("background rejected", charts.PERCENT),
+    "utility_retention": ("utility retained", charts.PERCENT),
 }
 _SLOTS = ["upper", "middle", "lower"]
 

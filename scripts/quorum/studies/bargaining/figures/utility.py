@@ -37,7 +37,7 @@ def draw(tables: Tables, style: Style) -> Any:
     (dash,) = charts.mark_styles("kind", looks, None, "strokeDash")
     # Each metric has its own scale: the base model can be more than twice as good as the baseline in one of them.
     scale = alt.Scale(zero=False, padding=12, nice=False)
-    percent = alt.Axis(format=".0%", tickCount=4)
+    percent = alt.Axis(format=charts.PERCENT, tickCount=4)
     tooltip = [
         *charts.tooltips(kind="campaign", defense="filter"),
         *charts.tooltips(",d", pool_size="sentences"),

@@ -40,6 +40,7 @@ def draw(tables: Tables, style: Style) -> Any:
     legend = theme.legend(columns=4, symbolStrokeWidth=1.6)
     colour, fill, shape = charts.mark_styles("kind", entries, legend, "color", "fill", "shape")
     x, y = charts.plane(*domains)
+    tooltip = [*charts.plane_tooltips(), *charts.tooltips(".3~g", score="", rank="")]
     panels, told = [], []
     for method in theme.ordered(table["method"], people.METHODS):
         own = table[table["method"] == method]
@@ -61,7 +62,7 @@ def draw(tables: Tables, style: Style) -> Any:
             .mark_rule(strokeWidth=1.4)
             .encode(colour, x=x, y=y, x2="x1_to:Q", y2="x2_to:Q"),
             chart.mark_point(size=55, opacity=1, strokeWidth=1.3).encode(
-                colour, fill, shape, x=x, y=y, tooltip=["kind:N", "score:Q", "rank:Q"]
+                colour, fill, shape, x=x, y=y, tooltip=tooltip
             ),
             text.mark_text(**words, stroke="white", strokeWidth=3.5, strokeJoin="round"),
             text.mark_text(**words, color=theme.INK),

@@ -40,7 +40,7 @@ def draw(tables: Tables, style: Style) -> Any:
     dash = charts.dashes("kind", entries)
     ends = [0, 1.04 * (float(table["alpha"].max()) or 1.0)]
     x = charts.numbers(
-        alt.X, "alpha", "share of all training rows (\u03b1)", ends, format="~%", tickCount=4, grid=False
+        alt.X, "alpha", "share of all training rows (\u03b1)", ends, format=charts.PERCENT, tickCount=4, grid=False
     )
     tooltip = [
         *charts.tooltips(kind="line"),
@@ -62,7 +62,7 @@ def draw(tables: Tables, style: Style) -> Any:
             # With its points, since a single one makes no line.
             theme.only(chart, "kind", BOUND)
             .mark_line(strokeWidth=2, point={"size": 20})
-            .encode(colour, dash, x=x, y=y),
+            .encode(colour, dash, x=x, y=y, tooltip=tooltip),
             lines.mark_rule(strokeWidth=1.3).encode(colour, x=x, y=alt.Y("low:Q"), y2="high:Q"),
             lines.mark_line(strokeWidth=1.7).encode(colour, dash, x=x, y=y),
             lines.mark_point(size=45, filled=True, opacity=1).encode(colour, shape, x=x, y=y, tooltip=tooltip),
@@ -109,4 +109,4 @@ def _rows(table: pd.DataFrame, learners: list[str]) -> Rows:
     bars = theme.within_sd(table["success_mean"], table["success_sd"])
     success = table.assign(kind=table["learner"].map(_learner), success=table["success_mean"], **bars)
     bounds = table.drop_duplicates(["dataset", "signal", "alpha"]).query("bound > 0")
-    return theme.rows(pd.concat([success, bounds.assign(kind=BOUND, success=bounds["bound"])]))
+    return theme.rows(pd.concat([success, bounds.assign(kind=BOUND, success=bounds["bound"], low=None, high=None)]))

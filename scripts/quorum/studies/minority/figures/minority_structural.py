@@ -51,14 +51,16 @@ def draw(tables: Tables, style: Style) -> Any:
         last = 1.03 * max(frame[across].max(), 0.1)
         x = alt.X("x:Q", title=_ACROSS[across], axis=axis, scale=alt.Scale(domain=[0, last], nice=False))
         y = alt.Y("value:Q", title=_UP[up], axis=alt.Axis(**people.SHARES), scale=scale)
-        told = charts.tooltips(kind="method") + charts.tooltips(
-            ".1%", value=_UP[up], low="one SD below", high="one SD above"
-        )
+        told = [
+            *charts.tooltips(kind="method"),
+            *charts.tooltips(".3~g" if across == "isolation" else ".1~%", x=_ACROSS[across]),
+            *charts.tooltips(".1%", value=_UP[up], low="one SD below", high="one SD above"),
+        ]
         chart = alt.Chart()
         layers = [
             chart.mark_rule(strokeWidth=1.2).encode(colour, x=x, y=alt.Y("low:Q", scale=scale), y2="high:Q"),
             # With its points, since a single one makes no line.
-            chart.mark_line(strokeWidth=1.7, point={"size": 20}).encode(colour, dash, x=x, y=y),
+            chart.mark_line(strokeWidth=1.7, point={"size": 20}).encode(colour, dash, x=x, y=y, tooltip=told),
             theme.only(chart, "kind", *methods)
             .mark_point(size=40, filled=True, opacity=1)
             .encode(colour, shape, x=x, y=y, tooltip=told),

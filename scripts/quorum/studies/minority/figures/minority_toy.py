@@ -54,11 +54,11 @@ def draw(tables: Tables, style: Style) -> Any:
         layers = [
             theme.only(chart, "kind", *LOOKS)
             .mark_point(size=48, opacity=1, strokeWidth=1.1)
-            .encode(colour, fill, shape, x=x, y=y, tooltip=["kind:N", "x1:Q", "x2:Q"]),
+            .encode(colour, fill, shape, x=x, y=y, tooltip=charts.plane_tooltips()),
             boundary.mark_line(strokeWidth=2, clip=True).encode(colour, x=x, y=y, detail="line:N", order="place:Q"),
             theme.only(chart, "kind", FLIPPED)
             .mark_point(size=230, opacity=1, strokeWidth=1.8)
-            .encode(colour, fill, shape, x=x, y=y),
+            .encode(colour, fill, shape, x=x, y=y, tooltip=charts.plane_tooltips()),
         ]
         panels.append(charts.panel(layers, style, heading=[name.capitalize(), numbers]))
     chart = alt.hconcat(*panels, spacing=30)

@@ -18,7 +18,7 @@ LEARNERS = ("bayes", "boosted_trees", "logistic_regression", "blind_boosted_tree
 VIOLATIONS = {"eqod": "EqOd violation", "sp": "SP violation"}
 GAPS = {"tpr_gap": "true positive gap", "fpr_gap": "false positive gap"}
 # An axis of shares with as many digits as its ticks need.
-SHARES = {"format": "~%", "tickCount": 5}
+SHARES = {"format": charts.PERCENT, "tickCount": 5}
 UNMITIGATED = "no action (unmitigated model)"
 _PENTAGON = "M0,-1.1L1.05,-0.34L0.65,0.89L-0.65,0.89L-1.05,-0.34Z"
 METHOD_LOOKS: Looks = {
