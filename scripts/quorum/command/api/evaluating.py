@@ -216,7 +216,10 @@ def _read_task(name: str | Path, model: str | Path | None) -> Task:
         return task
     if os.path.isdir(model):
         return task.with_model(LOCAL_MODEL)
-    model = find_pinned(str(model)) or hub_names.pin(str(model))[0]
+    try:
+        model = find_pinned(str(model)) or hub_names.pin(str(model))[0]
+    except ValueError as error:
+        raise ValueError(f"model: {error}") from error
     if not re.match(task_folder.read_schema()["properties"]["model"]["pattern"], model):
         raise ValueError(f"model: {model} is no folder; for the model hub, write OWNER/NAME@COMMIT")
     return task.with_model(model)
