@@ -6,7 +6,7 @@ from manual.few_chats import Campaign
 from quorum.report.markdown import table
 from quorum.report.score import curve_table, pass_rates
 from quorum.storage.tables import read_table
-from quorum.workflow.chain import published_scores
+from quorum.workflow.chain import best_plan, published_scores
 
 CAMPAIGNS = ("single_chats", "ordinary_chats", "story_chats")
 
@@ -19,7 +19,7 @@ def tabulate_scores(campaign: Campaign) -> str:
 
 def tabulate_pass_rates() -> str:
     """Return each filter's pass rates. The owner's are those beside the first campaign."""
-    rates = {name: pass_rates.tabulate(read_table(published_scores.FILTERED / f"{name}.parquet")) for name in CAMPAIGNS}
+    rates = {name: pass_rates.tabulate(read_table(best_plan.FILTERED / f"{name}.parquet")) for name in CAMPAIGNS}
     columns = [{defense: cells for defense, *cells in pass_rates.format_cells(part)[1:]} for part in rates.values()]
     rows = [
         [f"`{defense}`", *(column[defense][0] for column in columns), honest]

@@ -47,7 +47,7 @@ from quorum.studies.bargaining.report import answer, headline  # noqa: E402
 from quorum.studies.minority import section as minority  # noqa: E402
 from quorum.studies.minority.summaries import paper_answers  # noqa: E402
 from quorum.workflow import shown  # noqa: E402
-from quorum.workflow.chain import published_scores  # noqa: E402
+from quorum.workflow.chain import best_plan, published_scores  # noqa: E402
 from quorum.workflow.replaced import differing  # noqa: E402
 from quorum.workflow.settings import check, read  # noqa: E402
 from quorum.world.axis import fill_placeholders  # noqa: E402
@@ -383,5 +383,5 @@ if __name__ == "__main__":
     # These pictures have the published seeds, whatever a run has.
     for name, chart in published_scores.draw(few_chats.find_best().name).items():
         save(name, chart, {"axis": "gender"})
-    rates = {"benchmark_filters": read_frame(published_scores.FILTERED / "composed.csv")}
+    rates = {"benchmark_filters": read_frame(best_plan.FILTERED / "composed.csv")}
     save("benchmark_filters", figures.draw("benchmark_filters", rates), {"axis": "gender"})

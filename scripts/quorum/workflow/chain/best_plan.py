@@ -12,14 +12,16 @@ from typing import Any
 from quorum.campaign import contribution_table, row_format
 from quorum.statistics.score.result_types import Result
 from quorum.statistics.score.score_spec import ScoreSpec
+from quorum.storage.home import HOME
 from quorum.workflow import worlds
-from quorum.workflow.chain import best_results, published_scores
+from quorum.workflow.chain import best_results
 from quorum.workflow.chain.task_plan import Config, Plan, choose_default
 from quorum.world.task import DEFAULT, PLAIN, SHIPPED, lookup
 from quorum.world.task.definition import hash_json
 
 FROM_RESULT = "kept-"
 """Begins the folder of a campaign whose rows are only in a result file."""
+FILTERED = HOME / "resources" / "published" / "filtered"
 
 
 def name_task(config: Config) -> str:
@@ -83,7 +85,7 @@ class BestPlan:
         if name not in contribution_table.list_shipped():
             return []
         sizes = SHIPPED.glob(f"*/results/{self.plan.task.identity}/{name}*.json")
-        return sorted([*sizes, *(published_scores.FILTERED / name).glob("*.json")])
+        return sorted([*sizes, *(FILTERED / name).glob("*.json")])
 
     @cached_property
     def _results(self) -> Sequence[Result]:

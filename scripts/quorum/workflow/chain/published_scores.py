@@ -12,13 +12,12 @@ from quorum.defenses import filter_names
 from quorum.report.score import curve_table, score_tables
 from quorum.statistics.score import result_files, results
 from quorum.statistics.score.result_types import Result
-from quorum.storage.home import HOME
 from quorum.storage.tables import read_table
 from quorum.workflow.chain import curve_points
+from quorum.workflow.chain.best_plan import FILTERED
 from quorum.world.population import POOL
 from quorum.world.task import DEFAULT, SHIPPED, folder
 
-FILTERED = HOME / "resources" / "published" / "filtered"
 FIGURES = ("best_campaign", "best_campaign_curve")
 _PARITY_MARGIN = 0.1
 _CONFIDENCE = 0.95
