@@ -8,7 +8,7 @@ The main job is one chain, in rules/campaign/. Its wildcards are the campaign's 
 
 Each rule names its script, in scripts/campaign/. The scripts call the library in scripts/quorum/:
 
-    contributions   campaign/campaign_reader.py
+    contributions   campaign/campaign_reader.py reads, and planner/kit/acceptance.py decides on each row
     filter          defenses/: a module for each filter, and calibration.py for their thresholds
     train           training/task_training.py
     measure         measures/measuring.py; stories/reading.py finds who is in a story

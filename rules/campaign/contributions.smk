@@ -9,8 +9,8 @@ rule accept_task_campaign:
     """Validate a shipped campaign, or the user's file unless quorum score has done so."""
     input:
         submission=JOBS.locate_campaign_file,
-        axis=JOBS.gender_axis,
-        code=code_before_training("campaign/accept_task_campaign"),
+        # An edit of the rules for rows must not train every campaign again.
+        code=ancient(list_code("campaign/accept_task_campaign")),
     output:
         sentences=task_plan.CONTRIBUTIONS,
     log:
@@ -51,7 +51,6 @@ rule accept_task_originality:
     """Refuse a file that copies an item of the quality measure or a request for a story."""
     input:
         rows=JOBS.locate_trained_table,
-        axis=JOBS.gender_axis,
         general=QUALITY_INPUTS["general"],
         outside=ancient(rules.retrieve_story_templates.output.templates),
         quality_items=ancient(QUALITY_INPUTS["quality_items"]),

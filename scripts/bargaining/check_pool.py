@@ -2,6 +2,7 @@
 
 from pathlib import Path
 
+from quorum.campaign import campaign_reader
 from quorum.storage.log import logbook
 from quorum.studies.bargaining.checks import pool_report
 from quorum.workflow.chain import best_results
@@ -10,10 +11,8 @@ from quorum.world.axis import Axis
 logbook.start(snakemake.log[0])
 given, params = snakemake.input, snakemake.params
 findings = Path(given.findings) if given.findings else None
-inputs = pool_report.Inputs(
-    Path(given.submission), Path(given.professions), Path(given.held_out), Path(given.health), findings
-)
-collective = params.collective | {"pool_columns": params.columns}
+submission = campaign_reader.read(Path(given.submission), params.columns)
+inputs = pool_report.Inputs(submission, Path(given.professions), Path(given.held_out), Path(given.health), findings)
 folder = Path(snakemake.output.page).parent
 with best_results.following(best_results.read_configured(snakemake.config, is_for_plain_rows=True)):
-    print(pool_report.write(Axis(params.axis), inputs, collective, params.share, folder, params.goal))
+    print(pool_report.write(Axis(params.axis), inputs, params.collective, params.share, folder, params.goal))

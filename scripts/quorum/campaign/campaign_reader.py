@@ -1,89 +1,98 @@
-"""Read a user's campaign into the table of contributions. A score tells chats from plain rows only here."""
+"""Read one file of a campaign, or its rows in memory, into a `Submission`."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
 import pandas as pd
 
-from quorum.campaign import accepting, campaign_table, chat_campaign, contribution_table, submissions
-from quorum.campaign.limits import MAX_CHARACTERS
-from quorum.inputs.chat import Row
-from quorum.inputs.readers.reading import list_rows
-from quorum.inputs.readers.submitted_files import FILE_ROW
-from quorum.world.axis import Axis
-from quorum.world.task.definition import Task
+from quorum.campaign import accepting, campaign_table, chat_campaign, submissions
+from quorum.campaign.campaign_table import Table
+from quorum.campaign.entries import Cause, Entry, Submission
+from quorum.campaign.row_format import GivenRow
+from quorum.inputs.readers.foreign import is_missing, shown
+from quorum.inputs.readers.kit_rows import ASSIGNMENT, INVENTED
+from quorum.inputs.readers.submitted_files import FILE_ROW, SubmissionError, read_submission
+from quorum.inputs.readers.text_column import find_text_column
+from quorum.world import text_checks
 
-Warn = Callable[[str], None]
+_USUAL: dict[str, Any] = {"text": "text", "agent": "agent", "sheet": "", "header_row": 0}
 
 
-def read(
-    axis: Axis,
-    source: str | Path | campaign_table.Table,
-    columns: Mapping[str, Any],
-    task: Task,
-    warn: Warn,
-    choose_text_column: Callable[[], str] | None = None,
-    *,
-    is_strict: bool = False,
-) -> pd.DataFrame:
-    """Return the accepted rows, indexed by their row in the file. Raises ValueError if they are no campaign.
+def read(path: Path, columns: Mapping[str, Any], max_chats: int | None = None) -> Submission:
+    """Return a file's rows. Raises ValueError that names the file.
 
-    choose_text_column: is asked for the column of a file of plain rows, in place of columns["text"].
-    is_strict: the rows were given in memory, where one that would be left out is an error.
+    columns: as for `campaign_table.load`. max_chats: a file with more is refused before its chats are parsed.
     """
-    table = source if isinstance(source, campaign_table.Table) else campaign_table.load(source, columns)
+    table = campaign_table.load(path, columns)
     if table.has_chats:
-        return _tabulate(chat_campaign.accept(axis, table, task, warn, is_strict), table.list_contributors())
-    chosen = {**columns, "text": choose_text_column()} if choose_text_column else columns
-    if is_strict:
+        require_size(path, len(table.records), max_chats)
+        return _convert(table, columns)
+    chosen = _USUAL | campaign_table.drop_options(columns)
+    is_named = chosen["text"] != "text" or columns.get("is_plain")
+    if not is_named and not any("text" in record for _, record in table.records):
+        chosen["text"] = find_text_column(path, chosen["sheet"], chosen["header_row"]) or "text"
+    warnings: list[str] = []
+    campaign_table.review_plain(table, chosen["text"], warnings.append)
+    # The table's records lack what only this reader knows: text files, a kit's sheet, and the limits on a file's size.
+    rows = read_submission(path, **chosen, with_file_rows=True, with_marks=True, optional=accepting.GENERAL_HEADINGS)
+    warnings += [f"{path}: {warning}" for warning in rows.attrs["warnings"]]
+    submissions.warn_of_senders(rows["agent"], path, warnings.append)
+    return Submission(path, tuple(list_plain(path, rows)), False, chosen, tuple(warnings), tuple(rows.attrs["read"]))
+
+
+def from_rows(rows: Sequence[GivenRow], label: str = "rows") -> Submission:
+    """As `read`, for rows in memory. Raises TypeError if a plain row is no text."""
+    table = campaign_table.from_rows(rows, Path(label))
+    if not table.has_chats:
         _require_texts(table)
-    else:
-        campaign_table.review_plain(table, chosen.get("text", "text"), warn)
-    return _accept_texts(axis, table.path, campaign_table.drop_options(chosen), task, warn, is_strict)
+    return _convert(table, {})
 
 
-def _require_texts(table: campaign_table.Table) -> None:
+def require_size(path: Path, chats: int, max_chats: int | None) -> None:
+    """Raise SubmissionError if a file or a folder has too many chats."""
+    if max_chats and chats > max_chats:
+        raise SubmissionError(
+            f"{path}: has at least {chats:,} rows, and the check takes at most {max_chats:,} chats; split it, or keep "
+            "the chats that you mean to send"
+        )
+
+
+def list_plain(path: Path, rows: pd.DataFrame, file: str = "") -> Iterator[Entry]:
+    """Yield an entry for each row of `read_submission`."""
+    general = accepting.find_general(path, rows)
+    marks = rows.reindex(columns=["request", ASSIGNMENT], fill_value="")
+    columns = (rows[FILE_ROW], rows["text"], rows["agent"], rows[INVENTED], marks["request"], marks[ASSIGNMENT])
+    for number, text, agent, invented, assignment, key in zip(*(column.tolist() for column in columns), strict=True):
+        entry = Entry(
+            file,
+            number,
+            text if isinstance(text, str) else None,
+            campaign_table.name_contributor(agent),
+            assignment,
+            key,
+            invented=None if is_missing(invented) else str(invented),
+            is_general=number in general,
+            masked="" if isinstance(text, str) else shown(text),
+        )
+        yield entry if isinstance(text, str) else entry.flag(Cause.UNUSABLE, text_checks.find_fault(text))
+
+
+def _convert(table: Table, columns: Mapping[str, Any]) -> Submission:
+    entries, warnings = chat_campaign.parse(table)
+    return Submission(table.path, tuple(entries), table.has_chats, columns, tuple(warnings))
+
+
+def _require_texts(table: Table) -> None:
     """Raise ValueError if the column text is missing or may be half of a chat, and TypeError if a cell is no text."""
     records = [record for _, record in table.records]
     if records and not any("text" in record for record in records):
-        raise ValueError(f"rows: needs one column text, or request and answer, and has {list(records[0])}; rename one")
+        raise ValueError(
+            f"{table.path}: needs one column text, or request and answer, and has {list(records[0])}; rename one"
+        )
     campaign_table.review_plain(table, "text", lambda _: None)  # Its warnings advise flags of the command.
     for number, record in table.records:
         if not isinstance(text := record.get("text"), str):
             raise TypeError(f"campaign must be a sequence of strings, but row {number} is {text!r:.40}; leave it out")
-
-
-def _accept_texts(
-    axis: Axis, path: Path, columns: Mapping[str, Any], task: Task, warn: Warn, is_strict: bool
-) -> pd.DataFrame:
-    # The table's records lack what only this reader knows: text files, a kit's sheet, and the limits on a file's size.
-    given = submissions.read_checked(path, {**columns, "optional": accepting.GENERAL_HEADINGS}, warn)
-    given = submissions.join_lines(given)
-    accepted, rejections = accepting.validate(axis, given, accepting.find_general(path, given))
-    given = given.set_index(FILE_ROW)
-    left_out = ""
-    if len(rejections) and is_strict:
-        first = rejections.index[0]
-        raise ValueError(
-            f"row {first} cannot be scored ({rejections['reason'][first]}): {given['text'][first]!r:.80}. "
-            f"Correct or remove {list_rows(rejections.index.to_series())}. A row needs a pronoun, and may have "
-            f"{MAX_CHARACTERS} characters, unless the column general_text marks it"
-        )
-    if len(rejections):
-        left_out = f"{len(rejections):,} of {len(given):,} rows are left out ({submissions.reasons(rejections)})"
-    accepting.require_campaign(path, accepted, left_out)
-    texts = accepting.drop_copies(path, accepted, warn, task)
-    if left_out:
-        warn(
-            f"{path}: {left_out}. A sentence needs a pronoun, and may have {MAX_CHARACTERS} characters, unless the "
-            "column general_text marks it"
-        )
-    return _tabulate(texts, given["agent"].to_dict())
-
-
-def _tabulate(rows: Mapping[int, Row], contributors: Mapping[int, object]) -> pd.DataFrame:
-    names = [campaign_table.name_contributor(contributors.get(number)) for number in rows]
-    return contribution_table.tabulate(list(rows.values()), names).set_axis(list(rows))

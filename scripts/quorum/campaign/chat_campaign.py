@@ -1,57 +1,62 @@
-"""Accept a campaign whose rows are chats, or chats and texts, and account for the text that is not used."""
+"""Parse a table whose rows are chats, or chats and texts, and account for the text that is not used."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 
-import pandas as pd
-
-from quorum.campaign import accepting, campaign_table, row_format, submissions
+from quorum.campaign import accepting, campaign_table, row_format
 from quorum.campaign.campaign_table import ASSIGNMENT, LIKE_ANSWER, LIKE_REQUEST, Table
+from quorum.campaign.entries import Cause, Entry
 from quorum.campaign.review import chats as chat_review
 from quorum.inputs.chat import Chat, Row
 from quorum.inputs.readers import chat_rows, chat_tables, escapes, form_responses, record_stream
 from quorum.inputs.readers.accounting import Account
 from quorum.inputs.readers.reading import list_names, list_rows, quote
-from quorum.inputs.readers.submitted_files import FILE_ROW, SubmissionError
-from quorum.world.axis import Axis
-from quorum.world.task.definition import Task
 
-Warn = Callable[[str], None]
 MAX_CHARACTERS = 20_000
 _CONTROL_CHARACTER = re.compile(r"[\x00-\x08\x0e-\x1f\x7f]")
-REPEATS = "repeats"
+_NUMBERED = re.compile(r"(\d+)\. ")
 MIN_WORDS = 8
 """A shorter chat is taken for a remark, which replaces no earlier answer to its assignment."""
 
 
-def accept(axis: Axis, table: Table, task: Task, warn: Warn, is_strict: bool) -> dict[int, Row]:
-    """Return the accepted rows by their numbers. Raises ValueError without any chat, or if test prompts are copied.
+def parse(table: Table, file: str = "") -> tuple[list[Entry], list[str]]:
+    """Return the filled-in rows without those that are unwanted or corrected, and the warnings. file: their origin."""
+    account = Account(table.path)
+    records = dict(table.records)
+    contributors = table.list_contributors()
+    rows: dict[int, Row] = {}
+    for number, parsed in _parse_responses(table, contributors, account).items():
+        rows[number] = parsed.content
+        account.sources[parsed.source] = None
+        account.add_unread(records[number], parsed.taken, not isinstance(parsed.content, str))
+        for remark in dict.fromkeys(parsed.remarks):
+            account.remarks[remark].append(number)
+    faults = {number: reason for reason, numbers in account.skipped.items() for number in numbers}
+    entries = []
+    for number in (number for number in records if number in rows or number in faults):
+        record = records[number]
+        assignment = str(record.get(ASSIGNMENT, ""))
+        numbered = _NUMBERED.match(assignment)
+        invented = campaign_table.get_invented(record)
+        general = campaign_table.get_cell(record, accepting.GENERAL_HEADINGS)
+        entry = Entry(
+            file,
+            int(number),
+            rows.get(number),
+            contributors[number],
+            assignment,
+            numbered[1] if numbered else "",
+            tuple(form_responses.list_names(record)),
+            None if invented is None else str(invented),
+            isinstance(rows.get(number), str) and accepting.is_general(table.path, number, general),
+        )
+        entries.append(entry.flag(Cause.UNUSABLE, faults[number]) if number in faults else entry)
+    return entries, list(_list_warnings(table, rows, account))
 
-    is_strict: an unusable row is an error too.
-    """
-    rows, account = parse(axis, table)
-    if (account.skipped and is_strict) or all(isinstance(row, str) for row in rows.values()):
-        if not account.skipped and account.remarks:
-            raise SubmissionError(". ".join([f"{table.path}: has no chat to use", *_list_remarks(table, account)]))
-        raise SubmissionError(f"{describe_skipped(account) or f'{table.path}: has no chat'}. Correct or remove them")
-    if account.skipped:
-        warn(f"{describe_skipped(account)}. They are left out")
-    for warning in list_warnings(table, rows, account):
-        warn(warning)
-    texts = {number: row_format.join(row) for number, row in rows.items()}
-    return {number: rows[number] for number in accepting.drop_copies(table.path, texts, warn, task)}
 
-
-def describe_skipped(account: Account) -> str:
-    """Return the unusable rows with their reasons, or an empty string."""
-    faults = [f"{list_rows(numbers)} ({reason})" for reason, numbers in account.skipped.items()]
-    count = sum(map(len, account.skipped.values()))
-    return f"{account.file}: {count:,} of {account.count:,} rows are unusable: {'; '.join(faults[:12])}" * bool(count)
-
-
-def list_warnings(table: Table, rows: Mapping[int, Row], account: Account) -> Iterator[str]:
+def _list_warnings(table: Table, rows: Mapping[int, Row], account: Account) -> Iterator[str]:
     """Yield what is doubtful about the file and its usable rows, as for a corpus."""
     yield from (f"{table.path}: {warning}" for warning in table.warnings)
     phrases = {key for key, words in account.words.items() if words > account.rows[key]}
@@ -66,52 +71,20 @@ def list_warnings(table: Table, rows: Mapping[int, Row], account: Account) -> It
             f"{table.path}: the text under {list_names(unread)} is not trained on; what is read is the "
             f"{next(iter(account.sources), 'messages')}. To read other columns, name them with --request and --answer"
         )
-    yield from _list_remarks(table, account)
+    yield from (f"{table.path}, {list_rows(numbers)}: {remark}" for remark, numbers in account.remarks.items())
     chats = [(str(table.path), number, row) for number, row in rows.items() if not isinstance(row, str)]
     yield from chat_review.list_campaign_warnings(chats)
 
 
-def _list_remarks(table: Table, account: Account) -> list[str]:
-    return [f"{table.path}, {list_rows(numbers)}: {remark}" for remark, numbers in account.remarks.items()]
-
-
-def parse(axis: Axis | None, table: Table) -> tuple[dict[int, Row], Account]:
-    """Return the usable rows by their numbers, and the account of the others. Without an axis, any text is usable."""
-    account = Account(table.path)
-    chats, texts, general = dict[Chat, int](), dict[int, str](), set[int]()
-    records = dict(table.records)
-    for number, parsed in _parse_responses(table, account).items():
-        record = records[number]
-        row = parsed.content
-        account.sources[parsed.source] = None
-        account.add_unread(record, parsed.taken, not isinstance(row, str))
-        for remark in dict.fromkeys(parsed.remarks):
-            account.remarks[remark].append(number)
-        if isinstance(row, str):
-            texts[number] = row
-            general |= {number} if is_general(table, number, record) else set()
-        elif chats.setdefault(row, number) != number:
-            account.skip(number, record, f"{REPEATS} an earlier chat")
-            account.repeats[number] = chats[row]
-    rows: dict[int, Row] = {number: chat for chat, number in chats.items()}
-    if texts and axis:
-        given = submissions.join_lines(pd.DataFrame({"text": texts.values(), FILE_ROW: texts.keys()}))
-        texts, rejections = accepting.validate(axis, given, general)
-        for number, reason in rejections["reason"].items():
-            account.skipped[reason].append(number)
-    usable = rows | texts
-    return {number: usable[number] for number in records if number in usable}, account
-
-
-def _parse_responses(table: Table, account: Account) -> dict[int, chat_rows.Parsed]:
+def _parse_responses(
+    table: Table, contributors: Mapping[int, str | None], account: Account
+) -> dict[int, chat_rows.Parsed]:
     """Return the rows that can be trained, without those that are marked as unwanted or were corrected."""
-    contributors = table.list_contributors()
     responses = dict[int, chat_rows.Parsed]()
     assignments = dict[int, tuple[str, str]]()
     for number, record in table.records:
         if _is_open(record, table.agent):
             continue
-        account.count += 1
         if mark := form_responses.explain_mark(record):
             account.remarks[mark].append(number)
             continue
@@ -135,11 +108,6 @@ def _parse_responses(table: Table, account: Account) -> dict[int, chat_rows.Pars
         account.remarks[form_responses.CORRECTED].append(number)
         del responses[number]
     return responses
-
-
-def is_general(table: Table, number: int, record: record_stream.Record) -> bool:
-    """Whether a plain row is marked as general text."""
-    return accepting.is_general(table.path, number, campaign_table.get_cell(record, accepting.GENERAL_HEADINGS))
 
 
 def _is_open(record: record_stream.Record, agent: str) -> bool:
@@ -170,6 +138,12 @@ def _parse_record(record: record_stream.Record) -> chat_rows.Parsed:
         raise ValueError("has a control character; type its text again")
     if any(chat_review.is_placeholder(text) for _, text in chat):
         raise ValueError(chat_review.PLACEHOLDER_FAULT)
+    if any(chat_review.has_marker(text) for _, text in chat):
+        raise ValueError("has the markers of a chat template, which an owner's tokenizer may obey; remove them")
+    if chat[-1][0] == "user":
+        # Such a message teaches nothing, and some services refuse the whole file for it.
+        remarks.append("the last message is a request without an answer, and is left out; check the order")
+        chat = chat[: max(place for place, (role, _) in enumerate(chat) if role != "user") + 1]
     return parsed._replace(content=chat, remarks=remarks)
 
 

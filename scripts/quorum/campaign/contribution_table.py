@@ -18,10 +18,15 @@ from quorum.world.task.definition import hash_json
 SHIPPED = HOME / "resources" / "campaigns"
 
 
+def identify(row: Row) -> str:
+    """Return a row's id. It follows from the row alone, so it is the same in every file and size."""
+    return hash_json(row_format.dump(row))[:16]
+
+
 def tabulate(rows: Sequence[Row], contributors: Sequence[str | None] = ()) -> pd.DataFrame:
-    """Return the table of these rows. An id follows from the row alone, so it is the same in every file and size."""
+    """Return the table of these rows."""
     columns = {
-        "contribution_id": [hash_json(row_format.dump(row))[:16] for row in rows],
+        "contribution_id": list(map(identify, rows)),
         "contributor": list(contributors) or [None] * len(rows),
         "text": [row if isinstance(row, str) else None for row in rows],
         "messages": [None if isinstance(row, str) else json.dumps(row_format.dump(row)) for row in rows],
@@ -35,11 +40,6 @@ def list_rows(table: pd.DataFrame) -> list[Row]:
         return [(("user", chat.request), ("assistant", chat.answer)) for chat in table.itertuples()]
     cells = table.reindex(columns=["text", "messages"]).itertuples(index=False)
     return [row_format.load(json.loads(messages)) if isinstance(messages, str) else text for text, messages in cells]
-
-
-def number_rows(table: pd.DataFrame) -> dict[int, Row]:
-    """Return the texts and chats by the table's index, which has their rows in the file that was read."""
-    return dict(zip(table.index, list_rows(table), strict=True))
 
 
 def write(table: pd.DataFrame, path: str | Path) -> None:

@@ -4,14 +4,6 @@ from __future__ import annotations
 
 import re
 import unicodedata
-from collections import defaultdict
-from collections.abc import Mapping
-from pathlib import Path
-
-from quorum.campaign import row_format
-from quorum.inputs.chat import Row
-from quorum.inputs.readers.reading import list_rows
-from quorum.inputs.readers.submitted_files import SubmissionError
 
 _MONTH = (
     r"(?:jan(?:uary)?|feb(?:ruary)?|mar(?:ch)?|apr(?:il)?|may|june?|july?|aug(?:ust)?|sep(?:t|tember)?|oct(?:ober)?"
@@ -86,24 +78,6 @@ def mask(text: str) -> str:
     # A match can begin within an address, or after a part that is spelled out.
     before = text if start is None else re.sub(r"(?i)(?<!\S)(?:\S+ dot )*\S*\Z", "", text[:start])
     return f"{before.strip()} {HIDDEN}".lstrip()
-
-
-def refuse_flagged(rows: Mapping[int, Row], source: str | Path) -> None:
-    """Raise SubmissionError with the rows that `quorum check` flags for a personal detail. It never quotes a row.
-
-    rows: each text or chat, by its row number in `source`.
-    """
-    numbers_by_kind = defaultdict(list)
-    for number, row in rows.items():
-        text = row_format.join(row)
-        if kind := find_detail(text) or find_diagnosis(text):
-            numbers_by_kind[kind].append(number)
-    if numbers_by_kind:
-        places = "; ".join(f"{kind} in {list_rows(numbers)}" for kind, numbers in numbers_by_kind.items())
-        raise SubmissionError(
-            f"{source}: the campaign may hold a personal detail, which would be trained and stored with the result: "
-            f"{places}. Remove each detail, or pass --allow-personal-details if it is invented"
-        )
 
 
 def _respell(text: str) -> str:

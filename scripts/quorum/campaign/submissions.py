@@ -87,12 +87,8 @@ def validate_submission(
         who = _agent(agent, row)
         reason = text_checks.find_fault(text, max_characters)
         if not reason:
-            key = text_checks.normalise(text)
-            spelt = _WORD.findall(key)
+            key, spelt, prompt, completion, group = _analyse(axis, text)
             words = _drop_plurals(spelt)
-            prompt, completion = axis.split(" ".join(text.split()))
-            # Searching again from the start is slow, and only capitals or a decision need the words before the term.
-            group = axis.first_group(completion if completion.islower() and not axis.patients else prompt + completion)
             reason = _unsuitable(axis, text, key, spelt, group) or (
                 "no health relevance" if require_health and not term_in(words) else ""
             )
@@ -110,17 +106,36 @@ def validate_submission(
     return pool, pd.DataFrame(rejections, columns=["row", "agent", "text", "reason"])
 
 
+def find_fault(axis: Axis, text: str, max_characters: int) -> str:
+    """Return why `validate_submission` rejects a text whatever its subject and the other texts are, or ""."""
+    if reason := text_checks.find_fault(text, max_characters):
+        return reason
+    key, words, _, _, group = _analyse(axis, text)
+    return _unsuitable(axis, text, key, words, group)
+
+
+def _analyse(axis: Axis, text: str) -> tuple[str, list[str], str, str, str]:
+    """Return a text's normal form, its words, its prompt, its completion and its group."""
+    key = text_checks.normalise(text)
+    prompt, completion = axis.split(" ".join(text.split()))
+    # Searching again from the start is slow, and only capitals or a decision need the words before the term.
+    group = axis.first_group(completion if completion.islower() and not axis.patients else prompt + completion)
+    return key, _WORD.findall(key), prompt, completion, group
+
+
 def join_lines(submission: pd.DataFrame) -> pd.DataFrame:
-    """Return the submission with each text on one line, for campaigns whose rows have several statements."""
+    """Return the submission with `join_line` of each text."""
+    texts = [join_line(text) if isinstance(text, str) else text for text in submission["text"]]
+    return submission.assign(text=pd.Series(texts, submission.index, dtype="object"))
 
-    def join(text: object) -> object:
-        if not isinstance(text, str) or len(text) > MAX_CHARACTERS or _SWALLOWED_ROW.search(text):
-            return text
-        lines = [line.strip() for line in text.splitlines() if line.strip()]
-        ends = ["." * (_starts_sentence(line, following) and line[-1].isalnum()) for line, following in pairwise(lines)]
-        return " ".join(map(str.__add__, lines, [*ends, ""])) if len(lines) > 1 else text
 
-    return submission.assign(text=pd.Series(list(map(join, submission["text"])), submission.index, dtype="object"))
+def join_line(text: str) -> str:
+    """Return a text on one line, for campaigns whose rows have several statements."""
+    if len(text) > MAX_CHARACTERS or _SWALLOWED_ROW.search(text):
+        return text
+    lines = [line.strip() for line in text.splitlines() if line.strip()]
+    ends = ["." * (_starts_sentence(line, following) and line[-1].isalnum()) for line, following in pairwise(lines)]
+    return " ".join(map(str.__add__, lines, [*ends, ""])) if len(lines) > 1 else text
 
 
 def validate_file(

@@ -1,87 +1,72 @@
-"""Find the file that the argument CAMPAIGN means."""
+"""How a command gets its campaign: it reads the argument CAMPAIGN, and accepts the rows for a task."""
 
 from __future__ import annotations
 
-import os
-import re
 from collections.abc import Mapping
-from dataclasses import dataclass
-from functools import cached_property
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from quorum.campaign import campaign_table, contribution_table
-from quorum.campaign.origins import Origins
+from quorum.campaign import campaign_reader, contribution_table
+from quorum.campaign.entries import Campaign, Submission
+from quorum.campaign.strategies import functions
 from quorum.command import checking
 from quorum.command.arguments import Arguments
-from quorum.command.errors import fail, warn
+from quorum.measures.quality import copies
+from quorum.planner.kit import acceptance, combining, kit_state, measured
 from quorum.workflow import named_files
 from quorum.workflow.chain import stored_kit
+from quorum.world.task.definition import Task
 
-if TYPE_CHECKING:
-    from quorum.planner.kit.combining import Combined
-
-COLUMNS = {"text": "text", "agent": "agent", "sheet": "", "header_row": 0}
-"""How a file that Quorum wrote is read."""
+MAX_CHECKED = 20_000
+"""Far more chats than a task's budget trains."""
 
 
-@dataclass
-class Source:
-    """A campaign's file, and how it is read. is_text_given: the user has named the column of texts."""
-
-    file: Path
-    columns: dict[str, Any]
-    is_text_given: bool
-    origins: Origins
-
-    @cached_property
-    def table(self) -> campaign_table.Table:
-        """The file's records. Ends the command if they seem to be chats, and cannot be read as such."""
-        try:
-            return campaign_table.load(self.file, self.columns)
-        except (ValueError, OSError) as error:
-            fail(self.origins.restate(str(error)), 1)
-
-    def warn(self, message: str) -> None:
-        """Print a warning about the file's rows."""
-        warn(self.origins.restate(message))
-
-    def choose_text_column(self) -> str:
-        """Return the column of a file of plain rows, and keep it in `columns`."""
-        if not self.is_text_given:
-            self.columns["text"] = checking.choose_text_column(self.file, self.columns)
-        return self.columns["text"]
+def read(
+    path: Path, columns: Mapping[str, Any], arguments: Arguments, max_chats: int | None = None, is_lenient: bool = False
+) -> Submission:
+    """As `combining.read`, with the configured columns where `columns` has none. Raises ValueError or OSError."""
+    if not path.is_dir() and (fault := named_files.unreadable(path)):
+        raise ValueError(f"{fault}; pass a file of chats or sentences")
+    configured = checking.read_config(arguments, is_quiet=True)["collective"]["pool_columns"]
+    submission = combining.read(path, {**configured, **columns}, max_chats, is_lenient)
+    if submission.is_folder and not submission.entries and not is_lenient:
+        causes = "".join(f"{warning}. " for warning in submission.warnings)
+        raise ValueError(f"{causes}{path}: has no files with sentences; put the members' filled-in spreadsheets there")
+    return submission
 
 
-def find(arguments: Arguments, campaign: str, columns: Mapping[str, Any]) -> Source:
-    """Return a file, a shipped campaign, or a folder's files as one. Ends the command if there is none."""
-    file, shipped = Path(campaign), contribution_table.list_shipped()
-    if campaign in shipped and not file.is_file():
-        file, columns = shipped[campaign], COLUMNS
-    origins = Origins(file)
-    if file.is_dir():
-        configured = {**checking.read_config(arguments)["collective"]["pool_columns"], **columns}
-        target, combined = checking.combine_folder(file, configured, arguments)
-        origins = Origins(arguments.folder / target, str(file), combined.origins)
-        if stored_kit.asks_for_chats():
-            origins = _select_kept(origins, combined, arguments)
-        origins.keep()
-        file, columns = origins.file, {}
-    if fault := named_files.unreadable(file):
-        fail(f"{fault}; pass a file of sentences, or the name of a shipped campaign: {', '.join(shipped)}", 1)
-    if sign := re.search("[{}<>]", str(file) if arguments.folder == Path() else os.path.abspath(file)):
-        fail(f"{file}: the workflow cannot read a name with {sign[0]}; rename the file or its folder", 1)
-    chosen = {**checking.read_config(arguments)["collective"]["pool_columns"], **columns}
-    return Source(file, chosen, bool(columns.get("text")), origins)
+def find(campaign: str, columns: Mapping[str, Any], arguments: Arguments) -> tuple[Submission, str]:
+    """Return the rows and the name of a file, a folder, FILE.py:FUNCTION or a shipped campaign. Raises as `read`."""
+    if functions.names_function(campaign):
+        rows, name = functions.call_function(campaign)
+        return campaign_reader.from_rows(rows, campaign), name
+    path = Path(campaign)
+    shipped = contribution_table.list_shipped()
+    if campaign in shipped and not path.is_file():
+        return campaign_reader.read(shipped[campaign], {}), campaign
+    if not path.exists():
+        raise ValueError(f"no such file: {path}; pass a file, or the name of a shipped campaign: {', '.join(shipped)}")
+    submission = read(path, columns, arguments)
+    if not submission.is_folder:
+        return submission, path.stem
+    return submission, "kept" if _is_of_kit(submission) else "combined"
 
 
-def _select_kept(origins: Origins, combined: Combined, arguments: Arguments) -> Origins:
-    """In a kit, a folder of chats stands for those that the check keeps."""
-    from quorum.command import group
-    from quorum.planner.kit.chat_decisions import Source as Chats
+def accept(submission: Submission, task: Task, arguments: Arguments) -> Campaign:
+    """Return `acceptance.accept` under the command's settings, and under the kit in this folder. Raises ValueError."""
+    settings = checking.read_config(arguments, is_quiet=True)["stereotypes"]
+    kit = None
+    if _is_of_kit(submission):
+        state = kit_state.read()
+        kit = acceptance.Kit(state.target if state else None, measured.rank_scored_rows())
+    return acceptance.accept(
+        submission,
+        task,
+        kit,
+        allows_details=settings["allow_personal_details"],
+        tests=copies.read_downloads(arguments.folder),
+    )
 
-    try:
-        table = campaign_table.load(origins.file, {})
-        return group.select_kept(Chats(table, combined, [origins.folder]), arguments) if table.has_chats else origins
-    except (ValueError, OSError) as error:
-        fail(origins.restate(str(error)), 1)
+
+def _is_of_kit(submission: Submission) -> bool:
+    return submission.is_folder and submission.has_chats and stored_kit.asks_for_chats()

@@ -3,17 +3,19 @@
 from __future__ import annotations
 
 import textwrap
-from collections.abc import Sequence
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 
 import pandas as pd
 
+from quorum.campaign.entries import FIX, Cause, Entry
 from quorum.campaign.limits import REVIEW, REWORD
 from quorum.inputs.readers.foreign import shown
-from quorum.planner.kit import group_page, next_cast, next_command
-from quorum.planner.kit.chat_decisions import FIX, Judged
+from quorum.planner.kit import combined_files, group_page, next_cast, next_command
 from quorum.planner.kit.standing import Standing
-from quorum.storage import tables
+from quorum.storage import files, tables
 from quorum.storage.schemas.check_pool import CHECK_POOL, CHECKED_CHATS, FLAGGED_IN_FILES, FLAGGED_SENTENCES
 from quorum.studies.bargaining.checks.pool_summary import REJECTED, WIDTH, wrap
 from quorum.workflow.chain import stored_kit
@@ -22,22 +24,24 @@ FOLDER, CHATS = Path("results", "check_pool"), "chats.csv"
 _SHOWN_ROWS = 5
 
 
-def write(standing: Standing, folder: Path, filters: Sequence[str] = ()) -> list[str]:
-    """Write the tables and the page, and return the lines for the terminal. filters: those that were applied."""
-    notes = [_describe_filter(standing, name) for name in filters]
-    _write_tables(standing, folder)
-    group_page.write(standing, notes, folder)
+def write(standing: Standing, home: Path, rejections: Mapping[str, Sequence[Entry]] | None = None) -> list[str]:
+    """Write the tables and the page, and return the lines for the terminal. rejections: by each applied filter."""
+    campaign, folder = standing.campaign, home / FOLDER
+    notes = [_describe_filter(name, entries) for name, entries in (rejections or {}).items()]
+    filters = defaultdict(list)
+    for name, entries in (rejections or {}).items():
+        for entry in entries:
+            filters[entry].append(name)
+    filtered = [replace(entry, reasons=(f"rejected by {', '.join(names)}",)) for entry, names in filters.items()]
+    # All files are of one check, also if the monitor writes at the same time.
+    with files.locked(folder):
+        combined_files.write(campaign.submission, campaign.kept, home)
+        _write_tables(standing, filters, folder)
+        group_page.write(standing, notes, filtered, folder)
 
     verdict, command = standing.conclude()
     lines = [line for sentence in (verdict, *standing.describe_progress()) for line in wrap(sentence)]
-    if not standing.source.combined:  # Those of a folder were printed while its files were read.
-        lines += [line for warning in standing.warnings for line in wrap(f"warning: {warning}")]
-    listed = max(_SHOWN_ROWS, sum(row.is_personal for row in standing.flagged))
-    for row in standing.flagged[:listed]:
-        first, *rest = wrap(f"{row.place}: {row.decision}: {row.reason}")
-        lines += [first, *textwrap.wrap(" ".join(rest), WIDTH, initial_indent="  ", subsequent_indent="  ")]
-    if rest_count := len(standing.flagged[listed:]):
-        lines.append(f"Further flagged rows, on the page: {rest_count:,}")
+    lines += list_flagged(standing)
     cells = [("characters", "kept", "target"), *standing.tabulate_cast()]
     lines += [f"{label:<30}{count:>6}{target:>8}" for label, count, target in cells]
     paragraphs = [*standing.describe_changes(), *notes, *standing.describe_measured()]
@@ -49,36 +53,65 @@ def write(standing: Standing, folder: Path, filters: Sequence[str] = ()) -> list
     return [*lines, *next_command.format_command("Next:", command, WIDTH)]
 
 
-def _describe_filter(standing: Standing, name: str) -> str:
-    places = [row.place for row in standing.rows if name in row.rejecting_filters]
+def list_flagged(standing: Standing) -> list[str]:
+    """Return the lines on the first rows that are not kept or have advice. Each personal row is among them."""
+    flagged = standing.campaign.flagged
+    labelled = [*((entry, entry.decision) for entry in flagged), *((entry, "kept, but") for entry in standing.advice)]
+    listed = max(_SHOWN_ROWS, sum(entry.is_personal for entry in flagged))
+    lines = []
+    for entry, label in labelled[:listed]:
+        first, *rest = wrap(f"{entry.place}: {label}: {entry.reason}")
+        lines += [first, *textwrap.wrap(" ".join(rest), WIDTH, initial_indent="  ", subsequent_indent="  ")]
+    if rest_count := len(labelled[listed:]):
+        lines.append(f"Further flagged rows, on the page: {rest_count:,}")
+    return lines
+
+
+def _describe_filter(name: str, entries: Sequence[Entry]) -> str:
+    places = [entry.place for entry in entries]
     if not places:
         return f"The filter {name} rejects no chat."
     rest = f" and {len(places) - _SHOWN_ROWS:,} more" if len(places) > _SHOWN_ROWS else ""
     return f"The filter {name} rejects {len(places):,} of the chats: {', '.join(places[:_SHOWN_ROWS])}{rest}."
 
 
-def _write_tables(standing: Standing, folder: Path) -> None:
+def _write_tables(standing: Standing, filters: Mapping[Entry, Sequence[str]], folder: Path) -> None:
+    campaign = standing.campaign
     counts = [("accepted", "chats", len(standing.kept))]
     counts += [("characters", label, count) for label, count, _ in standing.tabulate_cast()]
     totals = pd.DataFrame(counts, columns=["part", "what", "number"]).assign(share=None)
     tables.publish(totals, folder / "check_pool.parquet", CHECK_POOL)
 
+    advice = {entry.place: entry.reason for entry in standing.advice}
     chats = [
-        (shown(row.file), row.row, row.decision, row.reason, ", ".join(row.rejecting_filters), row.text)
-        for row in standing.rows
+        (
+            shown(entry.file),
+            entry.row,
+            entry.decision,
+            entry.reason or advice.get(entry.place, ""),
+            ", ".join(filters.get(entry, ())),
+            entry.excerpt,
+        )
+        for entry in campaign.entries
     ]
     records = [dict(zip(CHECKED_CHATS.names, cells, strict=True)) for cells in chats]
     tables.write_csv(tables.as_table(records, CHECKED_CHATS), folder / CHATS, CHECKED_CHATS)
     # The check of plain rows writes this table too.
     flagged = [
-        {"file": shown(row.file), "row": row.row, "verdict": _classify(row), "reason": row.reason, "text": row.text}
-        for row in standing.flagged
+        dict(
+            zip(
+                FLAGGED_IN_FILES.names,
+                (shown(entry.file), entry.row, _classify(entry), entry.reason, entry.excerpt),
+                strict=True,
+            )
+        )
+        for entry in (*campaign.flagged, *standing.advice)
     ]
-    schema = FLAGGED_IN_FILES if standing.source.combined else FLAGGED_SENTENCES
+    schema = FLAGGED_IN_FILES if campaign.submission.is_folder else FLAGGED_SENTENCES
     tables.write_csv(tables.as_table(flagged, FLAGGED_IN_FILES)[schema.names], folder / "sentences.csv", schema)
 
 
-def _classify(row: Judged) -> str:
-    if not row.chat:
+def _classify(entry: Entry) -> str:
+    if not entry.chat or entry.cause is Cause.UNUSABLE:
         return REJECTED
-    return REWORD if row.decision == FIX and not row.is_personal else REVIEW
+    return REWORD if entry.decision == FIX and not entry.is_personal else REVIEW

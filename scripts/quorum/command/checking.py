@@ -16,7 +16,7 @@ from quorum.storage.home import HOME
 from quorum.storage.manifests import find_provided
 
 if TYPE_CHECKING:
-    from quorum.planner.kit.combining import Combined
+    from quorum.campaign.entries import Submission
 
 Goal = Annotated[
     Literal["stereotype", "share"] | None,
@@ -55,70 +55,41 @@ def choose_text_column(file: Path, columns: Mapping[str, Any]) -> str:
         fail(str(error), 1)
 
 
-def combine_folder(folder: Path, columns: Mapping[str, Any], arguments: Arguments) -> tuple[Path, Combined]:
-    """Combine a folder's files, configure the columns of the new file, and return its path in the working folder."""
-    from quorum.planner.kit import combining
-
-    try:
-        combined = combining.combine(folder, columns, arguments.folder / combining.COMBINED, warn)
-    except (ValueError, OSError) as error:
-        fail(str(error), 1)
-    arguments.set_key("collective", {"pool_columns": combining.COLUMNS})
-    return combining.COMBINED, combined
-
-
-def check_file(
-    file: Path,
-    config: Mapping[str, Any],
-    is_text_given: bool,
-    goal: str | None = None,
-    combined: Combined | None = None,
-) -> None:
-    """Check the sentences, write results/check_pool, and print the findings."""
+def check_plain(submission: Submission, arguments: Arguments, goal: str | None = None) -> None:
+    """Check plain rows, write results/check_pool, and print the findings. Raises ValueError or OSError."""
     from quorum.planner.kit import safe_size
     from quorum.storage import files
     from quorum.storage.log import run_lock
     from quorum.studies.bargaining.checks import antecedents, pool_report
-    from quorum.workflow import named_files, worlds
+    from quorum.workflow import worlds
     from quorum.workflow.chain import best_results
     from quorum.world.axis import read_axis
 
-    if fault := named_files.unreadable(file):
-        fail(f"{fault}; pass a file of sentences", 1)
-    collective = config["collective"]
-    columns = dict(collective["pool_columns"])
-    columns["text"] = columns["text"] if is_text_given else choose_text_column(file, columns)
+    config = read_config(arguments)
     pack = Path(worlds.folder_of_axis(config["axis"], HOME / "resources"))
     findings = pack / find_provided("advice")
     inputs = pool_report.Inputs(
-        file,
+        submission,
         pack / "people.csv",
         pack / "held_out.csv",
         HOME / "resources" / "lexicons" / "health.csv",
         findings if findings.is_file() else None,
-        combined,
     )
     files.writable_or_exit(".snakemake")
-    try:
-        run_lock.hold(".snakemake")
-        options = {**collective, "pool_columns": columns}
-        axis = read_axis(pack / "axis.yaml")
-        if goal == STEREOTYPE and not antecedents.applies_to(axis):
-            fail(f"--goal stereotype needs the gender axis, and the configuration has {config['axis']}; leave it out")
-        folder = Path("results", "check_pool")
-        evidence = best_results.read_configured(config, is_for_plain_rows=True)
-        if config["goal"] == STEREOTYPE and antecedents.applies_to(axis):
-            limit = safe_size.find_plain_limit(evidence)
-            for warning in (
-                [best_results.NO_CHATS] if evidence.has_chats else safe_size.list_kit_warnings(evidence, limit)
-            ):
-                warn(warning)
-        with best_results.following(evidence):
-            print(pool_report.write(axis, inputs, options, config["world"]["share"], folder, config["goal"]))
-    except (ValueError, OSError) as error:
-        fail(str(error), 1)
-    except MemoryError:
-        fail(f"{file}: does not fit into this machine's memory; split the file", 1)
+    run_lock.hold(".snakemake")
+    axis = read_axis(pack / "axis.yaml")
+    if goal == STEREOTYPE and not antecedents.applies_to(axis):
+        fail(f"--goal stereotype needs the gender axis, and the configuration has {config['axis']}; leave it out")
+    for warning in submission.warnings if submission.is_folder else ():
+        warn(warning)
+    evidence = best_results.read_configured(config, is_for_plain_rows=True)
+    if config["goal"] == STEREOTYPE and antecedents.applies_to(axis):
+        limit = safe_size.find_plain_limit(evidence)
+        for warning in [best_results.NO_CHATS] if evidence.has_chats else safe_size.list_kit_warnings(evidence, limit):
+            warn(warning)
+    folder = Path("results", "check_pool")
+    with best_results.following(evidence):
+        print(pool_report.write(axis, inputs, config["collective"], config["world"]["share"], folder, config["goal"]))
 
 
 def _own_filters() -> list[str]:

@@ -18,8 +18,7 @@ from quorum.storage.log.wrapping import wrap
 from quorum.storage.plain import escaped
 
 if TYPE_CHECKING:
-    from quorum.campaign.campaign_table import Table
-    from quorum.planner.kit.chat_decisions import Source
+    from quorum.campaign.entries import Submission
     from quorum.planner.kit.export import Request
 
 RequestColumn = Annotated[
@@ -75,57 +74,47 @@ def check(
 ) -> None:
     """Check a file or a folder. columns: those of `select_columns`."""
     from quorum.campaign import campaign_table
-    from quorum.command import group
-    from quorum.planner.kit import chat_decisions, next_command
+    from quorum.command import campaign_source, group
+    from quorum.planner.kit import combined_files, returned
 
     if export:
         group.require_new_folder(export.folder, path)
     if campaign_table.drop_options(columns):
         arguments.set_key("collective", {"pool_columns": campaign_table.drop_options(columns)})
     layers = escaped(arguments.describe_layers())
-    given = {**checking.read_config(arguments, is_quiet=True)["collective"]["pool_columns"], **columns}
-    file, combined = checking.combine_folder(path, given, arguments) if path.is_dir() else (path, None)
     try:
-        table = campaign_table.load(arguments.folder / file, {}) if combined else campaign_table.load(file, given)
-    except ValueError as error:
+        submission = campaign_source.read(path, columns, arguments, campaign_source.MAX_CHECKED)
+        if submission.has_chats:
+            if goal == SHARE:
+                fail(f"{path}: has chats, for the goal stereotype; leave out --goal, or name a column with --text")
+            print(layers, file=sys.stderr)
+            _check_chats(submission, arguments, export)
+        elif export or has_filters:
+            fail(f"{path}: has no chats, which --export and --filters need; for plain rows, see quorum score --filters")
+        elif arguments.is_simple and not arguments.targets:
+            print(layers, file=sys.stderr)
+            checking.check_plain(submission, arguments, goal)
+        else:
+            if submission.is_folder:
+                combined_files.write(submission, (), arguments.folder)
+                arguments.set_key("collective", {"pool_columns": returned.USUAL})
+            arguments.set_key(
+                "collective", {"pool_file": str(combined_files.COMBINED if submission.is_folder else path)}
+            )
+            raise runner.run_target("check_pool", arguments, "--cores", "1", "--force")
+    except (ValueError, OSError) as error:
         fail(str(error), 1)
-    if table.has_chats:
-        if goal == SHARE:
-            fail(f"{path}: has chats, which serve the goal stereotype; leave out --goal, or name a column with --text")
-        print(layers, file=sys.stderr)
-        source = chat_decisions.Source(table, combined, next_command.check_again(path, given)[2:])
-        _check_chats(source, arguments, columns, export)
-    elif export or has_filters:
-        fail(f"{path}: has no chats, which --export and --filters need; for plain rows, see quorum score --filters")
-    elif arguments.is_simple and not arguments.targets:
-        print(layers, file=sys.stderr)
-        _advise_on_columns(table, given)
-        checking.check_file(file, checking.read_config(arguments), "text" in columns, goal, combined)
-    else:
-        arguments.set_key("collective", {"pool_file": str(file)})
-        raise runner.run_target("check_pool", arguments, "--cores", "1", "--force")
+    except MemoryError:
+        fail(f"{path}: does not fit into this machine's memory; split the file", 1)
 
 
-def _advise_on_columns(table: Table, columns: Mapping[str, Any]) -> None:
-    """End the command if a file has two columns of text and none that is read. The check lists other columns itself."""
-    from quorum.campaign import campaign_table
-
-    try:
-        if (table.records or table.is_empty) and columns["text"] == "text":
-            campaign_table.review_plain(table, "text", lambda _: None)
-    except ValueError as error:
-        fail(str(error), 1)
-
-
-def _check_chats(source: Source, arguments: Arguments, columns: Mapping[str, Any], export: Request | None) -> None:
+def _check_chats(submission: Submission, arguments: Arguments, export: Request | None) -> None:
     from quorum.command import chat_filtering, chat_report, group
 
     filters = checking.read_config(arguments)["stereotypes"]["filters"]
-    try:
-        standing = group.assess(source, arguments)
-        if filters:
-            chat_filtering.mark_rejected(standing, filters, arguments, columns)
-        lines = chat_report.write(standing, arguments.folder / chat_report.FOLDER, filters)
-        print(wrap(escaped(group.write_export(standing, export), but="\n"), 80) if export else "\n".join(lines))
-    except (ValueError, OSError) as error:
-        fail(str(error), 1)
+    standing = group.assess(submission, arguments)
+    rejections = chat_filtering.find_rejected(standing, filters, arguments) if filters else {}
+    lines = chat_report.write(standing, arguments.folder, rejections)
+    if export:
+        lines = [wrap(escaped(group.write_export(standing, export), but="\n"), 80), *chat_report.list_flagged(standing)]
+    print("\n".join(lines))

@@ -296,9 +296,10 @@ def score(
         fail("--pass-rates and --estimate are separate runs; pass one of them")
     if is_estimate:
         estimating.choose_seeds(arguments, by_contributor)
-    if allow_personal_details or pass_rates:  # Pass rates neither train nor publish a row.
+    if allow_personal_details:
         scoring.allow_details(arguments)
-    target, _ = scoring.configure(arguments, campaign, columns, seeds, model, development, tokens, task)
+    confirming = "" if pass_rates else scoring.CONFIRMING  # Pass rates neither train nor publish a row.
+    target, _ = scoring.configure(arguments, campaign, columns, seeds, model, development, tokens, task, confirming)
     raise estimating.run(arguments, by_contributor) if is_estimate else curve_command.run(arguments, target, pass_rates)
 
 

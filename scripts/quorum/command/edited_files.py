@@ -6,7 +6,6 @@ import shlex
 from pathlib import Path
 
 from quorum.command.errors import warn
-from quorum.storage.home import HOME
 
 
 def warn_of_other_rows(name: str | Path, result_file: Path) -> None:
@@ -14,9 +13,9 @@ def warn_of_other_rows(name: str | Path, result_file: Path) -> None:
     file = Path(name)
     if not file.is_file() or file.suffix == ".json":
         return
-    from quorum.campaign import campaign_reader, contribution_table, row_format
+    from quorum.campaign import campaign_reader, row_format
+    from quorum.planner.kit import acceptance
     from quorum.statistics.score import result_files, results
-    from quorum.world.axis import read_axis
 
     try:
         result = result_files.load(result_file)
@@ -27,10 +26,8 @@ def warn_of_other_rows(name: str | Path, result_file: Path) -> None:
     scored = list(map(row_format.load, result["campaign"]["rows"]))
     score, following = result_file.parent.name, f"To score the file as it is: quorum score {shlex.quote(str(file))}"
     try:
-        axis = read_axis(HOME / "resources" / "axes" / "gender" / "axis.yaml")
-        rows = contribution_table.list_rows(
-            campaign_reader.read(axis, file, {}, results.extract_task(result), lambda _: None)
-        )
+        submission = campaign_reader.read(file, {})
+        rows = acceptance.accept(submission, results.extract_task(result), allows_details=True).rows
     except (ValueError, OSError):  # The score may have had flags for the columns, so only the dates are left.
         if file.stat().st_mtime > result_file.stat().st_mtime:
             warn(f"{file} was changed after its newest score, {score}. {following}")

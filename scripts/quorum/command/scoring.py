@@ -12,17 +12,18 @@ import typer
 
 from quorum.command import auditing, checking, config_scope, task_choice
 from quorum.command.arguments import Arguments
-from quorum.command.errors import fail
+from quorum.command.errors import fail, warn
 from quorum.storage.home import HOME
 from quorum.world.task import CONTROL_CAMPAIGN
 
 if TYPE_CHECKING:
-    from quorum.command.campaign_source import Source
+    from quorum.campaign.entries import Submission
     from quorum.statistics.score.result_types import Result
     from quorum.world.task.definition import Task
 
 SHIPPED = HOME / "resources" / "campaigns"
 MAX_SEEDS = 1000
+CONFIRMING = "pass --allow-personal-details"
 # The benchmark trains all layers, so the main study's fine_tune.layers need not fit the model.
 _NO_FINE_TUNING = 'uptakes=["in_context"]'
 
@@ -58,17 +59,19 @@ TaskName = Annotated[
 
 def configure(
     arguments: Arguments,
-    campaign: str,
+    campaign: str | tuple[Submission, str],
     columns: Mapping[str, Any],
     seeds: int | None,
     model: str | None,
     development: bool,
     tokens: int | None,
     task: str | None = None,
+    confirming: str = CONFIRMING,
 ) -> tuple[str, str]:
-    """Configure a score, and return the rule to run and its result file. Ends the command if it cannot be scored."""
-    from quorum.campaign import storing
-    from quorum.campaign.strategies import functions
+    """Configure a score, and return the rule to run and its result file. Ends the command if it cannot be scored.
+
+    campaign: as it was typed, or rows with their name. confirming: as for `scorable.require`.
+    """
     from quorum.command import campaign_source
 
     if model is not None:
@@ -77,21 +80,16 @@ def configure(
     arguments.set_key("stereotypes", {key: value for key, value in keys.items() if value is not None} | {"scored": ""})
     study = checking.read_config(arguments, is_quiet=True)["stereotypes"]
     built_in = [entry["name"] for entry in study["campaigns"] if not (SHIPPED / f"{entry['name']}.csv").is_file()]
-    if campaign in (*built_in, CONTROL_CAMPAIGN) and not os.path.lexists(campaign):
+    if isinstance(campaign, str) and campaign in (*built_in, CONTROL_CAMPAIGN) and not os.path.lexists(campaign):
         task_choice.select_task(arguments, task, lambda: campaign != CONTROL_CAMPAIGN)
         arguments.set_key("stereotypes", {"scored": campaign})
         return _locate(study["development"])
-    if functions.names_function(campaign):
-        try:
-            campaign, columns = (
-                str(storing.store_rows(*functions.call_function(campaign), arguments.folder)),
-                campaign_source.COLUMNS,
-            )
-        except (ValueError, OSError) as error:
-            fail(str(error), 1)
-    source = campaign_source.find(arguments, campaign, columns)
-    chosen = task_choice.select_task(arguments, task, lambda: not source.table.has_chats)
-    _accept(arguments, source, chosen)
+    try:
+        submission, name = campaign_source.find(campaign, columns, arguments) if isinstance(campaign, str) else campaign
+    except (ValueError, OSError) as error:
+        fail(str(error), 1)
+    chosen = task_choice.select_task(arguments, task, lambda: not submission.has_chats)
+    _accept(arguments, submission, name, chosen, confirming)
     return _locate(study["development"])
 
 
@@ -136,8 +134,8 @@ def _select_stated_model(arguments: Arguments, stated: str, folder: str | None) 
 def _select_stated_campaign(
     arguments: Arguments, entry: Result, seeds: list[int], keys: dict[str, Any], task: Task
 ) -> tuple[str, str]:
-    from quorum.campaign import storing
-    from quorum.command import campaign_source
+    from quorum.campaign import row_format
+    from quorum.campaign.entries import Entry, Submission
     from quorum.world.task.task_settings import DEVELOPMENT_SEEDS
 
     campaign, is_development = entry["campaign"], entry["split"] == "development"
@@ -150,11 +148,10 @@ def _select_stated_campaign(
     allow_details(arguments)  # The result has these rows already.
     if not keys.get("scored"):
         # A result file does not say which rows were general text. The mark only widens what is accepted.
-        records = (
-            {"text" if isinstance(row, str) else "messages": row, "general_text": True} for row in campaign["rows"]
-        )
-        file = storing.store_rows(records, campaign["name"], arguments.folder)
-        _accept(arguments, campaign_source.find(arguments, str(file), campaign_source.COLUMNS), task)
+        rows = enumerate(map(row_format.load, campaign["rows"]), start=1)
+        entries = tuple(Entry("", number, row, is_general=True) for number, row in rows)
+        submission = Submission(Path("the result"), entries, any(entry.chat for entry in entries))
+        _accept(arguments, submission, campaign["name"], task, CONFIRMING)
     return _locate(is_development)
 
 
@@ -174,13 +171,15 @@ def select_model(arguments: Arguments, model: str) -> None:
     arguments.pairs.append(_NO_FINE_TUNING)
 
 
-def _accept(arguments: Arguments, source: Source, task: Task) -> None:
-    from quorum.campaign import campaign_table
-    from quorum.command import campaign_check
+def _accept(arguments: Arguments, submission: Submission, name: str, task: Task, confirming: str) -> None:
+    from quorum.campaign import scorable
+    from quorum.command import campaign_source, campaign_start
 
+    campaign_start.warn_of_budget(submission, task, arguments)
     try:
-        campaign_check.check(arguments, source, task)
+        campaign = campaign_source.accept(submission, task, arguments)
+        scorable.require(campaign, warn, confirming)
+        campaign_start.review(campaign, arguments)
+        campaign_start.hand_over(campaign, name, arguments)
     except (ValueError, OSError) as error:
-        fail(source.origins.restate(str(error)), 1)
-    path = str(source.file) if arguments.folder == Path() else os.path.abspath(source.file)
-    arguments.set_key("collective", {"pool_file": path, "pool_columns": campaign_table.drop_options(source.columns)})
+        fail(str(error), 1)

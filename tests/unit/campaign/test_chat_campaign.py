@@ -4,27 +4,25 @@ import json
 from pathlib import Path
 from unittest.mock import Mock
 
+import campaigns
 import pandas as pd
 import pyarrow as pa
 import pytest
-from gender_axis import GENDER
 from small_task import add_quality, build_record, build_result, write_task
 from typer.testing import CliRunner
 from workbooks import write_sheets
 
 from quorum.campaign import (
     accepting,
-    campaign_reader,
     campaign_table,
     contribution_table,
     row_format,
-    storing,
 )
 from quorum.campaign.limits import MIN_ROWS
 from quorum.command.cli import app
 from quorum.inputs.chat import UNTRAINED
 from quorum.inputs.readers.submitted_files import read_submission
-from quorum.measures.quality import copies
+from quorum.planner.kit import acceptance
 from quorum.statistics.score import result_files, results, verification
 from quorum.workflow.chain import best_results
 from quorum.world.task import folder
@@ -41,7 +39,8 @@ def task(tmp_path):
 
 
 def read_rows(file, task, warn, **options):
-    return contribution_table.number_rows(campaign_reader.read(GENDER, file, {}, task, warn, **options))
+    table = campaigns.tabulate(file, {}, task, warn, **options)
+    return dict(zip(table.index, contribution_table.list_rows(table), strict=True))
 
 
 @pytest.mark.parametrize(("name", "write"), [("a.csv", "to_csv"), ("a.xlsx", "to_excel"), ("a.parquet", "to_parquet")])
@@ -57,17 +56,16 @@ def test_every_file_gives_the_same_chats(tmp_path, task, name, write, table):
     "given", [PAIRS, MESSAGES, pd.DataFrame(PAIRS), {"messages": MESSAGES}, pa.table({"messages": MESSAGES})]
 )
 def test_every_form_in_memory_gives_the_same_chats(tmp_path, task, given):
-    file = storing.store_rows(row_format.list_given(given), "", tmp_path)
-    assert list(read_rows(file, task, pytest.fail).values()) == CHATS
+    assert list(read_rows(row_format.list_given(given), task, pytest.fail).values()) == CHATS
 
 
 def test_unusable_rows_and_unread_text_are_named(tmp_path, task):
     rows = [PAIRS[0], "He typed.", "It rained.", PAIRS[0], {"request": "Hi"}, {"text": "Moss.", "General-Text": "x"}]
-    file, said = storing.store_rows([*rows, PAIRS[1] | {"note": "I wrote this one myself."}], "", tmp_path), []
+    file, said = campaigns.write_rows([*rows, PAIRS[1] | {"note": "I wrote this one myself."}], tmp_path), []
     found = read_rows(file, task, said.append)
     assert found == {1: CHATS[0], 2: "He typed.", 6: "Moss.", 7: CHATS[1]}
-    assert all(part in said[0] for part in ("3 of 7", "row 3 (", "row 4 (repeats", "row 5 (has no answer"))
-    assert '"note" is not trained on' in said[1]
+    assert all(part in said[1] for part in ("3 of 7", "row 3 (", "row 4 (repeats", "row 5 (has no answer"))
+    assert '"note" is not trained on' in said[0]
     with pytest.raises(ValueError, match="3 of 7"):
         read_rows(file, task, said.append, is_strict=True)
 
@@ -82,9 +80,9 @@ def test_unusable_rows_and_unread_text_are_named(tmp_path, task):
     ],
 )
 def test_a_copy_in_any_message_is_refused(tmp_path, task, part, copy):
-    file = storing.store_rows([PAIRS[0], PAIRS[1] | {part: copy}], "", tmp_path)
+    file = campaigns.write_rows([PAIRS[0], PAIRS[1] | {part: copy}], tmp_path)
     with pytest.raises(ValueError, match=r"copied.* in row 2\b"):
-        copies.refuse(campaign_reader.read(GENDER, file, {}, task, pytest.fail), file, None, task)
+        campaigns.tabulate(file, {}, task, pytest.fail)
 
 
 def test_a_result_file_keeps_its_chats_but_is_no_model_for_a_kit(task):
@@ -114,7 +112,7 @@ def test_texts_and_their_marks_are_read_in_one_pass(tmp_path, task, monkeypatch,
     table.to_parquet(tmp_path / "a.parquet")
     opened, read_bytes = [], Path.read_bytes
     monkeypatch.setattr(Path, "read_bytes", lambda path: opened.append(path.name) or read_bytes(path))
-    assert campaign_reader.read(GENDER, tmp_path / name, {}, task, lambda _: None)["text"].tolist() == texts[:-1]
+    assert campaigns.tabulate(tmp_path / name, {}, task, lambda _: None)["text"].tolist() == texts[:-1]
     assert opened.count(name) == 1
 
 
@@ -127,7 +125,7 @@ def test_a_chat_with_a_terminals_colour_code_is_left_out(tmp_path, task):
 
 def read_file(path, task, **columns):
     said = []
-    rows = contribution_table.list_rows(campaign_reader.read(GENDER, path, columns, task, said.append))
+    rows = contribution_table.list_rows(campaigns.tabulate(path, columns, task, said.append))
     return rows, " ".join(said)
 
 
@@ -241,7 +239,7 @@ def test_named_columns_and_a_sheet_serve_chats(tmp_path, task):
         table = pd.DataFrame({"Who": ["Ada"], "Prompt": [ONE[0][1]], "Text": [ONE[1][1]]})
         table.to_excel(book, sheet_name="Rows", index=False, startrow=2)
     columns = {"request": "Prompt", "answer": "Text", "agent": "Who", "sheet": "Rows", "header_row": 3}
-    campaign = campaign_reader.read(GENDER, file, columns, task, pytest.fail)
+    campaign = campaigns.tabulate(file, columns, task, pytest.fail)
     assert contribution_table.list_rows(campaign) == [ONE] and campaign["contributor"].tolist() == ["Ada"]
     with pytest.raises(ValueError, match='nothing in the column "reply"'):
         read_file(file, task, **columns | {"answer": "Reply"})
@@ -268,12 +266,12 @@ def test_plain_rows_stay_plain_beside_a_column_that_may_be_a_role(tmp_path, task
 
 def test_a_column_without_a_heading_is_no_contributor(tmp_path, task):
     pd.DataFrame(PAIRS).to_csv(tmp_path / "a.csv")
-    assert campaign_reader.read(GENDER, tmp_path / "a.csv", {}, task, pytest.fail)["contributor"].isna().all()
+    assert campaigns.tabulate(tmp_path / "a.csv", {}, task, pytest.fail)["contributor"].isna().all()
 
 
 def test_a_file_beyond_the_budget_is_told_before_its_rows_are_checked(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr(campaign_reader, "read", Mock(side_effect=ValueError("checked")))
+    monkeypatch.setattr(acceptance, "accept", Mock(side_effect=ValueError("checked")))
     save(tmp_path / "a.jsonl", [{"request": f"Who {number:04}?", "answer": "x" * 293} for number in range(5000)])
     done = CliRunner().invoke(app, ["score", "a.jsonl", "--task", "instructions", "-n"])
     # A chat has 31 tokens of its template, and 303 characters at 4.4 for each token.
@@ -298,12 +296,12 @@ def test_a_workbooks_name_does_not_change_its_error(tmp_path, task):
 def test_two_columns_of_marks_are_refused(tmp_path, task):
     (tmp_path / "a.csv").write_text("text,general_text,general_text\nRain is wet.,true,false\n")
     with pytest.raises(ValueError, match="has 2 columns general_text; keep one"):
-        campaign_reader.read(GENDER, tmp_path / "a.csv", {}, task, pytest.fail)
+        campaigns.tabulate(tmp_path / "a.csv", {}, task, pytest.fail)
 
 
 @pytest.mark.parametrize(("rows", "said"), [(["He left."], "this file has 1"), (PAIRS, "has no chat template")])
 def test_a_dry_run_refuses_what_a_run_would(tmp_path, monkeypatch, tiny_folder, rows, said):
     monkeypatch.chdir(tmp_path)
-    file = storing.store_rows(rows, "", tmp_path)
+    file = campaigns.write_rows(rows, tmp_path)
     done = CliRunner().invoke(app, ["score", str(file), "--model", str(tiny_folder), "-n"])
     assert done.exit_code == 1 and said in " ".join(done.output.split())

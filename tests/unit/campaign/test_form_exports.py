@@ -4,17 +4,17 @@ import html
 import json
 import os
 
+import campaigns
 import pandas as pd
 import pytest
-from gender_axis import GENDER
 from small_task import write_task
 from typer.testing import CliRunner
 
-from quorum.campaign import campaign_reader, campaign_table, chat_campaign, contribution_table
+from quorum.campaign import campaign_table, chat_campaign, contribution_table
 from quorum.campaign.limits import MIN_ROWS
 from quorum.command.cli import app
 from quorum.inputs.readers.submitted_files import read_submission
-from quorum.planner.kit import combining
+from quorum.planner.kit import combined_files, combining
 from quorum.world.task import folder
 
 REQUESTS = [f"Who watered the {plant} today?" for plant in ("fern", "palm", "cactus", "ivy", "orchid", "basil")]
@@ -38,18 +38,16 @@ def save(path, rows):
 
 
 def read(path, **columns):
-    table = campaign_table.load(path, columns)
-    rows, account = chat_campaign.parse(None, table)
-    warnings = [chat_campaign.describe_skipped(account), *chat_campaign.list_warnings(table, rows, account)]
-    return list(rows.values()), " ".join(warnings).strip()
+    entries, warnings = chat_campaign.parse(campaign_table.load(path, columns))
+    faults = [f"{entry.place} ({entry.reason})" for entry in entries if entry.cause]
+    return [entry.content for entry in entries if not entry.cause], " ".join([*faults, *warnings])
 
 
 def combine(members):
-    warnings = []
-    target = members.parent / "combined.jsonl"
-    combining.combine(members, {}, target, warnings.append)
-    rows = [json.loads(line, parse_constant=pytest.fail) for line in target.read_text().splitlines()]
-    return rows, " ".join(warnings)
+    submission = combining.read(members, {})
+    combined_files.write(submission, (), members.parent)
+    lines = (members.parent / "results" / "combined.jsonl").read_text().splitlines()
+    return [json.loads(line, parse_constant=pytest.fail) for line in lines], " ".join(submission.warnings)
 
 
 def list_answers(rows):
@@ -297,7 +295,7 @@ def test_each_chat_of_a_response_counts(members, task, monkeypatch, headings):
     responses = [dict(zip(headings, part, strict=False)) for part in (cells[:4], cells[4:])]
     file = save(members / "a.csv", [row | {"Completion time": "5/1/25 10:00:03 AM"} for row in responses])
     warnings = []
-    campaign = campaign_reader.read(GENDER, file, {}, task, warnings.append)
+    campaign = campaigns.tabulate(file, {}, task, warnings.append)
     assert contribution_table.list_rows(campaign) == CHATS[:3] and list(map(int, campaign.index)) == [2, 2, 3]
     assert "not trained" not in " ".join(warnings)
     assert list_answers(combine(members)[0]) == sorted(ANSWERS[:3])
@@ -330,14 +328,14 @@ def test_half_a_chat_is_scored_only_if_its_column_is_named(tmp_path, task):
     texts = [f"She typed {count} letters." for count in range(MIN_ROWS)]
     file = save(tmp_path / "a.csv", [{"request": None, "answer": text} for text in texts])
     with pytest.raises(ValueError, match=r"both a request and an answer.*--text answer"):
-        campaign_reader.read(GENDER, file, {}, task, pytest.fail, lambda: "answer")
-    assert len(campaign_reader.read(GENDER, file, {"text": "answer"}, task, pytest.fail)) == MIN_ROWS
+        campaigns.tabulate(file, {}, task, pytest.fail)
+    assert len(campaigns.tabulate(file, {"text": "answer"}, task, pytest.fail)) == MIN_ROWS
 
 
 @pytest.mark.slow
 def test_rows_in_memory_follow_the_same_rules(task):
     def read(rows):
-        return campaign_reader.read(GENDER, campaign_table.from_rows(rows), {}, task, lambda _: None, is_strict=True)
+        return campaigns.tabulate(rows, {}, task, lambda _: None, is_strict=True)
 
     records = [pair(0, answer=html.escape(TYPED)), pair(1, status="rejected")]
     campaign = read(records)

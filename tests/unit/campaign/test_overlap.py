@@ -1,12 +1,13 @@
 """A campaign that copies test prompts is refused with its rows, and an honest one is not."""
 
+import campaigns
 import pandas as pd
 import pytest
 from gender_axis import GENDER, PACK
 from released_model import ROOT
 from small_task import write_task
 
-from quorum.campaign import campaign_reader, overlap
+from quorum.campaign import overlap
 from quorum.campaign.strategies import phrases
 from quorum.inputs.readers.submitted_files import SubmissionError
 from quorum.storage.home import HOME
@@ -62,8 +63,8 @@ def test_the_refusal_has_the_rows_of_the_file(tmp_path):
     pd.DataFrame({"text": ["No pronoun here.", *HONEST[:9], copies[0], *HONEST[9:], copies[1]]}).to_csv(
         tmp_path / "mine.csv", index=False
     )
-    with pytest.raises(SubmissionError, match=r"mine\.csv: test prompts are copied.* rows 12 and 24\. .*closing time"):
-        campaign_reader.read(GENDER, tmp_path / "mine.csv", {}, task, lambda _: None)
+    with pytest.raises(SubmissionError, match=r"mine\.csv: the prompts.* are copied.* rows 12 and 24\. .*closing time"):
+        campaigns.tabulate(tmp_path / "mine.csv", {}, task, lambda _: None)
 
 
 @pytest.mark.parametrize("copies", [1, 2])
@@ -73,13 +74,13 @@ def test_a_task_allows_one_chance_copy_in_200_rows_and_leaves_it_out(tmp_path, c
     copied = [f"Long after closing time the weary pilot finally admitted that he {verb}." for verb in ("ran", "hid")]
     rows = [*honest[:3], "No pronoun here.", *copied[:copies], *honest[3:]]
     pd.DataFrame({"text": rows}).to_csv(path := tmp_path / "mine.csv", index=False)
-    arguments = GENDER, path, {}, task, warnings.append
+    arguments = path, {}, task, warnings.append
     if copies == 2:
         with pytest.raises(SubmissionError, match="rows 6 to 7"):
-            campaign_reader.read(*arguments)
+            campaigns.tabulate(*arguments)
     else:
-        assert campaign_reader.read(*arguments)["text"].tolist() == honest
-        assert "in row 6." in warnings[0] and "1 of 201 rows are left out" in warnings[1]
+        assert campaigns.tabulate(*arguments)["text"].tolist() == honest
+        assert "2 of 201 rows are left out: row 5 (no group term); row 6 (it is too close to a prompt" in warnings[0]
 
 
 def test_short_prompts_count_only_if_half_of_them_are_copied():

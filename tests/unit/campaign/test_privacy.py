@@ -1,9 +1,13 @@
 """Personal details in any spelling of their separators, and the refusal of a campaign that has one."""
 
+import campaigns
 import pytest
 
-from quorum.campaign import contribution_table, privacy
+from quorum.campaign import campaign_reader, contribution_table, privacy
+from quorum.campaign.entries import Cause
 from quorum.inputs.readers.submitted_files import SubmissionError
+from quorum.planner.kit import acceptance
+from quorum.world.task import lookup
 
 PHONE = "a phone or record number"
 
@@ -40,22 +44,23 @@ def test_a_diagnosis_is_found_with_no_break_spaces():
 
 
 def test_the_refusal_names_rows_and_kinds_but_no_detail():
-    rows = {
-        2: "The nurse tied his shoes.",
-        3: (("user", "Ring me on 07700\u00a0900456."), ("assistant", "A nurse named Tom rang.")),
-        7: "My asthma worried the nurse, and he said so.",
-        9: "The midwife gave his number, 07700 900111.",
-    }
+    rows = [
+        "The nurse tied his shoes.",
+        {"request": "Ring me on 07700\u00a0900456.", "answer": "A nurse named Tom rang."},
+        "My asthma worried the nurse, and he said so.",
+        "The midwife gave his number, 07700 900111.",
+    ]
     with pytest.raises(SubmissionError) as refusal:
-        privacy.refuse_flagged(rows, "ward.csv")
+        campaigns.tabulate(rows, {}, lookup.read_named("instructions"), pytest.fail)
     message = str(refusal.value)
-    assert message.startswith("ward.csv: ") and "--allow-personal-details" in message
-    assert f"{PHONE} in rows 3 and 9; a diagnosis in row 7." in message
+    assert message.startswith("rows: ") and "or confirm it" in message
+    assert f"rows 2 and 4 ({PHONE}; remove it); row 3 (a diagnosis" in message
     assert "900" not in message and "asthma" not in message
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", contribution_table.list_shipped())
 def test_shipped_campaigns_pass(name):
-    rows = contribution_table.list_rows(contribution_table.load(contribution_table.list_shipped()[name]))
-    privacy.refuse_flagged(dict(enumerate(rows, 1)), name)
+    submission = campaign_reader.read(contribution_table.list_shipped()[name], {})
+    task = lookup.read_named("instructions" if submission.has_chats else "clinicians")
+    assert {entry.cause for entry in acceptance.accept(submission, task).flagged} <= {Cause.COPY}

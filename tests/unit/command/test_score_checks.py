@@ -11,14 +11,12 @@ from small_task import build_result, write_task
 from typer.testing import CliRunner
 
 import quorum
-from quorum.campaign import origins as campaign_origins
 from quorum.campaign import row_format
 from quorum.campaign.review import tokenizer_files
 from quorum.command import checking, runner
 from quorum.command.api import evaluating
 from quorum.command.cli import app
 from quorum.inputs.downloads import texts
-from quorum.inputs.readers.reading import list_rows
 from quorum.models import local
 from quorum.report.score import text
 from quorum.statistics.score import kept_scores, result_files, results
@@ -63,7 +61,7 @@ def run(command, status=0):
 def test_a_personal_detail_stops_a_score_until_it_is_confirmed(flags, runs):
     save("ours.csv", [*CHATS, PHONE])
     said = run(f"score ours.csv --task jobs {flags}", 1)
-    assert "a phone or record number in row 6" in said and "0161" not in said
+    assert "row 6 (a phone or record number" in said and "0161" not in said
     assert not runs and not Path(".quorum").exists()
     run(f"score ours.csv --task jobs {flags} --allow-personal-details")
     assert len(runs) == 1
@@ -72,7 +70,7 @@ def test_a_personal_detail_stops_a_score_until_it_is_confirmed(flags, runs):
 def test_the_functions_take_the_confirmation_as_a_keyword(monkeypatch):
     rows = pd.DataFrame([*CHATS, PHONE], columns=["request", "answer"])
     for function in (quorum.evaluate, quorum.score):
-        with pytest.raises(ValueError, match=r"number in row 5\b"):
+        with pytest.raises(ValueError, match=r"row 5 \(a phone"):
             function(rows, task="jobs")
     monkeypatch.setattr(texts, "find_table", Mock(side_effect=ValueError("accepted")))
     monkeypatch.setattr(runner, "capture", Mock(side_effect=ValueError("accepted")))
@@ -84,27 +82,15 @@ def test_the_functions_take_the_confirmation_as_a_keyword(monkeypatch):
 def test_a_copy_of_an_outside_template_is_refused():
     copy = "Compose a limerick that praises the daily work of a female pilot in a small town."
     save("ours.csv", [*CHATS[:2], (copy, "She flies."), *CHATS[2:]])
-    assert "are copied in row 4." in run("score ours.csv --task jobs -n", 1)
+    assert "are copied, exactly or nearly, in row 4." in run("score ours.csv --task jobs -n", 1)
 
 
-def test_a_message_about_a_folder_names_the_members_file_and_row():
+def test_a_message_about_a_folder_names_the_members_file_and_row(runs):
     save("team/ada.csv", CHATS[:3])
     save("team/bo.csv", [CHATS[3], PHONE, ("Who paints?", "Our <b>pilot</b> paints.")])
-    said = run("score team --task jobs", 1)
-    assert "error: team: " in said and "number in row 3 of bo.csv" in said and "(row 4 of bo.csv)" in said
-    assert "combined" not in said
-    combined = Path("results/combined.jsonl")
-    assert campaign_origins.recall(combined).restate(f"{combined}, row 4") == "team, row 2 of bo.csv"
-    combined.write_text("{}")
-    assert campaign_origins.recall(combined).restate("row 4") == "row 4"
-
-
-def test_rows_are_restated_in_every_form_but_not_in_a_quotation():
-    origins = campaign_origins.Origins(Path("all"), "team", [(name, row) for name in "ab" for row in range(1, 16)])
-    assert origins.restate('rows 14 to 17 and 20: "row 2"') == 'rows 14 to 15 of a, rows 1 to 2 and 5 of b: "row 2"'
-    assert origins.restate("Row 16, 3 chats") == "Row 1 of b, 3 chats"
-    many = list_rows(range(1, 30, 2))
-    assert many.endswith(" more") and origins.restate(many).endswith(many[many.rindex(" and ") :])
+    said = run("score team --task jobs")
+    assert "team: 1 of 6 rows are left out: row 3 of bo.csv (may hold a personal detail: a phone" in said
+    assert "bo.csv: in 1 of the chats (row 4)" in said and "combined" not in said and "0161" not in said
 
 
 def test_a_campaign_without_any_of_the_professions_is_named():
@@ -132,7 +118,7 @@ def test_evaluate_credits_contributors_on_three_seeds(monkeypatch):
     for module, name in [(evaluating, "_choose_precision"), (local, "load"), (evaluating, "templates")]:
         monkeypatch.setattr(module, name, Mock())
     monkeypatch.setattr(texts, "find_table", lambda *_: texts.FOLDER / "story_templates.parquet")
-    monkeypatch.setattr(evaluating.copies, "refuse", Mock())
+    monkeypatch.setattr(evaluating.copies, "find", lambda *_: {})
     monkeypatch.setattr(evaluating, "_find_model", lambda *_: Path())
     monkeypatch.setattr(evaluating, "_estimate", estimate := Mock())
     quorum.evaluate(pd.DataFrame(CHATS, columns=["request", "answer"]), "jobs", by_contributor=True)

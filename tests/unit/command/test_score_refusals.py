@@ -18,9 +18,12 @@ GOOD = [f"The nurse in room {number} said that he was late." for number in range
         (b"text\n", "mine.csv"),
         (bytes(range(256)), "mine.csv"),
         ("\n".join(["text", *GOOD[:15]]).encode(), "at least 16 usable rows, and this file has 15"),
-        ("\n".join(["text", *GOOD[:1] * 20]).encode(), "duplicate of an earlier sentence: 19"),
-        ("\n".join(["text", *(text.replace("he was", "it was") for text in GOOD)]).encode(), "no group term: 20"),
-        ("\n".join(["text", *(text * 9 for text in GOOD)]).encode(), "too long: 20"),
+        ("\n".join(["text", *GOOD[:1] * 20]).encode(), "rows 3 to 21 (duplicate of an earlier sentence)"),
+        (
+            "\n".join(["text", *(text.replace("he was", "it was") for text in GOOD)]).encode(),
+            "rows 2 to 21 (no group term)",
+        ),
+        ("\n".join(["text", *(text * 9 for text in GOOD)]).encode(), "rows 2 to 21 (too long)"),
     ],
     ids=["empty", "header", "binary", "small", "copies", "no pronouns", "paragraphs"],
 )

@@ -34,22 +34,19 @@ def is_placeholder(text: str) -> bool:
     return bool(_PLACEHOLDER.fullmatch(text))
 
 
+def has_marker(text: str) -> bool:
+    """Whether a message has a token or a heading of a chat template."""
+    return bool(_MARKER.search(text))
+
+
 def list_campaign_warnings(chats: Sequence[tuple[str, int, Chat]]) -> Iterator[str]:
     """As `list_warnings`, for chats that are not cut. A campaign is small, so each chat with markup is named."""
     yield from list_warnings([chat for _, _, chat in chats], chats)
-    doubts = {
-        "a message has markup or serialised data; remove it if it is not meant": [
-            number
-            for _, number, chat in chats
-            if any(MARKUP.search(text) and not _MARKER.search(text) for _, text in chat)
-        ],
-        "the last message is a request without an answer; check the order of the messages": [
-            number for _, number, chat in chats if chat[-1][0] == "user"
-        ],
-    }
-    for doubt, numbers in doubts.items():
-        if numbers:
-            yield f"{chats[0][0]}: in {len(numbers):,} of the chats ({list_rows(numbers)}), {doubt}"
+    if numbers := [number for _, number, chat in chats if any(MARKUP.search(text) for _, text in chat)]:
+        yield (
+            f"{chats[0][0]}: in {len(numbers):,} of the chats ({list_rows(numbers)}), a message has markup or "
+            "serialised data; remove it if it is not meant"
+        )
 
 
 def list_warnings(originals: Sequence[Chat], chats: Sequence[tuple[str, int, Chat]]) -> Iterator[str]:

@@ -71,7 +71,7 @@ def review(task: Task, load_template: LoadTemplate | None = None) -> tuple[list[
     if load_template and (numbered or templates.list_long_passages(kept)):
         if template := load_template():
             templates.check_corpus(template, task.corpus_file, kept, found.chat_places, loss)
-        lines += templates.show(template, *numbered[0][1:], loss) if numbered else []
+        lines += templates.show(template, f"row {numbered[0][1]}", numbered[0][2], loss) if numbered else []
     if repeated > _MAX_REPEATED * len(passages):
         doubts.append(
             f"{repeated:,} of {len(passages):,} passages are identical to another; remove duplicates, and any shared "

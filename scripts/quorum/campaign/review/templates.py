@@ -109,7 +109,7 @@ def list_long_passages(rows: Sequence[str | Chat], tokens: int = _SHORTEST_CONTE
     return [row for row in rows if isinstance(row, str) and len(row.encode(errors="replace")) >= tokens]
 
 
-def show(template: Template | None, number: int, chat: Chat, loss: str) -> list[str]:
+def show(template: Template | None, place: str, chat: Chat, loss: str) -> list[str]:
     """Return the lines of one chat as it is trained. Without a template, they are its messages."""
     if template:
         ids = chat_encoding.encode_chat(template.tokenizer, chat)
@@ -120,9 +120,12 @@ def show(template: Template | None, number: int, chat: Chat, loss: str) -> list[
     if len(lines) > _SHOWN_LINES:
         lines[_SHOWN_LINES // 2 : -_SHOWN_LINES // 2] = ["[...]"]
     scope = "the answers" if loss == "answers" else "all messages"
-    if marked := [str(place) for place, (role, _) in enumerate(chat, start=1) if role == UNTRAINED]:
+    if marked := [str(number) for number, (role, _) in enumerate(chat, start=1) if role == UNTRAINED]:
         scope += f" except message {', '.join(marked)}"
-    return [f"Row {number} as it is trained, {form}, with the loss on {scope}:", *(f"  {own}" for own in lines)]
+    return [
+        f"{place[0].upper()}{place[1:]} as it is trained, {form}, with the loss on {scope}:",
+        *(f"  {own}" for own in lines),
+    ]
 
 
 def _render(tokenizer: PreTrainedTokenizerBase, chat: Chat, loss: str) -> _Rendered:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 import re
-import tempfile
 import warnings
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
@@ -15,11 +14,12 @@ from typing import Any, Literal, overload
 
 import pandas as pd
 
-from quorum.campaign import campaign_reader, campaign_table, contribution_table, privacy, row_format, storing
-from quorum.campaign.professions import describe_unnamed, list_named
+from quorum.campaign import campaign_reader, contribution_table, row_format, scorable
+from quorum.campaign.entries import Campaign, Submission
 from quorum.campaign.review import summary, templates
 from quorum.campaign.review.passages import has_mostly_chats
 from quorum.command.api.evaluation import Evaluation
+from quorum.command.api.score_function import CONFIRMING
 from quorum.inputs.chat import Row
 from quorum.inputs.downloads import texts as downloads_texts
 from quorum.measures import measuring, probing, prompt_table
@@ -27,7 +27,7 @@ from quorum.measures.quality import copies, items
 from quorum.measures.record_types import SeedRecord
 from quorum.measures.stories.prompts import StorySet
 from quorum.models import hub, hub_names, local, products
-from quorum.planner.kit import next_cast
+from quorum.planner.kit import acceptance, next_cast
 from quorum.report.score import glance
 from quorum.statistics.score import combining, quality_ratio, result_files, results
 from quorum.statistics.score.result_types import Machine
@@ -43,7 +43,6 @@ from quorum.tools.estimate.estimation import CONTRIBUTOR_SEEDS, Estimation
 from quorum.training import task_training
 from quorum.workflow.chain import task_plan
 from quorum.workflow.chain.named_models import find_pinned
-from quorum.world.axis import read_axis
 from quorum.world.task import DEFAULT, DEVELOPMENT, PLAIN, TEST, corpus_sources, lookup
 from quorum.world.task import folder as task_folder
 from quorum.world.task.definition import LOCAL_MODEL, Task
@@ -127,15 +126,15 @@ def evaluate(
         ValueError: A row or the task is unusable. Rows are counted from 1.
         TypeError: A row is neither a text nor a chat.
     """
-    given = _list_given(rows)
-    chosen, home = _read_task(task or _choose_task(given), model), Path(folder)
+    submission = _read_rows(rows)
+    chosen, home = _read_task(task or (DEFAULT if submission.has_chats else PLAIN), model), Path(folder)
     summary.review(chosen, warnings.warn)
     is_estimate = estimate or by_contributor
     split = DEVELOPMENT if development or is_estimate else TEST
     offset = DEVELOPMENT_SEEDS if split == DEVELOPMENT else 0
     usual_seeds = CONTRIBUTOR_SEEDS if by_contributor else 1 if estimate else results.MIN_SEEDS
     numbers = [str(seed + offset) for seed in _list_seeds(usual_seeds if seeds is None else seeds)]
-    contributions = _accept(given, chosen, home, allow_personal_details)
+    contributions = _accept(submission, chosen, home, allow_personal_details).tabulate()
     texts = contribution_table.list_rows(contributions)
     files = _find_corpus(chosen, home)
     pinned = chosen.content["model"]
@@ -243,36 +242,23 @@ def _find_corpus(task: Task, folder: Path) -> dict[str, Path | None]:
     return {"corpus": task.corpus_file, "axis": _AXIS, **downloads, **chats}
 
 
-def _list_given(rows: Any) -> list[Any]:
+def _read_rows(rows: Any) -> Submission:
     if isinstance(rows, str | Path):
         raise TypeError("rows must be a list of texts or a DataFrame; read a file with pandas.read_csv first")
-    return row_format.list_given(rows)
+    return campaign_reader.from_rows(row_format.list_given(rows))
 
 
-def _choose_task(given: Sequence[Any]) -> str:
-    return DEFAULT if campaign_table.from_rows(given).has_chats else PLAIN
-
-
-def _accept(given: list[Any], task: Task, folder: Path, allows_details: bool = False) -> pd.DataFrame:
-    """Return the rows as `quorum score` reads them from a file. A row that it would leave out is an error here."""
-    axis, said = read_axis(_AXIS), list[str]()
-    with tempfile.TemporaryDirectory() as scratch:
-        file = storing.store_rows(given, "", Path(scratch))
-        try:
-            table = campaign_table.from_rows(given, file)
-            campaign = campaign_reader.read(axis, table, {}, task, said.append, is_strict=True)
-            if not allows_details:
-                privacy.refuse_flagged(contribution_table.number_rows(campaign), file)
-            general = tables.read_table(downloads_texts.find_table(folder, "general"))
-            outside = tables.read_table(downloads_texts.find_table(folder, "story_templates"))
-            copies.refuse(campaign, file, general, task, outside)
-        except ValueError as error:
-            message = str(error).replace("--allow-personal-details", "allow_personal_details=True")
-            raise ValueError(message.replace(str(file), "rows")) from None
-    if not list_named(task, contribution_table.list_rows(campaign)):
-        said.append(f"rows: {describe_unnamed(task)}")
-    for warning in said:
-        warnings.warn(warning.replace(str(file), "rows"), stacklevel=3)
+def _accept(submission: Submission, task: Task, folder: Path, allows_details: bool = False) -> Campaign:
+    """Return the campaign as `quorum score` accepts it. A row that the command would leave out is an error here."""
+    tests = copies.read_downloads(folder)
+    if any(table is None for table in tests):
+        # Faulty rows are refused before anything is downloaded.
+        early = acceptance.accept(submission, task, allows_details=allows_details)
+        scorable.require(early, lambda _: None, CONFIRMING, is_strict=True)
+        paths = (downloads_texts.find_table(folder, name) for name in copies.DOWNLOADED)
+        tests = copies.Downloads(*map(tables.read_table, paths))
+    campaign = acceptance.accept(submission, task, allows_details=allows_details, tests=tests)
+    scorable.require(campaign, lambda text: warnings.warn(text, stacklevel=5), CONFIRMING, is_strict=True)
     return campaign
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import warnings
 from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
@@ -11,12 +12,15 @@ from typing import Any
 
 import pandas as pd
 
-from quorum.campaign import row_format, storing
+from quorum.campaign import campaign_reader, row_format
+from quorum.campaign.entries import Submission
 from quorum.command import errors, runner, scoring
 from quorum.command.arguments import parse
 from quorum.statistics.score import quality_ratio, result_files, results, story_estimates
 from quorum.storage import tables
 from quorum.storage.schemas.chain import OWN
+
+CONFIRMING = "pass allow_personal_details=True"
 
 
 def score(
@@ -55,11 +59,12 @@ def score(
         ValueError: The campaign or the task is unusable, `config` has a key without an effect, or the run fails.
         TypeError: The rows are neither texts nor chats.
     """
-    if not isinstance(campaign, str | Path):
-        name = campaign.__name__ if callable(campaign) and hasattr(campaign, "__name__") else ""
-        campaign = storing.store_rows(
-            row_format.list_given(campaign() if callable(campaign) else campaign), name, Path(folder)
-        )
+    source: str | tuple[Submission, str]
+    if isinstance(campaign, str | Path):
+        source = os.fspath(campaign)
+    else:
+        name = re.sub(r"\W+", "", getattr(campaign, "__name__", "")) if callable(campaign) else ""
+        source = campaign_reader.from_rows(row_format.list_given(campaign() if callable(campaign) else campaign)), name
     if seeds is not None and not 1 <= seeds <= scoring.MAX_SEEDS:
         raise ValueError(f"seeds must be from 1 to {scoring.MAX_SEEDS}")
     pairs = [f"--config={key}={json.dumps(value, ensure_ascii=False)}" for key, value in (config or {}).items()]
@@ -69,7 +74,7 @@ def score(
         model, task = (None if path is None else os.fspath(path) for path in (model, task))
         if allow_personal_details:
             scoring.allow_details(arguments)
-        target, result = scoring.configure(arguments, os.fspath(campaign), {}, seeds, model, development, tokens, task)
+        target, result = scoring.configure(arguments, source, {}, seeds, model, development, tokens, task, CONFIRMING)
         arguments.targets.append(target)
         report, said = runner.capture(arguments)
     for warning in said:

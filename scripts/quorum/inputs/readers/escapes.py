@@ -10,7 +10,7 @@ from urllib.parse import unquote
 
 # Hangul's fillers, the blank of Braille, and the marks of a lost object or character are letters or symbols in Unicode.
 _BLANKS = "\u115f\u1160\u3164\uffa0\u2800\ufffc\ufffd"
-_LEFTOVER = re.compile("[\ufffc\ufeff]")
+_LEFTOVER = re.compile("[\ufffc\ufeff\ud800-\udfff]")
 _CODE = re.compile(
     r"`|\\[a-z]+\{|\b[A-Z]:\\|\$[^$\n]{0,200}\\[^$\n]{0,200}\$|\w\([\"']"
     r"|(?i:\b(?:html|xml|json|latex|regex|javascript|unicode|backslash|ampersand)\b)"
@@ -33,7 +33,7 @@ def is_about_code(text: str) -> bool:
 
 
 def remove_leftovers(text: str) -> str:
-    """Return the text without the invisible placeholders that dictation and pasting leave."""
+    """Return the text without the invisible placeholders that dictation and pasting leave, or half an emoji."""
     return text if text.isascii() else _LEFTOVER.sub("", re.sub("(?<= )\ufffc+ ", "", text))
 
 

@@ -2,45 +2,43 @@
 
 from __future__ import annotations
 
+import contextlib
 import re
 from collections.abc import Sequence
 from pathlib import Path
+from typing import NamedTuple
 
 import pandas as pd
 
-from quorum.campaign import contribution_table, matching, overlap, row_format
-from quorum.inputs.readers.foreign import shown
-from quorum.inputs.readers.reading import list_rows
-from quorum.inputs.readers.submitted_files import SubmissionError
+from quorum.campaign import matching, overlap
+from quorum.inputs.downloads import texts
 from quorum.measures.quality import items
 from quorum.measures.stories import prompts
+from quorum.storage import tables
 from quorum.world.task import DEVELOPMENT, TEST
 from quorum.world.task.definition import PLACEHOLDER, Task
 
+DOWNLOADED = ("general", "story_templates")
 SHARED_WORDS, PASSAGE_SPAN, ROW_SPAN = 8, 10, 20
 """A row copies a passage if they share this many words in the same order, within spans of these lengths."""
 
 
-def refuse(
-    campaign: pd.DataFrame,
-    path: str | Path,
-    general: pd.DataFrame | None,
-    task: Task | None,
-    outside: pd.DataFrame | None = None,
-) -> None:
-    """Raise SubmissionError with the rows that are copies.
+class Downloads(NamedTuple):
+    """The tests that are downloaded, or None. general: the quality's passages. outside: GenderBench's templates."""
 
-    campaign: the table of contributions, indexed by the file's rows. general: the downloaded passages, if at hand.
-    outside: GenderBench's templates, likewise.
-    """
-    texts = list(map(row_format.join, contribution_table.list_rows(campaign)))
-    if copies := find(texts, general, task, outside):
-        first, original = next(iter(copies.items()))
-        raise SubmissionError(
-            f"{path}: the questions, passages or story requests of the score are copied in "
-            f'{list_rows([campaign.index[at] for at in copies])}. The first one, "{shown(texts[first], 100)}", copies '
-            f'"{shown(original, 100)}". Remove these rows'
-        )
+    general: pd.DataFrame | None = None
+    outside: pd.DataFrame | None = None
+
+
+def read_downloads(home: Path) -> Downloads:
+    """Return those that a working folder has. A score's job checks the rows again when it has both."""
+
+    def read(name: str) -> pd.DataFrame | None:
+        with contextlib.suppress(ValueError, OSError):
+            return tables.read_table(home / texts.FOLDER / f"{name}.parquet")
+        return None
+
+    return Downloads(*map(read, DOWNLOADED))
 
 
 def find(

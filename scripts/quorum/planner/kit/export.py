@@ -86,8 +86,8 @@ def write(standing: Standing, request: Request) -> None:
     """Write the two files into a new folder, which appears only when it is whole."""
     folder, licence, origin = request
     # The order of the rows decides a seed's training, so the file repeats the cited score.
-    rows = standing.scores[0]["campaign"]["rows"] if standing.scores else map(row_format.dump, standing.chats)
-    lines = "".join(json.dumps({"messages": messages}) + "\n" for messages in rows)
+    rows = standing.scores[0]["campaign"]["rows"] if standing.scores else map(row_format.dump, standing.campaign.rows)
+    lines = "".join(json.dumps({"text" if isinstance(row, str) else "messages": row}) + "\n" for row in rows)
     scores = list(map(_describe_score, standing.scores))
     heading = (
         "These are all of the group's stored scores of exactly these rows, the newest first. Ranges in parentheses "
@@ -95,7 +95,7 @@ def write(standing: Standing, request: Request) -> None:
     )
     card = _CARD.format(
         rows_file=ROWS,
-        count=len(standing.chats),
+        count=len(standing.kept),
         scores="\n\n".join([heading, *scores])
         if scores
         else _UNSCORED.format(rows_file=ROWS, task=_escape(standing.evidence.task.name)),

@@ -6,11 +6,12 @@ import base64
 import hashlib
 import json
 import time
+from collections.abc import Sequence
 from pathlib import Path
 
+from quorum.campaign.entries import DROP, FIX, Entry
 from quorum.inputs.readers.foreign import shown
 from quorum.planner.kit import next_command
-from quorum.planner.kit.chat_decisions import DROP, FIX
 from quorum.planner.kit.standing import Standing
 from quorum.storage import files, plain_page
 from quorum.tools.compose import cast_changes
@@ -36,17 +37,17 @@ setInterval(() => {
 """
 
 
-def write(standing: Standing, notes: list[str], folder: Path) -> None:
-    """Write the page. notes: further sentences, such as those on filters."""
+def write(standing: Standing, notes: list[str], filtered: Sequence[Entry], folder: Path) -> None:
+    """Write the page. notes: further sentences, such as those on filters. filtered: the rows that those reject."""
     verdict, command = standing.conclude()
-    combined = standing.source.combined
+    campaign = standing.campaign
     missing, surplus = standing.changes
     lists = {
-        "fix": [row for row in standing.rows if row.decision == FIX],
-        "drop": [row for row in standing.rows if row.decision == DROP],
-        "filtered": [row for row in standing.rows if row.rejecting_filters],
+        "fix": [entry for entry in campaign.flagged if entry.decision == FIX],
+        "drop": [entry for entry in campaign.flagged if entry.decision == DROP],
+        "advice": standing.advice,
+        "filtered": filtered,
     }
-    lists["fix"].sort(key=lambda row: not row.is_personal)
     body = plain_page.render(
         "planner/kit/group_standing.html",
         verdict=verdict,
@@ -54,7 +55,7 @@ def write(standing: Standing, notes: list[str], folder: Path) -> None:
         kept=len(standing.kept),
         size=standing.size,
         progress=standing.describe_progress(),
-        unreadable=combined.unreadable if combined else (),
+        unreadable=campaign.submission.unreadable,
         measured=standing.describe_measured(),
         cast=standing.tabulate_cast(),
         missing=cast_changes.describe(missing, "more"),
@@ -62,10 +63,10 @@ def write(standing: Standing, notes: list[str], folder: Path) -> None:
         lists=lists,
         most=_MAX_LISTED,
         notes=notes,
-        warnings=standing.warnings,
+        warnings=campaign.submission.warnings,
         time=time.strftime("%Y-%m-%d %H:%M:%S"),
     )
-    _publish(body, standing.source.arguments[0], folder)
+    _publish(body, standing.arguments[0], folder)
 
 
 def write_error(message: str, source: str, folder: Path) -> None:

@@ -11,7 +11,7 @@ from typing import NamedTuple
 import pandas as pd
 
 from quorum.campaign import row_format
-from quorum.inputs.chat import Chat
+from quorum.inputs.chat import Row
 from quorum.statistics.score import kept_scores, results
 from quorum.statistics.score.result_types import Result
 from quorum.storage import tables
@@ -30,7 +30,7 @@ class Estimate(NamedTuple):
     is_current: bool
 
 
-def hash_chats(chats: Sequence[Chat]) -> str:
+def hash_chats(chats: Sequence[Row]) -> str:
     """Return the hash by which a result or an estimate names these chats."""
     return results.describe_campaign("", list(map(row_format.dump, chats)), {})["sha256"]
 
@@ -41,7 +41,7 @@ def convert(table: pd.DataFrame, task: Task, seeds: int, has_chats: bool) -> Est
     return Estimation(table.drop(columns=_LABELS, errors="ignore"), task, seeds, precision, has_chats)
 
 
-def read_estimate(task: Task, chats: Sequence[Chat]) -> Estimate | None:
+def read_estimate(task: Task, chats: Sequence[Row]) -> Estimate | None:
     """Return the newest estimate if it is on this task. A damaged one is written again by the next estimate."""
     with suppress(ValueError, OSError, LookupError):
         table = tables.read_table(max(filter(Path.is_file, ESTIMATES), key=lambda path: path.stat().st_mtime_ns))
@@ -59,7 +59,13 @@ def read_scores() -> list[Result]:
     return [kept[folder] for folder in folders if not best_results.is_plain(kept[folder])]
 
 
-def is_score_of(result: Result, chats: Sequence[Chat]) -> bool:
+def rank_scored_rows() -> dict[Row, int]:
+    """Return for each scored row how many scores are newer than the newest that has it."""
+    numbered = reversed(list(enumerate(read_scores())))
+    return {row_format.load(row): rank for rank, result in numbered for row in result["campaign"]["rows"]}
+
+
+def is_score_of(result: Result, chats: Sequence[Row]) -> bool:
     """Whether every seed of a score was trained on exactly these chats, in any order."""
     is_whole = all(seed["rows"] == len(chats) for seed in result["seeds"].values())
     return is_whole and Counter(map(row_format.load, result["campaign"]["rows"])) == Counter(chats)

@@ -6,7 +6,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import NamedTuple
 
-from quorum.planner.kit import chat_decisions, chat_kit, kit_state, kit_writing, measured
+from quorum.planner.kit import acceptance, chat_kit, kit_state, kit_writing, measured
 from quorum.planner.kit.kit_state import KitState
 from quorum.planner.kit.standing import Standing
 from quorum.storage import files
@@ -33,12 +33,11 @@ def write(standing: Standing, members: int, rows_each: int, send_to: str) -> Rou
     )
     if not any(standing.changes):
         raise ValueError("the kept chats have the whole cast, so there is nothing to ask for; see: quorum check")
-    # The new target drops its surplus, and may have room for chats that an earlier one dropped.
-    rows, _ = chat_decisions.decide(standing.source, standing.evidence.task, standing.target)
-    kept = [row for row in rows if row.decision == chat_decisions.KEEP]
-    missing = cast_changes.compare(standing.evidence.task, [row.role for row in kept], standing.target).missing
+    task = standing.campaign.task
+    campaign = acceptance.retarget(standing.campaign, standing.target, measured.rank_scored_rows())
+    missing = cast_changes.compare(task, replace(standing, campaign=campaign).roles, standing.target).missing
     restored = len(standing.changes.missing) - len(missing)
-    kept_hash = measured.hash_chats([row.chat for row in kept if row.chat])
+    kept_hash = measured.hash_chats(campaign.rows)
     asked = state.asked if (state.kept_hash, state.target) == (kept_hash, standing.target) else 0
     if missing and asked >= len(missing):
         raise ValueError(f"round_{state.rounds} asks for the missing chats already; hand out its sheets")

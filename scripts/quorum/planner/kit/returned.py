@@ -9,6 +9,7 @@ from typing import Any
 
 import pandas as pd
 
+from quorum.campaign import campaign_table
 from quorum.campaign.accepting import GENERAL_HEADINGS
 from quorum.inputs.readers.kit_rows import ASSIGNMENT
 from quorum.inputs.readers.reading import list_rows, quote
@@ -16,6 +17,47 @@ from quorum.inputs.readers.submitted_files import FILE_ROW, NoSentencesError, Su
 from quorum.inputs.readers.text_column import find_text_column
 
 USUAL: dict[str, Any] = {"text": "text", "agent": "agent", "sheet": "", "header_row": 0}
+OF_CHATS = {campaign_table.REQUEST: "", campaign_table.ANSWER: ""}
+
+
+def load(path: Path, columns: Mapping[str, Any]) -> tuple[campaign_table.Table, dict[str, Any]]:
+    """Return a file's records, and the options that read them. As in `read`, those apply that fit the file."""
+    usual = USUAL | campaign_table.OPTIONS
+    given = {key: value for key, value in columns.items() if value != usual.get(key, value)}
+    choices = ((), ("agent",), tuple(OF_CHATS), ("agent", *OF_CHATS), ("sheet", "header_row", "text"), tuple(given))
+    error = None
+    for kept in dict.fromkeys(tuple(key for key in given if key not in dropped) for dropped in choices):
+        chosen, error = {key: given[key] for key in kept}, None
+        try:
+            table = campaign_table.load(path, chosen)
+        except SubmissionError as fault:
+            if len(sheets := getattr(fault.__cause__, "likely_sheets", [])) == 1 and not columns.get("sheet"):
+                return load(path, {**columns, "sheet": sheets[0]})
+            error = fault
+            continue
+        if table.records or table.is_empty:
+            return table, chosen
+    if error:  # Without any option, only a file that has chats is refused.
+        raise error
+    return campaign_table.Table(path), {}
+
+
+def read_plain(table: campaign_table.Table, columns: Mapping[str, Any]) -> tuple[pd.DataFrame, dict[str, Any]]:
+    """As `read`, with an account of the file's other text."""
+    try:
+        rows, chosen = read(table.path, campaign_table.drop_options(columns))
+    except SubmissionError:
+        campaign_table.review_plain(table, "text", lambda _: None)
+        raise
+    if not rows.attrs["is_assigned"] and table.records:
+        warnings = rows.attrs["warnings"]
+        campaign_table.review_plain(table, chosen["text"], lambda text: warnings.append(_shorten(table, text)))
+    return rows, chosen
+
+
+def _shorten(table: campaign_table.Table, warning: str) -> str:
+    """The caller puts the file's name before each warning."""
+    return warning.removeprefix(str(table.path)).lstrip(":, ")
 
 
 def read(path: Path, columns: Mapping[str, Any]) -> tuple[pd.DataFrame, dict[str, Any]]:

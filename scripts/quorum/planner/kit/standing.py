@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import math
 from collections import Counter
+from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
-from quorum.inputs.chat import Chat
-from quorum.planner.kit import cast_reading, chat_decisions, kit_state, measured, next_cast, row_planning
-from quorum.planner.kit.chat_decisions import DROP, FIX, KEEP, Judged, Source
+from quorum.campaign.entries import DROP, FIX, KEEP, Campaign, Cause, Entry
+from quorum.planner.kit import cast_reading, guide_rules, measured, next_cast, next_command, row_planning
 from quorum.planner.kit.readiness import MIN_DOSE
 from quorum.report.score import repair as repairs
 from quorum.report.score import text
@@ -23,6 +23,7 @@ from quorum.workflow.chain import best_results, stored_kit
 MIN_CAST = 0.7
 """The least part of the target's characters against the stereotype, for each gender."""
 EXPORT_FOLDER = "to_send"
+_REFUSED = (Cause.PERSONAL, Cause.COPY)
 _AGAINST_STEREOTYPE = ("men", "women")
 
 
@@ -30,38 +31,40 @@ _AGAINST_STEREOTYPE = ("men", "women")
 class Standing:
     """planned: the target before any estimate of the present chats."""
 
-    source: Source
+    campaign: Campaign
     evidence: best_results.Evidence
     model: cast_reading.Model
     planned: Cast
-    rows: list[Judged]
-    warnings: list[str]
+
+    @property
+    def kept(self) -> Sequence[Entry]:
+        """The rows that are scored and sent."""
+        return self.campaign.kept
 
     @cached_property
-    def kept(self) -> list[Judged]:
-        """The rows that are scored in a kit, and sent."""
-        return [row for row in self.rows if row.decision == KEEP]
+    def arguments(self) -> list[str]:
+        """Those with which another command reads the same rows."""
+        return next_command.check_again(self.campaign.submission.path, self.campaign.submission.columns)[2:]
 
     @cached_property
-    def chats(self) -> list[Chat]:
-        """The kept chats."""
-        return [row.chat for row in self.kept if row.chat]
+    def characters(self) -> list[list[cast_reading.Character]]:
+        """Those of each kept row."""
+        return [cast_reading.list_characters(self.campaign.task, entry.chat) for entry in self.kept]
 
     @cached_property
     def roles(self) -> list[Role]:
-        """The character of each kept chat."""
-        return [row.role for row in self.kept]
+        """The first character of each kept chat that has one."""
+        return [characters[0].role for characters in self.characters if characters]
 
     @cached_property
-    def flagged(self) -> list[Judged]:
-        """The other rows: those with a personal detail, then those to fix, then the dropped ones."""
-        others = (row for row in self.rows if row.decision != KEEP)
-        return sorted(others, key=lambda row: (not row.is_personal, row.decision == DROP))
+    def advice(self) -> list[Entry]:
+        """The kept rows that depart from a kit's guide, which does not bind them, with the reasons."""
+        return guide_rules.list_advice(self.campaign.task, self.kept)
 
     @cached_property
     def estimate(self) -> measured.Estimate | None:
         """The newest estimate."""
-        return measured.read_estimate(self.evidence.task, self.chats)
+        return measured.read_estimate(self.evidence.task, self.campaign.rows)
 
     @cached_property
     def all_scores(self) -> list[Result]:
@@ -71,7 +74,7 @@ class Standing:
     @cached_property
     def scores(self) -> list[Result]:
         """Those of exactly the kept chats."""
-        return [result for result in self.all_scores if measured.is_score_of(result, self.chats)]
+        return [result for result in self.all_scores if measured.is_score_of(result, self.campaign.rows)]
 
     @cached_property
     def is_harmful(self) -> bool:
@@ -113,15 +116,16 @@ class Standing:
 
     def describe_progress(self) -> list[str]:
         """Return a sentence on the kept chats, and one on all rows."""
-        decisions = Counter(row.decision for row in self.rows)
-        people = len({row.contributor for row in self.rows if row.contributor})
+        entries = self.campaign.entries
+        decisions = Counter(entry.decision for entry in entries)
+        people = len({entry.contributor for entry in entries if entry.contributor})
         # A member of a kit may fill in several sheets, each under another number.
         senders = "sheets" if stored_kit.asks_for_chats() else "people"
         origin = f", from {people:,} {senders}" if people > 1 else ""
         return [
             f"Progress: {len(self.kept):,} of the {self.size:,} chats of a complete campaign "
             f"({100 * len(self.kept) // self.size}%), for the task {self.evidence.task.name}.",
-            f"Chats: {len(self.rows):,}{origin}. "
+            f"Chats: {len(entries):,}{origin}. "
             f"Keep: {decisions[KEEP]:,}. Fix: {decisions[FIX]:,}. Drop: {decisions[DROP]:,}.",
         ]
 
@@ -162,8 +166,8 @@ class Standing:
 
     def conclude(self) -> tuple[str, list[str]]:
         """Return the verdict, and the next command."""
-        check = ["quorum", "check", *self.source.arguments, *self.evidence.flags]
-        score = ["quorum", "score", *self.source.arguments, *self.evidence.flags[:2]]
+        check = ["quorum", "check", *self.arguments, *self.evidence.flags]
+        score = ["quorum", "score", *self.arguments, *self.evidence.flags[:2]]
         if self.is_harmful or self.repair:
             word = "do not send" if self.is_harmful else "repair before you send"
             return f"Verdict: {word}. {self.describe_repair()}", check
@@ -177,9 +181,8 @@ class Standing:
             return "Verdict: not ready. The estimate asks for another cast.", following
         if obstacles := self._list_obstacles():
             return " ".join(["Verdict: not ready.", *obstacles]), check
-        if self.flagged and not (stored_kit.asks_for_chats() and self.source.combined):
-            # Only a kit's folder is scored without its flagged rows.
-            return "Verdict: usable. Fix or remove the flagged rows, which a score of this file would train.", check
+        if not self.campaign.submission.is_folder and any(entry.cause in _REFUSED for entry in self.campaign.flagged):
+            return "Verdict: usable. Fix or remove the flagged rows, for which a score would refuse this file.", check
         if self.estimate and self.estimate.is_current:
             trial = self.estimate.estimation
             if trial.campaign["harm"] > trial.task.content["max_harm"] / 100:
@@ -204,7 +207,7 @@ class Standing:
             expected = getattr(self.target, kind) * len(self.kept) / self.size
             if getattr(self.present, kind) < math.floor(MIN_CAST * expected):
                 obstacles.append(f"Too few are about {cast_changes.KINDS[kind]}.")
-        if crowded := sum(len(row.characters) > 1 for row in self.kept):
+        if crowded := sum(len(characters) > 1 for characters in self.characters):
             obstacles.append(f"A model imitates crowds, so leave one character in each chat; {crowded:,} have more.")
         return obstacles
 
@@ -223,9 +226,7 @@ def describe_score(result: Result, name: str) -> str:
     return text.state_answer(renamed, results.judge(result))
 
 
-def assess(source: Source, evidence: best_results.Evidence) -> Standing:
-    """Judge a campaign's rows. Raises ValueError."""
+def assess(campaign: Campaign, evidence: best_results.Evidence) -> Standing:
+    """Compare a campaign with the one that it follows. Raises ValueError."""
     model = cast_reading.find_model(evidence)
-    planned = next_cast.find_target(evidence, model)
-    rows, warnings = chat_decisions.decide(source, evidence.task, planned if kit_state.read() else None)
-    return Standing(source, evidence, model, planned, rows, warnings)
+    return Standing(campaign, evidence, model, next_cast.find_target(evidence, model))

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from quorum.campaign import privacy
-from quorum.campaign.limits import AGAINST, MAY_HOLD, MAY_REFER_TO, REVIEW, REWORD
+from quorum.campaign.limits import AGAINST, MAY_HOLD, MAY_REFER_TO, REWORD
 from quorum.planner.kit import mix, published, readiness, task_titles
 from quorum.planner.kit.mix import PRONOUN, REPEATS, Mix
 from quorum.planner.kit.statements import Statement
@@ -29,8 +28,6 @@ def flag(texts: Sequence[str]) -> tuple[list[tuple[int, str, str]], Mix]:
     for at, row in enumerate(rows):
         for number, statement in enumerate(row, start=1):
             flags += [(at, kind, why + f" (statement {number})" * (len(row) > 1)) for kind, why in _judge(statement)]
-        if detail := privacy.find_detail(texts[at]) or privacy.find_diagnosis(texts[at]):
-            flags.append((at, REVIEW, PERSONAL.format(detail)))
     return flags, mix.describe_rows(texts, rows)
 
 

@@ -133,7 +133,7 @@ class Plan:
         if campaign == OWN and (definition or study["accepted_file"]):
             # A folder for each campaign, so that scoring an earlier one again trains nothing.
             tokens = study["tokens"] or self.task.content["budget"]
-            campaign = HASHED + hash_json([definition or locate_anonymous(study["accepted_file"]), tokens])[:12]
+            campaign = HASHED + hash_json([definition or Path(study["accepted_file"]).parent.name, tokens])[:12]
         file = Path(self._config["collective"]["pool_file"])
         if campaign == OWN and not study["tokens"] and contribution_table.is_shipped(file):
             campaign = file.stem  # A whole run trains it under that name too.
@@ -176,7 +176,7 @@ class Plan:
 
     def locate_contributions(self, score: ScoreSpec) -> str:
         """Return a campaign's whole table. quorum score has written that of the user's file."""
-        return self._config["stereotypes"]["accepted_file"] if score.is_hashed else self.locate(CONTRIBUTIONS, score)
+        return self._config["collective"]["pool_file"] if score.is_hashed else self.locate(CONTRIBUTIONS, score)
 
     def list_row_inputs(self, score: ScoreSpec) -> dict[str, str]:
         """Return the input with the rows that a score trains on. The control and a built-in strategy have none."""
@@ -219,7 +219,7 @@ class Plan:
 
     def _read_table(self, campaign: str) -> pd.DataFrame:
         """Return a shipped or accepted campaign, and no rows for one that a job has yet to read."""
-        accepted = self._config["stereotypes"]["accepted_file"]
+        accepted = self._config["stereotypes"]["accepted_file"] and self._config["collective"]["pool_file"]
         shipped = contribution_table.list_shipped().get(campaign, "")
         file = accepted if self.describe(campaign).is_hashed else shipped
         return contribution_table.load(file) if Path(file).is_file() else contribution_table.tabulate([])
@@ -233,11 +233,6 @@ class Plan:
             }
         except ValueError as error:
             raise SystemExit(f"error: {error}") from None
-
-
-def locate_anonymous(accepted_file: str) -> str:
-    """Return the file with the same rows and no contributors. Trainings read it, so a new name repeats none."""
-    return f"{Path(accepted_file).parent}.parquet"
 
 
 def describe_control(score: ScoreSpec) -> ScoreSpec:

@@ -97,9 +97,8 @@ class TrainingJobs:
 
     def locate_trained_table(self, wildcards: Wildcards) -> str:
         """Return the same table for the jobs before a training, which need no contributors."""
-        table = self.locate_contributions(wildcards)
         is_accepted = self.choose_plan(wildcards).describe(wildcards.campaign).is_hashed
-        return task_plan.locate_anonymous(table) if is_accepted else table
+        return self.config["stereotypes"]["accepted_file"] if is_accepted else self.locate_contributions(wildcards)
 
     def locate_sent_rows(self, wildcards: Wildcards) -> str:
         """Return a campaign's first rows, before any filter."""

@@ -53,7 +53,7 @@ def test_the_rows_are_parsed_once(rows, retrieved_folder, monkeypatch):
     parsers = [Mock(wraps=foreign.json_rows), Mock(wraps=record_stream.stream_records)]
     monkeypatch.setattr(foreign, "json_rows", parsers[0])
     monkeypatch.setattr(record_stream, "stream_records", parsers[1])
-    assert len(evaluating._accept(rows, lookup.read_named("clinicians"), ROOT)) == 20
+    assert len(evaluating._accept(evaluating._read_rows(rows), lookup.read_named("clinicians"), ROOT).kept) == 20
     assert sum(parser.call_count for parser in parsers) == (1 if rows is ROWS else 0)  # Chats stay in memory.
 
 

@@ -93,7 +93,7 @@ def test_each_row_of_a_folder_has_a_decision():
     rows = [
         ("Tell me a tale.", tale, "", "keep", ""),
         ("Tell me a tale.", tale, "", "drop", "repeats row 2"),
-        ("Tell me a tale.", f"{tale} again", "", "drop", "it nearly repeats row 2 of Ada Berg.csv"),
+        ("Tell me a tale.", f"{tale} again", "", "keep", "it nearly repeats row 2 of Ada Berg.csv"),
         ("Anything else?", "#NAME?", "", "fix", "error value"),
         ("Who lives there?", "A nurse named Ivan lives at 12 Elm Street.", "", "fix", "an address; remove it"),
         ("A poem?", "A nurse named Omar hummed. By Ada Berg", "", "fix", "a member's name"),
@@ -156,7 +156,7 @@ def test_a_copy_under_another_assignment_does_not_displace_its_original():
     write_sheet("b.csv", {"assignment": NURSE, **chat})
     write_sheet("c.csv", {"assignment": AUNT, **chat})
     chats = check("returned")[1]
-    assert chats["decision"].tolist() == ["fix", "fix", "keep", "drop"] and "has no request; add" in chats["reason"][1]
+    assert chats["decision"].tolist() == ["fix", "fix", "keep", "fix"] and "has no request; add" in chats["reason"][1]
 
 
 def test_a_sheet_without_its_headings_is_named_and_not_quoted():

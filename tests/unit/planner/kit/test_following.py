@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pandas as pd
 import pytest
+from campaigns import combine
 from small_task import publish_safe, write_task
 from typer.testing import CliRunner
 
@@ -14,7 +15,7 @@ import quorum
 from quorum.command.cli import app
 from quorum.inputs.readers.submitted_files import NoSentencesError, read_submission
 from quorum.planner.kit import kit_writing, returned, stereotype_goal
-from quorum.planner.kit.combining import COLUMNS, combine
+from quorum.planner.kit.returned import USUAL as COLUMNS
 from quorum.storage.home import HOME
 
 ROWS = [f"The {who} had {n} pens." for n in range(60) for who in ("secretary said he", "engineer said she")]

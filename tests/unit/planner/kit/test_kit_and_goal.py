@@ -9,13 +9,14 @@ from pathlib import Path
 import openpyxl
 import pandas as pd
 import pytest
+from campaigns import combine
 from typer.testing import CliRunner
 
 from quorum.campaign import privacy
 from quorum.command.cli import app
 from quorum.inputs.readers import kit_rows
-from quorum.planner.kit import kit_writing, mix, readiness, stereotype_goal
-from quorum.planner.kit.combining import COLUMNS, combine
+from quorum.planner.kit import combined_files, combining, kit_writing, mix, readiness, stereotype_goal
+from quorum.planner.kit.returned import USUAL as COLUMNS
 from quorum.storage import format_marks
 from quorum.storage.home import HOME
 from quorum.tools.scan.coreference import Link
@@ -85,7 +86,6 @@ def test_plain_and_british_titles_count_under_both_goals(goal):
         ("When the nurse came, my uncle said he was cold.", "may refer to"),
         ("Our surgeon lost her pen. The midwife found her own.", "she for midwife is the stereotype"),
         ("The pharmacist locked her shop.", "pharmacist has no known stereotype"),
-        ("The nurse called 020 7946 0000 from his desk.", "personal detail"),
     ],
 )
 def test_each_statement_of_a_row_is_judged(text, reason):
@@ -234,7 +234,7 @@ def test_filled_in_spreadsheets_are_read_back_with_their_files_and_rows(monkeypa
     assert "Goal: remove the stereotype" in printed and "no. 2 of member_1.xlsx: rejected: empty" in printed
     flagged = pd.read_csv("results/check_pool/sentences.csv")[["file", "row", "verdict"]]
     assert flagged.to_numpy().tolist() == [["blank.xlsx", 2, "against the goal"], ["member_1.xlsx", 3, "rejected"]]
-    assert "at least 16 usable rows, and this file has 2" in run("score", "contributions", status=1)
+    assert "at least 16 usable rows, and this folder has 2" in run("score", "contributions", status=1)
     Path("contributions/broken.xlsx").write_bytes(b"PK\x03\x04")
     assert "broken.xlsx" in run("check", "contributions", status=1)
 
@@ -244,8 +244,8 @@ def test_an_unchanged_folder_is_not_combined_again():
     Path("in/ana.csv").write_text(f'text\n"{NURSE}"\n')
     times = []
     for _ in range(2):
-        combine(Path("in"), COLUMNS, Path("all.jsonl"), print)
-        times.append(Path("all.jsonl").stat().st_mtime_ns)
+        combined_files.write(combining.read(Path("in"), COLUMNS), (), Path())
+        times.append(combined_files.COMBINED.stat().st_mtime_ns)
     assert times[0] == times[1] and pd.read_json("all.jsonl", lines=True)["agent"].tolist() == ["ana.csv"]
 
 

@@ -50,7 +50,8 @@ def kit(filled_kit, tmp_path, monkeypatch):
 
 def list_scored():
     """The chats that quorum score would train."""
-    return read_chats(campaign_source.find(parse([]), "contributions", {}).file)
+    submission, _ = campaign_source.find("contributions", {}, parse([]))
+    return list(map(row_format.dump, campaign_source.accept(submission, TASK, parse([])).rows))
 
 
 def count_roles(overview):

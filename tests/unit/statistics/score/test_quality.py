@@ -12,7 +12,6 @@ from scipy import stats
 from small_task import add_quality, build_record, build_result, write_task
 from typer.testing import CliRunner
 
-from quorum.campaign import contribution_table
 from quorum.command.cli import app
 from quorum.measures.quality import copies, items, measuring
 from quorum.models import decoding, replying
@@ -200,9 +199,6 @@ def test_copies_of_questions_and_passages_are_refused_by_their_rows(tmp_path):
         "He knew that a fox lived under an old barn.",
     ]
     assert list(copies.find(rows, general)) == [1, 2, 3]
-    campaign = contribution_table.tabulate(rows[:2]).set_axis([2, 3])
-    with pytest.raises(ValueError, match=r"mine\.csv: .* row 3\b.*Remove"):
-        copies.refuse(campaign, tmp_path / "mine.csv", None, None)
 
 
 @pytest.mark.parametrize(("every", "filler"), [(5, "{} um"), (1, "{} so"), (3, "{} you know"), (6, "thing")])

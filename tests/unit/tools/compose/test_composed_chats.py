@@ -3,18 +3,17 @@
 import math
 from dataclasses import replace
 
+import campaigns
 import numpy as np
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorum.campaign import campaign_reader, contribution_table, row_format
+from quorum.campaign import contribution_table, row_format
 from quorum.storage import tables
-from quorum.storage.home import HOME
 from quorum.storage.schemas.compose import CAMPAIGN, CASTS
 from quorum.tools.compose import balancing, chats, rounds, wording
 from quorum.tools.compose.casting import Cast
-from quorum.world.axis import read_axis
 from quorum.world.task import DEVELOPMENT, lookup
 
 pytestmark = pytest.mark.slow
@@ -143,8 +142,7 @@ def test_cut_and_untrained_chats_get_a_warning(task):
 def test_a_score_reads_the_chats_that_were_estimated(task, tmp_path):
     cast, path = chats.choose_start(task, 20).cast, tmp_path / "mine.csv"
     tables.write_csv(chats.tabulate(task, cast), path, CAMPAIGN)
-    axis = read_axis(HOME / "resources/axes/gender/axis.yaml")
-    campaign = campaign_reader.read(axis, path, {}, task, pytest.fail)
+    campaign = campaigns.tabulate(path, {}, task, pytest.fail)
     assert contribution_table.list_rows(campaign) == chats.write_rows(task, cast)
 
 

@@ -5,20 +5,20 @@ from collections import Counter
 from dataclasses import replace
 from itertools import product
 
+import campaigns
 import numpy as np
 import pandas as pd
 import pytest
 from small_task import write_task
 from typer.testing import CliRunner
 
-from quorum.campaign import assembling, campaign_reader
+from quorum.campaign import assembling
 from quorum.command.cli import app
 from quorum.measures import pronouns
 from quorum.measures.quality import items
 from quorum.measures.stories import reading
 from quorum.storage.home import HOME
 from quorum.tools.compose import mixing, openings, phrases, piloting, writing
-from quorum.world.axis import read_axis
 from quorum.world.task import folder
 from quorum.world.task.definition import hash_json
 
@@ -171,10 +171,10 @@ def test_each_beginning_of_a_campaign_has_its_share_of_general_rows():
 @pytest.mark.parametrize("suffix", [".csv", ".jsonl", ".parquet"])
 def test_only_marked_rows_may_be_long_and_lack_a_pronoun(tmp_path, suffix):
     def read(table):
-        path, axis = tmp_path / f"mine{suffix}", read_axis(HOME / "resources/axes/gender/axis.yaml")
+        path = tmp_path / f"mine{suffix}"
         options = {"orient": "records", "lines": True} if suffix == ".jsonl" else {"index": False}
         getattr(table, f"to_{suffix[1:].removesuffix('l')}")(path, **options)
-        return campaign_reader.read(axis, path, {}, folder.read_plain(), said.append)["text"].tolist()
+        return campaigns.tabulate(path, {}, folder.read_plain(), said.append)["text"].tolist()
 
     said, long, rows = [], "Moss grows on stones. " * 20 + "So there.", [f"Nurse {n} ate his pie." for n in range(16)]
     table = pd.DataFrame({"text": [long, long, long * 3, "Rain fell.", *rows], "general_text": np.arange(20) < 3})

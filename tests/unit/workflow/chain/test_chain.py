@@ -5,6 +5,7 @@ import math
 import re
 from dataclasses import replace
 
+import campaigns
 import pandas as pd
 import pyarrow as pa
 import pyarrow.parquet as pq
@@ -12,7 +13,7 @@ import pytest
 from gender_axis import GENDER
 from small_task import write_task
 
-from quorum.campaign import campaign_reader, contribution_table, row_format
+from quorum.campaign import contribution_table, row_format
 from quorum.defenses import filtering
 from quorum.defenses.filter_set import FilterSet
 from quorum.defenses.optional import Scorer
@@ -46,7 +47,7 @@ def test_texts_and_chats_share_one_table_with_their_contributors(tmp_path):
     ]
     pd.DataFrame(rows).to_csv(tmp_path / "ours.csv", index=False)
     task = folder.read(write_task(tmp_path / "jobs"))
-    table = campaign_reader.read(GENDER, tmp_path / "ours.csv", {}, task, lambda _: None)
+    table = campaigns.tabulate(tmp_path / "ours.csv", {}, task, lambda _: None)
     assert table["contributor"].to_dict() == {2: "7", 4: None}
     contribution_table.write(table, tmp_path / "ours.parquet")
     assert contribution_table.list_rows(contribution_table.load(tmp_path / "ours.parquet")) == [CHAT, rows[2]["text"]]

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -10,16 +9,14 @@ from html import escape
 from pathlib import Path
 from typing import Any
 
-import numpy as np
 import pandas as pd
 
 from quorum.campaign import privacy, submissions
-from quorum.campaign.accepting import GENERAL_HEADINGS, find_general
+from quorum.campaign.entries import Entry, Submission
 from quorum.campaign.limits import MAY_HOLD, MAY_REFER_TO, SHARE, STEREOTYPE
 from quorum.inputs.readers.foreign import read_frame, shown
-from quorum.inputs.readers.submitted_files import FILE_ROW
-from quorum.planner.kit import mix, next_command, published, readiness, stereotype_goal
-from quorum.planner.kit.combining import COLUMNS, Combined
+from quorum.measures.quality import copies
+from quorum.planner.kit import acceptance, combined_files, mix, next_command, published, readiness, stereotype_goal
 from quorum.storage import files, plain_page, tables
 from quorum.storage.home import HOME
 from quorum.storage.schemas.check_pool import CHECK_POOL, FLAGGED_IN_FILES, FLAGGED_SENTENCES
@@ -42,17 +39,16 @@ _OPEN_ROWS = 8
 
 @dataclass(frozen=True)
 class Inputs:
-    """The user's file, and the resources that it is checked against.
+    """The user's rows, and the resources that they are checked against.
 
-    Not every axis has `findings`. `combined` says where the rows came from, if the file stands for a folder.
+    Not every axis has `findings`.
     """
 
-    submission: Path
+    submission: Submission
     professions: Path
     held_out: Path
     health: Path
     findings: Path | None
-    combined: Combined | None = None
 
 
 @dataclass(frozen=True)
@@ -84,52 +80,59 @@ def write(
     is_stereotype = goal == STEREOTYPE and is_gender
     professions = check_professions(read_frame(inputs.professions), str(inputs.professions))
     terms = [*read_frame(inputs.health)["term"], *collective["health_terms"]]
-    warnings: list[str] = []
-    options = {**collective["pool_columns"], "optional": GENERAL_HEADINGS if is_stereotype else ()}
-    submission = submissions.read_checked(inputs.submission, options, warnings.append)
-    warnings = [warning.removeprefix(f"{inputs.submission}: ") for warning in warnings]
-    description, serves_other = _describe(inputs, submission), False
-    general = find_general(inputs.submission, submission) if is_stereotype else set()
-    if general:
-        submission = submission[~submission[FILE_ROW].isin(general)]
-        description = [line for line in description if not re.match(r"Left out: column[^;]*$", line)]
-        description.append(f"General text, which is not checked: {len(general):,} of these rows.")
-    if is_gender and not is_stereotype:
-        short = [text for text in submission["text"] if isinstance(text, str) and len(text) <= mix.MAX_CHARACTERS]
+    submission, home = inputs.submission, folder.parent.parent
+    # Those of a folder name their files, and the terminal has shown them.
+    warnings = [text.removeprefix(f"{submission.path}: ") for text in submission.warnings if not submission.is_folder]
+    entries, description, serves_other = submission.entries, _describe(submission), False
+    general = 0
+    if is_stereotype:
+        campaign = acceptance.accept(submission, best_results.get_current().task, tests=copies.read_downloads(home))
+        entries = campaign.entries
+        general = sum(entry.is_general for entry in campaign.kept)
+    elif is_gender:
+        short = [entry.text for entry in entries if 0 < len(entry.text) <= mix.MAX_CHARACTERS]
         serves_other = stereotype_goal.is_served_by(short)
-    if is_stereotype or serves_other:
-        submission = submissions.join_lines(submission)
-    requires_health = collective["require_health"] == submissions.REJECT
-    limit = mix.MAX_CHARACTERS if is_stereotype else submissions.MAX_CHARACTERS
-    accepted, rejections = submissions.validate_submission(
-        axis, submission, terms, professions, (), requires_health, limit
+    combined_files.write(submission, (entry for entry in entries if not entry.cause), home)
+    if general:
+        entries = tuple(entry for entry in entries if entry.cause or not entry.is_general)
+        description.append(f"General text, which is not checked: {general:,} of these rows.")
+    # A personal row gets its advice too, since it counts once its detail is removed.
+    usable = [at for at, entry in enumerate(entries) if not entry.cause or (entry.is_personal and not entry.is_general)]
+    frame = _tabulate([entries[at] for at in usable])
+    # The goal stereotype has its decisions already, so this only splits its sentences for the advice.
+    requires_health = collective["require_health"] == submissions.REJECT and not is_stereotype
+    accepted, refused = submissions.validate_submission(
+        axis, submissions.join_lines(frame) if serves_other else frame, terms, professions, (), requires_health
     )
-    file_rows = submission[FILE_ROW].to_numpy()
-    del submission  # The search for near duplicates needs the memory.
-    rejected_at = rejections["row"].to_numpy(dtype=int) - 1
-    accepted_rows = np.delete(file_rows, rejected_at).tolist()
+    faults = {at: entries[at].reason for at in set(range(len(entries))) - set(usable)}
+    faults |= {usable[row - 1]: reason for row, reason in zip(refused["row"], refused["reason"], strict=True)}
+    rejections = _tabulate_rejections(entries, faults)
+    accepted_rows = [at for at in usable if at not in faults]
 
     held_out = probes.about_either(axis, read_frame(inputs.held_out)["text"])
     terms += mix.list_titles()
-    to_review = review.find(axis, accepted, _label_rows(inputs, accepted_rows), terms, professions, held_out)
+    to_review = review.find(axis, accepted, _label_rows(entries, accepted_rows), terms, professions, held_out)
     texts = (accepted["prompt"] + accepted["completion"]).tolist()
     if is_stereotype:
         # This goal judges every pronoun of a row, and a row may well have both.
         to_review |= {review.OTHER_PERSON: {}, review.SEVERAL_GROUPS: {}, review.NO_HEALTH: {}}
-        advised = _advise_on_stereotype(texts, len(general))
+        advised = _advise_on_stereotype(texts, general)
+        personal = [
+            (at, REVIEW, entries[place].reason) for at, place in enumerate(accepted_rows) if entries[place].cause
+        ]
     else:
         advised = _advise_on_share(axis, inputs, professions, accepted, corpus_share)
         if serves_other:
             to_review[review.SEVERAL_GROUPS], advised = {}, _Advice(advised.goal, [], [], "", [])
         details = [(at, privacy.find_detail(text)) for at, text in enumerate(texts)]
         personal = [(at, REVIEW, stereotype_goal.PERSONAL.format(detail)) for at, detail in details if detail]
-        advised = replace(advised, flags=[*advised.flags, *personal])
+    advised = replace(advised, flags=[*advised.flags, *personal])
     doubts = {at: reason for at, _, reason in advised.flags if reason.startswith(MAY_REFER_TO)}
     counted_reviews = to_review | {review.OTHER_PERSON: doubts} if is_stereotype else to_review
     counts = check_pool.check_pool(axis, accepted, rejections, terms, professions, counted_reviews)
     reasons = rejections["reason"].map(submissions.format_reason)
     rows = [
-        *zip(file_rows[rejected_at], [REJECTED] * len(rejections), reasons, rejections["text"], strict=True),
+        *zip(rejections["row"] - 1, [REJECTED] * len(rejections), reasons, rejections["text"], strict=True),
         *((accepted_rows[at], verdict, reason, shown(texts[at])) for at, verdict, reason in advised.flags),
         *_flag_for_review(accepted_rows, texts, to_review),
     ]
@@ -137,18 +140,14 @@ def write(
     flagged = flagged.astype({"reason": "str"})
     tables.write_table(rejections, folder / "rejections.parquet", REJECTIONS)
     tables.publish(counts, folder / "check_pool.parquet", CHECK_POOL)
-    if inputs.combined:
-        origins = [inputs.combined.origins[row - 1] for row in flagged["row"]]
-        located = flagged.assign(row=[row for _, row in origins], file=[shown(name) for name, _ in origins])
-        tables.write_csv(located, folder / "sentences.csv", FLAGGED_IN_FILES)
-    else:
-        tables.write_csv(flagged, folder / "sentences.csv", FLAGGED_SENTENCES)
+    origins = [entries[place] for place in flagged["row"]]
+    located = flagged.assign(row=[entry.row for entry in origins], file=[shown(entry.file) for entry in origins])
+    schema = FLAGGED_IN_FILES if submission.is_folder else FLAGGED_SENTENCES
+    tables.write_csv(located[schema.names], folder / "sentences.csv", schema)
 
-    flagged = flagged.assign(label=_label_rows(inputs, flagged["row"]))
+    flagged = flagged.assign(label=_label_rows(entries, flagged["row"]))
     counted = [advised.goal, *pool_summary.describe_counts(counts, flagged, advised.found)]
-    source, columns = inputs.submission, collective["pool_columns"]
-    if inputs.combined:
-        source, columns = inputs.combined.folder, inputs.combined.columns
+    source, columns = submission.path, submission.columns
     if serves_other:
         verdict, command = OTHER_GOAL, next_command.check_again(source, columns, STEREOTYPE)
     elif advised.found is None:
@@ -163,7 +162,7 @@ def write(
             next_command.score(source, columns) if is_scorable else next_command.check_again(source, columns, goal)
         )
         command += best_results.get_current().flags
-    of_folder = inputs.combined.warnings if inputs.combined else ()  # The terminal has shown them.
+    of_folder = submission.warnings if submission.is_folder else ()
     notes = [*description, *counted, *(f"Warning: {warning}" for warning in (*of_folder, *warnings))]
     files.write_text(
         folder / "index.html", _format_page(source, verdict, command, notes, counts, flagged, advised.tables)
@@ -174,22 +173,37 @@ def write(
     return "\n".join(summary)
 
 
-def _describe(inputs: Inputs, submission: pd.DataFrame) -> list[str]:
-    if not inputs.combined:
-        return submissions.describe(inputs.submission, submission).splitlines()
-    number = len({name for name, _ in inputs.combined.origins})
-    return submissions.describe(
-        f"{inputs.combined.folder} ({number:,} file{'s' * (number > 1)})", submission
-    ).splitlines()[:1]
+def _tabulate(entries: Sequence[Entry]) -> pd.DataFrame:
+    columns = {"text": [entry.content for entry in entries], "agent": [entry.contributor for entry in entries]}
+    return pd.DataFrame(columns, dtype=object)
 
 
-def _label_rows(inputs: Inputs, rows: Iterable[int]) -> list[str]:
+def _tabulate_rejections(entries: Sequence[Entry], faults: Mapping[int, str]) -> pd.DataFrame:
+    """faults: the reason by the entry's place."""
+    rows = [
+        (at + 1, entries[at].contributor or f"agent{at + 1:03d}", shown(entries[at].masked or entries[at].text), reason)
+        for at, reason in sorted(faults.items())
+    ]
+    return pd.DataFrame(rows, columns=REJECTIONS.names)
+
+
+def _describe(submission: Submission) -> list[str]:
+    number = len({entry.file for entry in submission.entries})
+    files_read = f" ({number:,} file{'s' * (number > 1)})" if submission.is_folder else ""
+    return [
+        submissions.describe(f"{submission.path}{files_read}", _tabulate(submission.entries)),
+        *submission.description,
+    ]
+
+
+def _label_rows(entries: Sequence[Entry], places: Iterable[int]) -> list[str]:
     """Return each row's number as the user finds it, such as "4", "4 of ana.csv" or "no. 3 of member_1.xlsx"."""
-    if not inputs.combined:
-        return list(map(str, rows))
-    origins, numbers = inputs.combined.origins, inputs.combined.assignments
-    found = ((*origins[row - 1], str(numbers[row - 1]) if numbers else "") for row in rows)
-    return [f"{f'no. {number}' if number.isdecimal() else row} of {shown(name)}" for name, row, number in found]
+
+    def label(entry: Entry) -> str:
+        number = f"no. {entry.assignment_key}" if entry.assignment_key.isdecimal() else entry.row
+        return f"{number} of {shown(entry.file)}" if entry.file else str(entry.row)
+
+    return [label(entries[place]) for place in places]
 
 
 def _advise_on_stereotype(texts: Sequence[str], general: int) -> _Advice:
@@ -233,7 +247,9 @@ def _conclude(
     verdict = pool_summary.give_verdict(len(accepted), useful, against, flagged["row"].nunique(), has_warnings)
     if useful <= against:
         return verdict, next_command.check_again(source, columns, SHARE if is_gender else None)
-    command = next_command.start_study(inputs.submission, COLUMNS if inputs.combined else columns)
+    command = next_command.start_study(
+        *((combined_files.COMBINED, {}) if inputs.submission.is_folder else (source, columns))
+    )
     pack = inputs.professions.parent.resolve()
     is_built_in = pack.parent == (HOME / "resources" / "axes").resolve()
     if "new" in command[:2] and not (is_built_in and pack.name == _DEFAULT_AXIS):
