@@ -128,8 +128,6 @@ def test_declared_modules_of_every_door_are_those_that_python_loads():
         ]
 
     expected = {door.name: counted(line.split()) for door, line in zip(doors, loaded, strict=True)}
-    # The download loads this module only through the untracked checks.
-    expected["retrieve_model.py"].remove(str(SCRIPTS / "quorum" / "models" / "model_files.py"))
     assert {door.name: counted(modules_of(door, library=SCRIPTS)) for door in doors} == expected
 
 
